@@ -8,38 +8,41 @@ import { Navigation } from './Navigation.tsx';
 import styles from '../../components/headline/Headline.module.css';
 import { headlineBarText } from './text.ts';
 
-/** It brings the words of all events, which the first picture does without. */
+/** Loaded lazily, because it imports the narration of every event and the first paint doesn't need that. */
 const EventHeadline = lazyComponent(async () => (await import('../spacetime/EventHeadline.tsx')).EventHeadline);
 
-/** In the space-time diagram the headline tells of the selected event; a broken property comes before it. */
-const selectTold = ({ dock, selection, headline }: State) =>
+/**
+ * Returns the event that the headline describes, or -1 for none. The headline describes the selected event only in the
+ * space-time diagram, and a safety violation takes priority.
+ */
+const selectHeadlineEvent = ({ dock, selection, headline }: State) =>
   dock === 'spaceTime' && selection.kind === 'event' && !headline.broken ? selection.event : -1;
 
-/** One sentence that is always true, in the largest type (design §1). */
+/** The bar at the top of the page: one sentence about the current state of the cluster, and the navigation. */
 export function HeadlineBar() {
   const { term, text, support, broken } = useStore((state) => state.headline);
-  const told = useStore(selectTold);
+  const event = useStore(selectHeadlineEvent);
   const viewAs = useStore((state) => (state.headline.broken ? 0 : state.viewAs));
-  const always = <HeadlineText term={term} text={text || headlineBarText.loading} support={support} />;
+  const clusterHeadline = <HeadlineText term={term} text={text || headlineBarText.loading} support={support} />;
   return (
     <header className={styles.headline} data-broken={broken || undefined}>
       <span className={styles.mark}>
         <Logo />
       </span>
       {viewAs !== 0 ? (
-        <SeenHeadline viewAs={viewAs} otherwise={always} />
-      ) : told < 0 ? (
-        always
+        <PerspectiveHeadline viewAs={viewAs} otherwise={clusterHeadline} />
+      ) : event < 0 ? (
+        clusterHeadline
       ) : (
-        <EventHeadline event={told} otherwise={always} fallback={always} />
+        <EventHeadline event={event} otherwise={clusterHeadline} fallback={clusterHeadline} />
       )}
       <Navigation />
     </header>
   );
 }
 
-/** While the page looks through one server's eyes the headline tells nothing that it cannot know. */
-function SeenHeadline({ viewAs, otherwise }: { readonly viewAs: number; readonly otherwise: ReactNode }) {
+/** The headline while viewing the cluster as one server. It states only what that server can know. */
+function PerspectiveHeadline({ viewAs, otherwise }: { readonly viewAs: number; readonly otherwise: ReactNode }) {
   const knowledge = useWorkerQuery(actions.fetchServerKnowledge, viewAs);
   const self = useStore(({ servers }) => servers[viewAs]);
   const clock = useStore(({ clock }) => clock);

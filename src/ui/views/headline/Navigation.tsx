@@ -7,10 +7,10 @@ import styles from '../../components/headline/Headline.module.css';
 import { headlineBarText } from './text.ts';
 import { SpaceTimeToolbar } from '../spacetime/SpaceTimeToolbar.tsx';
 
-const PANEL = 'settings-panel';
+const PANEL_ID = 'settings-panel';
 
-/** What the page offers, in the order of the panel; `only`: of the windows in which the panel has it. */
-const offers = {
+/** The navigation items, in menu order. `menuClass` limits an item to the window sizes at which the menu shows it. */
+const navigationItems = {
   search: { act: () => actions.openDialog('search'), only: styles.below },
   scenarios: { act: () => actions.setPage('library'), only: '' },
   lessons: { act: () => actions.setPage('lessons'), only: '' },
@@ -23,16 +23,16 @@ const offers = {
   newSeed: { act: actions.newSeed, only: styles.narrow },
   keys: { act: () => actions.openDialog('keys'), only: '' },
 };
-type Name = keyof typeof offers;
+type ItemName = keyof typeof navigationItems;
 
-/** What the page itself offers. Where there is no room for all of it, the rest lies in a panel. */
+/** The main navigation. Items that don't fit in the bar are in a popover menu, along with the settings. */
 export function Navigation() {
   const panel = useRef<HTMLDivElement>(null);
-  const [asked, setAsked] = useState(false);
+  const [hasOpened, setHasOpened] = useState(false);
   const spaceTime = useStore((state) => state.dock === 'spaceTime');
-  const choose = (name: Name) => {
+  const choose = (name: ItemName) => {
     panel.current?.hidePopover();
-    offers[name].act();
+    navigationItems[name].act();
   };
   return (
     <nav className={styles.navigation} aria-label={headlineBarText.navigation}>
@@ -41,60 +41,65 @@ export function Navigation() {
         tip={headlineBarText.searchTip}
         look="headline"
         className={styles.beside}
-        onClick={offers.search.act}
+        onClick={navigationItems.search.act}
       >
         <icons.Search />
       </IconButton>
       {!spaceTime && (
         <>
-          <Offer name="scenarios" className={styles.roomy} />
-          <Offer name="lessons" className={styles.roomy} />
-          <Button look="headline" className={styles.roomy} aria-label={headlineBarText.keys} onClick={offers.keys.act}>
+          <NavigationButton name="scenarios" className={styles.roomy} />
+          <NavigationButton name="lessons" className={styles.roomy} />
+          <Button
+            look="headline"
+            className={styles.roomy}
+            aria-label={headlineBarText.keys}
+            onClick={navigationItems.keys.act}
+          >
             {headlineBarText.keysShort}
           </Button>
         </>
       )}
-      <Button look="headline" popoverTarget={PANEL}>
+      <Button look="headline" popoverTarget={PANEL_ID}>
         <span className={styles.roomy}>{headlineBarText.view}</span>
         <span className={styles.folded}>
           <icons.More />
           <span className="visually-hidden">{headlineBarText.menu}</span>
         </span>
       </Button>
-      <Offer name="share" className={styles.beside} />
-      <Offer name="present" className={styles.beside} />
+      <NavigationButton name="share" className={styles.beside} />
+      <NavigationButton name="present" className={styles.beside} />
       {spaceTime ? (
         <span className={styles.diagramTools}>
           <SpaceTimeToolbar headline />
         </span>
       ) : (
-        <Offer name="newRun" className={cx(styles.wide, styles.strong)} />
+        <NavigationButton name="newRun" className={cx(styles.wide, styles.strong)} />
       )}
       <div
         ref={panel}
-        id={PANEL}
+        id={PANEL_ID}
         popover="auto"
         role="group"
         aria-label={headlineBarText.view}
         className={settings.panel}
-        onBeforeToggle={() => setAsked(true)}
+        onBeforeToggle={() => setHasOpened(true)}
       >
         <div className={cx(settings.runs, styles.folded)}>
-          {(Object.keys(offers) as Name[]).map((name) => (
-            <Button key={name} className={offers[name].only} onClick={() => choose(name)}>
+          {(Object.keys(navigationItems) as ItemName[]).map((name) => (
+            <Button key={name} className={navigationItems[name].only} onClick={() => choose(name)}>
               {headlineBarText[name]}
             </Button>
           ))}
         </div>
-        {asked && <Settings panel={PANEL} />}
+        {hasOpened && <Settings panel={PANEL_ID} />}
       </div>
     </nav>
   );
 }
 
-function Offer({ name, className }: { readonly name: Name; readonly className: string | undefined }) {
+function NavigationButton({ name, className }: { readonly name: ItemName; readonly className: string | undefined }) {
   return (
-    <Button look="headline" className={className} onClick={offers[name].act}>
+    <Button look="headline" className={className} onClick={navigationItems[name].act}>
       {headlineBarText[name]}
     </Button>
   );
@@ -103,7 +108,7 @@ function Offer({ name, className }: { readonly name: Name; readonly className: s
 const selectTheme = (state: State) => state.theme;
 const selectReducedMotion = (state: State) => state.reducedMotion;
 
-/** How the page looks and speaks on this device. `panel`: the id of the panel that it stands in. */
+/** The appearance and accessibility settings for this device. `panel` is the id of the popover that contains them. */
 function Settings({ panel }: { readonly panel: string }) {
   return (
     <>
@@ -119,7 +124,7 @@ function Settings({ panel }: { readonly panel: string }) {
         value={useStore((state) => state.verbosity)}
         onChange={actions.setVerbosity}
       />
-      {/* Small windows have no side to put a panel at. */}
+      {/* Narrow layouts have no side panel. */}
       <div className={styles.wide}>
         <Switch
           label={headlineBarText.sidePanel}

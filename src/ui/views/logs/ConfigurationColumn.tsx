@@ -6,7 +6,7 @@ import { useStore } from '../../store/index.ts';
 import styles from './Logs.module.css';
 import { logsText } from './text.ts';
 
-/** Pixels of the column. */
+/** In pixels. */
 export const CONFIGURATION_COLUMN_WIDTH = 74;
 
 export interface LogSideColumnProps {
@@ -15,7 +15,10 @@ export interface LogSideColumnProps {
   readonly row: number;
 }
 
-/** MC-2: which members each server goes by: the latest in its log, committed or not. The rows of the grid say it too. */
+/**
+ * Shows the configuration that each server uses, which is normally the latest in its log, committed or not (MC-2).
+ * Screen readers get the same information from the grid's row headers.
+ */
 export const ConfigurationColumn = memo(function ConfigurationColumn({ ids, header, row }: LogSideColumnProps) {
   const members = useStore((state) => state.members);
   const newest = Math.max(...members.known.map(({ index }) => index));

@@ -14,13 +14,13 @@ interface IndexRowProps extends Pick<RovingGrid, 'cellProps'> {
   readonly height: number;
 }
 
-/** Width of a digit. */
-const DIGIT = 9;
+/** The width of one digit, in pixels. */
+const DIGIT_WIDTH = 9;
 
-/** The indices above the columns. Where these are narrower than long numbers, only some of them are written. */
+/** The log indexes above the columns. If the numbers are wider than the columns, only every nth one is visible. */
 export function IndexRow({ visible, drawnFirst, base, cell, height, cellProps }: IndexRowProps) {
   const { first, last, folded, pitch } = visible;
-  const every = Math.ceil((String(last).length * DIGIT + CELL_GAP) / pitch);
+  const labelInterval = Math.ceil((String(last).length * DIGIT_WIDTH + CELL_GAP) / pitch);
   const left = (index: number) => (index - base) * pitch;
   const firstColumn = folded > 0 ? 2 : 1;
   return (
@@ -53,7 +53,7 @@ export function IndexRow({ visible, drawnFirst, base, cell, height, cellProps }:
           style={{ left: left(index), width: cell, height }}
           {...(index < first ? { 'aria-hidden': true } : cellProps(0, index - first + firstColumn))}
         >
-          {index % every === 0 ? index : <span className="visually-hidden">{index}</span>}
+          {index % labelInterval === 0 ? index : <span className="visually-hidden">{index}</span>}
         </span>
       ))}
     </div>

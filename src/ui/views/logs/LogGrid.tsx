@@ -15,64 +15,65 @@ export interface LogGridProps {
   readonly ids: readonly number[];
   readonly layout: LogColumns;
   readonly row: number;
-  /** Height of a cell, where it is not that of a desk. */
+  /** The height of a cell in pixels. By default, it is derived from the row height. */
   readonly cell?: number;
   readonly header: number;
   readonly left: number;
   readonly room: number;
-  /** Whose nextIndex and matchIndex are shown; 0 = nobody's. */
+  /** The leader whose nextIndex and matchIndex are shown, or 0 for none. */
   readonly leader?: number;
 }
 
-/** Whether what is in memory and what is on disk are worth telling apart: writes wait for the reader. */
+/** Whether to show if each log is on disk. That is useful only when disk writes wait for the user to complete them. */
 export const selectShowsDiskStatus = (state: State): boolean => state.manual && state.network.dials.diskLatency > 0;
-/** Pixels for "in memory, not on disk" behind the entries. */
+/** The pixels reserved for "in memory, not on disk" after the last entry. */
 export const DISK_STATUS_WIDTH = 160;
 
-/** x = 0 of the strip moves on every so many entries, so that coordinates stay small in a log of a million. */
-const REBASE = 1000;
-/** The bar before the first cell stands in this margin. */
+/** The strip's origin moves after this many entries, so that coordinates stay small even with a million entries. */
+const REBASE_INTERVAL = 1000;
+/** Leaves room for a commitIndex bar to the left of the first cell. */
 const MARGIN = CELL_GAP;
 
-/** The cells: a grid with one tab stop, on a strip that slides left when the logs grow beyond the room. */
+/** The grid of log entries. It has one tab stop, and slides left when the logs outgrow the available width. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
-  const { visible, ids, layout, row, header, left, room, leader = 0 } = props;
+  const { visible, ids, layout, row, header, left, room: availableWidth, leader = 0 } = props;
   const { window, first, last, folded, snapshots } = visible;
   const { columns, pitch, cell } = layout;
-  /** Cells of a row: the place of what is folded is one. */
-  const ahead = folded > 0 ? 1 : 0;
-  const cells = Math.max(0, last - first + 1) + ahead;
+  /** All folded entries together count as one cell at the start of the row. */
+  const prefixCells = folded > 0 ? 1 : 0;
+  const cells = Math.max(0, last - first + 1) + prefixCells;
   const view = useRef<HTMLDivElement>(null);
   const scrolling = useLogScroll(view, pitch, columns);
   const fast = useStore((state) => state.playing && state.speed > 1);
-  // The block of a snapshot keeps its place at the left, so the entries behind it step.
+  // A snapshot block stays fixed at the left, so the entries after it jump instead of sliding.
   const slides = !fast && snapshots.every((upTo) => upTo === 0);
-  const disk = useStore(selectShowsDiskStatus) && room - (last - first + 1 + folded) * pitch > DISK_STATUS_WIDTH;
+  const disk =
+    useStore(selectShowsDiskStatus) && availableWidth - (last - first + 1 + folded) * pitch > DISK_STATUS_WIDTH;
 
-  const choose = (at: RovingCell) => {
+  const selectCell = (at: RovingCell) => {
     const server = ids[at.row - 1];
     if (server === undefined) return;
-    const index = first + at.column - 1 - ahead;
-    const chosen = index < first ? undefined : entryAt(window, server, index);
-    actions.select(chosen ? { kind: 'entry', server, index, term: chosen.term } : { kind: 'server', server });
+    const index = first + at.column - 1 - prefixCells;
+    const entry = index < first ? undefined : entryAt(window, server, index);
+    actions.select(entry ? { kind: 'entry', server, index, term: entry.term } : { kind: 'server', server });
   };
   const { at, gridProps, cellProps } = useRovingGrid(
     ids.length + 1,
     () => cells + 1,
-    ({ key }, here) => {
+    ({ key }, current) => {
       if (key === 'Enter' || key === ' ') {
-        choose(here);
+        selectCell(current);
         return true;
       }
-      const end = endAfter(key, here, cells, visible, columns);
+      const end = lastIndexAfterKey(key, current, cells, visible, columns);
       if (end === null) return false;
       scrollLogsTo(end, columns);
-      return key === 'Home' ? { ...here, column: 1 } : key === 'End' ? { ...here, column: cells } : true;
+      return key === 'Home' ? { ...current, column: 1 } : key === 'End' ? { ...current, column: cells } : true;
     },
   );
 
-  const base = Math.floor(first / REBASE) * REBASE + 1;
-  // The column that slides out stays drawn while it slides, unless it slides under the others.
+  const base = Math.floor(first / REBASE_INTERVAL) * REBASE_INTERVAL + 1;
+  // Keep drawing the column that is sliding out of view, unless it would slide under the folded entries.
   const drawnFirst = folded > 0 ? first : Math.max(window.first, first - 1);
   const slide = { transform: `translateX(${MARGIN - (first - folded - base) * pitch}px)` };
   const shared = { visible, drawnFirst, base, layout, leader, disk, height: row, cell: props.cell ?? cellHeight(row) };
@@ -81,7 +82,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     <div
       ref={view}
       className={styles.view}
-      style={{ left: left - MARGIN, width: room + 2 * MARGIN } satisfies CSSProperties}
+      style={{ left: left - MARGIN, width: availableWidth + 2 * MARGIN } satisfies CSSProperties}
       {...scrolling}
     >
       <div
@@ -94,7 +95,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
         style={{ ...slide, ...size } as CSSProperties}
         onClick={(event: MouseEvent) => {
           const clicked = rovingCellOf(event.target);
-          if (clicked) choose(clicked);
+          if (clicked) selectCell(clicked);
         }}
       >
         <IndexRow {...{ visible, drawnFirst, base, cell, height: header, cellProps }} />
@@ -106,8 +107,10 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   );
 });
 
-/** The last column that is wanted after a key, null when the key does not scroll. */
-function endAfter(
+/**
+ * Returns the log index that should be in the last visible column after a key press, or null if the key doesn't scroll.
+ */
+function lastIndexAfterKey(
   key: string,
   at: RovingCell,
   cells: number,
@@ -125,5 +128,5 @@ function endAfter(
   return ends[key] ?? null;
 }
 
-/** Room for the underline below and a hair above. */
+/** Leaves room for the applied marker below the cell and a small gap above it. */
 const cellHeight = (row: number): number => Math.min(30, Math.round(row * (row < 30 ? 0.62 : 0.667)));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { legendItemsThatFit } from './LogLegend.tsx';
 
-test('in front of a class the legend holds no more than its two lines do', () => {
+test('drops the legend items that do not fit in the given width and number of lines', () => {
   const items = ['removed', 'committed', 'open', 'known', 'applied', 'noop'] as const;
   const type = { size: 14, between: 12, lines: 2 };
   expect(legendItemsThatFit(items, 490, type)).toEqual(items);

@@ -26,8 +26,8 @@ type Item =
   | 'copy'
   | 'register';
 
-/** Width of the little picture with the gap behind it, where it is not the usual one. */
-const SWATCH: Readonly<Partial<Record<Item, number>>> = {
+/** The width of a swatch plus the gap after it, for items that differ from the default. */
+const SWATCH_WIDTHS: Readonly<Partial<Record<Item, number>>> = {
   noop: 0,
 
   copy: 0,
@@ -36,39 +36,39 @@ const SWATCH: Readonly<Partial<Record<Item, number>>> = {
   applied: 22,
   removed: 28,
 };
-const USUAL_SWATCH = 24;
+const DEFAULT_SWATCH_WIDTH = 24;
 
-/** Sizes as the style sheet has them. */
-interface LegendType {
+/** The font size, the gap between items and the number of lines. These must match the style sheet. */
+interface LegendMetrics {
   readonly size: number;
   readonly between: number;
   readonly lines: number;
 }
-const DESKTOP_LEGEND: LegendType = { size: 12.5, between: 9, lines: 1 };
+const DESKTOP_LEGEND: LegendMetrics = { size: 12.5, between: 9, lines: 1 };
 
 const POINTERS = ['match', 'next'] as const;
 
 interface LegendProps {
   readonly visible: VisibleLogs;
   readonly ids: readonly number[];
-  /** The leader whose nextIndex and matchIndex are shown; 0 = none. */
+  /** The leader whose nextIndex and matchIndex are shown, or 0 for none. */
   readonly leader: number;
   readonly width: number;
   readonly height: number;
-  /** In front of a class its letters are larger, and it may have more lines of that width. */
-  readonly type?: LegendType;
+  /** The projector view uses a larger font, and may use more than one line. */
+  readonly type?: LegendMetrics;
 }
 
-/** What the cells mean, in one line at the foot. */
+/** The legend below the logs. It explains only the symbols that are currently visible. */
 export const LogLegend = memo(function LogLegend(props: LegendProps) {
-  const { ids, leader, width, height, type = DESKTOP_LEGEND } = props;
+  const { ids, leader, width, height, type: metrics = DESKTOP_LEGEND } = props;
   const showsVerdicts = useStore(selectShowsVerdicts);
-  const known = useStore(reaches(props, 'commitIndex'));
-  const applied = useStore(reaches(props, 'lastApplied'));
+  const hasCommitIndex = useStore(selectReachesVisible(props, 'commitIndex'));
+  const applied = useStore(selectReachesVisible(props, 'lastApplied'));
   const arriving = useStore((state) => ids.some((id) => findIncomingSnapshot(state, id) !== null));
-  const met = findLegendItems(props, showsVerdicts);
-  const others: Partial<Record<Item, boolean>> = { known, applied, arriving };
-  const drawn = ORDER.filter((item) => others[item] ?? met.has(item));
+  const termByItem = findLegendItems(props, showsVerdicts);
+  const markers: Partial<Record<Item, boolean>> = { known: hasCommitIndex, applied, arriving };
+  const drawn = ORDER.filter((item) => markers[item] ?? termByItem.has(item));
   return (
     <p className={styles.legend} style={{ height }}>
       {leader > 0
@@ -78,10 +78,10 @@ export const LogLegend = memo(function LogLegend(props: LegendProps) {
               {logsText.legend[pointer](leader)}
             </span>
           ))
-        : legendItemsThatFit(drawn, width, type).map((item) => (
+        : legendItemsThatFit(drawn, width, metrics).map((item) => (
             <span key={item}>
-              {SWATCH[item] !== 0 && (
-                <i data-item={item} data-term={termColorSlot(met.get(item) ?? 0)}>
+              {SWATCH_WIDTHS[item] !== 0 && (
+                <i data-item={item} data-term={termColorSlot(termByItem.get(item) ?? 0)}>
                   {item === 'removed' && <FaultGlyph kind="stop" size={11} />}
                   {item === 'snapshot' && <Hatching />}
                   {item === 'members' && <ConfigurationSwatch />}
@@ -101,50 +101,52 @@ const ConfigurationSwatch = () => (
   </svg>
 );
 
-/** The most telling first. */
+/** Most important first, because items that don't fit are dropped. */
 const ORDER: readonly Item[] = [
   ...(['copy', 'register', 'members', 'arriving', 'majority', 'removed', 'committed', 'open', 'known'] as const),
   ...(['snapshot', 'applied', 'noop', 'missing'] as const),
 ];
 
-/** Whether a server knows, or has applied, entries that are seen. */
-const reaches =
+/** Selects whether any server's commitIndex or lastApplied reaches the visible entries. */
+const selectReachesVisible =
   ({ ids, visible }: LegendProps, upTo: 'commitIndex' | 'lastApplied') =>
   ({ servers }: State): boolean =>
     ids.some((id) => (servers[id]?.[upTo] ?? 0) >= visible.first);
 
-/** What a reader meets among the seen cells, with the highest term that is drawn so. */
+/**
+ * Returns the legend items that appear in the visible cells, each with the highest term that is drawn in that style.
+ */
 function findLegendItems({ ids, visible }: LegendProps, showsVerdicts: boolean): ReadonlyMap<Item, number> {
   const { window, snapshots, first } = visible;
-  const met = new Map<Item, number>();
-  const meet = (item: Item, term: number) => met.set(item, Math.max(term, met.get(item) ?? 0));
+  const termByItem = new Map<Item, number>();
+  const addItem = (item: Item, term: number) => termByItem.set(item, Math.max(term, termByItem.get(item) ?? 0));
   for (const id of ids) {
     const snapshotIndex = snapshots[id] ?? 0;
     const block = snapshotIndex > 0 ? placeLogPrefix(visible, snapshotIndex, first) : null;
-    if (block && !snapshotBlockText(snapshotIndex, block.width, visible.size).whole) meet('snapshot', 0);
+    if (block && !snapshotBlockText(snapshotIndex, block.width, visible.size).whole) addItem('snapshot', 0);
     for (const { state, entry } of logRowCells(logOfServer(window, id, snapshotIndex), visible, showsVerdicts)) {
-      if (state !== 'covered') meet(state, entry?.term ?? 0);
-      if (entry?.command === '') meet('noop', entry.term);
-      if (entry?.command === 'register') meet('register', 0);
-      if (entry?.repeats !== undefined) meet('copy', 0);
-      if (entry?.kind === 'configuration') meet('members', 0);
+      if (state !== 'covered') addItem(state, entry?.term ?? 0);
+      if (entry?.command === '') addItem('noop', entry.term);
+      if (entry?.command === 'register') addItem('register', 0);
+      if (entry?.repeats !== undefined) addItem('copy', 0);
+      if (entry?.kind === 'configuration') addItem('members', 0);
     }
   }
-  return met;
+  return termByItem;
 }
 
-/** What does not fit is left out. */
+/** Returns the items that fit in the given width and number of lines, in order. */
 export function legendItemsThatFit(
   items: readonly Item[],
   width: number,
-  { size, between, lines }: LegendType,
+  { size, between: gap, lines }: LegendMetrics,
 ): readonly Item[] {
-  let [room, linesLeft] = [width + between, lines - 1];
+  let [widthLeft, linesLeft] = [width + gap, lines - 1];
   return items.filter((item) => {
-    const needed = headerTextWidth(logsText.legend[item], size) + (SWATCH[item] ?? USUAL_SWATCH) + between;
-    if (needed > room && linesLeft > 0) [room, linesLeft] = [width + between, linesLeft - 1];
-    if (needed > room) return false;
-    room -= needed;
+    const needed = headerTextWidth(logsText.legend[item], size) + (SWATCH_WIDTHS[item] ?? DEFAULT_SWATCH_WIDTH) + gap;
+    if (needed > widthLeft && linesLeft > 0) [widthLeft, linesLeft] = [width + gap, linesLeft - 1];
+    if (needed > widthLeft) return false;
+    widthLeft -= needed;
     return true;
   });
 }

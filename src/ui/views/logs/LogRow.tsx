@@ -26,20 +26,20 @@ import { logsText } from './text.ts';
 interface LogRowProps {
   readonly visible: VisibleLogs;
   readonly id: number;
-  /** Place among the rows of the grid, and the column that has its tab stop (-1: another row has it). */
+  /** The row's position in the grid. `tabColumn` is the column with the tab stop, or -1 if another row has it. */
   readonly place: number;
   readonly tabColumn: number;
-  /** One less than `first` while a column slides out. */
+  /** The first index to draw. It is one less than `visible.first` while a column slides out of view. */
   readonly drawnFirst: number;
-  /** Index whose cell stands at x = 0 of the strip. */
+  /** The log index of the cell at x = 0 of the strip. */
   readonly base: number;
   readonly layout: LogColumns;
   readonly height: number;
-  /** Height of a cell. */
+  /** The height of a cell, in pixels. */
   readonly cell: number;
-  /** The leader whose nextIndex and matchIndex for this server are shown; 0 = nobody's. */
+  /** The leader whose nextIndex and matchIndex for this server are shown, or 0 for none. */
   readonly leader: number;
-  /** There is room behind the last entry to say whether the log is on disk. */
+  /** Whether to show the disk status after the last entry. */
   readonly disk: boolean;
 }
 
@@ -55,20 +55,20 @@ const selectDurability = (id: number) => (state: State) => {
 };
 const selectIsUnknown = (id: number) => (state: State) => state.viewAs > 0 && state.viewAs !== id;
 
-/** The log of one server: its entries, up to where it knows them committed, and which of them it has applied. */
+/** One server's log: its entries, its commitIndex and the entries that it has applied. */
 export const LogRow = memo(function LogRow(props: LogRowProps) {
   const { visible, id, place, tabColumn, drawnFirst, base, layout, height, leader } = props;
   const { window, first, last, folded, snapshots } = visible;
-  const known = useLogProgress(id, window);
-  const { commitIndex, lastApplied, status, danger } = known;
+  const progress = useLogProgress(id, window);
+  const { commitIndex, lastApplied, status, danger } = progress;
   const [matchIndex, nextIndex] = useStore(useShallow(selectReplication(leader, id)));
   const durable = useStore(selectDurability(id));
   const marks = useStore(markedEntries(id)).split(',');
-  const chosen = useStore((state) => (state.selection.kind === 'entry' ? state.selection : null));
+  const selectedEntry = useStore((state) => (state.selection.kind === 'entry' ? state.selection : null));
   const showsVerdicts = useStore(selectShowsVerdicts);
   const disk = props.disk && durable !== '';
   const { pitch, cell } = layout;
-  const hollow = status === 'down';
+  const isDown = status === 'down';
   const left = (index: number) => (index - base) * pitch;
   const snapshot = snapshots[id] ?? 0;
   const cells = logRowCells(logOfServer(window, id, snapshot), { first: drawnFirst, last }, showsVerdicts);
@@ -89,9 +89,9 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         tabIndex={tab(0)}
         style={{ left: left(first - folded) }}
       >
-        <RowName id={id} known={known} snapshot={snapshot} durable={disk ? durable : ''} />
+        <RowName id={id} known={progress} snapshot={snapshot} durable={disk ? durable : ''} />
       </span>
-      <LogPrefix {...{ id, visible, base, known, snapshot }} place={`${place}:1`} tabIndex={tab(1)} />
+      <LogPrefix {...{ id, visible, base, known: progress, snapshot }} place={`${place}:1`} tabIndex={tab(1)} />
       {cells.map(({ index, state, entry }) => {
         const column = index - first + (folded > 0 ? 2 : 1);
         const common = {
@@ -100,12 +100,14 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
           place: index < first ? '' : `${place}:${column}`,
           tabIndex: tab(column),
         };
-        const applied = index > lastApplied ? 'no' : hollow ? 'hollow' : 'yes';
+        const applied = index > lastApplied ? 'no' : isDown ? 'hollow' : 'yes';
         const look = {
           ...({ applied, lit: marks.includes(`hi ${index}`) } as const),
           selected:
             marks.includes(`pick ${index}`) ||
-            (index >= first && index === chosen?.index && entryAt(window, id, index)?.term === chosen.term),
+            (index >= first &&
+              index === selectedEntry?.index &&
+              entryAt(window, id, index)?.term === selectedEntry.term),
         };
         if (state === 'covered')
           return <CoveredCell key={index} {...common} {...look} name={logsText.compactedEntry(index, id, snapshot)} />;
@@ -136,7 +138,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
       {commitIndex >= first - 1 && commitIndex <= last && commitIndex > 0 && (
         <i
           className={styles.bar}
-          data-hollow={hollow || undefined}
+          data-hollow={isDown || undefined}
           data-danger={danger || undefined}
           style={{ left: left(commitIndex + 1) - CELL_GAP / 2 }}
         />
@@ -163,22 +165,22 @@ interface RowNameProps {
   readonly durable: string;
 }
 
-/** What is heard of a log before its entries. */
-function RowName({ id, known, snapshot, durable }: RowNameProps) {
+/** The row header for screen readers, which summarizes the server's log. */
+function RowName({ id, known: progress, snapshot, durable }: RowNameProps) {
   const arriving = useIncomingSnapshot(id);
   const members = useStore((state) =>
     selectHasMembershipChanged(state) ? configurationText(configurationKnownTo(state, id).configuration) : '',
   );
   const stored = useStore((state) => (selectShowsStateMachines(state) ? storedValueText(state, id) : ''));
-  const told = [
-    logsText.server(id, known.commitIndex, known.lastApplied, known.status),
+  const sentences = [
+    logsText.server(id, progress.commitIndex, progress.lastApplied, progress.status),
     members && logsText.usesConfiguration(members),
     stored && logsText.holds(stored),
     snapshot > 0 && logsText.inSnapshot(snapshot),
     arriving && logsText.arriving(arriving),
     durable && `${durable}.`,
   ];
-  return <span className="visually-hidden">{told.filter(Boolean).join(' ')}</span>;
+  return <span className="visually-hidden">{sentences.filter(Boolean).join(' ')}</span>;
 }
 
 const spokenContent = ({ kind, command, repeats, jointPhase }: LogEntryData): string =>
@@ -188,7 +190,7 @@ const spokenContent = ({ kind, command, repeats, jointPhase }: LogEntryData): st
       ? command
       : logsText.repeats(repeats);
 
-/** As much of a command as the columns have room for. */
+/** Returns the longest form of the entry's command that fits in a column. */
 function commandText(entry: LogEntryData, { termsOnly, whole }: LogColumns): string {
   if (termsOnly) return '';
   return whole && entry.command !== '' ? fullEntryText(entry) : shortEntryText(entry);

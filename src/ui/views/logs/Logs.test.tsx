@@ -12,7 +12,7 @@ const cell = (name: string | RegExp) => screen.queryByRole('gridcell', { name })
 const shownText = () => document.body.textContent;
 
 describe('the logs', () => {
-  test('say every cell as a sentence', () => {
+  test('give every cell a descriptive accessible name', () => {
     show();
     expect(cell('Entry 6 on S1, term 3, set x to 4, not committed.')).toBeVisible();
     expect(cell('Entry 5 on S3, term 3, set z to 7, committed, applied.')).toBeVisible();
@@ -20,7 +20,7 @@ describe('the logs', () => {
     expect(shownText()).toContain('Logs at 1.288 s');
   });
 
-  test('draw committed, open and missing apart', () => {
+  test('distinguish committed, uncommitted and missing entries', () => {
     show();
     expect(count('[data-state="committed"]')).toBe(24);
     expect(count('[data-state="open"]')).toBe(3);
@@ -34,39 +34,41 @@ describe('the logs', () => {
     expect(cell('Entry 6 on S1, term 3, set x to 4, on a majority, not committed.')).toBeVisible();
   });
 
-  test('explain in the legend what is drawn, in its colour, and nothing else', () => {
-    const explained = () =>
+  test('have a legend that lists only the visible symbols, in their term colors', () => {
+    const legendItems = () =>
       [...document.querySelectorAll<HTMLElement>('[data-item][data-term]')].map(({ dataset }) => [
         dataset['item'],
         dataset['term'],
       ]);
     show();
-    expect(explained()).toEqual([
+    expect(legendItems()).toEqual([
       ['committed', '3'],
       ['open', '3'],
       ['known', '0'],
       ['applied', '0'],
     ]);
-    // Nobody knows yet that anything is committed.
+    // Every commitIndex is still 0.
     show({
-      servers: sceneServers.map((one, id) => (id === 0 ? one : makeServer(id, { commitIndex: 0, lastApplied: 0 }))),
+      servers: sceneServers.map((server, id) =>
+        id === 0 ? server : makeServer(id, { commitIndex: 0, lastApplied: 0 }),
+      ),
     });
-    expect(explained()).toEqual([
+    expect(legendItems()).toEqual([
       ['committed', '3'],
       ['open', '3'],
       ['missing', '0'],
     ]);
   });
 
-  test('are one tab stop', () => {
+  test('have a single tab stop', () => {
     show();
     expect(count('[tabindex="0"]')).toBe(1);
   });
 
-  test('hollow out what a crash took', () => {
+  test('draw the commitIndex and applied markers of a crashed server as outlines', () => {
     show({
-      servers: sceneServers.map((one, id) =>
-        id === 5 ? makeServer(5, { status: 'down', lastApplied: 4, commitIndex: 4 }) : one,
+      servers: sceneServers.map((server, id) =>
+        id === 5 ? makeServer(5, { status: 'down', lastApplied: 4, commitIndex: 4 }) : server,
       ),
     });
     expect(count('[data-applied="hollow"]')).toBe(4);
@@ -74,21 +76,23 @@ describe('the logs', () => {
     expect(shownText()).toContain('a crash resets commitIndex, not the log');
   });
 
-  test('show a danger bar where a server takes an open entry for committed', () => {
+  test('flag a commitIndex that covers an uncommitted entry', () => {
     show();
     expect(count('[data-danger]')).toBe(0);
     show({
-      servers: sceneServers.map((one, id) => (id === 1 ? makeServer(1, { role: 'leader', commitIndex: 6 }) : one)),
+      servers: sceneServers.map((server, id) =>
+        id === 1 ? makeServer(1, { role: 'leader', commitIndex: 6 }) : server,
+      ),
     });
     expect(count('[data-danger]')).toBe(1);
   });
 
-  test('highlight a selected entry at every server that has it', () => {
+  test('highlight the selected entry on every server that has it', () => {
     show({ selection: { kind: 'entry', server: 1, index: 6, term: 3 } });
     expect(screen.getAllByRole('gridcell', { selected: true })).toHaveLength(2);
   });
 
-  test('tell of a selected leader where it stands with each follower', () => {
+  test('show the selected leader’s matchIndex and nextIndex', () => {
     show();
     expect(document.body.innerHTML).not.toContain('S1’s matchIndex');
     show({ selection: { kind: 'server', server: 1 } });
@@ -96,7 +100,7 @@ describe('the logs', () => {
     expect(shownText()).toContain('S1’s nextIndex');
   });
 
-  test('keep the end of a long log in view, with its index numbers and a way back', () => {
+  test('show the end of a long log, with its indexes and a button for earlier entries', () => {
     show({ logs: longLog(1234) });
     expect(screen.getByText('1234')).toBeVisible();
     expect(screen.getByRole('button', { name: 'Earlier entries' })).toBeVisible();
@@ -104,7 +108,7 @@ describe('the logs', () => {
     expect(screen.queryByText('1')).toBeNull();
   });
 
-  test('say that there is nothing yet', () => {
+  test('show a hint when there are no entries', () => {
     show({
       logs: {
         revision: 9,
@@ -119,15 +123,15 @@ describe('the logs', () => {
     expect(count('[data-state="missing"]')).toBe(20);
   });
 
-  test('mark an entry for removal where another one is committed, only there, and not while a question is open', () => {
-    const withRival = (committed: boolean, phase?: 'asking' | 'explaining') =>
+  test('mark an entry as overwritten only if a conflicting entry is committed and no lesson question is open', () => {
+    const showConflictingEntry = (committed: boolean, phase?: 'asking' | 'explaining') =>
       show({
         lesson: phase ? ({ lesson: { steps: [{}] }, position: { step: 0, phase }, draft: null } as never) : null,
-        servers: sceneServers.map((one, id) =>
+        servers: sceneServers.map((server, id) =>
           id === 4
             ? makeServer(4, { role: 'leader', currentTerm: 4 })
             : id === 0
-              ? one!
+              ? server!
               : makeServer(id, { lastIndex: 6 }),
         ),
         logs: {
@@ -139,50 +143,50 @@ describe('the logs', () => {
           rows: scene.logs.rows.map((row, id) => (id === 4 ? Int16Array.of(0, 1, 2, 3, 4, 7, -1) : row)),
         },
       });
-    // The leader of a higher term has another entry there: it may still lose it, and then this one may spread.
-    withRival(false);
+    // A newer leader's conflicting entry isn't committed yet, so S2's entry could still survive.
+    showConflictingEntry(false);
     expect(cell('Entry 6 on S2, term 3, set x to 4, not committed.')).toBeVisible();
-    withRival(true);
+    showConflictingEntry(true);
     expect(cell('Entry 6 on S2, term 3, set x to 4, not committed, will be overwritten.')).toBeVisible();
     expect(cell('Entry 6 on S4, term 4, set y to 1, committed.')).toBeVisible();
     expect(screen.getByText('will be overwritten')).toBeVisible();
-    withRival(true, 'asking');
+    showConflictingEntry(true, 'asking');
     expect(document.body.innerHTML).not.toContain('will be overwritten');
     expect(cell(/will be overwritten/)).toBeNull();
-    withRival(true, 'explaining');
+    showConflictingEntry(true, 'explaining');
     expect(cell('Entry 6 on S2, term 3, set x to 4, not committed, will be overwritten.')).toBeVisible();
   });
 });
 
-describe('a log that begins behind a snapshot', () => {
+describe('a log with a snapshot', () => {
   const leader = (sending: (typeof sceneServers)[number]['sending'] = []) =>
     makeServer(1, { role: 'leader', snapshotIndex: 4, lastIndex: 7, sending });
-  const showing = (...others: (typeof sceneServers)[number][]) =>
+  const showWithServers = (...others: (typeof sceneServers)[number][]) =>
     show({
-      servers: sceneServers.map((one, id) => [leader(), ...others].findLast((other) => other.id === id) ?? one),
+      servers: sceneServers.map((server, id) => [leader(), ...others].findLast((other) => other.id === id) ?? server),
     });
 
-  test('shows what it covers as one block with its range, and each entry has its name', () => {
-    showing();
+  test('draws the compacted entries as one labeled block, and names each entry for screen readers', () => {
+    showWithServers();
     expect(screen.getByText('snapshot 1–4')).toBeVisible();
     expect(shownText()).toContain('Entries 1 to 4, in a snapshot.');
     expect(cell('Entry 3 on S1, in a snapshot of entries 1 to 4.')).toBeVisible();
     expect(cell(/^S1 has no entry/)).toBeNull();
-    // The cells of the others stay in their columns.
+    // The other servers' cells stay in their columns.
     expect(count('[data-state="covered"]')).toBe(4);
     expect(count('[data-state="committed"]')).toBe(20);
   });
 
-  test('stays where it is: the entries behind it do not slide past', () => {
-    showing();
+  test('turns off the sliding animation', () => {
+    showWithServers();
     expect(count('[data-slide]')).toBe(0);
     show({ servers: sceneServers });
     expect(count('[data-slide]')).toBeGreaterThan(0);
   });
 
-  test('keeps its range in sight when the entries have scrolled away, and so do the others', () => {
+  test('still shows each log’s hidden range after the entries scroll out of view', () => {
     const snapshot = makeServer(1, { snapshotIndex: 49_000, lastIndex: 50_000 });
-    showing(
+    showWithServers(
       snapshot,
       makeServer(2, { lastIndex: 50_000 }),
       makeServer(3, { lastIndex: 99 }),
@@ -196,17 +200,17 @@ describe('a log that begins behind a snapshot', () => {
     expect(cell(/^Entry 50000 on S2/)).toBeVisible();
   });
 
-  test('says how much of it has arrived at a server that lacks it', () => {
+  test('shows how many chunks a lagging follower has received', () => {
     const sending = [{ to: 5, last: 4, part: 3, of: 4, size: 20 }];
     const lagging = { commitIndex: 0, lastApplied: 0, lastIndex: 0 };
-    showing(leader(sending), makeServer(5, { ...lagging, receiving: { last: 4, size: 40 } }));
+    showWithServers(leader(sending), makeServer(5, { ...lagging, receiving: { last: 4, size: 40 } }));
     expect(shownText()).toContain('A snapshot of entries 1 to 4 is arriving: 2 of 4 chunks received.');
     expect(count('[style*="width: 50%"]')).toBe(1);
     expect(screen.getByText('snapshot arriving')).toBeVisible();
-    // It has begun anew since, and then has it all before the leader hears so.
-    showing(leader(sending), makeServer(5, lagging));
+    // The follower loses its chunks and starts over. Then it installs the snapshot before the leader learns of that.
+    showWithServers(leader(sending), makeServer(5, lagging));
     expect(shownText()).toContain('0 of 4 chunks received');
-    showing(leader(sending), makeServer(5, { commitIndex: 4 }));
+    showWithServers(leader(sending), makeServer(5, { commitIndex: 4 }));
     expect(document.body.innerHTML).not.toContain('is arriving');
   });
 });
@@ -234,7 +238,7 @@ test.each([
   ['', 'no-op'],
 ])('%s is spoken as %s', (command, spoken) => expect(spokenCommand(command)).toBe(spoken));
 
-describe('beside other branches and clocks', () => {
+describe('the logs with branches, the manual clock or one server’s perspective', () => {
   const branch = (id: number) => ({
     id,
     name: '',
@@ -245,14 +249,14 @@ describe('beside other branches and clocks', () => {
     leader: null,
   });
 
-  test('the logs say which branch they are of, as soon as there are two', () => {
+  test('show the branch number only when there are several branches', () => {
     show({ branch: 1, branches: [branch(1)] });
     expect(document.body.innerHTML).not.toContain('branch 1');
     show({ branch: 2, branches: [branch(1), branch(2)] });
     expect(shownText()).toContain('branch 2');
   });
 
-  test('where writes wait for the reader, each log says whether it is on disk', () => {
+  test('show whether each log is on disk when disk writes wait for the user', () => {
     const logs = { ...scene.logs, last: 2, longest: 2 };
     const slow = { ...scene.network, dials: { ...scene.network.dials, diskLatency: 2000 } };
     const writing = makeServer(2, { lastIndex: 2, durable: { currentTerm: 3, votedFor: 1, lastIndex: 1, sameTo: 1 } });
@@ -260,7 +264,7 @@ describe('beside other branches and clocks', () => {
       logs,
       network: slow,
       manual: true,
-      servers: sceneServers.map((one, id) => (id === 2 ? writing : one)),
+      servers: sceneServers.map((server, id) => (id === 2 ? writing : server)),
     });
     expect(screen.getAllByText('in memory, not on disk')).toHaveLength(1);
     expect(screen.getAllByText('on disk')).toHaveLength(4);
@@ -268,7 +272,7 @@ describe('beside other branches and clocks', () => {
     expect(document.body.innerHTML).not.toContain('on disk');
   });
 
-  test('through the eyes of a leader the others are dim, and what it believes of them is marked', () => {
+  test('dim the other rows and show matchIndex when viewing as the leader', () => {
     show({ viewAs: 1 });
     expect(screen.getAllByRole('row').filter((row) => row.hasAttribute('data-unknown'))).toHaveLength(4);
     expect(shownText()).toContain('S1’s matchIndex');

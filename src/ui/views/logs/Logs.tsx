@@ -22,13 +22,16 @@ import { selectHasSnapshot, useVisibleLogs } from './use-visible-logs.ts';
 import { logsText } from './text.ts';
 import { LogTable, selectSideColumn, sideColumnWidth } from './LogTable.tsx';
 
-/** The leader whose nextIndex and matchIndex are asked for: the selected one, else, in Inspect, whoever leads; 0 = none. */
-const selectAskedLeader = (state: State): number => {
+/**
+ * Returns the leader whose nextIndex and matchIndex are shown, or 0 for none. That is the selected leader, or the
+ * current leader if the Inspect tab is open with nothing selected.
+ */
+const selectInspectedLeader = (state: State): number => {
   const { selection, servers, viewAs } = state;
-  // A leader knows what it thinks that the others hold.
+  // When viewing as one server, show these indexes only if that server is a leader.
   if (viewAs !== 0) return servers[viewAs]?.role === 'leader' ? viewAs : 0;
-  const chosen = selection.kind === 'server' ? servers[selection.server] : undefined;
-  if (chosen?.role === 'leader' && chosen.status !== 'down') return chosen.id;
+  const selectedServer = selection.kind === 'server' ? servers[selection.server] : undefined;
+  if (selectedServer?.role === 'leader' && selectedServer.status !== 'down') return selectedServer.id;
   const inspecting = state.panelTab === 'inspect' && state.panelOpen && selection.kind === 'none';
   return inspecting ? (leaderOf(state)?.id ?? 0) : 0;
 };
@@ -38,49 +41,49 @@ const BarLegend = lazyComponent(
   afterFirstPaint,
 );
 
-/** The side panel's width on the main screen, until it is measured. */
-const USUAL_WIDTH = 420;
+/** The width in pixels to assume until the element has been measured. */
+const DEFAULT_WIDTH = 420;
 const TERMS_ONLY_BELOW = 370;
 /** Width of the commitIndex and lastApplied columns. */
-const FACTS_WIDTH = 176;
-/** Rows of the logs where no timeline stands beside them: on a page of their own high enough for a finger. */
-const ALONE = {
+const INDEX_COLUMNS_WIDTH = 176;
+/** Row sizes for layouts without a timeline next to the logs. On their own page, the rows are tall enough to tap. */
+const STANDALONE_ROWS = {
   page: { row: 48, header: 30, axis: 34 },
   foot: { row: 25, header: 18, axis: 0 },
 };
 
 /**
- * The logs of all servers. In the dock they share the rows of the timeline beside them; on a phone, in a tablet's sheet and
- * on a low page no timeline is beside them, and they carry the servers' ids themselves.
+ * The logs of all servers. In the dock, their rows line up with the timeline next to them. Phones, tablet sheets and
+ * short windows have no timeline there, so the logs label their own rows.
  */
 export const Logs = memo(function Logs() {
   const screen = useScreen();
-  const alone = useLogsPlacement();
+  const standalone = useLogsPlacement();
   const shared = useServerRows(screen);
   const { size, logs: window } = useStoreFields('size', 'logs');
   const all = useMemo(() => range(1, size + 1), [size]);
-  const ids = alone ? all : shared.ids;
-  const { row, header, axis } = alone ? ALONE[alone] : shared.layout;
+  const ids = standalone ? all : shared.ids;
+  const { row, header, axis } = standalone ? STANDALONE_ROWS[standalone] : shared.layout;
 
   const element = useRef<HTMLElement>(null);
-  const width = useWidth(element, USUAL_WIDTH);
-  const broken = useStore((state) => state.violations.length > 0) && !alone;
-  const tight = !alone && width < TERMS_ONLY_BELOW;
-  const left = alone ? 88 : tight ? 14 : 24;
+  const width = useWidth(element, DEFAULT_WIDTH);
+  const hasViolation = useStore((state) => state.violations.length > 0) && !standalone;
+  const isNarrow = !standalone && width < TERMS_ONLY_BELOW;
+  const left = standalone ? 88 : isNarrow ? 14 : 24;
   const sideColumn = useStore(selectSideColumn);
   const column = sideColumnWidth(sideColumn);
-  const aside = column > 0 ? column + 12 : broken ? FACTS_WIDTH : alone ? 12 : 24;
-  const room = Math.max(60, width - left - aside);
+  const rightMargin = column > 0 ? column + 12 : hasViolation ? INDEX_COLUMNS_WIDTH : standalone ? 12 : 24;
+  const availableWidth = Math.max(60, width - left - rightMargin);
   const beside = useStore(selectShowsDiskStatus) ? DISK_STATUS_WIDTH + CELL_GAP + 1 : 0;
   const hasSnapshot = useStore(selectHasSnapshot);
   const layout = useMemo(
-    () => logColumns(room, window, tight, { beside, hasSnapshot }),
-    [room, window, tight, beside, hasSnapshot],
+    () => logColumns(availableWidth, window, isNarrow, { beside, hasSnapshot }),
+    [availableWidth, window, isNarrow, beside, hasSnapshot],
   );
   const visible = useVisibleLogs(window, layout);
 
-  const leader = useStore(selectAskedLeader);
-  const rowsHeight = (alone ? ids.length : shared.layout.visible) * row;
+  const leader = useStore(selectInspectedLeader);
+  const rowsHeight = (standalone ? ids.length : shared.layout.visible) * row;
   const height = header + rowsHeight + axis;
   const lines = range(1, Math.round(rowsHeight / row)).map((i) => header + i * row);
 
@@ -89,10 +92,10 @@ export const Logs = memo(function Logs() {
       ref={element}
       className={styles.logs}
       aria-label={logsText.logs}
-      data-alone={alone ?? undefined}
+      data-alone={standalone ?? undefined}
       data-picture="logs"
     >
-      <Head
+      <LogsHeader
         termsOnly={layout.termsOnly}
         columns={layout.columns}
         folded={visible.folded}
@@ -100,19 +103,21 @@ export const Logs = memo(function Logs() {
         longest={window.longest}
       />
       <LogTable
-        {...{ visible, ids, layout, row, header, left, room, leader, sideColumn }}
+        {...{ visible, ids, layout, row, header, left, room: availableWidth, leader, sideColumn }}
         className={styles.body}
         style={{ height }}
         backdrop={
           <svg className={styles.rules} width="100%" height={height} aria-hidden="true">
             {lines.map((y) => (
-              <line key={y} x1={alone ? 12 : 0} x2={Math.max(0, width - 20)} y1={y} y2={y} />
+              <line key={y} x1={standalone ? 12 : 0} x2={Math.max(0, width - 20)} y1={y} y2={y} />
             ))}
           </svg>
         }
-        renderHead={alone ? (id) => <RowHeader id={id} small={alone === 'foot'} letters={false} /> : undefined}
+        renderHead={
+          standalone ? (id) => <RowHeader id={id} small={standalone === 'foot'} letters={false} /> : undefined
+        }
       >
-        {broken && sideColumn === null && <Facts ids={ids} header={header} row={row} window={window} />}
+        {hasViolation && sideColumn === null && <IndexColumns ids={ids} header={header} row={row} window={window} />}
         {window.longest === 0 && size > 0 ? (
           <p className={styles.empty} style={{ top: header + rowsHeight / 2 - 15 }}>
             {logsText.empty}
@@ -121,7 +126,7 @@ export const Logs = memo(function Logs() {
           axis >= 20 && <LogLegend visible={visible} ids={ids} leader={leader} width={width - 18} height={axis} />
         )}
       </LogTable>
-      {!alone && shared.layout.clients > 0 && (
+      {!standalone && shared.layout.clients > 0 && (
         <div className={styles.bars}>
           <BarLegend />
         </div>
@@ -130,7 +135,7 @@ export const Logs = memo(function Logs() {
   );
 });
 
-interface HeadProps {
+interface LogsHeaderProps {
   readonly termsOnly: boolean;
   readonly columns: number;
   readonly folded: number;
@@ -150,8 +155,8 @@ const selectNote =
       : logsText[termsOnly ? 'whatIsNumber' : 'whatIsEntry'];
   };
 
-/** Which moment the logs show, and the way through logs that are longer than the room. */
-const Head = memo(function Head({ termsOnly, columns, folded, last, longest }: HeadProps) {
+/** The header: the current time, and either a note or the buttons that scroll through long logs. */
+const LogsHeader = memo(function LogsHeader({ termsOnly, columns, folded, last, longest }: LogsHeaderProps) {
   const note = useStore(selectNote(termsOnly));
   const page = Math.max(1, columns - folded - 1);
   return (
@@ -190,8 +195,13 @@ function Title() {
   return <h2>{useStore((state) => logsText.logsAt(formatClock(state.clock)))}</h2>;
 }
 
-/** While a property is broken: in figures, up to where each server knows entries committed and has applied them. */
-const Facts = memo(function Facts({ ids, header, row, window }: LogSideColumnProps & { readonly window: LogWindow }) {
+/** The commitIndex and lastApplied of each server as numbers. Shown after a safety violation. */
+const IndexColumns = memo(function IndexColumns({
+  ids,
+  header,
+  row,
+  window,
+}: LogSideColumnProps & { readonly window: LogWindow }) {
   return (
     <div className={styles.facts} aria-hidden="true">
       <div className={styles.factRow} data-head="" style={{ height: header }}>
@@ -199,13 +209,13 @@ const Facts = memo(function Facts({ ids, header, row, window }: LogSideColumnPro
         <span>{logsText.lastApplied}</span>
       </div>
       {ids.map((id) => (
-        <FactRow key={id} id={id} height={row} window={window} />
+        <IndexColumnsRow key={id} id={id} height={row} window={window} />
       ))}
     </div>
   );
 });
 
-function FactRow({ id, height, window }: { id: number; height: number; window: LogWindow }) {
+function IndexColumnsRow({ id, height, window }: { id: number; height: number; window: LogWindow }) {
   const { commitIndex, lastApplied, status, danger } = useLogProgress(id, window);
   const down = status === 'down';
   return (

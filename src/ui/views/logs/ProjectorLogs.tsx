@@ -11,45 +11,51 @@ import { logsText } from './text.ts';
 import { LogTable, selectSideColumn, sideColumnWidth } from './LogTable.tsx';
 import { ServerHead } from './ServerHead.tsx';
 
-/** What is drawn before the box has been measured. */
+/** The size to assume until the element has been measured. */
 const UNMEASURED = { width: 500, height: 314 };
-const HEADER = 26;
-/** All that is drawn is explained: in one line where that is long enough, else in two. */
-const legendOf = (width: number) => (width >= 560 ? { lines: 1, height: 28 } : { lines: 2, height: 46 });
-/** A server's outline and id before its cells, and what stays free behind them. */
-const HEAD = 82;
+const HEADER_HEIGHT = 26;
+/** Uses two lines in a narrow view, so that the legend can explain every visible symbol. */
+const legendSize = (width: number) => (width >= 560 ? { lines: 1, height: 28 } : { lines: 2, height: 46 });
+/** The width of the row labels, in pixels. */
+const ROW_LABEL_WIDTH = 82;
 const LEGEND = { size: 14, between: 12, inset: 14 };
-const BEHIND = 14;
+const RIGHT_MARGIN = 14;
 
 const renderHead = (id: number) => <ServerHead id={id} glyphSize={24} className={styles.head} />;
 
-/** The logs in front of a class: large enough for the last row. */
+/** The logs in the projector view, sized to be readable from the back of a classroom. */
 export const ProjectorLogs = memo(function ProjectorLogs() {
   const element = useRef<HTMLElement>(null);
   const { width, height } = useSize(element, UNMEASURED);
   const { size, logs: window } = useStoreFields('size', 'logs');
   const ids = useMemo(() => range(1, size + 1), [size]);
-  const legend = legendOf(width);
+  const legend = legendSize(width);
   const sideColumn = useStore(selectSideColumn);
-  const hasStores = sideColumn === 'stateMachine';
-  const room = Math.max(60, width - HEAD - BEHIND - sideColumnWidth(sideColumn));
+  const showsStateMachines = sideColumn === 'stateMachine';
+  const availableWidth = Math.max(60, width - ROW_LABEL_WIDTH - RIGHT_MARGIN - sideColumnWidth(sideColumn));
   const rows = useMemo(
-    () => fitCommandFont(room, window, projectorRows(height - HEADER - legend.height, size), hasStores),
-    [room, window, height, legend.height, size, hasStores],
+    () =>
+      fitCommandFont(
+        availableWidth,
+        window,
+        projectorRows(height - HEADER_HEIGHT - legend.height, size),
+        showsStateMachines,
+      ),
+    [availableWidth, window, height, legend.height, size, showsStateMachines],
   );
-  const layout = useMemo(() => projectorColumns(room, window, rows), [room, window, rows]);
+  const layout = useMemo(() => projectorColumns(availableWidth, window, rows), [availableWidth, window, rows]);
   const visible = useVisibleLogs(window, layout, rows.command);
-  const type = { '--term-size': `${rows.term}px`, '--command-size': `${rows.command}px` };
+  const fontSizes = { '--term-size': `${rows.term}px`, '--command-size': `${rows.command}px` };
   return (
     <section ref={element} className={styles.logs} aria-label={logsText.logs}>
       <LogTable
-        {...{ visible, ids, layout, room, sideColumn, renderHead }}
+        {...{ visible, ids, layout, room: availableWidth, sideColumn, renderHead }}
         className={styles.rows}
-        style={{ height: HEADER + size * rows.row + legend.height, ...type } as CSSProperties}
+        style={{ height: HEADER_HEIGHT + size * rows.row + legend.height, ...fontSizes } as CSSProperties}
         row={rows.row}
         cell={rows.cell}
-        header={HEADER}
-        left={HEAD}
+        header={HEADER_HEIGHT}
+        left={ROW_LABEL_WIDTH}
       >
         {window.longest === 0 ? (
           <p className={styles.empty}>{logsText.empty}</p>

@@ -8,30 +8,38 @@ import type { LogSideColumnProps } from './ConfigurationColumn.tsx';
 import styles from './Logs.module.css';
 import { logsText } from './text.ts';
 
-/** Pixels of the column. */
+/** In pixels. */
 export const STATE_MACHINE_COLUMN_WIDTH = 52;
 
-/** Stores matter where answers are checked. Members and a broken property have the first claim to the column. */
+/**
+ * Whether to show the state machine column. It matters only when client responses are checked, and the columns for
+ * configurations and safety violations take priority.
+ */
 export const selectShowsStateMachines = (state: State): boolean =>
   state.verdict.clients > 0 && state.violations.length === 0 && !selectHasMembershipChanged(state);
 
-/** That of the wrong answer, else the last one that was asked for by hand. */
+/** Returns the key to show: the key of a linearizability violation, or otherwise the last key in a manual command. */
 const selectKey = (state: State): string =>
   selectConflict(state)?.wrong.key ??
   String(state.run?.commands.findLast(({ args }) => 'key' in args)?.args['key'] ?? 'x');
 
-/** `x=1`; '' where it is not known. A frame has only the first keys of a large store. */
+/**
+ * Returns a server's value for the shown key, such as `x=1`, or '' if it is unknown. A frame contains only the first
+ * keys of a large store.
+ */
 export function storedValueText(state: State, id: number): string {
   const server = state.servers[id];
   if (!server || server.status === 'down' || (state.viewAs !== 0 && state.viewAs !== id)) return '';
-  // What a store holds may be what a lesson asks.
+  // The value could give away the answer to a lesson question.
   if (!selectShowsVerdicts(state)) return '';
   const key = selectKey(state);
   const pair = server.store.find(([name]) => name === key);
   return pair?.join('=') ?? (server.store.length === server.storeSize ? logsText.noValue(key) : '');
 }
 
-/** What each server would answer from its own store. The rows of the grid say it too. */
+/**
+ * Shows the value in each server's state machine. Screen readers get the same information from the grid's row headers.
+ */
 export const StateMachineColumn = memo(function StateMachineColumn({ ids, header, row }: LogSideColumnProps) {
   const texts = useStore(useShallow((state) => ids.map((id) => storedValueText(state, id))));
   return (

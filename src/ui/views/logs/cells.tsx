@@ -11,7 +11,7 @@ export interface GridCellProps {
   readonly tabIndex: number;
 }
 
-/** What a cell is to the grid, with an entry or without. */
+/** Returns the attributes that every grid cell has. */
 const gridCell = ({ name, left, width, place, tabIndex }: GridCellProps) => ({
   role: 'gridcell',
   className: styles.cell,
@@ -23,16 +23,16 @@ const gridCell = ({ name, left, width, place, tabIndex }: GridCellProps) => ({
 
 interface EntryCellProps extends GridCellProps {
   readonly term: number;
-  /** The command in its short form; '' = term only. */
+  /** The text of the command, or '' to show only the term. */
   readonly command: string;
   readonly isConfiguration: boolean;
   readonly height: number;
   readonly state: EntryState;
-  /** hollow: the server is down, the crash took it. */
+  /** 'hollow' means that the server applied the entry, but then lost its state machine in a crash. */
   readonly applied: 'no' | 'yes' | 'hollow';
-  /** By the reader, to look at it or as the answer to a question. */
+  /** Whether the user selected the entry, either to inspect it or to answer a question. */
   readonly selected: boolean;
-  /** A lesson points at it. */
+  /** Whether a lesson highlights the entry. */
   readonly lit: boolean;
 }
 
@@ -58,7 +58,9 @@ export const EntryCell = memo(function EntryCell(props: EntryCellProps) {
 
 interface CoveredProps extends GridCellProps, Partial<Pick<EntryCellProps, 'applied' | 'selected' | 'lit'>> {}
 
-/** What a snapshot covers, or what has scrolled out of sight: the block of all of it is drawn beneath. */
+/**
+ * A transparent cell for entries that are in a snapshot or scrolled out of view. `LogPrefix` draws the block under it.
+ */
 export const CoveredCell = memo(function CoveredCell(props: CoveredProps) {
   const { applied, selected = false, lit = false } = props;
   return (
@@ -74,7 +76,7 @@ export const CoveredCell = memo(function CoveredCell(props: CoveredProps) {
   );
 });
 
-/** Where the longest log has an entry and this one has none. */
+/** A placeholder for an index at which this log has no entry. */
 export const MissingCell = memo(function MissingCell(props: GridCellProps & { readonly height: number }) {
   return (
     <div {...gridCell(props)} data-state="missing">

@@ -10,23 +10,23 @@ import type { LogProgress } from './use-log-progress.ts';
 import type { VisibleLogs } from './use-visible-logs.ts';
 import { logsText } from './text.ts';
 
-/** Around the words hatching is left to be seen, so many sizes of their type. */
-const AROUND = 1.7;
+/** The width of hatching that must stay visible around the label, as a multiple of the font size. */
+const LABEL_PADDING = 1.7;
 
-/** What a block of this width says; `whole`: also that it is a snapshot. */
+/** Returns the label for a snapshot block of the given width. `whole` is true if the word "snapshot" fits too. */
 export function snapshotBlockText(last: number, width: number, size: number) {
-  const whole = textWidth(logsText.snapshot(last), size, true) <= width - AROUND * size;
+  const whole = textWidth(logsText.snapshot(last), size, true) <= width - LABEL_PADDING * size;
   return { text: whole ? logsText.snapshot(last) : formatUpTo(last), whole };
 }
 
-/** Fills the box that it lies in. */
+/** Fills its positioned parent with diagonal lines. */
 export const Hatching = () => (
   <svg className={styles.hatching}>
     <rect width="100%" height="100%" />
   </svg>
 );
 
-/** Of which log, and from which index on places are counted. */
+/** Identifies a log row. `base` is the log index at x = 0. */
 interface RowPosition {
   readonly id: number;
   readonly visible: VisibleLogs;
@@ -35,28 +35,28 @@ interface RowPosition {
 
 interface LogPrefixProps extends RowPosition, Pick<GridCellProps, 'place' | 'tabIndex'> {
   readonly known: LogProgress;
-  /** It covers the entries up to here; 0: there is none. */
+  /** The last index in the server's snapshot, or 0 if it has none. */
   readonly snapshot: number;
 }
 
-/** What a log begins with where that is not drawn entry by entry: a snapshot, and what has scrolled out of sight. */
-export function LogPrefix({ id, visible, base, known, snapshot, ...cell }: LogPrefixProps) {
+/** Draws the start of a log as one block, if it is in a snapshot or has scrolled out of view. */
+export function LogPrefix({ id, visible, base, known: progress, snapshot, ...cell }: LogPrefixProps) {
   const { first, folded } = visible;
-  const { lastIndex, lastApplied, status } = known;
+  const { lastIndex, lastApplied, status } = progress;
   const block = snapshot > 0 ? placeLogPrefix(visible, snapshot, base) : null;
   if (folded === 0)
     return block && <Block text={snapshotBlockText(snapshot, block.width, visible.size).text} {...block} />;
-  const before = Math.min(first - 1, lastIndex);
+  const lastHidden = Math.min(first - 1, lastIndex);
   const place = placeLogPrefix(visible, first - 1, base)!;
-  const isApplied = before > 0 && lastApplied >= before;
-  const name = before > 0 ? logsText.earlierEntries(before, id) : logsText.noEarlier(id);
+  const isApplied = lastHidden > 0 && lastApplied >= lastHidden;
+  const name = lastHidden > 0 ? logsText.earlierEntries(lastHidden, id) : logsText.noEarlier(id);
   return (
     <>
       {block ? (
         <Block text={snapshotBlockText(snapshot, block.width, visible.size).text} {...block} />
       ) : (
         <span className={styles.entries} style={place} aria-hidden="true">
-          {before > 0 && formatUpTo(before)}
+          {lastHidden > 0 && formatUpTo(lastHidden)}
         </span>
       )}
       <CoveredCell
@@ -75,7 +75,7 @@ interface BlockProps {
   readonly width: number;
 }
 
-/** The cells of its entries lie on it, and carry their names. */
+/** Hidden from screen readers, because the cells on top of the block have the accessible names. */
 const Block = ({ text, left, width }: BlockProps) => (
   <span className={styles.block} style={{ left, width }} aria-hidden="true">
     <span className={styles.sheet}>
@@ -88,7 +88,7 @@ const Block = ({ text, left, width }: BlockProps) => (
 export const useIncomingSnapshot = (id: number) =>
   useStore(useShallow((state: State) => findIncomingSnapshot(state, id)));
 
-/** How much of a snapshot has arrived, below the places that it will take. */
+/** A progress bar for an incoming snapshot, drawn below the entries that the snapshot covers. */
 export function IncomingSnapshotBar({ id, visible, base }: RowPosition) {
   const arriving = useIncomingSnapshot(id);
   const place = arriving && placeLogPrefix(visible, arriving.last, base);

@@ -10,10 +10,10 @@ const selectProgress = (id: number) => (state: State) => {
   return { commitIndex, lastApplied, lastIndex, status };
 };
 
-/** Up to where a server knows entries committed and has applied them; `danger`: some of them are not committed. */
+/** Returns a server's log indexes and status. `danger` is true if its commitIndex covers an uncommitted entry. */
 export function useLogProgress(id: number, window: LogWindow) {
-  const known = useStore(useShallow(selectProgress(id)));
-  const { commitIndex } = known;
+  const progress = useStore(useShallow(selectProgress(id)));
+  const { commitIndex } = progress;
   const danger = useMemo(() => hasUnsafeCommitIndex(window, id, commitIndex), [window, id, commitIndex]);
-  return { ...known, danger };
+  return { ...progress, danger };
 }

@@ -1,32 +1,34 @@
 import { type PointerEvent, useEffect, useRef, type RefObject, type MouseEvent } from 'react';
 import { actions, useStore } from '../../store/index.ts';
 
-/** Shows the columns so that `end` is the last; at the end of the longest log the view follows it again. */
+/**
+ * Scrolls so that index `end` is in the last column. At the end of the longest log, the view follows new entries again.
+ */
 export function scrollLogsTo(end: number, columns: number): void {
   const { longest } = useStore.getState().logs;
   const wanted = Math.max(Math.min(columns, longest), end);
   actions.setLogEnd(wanted >= longest ? 0 : wanted);
 }
 
-/** Wheel and drag through the columns of the logs. */
+/** Scrolls the logs horizontally with the wheel or by dragging. Returns the pointer handlers for the view. */
 export function useLogScroll(view: RefObject<HTMLElement | null>, pitch: number, columns: number) {
   const drag = useRef({ startX: 0, end: 0, active: false, moved: false });
 
   useEffect(() => {
     const element = view.current;
     if (!element) return;
-    let rest = 0;
-    // Not passive: a page must not go back because someone scrolled the logs to their start.
+    let remainder = 0;
+    // The listener isn't passive, so that it can stop a horizontal swipe from triggering the browser's Back.
     const onWheel = (event: WheelEvent) => {
       const { last, longest } = useStore.getState().logs;
       const delta = Math.abs(event.deltaX) > Math.abs(event.deltaY) ? event.deltaX : event.shiftKey ? event.deltaY : 0;
       if (delta === 0 || longest <= columns) return;
       event.preventDefault();
-      rest += delta;
-      const by = Math.trunc(rest / pitch);
-      if (by === 0) return;
-      rest -= by * pitch;
-      scrollLogsTo(last + by, columns);
+      remainder += delta;
+      const columnCount = Math.trunc(remainder / pitch);
+      if (columnCount === 0) return;
+      remainder -= columnCount * pitch;
+      scrollLogsTo(last + columnCount, columns);
     };
     element.addEventListener('wheel', onWheel, { passive: false });
     return () => element.removeEventListener('wheel', onWheel);
@@ -43,15 +45,15 @@ export function useLogScroll(view: RefObject<HTMLElement | null>, pitch: number,
     onPointerMove(event: PointerEvent) {
       const { startX, end, active, moved } = drag.current;
       if (!active) return;
-      const by = Math.round((event.clientX - startX) / pitch);
-      if (by === 0 && !moved) return;
+      const columnCount = Math.round((event.clientX - startX) / pitch);
+      if (columnCount === 0 && !moved) return;
       if (!moved) event.currentTarget.setPointerCapture(event.pointerId);
       drag.current.moved = true;
-      scrollLogsTo(end - by, columns);
+      scrollLogsTo(end - columnCount, columns);
     },
     onPointerUp: release,
     onPointerCancel: release,
-    /** The click that ends a drag chooses nothing. */
+    /** Stops the click at the end of a drag from selecting a cell. */
     onClickCapture(event: MouseEvent) {
       if (drag.current.moved) event.stopPropagation();
       drag.current.moved = false;

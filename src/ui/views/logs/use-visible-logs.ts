@@ -4,36 +4,36 @@ import { foldedColumns, type VisibleColumns } from '../../geometry/logs/snapshot
 import type { LogColumnLayout } from '../../geometry/logs/cells.ts';
 import { type LogWindow, type State, useStore } from '../../store/index.ts';
 
-/** What is seen of all logs. */
+/** The part of the logs that is on the screen. */
 export interface VisibleLogs extends VisibleColumns {
   readonly window: LogWindow;
-  /** By server id: up to which entry its log lies in a snapshot; 0 for none. */
+  /** The last index in each server's snapshot, indexed by server id. 0 means no snapshot. */
   readonly snapshots: readonly number[];
-  /** Of the type of commands and ranges, in pixels. */
+  /** The font size of commands and index ranges, in pixels. */
   readonly size: number;
 }
 
-/** Whether a log begins behind a snapshot. */
+/** Whether any server has a snapshot. */
 export const selectHasSnapshot = ({ servers }: State): boolean =>
   servers.some((server) => server && server.snapshotIndex > 0);
 
-const USUAL_SIZE = 13;
-/** The range of a snapshot needs so much room, in sizes of its type. */
-const READABLE = 6.8;
+const DEFAULT_FONT_SIZE = 13;
+/** The width that a snapshot's index range needs, as a multiple of the font size. */
+const SNAPSHOT_LABEL_WIDTH = 6.8;
 
 const selectSnapshots = ({ servers }: State): readonly number[] =>
   Array.from(servers, (server) => server?.snapshotIndex ?? 0);
 
-/** `readable`: pixels that the range of a snapshot needs. */
+/** `minSnapshotWidth` is the width in pixels that a snapshot's index range needs. */
 export function useVisibleLogs(
   window: LogWindow,
   layout: LogColumnLayout,
-  size = USUAL_SIZE,
-  readable = READABLE * size,
+  size = DEFAULT_FONT_SIZE,
+  minSnapshotWidth = SNAPSHOT_LABEL_WIDTH * size,
 ): VisibleLogs {
   const snapshots = useStore(useShallow(selectSnapshots));
   return useMemo(
-    () => ({ window, snapshots, size, ...foldedColumns(window, layout, snapshots, readable) }),
-    [window, layout, snapshots, size, readable],
+    () => ({ window, snapshots, size, ...foldedColumns(window, layout, snapshots, minSnapshotWidth) }),
+    [window, layout, snapshots, size, minSnapshotWidth],
   );
 }

@@ -2,7 +2,7 @@ import { NarrationText } from '../../components/text/NarrationText.tsx';
 import { sentenceOf } from '../../../narration/index.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
 
-/** What happened, and why. It loads with the first key event, since the words of all events come along. */
+/** Describes an event and its reason. Loaded lazily, because it imports the narration of every event. */
 export function LatestEvent({ row }: { readonly row: EventRow }) {
   const { headline, reason } = sentenceOf(row);
   return (

@@ -14,33 +14,33 @@ import { ScenarioSheet } from '../scenario/ScenarioStrip.tsx';
 
 const LatestEvent = lazyComponent(async () => (await import('./LatestEvent.tsx')).LatestEvent);
 
-const LATEST = {};
+const NO_ARGUMENTS = {};
 const openWhy = () => actions.openPanel('why');
 
-/** What is selected and what can be done with it; with nothing selected, what happened last and why. */
+/** Shows the selection and its actions. If nothing is selected, shows the latest key event instead. */
 export function SelectionSheet() {
-  const nothing = useStore((state) => state.selection.kind === 'none');
-  const isBroken = useStore(selectHasViolation);
+  const isSelectionEmpty = useStore((state) => state.selection.kind === 'none');
+  const hasViolation = useStore(selectHasViolation);
   const scenario = useStore((state) => state.scenario !== null);
   return (
     <section aria-label={phoneText.sheet} className={styles.sheet} tabIndex={0}>
-      {nothing ? (
+      {isSelectionEmpty ? (
         <>
           {scenario && <ScenarioSheet />}
-          {isBroken && (
+          {hasViolation && (
             <Button look="primary" className={styles.showMe} onClick={showFirstViolation}>
               {phoneText.showMe}
             </Button>
           )}
-          <Latest>
-            {/* A scenario has them with its own words. */}
+          <LatestEventAndActions>
+            {/* `ScenarioSheet` already includes these chips. */}
             {!scenario && (
               <>
                 <DisabledRuleChip />
                 <OptionsChip />
               </>
             )}
-          </Latest>
+          </LatestEventAndActions>
         </>
       ) : (
         <>
@@ -54,17 +54,20 @@ export function SelectionSheet() {
   );
 }
 
-function Latest({ children }: { readonly children: ReactNode }) {
-  const row = useWorkerQuery(actions.fetchLatestKeyEvent, LATEST);
-  // Its card lies on the stage, where there is no room for one more button.
-  const changes = useStore(({ tool }) => tool === 'members');
+function LatestEventAndActions({ children }: { readonly children: ReactNode }) {
+  const row = useWorkerQuery(actions.fetchLatestKeyEvent, NO_ARGUMENTS);
+  // The membership tool is toggled here, because the cluster view has no room for another button on a phone.
+  const isMembershipTool = useStore(({ tool }) => tool === 'members');
   return (
     <>
       <div className={styles.latest}>{row ? <LatestEvent row={row} /> : <h2>{phoneText.nothingYet}</h2>}</div>
       <div className={styles.acts}>
         <Button onClick={() => actions.openDialog('write')}>{phoneText.write}</Button>
         <Button onClick={() => actions.openDialog('read')}>{phoneText.read}</Button>
-        <Button aria-pressed={changes} onClick={() => actions.setTool(changes ? 'select' : 'members')}>
+        <Button
+          aria-pressed={isMembershipTool}
+          onClick={() => actions.setTool(isMembershipTool ? 'select' : 'members')}
+        >
           {phoneText.members}
         </Button>
         {row && <Button onClick={openWhy}>{phoneText.why}</Button>}

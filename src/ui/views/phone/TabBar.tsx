@@ -6,7 +6,7 @@ import { phoneText } from './text.ts';
 type View = State['phoneView'];
 const VIEWS = Object.keys(phoneText.tabs) as View[];
 
-/** Which view fills the phone. */
+/** The tabs that switch between the full-screen views on a phone. */
 export function TabBar() {
   const { phoneView } = useStoreFields('phoneView');
   return (
@@ -20,7 +20,7 @@ export function TabBar() {
   );
 }
 
-/** Events and More are pages of the side panel. */
+/** The Events and More views both show the side panel, so they also select one of its tabs. */
 function open(view: View): void {
   actions.setPhoneView(view);
   if (view === 'events') actions.setPanelTab('events');

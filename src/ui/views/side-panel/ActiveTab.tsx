@@ -17,8 +17,8 @@ const PANELS = {
   notes: NotesTab,
 } as const;
 
-/** What the chosen tab shows. */
+/** Renders the contents of the selected tab. */
 export function ActiveTab({ tab }: { readonly tab: PanelTab }) {
-  const Chosen = PANELS[tab];
-  return <Chosen />;
+  const Panel = PANELS[tab];
+  return <Panel />;
 }

@@ -8,24 +8,24 @@ const MAX_WIDTH = 560;
 const STEP = 20;
 
 /**
- * The left edge of the side panel: drag it, or focus it and use the arrows. The width is the reader's choice on this
- * device, never part of a run or a link.
+ * The left edge of the side panel, which can be dragged or moved with the arrow keys. The width is a preference on this
+ * device, and is never part of a run or a link.
  */
 export function ResizeHandle() {
   const handle = useRef<HTMLDivElement>(null);
   const [width, setWidth] = useState(MIN_WIDTH);
   const panel = () => handle.current!.parentElement!;
 
-  const set = (px: number) => {
+  const resize = (px: number) => {
     applyWidth(px);
     savePreference('panelWidth', String(clamp(px)));
   };
 
   useEffect(() => {
-    // Without a choice the layout decides.
+    // If no width is stored, the layout's default applies.
     const stored = Number(readPreference('panelWidth') ?? Number.NaN);
     if (Number.isFinite(stored)) applyWidth(stored);
-    // It may still report when the panel has just gone.
+    // Keep a reference, because the observer can still fire just after the panel unmounts.
     const measured = panel();
     const observer = new ResizeObserver(() => setWidth(measured.offsetWidth));
     observer.observe(measured);
@@ -43,11 +43,11 @@ export function ResizeHandle() {
     if (target === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    set(target);
+    resize(target);
   };
   const onPointerMove = (event: PointerEvent<HTMLElement>) => {
     if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
-    set(panel().getBoundingClientRect().right - event.clientX);
+    resize(panel().getBoundingClientRect().right - event.clientX);
   };
   return (
     <div
@@ -70,7 +70,7 @@ export function ResizeHandle() {
 
 const clamp = (px: number): number => Math.round(Math.min(MAX_WIDTH, Math.max(MIN_WIDTH, px)));
 
-/** The frame reads the property: panel and logs share one left edge. */
+/** Sets a CSS variable that the page layout reads, so that the panel and the logs share a left edge. */
 function applyWidth(px: number): void {
   document.documentElement.style.setProperty('--panel-width', `${clamp(px)}px`);
 }

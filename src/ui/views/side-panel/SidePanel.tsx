@@ -23,25 +23,28 @@ const labels = {
 } as const;
 
 const TABS = (Object.keys(labels.tabs) as PanelTab[]).map((id) => ({ id, label: labels.tabs[id] }));
-/** After the first picture, in which there is nothing to explain yet. */
+/** Loaded after the first paint, when there are no events to explain yet. */
 export const DeferredActiveTab = lazyComponent(
   async () => (await import('./ActiveTab.tsx')).ActiveTab,
   afterFirstPaint,
 );
 
-const PREFIX = 'panel';
-/** Pixels of a letter of the clocks in front of the lines: from 100 s on they are longer. */
-const LETTER = 7.9;
-const SHORTEST = 46;
+const ID_PREFIX = 'panel';
+/** The width of one character of a timestamp, in pixels. The timestamp column grows as the run gets longer. */
+const CLOCK_CHAR_WIDTH = 7.9;
+const MIN_CLOCK_WIDTH = 46;
 
 export function SidePanel() {
   const tab = useStore((state) => state.panelTab);
-  const clock = Math.max(SHORTEST, Math.ceil(useStore((state) => formatClock(state.end.now).length) * LETTER));
+  const clockWidth = Math.max(
+    MIN_CLOCK_WIDTH,
+    Math.ceil(useStore((state) => formatClock(state.end.now).length) * CLOCK_CHAR_WIDTH),
+  );
   return (
-    <aside className={styles.panel} aria-label={labels.panel} style={{ '--clock': `${clock}px` } as CSSProperties}>
+    <aside className={styles.panel} aria-label={labels.panel} style={{ '--clock': `${clockWidth}px` } as CSSProperties}>
       <ResizeHandle />
-      <Tabs label={labels.panel} prefix={PREFIX} tabs={TABS} value={tab} onChange={actions.setPanelTab} />
-      <div {...tabPanelProps(PREFIX, tab)} className={styles.panel} data-tab={tab}>
+      <Tabs label={labels.panel} prefix={ID_PREFIX} tabs={TABS} value={tab} onChange={actions.setPanelTab} />
+      <div {...tabPanelProps(ID_PREFIX, tab)} className={styles.panel} data-tab={tab}>
         <h2 className="visually-hidden">{labels.tabs[tab]}</h2>
         <DeferredActiveTab tab={tab} />
       </div>

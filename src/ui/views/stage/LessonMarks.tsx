@@ -8,42 +8,50 @@ import type { StageAnimator } from './layout/animator.ts';
 import type { StageContent } from './Scene.tsx';
 import styles from './Stage.module.css';
 
-/** A halo around what a lesson points at, a ring around what is picked. */
-type Look = 'halo' | 'pick';
+/** A halo marks what a lesson highlights, and a ring marks the student's chosen answer. */
+type MarkKind = 'halo' | 'pick';
 
-/** Marks of a lesson, under the servers and messages of the stage. */
+/** Draws a lesson's highlights under the servers and messages. */
 export function LessonMarks({ arrangement, messages, movers }: StageContent) {
   const highlights = useStore(selectHighlights);
   const pick = useStore(selectPickedAnswer);
   const { positions, ring, wide } = arrangement;
-  const around = (look: Look, id: number) => {
+  const serverMark = (look: MarkKind, id: number) => {
     const { x, y } = positions[id] ?? ring.centre;
-    // Outside the plate that keeps the lines off a token.
-    const reach = timerRingRadius(wide.includes(id)) + (look === 'halo' ? 0.52 : 0.32);
-    return <circle key={`${look} ${id}`} className={styles[look]} cx={x} cy={y} r={ring.radius * reach} />;
+    // Large enough to clear the background circle that hides the links near a server.
+    const scale = timerRingRadius(wide.includes(id)) + (look === 'halo' ? 0.52 : 0.32);
+    return <circle key={`${look} ${id}`} className={styles[look]} cx={x} cy={y} r={ring.radius * scale} />;
   };
-  const behind = (look: Look, ref: AnswerMessageRef) => {
+  const messageMark = (look: MarkKind, ref: AnswerMessageRef) => {
     const id = findMessage(messages, ref)?.id;
-    return id !== undefined && <Flying key={`${look} ${id}`} id={id} look={look} movers={movers} />;
+    return id !== undefined && <MovingMark key={`${look} ${id}`} id={id} look={look} movers={movers} />;
   };
   return (
     <svg className={styles.layer} aria-hidden="true">
-      {highlights.map((one) => one.kind === 'server' && around('halo', one.server))}
-      {pick?.kind === 'server' && pick.servers.map((id) => around('pick', id))}
-      {highlights.map((one) => one.kind === 'message' && behind('halo', one.message))}
-      {pick?.kind === 'message' && behind('pick', pick.message)}
+      {highlights.map((highlight) => highlight.kind === 'server' && serverMark('halo', highlight.server))}
+      {pick?.kind === 'server' && pick.servers.map((id) => serverMark('pick', id))}
+      {highlights.map((highlight) => highlight.kind === 'message' && messageMark('halo', highlight.message))}
+      {pick?.kind === 'message' && messageMark('pick', pick.message)}
     </svg>
   );
 }
 
-function Flying({ id, look, movers }: { readonly id: number; readonly look: Look; readonly movers: StageAnimator }) {
+function MovingMark({
+  id,
+  look,
+  movers,
+}: {
+  readonly id: number;
+  readonly look: MarkKind;
+  readonly movers: StageAnimator;
+}) {
   const circle = useRef<SVGCircleElement>(null);
   useLayoutEffect(
     () =>
       onAnimationFrame(() => {
         const place = movers.place(id);
-        const where = place ? `translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})` : 'scale(0)';
-        circle.current?.setAttribute('transform', where);
+        const transform = place ? `translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})` : 'scale(0)';
+        circle.current?.setAttribute('transform', transform);
         return useStore.getState().playing;
       }),
     [id, movers],

@@ -24,11 +24,11 @@ import type { StageCluster } from './servers/status-lines.ts';
 import { placeUnanswered, UnansweredRequests } from './servers/UnansweredRequests.tsx';
 import type { ServerPerspective } from './servers/use-server-perspective.ts';
 
-/** What the stage shows, as the picture and its buttons take it. */
+/** The props that the drawing and its interactive controls share. */
 export interface StageContent {
   readonly arrangement: Arrangement;
   readonly cluster: StageCluster;
-  /** As they are drawn, by server id. */
+  /** The role to draw for each server, indexed by id. It can lag behind the real role during playback. */
   readonly roles: readonly RoleName[];
   readonly messages: readonly MessageInFlight[];
   readonly selection: Selection;
@@ -37,37 +37,48 @@ export interface StageContent {
 }
 
 export interface SceneProps extends StageContent {
-  /** With those that lie in piles. */
+  /** All messages in flight, including those that are collapsed into piles. */
   readonly inFlight: readonly MessageInFlight[];
   readonly groups: readonly ServerGroup[];
   readonly blocked: readonly TimelineMessage[];
-  /** Requests that loyal servers do not answer. */
+  /** Vote requests that were ignored because of leader stickiness. */
   readonly unanswered: readonly TimelineMessage[];
   readonly snapshots: readonly SnapshotNote[];
   readonly flaws: readonly LinkFaultArrow[];
-  /** Messages with glyphs; above 20x they are lines. */
+  /** Whether messages have glyphs. At high speeds, they are drawn as plain lines. */
   readonly glyphs: boolean;
-  /** What the lasso or the cutting stroke holds just now. */
+  /** The servers inside the partition lasso. `crossed` has the links that the cutting stroke crosses. */
   readonly caught: readonly number[];
   readonly crossed: readonly LinkShape[];
 }
 
-/** The picture, in three layers: the network and the timers, the servers with their words, and what flies. */
+/** Draws the cluster in three SVG layers: links and timers, servers and labels, and messages. */
 export const Scene = memo(function Scene(props: SceneProps) {
-  const { arrangement: whole, cluster, roles, messages, inFlight, selection, glyphs, caught, crossed, movers } = props;
+  const {
+    arrangement: baseArrangement,
+    cluster,
+    roles,
+    messages,
+    inFlight,
+    selection,
+    glyphs,
+    caught,
+    crossed,
+    movers,
+  } = props;
   const { groups, blocked, unanswered, snapshots, flaws, eyes } = props;
   const { playing, hint, lesson, presenting } = useStoreFields('playing', 'hint', 'lesson', 'presenting');
-  const open = useMemo(() => placeUnanswered(unanswered, whole), [unanswered, whole]);
-  const { arrangement } = open;
+  const unansweredLayout = useMemo(() => placeUnanswered(unanswered, baseArrangement), [unanswered, baseArrangement]);
+  const { arrangement } = unansweredLayout;
   const { ring, positions, wide, letters } = arrangement;
   const hulls = useMemo(() => groupOutlinesOf(groups, arrangement), [groups, arrangement]);
   const servers = cluster.servers.slice(1);
-  const hinted = hint === 'crashLeader' && glyphs && lesson === null && !presenting;
-  const led = hinted ? servers.find(({ role, status }) => role === 'leader' && status === 'up') : undefined;
+  const showsHint = hint === 'crashLeader' && glyphs && lesson === null && !presenting;
+  const hintedLeader = showsHint ? servers.find(({ role, status }) => role === 'leader' && status === 'up') : undefined;
   const heard = useQuorumResponses(cluster, playing);
   const { viewAs, elsewhere } = eyes;
   const unknown = (id: number) => viewAs !== 0 && viewAs !== id;
-  const placeOf = (server: ServerState) => ({
+  const tokenProps = (server: ServerState) => ({
     id: server.id,
     ...positions[server.id]!,
     radius: ring.radius,
@@ -94,14 +105,14 @@ export const Scene = memo(function Scene(props: SceneProps) {
           />
           <LinkFaults flaws={flaws} />
           <BlockedMessages blocked={blocked} arrangement={arrangement} />
-          <UnansweredRequests notes={open.notes} said={open.said} />
+          <UnansweredRequests notes={unansweredLayout.notes} said={unansweredLayout.said} />
           <PendingRequestLines arrangement={arrangement} />
         </g>
         {servers.map((server) => (
           <TokenBackdrop
             key={server.id}
-            {...placeOf(server)}
-            {...countedBy(server, heard[server.id], quorumAt(cluster, server.id))}
+            {...tokenProps(server)}
+            {...quorumRingCounts(server, heard[server.id], quorumAt(cluster, server.id))}
             term={server.currentTerm}
             inside={hulls.some((hull) => hull.servers.includes(server.id))}
             ring={ringOf(server.id)}
@@ -111,7 +122,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
       </svg>
       <svg className={styles.layer} aria-hidden="true">
         {servers.map((server) => (
-          <ServerToken key={server.id} {...placeOf(server)} term={server.currentTerm} letter={letters[server.id]!} />
+          <ServerToken key={server.id} {...tokenProps(server)} term={server.currentTerm} letter={letters[server.id]!} />
         ))}
         {servers.map(
           ({ id, lease, status, currentTerm }) =>
@@ -127,8 +138,8 @@ export const Scene = memo(function Scene(props: SceneProps) {
           eyes={eyes}
           heard={heard}
           snapshots={snapshots}
-          unanswered={open.notes}
-          hinted={led?.id ?? 0}
+          unanswered={unansweredLayout.notes}
+          hinted={hintedLeader?.id ?? 0}
         />
         <SnapshotTransfers snapshots={snapshots} cluster={cluster} viewAs={viewAs} />
         <DisjointMajorityLabels groups={groups} hulls={hulls} arrangement={arrangement} />
@@ -144,27 +155,29 @@ export const Scene = memo(function Scene(props: SceneProps) {
           glyphs={glyphs}
           movers={movers}
         />
-        {/* Above what flies: the line of one strikes out no other's name. */}
+        {/* Clients are drawn above the messages, so that a message's line never crosses a client's name. */}
         <Clients
           arrangement={arrangement}
           selected={selection.kind === 'client' ? selection.client : 0}
           unknown={viewAs !== 0}
         />
-        {led && <LeaderHint leader={led.id} arrangement={arrangement} />}
+        {hintedLeader && <LeaderHint leader={hintedLeader.id} arrangement={arrangement} />}
         <LostMessages arrangement={arrangement} messages={inFlight} glyphs={glyphs} />
       </svg>
     </>
   );
 });
 
-/** Around a leader that hands over without counting answers the ring is its timer alone. */
-function countedBy(
+/**
+ * Returns the counts for a leader's quorum ring. A leadership transfer without CheckQuorum gets a plain timer ring.
+ */
+function quorumRingCounts(
   { role, transferee }: ServerState,
   heard: number | undefined,
   { of, needed }: ReturnType<typeof quorumAt>,
 ) {
   if (role === 'leader' && heard !== undefined) return { heard, of, needed };
-  return transferee === undefined ? NOBODY_COUNTED : ONE_OF_ONE;
+  return transferee === undefined ? NO_RING : TIMER_ONLY;
 }
-const NOBODY_COUNTED = { heard: 0, of: 1, needed: 1 };
-const ONE_OF_ONE = { heard: 1, of: 1, needed: 1 };
+const NO_RING = { heard: 0, of: 1, needed: 1 };
+const TIMER_ONLY = { heard: 1, of: 1, needed: 1 };

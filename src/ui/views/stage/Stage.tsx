@@ -41,7 +41,7 @@ import { useGestures } from './controls/use-gestures.ts';
 import { selectAnimatesRoles, selectStagePace, selectPausedTime, useVisibleMessages } from './network/use-messages.ts';
 import { stageText } from './text.ts';
 
-/** Fetched as soon as there is time, so that the tool has its card when it is taken. */
+/** Preloaded when the browser is idle, so that the card is ready when the user picks the Membership tool. */
 const MembershipCard = lazyComponent(
   async () => (await import('./membership/MembershipCard.tsx')).MembershipCard,
   afterFirstPaint,
@@ -55,45 +55,48 @@ const ContextMenu = lazyComponent(
   afterFirstPaint,
 );
 
-/** The stage on a desk of 1440 x 900: what is drawn before the box has been measured. */
+/** The size to assume until the element has been measured. It matches a 1440 x 900 window. */
 const UNMEASURED = { width: 1020, height: 520 };
 const selectPlanned = ({ members }: State) => plannedConfiguration(members);
 const NO_GROUPS: readonly never[] = [];
-const NOBODY_MOVED: ReadonlyMap<number, Point> = new Map();
-/** Wall milliseconds for which a refusal is told. */
+const NO_MOVED_SERVERS: ReadonlyMap<number, Point> = new Map();
+/** How long an error message is shown, in real milliseconds. */
 const NOTICE_DURATION = 6000;
-/** From so many servers on, messages are drawn for the selection only. */
-const BIG = 26;
+/** With this many servers or more, only the selected server's messages are drawn. */
+const LARGE_CLUSTER = 26;
 
-/** From 10 servers on only those have words of which there is something to say. */
+/**
+ * Returns the servers that get a label in a cluster of 10 or more: the selected one, and any that isn't a plain
+ * follower.
+ */
 const selectLabelled = ({ servers, size, selection }: State): readonly number[] =>
   servers.slice(1).flatMap(({ id, role, status, standing, clockRate }) => {
-    const isApart = standing === 'learner' || standing === 'none';
-    const tells =
+    const isNonVoter = standing === 'learner' || standing === 'none';
+    const isNotable =
       role !== 'follower' ||
       status !== 'up' ||
-      isApart ||
+      isNonVoter ||
       clockRate !== undefined ||
       isSelected({ kind: 'server', server: id }, selection);
-    return size >= 10 && tells ? [id] : [];
+    return size >= 10 && isNotable ? [id] : [];
   });
 
-/** The stage, and above it what the scenario that runs has to say: its place is kept, and it covers nothing. */
+/** The cluster view, below the scenario's narration strip if there is one. */
 export function StageWithScenario() {
-  const told = useStore(selectHasNarratedScenario);
+  const hasNarration = useStore(selectHasNarratedScenario);
   return (
     <div className={styles.whole}>
-      {told && <ScenarioStrip />}
+      {hasNarration && <ScenarioStrip />}
       <Stage />
     </div>
   );
 }
 
-/** The cluster: who is what, who talks to whom, what is broken; and the place where one breaks it. */
+/** The cluster view: servers, links, messages and clients, with the tools for injecting faults. */
 export function Stage() {
   const root = useRef<HTMLElement>(null);
   const { width, height } = useSize(root, UNMEASURED);
-  const situation = useStoreFields('servers', 'size', 'members', 'network', 'logs', 'unsafe');
+  const clusterState = useStoreFields('servers', 'size', 'members', 'network', 'logs', 'unsafe');
   const { selection, tool, playing, presenting, embedded } = useStoreFields(
     'selection',
     'tool',
@@ -101,10 +104,10 @@ export function Stage() {
     'presenting',
     'embedded',
   );
-  const groups = useServerGroups(situation);
-  const cluster = useMemo(() => clusterForLabels(situation, groups), [situation, groups]);
+  const groups = useServerGroups(clusterState);
+  const cluster = useMemo(() => clusterForLabels(clusterState, groups), [clusterState, groups]);
   const labelled = useStore(useShallow(selectLabelled));
-  const rest = useStore(selectPausedTime);
+  const pausedTime = useStore(selectPausedTime);
   const pace = useStore(selectStagePace);
   const flying = useVisibleMessages(pace);
   const blocked = useBlockedMessages();
@@ -113,20 +116,20 @@ export function Stage() {
   const [movers] = useState(createStageAnimator);
   useManualTimers(movers);
   const { servers, size, network } = cluster;
-  const [moved, setMoved] = useState({ size, places: NOBODY_MOVED });
+  const [moved, setMoved] = useState({ size, places: NO_MOVED_SERVERS });
   const [menu, setMenu] = useState<{ thing: StageTarget; at: Point; chosen?: StageAction | undefined } | null>(null);
-  const [said, setSaid] = useState({ sentence: '', tool });
-  // With another tool in hand it would puzzle.
-  const refusal = said.tool === tool ? said.sentence : '';
-  const say = (sentence: string) => setSaid({ sentence, tool });
+  const [notice, setNotice] = useState({ sentence: '', tool });
+  // Hide the error after a change of tool, because it would be confusing there.
+  const error = notice.tool === tool ? notice.sentence : '';
+  const say = (sentence: string) => setNotice({ sentence, tool });
 
   const { cuts, sides } = network;
   const [wanted, setWanted] = useState<PlannedConfiguration | null>(null);
-  const changes = tool === 'members';
+  const isMembershipTool = tool === 'members';
 
-  const places = moved.size === size ? moved.places : NOBODY_MOVED;
+  const places = moved.size === size ? moved.places : NO_MOVED_SERVERS;
   const chips = Number(cluster.unsafe.length > 0) + Number(useStore(selectUsesExtensions));
-  // A client's first message may be seen a little before the state tells of it.
+  // A client's first message can arrive in an animation frame before the store knows about the client.
   const clients = Math.max(useStore(selectStageClients), ...flying.map(({ client = 0 }) => client));
   const numbered = useStore(selectClientsAreNumbered);
   const arranged = useMemo(
@@ -152,49 +155,49 @@ export function Stage() {
     [width, height, size, cuts, sides, places, groups, labelled, chips, clients, numbered, presenting, embedded, tool],
   );
   const inFlight = useMemo(() => {
-    if (size < BIG) return flying;
+    if (size < LARGE_CLUSTER) return flying;
     const chosen = selection.kind === 'server' ? selection.server : 0;
     return flying.filter(
       ({ id, from, to }) => from === chosen || to === chosen || isSelected({ kind: 'message', message: id }, selection),
     );
   }, [flying, size, selection]);
   const roles = useThrottledRoles(servers, playing);
-  const { flaws, arrangement: flawed } = useLinkFaults(network, useTimerRingLayout(arranged, servers, roles));
-  const { snapshots, arrangement: noted } = useSnapshotNotes(flawed, cluster, selection);
-  const { messages, arrangement, piles, onOpen } = useMessagePiles(inFlight, noted, selection);
+  const { flaws, arrangement: withFaults } = useLinkFaults(network, useTimerRingLayout(arranged, servers, roles));
+  const { snapshots, arrangement: withSnapshots } = useSnapshotNotes(withFaults, cluster, selection);
+  const { messages, arrangement, piles, onOpen } = useMessagePiles(inFlight, withSnapshots, selection);
   const world: StageActionContext = { ...cluster, messages };
-  const [acts, setActs] = useState<Box | null>(null);
-  const withActs = useMemo(
-    () => (acts ? { ...arrangement, texts: [...arrangement.texts, acts] } : arrangement),
-    [arrangement, acts],
+  const [actionsBox, setActionsBox] = useState<Box | null>(null);
+  const withActions = useMemo(
+    () => (actionsBox ? { ...arrangement, texts: [...arrangement.texts, actionsBox] } : arrangement),
+    [arrangement, actionsBox],
   );
   const planned = useStore(selectPlanned);
-  const seen = useMemo(
+  const shownPerspective = useMemo(
     () => (wanted ? { ...eyes, elsewhere: plannedChangeLabels(planned, wanted, size) } : eyes),
     [eyes, planned, wanted, size],
   );
-  const picture = { arrangement, cluster, roles, messages, selection, eyes: seen, movers };
+  const content = { arrangement, cluster, roles, messages, selection, eyes: shownPerspective, movers };
 
   useEffect(() => {
-    if (said.sentence === '') return;
-    const timer = setTimeout(() => setSaid({ ...said, sentence: '' }), NOTICE_DURATION);
+    if (notice.sentence === '') return;
+    const timer = setTimeout(() => setNotice({ ...notice, sentence: '' }), NOTICE_DURATION);
     return () => clearTimeout(timer);
-  }, [said]);
+  }, [notice]);
 
-  // When the cluster stands there and nothing else is to do.
+  // Preload the menu and the membership card once the run is on the screen and the browser is idle.
   const started = useStore((state) => state.run !== null);
   useEffect(
     () => (started ? whenIdle(() => Promise.all([LazyMenu.preload(), MembershipCard.preload()])) : undefined),
     [started],
   );
   useEffect(() => onAnimationFrame(() => movers.write()), [movers]);
-  useEffect(wakeAnimationLoop, [playing, rest, servers, messages]);
+  useEffect(wakeAnimationLoop, [playing, pausedTime, servers, messages]);
 
   const gestures = useGestures({
-    ...picture,
+    ...content,
     onMove: (server, to) => setMoved({ size, places: new Map(places).set(server, to) }),
     onAct: (thing, at) => void runDefaultAction(thing, world, { at, arrangement, playing }).then(say),
-    onFit: () => setMoved({ size, places: NOBODY_MOVED }),
+    onFit: () => setMoved({ size, places: NO_MOVED_SERVERS }),
     onMenu: (thing, at) => setMenu({ thing, at }),
     onTurn: (server) => setWanted(toggleVoter(wanted ?? planned, server)),
     say,
@@ -206,9 +209,10 @@ export function Stage() {
   };
 
   const bare = arrangement.compact || presenting;
-  const how = stageText.how[tool];
-  const note = refusal || how || (size >= BIG && selection.kind !== 'server' ? stageText.selectionOnly : '');
-  const isBesideTools = how !== '' && !bare;
+  const instructions = stageText.how[tool];
+  const note =
+    error || instructions || (size >= LARGE_CLUSTER && selection.kind !== 'server' ? stageText.selectionOnly : '');
+  const isBesideTools = instructions !== '' && !bare;
   return (
     <section
       ref={root}
@@ -217,13 +221,13 @@ export function Stage() {
       className={styles.stage}
       data-tool={tool}
       data-morphs={useStore(selectAnimatesRoles)}
-      data-grows={useGrows(size) || undefined}
+      data-grows={useIsResizing(size) || undefined}
       {...gestures.handlers}
     >
-      {useStore((state) => state.lesson !== null) && <LessonMarks {...picture} />}
+      {useStore((state) => state.lesson !== null) && <LessonMarks {...content} />}
       <Scene
-        {...picture}
-        arrangement={withActs}
+        {...content}
+        arrangement={withActions}
         inFlight={inFlight}
         groups={eyes.viewAs === 0 ? groups : NO_GROUPS}
         blocked={blocked}
@@ -240,12 +244,12 @@ export function Stage() {
           <polyline className={styles.stroke} data-drawing={gestures.drawing} points={pointsOf(gestures.stroke)} />
         </svg>
       )}
-      <RunCaption note={isBesideTools ? '' : note} refuses={refusal !== ''} bare={bare} />
-      {/* What a side can do nobody inside can know. */}
+      <RunCaption note={isBesideTools ? '' : note} refuses={error !== ''} bare={bare} />
+      {/* A single server can't know about partitions, so hide these captions when viewing as one. */}
       {eyes.viewAs === 0 && <SideCaptions arrangement={arrangement} cluster={cluster} />}
       {eyes.viewAs === 0 && <GroupCaptions arrangement={arrangement} cluster={cluster} />}
       <KeyboardTargets
-        {...picture}
+        {...content}
         pace={pace}
         onMenu={openMenu}
         onEnter={(thing) =>
@@ -259,7 +263,7 @@ export function Stage() {
         flaws={flaws}
         onAsk={openMenu}
         say={say}
-        onPlace={setActs}
+        onPlace={setActionsBox}
       />
       <p className="visually-hidden">{stageText.inFlight(inFlight.length)}</p>
       <MessagePiles piles={piles} onOpen={onOpen} />
@@ -269,7 +273,7 @@ export function Stage() {
           <StageToolbar note={isBesideTools ? note : ''} />
         </div>
       )}
-      {changes && <MembershipCard wanted={wanted} onWant={setWanted} bare={bare} />}
+      {isMembershipTool && <MembershipCard wanted={wanted} onWant={setWanted} bare={bare} />}
       {menu && (
         <ContextMenu
           key={`${menu.at.x} ${menu.at.y}`}
@@ -285,14 +289,14 @@ export function Stage() {
   );
 }
 
-/** Wall milliseconds in which everybody makes room for who comes, or closes the gap. */
-const GROWS_FOR = 700;
+/** How long the servers animate to their new positions after the cluster size changes, in real milliseconds. */
+const RESIZE_DURATION = 700;
 
-/** The number of servers has just changed. */
-function useGrows(size: number): boolean {
+/** Whether the number of servers has just changed. */
+function useIsResizing(size: number): boolean {
   const [settled, setSettled] = useState(size);
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(size), settled === 0 ? 0 : GROWS_FOR);
+    const timer = setTimeout(() => setSettled(size), settled === 0 ? 0 : RESIZE_DURATION);
     return () => clearTimeout(timer);
   }, [size, settled]);
   return settled !== 0 && settled !== size;

@@ -13,18 +13,21 @@ import styles from './Stage.module.css';
 import { partitionSideLine } from './servers/status-lines.ts';
 import { stageText } from './text.ts';
 
-/** A scenario with steps to tell of is open: the strip above the stage says what runs. */
+/** Whether the open scenario has narrated steps, which are shown in a strip above the cluster view. */
 export const selectHasNarratedScenario = ({ scenario }: State): boolean =>
   scenario !== null && scenario.story.length > 0;
 
-/** The scenario or the shared run. Empty where the strip shows it, and in a lesson, where it could give an answer away. */
+/**
+ * Returns the run's title. It is '' if the narration strip already shows it, and in a lesson, where it could give away
+ * an answer.
+ */
 const selectTitle = (state: State): string =>
   selectHasNarratedScenario(state) || state.lesson !== null
     ? ''
     : state.scenario?.title || stageText.caption(state.size);
 
-/** What is special about the run now, its branch or its clock; else its size, with the seed of a fresh cluster. */
-const selectFacts = (state: State): string | null => {
+/** Returns the line below the title: the branch, the manual clock, or otherwise the cluster size or the seed. */
+const selectSubtitle = (state: State): string | null => {
   const { run, scenario, branch, branches, manual, size, members } = state;
   if (run === null) return null;
   const shown = branches.length > 1 ? branches.find(({ id }) => id === branch) : undefined;
@@ -37,18 +40,20 @@ const selectFacts = (state: State): string | null => {
 };
 
 interface RunCaptionProps {
-  /** How the chosen tool works, or why an act was refused: stands in the place of the facts. */
+  /** The current tool's instructions or an error message. It replaces the subtitle. */
   readonly note: string;
-  /** It is why an act was refused: it must catch the eye of who looks at the button. */
+  /** Whether `note` is an error message, which is highlighted. */
   readonly refuses: boolean;
   readonly bare: boolean;
 }
 
-/** What runs here, at the top left. */
-export const RunCaption = memo(function RunCaption({ note, refuses, bare }: RunCaptionProps) {
+/**
+ * The title and details of the run, at the top left. `bare` hides everything but the note and the "Viewing as" box.
+ */
+export const RunCaption = memo(function RunCaption({ note, refuses: isError, bare }: RunCaptionProps) {
   const { viewAs } = useStoreFields('viewAs');
   const title = useStore(selectTitle);
-  const facts = useStore(selectFacts);
+  const subtitle = useStore(selectSubtitle);
   const unsafe = useStore((state) => state.unsafe.length > 0);
   return (
     <div className={styles.caption}>
@@ -57,9 +62,9 @@ export const RunCaption = memo(function RunCaption({ note, refuses, bare }: RunC
           <SubscriptText text={title} />
         </b>
       )}
-      {!bare && note === '' && viewAs === 0 && facts !== null && (
+      {!bare && note === '' && viewAs === 0 && subtitle !== null && (
         <span>
-          <SubscriptText text={facts} />
+          <SubscriptText text={subtitle} />
         </span>
       )}
       {!bare && unsafe && <DisabledRuleChip />}
@@ -70,14 +75,14 @@ export const RunCaption = memo(function RunCaption({ note, refuses, bare }: RunC
           <Button onClick={() => actions.setViewAs(0)}>{stageText.seeAll}</Button>
         </div>
       )}
-      <p role="status" data-refuses={refuses || undefined}>
+      <p role="status" data-refuses={isError || undefined}>
         <SubscriptText text={note} />
       </p>
     </div>
   );
 });
 
-/** Each side of a partition: its size and what it can do now. */
+/** A caption for each side of a partition, with its size and whether it can elect a leader or commit. */
 export const SideCaptions = memo(function SideCaptions(props: Pick<StageContent, 'arrangement' | 'cluster'>) {
   const { arrangement, cluster } = props;
   const { size, members, network } = cluster;
@@ -85,17 +90,17 @@ export const SideCaptions = memo(function SideCaptions(props: Pick<StageContent,
     const box = arrangement.captions[i];
     if (!box) return null;
     const { agreed, needed, of } = quorumStatusForCluster({ size, members }, side);
-    const major = agreed >= needed;
-    // The band tells the sides apart; without it their letters do.
+    const isMajority = agreed >= needed;
+    // Without a band between the sides, they are identified by letter.
     const { band, compact } = arrangement;
-    const names = band ? stageText.side[major ? 'majority' : 'minority'] : stageText.side.lettered(sideLetter(i));
+    const names = band ? stageText.side[isMajority ? 'majority' : 'minority'] : stageText.side.lettered(sideLetter(i));
     const name = arrangement.astray[i] ? stageText.side.named(side) : names.at(compact ? -1 : 0)!;
     return (
       <div
         key={i}
         className={styles.side}
         data-short={compact || undefined}
-        data-majority={major}
+        data-majority={isMajority}
         style={{ left: box.left, top: box.top, width: box.right - box.left }}
       >
         <b>{stageText.side.title(name, agreed, of)}</b>

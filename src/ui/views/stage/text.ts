@@ -84,22 +84,22 @@ export const stageText = {
   votedFor: (candidate: number) => [`voted for S${candidate}`],
   transferring: (to: number) => [`transferring to S${to}`, `transfer to S${to}`, `target: S${to}`],
   /** CheckQuorum's count on two lines. `quorumCount` is the same on one line. */
-  quorumCountLines: (heard: number, of: number, needed: number) =>
+  quorumCountLines: (heard: number, total: number, needed: number) =>
     [
-      [`heard from ${heard} of ${of}`, `${heard} of ${of} active`],
+      [`heard from ${heard} of ${total}`, `${heard} of ${total} active`],
       [`recently, needs ${needed}`, `needs ${needed}`],
     ] as const,
-  quorumCount: (heard: number, of: number, needed: number) => [
-    `${heard} of ${of} active, needs ${needed}`,
-    `${heard} of ${of} active`,
+  quorumCount: (heard: number, total: number, needed: number) => [
+    `${heard} of ${total} active, needs ${needed}`,
+    `${heard} of ${total} active`,
   ],
-  /** The same just after the count has restarted, when the missing replies are still to come. */
-  newCountLines: (heard: number, of: number) =>
-    [['checking its quorum', 'quorum check'], [`${heard} of ${of} so far`]] as const,
-  newCount: (heard: number, of: number) => [
-    `quorum check: ${heard} of ${of} so far`,
-    `quorum check: ${heard} of ${of}`,
-    `${heard} of ${of} so far`,
+  /** The CheckQuorum count just after it has restarted, when the missing replies are still expected. */
+  newCountLines: (heard: number, total: number) =>
+    [['checking its quorum', 'quorum check'], [`${heard} of ${total} so far`]] as const,
+  newCount: (heard: number, total: number) => [
+    `quorum check: ${heard} of ${total} so far`,
+    `quorum check: ${heard} of ${total}`,
+    `${heard} of ${total} so far`,
   ],
   ignores: (candidates: readonly number[]) => [`ignoring ${candidates.map((id) => `S${id}`).join(', ')}`],
   logBegins: (index: number) => [`log starts at index ${index}`, `log starts at ${index}`, `log from ${index}`],
@@ -111,14 +111,14 @@ export const stageText = {
     'InstallSnapshot',
     'snapshot',
   ],
-  getsChunk: (part: number, of: number) => [`receiving chunk ${part} of ${of}`, `chunk ${part} of ${of}`],
+  getsChunk: (chunk: number, total: number) => [`receiving chunk ${chunk} of ${total}`, `chunk ${chunk} of ${total}`],
   stillIn: (term: number) => [`still in term ${term}`, `term ${term}`],
   lost: (leader: number) => [`lost contact with S${leader}`, `lost S${leader}`],
   waits: ['waiting for a leader', 'waiting'],
 
-  snapshot: (last: number, part: number, of: number) =>
-    `InstallSnapshot, ${of === 1 ? `up to entry ${last}` : `chunk ${part} of ${of}`}`,
-  part: (part: number, of: number) => (of === 1 ? 'InstallSnapshot' : `InstallSnapshot ${part}/${of}`),
+  snapshot: (last: number, chunk: number, total: number) =>
+    `InstallSnapshot, ${total === 1 ? `up to entry ${last}` : `chunk ${chunk} of ${total}`}`,
+  part: (chunk: number, total: number) => (total === 1 ? 'InstallSnapshot' : `InstallSnapshot ${chunk}/${total}`),
   entries: (first: number, last: number) => (first === last ? `${first}` : `${first}–${last}`),
   then: 'then',
   noAnswer: 'no reply',
@@ -128,7 +128,7 @@ export const stageText = {
     minority: ['Minority side', 'Minority'],
     lettered: (letter: string) => [`Side ${letter}`],
     named: (servers: readonly number[]) => servers.map((id) => `S${id}`).join(', '),
-    title: (name: string, size: number, of: number) => `${name}: ${size} of ${of}`,
+    title: (name: string, size: number, total: number) => `${name}: ${size} of ${total}`,
     leads: (leader: number) => `S${leader} is the leader and can commit`,
     canElect: 'can elect a leader and commit',
     canElectIfAll: (n: number) => `can commit only if all ${n} respond`,
@@ -159,8 +159,8 @@ export const stageText = {
   },
 
   groups: {
-    count: (group: 'old' | 'new', agreed: number, of: number, isEnough: boolean, isShort: boolean) => {
-      return `C_${group}: ${isEnough || isShort ? '' : 'only '}${agreed} of ${of}`;
+    count: (group: 'old' | 'new', agreed: number, total: number, isEnough: boolean, isShort: boolean) => {
+      return `C_${group}: ${isEnough || isShort ? '' : 'only '}${agreed} of ${total}`;
     },
     outline: (group: 'old' | 'new', needed: number) =>
       `${group === 'old' ? 'solid' : 'dashed'} outline, ${needed} needed`,
@@ -176,7 +176,7 @@ export const stageText = {
     if (thing.kind === 'server') return `S${thing.server}`;
     return thing.kind === 'message' ? `Message m${thing.message}` : `Link between S${thing.from} and S${thing.to}`;
   },
-  /** The short form of `thing`. */
+  /** The short form of `targetName`. */
   brief: (thing: StageTarget): string => {
     if (thing.kind === 'link') return `S${thing.from}, S${thing.to}`;
     return thing.kind === 'message' ? `m${thing.message}` : stageText.thing(thing);

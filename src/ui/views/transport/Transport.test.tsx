@@ -10,8 +10,8 @@ import { transportText } from './text.ts';
 const button = (name: string) => screen.getByRole('button', { name });
 const ids = (narrow: boolean) => moreMenuItems(useStore.getState(), narrow).map(({ id }) => id);
 
-describe('the transport', () => {
-  test('leads through time, one event at a time and by what matters', () => {
+describe('the playback controls', () => {
+  test('have buttons for playing, stepping and jumping to key events', () => {
     renderView(<Transport />);
     for (const name of [
       transportText.play,
@@ -23,14 +23,14 @@ describe('the transport', () => {
       expect(button(name)).toBeVisible();
   });
 
-  test('names what undo takes back, and says when there is nothing', () => {
+  test('name the action that Undo reverts, or say that there is nothing to undo', () => {
     renderView(<Transport />);
     expect(button('partition')).toBeVisible();
     renderView(<Transport />, { undoLabel: '' });
     expect(button(transportText.nothingToUndo)).toBeVisible();
   });
 
-  test('says how fast it really goes only while that is not what was set', () => {
+  test('show the actual speed only with Auto, or if the simulation cannot keep up', () => {
     const shownSpeed = (changes: Partial<State>) =>
       within(renderView(<Transport />, { playing: true, ...changes })).queryByText(/×$/, { selector: 'output' });
     expect(shownSpeed({ speedMode: { kind: 'auto' }, speed: 0.0512 })).toHaveTextContent('0.051×');
@@ -40,29 +40,29 @@ describe('the transport', () => {
     );
   });
 
-  test('leads back from the space-time diagram', () => {
+  test('have a button that returns from the space-time diagram', () => {
     renderView(<Transport />, { dock: 'spaceTime' });
     expect(button(transportText.toStage)).toBeVisible();
   });
 });
 
-describe('what the menus offer', () => {
+describe('the More menu', () => {
   beforeEach(() => showScene());
 
-  test('on a phone all that has no button there', () => {
-    const beyond = [...timeMenuItems().map(({ id }) => id), 'redo', 'spaceTime'];
-    expect(beyond.filter((id) => !ids(true).includes(id))).toEqual([]);
+  test('includes every action that has no button on a phone', () => {
+    const hiddenIds = [...timeMenuItems().map(({ id }) => id), 'redo', 'spaceTime'];
+    expect(hiddenIds.filter((id) => !ids(true).includes(id))).toEqual([]);
   });
 
-  test('the other clock', () => {
+  test('offers to switch to the clock that is not in use', () => {
     expect(ids(false)).toContain('manual');
     showScene({ manual: true });
     expect(ids(false)).toContain('auto');
     expect(ids(false)).not.toContain('manual');
   });
 
-  test('says why there is nothing to list', () => {
-    const why = (id: string) => moreMenuItems(useStore.getState(), false).find((offer) => offer.id === id)?.unavailable;
+  test('explains why the bookmark and branch lists are unavailable', () => {
+    const why = (id: string) => moreMenuItems(useStore.getState(), false).find((item) => item.id === id)?.unavailable;
     expect(why('bookmarks')).toBe(transportText.noBookmarks);
     expect(why('branches')).toBe(transportText.noBranches);
     showScene({ bookmarks: [{ id: 1, branch: 1, moment: { events: 1, now: 1 }, note: '' }] });

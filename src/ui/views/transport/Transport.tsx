@@ -7,13 +7,13 @@ import { MoreButton, NextKeyEventButton } from './menus.tsx';
 import styles from './Transport.module.css';
 import { transportText } from './text.ts';
 
-/** What was chosen by hand is known up to here and can be played like any run; at its end one chooses. */
-const selectRetold = (state: State) => state.events < state.end.events;
+/** Whether there are recorded events after the current one. With the manual clock, only those can be played. */
+const selectIsReplaying = (state: State) => state.events < state.end.events;
 
-/** Time and what was done in it. */
+/** The playback controls: play, step, the clock, the speed, undo and redo. */
 export function Transport() {
   const manual = useStore((state) => state.manual);
-  const retold = useStore(selectRetold);
+  const isReplaying = useStore(selectIsReplaying);
   const search = useStore((state) => state.search?.label ?? '');
   return (
     <section
@@ -23,12 +23,12 @@ export function Transport() {
       className={styles.transport}
       data-manual={manual || undefined}
     >
-      {(!manual || retold) && <PlayButton />}
-      {manual && <ManualClockControls retold={retold} />}
+      {(!manual || isReplaying) && <PlayButton />}
+      {manual && <ManualClockControls retold={isReplaying} />}
       <StepButtons />
       {!manual && <NextKeyEventButton />}
       <ClockDisplay />
-      {(!manual || retold) && <SpeedControl />}
+      {(!manual || isReplaying) && <SpeedControl />}
       <span className={styles.acts}>
         {search !== '' ? (
           <Searching label={search} />
@@ -57,28 +57,28 @@ function PlayButton() {
   );
 }
 
-/** The state names the act whole: "Undo crash S1". */
+/** `undoLabel` is the complete label, such as "Undo crash S1". */
 function UndoButton() {
-  const act = useStore((state) => state.undoLabel);
-  const name = act || transportText.nothingToUndo;
+  const label = useStore((state) => state.undoLabel);
+  const name = label || transportText.nothingToUndo;
   return (
-    <Button className={styles.act} unavailable={act === ''} aria-label={name} tip={name} onClick={actions.undo}>
+    <Button className={styles.act} unavailable={label === ''} aria-label={name} tip={name} onClick={actions.undo}>
       <icons.Undo />
       <span className={styles.actName}>
-        <SubscriptText text={act || transportText.undo} />
+        <SubscriptText text={label || transportText.undo} />
       </span>
     </Button>
   );
 }
 
 function RedoButton() {
-  const act = useStore((state) => state.redoLabel);
-  const name = act || transportText.nothingToRedo;
+  const label = useStore((state) => state.redoLabel);
+  const name = label || transportText.nothingToRedo;
   return (
-    <Button className={styles.redo} unavailable={act === ''} aria-label={name} tip={name} onClick={actions.redo}>
+    <Button className={styles.redo} unavailable={label === ''} aria-label={name} tip={name} onClick={actions.redo}>
       <icons.Redo />
       <span className={styles.actName}>
-        <SubscriptText text={act || transportText.offers.redo} />
+        <SubscriptText text={label || transportText.offers.redo} />
       </span>
     </Button>
   );
@@ -98,7 +98,7 @@ function SpaceTimeButton() {
 
 const selectSearched = (state: State) => (state.search ? Math.max(0, state.clock - state.search.from) : 0);
 
-/** A search through time that is under way: how far it has come, and how to end it. */
+/** Shows the progress of a running search for an event, with a button to cancel it. */
 function Searching({ label }: { readonly label: string }) {
   return (
     <>

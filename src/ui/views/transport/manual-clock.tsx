@@ -4,22 +4,22 @@ import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
 import styles from './Transport.module.css';
 import { transportText } from './text.ts';
 
-/** There is one question about the present: all of it. */
-const ALL = 'all';
+/** The query takes no arguments, so any constant works as its key. */
+const QUERY_KEY = 'all';
 
-/** The manual clock's face: nothing happens unless chosen. `retold`: what follows is known, and playing it comes first. */
-export function ManualClockControls({ retold }: { readonly retold: boolean }) {
+/** The controls for the manual clock. While `isReplaying`, recorded events follow, so Play is the primary button. */
+export function ManualClockControls({ retold: isReplaying }: { readonly retold: boolean }) {
   const undo = useStore((state) => state.undoLabel);
   const choice = useSelectedChoice();
-  const act = choice?.acts[0];
-  const label = catalog.commands.find(({ id }) => id === act?.name)?.label;
+  const command = choice?.acts[0];
+  const label = catalog.commands.find(({ id }) => id === command?.name)?.label;
   return (
     <>
-      {(act !== undefined || !retold) && (
+      {(command !== undefined || !isReplaying) && (
         <Button
-          {...(retold ? {} : ({ id: 'play', look: 'primary' } as const))}
+          {...(isReplaying ? {} : ({ id: 'play', look: 'primary' } as const))}
           className={styles.play}
-          onClick={() => (act ? void actions.command(act.name, act.args) : showChoices())}
+          onClick={() => (command ? void actions.command(command.name, command.args) : showChoices())}
         >
           <icons.StepForward />
           {label === undefined
@@ -38,7 +38,7 @@ export function ManualClockControls({ retold }: { readonly retold: boolean }) {
         <icons.Undo />
         <span className={styles.takeBack}>{transportText.undo}</span>
       </Button>
-      {!retold && (
+      {!isReplaying && (
         <Button className={styles.random} onClick={actions.takeRandomEvent}>
           {transportText.randomChoice}
         </Button>
@@ -47,7 +47,7 @@ export function ManualClockControls({ retold }: { readonly retold: boolean }) {
   );
 }
 
-/** Which clock the run has; to change it is an act like any other, and can be undone. */
+/** Switches between the automatic and manual clocks. The switch is a command, so it can be undone. */
 export function ClockSwitch() {
   return (
     <ToggleGroup
@@ -63,12 +63,12 @@ export function ClockSwitch() {
   );
 }
 
-/** The list of choices begins the events. */
+/** The list of possible next events is at the top of the Events tab. */
 const showChoices = () => actions.openPanel('events');
 
-/** Of what can happen next, that which is selected. */
+/** Returns the possible next event that matches the selection, if any. */
 function useSelectedChoice(): NextEventChoice | undefined {
-  const choices = useWorkerQuery(actions.fetchNextEventChoices, ALL);
+  const choices = useWorkerQuery(actions.fetchNextEventChoices, QUERY_KEY);
   const selection = useStore((state) => state.selection);
   return choices?.find(({ what }) =>
     what.kind === 'message'

@@ -1,4 +1,4 @@
-/** The menus of the transport: ways through time and all that is too rarely wanted to have a button. All of it has a key as well. */
+/** The menus of the playback controls, for navigation and for actions that are too rare to have a button. */
 import { useState, type ReactNode } from 'react';
 import { Button, icons } from '../../kit/controls/index.ts';
 import { LazyMenu } from '../../kit/controls/lazy-popups.ts';
@@ -7,20 +7,19 @@ import { actions, type State, useStore } from '../../store/index.ts';
 import styles from './Transport.module.css';
 import { transportText } from './text.ts';
 
-/** A thing that a menu offers, and what it does. */
-interface Offer extends MenuItem {
+interface ActionItem extends MenuItem {
   readonly act: () => void;
 }
 
-/** A button that opens a menu below it. The offers are asked for when it opens. */
+/** A button that opens a menu below it. `getItems` is called each time the menu opens. */
 function MenuButton(props: {
   readonly label: string;
   readonly className?: string | undefined;
-  readonly offers: () => readonly Offer[];
+  readonly offers: () => readonly ActionItem[];
   readonly children: ReactNode;
 }) {
-  const { label, className, offers, children } = props;
-  const [open, setOpen] = useState<{ readonly items: readonly Offer[]; readonly x: number; readonly y: number }>();
+  const { label, className, offers: getItems, children } = props;
+  const [open, setOpen] = useState<{ readonly items: readonly ActionItem[]; readonly x: number; readonly y: number }>();
   const close = () => setOpen(undefined);
   return (
     <>
@@ -32,7 +31,7 @@ function MenuButton(props: {
         aria-expanded={open !== undefined}
         onClick={({ currentTarget }) => {
           const { left, bottom } = currentTarget.getBoundingClientRect();
-          setOpen({ items: offers(), x: left, y: bottom + 4 });
+          setOpen({ items: getItems(), x: left, y: bottom + 4 });
         }}
       >
         {children}
@@ -53,7 +52,7 @@ function MenuButton(props: {
   );
 }
 
-/** On to what matters, and beside it whatever else leads through time. */
+/** The "Next key event" button, with a menu of the other ways to move through time. */
 export const NextKeyEventButton = () => (
   <span className={styles.nextKey}>
     <Button aria-label={transportText.nextKey} tip={transportText.nextKey} onClick={actions.nextKeyEvent}>
@@ -66,71 +65,71 @@ export const NextKeyEventButton = () => (
   </span>
 );
 
-/** Below this width the style sheet leaves out all that the menu then offers. */
+/** Below this width in pixels, the style sheet hides some buttons, so the More menu lists their actions. */
 const NARROW = 620;
 
-function more() {
+function currentMoreItems() {
   const width = document.getElementById('transport')?.clientWidth ?? 0;
   return moreMenuItems(useStore.getState(), width < NARROW);
 }
 
 export const MoreButton = () => (
-  <MenuButton label={transportText.more} className={styles.more} offers={more}>
+  <MenuButton label={transportText.more} className={styles.more} offers={currentMoreItems}>
     <icons.Dots />
   </MenuButton>
 );
 
-/** Other ways through time than the buttons in sight. */
-export const timeMenuItems = (): readonly Offer[] => [
-  offer('previousKey', 'Shift + ←', actions.previousKeyEvent),
-  offer('nextMessage', 'Alt + Shift + →', actions.nextMessage),
-  offer('previousMessage', 'Alt + Shift + ←', actions.previousMessage),
-  offer('runUntil', 'Shift + G', () => actions.openDialog('runUntil')),
-  offer('goTo', 'G', () => actions.openDialog('goTo')),
-  offer('stops', '', () => actions.openDialog('keyEvents')),
+/** Returns the ways to move through time that have no button. */
+export const timeMenuItems = (): readonly ActionItem[] => [
+  menuItem('previousKey', 'Shift + ←', actions.previousKeyEvent),
+  menuItem('nextMessage', 'Alt + Shift + →', actions.nextMessage),
+  menuItem('previousMessage', 'Alt + Shift + ←', actions.previousMessage),
+  menuItem('runUntil', 'Shift + G', () => actions.openDialog('runUntil')),
+  menuItem('goTo', 'G', () => actions.openDialog('goTo')),
+  menuItem('stops', '', () => actions.openDialog('keyEvents')),
 ];
 
-/** What is too rarely wanted, or too wide for this window, to have a button. `narrow`: its steps alone have buttons. */
-export function moreMenuItems(state: State, narrow: boolean): readonly Offer[] {
+/** Returns the items of the More menu. If `narrow`, it also includes the actions whose buttons are hidden. */
+export function moreMenuItems(state: State, narrow: boolean): readonly ActionItem[] {
   const { branches, bookmarks, manual, dock, redoLabel } = state;
   return [
     ...(narrow ? timeMenuItems() : []),
-    ...(narrow && manual ? [offer('random', '', actions.takeRandomEvent)] : []),
+    ...(narrow && manual ? [menuItem('random', '', actions.takeRandomEvent)] : []),
     {
-      ...offer('redo', 'Ctrl + Shift + Z', actions.redo),
+      ...menuItem('redo', 'Ctrl + Shift + Z', actions.redo),
       label: redoLabel || transportText.offers.redo,
       unavailable: redoLabel === '' ? transportText.nothingToRedo : '',
     },
     dock === 'timeline'
-      ? offer('spaceTime', 'E', () => actions.setDock('spaceTime'))
-      : offer('toStage', 'E', () => actions.setDock('timeline')),
-    offer('notes', 'Q', () => actions.openPanel('notes')),
-    offer('bookmark', 'B', () => actions.addBookmark()),
+      ? menuItem('spaceTime', 'E', () => actions.setDock('spaceTime'))
+      : menuItem('toStage', 'E', () => actions.setDock('timeline')),
+    menuItem('notes', 'Q', () => actions.openPanel('notes')),
+    menuItem('bookmark', 'B', () => actions.addBookmark()),
     {
-      ...offer('bookmarks', '', () => actions.openDialog('bookmarks')),
+      ...menuItem('bookmarks', '', () => actions.openDialog('bookmarks')),
       unavailable: bookmarks.length === 0 ? transportText.noBookmarks : '',
     },
     {
-      ...offer('branches', '', () => actions.openDialog('branches')),
+      ...menuItem('branches', '', () => actions.openDialog('branches')),
       unavailable: branches.length < 2 ? transportText.noBranches : '',
     },
     manual
-      ? offer('auto', '', () => void actions.command('setClock', { clock: 'auto' }))
-      : offer('manual', '', takeTheClock),
-    offer('ask', 'Shift + Q', () => actions.openModelChecker()),
-    offer('lost', '', () => actions.openModelChecker({ question: { kind: 'committedLost' } })),
-    offer('setLogs', 'Shift + E', () => actions.setPage('logEditor')),
-    offer('sameSeed', '', actions.sameSeedAgain),
-    offer('newSeed', '', actions.newSeed),
+      ? menuItem('auto', '', () => void actions.command('setClock', { clock: 'auto' }))
+      : menuItem('manual', '', switchToManualClock),
+    menuItem('ask', 'Shift + Q', () => actions.openModelChecker()),
+    menuItem('lost', '', () => actions.openModelChecker({ question: { kind: 'committedLost' } })),
+    menuItem('setLogs', 'Shift + E', () => actions.setPage('logEditor')),
+    menuItem('sameSeed', '', actions.sameSeedAgain),
+    menuItem('newSeed', '', actions.newSeed),
   ];
 }
 
-/** From then on the events begin with what can happen next. */
-function takeTheClock(): void {
+/** Also selects the Events tab, which lists the possible next events. */
+function switchToManualClock(): void {
   void actions.command('setClock', { clock: 'manual' });
   actions.setPanelTab('events');
 }
 
-function offer(id: keyof typeof transportText.offers, key: string, act: () => void): Offer {
-  return { id, label: transportText.offers[id], key: key === '' ? undefined : key, act };
+function menuItem(id: keyof typeof transportText.offers, key: string, onSelect: () => void): ActionItem {
+  return { id, label: transportText.offers[id], key: key === '' ? undefined : key, act: onSelect };
 }

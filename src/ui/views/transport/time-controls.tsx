@@ -1,4 +1,4 @@
-/** What time it is, how fast it goes, and single steps through it. */
+/** The clock display, the speed picker and the step buttons. */
 import { icons, IconButton } from '../../kit/controls/index.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import { actions, MANUAL_SPEEDS, SPEEDS, type State, useStore } from '../../store/index.ts';
@@ -6,13 +6,13 @@ import styles from './Transport.module.css';
 import { transportText } from './text.ts';
 
 const selectSpeedNow = (state: State) => {
-  // What was chosen by hand has no speed.
+  // A replay with the manual clock has no speed in simulated time.
   if (!state.playing || state.manual) return '';
   if (state.speedMode.kind === 'auto') return transportText.now(state.speed, null);
   return state.tooSlow ? transportText.now(state.speed, state.speedMode.speed) : '';
 };
 
-/** Simulated time of the picture; below it, where that is not what the speed beside it says, how fast it goes. */
+/** Shows the simulated time, and below it the actual speed if the speed picker doesn't show that. */
 export function ClockDisplay() {
   return (
     <span className={styles.clock}>
@@ -24,24 +24,24 @@ export function ClockDisplay() {
 
 const AUTO = 'follow';
 
-/** The speed in named steps; Auto, the first of them, adjusts itself. What was chosen by hand is slowed or hastened. */
+/** The speed picker. With the manual clock, it scales the pace of the replay instead, and Auto means 1x. */
 export function SpeedControl() {
   const manual = useStore((state) => state.manual);
-  const pace = useStore((state) => state.speedMode);
-  const handPace = useStore((state) => state.manualSpeed);
-  const fixed = pace.kind === 'auto' ? AUTO : pace.speed;
-  const byHand = handPace === 1 ? AUTO : handPace;
+  const speedMode = useStore((state) => state.speedMode);
+  const manualSpeed = useStore((state) => state.manualSpeed);
+  const autoClockValue = speedMode.kind === 'auto' ? AUTO : speedMode.speed;
+  const manualValue = manualSpeed === 1 ? AUTO : manualSpeed;
   return (
     <select
       className={styles.speed}
       aria-label={transportText.speed}
-      value={manual ? byHand : fixed}
+      value={manual ? manualValue : autoClockValue}
       onChange={({ currentTarget: { value } }) =>
         value === AUTO ? actions.setAutoSpeed() : (manual ? actions.setManualSpeed : actions.setSpeed)(Number(value))
       }
     >
       <option value={AUTO}>{transportText.auto}</option>
-      {(manual ? MANUAL_SPEEDS.filter((one) => one !== 1) : SPEEDS).map((speed) => (
+      {(manual ? MANUAL_SPEEDS.filter((option) => option !== 1) : SPEEDS).map((speed) => (
         <option key={speed} value={speed}>
           {transportText.times(speed)}
         </option>
@@ -50,7 +50,6 @@ export function SpeedControl() {
   );
 }
 
-/** One event back, one forward. */
 export const StepButtons = () => (
   <>
     <IconButton label={transportText.stepBack} onClick={actions.stepBack}>

@@ -17,25 +17,25 @@ const labels = {
 } as const;
 
 const PER_CLIENT_SETTINGS = catalog.settings.filter(({ of }) => of === 'eachClient');
-const [NUMBER, ...OF_ALL] = catalog.settings.filter(({ of }) => of === 'clients');
+const [CLIENT_COUNT_SETTING, ...SHARED_SETTINGS] = catalog.settings.filter(({ of }) => of === 'clients');
 const OPTIONS = catalog.options.filter(({ group }) => group === 'clients');
 
-/** The dials and options of clients: those of all, or one client's own. */
+/** The client settings and options. Some settings can be overridden for the given client. */
 export function ClientSettings({ client }: { readonly client: number }) {
   const network = useStore((state) => state.network);
   const unsafe = useStore((state) => state.unsafe);
-  const [whose, setWhose] = useState<'all' | 'only'>('all');
-  const areSeveral = network.clients.length > 1;
-  const only = areSeveral && whose === 'only' ? client : 0;
-  const dials = { ...network.dials, ...network.clients[only - 1]?.dials };
+  const [scope, setScope] = useState<'all' | 'only'>('all');
+  const hasSeveralClients = network.clients.length > 1;
+  const targetClient = hasSeveralClients && scope === 'only' ? client : 0;
+  const values = { ...network.dials, ...network.clients[targetClient - 1]?.dials };
   const notes = settingNotes(network);
-  const row = (dial: SettingDefinition) => (
+  const row = (setting: SettingDefinition) => (
     <SettingRow
-      key={dial.id}
-      dial={dial}
-      client={dial.of === 'eachClient' ? only : 0}
-      value={dials[dial.id]}
-      verdict={notes[dial.id] ?? ''}
+      key={setting.id}
+      dial={setting}
+      client={setting.of === 'eachClient' ? targetClient : 0}
+      value={values[setting.id]}
+      verdict={notes[setting.id] ?? ''}
     />
   );
   const choices = [
@@ -45,14 +45,14 @@ export function ClientSettings({ client }: { readonly client: number }) {
   return (
     <>
       <PanelSection title={labels.work}>
-        {row(NUMBER!)}
-        {areSeveral && (
+        {row(CLIENT_COUNT_SETTING!)}
+        {hasSeveralClients && (
           <ToggleGroup
             className={styles.below}
             label={labels.whose}
             choices={choices}
-            value={whose}
-            onChange={setWhose}
+            value={scope}
+            onChange={setScope}
           />
         )}
         {PER_CLIENT_SETTINGS.map(row)}
@@ -62,7 +62,7 @@ export function ClientSettings({ client }: { readonly client: number }) {
         <p role="status" className={styles.warning}>
           {leaseWarning(network, unsafe)}
         </p>
-        {OF_ALL.map(row)}
+        {SHARED_SETTINGS.map(row)}
       </PanelSection>
     </>
   );

@@ -25,41 +25,44 @@ const labels = {
   linksNote: 'Partitioning the servers doesn’t affect client links.',
 } as const;
 
-const selectOne = (client: number) => actions.select({ kind: 'client', client });
+const inspectClient = (client: number) => actions.select({ kind: 'client', client });
 
-/** One client, and all that is set for clients. What changes while the run plays comes last, so that no control moves. */
+/**
+ * Inspects one client and shows the client settings. Content that changes during playback comes last, so that the
+ * controls don't move.
+ */
 export function InspectClient({ id }: { readonly id: number }) {
   const exists = useStore(({ network }) => id <= network.clients.length);
   if (!exists) return <MissingSelection kind="client" />;
   return (
     <>
-      <SelectionTitle title={labels.title(id)} lead={<Knows id={id} />} />
-      <Others id={id} />
+      <SelectionTitle title={labels.title(id)} lead={<ClientStatus id={id} />} />
+      <ClientPicker id={id} />
       <OperationForm key={id} />
-      <Reading />
-      <Links id={id} />
+      <ReadModeForm />
+      <ClientLinks id={id} />
       <ClientSettings client={id} />
       <OperationList />
     </>
   );
 }
 
-function Knows({ id }: { readonly id: number }) {
-  const knows = useStore((state) => selectClient(state, id));
-  return knows ? clientStatusLine(knows)[0] : labels.idle;
+function ClientStatus({ id }: { readonly id: number }) {
+  const client = useStore((state) => selectClient(state, id));
+  return client ? clientStatusLine(client)[0] : labels.idle;
 }
 
-function Others({ id }: { readonly id: number }) {
+function ClientPicker({ id }: { readonly id: number }) {
   const count = useStore(({ network }) => network.dials.clients);
   const { run, problem } = useCommand();
   const add = async () => {
-    if ((await run('setDial', { dial: 'clients', value: count + 1 })) === '') selectOne(count + 1);
+    if ((await run('setDial', { dial: 'clients', value: count + 1 })) === '') inspectClient(count + 1);
   };
   return (
     <div className={styles.row} role="group" aria-label={labels.clients}>
       <Button onClick={() => void add()}>{labels.add}</Button>
       {range(1, count + 1).map((client) => (
-        <Button key={client} aria-pressed={client === id} onClick={() => selectOne(client)}>
+        <Button key={client} aria-pressed={client === id} onClick={() => inspectClient(client)}>
           {sidePanelText.client(client)}
         </Button>
       ))}
@@ -68,20 +71,20 @@ function Others({ id }: { readonly id: number }) {
   );
 }
 
-function Reading() {
+function ReadModeForm() {
   const reads = useStore(({ network }) => network.reads);
-  const [chosen, setChosen] = useState<ReadModeId | null>(null);
+  const [pendingMode, setPendingMode] = useState<ReadModeId | null>(null);
   const { run, problem } = useCommand();
-  const way = catalog.readModes.find(({ id }) => id === (chosen ?? reads))!;
+  const readMode = catalog.readModes.find(({ id }) => id === (pendingMode ?? reads))!;
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        void run('setReads', { way: way.id }).then(() => setChosen(null));
+        void run('setReads', { way: readMode.id }).then(() => setPendingMode(null));
       }}
     >
-      <ReadModePicker value={way.id} onChange={setChosen} />
-      <Button type="submit" className={styles.below} {...(way.id !== reads && { look: 'primary' })}>
+      <ReadModePicker value={readMode.id} onChange={setPendingMode} />
+      <Button type="submit" className={styles.below} {...(readMode.id !== reads && { look: 'primary' })}>
         {labels.use}
       </Button>
       <RejectionMessage text={problem} />
@@ -89,7 +92,7 @@ function Reading() {
   );
 }
 
-function Links({ id }: { readonly id: number }) {
+function ClientLinks({ id }: { readonly id: number }) {
   const { network, size } = useStoreFields('network', 'size');
   const { run, problem } = useCommand();
   const { cutFrom = [] } = network.clients[id - 1] ?? {};

@@ -7,7 +7,7 @@ import styles from './clients.module.css';
 
 const labels = { title: 'Client write or read', settings: 'Client settings' } as const;
 
-/** The form for one operation, and what became of the last ones. */
+/** The form for sending a client operation, followed by the recent operations. */
 export const ManualOperations = () => (
   <>
     <PanelSection title={labels.title}>
@@ -18,7 +18,7 @@ export const ManualOperations = () => (
   </>
 );
 
-/** Stands wherever somebody may look for what is set for clients. */
+/** A button that opens the client settings. It appears wherever a user might look for them. */
 export const ClientSettingsLink = () => (
   <Button className={styles.below} onClick={actions.openClientSettings}>
     {labels.settings}

@@ -34,41 +34,44 @@ const OPERATIONS = (Object.keys(labels.operations) as Op[]).map((value) => ({
 }));
 const WRITES = OPERATIONS.filter(({ value }) => value !== 'get');
 
-/** 0 while nobody leads. */
+/** Returns 0 if there is no leader. */
 const selectLeader = (state: State): number => leaderOf(state)?.id ?? 0;
 
 interface Props {
-  /** Without it both are offered, and a read goes the way that clients have. */
+  /** Limits the form to writes or reads. If omitted, both are offered and reads use the current read mode. */
   readonly only?: 'write' | 'read';
   readonly onSent?: () => void;
 }
 
-/** One operation by hand: at first by the selected client, to the selected server or the leader. What was typed stays when it is refused. */
+/**
+ * A form that sends one client operation. It defaults to the selected client, and to the selected server or the leader.
+ * If the command is rejected, the form keeps the input.
+ */
 export function OperationForm({ only, onSent }: Props) {
   const { selection, network, servers } = useStoreFields('selection', 'network', 'servers');
   const leader = useStore(selectLeader);
   const [op, setOp] = useState<Op>(only === 'read' ? 'get' : 'set');
   const [key, setKey] = useState('x');
   const [value, setValue] = useState('1');
-  const [chosen, setChosen] = useState<{ client?: number; target?: number; way?: ReadModeId }>({});
+  const [overrides, setOverrides] = useState<{ client?: number; target?: number; way?: ReadModeId }>({});
   const [problem, setProblem] = useState('');
   const [problemId, whyId] = [useId(), useId()];
 
-  const { client = selection.kind === 'client' ? selection.client : 1, way = network.reads } = chosen;
-  const needsLeader = op !== 'get' || (way !== 'any' && way !== 'follower');
-  const { target = selection.kind === 'server' ? selection.server : needsLeader ? leader : 0 } = chosen;
-  const guesses = target === 0 && op !== 'get';
-  const at = fieldOf(problem);
+  const { client = selection.kind === 'client' ? selection.client : 1, way: readMode = network.reads } = overrides;
+  const needsLeader = op !== 'get' || (readMode !== 'any' && readMode !== 'follower');
+  const { target = selection.kind === 'server' ? selection.server : needsLeader ? leader : 0 } = overrides;
+  const clientGuesses = target === 0 && op !== 'get';
+  const invalidField = fieldOf(problem);
 
   const send = async (event: FormEvent) => {
     event.preventDefault();
     const args = { key, target, client };
-    const answer =
+    const error =
       op === 'get'
-        ? (chosen.way && (await setReadMode(way))) || (await actions.command('read', args))
+        ? (overrides.way && (await setReadMode(readMode))) || (await actions.command('read', args))
         : await actions.command('write', { ...args, op, value: op === 'set' ? value : '' });
-    setProblem(answer);
-    if (answer === '') onSent?.();
+    setProblem(error);
+    if (error === '') onSent?.();
   };
   return (
     <form className={styles.form} onSubmit={(event) => void send(event)}>
@@ -76,12 +79,18 @@ export function OperationForm({ only, onSent }: Props) {
         <ToggleGroup label={labels.operation} choices={only ? WRITES : OPERATIONS} value={op} onChange={setOp} />
       )}
       <div className={styles.fields}>
-        <TextInput label={labels.key} value={key} bad={at === 'key'} problemId={problemId} onChange={setKey} />
+        <TextInput
+          label={labels.key}
+          value={key}
+          bad={invalidField === 'key'}
+          problemId={problemId}
+          onChange={setKey}
+        />
         {op === 'set' && (
           <TextInput
             label={labels.value}
             value={value}
-            bad={at === 'value'}
+            bad={invalidField === 'value'}
             problemId={problemId}
             onChange={setValue}
           />
@@ -90,20 +99,20 @@ export function OperationForm({ only, onSent }: Props) {
           label={labels.target}
           value={target}
           choices={[[0, needsLeader ? labels.leader : labels.anyServer], ...serverChoices(servers, leader)]}
-          describedBy={guesses ? whyId : undefined}
-          onChange={(id) => setChosen({ ...chosen, target: id })}
+          describedBy={clientGuesses ? whyId : undefined}
+          onChange={(id) => setOverrides({ ...overrides, target: id })}
         />
         <IdSelect
           label={labels.client}
           value={client}
           choices={clientChoices(Math.max(network.dials.clients, client - 1))}
-          onChange={(id) => setChosen({ ...chosen, client: id })}
+          onChange={(id) => setOverrides({ ...overrides, client: id })}
         />
         <Button look="primary" type="submit">
           {labels.send}
         </Button>
       </div>
-      {guesses && (
+      {clientGuesses && (
         <PanelNote size="small" id={whyId}>
           {labels.leaderWhy}
         </PanelNote>
@@ -111,28 +120,32 @@ export function OperationForm({ only, onSent }: Props) {
       <div id={problemId}>
         <RejectionMessage text={problem} />
       </div>
-      {only === 'read' && <ReadModePicker value={way} onChange={(id) => setChosen({ ...chosen, way: id })} />}
+      {only === 'read' && (
+        <ReadModePicker value={readMode} onChange={(id) => setOverrides({ ...overrides, way: id })} />
+      )}
     </form>
   );
 }
 
 const serverChoices = (servers: State['servers'], leader: number) =>
   servers.slice(1).map(({ id, role, currentTerm }) => {
-    const isOld = role === 'leader' && currentTerm < (servers[leader]?.currentTerm ?? 0);
+    const isStale = role === 'leader' && currentTerm < (servers[leader]?.currentTerm ?? 0);
     return [
       id,
-      id === leader ? labels.currentLeader(id) : isOld ? labels.staleLeader(id) : sidePanelText.server(id),
+      id === leader ? labels.currentLeader(id) : isStale ? labels.staleLeader(id) : sidePanelText.server(id),
     ] as const;
   });
 
-/** To name the next one brings it in. */
+/** Lists the existing clients plus one more. Sending from the extra client adds it to the run. */
 const clientChoices = (count: number) =>
   range(1, Math.min(MAX_CLIENTS, count + 1) + 1).map(
     (id) => [id, id > count ? labels.newClient(id) : sidePanelText.client(id)] as const,
   );
 
-/** The parameter that a refusal is about: the registry names it right after the command. */
+/**
+ * Returns the name of the parameter that an error message is about, or ''. Messages start with "command: Parameter".
+ */
 function fieldOf(problem: string): string {
-  const about = problem.replace(/^\w+: /, '');
-  return findCommand('write')!.params.find((param) => about.startsWith(`${param.label} `))?.name ?? '';
+  const message = problem.replace(/^\w+: /, '');
+  return findCommand('write')!.params.find((param) => message.startsWith(`${param.label} `))?.name ?? '';
 }

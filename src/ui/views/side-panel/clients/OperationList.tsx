@@ -15,10 +15,10 @@ const labels = {
   took: (span: string) => `after ${span}`,
 } as const;
 
-/** What clients asked for, newest first, and how it ended. "Unknown" is an honest end: it may still take effect. */
+/** The recent client operations, newest first. An operation with the outcome "unknown" may still take effect. */
 export function OperationList() {
   const operations = useStore((state) => state.clients);
-  const areSeveral = useStore(({ network }) => network.clients.length > 1);
+  const hasSeveralClients = useStore(({ network }) => network.clients.length > 1);
   return (
     <PanelSection title={labels.recent}>
       {operations.length === 0 ? (
@@ -27,9 +27,9 @@ export function OperationList() {
         <ul className={styles.recent}>
           {operations.toReversed().map((operation) => (
             <li key={operation.request} data-outcome={operation.outcome}>
-              {areSeveral && sidePanelText.client(operation.client)}
+              {hasSeveralClients && sidePanelText.client(operation.client)}
               <code>{operation.command}</code>
-              <span>{courseOf(operation)}</span>
+              <span>{describeProgress(operation)}</span>
               <b>{labels.outcome[operation.outcome]}</b>
             </li>
           ))}
@@ -39,7 +39,7 @@ export function OperationList() {
   );
 }
 
-function courseOf({
+function describeProgress({
   outcome,
   target,
   attempts,

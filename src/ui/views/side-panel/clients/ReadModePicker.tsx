@@ -10,13 +10,16 @@ const labels = {
     'Choosing Lease read turns on leader leases, leader stickiness and CheckQuorum, and these options stay on afterward. The leader falls back to ReadIndex until a majority has acknowledged a heartbeat.',
 } as const;
 
-/** The six ways side by side. Choosing changes nothing yet: arrow keys pass over Lease, which switches options on. */
+/**
+ * A radio group of the read modes. The caller applies the choice later, because arrow keys select each mode in turn and
+ * Lease read turns on other options.
+ */
 export function ReadModePicker({
   value,
   onChange,
 }: {
   readonly value: ReadModeId;
-  readonly onChange: (way: ReadModeId) => void;
+  readonly onChange: (readMode: ReadModeId) => void;
 }) {
   const group = useId();
   return (
@@ -33,6 +36,6 @@ export function ReadModePicker({
   );
 }
 
-/** All clients read so from now on. The answer is the sentence of a refusal, else ''. */
-export const setReadMode = async (way: ReadModeId): Promise<string> =>
-  useStore.getState().network.reads === way ? '' : actions.command('setReads', { way });
+/** Sets the read mode for all clients. Resolves to an error message, or to '' on success. */
+export const setReadMode = async (readMode: ReadModeId): Promise<string> =>
+  useStore.getState().network.reads === readMode ? '' : actions.command('setReads', { way: readMode });

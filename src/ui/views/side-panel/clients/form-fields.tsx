@@ -1,4 +1,4 @@
-/** The fields of the forms about clients and links. */
+/** Form fields for client operations and links. */
 import { useId } from 'react';
 import styles from './clients.module.css';
 
@@ -26,7 +26,7 @@ export function TextInput(props: {
   );
 }
 
-interface NumberedProps {
+interface IdSelectProps {
   readonly label: string;
   readonly value: number;
   readonly choices: readonly (readonly [value: number, label: string])[];
@@ -34,8 +34,8 @@ interface NumberedProps {
   readonly onChange: (value: number) => void;
 }
 
-/** One of the servers, or of the clients. */
-export function IdSelect({ label, value, choices, describedBy, onChange }: NumberedProps) {
+/** A dropdown for choosing a server or a client by id. */
+export function IdSelect({ label, value, choices, describedBy, onChange }: IdSelectProps) {
   const id = useId();
   return (
     <div className={styles.field}>

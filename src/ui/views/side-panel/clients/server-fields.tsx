@@ -6,13 +6,13 @@ import { sidePanelText } from '../shared/text.ts';
 const labels = {
   reads: 'pending reads',
   waits: ({ count, waitsFor, readIndex, round }: NonNullable<ServerState['reads']>) => {
-    const what = {
+    const awaited = {
       commit: 'an entry from the leader’s term to be committed',
       round: `a majority to acknowledge heartbeat round ${round}`,
       leader: 'the leader’s readIndex',
       apply: `entry ${readIndex} to be applied`,
     }[waitsFor];
-    return `${count}, ${count > 1 ? 'the oldest ' : ''}waiting for ${what}`;
+    return `${count}, ${count > 1 ? 'the oldest ' : ''}waiting for ${awaited}`;
   },
   lease: 'lease',
   left: (left: number) => {
@@ -27,7 +27,7 @@ const labels = {
   more: (count: number) => `${pluralize(count, 'older session is', 'older sessions are')} not shown.`,
 } as const;
 
-/** Fields of a server's volatile state that concern reads; most servers have none. */
+/** The read-related fields of a server's volatile state. Most servers have none. */
 export function ReadStateFields({ server: { reads, lease, clockRate } }: { readonly server: ServerState }) {
   const now = useStore(({ clock }) => (lease ? clock : 0));
   return (

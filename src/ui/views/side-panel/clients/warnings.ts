@@ -29,7 +29,7 @@ export function settingNotes({ dials, options, clients }: NetworkState): Partial
   return notes;
 }
 
-/** '' where leases work, or nobody wants them. */
+/** Returns a warning if leases are wanted but misconfigured, and '' otherwise. */
 export function leaseWarning({ options, reads }: NetworkState, unsafe: readonly MutantId[]): string {
   if (!options.leases) return reads === 'lease' ? labels.noLeases : '';
   if (options.stickiness) return '';

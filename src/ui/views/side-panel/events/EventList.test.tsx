@@ -7,11 +7,11 @@ const row = (id: number, server: number, happening: Happening): EventRow => ({
   ...{ id, server, at: id, kind: 'timeout', cause: 0, previous: 0, message: 0, marks: 0, fired: [] },
   happenings: [happening],
 });
-const beat = (id: number, server = 7) => row(id, server, { what: 'sendsHeartbeats', term: 1, entries: 0 });
+const heartbeat = (id: number, server = 7) => row(id, server, { what: 'sendsHeartbeats', term: 1, entries: 0 });
 const vote = (id: number) => row(id, 7, { what: 'votes', candidate: 2, term: 1, again: false });
 
-test('neighbours that say the same are one line, told by the newest', () => {
-  const lines = groupRepeatedEvents([beat(9), beat(8), vote(7), beat(6)]);
+test('merges adjacent events with the same text into one line, represented by the newest', () => {
+  const lines = groupRepeatedEvents([heartbeat(9), heartbeat(8), vote(7), heartbeat(6)]);
   expect(lines.map(({ row, events }) => [row.id, events])).toEqual([
     [9, [9, 8]],
     [7, [7]],
@@ -19,4 +19,5 @@ test('neighbours that say the same are one line, told by the newest', () => {
   ]);
 });
 
-test('two servers never share a line', () => expect(groupRepeatedEvents([beat(9, 1), beat(8, 2)])).toHaveLength(2));
+test('does not merge events from different servers', () =>
+  expect(groupRepeatedEvents([heartbeat(9, 1), heartbeat(8, 2)])).toHaveLength(2));

@@ -24,46 +24,46 @@ const labels = {
   by: { you: 'you', cut: 'cut', lost: 'lost', slow: 'slow' },
   mark: { solid: '', hollow: 'Rejected: ', fault: 'Fault: ', act: '' },
 } as const;
-/** Older rows are asked for when so many pixels are left below. */
-const NEAR_THE_END = 240;
+/** Older rows are loaded when the list is scrolled to within this many pixels of its end. */
+const LOAD_MORE_THRESHOLD = 240;
 
 interface ListProps {
   readonly feed: EventListState;
-  /** The selected event, -1 for none. */
+  /** The id of the selected event, or -1 for none. */
   readonly chosen: number;
 }
 
-/** A grid with one tab stop: up and down by line, left and right between a line and its rule. */
-export function EventList({ feed, chosen }: ListProps) {
+/** The list of events, as a grid with one tab stop. Left and Right move between an event and its rule button. */
+export function EventList({ feed, chosen: selected }: ListProps) {
   const lines = useMemo(() => groupRepeatedEvents(feed.rows), [feed.rows]);
   const box = useRef<HTMLDivElement>(null);
   const [focused, setFocused] = useState<{ row: number; column: number }>({ row: -1, column: 0 });
   const hasOlder = feed.rows.length < feed.matching;
-  const askOlder = () => {
+  const loadOlder = () => {
     const { scrollTop, scrollHeight, clientHeight } = box.current!;
-    if (hasOlder && scrollHeight - scrollTop - clientHeight < NEAR_THE_END) actions.showOlderEvents();
+    if (hasOlder && scrollHeight - scrollTop - clientHeight < LOAD_MORE_THRESHOLD) actions.showOlderEvents();
   };
   const oldest = feed.rows.at(-1)?.id ?? -1;
-  useEffect(askOlder, [hasOlder, oldest]);
+  useEffect(loadOlder, [hasOlder, oldest]);
 
-  const here = lines.findIndex(({ row }) => row.id === focused.row);
-  const marked = lines.findIndex(({ events }) => events.includes(chosen));
-  const stop = [here, marked, 0].find((index) => index !== -1)!;
+  const focusedIndex = lines.findIndex(({ row }) => row.id === focused.row);
+  const selectedIndex = lines.findIndex(({ events }) => events.includes(selected));
+  const tabStopIndex = [focusedIndex, selectedIndex, 0].find((index) => index !== -1)!;
 
   const move = (event: KeyboardEvent<HTMLElement>) => {
     const target = {
-      ArrowDown: stop + 1,
-      ArrowUp: stop - 1,
+      ArrowDown: tabStopIndex + 1,
+      ArrowUp: tabStopIndex - 1,
       Home: 0,
       End: lines.length - 1,
-      PageDown: stop + 8,
-      PageUp: stop - 8,
+      PageDown: tabStopIndex + 8,
+      PageUp: tabStopIndex - 8,
     }[event.key];
     const sideways = { ArrowLeft: 0, ArrowRight: 1 }[event.key];
     if (target === undefined && sideways === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    const row = Math.min(lines.length - 1, Math.max(0, target ?? stop));
+    const row = Math.min(lines.length - 1, Math.max(0, target ?? tabStopIndex));
     const column = sideways ?? focused.column;
     setFocused({ row: lines[row]!.row.id, column });
     const cells = box.current!.querySelectorAll('[role=row]')[row]!.querySelectorAll<HTMLElement>('button');
@@ -71,14 +71,14 @@ export function EventList({ feed, chosen }: ListProps) {
   };
 
   return (
-    <TabScrollArea ref={box} onScroll={askOlder}>
+    <TabScrollArea ref={box} onScroll={loadOlder}>
       <div role="grid" aria-label={labels.list} aria-rowcount={hasOlder ? -1 : lines.length} onKeyDown={move}>
         {lines.map((line, index) => (
           <EventLine
             key={line.row.id}
             line={line}
-            chosen={line.events.includes(chosen)}
-            tabStop={index === stop}
+            chosen={line.events.includes(selected)}
+            tabStop={index === tabStopIndex}
             onFocus={setFocused}
           />
         ))}
@@ -90,13 +90,13 @@ export function EventList({ feed, chosen }: ListProps) {
 interface LineProps {
   readonly line: Line;
   readonly chosen: boolean;
-  /** The one line of the list that Tab reaches. */
+  /** Whether this line is the list's tab stop. */
   readonly tabStop: boolean;
   readonly onFocus: (place: { row: number; column: number }) => void;
 }
 
-/** Lines are folded anew with every row; most of them say what they said before. */
-function isSame(a: LineProps, b: LineProps): boolean {
+/** Compares lines by content, because every new event rebuilds all `Line` objects although most don't change. */
+function areLinePropsEqual(a: LineProps, b: LineProps): boolean {
   return (
     a.line.row === b.line.row &&
     a.line.events.length === b.line.events.length &&
@@ -105,18 +105,18 @@ function isSame(a: LineProps, b: LineProps): boolean {
   );
 }
 
-const EventLine = memo(function EventLine({ line, chosen, tabStop, onFocus }: LineProps) {
+const EventLine = memo(function EventLine({ line, chosen: selected, tabStop, onFocus }: LineProps) {
   const { row, sentence, events } = line;
   const rule = ruleText(sentence.rule);
   return (
-    <div role="row" aria-selected={chosen} className={styles.line}>
+    <div role="row" aria-selected={selected} className={styles.line}>
       <div role="gridcell" className={styles.what}>
         <MomentButton
           clock={formatClock(row.at)}
           mark={sentence.mark}
           className={styles.choose}
           tabIndex={tabStop ? 0 : -1}
-          aria-current={chosen || undefined}
+          aria-current={selected || undefined}
           onFocus={() => onFocus({ row: row.id, column: 0 })}
           onClick={() => actions.seekEvent(row.id)}
         >
@@ -140,7 +140,7 @@ const EventLine = memo(function EventLine({ line, chosen, tabStop, onFocus }: Li
       {sentence.rule !== '' && (
         <div role="gridcell" className={styles.chipCell}>
           {rule === undefined ? (
-            <span className={styles.chip}>{by(sentence.rule)}</span>
+            <span className={styles.chip}>{causeLabel(sentence.rule)}</span>
           ) : (
             <button
               type="button"
@@ -158,38 +158,38 @@ const EventLine = memo(function EventLine({ line, chosen, tabStop, onFocus }: Li
       )}
     </div>
   );
-}, isSame);
+}, areLinePropsEqual);
 
-/** Rules lights up what the selected event did. */
+/** Selects the event first, so that the Rules tab highlights the rules that it fired. */
 function openRule(event: EventId, rule: RuleId): void {
   actions.select({ kind: 'event', event });
   actions.openRule(rule);
 }
 
-function by(rule: SentenceRule): string {
+function causeLabel(rule: SentenceRule): string {
   return rule in labels.by ? labels.by[rule as keyof typeof labels.by] : rule;
 }
 
-/** Neighbours in the list that say the same are one line: "S7 sends heartbeats, 4 times". */
+/** One line of the list. Adjacent events with the same text share a line: "S7 sends heartbeats, 4 times". */
 interface Line {
-  /** The newest of the events that the line stands for. */
+  /** The newest event in the line. */
   readonly row: EventRow;
   readonly sentence: Sentence;
-  /** The ids of all its events, newest first. */
+  /** The ids of all events in the line, newest first. */
   readonly events: readonly number[];
 }
 
-/** Rows and lines run from the newest to the oldest. */
+/** Merges adjacent events with the same server and text. Both the input and the result are ordered newest first. */
 export function groupRepeatedEvents(rows: readonly EventRow[]): readonly Line[] {
   const lines: { row: EventRow; sentence: Sentence; events: number[] }[] = [];
-  let before = '';
+  let previousText = '';
   for (const row of rows) {
     const sentence = sentenceOf(row);
     const text = `${row.server} ${plainText(sentence.headline)}`;
     const last = lines.at(-1);
-    if (last !== undefined && text === before) last.events.push(row.id);
+    if (last !== undefined && text === previousText) last.events.push(row.id);
     else lines.push({ row, sentence, events: [row.id] });
-    before = text;
+    previousText = text;
   }
   return lines;
 }

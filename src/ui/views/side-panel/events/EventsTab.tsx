@@ -22,10 +22,13 @@ const labels = {
   showAll: 'Show all',
 } as const;
 
-/** What happened, newest first. It never moves under a pointer or a focus: what is newer waits on top. */
+/**
+ * The Events tab. The list freezes while it has the pointer or the focus, and a button above it counts the newer
+ * events.
+ */
 export function EventsTab() {
   const feed = useStore((state) => state.eventList);
-  const chosen = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
+  const selected = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   return (
     <>
       <NextEvents />
@@ -44,14 +47,14 @@ export function EventsTab() {
             {labels.newer(formatCount(feed.waiting))}
           </Button>
         )}
-        {feed.rows.length === 0 ? <Empty feed={feed} /> : <EventList feed={feed} chosen={chosen} />}
+        {feed.rows.length === 0 ? <Empty feed={feed} /> : <EventList feed={feed} chosen={selected} />}
       </div>
     </>
   );
 }
 
 const FILTERS = Object.keys(labels.filter) as EventListState['filter'][];
-/** Both a selected server and the one that the list is narrowed to can be pressed. */
+/** Returns the server for the "Only S1" button: the server being filtered on, or otherwise the selected one, or 0. */
 const selectServer = (state: State) =>
   state.eventList.server !== 0
     ? state.eventList.server

@@ -5,7 +5,7 @@ import { PanelTable } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import styles from './InspectTab.module.css';
 
-const span = (first: number, last: number) => (first === last ? `Entry ${first}` : `Entries ${first} to ${last}`);
+const entryRange = (first: number, last: number) => (first === last ? `Entry ${first}` : `Entries ${first} to ${last}`);
 const labels = {
   before: 'Before',
   after: 'After',
@@ -21,8 +21,8 @@ const labels = {
   notRunning: 'not running',
   log: 'Log',
   entries: (n: number) => `${n} ${plural(n, 'entry', 'entries')}`,
-  added: (first: number, last: number) => `${span(first, last)} appended:`,
-  removed: (first: number, last: number) => `${span(first, last)} deleted:`,
+  added: (first: number, last: number) => `${entryRange(first, last)} appended:`,
+  removed: (first: number, last: number) => `${entryRange(first, last)} deleted:`,
   snapshot: 'Snapshot',
   upTo: (last: number) => (last === 0 ? labels.none : formatUpTo(last)),
   heard: 'Recently heard from',
@@ -34,7 +34,7 @@ const labels = {
   none: 'none',
 } as const;
 
-/** The server of an event before and after it; what is different carries the word "changed". */
+/** A table of a server's state before and after an event. Values that differ are labeled "changed". */
 export function BeforeAfter({ detail }: { detail: EventDetail }) {
   const rows = serverChangesOf(detail);
   if (rows.length === 0) return null;
@@ -62,10 +62,10 @@ export function BeforeAfter({ detail }: { detail: EventDetail }) {
 const Value = ({ cell }: { cell: Cell }) =>
   typeof cell === 'string' ? cell : <TermBullet term={cell.term} size={22} label={labels.termOf(cell.term)} />;
 
-/** The entries that came and went, as the terms of the logs where they part. */
+/** Lists the terms of the entries that an event deleted and appended. */
 export function LogChange({ detail: { logFirst, logBefore, logAfter } }: { detail: EventDetail }) {
-  const same = logBefore.findIndex((term, i) => term !== logAfter[i]);
-  const from = same === -1 ? logBefore.length : same;
+  const firstDifference = logBefore.findIndex((term, i) => term !== logAfter[i]);
+  const from = firstDifference === -1 ? logBefore.length : firstDifference;
   const [removed, added] = [logBefore.slice(from), logAfter.slice(from)];
   if (removed.length + added.length === 0) return null;
   return (
@@ -84,13 +84,13 @@ export function LogChange({ detail: { logFirst, logBefore, logAfter } }: { detai
   );
 }
 
-const MOST = 12;
+const MAX_TERMS_SHOWN = 12;
 const Terms = ({ terms }: { terms: readonly number[] }) => (
   <>
-    {terms.slice(0, MOST).map((term, i) => (
+    {terms.slice(0, MAX_TERMS_SHOWN).map((term, i) => (
       <TermBullet key={i} term={term} size={20} label={labels.termOf(term)} />
     ))}
-    {terms.length > MOST && '…'}
+    {terms.length > MAX_TERMS_SHOWN && '…'}
   </>
 );
 
@@ -104,15 +104,15 @@ interface ChangeRow {
 }
 
 /**
- * What an event changed at its server, row by row; rows that never say more than "the same" are left out. Empty where
- * no server took part.
+ * Returns the rows of the before-and-after table. A few basic rows always appear, and the rest only if they changed.
+ * The result is empty if the event involved no server.
  */
 export function serverChangesOf({ before, after, timerBefore, timerAfter }: EventDetail): readonly ChangeRow[] {
   if (before === null || after === null) return [];
   const row = (name: string, cell: (server: ServerState) => Cell, always = false): ChangeRow[] => {
-    const [was, is] = [cell(before), cell(after)];
-    const changed = textOf(was) !== textOf(is);
-    return always || changed ? [{ name, before: was, after: is, changed }] : [];
+    const [oldValue, newValue] = [cell(before), cell(after)];
+    const changed = textOf(oldValue) !== textOf(newValue);
+    return always || changed ? [{ name, before: oldValue, after: newValue, changed }] : [];
   };
   const others = (after.nextIndex.length > 0 ? after : before).nextIndex.map((_, id) => id).slice(1);
   return [
@@ -140,17 +140,17 @@ export function serverChangesOf({ before, after, timerBefore, timerAfter }: Even
 const textOf = (cell: Cell): string => (typeof cell === 'string' ? cell : String(cell.term));
 const indexAt = (indexes: readonly number[], id: number): string => String(indexes[id] ?? labels.none);
 
-/** A timer that runs on is no change; one that was set anew, or stopped, is. */
+/** The timer counts as changed only if it was reset or stopped, not if it just kept running. */
 function timerRow(before: number, after: number): ChangeRow[] {
-  const set = Number.isFinite(after) && after > (Number.isFinite(before) ? before : 0);
+  const wasReset = Number.isFinite(after) && after > (Number.isFinite(before) ? before : 0);
   const stopped = Number.isFinite(before) && !Number.isFinite(after);
   const text = (left: number) => (Number.isFinite(left) ? formatSpan(left) : labels.notRunning);
   return [
     {
       name: labels.timer,
       before: text(before),
-      after: set ? labels.reset(text(after)) : text(after),
-      changed: set || stopped,
+      after: wasReset ? labels.reset(text(after)) : text(after),
+      changed: wasReset || stopped,
     },
   ];
 }

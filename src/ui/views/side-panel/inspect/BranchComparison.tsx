@@ -38,12 +38,12 @@ const labels = {
   gone: 'The branches can’t be compared, because one of them no longer exists.',
 } as const;
 
-/** Two futures beside each other: what differs now, most telling first. */
+/** Compares the current branch with another at the current time. The most significant differences come first. */
 export function BranchComparison({ other }: { other: number }) {
   const comparison = useWorkerQuery(actions.fetchBranchComparison, other);
   const branches = useStore((state) => state.branches);
   const shown = useStore((state) => state.branch);
-  // The other one is about to be shown.
+  // This happens briefly while the two branches are being swapped.
   if (other === shown) return null;
   if (comparison) return <BranchDifferences comparison={comparison} branches={branches} shown={shown} />;
   return comparison === null ? (
@@ -62,7 +62,7 @@ interface Props {
 
 export function BranchDifferences({ comparison, branches, shown }: Props) {
   const { a, b, at, aEndsAt, bEndsAt, differences, atEnds, divergesAt } = comparison;
-  // The shown one stands behind the one that it is compared with.
+  // The current branch goes in the second column.
   const both = [
     { side: 'a', id: a, endsAt: aEndsAt },
     { side: 'b', id: b, endsAt: bEndsAt },
@@ -73,7 +73,7 @@ export function BranchDifferences({ comparison, branches, shown }: Props) {
       <SelectionTitle title={labels.at(formatClock(at))} />
       <ul className={styles.pick} aria-label={labels.branches}>
         {columns.map(({ id }) => {
-          const branch = branches.find((one) => one.id === id);
+          const branch = branches.find((candidate) => candidate.id === id);
           return (
             <li key={id}>
               <BranchNumber id={id} shown={id === shown} /> {branch && <SubscriptText text={branchName(branch)} />}
@@ -97,7 +97,7 @@ export function BranchDifferences({ comparison, branches, shown }: Props) {
               <p>{labels.ended(id, formatClock(endsAt))}</p>
               <Button
                 onClick={() => {
-                  // It has no present time, so it is shown at its end.
+                  // This branch ends before the current time, so it opens at its end.
                   actions.showBranch(id);
                   actions.play();
                 }}
@@ -120,12 +120,17 @@ export function BranchDifferences({ comparison, branches, shown }: Props) {
   );
 }
 
-const sameList = (one: readonly BranchDifference[], other: readonly BranchDifference[]) =>
-  one.length > 0 &&
-  one.length === other.length &&
-  one.every(({ what, servers, a, b }, i) => {
-    const twin = other[i]!;
-    return what === twin.what && a === twin.a && b === twin.b && String(servers) === String(twin.servers);
+const sameList = (list: readonly BranchDifference[], other: readonly BranchDifference[]) =>
+  list.length > 0 &&
+  list.length === other.length &&
+  list.every(({ what, servers, a, b }, i) => {
+    const counterpart = other[i]!;
+    return (
+      what === counterpart.what &&
+      a === counterpart.a &&
+      b === counterpart.b &&
+      String(servers) === String(counterpart.servers)
+    );
   });
 
 function ComparisonActions({ other }: { other: number }) {
@@ -139,7 +144,7 @@ function ComparisonActions({ other }: { other: number }) {
       >
         {labels.show(other)}
       </Button>
-      {/* To show the one that is compared is to compare with the one that was shown. */}
+      {/* Switching to the compared branch makes the store compare it with the previous branch. */}
       <Button onClick={() => actions.showBranch(other)}>{labels.swap}</Button>
       <Button onClick={() => actions.compareWith(0)}>{labels.stop}</Button>
     </div>
@@ -153,9 +158,9 @@ interface DifferencesProps {
   readonly shown: number;
 }
 
-/** What differs, side by side; a row about servers selects the first of them. */
+/** A table of differences with one column for each branch. Clicking a row about servers selects the first of them. */
 function Differences({ title, list, columns, shown }: DifferencesProps) {
-  const chosen = useStore((state) => (state.selection.kind === 'server' ? state.selection.server : 0));
+  const selectedServer = useStore((state) => (state.selection.kind === 'server' ? state.selection.server : 0));
   return (
     <PanelTable
       className={styles.table}
@@ -165,7 +170,7 @@ function Differences({ title, list, columns, shown }: DifferencesProps) {
         const text = differenceText(difference);
         const [server] = difference.servers;
         return (
-          <tr key={i} data-chosen={difference.servers.includes(chosen) || undefined}>
+          <tr key={i} data-chosen={difference.servers.includes(selectedServer) || undefined}>
             <th scope="row">
               {server === undefined ? (
                 <NarrationText parts={text.what} />
@@ -187,7 +192,7 @@ function Differences({ title, list, columns, shown }: DifferencesProps) {
   );
 }
 
-/** A branch by its number; the one that is shown is filled in the colour of the reader's choice. */
+/** A badge with a branch's number. The current branch's badge is filled with the selection color. */
 const BranchNumber = ({ id, shown }: { id: number; shown: boolean }) => (
   <span
     role="img"

@@ -7,14 +7,14 @@ const labels = {
   take: (server: number, index: number) => `Take a snapshot on S${server} up to entry ${index}`,
 } as const;
 
-/** A server may pack less than it has applied: all up to the entry that is selected. */
+/** A button that takes a snapshot up to the selected entry, which may be earlier than the server's lastApplied. */
 export function CompactToEntry({ server, index }: { readonly server: number; readonly index: number }) {
   const { run, problem } = useCommand();
   const state = useStore(({ servers }) => servers[server]);
-  const isLoose = state?.status === 'up' && state.snapshotIndex < index && index <= state.lastApplied;
+  const canCompact = state?.status === 'up' && state.snapshotIndex < index && index <= state.lastApplied;
   return (
     <>
-      {isLoose && (
+      {canCompact && (
         <Button onClick={() => void run('compact', { server, upTo: index })}>{labels.take(server, index)}</Button>
       )}
       <RejectionMessage text={problem} />

@@ -25,11 +25,11 @@ const labels = {
   repeats: (index: number) => `none, because it has the same clientId and sequence number as entry ${index}`,
   registers: (index: number) => `opens a session with clientId ${index}`,
   reads: 'none, because it only reads the state left by earlier entries',
-  count: (ids: string, have: number, of: number) => `${ids} (${have} of ${of})`,
+  count: (ids: string, have: number, total: number) => `${ids} (${have} of ${total})`,
   stored: 'stored on',
   compacted: 'in a snapshot on',
   known: 'within commitIndex on',
-  /** Where a rule is off, a commitIndex may pass what is not committed. */
+  /** With a rule turned off, a commitIndex can cover an uncommitted entry. */
   treatedAsCommitted: 'treated as committed by',
   committed: 'This entry is committed, so every future leader must have it.',
   everywhere: 'This entry is not committed yet, but it cannot be lost, because every server stores it (§5.4.2).',
@@ -49,24 +49,26 @@ const labels = {
   isSafe: (index: number) => `Is entry ${index} safe?`,
 } as const;
 
-/** One entry wherever it is. The same index and term is the same entry (Log Matching), unless a term had two leaders. */
+/**
+ * Inspects an entry across all logs. By Log Matching, the index and term identify it, unless a term had two leaders.
+ */
 export function InspectEntry({ server, index, term }: { server: number; index: number; term: number }) {
   const logs = useStore((state) => state.logs);
   const servers = useStore((state) => state.servers);
   const size = useStore((state) => state.size);
   const leader = useStore((state) => leaderOf(state)?.id);
-  const isIt = (one: State['logs']['entries'][number] | undefined) => one?.index === index && one.term === term;
-  const own = logs.rows[server]?.[index - logs.first] ?? -1;
-  const place = isIt(logs.entries[own]) ? own : logs.entries.findIndex(isIt);
-  const entry = logs.entries[place];
-  const holders = holdersOf({ logs, servers, size }, place);
+  const matches = (cell: State['logs']['entries'][number] | undefined) => cell?.index === index && cell.term === term;
+  const ownPosition = logs.rows[server]?.[index - logs.first] ?? -1;
+  const position = matches(logs.entries[ownPosition]) ? ownPosition : logs.entries.findIndex(matches);
+  const entry = logs.entries[position];
+  const holders = holdersOf({ logs, servers, size }, position);
   const isStarting = entry?.historyUnknown === true && !entry.doomed;
-  const absence = useNotCommitted(index, term, isStarting || holders.length === size);
-  const spread = absence?.everywhere ? 'everywhere' : 'majority';
+  const diagnosis = useNotCommitted(index, term, isStarting || holders.length === size);
+  const spread = diagnosis?.everywhere ? 'everywhere' : 'majority';
   if (entry === undefined) return <MissingSelection kind="entry" />;
-  // A crash takes what a server knew, though its commitIndex stays to be drawn.
-  const knowing = holders.filter((id) => servers[id]!.status !== 'down' && servers[id]!.commitIndex >= index);
-  const packed = holders.filter((id) => servers[id]!.snapshotIndex >= index);
+  // A crashed server has lost its commitIndex. The state keeps the old value only so that it can be drawn.
+  const knowCommitted = holders.filter((id) => servers[id]!.status !== 'down' && servers[id]!.commitIndex >= index);
+  const compactedOn = holders.filter((id) => servers[id]!.snapshotIndex >= index);
   return (
     <>
       <SelectionTitle
@@ -74,7 +76,7 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
         title={labels.title(index)}
         lead={
           isStarting
-            ? labels.safety[absence?.safety ?? 'undecided']
+            ? labels.safety[diagnosis?.safety ?? 'undecided']
             : labels[entry.committed ? 'committed' : entry.doomed ? 'doomed' : entry.majority ? spread : 'open']
         }
       />
@@ -85,14 +87,14 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
         </FieldRow>
         {effectOf(entry) && <FieldRow name={labels.effect}>{effectOf(entry)}</FieldRow>}
         <FieldRow name={labels.stored}>{labels.count(sidePanelText.servers(holders), holders.length, size)}</FieldRow>
-        {packed.length > 0 && <FieldRow name={labels.compacted}>{sidePanelText.servers(packed)}</FieldRow>}
-        <FieldRow name={entry.committed || knowing.length === 0 ? labels.known : labels.treatedAsCommitted}>
-          {sidePanelText.servers(knowing)}
+        {compactedOn.length > 0 && <FieldRow name={labels.compacted}>{sidePanelText.servers(compactedOn)}</FieldRow>}
+        <FieldRow name={entry.committed || knowCommitted.length === 0 ? labels.known : labels.treatedAsCommitted}>
+          {sidePanelText.servers(knowCommitted)}
         </FieldRow>
       </FieldList>
       <div className={styles.commands}>
         <Button onClick={() => actions.setPanelTab('why')}>
-          {packed.includes(server) && server === leader
+          {compactedOn.includes(server) && server === leader
             ? plainText(whyQuestionText({ about: 'unsent', server, index }))
             : entry.committed
               ? labels.whyHere(index)
@@ -101,28 +103,34 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
         <ModelCheckerButton />
         <CompactToEntry server={server} index={index} />
       </div>
-      {!entry.committed && <Agreeing index={index} term={term} />}
+      {!entry.committed && <CommitQuorum index={index} term={term} />}
     </>
   );
 }
 
-/** '' for an entry that does what it says. */
+/** Describes the effect of a duplicate, a session registration or a read. Returns '' for any other entry. */
 function effectOf({ index, command, repeats }: State['logs']['entries'][number]): string {
   if (repeats !== undefined) return labels.repeats(repeats);
   if (command === 'register') return labels.registers(index);
   return command.startsWith('get ') ? labels.reads : '';
 }
 
-/** Who must agree for a leader that has the entry to commit it; of an older term it waits for one of the leader's own (CM-1). */
-function Agreeing({ index, term }: { index: number; term: number }) {
+/**
+ * Shows the quorum that the leader needs to commit the entry. For an entry from an earlier term, that is the quorum for
+ * an entry from the leader's own term (§5.4.2).
+ */
+function CommitQuorum({ index, term }: { index: number; term: number }) {
   const state = useStoreFields('size', 'servers', 'members', 'network', 'logs', 'unsafe');
   const leader = state.servers[leaderOf(state)?.id ?? 0];
   if (leader === undefined || entryAt(state.logs, leader.id, index)?.term !== term) return null;
-  const isOwn = term === leader.currentTerm || state.unsafe.includes('commitsByCount');
+  const canCommitDirectly = term === leader.currentTerm || state.unsafe.includes('commitsByCount');
   return (
     <>
-      {!isOwn && <PanelNote>{labels.withOwn(leader.id, leader.currentTerm)}</PanelNote>}
-      <QuorumSection decision={isOwn ? pendingCommit(state, leader, index) : nextPendingCommit(state, leader)} isPart />
+      {!canCommitDirectly && <PanelNote>{labels.withOwn(leader.id, leader.currentTerm)}</PanelNote>}
+      <QuorumSection
+        decision={canCommitDirectly ? pendingCommit(state, leader, index) : nextPendingCommit(state, leader)}
+        isPart
+      />
     </>
   );
 }

@@ -30,15 +30,15 @@ const labels = {
 const selectEvents = (state: State) => state.events;
 const selectClock = (state: State) => state.clock;
 
-/** What happened, what it changed, why, what it led to, and what can be done about it. */
+/** Inspects an event: what it changed, its causes, its consequences and the actions available after it. */
 export function InspectEvent({ id }: { id: EventId }) {
   const row = useEventRow(id);
   const detail = useWorkerQuery(actions.fetchEventDetail, id);
   const question = useMemo(() => ({ about: 'event', event: id }) as const, [id]);
-  const story = useWorkerQuery(actions.fetchExplanation, question);
-  const ahead = id >= useStore(selectEvents);
-  if (row) return <EventCard row={row} detail={detail ?? null} story={story ?? null} />;
-  if (ahead) return <Ahead id={id} />;
+  const explanation = useWorkerQuery(actions.fetchExplanation, question);
+  const isInFuture = id >= useStore(selectEvents);
+  if (row) return <EventCard row={row} detail={detail ?? null} story={explanation ?? null} />;
+  if (isInFuture) return <FutureEvent id={id} />;
   return row === null ? <MissingSelection kind="event" /> : null;
 }
 
@@ -48,7 +48,7 @@ interface CardProps {
   readonly story: Explanation | null;
 }
 
-export function EventCard({ row, detail, story }: CardProps) {
+export function EventCard({ row, detail, story: explanation }: CardProps) {
   const clock = useStore(selectClock);
   const [first, ...others] = sentencesOf(row);
   if (first === undefined) return <MissingSelection kind="event" />;
@@ -64,7 +64,7 @@ export function EventCard({ row, detail, story }: CardProps) {
           <NarrationText parts={first.reason} bullets />
         </p>
       )}
-      {story?.decision && <QuorumSection decision={story.decision} isPart isDone />}
+      {explanation?.decision && <QuorumSection decision={explanation.decision} isPart isDone />}
       {detail && <BeforeAfter detail={detail} />}
       {detail && <LogChange detail={detail} />}
       {others.length > 0 && (
@@ -79,21 +79,21 @@ export function EventCard({ row, detail, story }: CardProps) {
         </PanelSection>
       )}
       <FiredRuleCards row={row} />
-      {story && (
+      {explanation && (
         <>
           <PanelSection title={labels.because}>
-            <ShortCausalChain causes={story.causes} onJump={actions.seekEvent} />
+            <ShortCausalChain causes={explanation.causes} onJump={actions.seekEvent} />
           </PanelSection>
-          <Consequences explanation={story} now={clock} at={row.id} onJump={actions.seekEvent} />
+          <Consequences explanation={explanation} now={clock} at={row.id} onJump={actions.seekEvent} />
         </>
       )}
-      <ActionsAtEvent row={row} sent={story?.inFlight.map(({ message }) => message) ?? []} />
+      <ActionsAtEvent row={row} sent={explanation?.inFlight.map(({ message }) => message) ?? []} />
     </>
   );
 }
 
-/** Selected, and then time was taken back to before it. */
-function Ahead({ id }: { id: EventId }) {
+/** Shown when the user has gone back to a time before the selected event. */
+function FutureEvent({ id }: { id: EventId }) {
   return (
     <>
       <PanelNote size="body">{labels.ahead}</PanelNote>
@@ -105,18 +105,18 @@ function Ahead({ id }: { id: EventId }) {
 }
 
 const MAX_MESSAGES = 4;
-/** What is worth doing to a message in the moment of its sending. */
-const AT_SENDING = ['drop', 'delay', 'duplicate'];
+/** The commands that are offered for a message that has just been sent. */
+const SENT_MESSAGE_COMMANDS = ['drop', 'delay', 'duplicate'];
 
-/** What can be done right after an event: to its server, and to the messages that it sent. */
+/** The actions that are available right after an event, for its server and for the messages that it sent. */
 function ActionsAtEvent({ row, sent }: { row: EventRow; sent: readonly number[] }) {
-  const here = useStore(selectEvents) === row.id + 1;
-  const behind = useStore((state) => state.events < state.end.events);
+  const isCurrent = useStore(selectEvents) === row.id + 1;
+  const hasLaterEvents = useStore((state) => state.events < state.end.events);
   return (
     <section className={styles.act} aria-label={labels.actHere}>
       <h3>{labels.actHere}</h3>
-      <p>{here ? (behind ? labels.branches : labels.continues) : labels.elsewhere}</p>
-      {here ? (
+      <p>{isCurrent ? (hasLaterEvents ? labels.branches : labels.continues) : labels.elsewhere}</p>
+      {isCurrent ? (
         <AvailableActions server={row.server} sent={sent} />
       ) : (
         <Button onClick={() => actions.seekEvent(row.id)}>{sidePanelText.goThere}</Button>
@@ -128,24 +128,26 @@ function ActionsAtEvent({ row, sent }: { row: EventRow; sent: readonly number[] 
 function AvailableActions({ server: id, sent }: { server: number; sent: readonly number[] }) {
   const server = useStore((state) => state.servers)[id];
   const clock = useStore(selectClock);
-  const flying = useStore((state) => state.messages).filter((message) => sent.includes(message.id));
+  const inFlight = useStore((state) => state.messages).filter((message) => sent.includes(message.id));
   return (
     <>
-      {flying.slice(0, MAX_MESSAGES).map((message) => (
-        <Named
+      {inFlight.slice(0, MAX_MESSAGES).map((message) => (
+        <LabeledCommands
           key={message.id}
           label={nameOfMessage(message, clock)}
-          commands={commandsForMessage(message).filter(({ id }) => AT_SENDING.includes(id))}
+          commands={commandsForMessage(message).filter(({ id }) => SENT_MESSAGE_COMMANDS.includes(id))}
           args={{ message: message.id }}
         />
       ))}
-      {server && <Named label={sidePanelText.server(id)} commands={commandsForServer(server)} args={{ server: id }} />}
+      {server && (
+        <LabeledCommands label={sidePanelText.server(id)} commands={commandsForServer(server)} args={{ server: id }} />
+      )}
     </>
   );
 }
 
-/** Commands below the name of what they act on. */
-const Named = (props: ComponentProps<typeof CommandButtons>) => (
+/** Command buttons with a visible label that names their target. */
+const LabeledCommands = (props: ComponentProps<typeof CommandButtons>) => (
   <div className={styles.acts}>
     <span>{props.label}</span>
     <CommandButtons {...props} />

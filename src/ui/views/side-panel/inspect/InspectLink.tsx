@@ -20,39 +20,39 @@ const labels = {
   open: 'working',
   cut: 'cut',
   ways: 'Status by direction',
-  delay: (least: number, most: number) =>
-    least === most ? `Messages take ${least} ms.` : `Messages take ${least} to ${most} ms.`,
+  delay: (min: number, max: number) =>
+    min === max ? `Messages take ${min} ms.` : `Messages take ${min} to ${max} ms.`,
 } as const;
 
-/** A link is two ways; each can be cut, flaky or slow by itself. */
+/** Inspects the link between two servers. Each direction can be cut, flaky or slow independently. */
 export function InspectLink({ from, to }: { from: number; to: number }) {
   const network = useStore((state) => state.network);
   const { cuts } = network;
   const { latency, jitter } = network.dials;
   const { run, problem } = useCommand();
   const [a, b] = from < to ? [from, to] : [to, from];
-  const ways = [
+  const directions = [
     [a, b],
     [b, a],
   ] as const;
-  const acts = commandsForLink(network, a, b);
-  const [open, setOpen] = useState('');
-  const opened = acts.find(({ label }) => label === open);
-  const stateOf = (one: number, other: number) => {
-    const poor = findDegradedDirection(network, one, other);
-    return isDirectionCut(cuts, one, other) ? labels.cut : poor ? describeDegradation(poor) : labels.open;
+  const commands = commandsForLink(network, a, b);
+  const [openLabel, setOpenLabel] = useState('');
+  const openCommand = commands.find(({ label }) => label === openLabel);
+  const stateOf = (source: number, target: number) => {
+    const degraded = findDegradedDirection(network, source, target);
+    return isDirectionCut(cuts, source, target) ? labels.cut : degraded ? describeDegradation(degraded) : labels.open;
   };
   return (
     <>
       <SelectionTitle title={labels.title(a, b)} lead={labels.delay(latency / 1000, (latency + jitter) / 1000)} />
       <div className={styles.actions} role="group" aria-label={sidePanelText.actions}>
-        {acts.map(({ command, args, label, help }) =>
+        {commands.map(({ command, args, label, help }) =>
           extraParameterOf(findCommand(command)!, args) ? (
             <Button
               key={label}
               title={help}
-              aria-expanded={open === label}
-              onClick={() => setOpen(open === label ? '' : label)}
+              aria-expanded={openLabel === label}
+              onClick={() => setOpenLabel(openLabel === label ? '' : label)}
             >
               {label}…
             </Button>
@@ -63,22 +63,22 @@ export function InspectLink({ from, to }: { from: number; to: number }) {
           ),
         )}
       </div>
-      {opened && (
+      {openCommand && (
         <div>
           <FaultAmountForm
-            key={open}
-            command={findCommand(opened.command)!}
-            args={opened.args}
-            onDone={() => setOpen('')}
+            key={openLabel}
+            command={findCommand(openCommand.command)!}
+            args={openCommand.args}
+            onDone={() => setOpenLabel('')}
           />
         </div>
       )}
       <RejectionMessage text={problem} />
       <PanelSection title={labels.ways}>
         <FieldList>
-          {ways.map(([one, other]) => (
-            <FieldRow key={one} name={labels.way(one, other)}>
-              {stateOf(one, other)}
+          {directions.map(([source, target]) => (
+            <FieldRow key={source} name={labels.way(source, target)}>
+              {stateOf(source, target)}
             </FieldRow>
           ))}
         </FieldList>

@@ -63,8 +63,8 @@ function Message({ message }: { message: MessageInFlight }) {
       <CommandButtons label={sidePanelText.actions} commands={commandsForMessage(message)} args={{ message: id }} />
       <PanelSection title={labels.paper[kind]}>
         <FieldList>
-          <FieldRow name={labels.from}>{endOf(message.from, message)}</FieldRow>
-          <FieldRow name={labels.to}>{endOf(message.to, message)}</FieldRow>
+          <FieldRow name={labels.from}>{endpointName(message.from, message)}</FieldRow>
+          <FieldRow name={labels.to}>{endpointName(message.to, message)}</FieldRow>
           <Payload id={id} />
           <FieldRow name={labels.sent}>{labels.clock(formatClock(message.sentAt))}</FieldRow>
           <FieldRow name={labels.arrives}>{arrival(message)}</FieldRow>
@@ -75,7 +75,7 @@ function Message({ message }: { message: MessageInFlight }) {
   );
 }
 
-/** What the message says, under the names of Figures 2 and 13. */
+/** The message's fields, with the names from Figures 2 and 13 of the paper. */
 function Payload({ id }: { id: number }) {
   return useWorkerQuery(actions.fetchMessage, id)?.map(([name, value]) => (
     <FieldRow key={name} name={name}>
@@ -91,7 +91,7 @@ function fieldText(name: string, value: MessageField[1]): string {
   return String(value);
 }
 
-const endOf = (id: number, { client = 1 }: MessageInFlight) =>
+const endpointName = (id: number, { client = 1 }: MessageInFlight) =>
   id === 0 ? sidePanelText.client(client) : sidePanelText.server(id);
 
 function arrival({ fate, deliverAt }: MessageInFlight): string {

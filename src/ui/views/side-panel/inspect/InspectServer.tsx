@@ -75,13 +75,13 @@ const labels = {
   log: ({ snapshotIndex: before, lastIndex, lastTerm }: ServerState) => {
     const length = lastIndex - before;
     if (length === 0) return before === 0 ? 'empty' : `nothing after entry ${before}`;
-    const behind = before === 0 ? '' : ` after entry ${before}`;
-    return `${length} ${plural(length, 'entry', 'entries')}${behind}, last term ${lastTerm}`;
+    const suffix = before === 0 ? '' : ` after entry ${before}`;
+    return `${length} ${plural(length, 'entry', 'entries')}${suffix}, last term ${lastTerm}`;
   },
   logTo: (last: number) => (last === 0 ? 'empty' : `up to entry ${last}`),
   timer: 'election timer',
   leaderHasNone: 'not used by a leader',
-  timerLeft: (left: string, of: string) => `${left} left of ${of}`,
+  timerLeft: (left: string, duration: string) => `${left} left of ${duration}`,
   /** What a leader does when its timer expires. */
   thenChecks: 'then it checks its quorum',
   thenGivesUp: 'then it aborts the leadership transfer',
@@ -93,7 +93,7 @@ const labels = {
   writing: (count: number) => `${count} ${plural(count, 'disk write is', 'disk writes are')} in progress`,
 } as const;
 
-/** While the members change there are two, each with a majority of its own (JC-1). */
+/** The votes within one configuration. Joint consensus has two groups, and each needs its own majority (JC-1). */
 interface Group {
   readonly name: string;
   readonly have: number;
@@ -107,7 +107,7 @@ export function InspectServer({ id }: { id: number }) {
 }
 
 function Server({ server }: { server: ServerState }) {
-  const before = useBefore(server);
+  const before = usePreviousState(server);
   const { id, status, role, currentTerm, since } = server;
   const name =
     status === 'up'
@@ -123,7 +123,7 @@ function Server({ server }: { server: ServerState }) {
       <ReplacementGuide server={id} />
       <Actions server={server} />
       <ViewAsButton id={id} />
-      <Decides server={server} />
+      <PendingQuorum server={server} />
       <ServerConfiguration server={server} />
       <Persistent server={server} before={before} />
       <StoredSnapshotSection server={server} />
@@ -144,8 +144,8 @@ function Server({ server }: { server: ServerState }) {
   );
 }
 
-/** What the server wants others to agree to, where it leads or would like to. */
-function Decides({ server }: { server: ServerState }) {
+/** Shows the quorum that a leader needs for its next commit, or that a candidate needs to win. */
+function PendingQuorum({ server }: { server: ServerState }) {
   const state = useStoreFields('size', 'servers', 'members', 'network', 'logs', 'unsafe');
   if (server.status !== 'up' || (server.role !== 'leader' && server.role !== 'candidate')) return null;
   const decision = server.role === 'leader' ? nextPendingCommit(state, server) : pendingElection(state, server);
@@ -178,38 +178,38 @@ function Actions({ server }: { server: ServerState }) {
   );
 }
 
-/** A part of the state; marked where the last event has changed it. */
+/** One field of the server's state, highlighted if the last event changed it. */
 function Value({
   server,
   before,
   name,
-  of,
+  of: getValue,
 }: ServerWithPrevious & { name: string; of: (server: ServerState) => string | number }) {
   return (
-    <FieldRow name={name} changed={of(server) !== of(before)}>
-      {of(server)}
+    <FieldRow name={name} changed={getValue(server) !== getValue(before)}>
+      {getValue(server)}
     </FieldRow>
   );
 }
 
-const Persistent = (both: ServerWithPrevious) => (
+const Persistent = (states: ServerWithPrevious) => (
   <PanelSection title={labels.persistent} note={labels.persistentNote}>
     <FieldList>
-      <Value name="currentTerm" of={({ currentTerm }) => currentTerm} {...both} />
-      <Value name="votedFor" of={({ votedFor }) => sidePanelText.serverOrNone(votedFor)} {...both} />
-      <Value name="log[]" of={labels.log} {...both} />
+      <Value name="currentTerm" of={({ currentTerm }) => currentTerm} {...states} />
+      <Value name="votedFor" of={({ votedFor }) => sidePanelText.serverOrNone(votedFor)} {...states} />
+      <Value name="log[]" of={labels.log} {...states} />
     </FieldList>
   </PanelSection>
 );
 
-function Volatile(both: ServerWithPrevious) {
-  const { server } = both;
+function Volatile(states: ServerWithPrevious) {
+  const { server } = states;
   const isDown = server.status === 'down';
   const members = useStore(
     useMemo(() => (state: State) => configurationKnownTo(state, server.id).configuration, [server.id]),
   );
   const unsafe = useStore((state) => state.unsafe);
-  const isLoyal = useStore(({ network }) => preventsDisruptiveServers(network.options));
+  const hasStickiness = useStore(({ network }) => preventsDisruptiveServers(network.options));
   const groups = (agreed: readonly number[]): readonly Group[] =>
     quorumRows(members, agreed).map((row) => ({
       name: labels.groups[row.group],
@@ -222,22 +222,26 @@ function Volatile(both: ServerWithPrevious) {
     <PanelSection title={labels.volatile} note={isDown ? labels.volatileLost : labels.volatileNote}>
       <div className={isDown ? styles.lost : undefined}>
         <FieldList>
-          <Value name={labels.roleLabel} of={({ role }) => sidePanelText.role[role]} {...both} />
+          <Value name={labels.roleLabel} of={({ role }) => sidePanelText.role[role]} {...states} />
           {server.votes.length > 0 && (
-            <Value name={labels[server.role === 'candidate' ? 'votesLabel' : 'preVotesLabel']} of={votesOf} {...both} />
+            <Value
+              name={labels[server.role === 'candidate' ? 'votesLabel' : 'preVotesLabel']}
+              of={votesOf}
+              {...states}
+            />
           )}
-          <Value name="commitIndex" of={({ commitIndex }) => commitIndex} {...both} />
-          <Value name="lastApplied" of={({ lastApplied }) => lastApplied} {...both} />
-          <Value name={labels.leaderLabel} of={({ leaderId }) => sidePanelText.serverOrNone(leaderId)} {...both} />
+          <Value name="commitIndex" of={({ commitIndex }) => commitIndex} {...states} />
+          <Value name="lastApplied" of={({ lastApplied }) => lastApplied} {...states} />
+          <Value name={labels.leaderLabel} of={({ leaderId }) => sidePanelText.serverOrNone(leaderId)} {...states} />
           {server.heard && (
-            <Value name={labels.heard} of={({ heard }) => labels.heardOf(heard ?? [], groups([]))} {...both} />
+            <Value name={labels.heard} of={({ heard }) => labels.heardOf(heard ?? [], groups([]))} {...states} />
           )}
           {server.transferee && <FieldRow name={labels.transferee}>{sidePanelText.server(server.transferee)}</FieldRow>}
-          {isLoyal && server.role === 'follower' && !isDown && (
+          {hasStickiness && server.role === 'follower' && !isDown && (
             <Value
               name={labels.stickiness}
               of={({ hearsLeader }) => labels.hearsLeader[hearsLeader ? 'yes' : 'no']}
-              {...both}
+              {...states}
             />
           )}
           <IncomingSnapshotSection server={server} />
@@ -255,7 +259,7 @@ function TimerField({ server }: { server: ServerState }) {
   return (
     <FieldRow name={labels.timer}>
       {timer !== null
-        ? [labels.timerLeft(formatSpan(timer.left), formatSpan(timer.of)), ...purposeOf(server)].join(', ')
+        ? [labels.timerLeft(formatSpan(timer.left), formatSpan(timer.of)), ...timerPurpose(server)].join(', ')
         : server.role === 'leader'
           ? labels.leaderHasNone
           : labels.noTimer}
@@ -263,14 +267,14 @@ function TimerField({ server }: { server: ServerState }) {
   );
 }
 
-function purposeOf({ transferee, heard }: ServerState): readonly string[] {
+function timerPurpose({ transferee, heard }: ServerState): readonly string[] {
   if (transferee !== undefined) return [labels.thenGivesUp];
   return heard ? [labels.thenChecks] : [];
 }
 
 /**
- * The running timer of a server, in microseconds; null when none runs. It is read from the live state whenever the clock
- * is shown anew: a few times a second, at once after a step.
+ * Returns the remaining time and the duration of a server's timer in microseconds, or null if it isn't running. The
+ * value updates with the displayed clock: a few times a second during playback, and immediately after a step.
  */
 function useTimer(server: number): { readonly left: number; readonly of: number } | null {
   const clock = useStore((state) => state.clock);
@@ -286,7 +290,7 @@ function useTimer(server: number): { readonly left: number; readonly of: number 
   return Number.isNaN(timer.of) ? null : timer;
 }
 
-/** What a crash at this very moment would bring back. */
+/** Shows the state that the server would recover if it crashed now. */
 function Disk({ server }: { server: ServerState }) {
   const { durable, currentTerm, votedFor, lastIndex, writesUnderWay } = server;
   const sameLog = durable.lastIndex === lastIndex && durable.sameTo === lastIndex;
@@ -313,10 +317,10 @@ const fetchLast = (): Promise<EventDetail | null> => {
 };
 
 /**
- * What a server was before the last event; itself while the run plays, or where that event left it alone. So "changed"
- * marks what the step has changed, whichever way the reader came here.
+ * Returns the server's state before the last event, so that changed fields can be highlighted however the user got
+ * here. Returns the current state during playback, or if the last event didn't involve this server.
  */
-function useBefore(server: ServerState): ServerState {
+function usePreviousState(server: ServerState): ServerState {
   const last = useStore((state) => state.events - 1);
   const playing = useStore((state) => state.playing);
   const detail = useWorkerQuery(fetchLast, playing ? null : 'last');

@@ -28,24 +28,24 @@ const labels = {
   more: (count: number) => `${count} more ${plural(count, 'message is', 'messages are')} not listed.`,
 } as const;
 
-/** Everything about what is selected, under the paper's names, and everything that can be done with it; above it the comparison. */
+/** The Inspect tab: the state and actions of the selection, below the branch comparison if one is open. */
 export function InspectTab() {
   const selection = useStore((state) => state.selection);
   const size = useStore((state) => state.size);
-  const comparing = useStore((state) => state.comparedBranch);
+  const comparedBranch = useStore((state) => state.comparedBranch);
   return (
     <TabScrollArea className={styles.scroll}>
-      {comparing !== 0 && <BranchComparison other={comparing} />}
-      {!(comparing !== 0 && selection.kind === 'none') && <Card selection={selection} size={size} />}
+      {comparedBranch !== 0 && <BranchComparison other={comparedBranch} />}
+      {!(comparedBranch !== 0 && selection.kind === 'none') && <SelectionDetails selection={selection} size={size} />}
     </TabScrollArea>
   );
 }
 
-function Card({ selection, size }: { selection: Selection; size: number }) {
+function SelectionDetails({ selection, size }: { selection: Selection; size: number }) {
   const exists = (id: number) => id >= 1 && id <= size;
   switch (selection.kind) {
     case 'none':
-      return <InspectNothing />;
+      return <ClusterOverview />;
     case 'server':
       return exists(selection.server) ? (
         <InspectServer key={selection.server} id={selection.server} />
@@ -69,10 +69,10 @@ function Card({ selection, size }: { selection: Selection; size: number }) {
   }
 }
 
-const LISTED = 20;
+const MAX_LISTED = 20;
 
-/** Nothing selected: what the cluster decides next, and a way to everything that can be. */
-function InspectNothing() {
+/** Shown when nothing is selected: the next quorum that the cluster needs, and lists of things to select. */
+function ClusterOverview() {
   const servers = useStore((state) => state.servers).slice(1);
   const playing = useStore((state) => state.playing);
   const decision = nextDecision(useStoreFields('size', 'servers', 'members', 'network', 'logs', 'unsafe'));
@@ -97,7 +97,7 @@ function InspectNothing() {
   );
 }
 
-/** While the run plays, a list of messages would change faster than anyone can choose. */
+/** Replaces the message list during playback, when the list would change too fast to pick from. */
 function MessageCount() {
   const count = useStore((state) => state.messages.length + state.messagesLeftOut);
   return <PanelNote>{count === 0 ? labels.noMessages : labels.pauseToChoose(count)}</PanelNote>;
@@ -109,11 +109,11 @@ function MessageList() {
   const clock = useStore((state) => state.clock);
   if (messages.length === 0) return <PanelNote>{labels.noMessages}</PanelNote>;
   const byArrival = sort(messages, ({ deliverAt }) => deliverAt);
-  const unlisted = Math.max(0, byArrival.length - LISTED) + leftOut;
+  const unlisted = Math.max(0, byArrival.length - MAX_LISTED) + leftOut;
   return (
     <>
       <ul className={styles.messages}>
-        {byArrival.slice(0, LISTED).map((message) => (
+        {byArrival.slice(0, MAX_LISTED).map((message) => (
           <li key={message.id}>
             <LineButton onClick={() => actions.select({ kind: 'message', message: message.id })}>
               <MessageGlyph kind={message.kind} term={message.term} count={message.count} size={24} />

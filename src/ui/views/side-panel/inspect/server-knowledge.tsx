@@ -13,7 +13,7 @@ const labels = {
   goTo: 'Go to the event in which this message arrived',
 } as const;
 
-/** Looks at the cluster through the eyes of one server: what it cannot know is dimmed everywhere. */
+/** Toggles viewing the cluster as one server, which dims everything that the server can't know. */
 export function ViewAsButton({ id }: { id: number }) {
   const on = useStore((state) => state.viewAs) === id;
   return (
@@ -23,23 +23,23 @@ export function ViewAsButton({ id }: { id: number }) {
           {labels.viewAs(id)}
         </Button>
       </div>
-      {on && <Asked id={id} />}
+      {on && <LoadedKnowledgeList id={id} />}
     </>
   );
 }
 
-function Asked({ id }: { id: number }) {
-  const known = useWorkerQuery(actions.fetchServerKnowledge, id);
-  return known ? <KnowledgeList known={known} /> : null;
+function LoadedKnowledgeList({ id }: { id: number }) {
+  const knowledge = useWorkerQuery(actions.fetchServerKnowledge, id);
+  return knowledge ? <KnowledgeList known={knowledge} /> : null;
 }
 
-/** What it last heard from each of the others: all that it can know of them. */
-export function KnowledgeList({ known }: { known: ServerKnowledge }) {
+/** Lists what a server last heard from each other server, which is all that it knows about them. */
+export function KnowledgeList({ known: knowledge }: { known: ServerKnowledge }) {
   const clock = useStore((state) => state.clock);
   return (
-    <PanelSection title={labels.title(known.server)}>
+    <PanelSection title={labels.title(knowledge.server)}>
       <ul className={styles.heard}>
-        {known.others.map((heard) => (
+        {knowledge.others.map((heard) => (
           <li key={heard.server}>
             {heard.event < 0 ? (
               <NarrationText parts={lastHeardText(heard, clock)} bullets />

@@ -11,13 +11,13 @@ const labels = {
   value: 'Value',
 } as const;
 
-/** A server as it is, and as it was before the last event. */
+/** A server's current state, and its state before the last event. */
 export interface ServerWithPrevious {
   readonly server: ServerState;
   readonly before: ServerState;
 }
 
-/** nextIndex and matchIndex of every server; the leader sends itself nothing, its matchIndex is what its disk holds. */
+/** The leader's nextIndex and matchIndex for every server. Its own matchIndex is the last entry on its disk. */
 export function LeaderStateTable({ server, before }: ServerWithPrevious) {
   const others = server.nextIndex.map((_, id) => id).slice(1);
   return (
@@ -41,7 +41,7 @@ export function LeaderStateTable({ server, before }: ServerWithPrevious) {
   );
 }
 
-/** What the entries applied so far have made of the state machine. */
+/** The keys and values in a server's state machine. */
 export function StateMachineTable({ server, before }: ServerWithPrevious) {
   if (server.store.length === 0) return <PanelNote>{labels.storeEmpty}</PanelNote>;
   const old = new Map(before.store);

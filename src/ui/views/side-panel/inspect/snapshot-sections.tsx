@@ -11,17 +11,17 @@ const labels = {
   holds: 'contents',
   keys: (count: number) => (count === 1 ? '1 key-value pair' : `${count} key-value pairs`),
   arrives: 'receiving',
-  parts: (last: number, from: number, parts: number, of: number) =>
-    `snapshot ${formatUpTo(last)} from ${sidePanelText.server(from)}, chunks received: ${parts} of ${of}`,
+  parts: (last: number, from: number, parts: number, total: number) =>
+    `snapshot ${formatUpTo(last)} from ${sidePanelText.server(from)}, chunks received: ${parts} of ${total}`,
   sends: (to: number) => `sending to ${sidePanelText.server(to)}`,
-  part: (last: number, part: number, of: number) => `snapshot ${formatUpTo(last)}, chunk ${part} of ${of}`,
+  part: (last: number, part: number, total: number) => `snapshot ${formatUpTo(last)}, chunk ${part} of ${total}`,
 } as const;
 
 interface Props {
   readonly server: ServerState;
 }
 
-/** What a log begins with, under the names of Figure 13. */
+/** The server's snapshot, with the field names from Figure 13 of the paper. */
 export function StoredSnapshotSection({ server: { snapshotIndex, snapshot } }: Props) {
   return (
     snapshot && (
@@ -37,22 +37,22 @@ export function StoredSnapshotSection({ server: { snapshotIndex, snapshot } }: P
   );
 }
 
-/** One that comes from a leader, as far as it is here. */
+/** The progress of a snapshot that the server is receiving. */
 export function IncomingSnapshotSection({ server: { id } }: Props) {
   const servers = useStore((state) => state.servers);
   const arriving = findIncomingSnapshot({ servers }, id);
   if (arriving === null) return null;
-  const { last, from, parts, of } = arriving;
-  return <FieldRow name={labels.arrives}>{labels.parts(last, from, parts, of)}</FieldRow>;
+  const { last, from, parts, of: total } = arriving;
+  return <FieldRow name={labels.arrives}>{labels.parts(last, from, parts, total)}</FieldRow>;
 }
 
-/** Those that a leader sends, each with the part that is on its way. */
+/** The snapshots that a leader is sending, each with its current chunk. */
 export const OutgoingSnapshotsSection = ({ server: { sending } }: Props) =>
   sending && (
     <FieldList>
-      {sending.map(({ to, last, part, of }) => (
+      {sending.map(({ to, last, part, of: total }) => (
         <FieldRow key={to} name={labels.sends(to)}>
-          {labels.part(last, part, of)}
+          {labels.part(last, part, total)}
         </FieldRow>
       ))}
     </FieldList>

@@ -9,21 +9,21 @@ const labels = {
   quorum: { old: 'old majority', both: 'both majorities', new: 'new majority' },
 } as const;
 
-const JOINT = ['old', 'both', 'new'] as const;
-const SINGLE = ['old', 'new'] as const;
+const JOINT_PHASES = ['old', 'both', 'new'] as const;
+const SINGLE_SERVER_PHASES = ['old', 'new'] as const;
 
-/** Who decides now, before and after, while the members change. */
+/** The phases of the current membership change, with the quorum that each phase needs. */
 export function ConfigurationSteps() {
   const step = useStore((state) => state.members.step);
   if (step === null) return null;
   return (
     <ol className={styles.steps} aria-label={labels.steps}>
-      {(step.isJoint ? JOINT : SINGLE).map((who, i) => (
-        <li key={who} aria-current={who === step.now ? 'step' : undefined}>
+      {(step.isJoint ? JOINT_PHASES : SINGLE_SERVER_PHASES).map((phase, i) => (
+        <li key={phase} aria-current={phase === step.now ? 'step' : undefined}>
           <b>
-            {i + 1} <SubscriptText text={labels.names[who]} />
+            {i + 1} <SubscriptText text={labels.names[phase]} />
           </b>
-          <span>{who === step.now ? labels.now : labels.quorum[who]}</span>
+          <span>{phase === step.now ? labels.now : labels.quorum[phase]}</span>
         </li>
       ))}
     </ol>

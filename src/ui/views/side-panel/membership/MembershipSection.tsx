@@ -20,7 +20,7 @@ const labels = {
     'Raft allows one membership change at a time, so some actions are unavailable until the current change finishes.',
 } as const;
 
-/** How far a change of the members is, and what can be done about them. */
+/** The progress of the current membership change, and the membership actions. */
 export const MembershipSection = () => (
   <>
     <ReplacementGuide />
@@ -31,37 +31,41 @@ export const MembershipSection = () => (
   </>
 );
 
-/** A further server may be asked for at any time: it waits its turn. The others are grey while they must wait. */
+/** "Add a server" stays available during a change, because the leader queues it. The other actions are disabled. */
 function MembershipActions() {
   const { now, step } = useStore((state) => state.members);
-  const isLed = useStore((state) => leaderOf(state) !== undefined);
+  const hasLeader = useStore((state) => leaderOf(state) !== undefined);
   const isMajorityUp = useStore(hasMajority);
   const { run, problem } = useCommand();
-  const [asks, setAsks] = useState(false);
-  const waits = !isLed || step !== null;
+  const [isChoosing, setIsChoosing] = useState(false);
+  const isBlocked = !hasLeader || step !== null;
   return (
     <div className={styles.commands} role="group" aria-label={labels.actions}>
-      <Button unavailable={!isLed} onClick={() => void run('addServer', {})}>
+      <Button unavailable={!hasLeader} onClick={() => void run('addServer', {})}>
         {labels.add}
       </Button>
-      <Button unavailable={waits} aria-expanded={asks && !waits} onClick={() => setAsks(!asks)}>
+      <Button
+        unavailable={isBlocked}
+        aria-expanded={isChoosing && !isBlocked}
+        onClick={() => setIsChoosing(!isChoosing)}
+      >
         {labels.remove}…
       </Button>
-      <Button unavailable={waits} onClick={() => actions.openDialog('members')}>
+      <Button unavailable={isBlocked} onClick={() => actions.openDialog('members')}>
         {labels.change}…
       </Button>
-      {asks && !waits && (
+      {isChoosing && !isBlocked && (
         <ServerChoice
           label={labels.remove}
           servers={[...now.voters, ...now.learners]}
           onChoose={(server) => {
-            setAsks(false);
+            setIsChoosing(false);
             void run('removeServer', { server });
           }}
         />
       )}
       {!isMajorityUp && <PanelNote>{NO_MAJORITY_TEXT}</PanelNote>}
-      {isMajorityUp && waits && <PanelNote>{isLed ? labels.oneAtATime : labels.noLeader}</PanelNote>}
+      {isMajorityUp && isBlocked && <PanelNote>{hasLeader ? labels.oneAtATime : labels.noLeader}</PanelNote>}
       <RejectionMessage text={problem} />
     </div>
   );

@@ -15,7 +15,7 @@ const labels = {
     `The leader aborted the change at ${clock} s, because a new server didn’t catch up with its log (dissertation §4.2.1).`,
 } as const;
 
-/** What the leader has been asked for, and what that waits for. */
+/** The membership change that the leader has queued, and what the change is waiting for. */
 export function PendingChange() {
   const change = useStore((state) => state.members.change);
   const firings = useWorkerQuery(actions.fetchRuleFirings, CATCH_UP_QUERY);

@@ -19,10 +19,11 @@ const labels = {
   both: 'A quorum needs separate majorities of C_old and C_new.',
 
   groups: { all: '', old: 'C_old', new: 'C_new' },
-  has: (have: number, of: number, what: string) => `${have} of the ${of} servers ${what},`,
-  notEnough: (needed: number, group: string, what: string) =>
-    `but that is not enough: ${pluralize(needed, 'server', 'servers')} in ${group} must ${what}.`,
-  needsEach: (done: string, each: readonly string[], what: string) => `${done} once ${each.join(' and ')} ${what}.`,
+  has: (have: number, total: number, verbPhrase: string) => `${have} of the ${total} servers ${verbPhrase},`,
+  notEnough: (needed: number, group: string, verbPhrase: string) =>
+    `but that is not enough: ${pluralize(needed, 'server', 'servers')} in ${group} must ${verbPhrase}.`,
+  needsEach: (done: string, each: readonly string[], verbPhrase: string) =>
+    `${done} once ${each.join(' and ')} ${verbPhrase}.`,
   ofGroup: (needed: number, group: string) => `${pluralize(needed, 'server', 'servers')} in ${group}`,
   hold: (index: number) => ({
     they: `have acknowledged entry ${index}`,
@@ -38,17 +39,17 @@ const labels = {
 
 interface Props {
   readonly decision: PendingDecision;
-  /** In the card of a thing; else it heads the panel. */
+  /** Whether to render as a subsection. Otherwise, the title is the heading of the whole panel. */
   readonly isPart?: boolean;
-  /** It has been decided. */
+  /** Whether the quorum has already been reached. */
   readonly isDone?: boolean;
 }
 
-/** The groups that decide, and who of them has agreed. */
-export function QuorumSection({ decision, isPart = false, isDone = false }: Props) {
+/** Shows the quorum that a commit or an election needs, and which servers have agreed. */
+export function QuorumSection({ decision, isPart: isSubsection = false, isDone = false }: Props) {
   const { kind, server, term, index, configuration, agreed } = decision;
-  const asks = isDone ? labels.agreed : labels;
-  const title = kind === 'commit' ? asks.entry(index) : asks.election(server, term);
+  const titles = isDone ? labels.agreed : labels;
+  const title = kind === 'commit' ? titles.entry(index) : titles.election(server, term);
   const isJoint = configuration.outgoing.length > 0;
   const lead = isJoint ? labels.both : labels.majority;
   const grid = (
@@ -57,7 +58,7 @@ export function QuorumSection({ decision, isPart = false, isDone = false }: Prop
       {isJoint && <JointQuorumNote {...decision} />}
     </>
   );
-  if (isPart) {
+  if (isSubsection) {
     return (
       <PanelSection title={title} note={lead}>
         {grid}
@@ -72,7 +73,7 @@ export function QuorumSection({ decision, isPart = false, isDone = false }: Prop
   );
 }
 
-/** JC-1: that most of all servers agree is what most people take for enough. */
+/** Explains what a joint quorum still lacks. Students often assume that a majority of all servers is enough (JC-1). */
 function JointQuorumNote({ kind, server, index, configuration, agreed }: PendingDecision) {
   const rows = quorumRows(configuration, agreed);
   const lacking = rows.filter((row) => row.agreed.length < row.needed);

@@ -18,7 +18,7 @@ const labels = {
   ignoreHelp: 'Turn on CheckQuorum and leader stickiness.',
 } as const;
 
-/** Who was removed and runs on: what it will do, and what helps. */
+/** Warns about removed servers that are still running, and offers ways to stop them from disrupting the cluster. */
 export function RemovedServerNotice({ server }: { readonly server?: number }) {
   const ids = useStore(useShallow(unawareRemovedServers)).filter((id) => server === undefined || id === server);
   const options = useStore((state) => state.network.options);

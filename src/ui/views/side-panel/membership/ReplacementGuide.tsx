@@ -34,34 +34,34 @@ const labels = {
 
 const STEPS: readonly ReplacementStep[] = ['catchesUp', 'joins', 'leaves', 'done'];
 
-interface ReplacingProps {
-  /** Only where it concerns this server. */
+interface ReplacementGuideProps {
+  /** If set, the guide appears only when this server is the old or the new one. */
   readonly server?: number;
 }
 
-/** The commonest task of all, step by step (MC-14). */
-export function ReplacementGuide({ server }: ReplacingProps) {
+/** A step-by-step guide to replacing a server (MC-14). */
+export function ReplacementGuide({ server }: ReplacementGuideProps) {
   const replacement = useStore(useShallow(currentReplacement));
   const isOff = useStore(({ servers }) => replacement !== null && servers[replacement.old]?.status === 'down');
   if (replacement === null) return null;
   const { old, fresh, step, isDropped } = replacement;
   if (server !== undefined && server !== old && server !== fresh) return null;
-  const at = STEPS.indexOf(step);
+  const currentStep = STEPS.indexOf(step);
   return (
     <PanelSection title={labels.title(replacement)}>
-      {/* Above the steps: when it is gone, no other button lies under the finger. */}
+      {/* Above the steps, so that no other button moves under the pointer when this one disappears. */}
       {isDropped && <ContinueButton {...replacement} />}
       <ol ref={scrollFormIntoView} className={styles.replacing}>
         <Step place="done">{labels.starts(replacement)}</Step>
         {STEPS.map((name, i) => (
-          <Step key={name} place={i < at ? 'done' : i === at ? 'now' : 'later'}>
+          <Step key={name} place={i < currentStep ? 'done' : i === currentStep ? 'now' : 'later'}>
             {name === 'done' && isOff ? labels.isOff(replacement) : labels.steps[name](replacement)}
           </Step>
         ))}
       </ol>
       <PanelNote>{labels.otherwise}</PanelNote>
-      <Story name="remove-before-add">{labels.removeFirst}</Story>
-      <Story name="old-name-empty-disk">{labels.oldName}</Story>
+      <ScenarioLink name="remove-before-add">{labels.removeFirst}</ScenarioLink>
+      <ScenarioLink name="old-name-empty-disk">{labels.oldName}</ScenarioLink>
     </PanelSection>
   );
 }
@@ -73,19 +73,19 @@ const Step = ({ place, children }: { readonly place: 'done' | 'now' | 'later'; r
   </li>
 );
 
-/** What a leader has been asked for goes with it. */
+/** Requests the remaining steps again, because a queued change is lost when the leader aborts it or steps down. */
 function ContinueButton({ old, fresh, step }: ServerReplacement) {
-  const isLed = useStore((state) => leaderOf(state) !== undefined);
-  const learns = useStore(({ servers }) => servers[old]?.standing === 'learner');
+  const hasLeader = useStore((state) => leaderOf(state) !== undefined);
+  const isLearner = useStore(({ servers }) => servers[old]?.standing === 'learner');
   const { run, problem } = useCommand();
-  const goOn = async () => {
-    if (step === 'catchesUp' && (await run(learns ? 'demote' : 'promote', { server: fresh })) !== '') return;
+  const continueReplacement = async () => {
+    if (step === 'catchesUp' && (await run(isLearner ? 'demote' : 'promote', { server: fresh })) !== '') return;
     await run('removeServer', { server: old });
   };
   return (
     <div className={styles.goOn}>
-      <p>{isLed ? labels.dropped : labels.noLeader}</p>
-      <Button unavailable={!isLed} onClick={() => void goOn()}>
+      <p>{hasLeader ? labels.dropped : labels.noLeader}</p>
+      <Button unavailable={!hasLeader} onClick={() => void continueReplacement()}>
         {labels.resume}
       </Button>
       <RejectionMessage text={problem} />
@@ -93,8 +93,8 @@ function ContinueButton({ old, fresh, step }: ServerReplacement) {
   );
 }
 
-/** The run before it can be had back by undo. */
-const Story = ({ name, children }: { readonly name: string; readonly children: string }) => (
+/** A button that opens a scenario. Undo restores the previous run. */
+const ScenarioLink = ({ name, children }: { readonly name: string; readonly children: string }) => (
   <LineButton className={styles.story} onClick={() => void actions.openScenario(name, { playing: false })}>
     {children}
   </LineButton>

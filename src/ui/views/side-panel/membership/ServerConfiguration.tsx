@@ -26,16 +26,19 @@ const labels = {
   },
 } as const;
 
-/** MC-2: whom a server takes for the members, whom others do, and whether it counts; nothing where they never change. */
+/**
+ * Shows the configuration that a server uses, those that other servers use, and whether the server is a voter (MC-2).
+ * Renders nothing if the membership has never changed.
+ */
 export function ServerConfiguration({ server }: { readonly server: ServerState }) {
   const members = useStore((state) => state.members);
-  const changes = useStore(selectHasMembershipChanged);
+  const hasChanged = useStore(selectHasMembershipChanged);
   const own = members.configurationByServer[server.id] ?? -1;
   const known = members.known[own];
-  if (!changes || known === undefined) return null;
+  if (!hasChanged || known === undefined) return null;
   const { index, configuration } = known;
   const isNew = configuration.voters.length === 0;
-  const others = othersIn(members, own);
+  const others = otherConfigurations(members, own);
   return (
     <PanelSection title={labels.title} note={labels.note}>
       <FieldList>
@@ -49,33 +52,37 @@ export function ServerConfiguration({ server }: { readonly server: ServerState }
             ))}
           </FieldRow>
         )}
-        <FieldRow name={labels.place}>{labels.places[placeOf(server, isNew)]}</FieldRow>
+        <FieldRow name={labels.place}>{labels.places[membershipStatus(server, isNew)]}</FieldRow>
       </FieldList>
       <div className={styles.commands}>
-        {(server.standing === 'learner' || server.standing === 'none') && <Ask about="voter" server={server.id} />}
-        {others.length > 0 && <Ask about="members" server={server.id} />}
+        {(server.standing === 'learner' || server.standing === 'none') && (
+          <WhyButton about="voter" server={server.id} />
+        )}
+        {others.length > 0 && <WhyButton about="members" server={server.id} />}
       </div>
     </PanelSection>
   );
 }
 
-/** The answer stands in Why?. */
-function Ask(question: Extract<ExplanationQuery, { about: 'voter' | 'members' }>) {
+/** A button that opens the answer to a question in the Why? tab. */
+function WhyButton(question: Extract<ExplanationQuery, { about: 'voter' | 'members' }>) {
   return <Button onClick={() => actions.askWhy({ ...question })}>{plainText(whyQuestionText(question))}</Button>;
 }
 
-/** Where the newest leader has it. */
-function placeOf({ role, standing }: ServerState, isNew: boolean): keyof typeof labels.places {
+/** Returns the server's membership status in the newest leader's configuration. */
+function membershipStatus({ role, standing }: ServerState, isNew: boolean): keyof typeof labels.places {
   if (standing !== 'none') return standing ?? 'voter';
   if (role === 'leader') return 'leads';
   return isNew ? 'new' : 'removed';
 }
 
-/** What other servers go by, where that is something else: "S4 and S5: S1–3". */
-function othersIn({ configurationByServer, known }: State['members'], own: number): readonly string[] {
+/**
+ * Describes each configuration that differs from this server's, along with the servers that use it: "S4 and S5: S1–3".
+ */
+function otherConfigurations({ configurationByServer, known }: State['members'], own: number): readonly string[] {
   const ownText = configurationText(known[own]!.configuration);
-  return known.flatMap(({ configuration }, place) => {
-    const ids = configurationByServer.flatMap((one, id) => (id > 0 && one === place ? [id] : []));
+  return known.flatMap(({ configuration }, position) => {
+    const ids = configurationByServer.flatMap((used, id) => (id > 0 && used === position ? [id] : []));
     const text = configurationText(configuration);
     return ids.length === 0 || configuration.voters.length === 0 || text === ownText ? [] : [labels.other(ids, text)];
   });

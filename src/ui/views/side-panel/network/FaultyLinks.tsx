@@ -27,7 +27,7 @@ const labels = {
   inspect: 'Edit link…',
 } as const;
 
-const LISTED = 12;
+const MAX_LISTED = 12;
 type Cuts = NetworkState['cuts'];
 
 interface Fault {
@@ -37,14 +37,14 @@ interface Fault {
   readonly heal: CommandCall;
 }
 
-const faultsOf = ({ cuts, degradedLinks: poor, clients }: NetworkState): readonly Fault[] => [
+const faultsOf = ({ cuts, degradedLinks, clients }: NetworkState): readonly Fault[] => [
   ...cutLinks(cuts).map(([a, b]): Fault => ({
     name: labels.link(a, b),
     state: stateOf(cuts, a, b),
     thing: { kind: 'link', from: a, to: b },
     heal: ['healLink', { a, b }],
   })),
-  ...poor.map((link): Fault => {
+  ...degradedLinks.map((link): Fault => {
     const { from, to } = link;
     return {
       name: labels.way(from, to),
@@ -67,7 +67,7 @@ const faultsOf = ({ cuts, degradedLinks: poor, clients }: NetworkState): readonl
   }),
 ];
 
-/** Every faulty link, and how to heal it. */
+/** Lists the faulty links, each with a button that heals it. */
 export function FaultyLinks() {
   const faults = faultsOf(useStore((state) => state.network));
   const { run, problem } = useCommand();
@@ -76,9 +76,9 @@ export function FaultyLinks() {
     <>
       <Button onClick={() => void run('healAll', {})}>{labels.healAll}</Button>
       <ul className={styles.links}>
-        {faults.slice(0, LISTED).map(({ name, state, thing, heal }) => (
+        {faults.slice(0, MAX_LISTED).map(({ name, state, thing: selection, heal }) => (
           <li key={name}>
-            <LineButton onClick={() => actions.select(thing)}>{name}</LineButton>
+            <LineButton onClick={() => actions.select(selection)}>{name}</LineButton>
             <span>{state}</span>
             <Button aria-label={labels.heal(name)} onClick={() => void run(heal[0], heal[1])}>
               {labels.healShort}
@@ -86,13 +86,13 @@ export function FaultyLinks() {
           </li>
         ))}
       </ul>
-      {faults.length > LISTED && <PanelNote size="small">{labels.more(faults.length - LISTED)}</PanelNote>}
+      {faults.length > MAX_LISTED && <PanelNote size="small">{labels.more(faults.length - MAX_LISTED)}</PanelNote>}
       <RejectionMessage text={problem} />
     </>
   );
 }
 
-/** Each link once, the smaller server first. */
+/** Returns each cut link once, as a pair with the lower server id first. */
 const cutLinks = (cuts: Cuts) =>
   cuts
     .filter(([from, to]) => from < to || !isDirectionCut(cuts, to, from))
@@ -104,7 +104,7 @@ function stateOf(cuts: Cuts, a: number, b: number): string {
   return isDirectionCut(cuts, a, b) ? labels.both : labels.oneWay(b, a);
 }
 
-/** The way to a link without a pointer, and in clusters too large for links to be drawn. */
+/** Selects a link without a pointer, or in a cluster that is too large for its links to be drawn. */
 export function LinkPicker({ size }: { readonly size: number }) {
   const [[from, to], setEnds] = useState<readonly [number, number]>([1, 2]);
   const servers = range(1, size + 1).map((id) => [id, sidePanelText.server(id)] as const);

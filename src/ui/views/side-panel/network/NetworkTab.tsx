@@ -28,19 +28,24 @@ const labels = {
 } as const;
 const selectSeed = (state: State) => state.run?.seed ?? 0;
 
-/** The world around the servers: how fast, how lossy, what is cut; and how to start another one. */
+/** The Network tab: network and timing settings, link faults, partitions, and controls for starting a new run. */
 export function NetworkTab() {
-  const dials = useStore((state) => state.network.dials);
+  const settings = useStore((state) => state.network.dials);
   const size = useStore((state) => state.size);
   const seed = useStore(selectSeed);
-  const said = settingVerdicts(dials);
+  const verdicts = settingVerdicts(settings);
   return (
     <TabScrollArea className={styles.panel}>
       <PanelSection title={labels.settings}>
         {catalog.settings
           .filter(({ of }) => !of)
-          .map((dial) => (
-            <SettingRow key={dial.id} dial={dial} value={dials[dial.id]} verdict={said[dial.id] ?? ''} />
+          .map((setting) => (
+            <SettingRow
+              key={setting.id}
+              dial={setting}
+              value={settings[setting.id]}
+              verdict={verdicts[setting.id] ?? ''}
+            />
           ))}
         <ClientSettingsLink />
       </PanelSection>
@@ -50,7 +55,7 @@ export function NetworkTab() {
       </PanelSection>
       {size > 1 && (
         <PanelSection title={labels.partition} note={labels.partitionNote}>
-          <Partition key={`${seed}-${size}`} size={size} />
+          <PartitionForm key={`${seed}-${size}`} size={size} />
         </PanelSection>
       )}
       <PanelSection title={labels.run} note={labels.sizeNote}>
@@ -60,22 +65,22 @@ export function NetworkTab() {
   );
 }
 
-/** As many sides as the page has servers; of more servers than that some share one. */
+/** The names of the partition sides. With more than nine servers, some have to share a side. */
 const LETTERS = [...'ABCDEFGHI'];
 
-/** A side for each server; cutting makes exactly these sides. */
-function Partition({ size }: { size: number }) {
+/** A form that assigns each server to a side, and replaces the current partition with those sides. */
+function PartitionForm({ size }: { size: number }) {
   const sides = useStore((state) => state.network.sides);
   const [letters, setLetters] = useState<readonly string[]>(() => ids(size).map((id) => letterOf(sides, id)));
-  const [local, setLocal] = useState('');
+  const [formError, setFormError] = useState('');
   const { run, problem } = useCommand();
   const choices = LETTERS.slice(0, size).map((value) => ({ value, label: value }));
 
-  const cut = () => {
+  const applyPartition = () => {
     const groups = LETTERS.map((letter) => ids(size).filter((id) => letters[id - 1] === letter)).filter(
       (side) => side.length > 0,
     );
-    setLocal(groups.length < 2 ? labels.oneSide : '');
+    setFormError(groups.length < 2 ? labels.oneSide : '');
     if (groups.length > 1) void run('partition', { sides: groups });
   };
   return (
@@ -93,8 +98,8 @@ function Partition({ size }: { size: number }) {
           </li>
         ))}
       </ul>
-      <Button onClick={cut}>{labels.cutSides}</Button>
-      <RejectionMessage text={local || problem} />
+      <Button onClick={applyPartition}>{labels.cutSides}</Button>
+      <RejectionMessage text={formError || problem} />
     </div>
   );
 }
@@ -108,7 +113,7 @@ function letterOf(sides: State['network']['sides'], id: number): string {
 
 const SIZES = ['1', '2', '3', '4', '5', '6', '7', '8', '9'].map((size) => ({ value: size, label: size }));
 
-/** Members do not change while a cluster runs: another size is another run. */
+/** Starts a new run with a different size or seed. Resizing a running cluster takes a membership change instead. */
 function RunForm({ size }: { size: number }) {
   const seed = useStore(selectSeed);
   const [chosen, setChosen] = useState(String(size));

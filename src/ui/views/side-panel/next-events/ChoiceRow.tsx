@@ -20,35 +20,36 @@ const labels = {
 
 interface Props {
   readonly choice: NextEventChoice;
-  /** The message that it is about, where it is listed. */
+  /** The message that the choice is about, if it is in the current frame. */
   readonly message: MessageInFlight | undefined;
   readonly chosen: boolean;
-  /** The one row that Tab reaches. */
+  /** Whether this row is the list's tab stop. */
   readonly tabStop: boolean;
-  readonly onAct: (act: NextEventChoice['acts'][number]) => void;
+  readonly onAct: (action: NextEventChoice['acts'][number]) => void;
 }
 
-/** One thing that can happen: what it is, what would follow, and its verbs. Focus selects it on the stage too. */
-export function ChoiceRow({ choice, message, chosen, tabStop, onAct }: Props) {
+/** One possible next event, with its outcome and its actions. Focusing the row also selects it in the cluster view. */
+export function ChoiceRow({ choice, message, chosen: selected, tabStop, onAct: onAction }: Props) {
   const text = choiceText(choice, message);
   const [first] = choice.acts;
   const select = () => {
-    if (!chosen) actions.select(selectionForChoice(choice));
+    if (!selected) actions.select(selectionForChoice(choice));
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    const act = event.key === 'Enter' ? first : event.key.toLowerCase() === 'x' ? choice.acts.find(isDrop) : undefined;
-    if (act === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+    const action =
+      event.key === 'Enter' ? first : event.key.toLowerCase() === 'x' ? choice.acts.find(isDrop) : undefined;
+    if (action === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
     event.stopPropagation();
-    onAct(act);
+    onAction(action);
   };
   return (
-    <li className={styles.row} data-chosen={chosen || undefined}>
+    <li className={styles.row} data-chosen={selected || undefined}>
       <LineButton
         className={styles.what}
         data-row
         tabIndex={tabStop ? 0 : -1}
-        aria-current={chosen || undefined}
+        aria-current={selected || undefined}
         aria-label={`${plainText(text.title)}. ${plainText(text.then)}`}
         onFocus={select}
         onClick={select}
@@ -64,14 +65,14 @@ export function ChoiceRow({ choice, message, chosen, tabStop, onAct }: Props) {
           </span>
         </span>
       </LineButton>
-      {choice.acts.map((act, i) => (
+      {choice.acts.map((sharedCommand, i) => (
         <Button
-          key={act.name}
+          key={sharedCommand.name}
           className={styles.verb}
-          look={chosen && i === 0 ? 'primary' : 'plain'}
+          look={selected && i === 0 ? 'primary' : 'plain'}
           aria-label={nameOfChoice(choice, text, text.verbs[i]!)}
-          tabIndex={chosen ? 0 : -1}
-          onClick={() => onAct(act)}
+          tabIndex={selected ? 0 : -1}
+          onClick={() => onAction(sharedCommand)}
         >
           {text.verbs[i]}
         </Button>
@@ -83,8 +84,8 @@ export function ChoiceRow({ choice, message, chosen, tabStop, onAct }: Props) {
 const isDrop = ({ name }: NextEventChoice['acts'][number]) => name === 'drop';
 
 function Glyph({ choice: { what }, message }: { choice: NextEventChoice; message: MessageInFlight | undefined }) {
-  if (what.kind === 'timer') return <Ring share={what.share} />;
-  if (what.kind === 'write') return <Write />;
+  if (what.kind === 'timer') return <TimerRing share={what.share} />;
+  if (what.kind === 'write') return <DiskWriteIcon />;
   return message ? <MessageGlyph kind={message.kind} term={message.term} count={message.count} size={30} /> : <span />;
 }
 
@@ -92,22 +93,22 @@ interface TimerChoiceRowProps {
   readonly act: TimerCommandName;
   readonly choices: readonly NextEventChoice[];
   readonly selection: Selection;
-  readonly onAct: (choice: NextEventChoice, act: NextEventChoice['acts'][number]) => void;
+  readonly onAct: (choice: NextEventChoice, action: NextEventChoice['acts'][number]) => void;
 }
 
-/** Many timers of one kind: a row of buttons, and what would follow for the one in question. */
-export function TimerChoiceRow({ act: shared, choices, selection, onAct }: TimerChoiceRowProps) {
-  const chosen = choices.find((choice) => isChoiceSelected(choice, selection)) ?? choices[0]!;
+/** A compact row of buttons for many timers of one kind. It shows the outcome for the selected timer. */
+export function TimerChoiceRow({ act: commandName, choices, selection, onAct: onAction }: TimerChoiceRowProps) {
+  const selected = choices.find((choice) => isChoiceSelected(choice, selection)) ?? choices[0]!;
   return (
     <li className={styles.crowd}>
       <span className={styles.then} aria-hidden="true">
-        {labels.timers[shared]}
+        {labels.timers[commandName]}
       </span>
-      <div role="group" aria-label={labels.timers[shared]}>
+      <div role="group" aria-label={labels.timers[commandName]}>
         {choices.map((choice) => {
           const text = choiceText(choice);
-          const [act] = choice.acts;
-          if (choice.what.kind !== 'timer' || act === undefined) return null;
+          const [action] = choice.acts;
+          if (choice.what.kind !== 'timer' || action === undefined) return null;
           return (
             <Button
               key={choiceKey(choice)}
@@ -115,34 +116,34 @@ export function TimerChoiceRow({ act: shared, choices, selection, onAct }: Timer
               className={styles.verb}
               aria-label={nameOfChoice(choice, text, text.verbs[0]!)}
               onFocus={() => actions.select(selectionForChoice(choice))}
-              onClick={() => onAct(choice, act)}
+              onClick={() => onAction(choice, action)}
             >
-              <Ring share={choice.what.share} />
+              <TimerRing share={choice.what.share} />
               {labels.verb(text.verbs[0]!, choice.what.server)}
             </Button>
           );
         })}
       </div>
       <span className={styles.then}>
-        <NarrationText parts={choiceText(chosen).then} />
+        <NarrationText parts={choiceText(selected).then} />
       </span>
     </li>
   );
 }
 
-const R = 9;
-const AROUND = 2 * Math.PI * R;
+const RADIUS = 9;
+const CIRCUMFERENCE = 2 * Math.PI * RADIUS;
 
-/** A timer's ring: what is left of it, from twelve o'clock on. */
-const Ring = ({ share }: { share: number }) => (
+/** A ring that shows the fraction of a timer that remains, starting at twelve o'clock. */
+const TimerRing = ({ share }: { share: number }) => (
   <svg className={styles.ring} width="26" height="26" viewBox="-13 -13 26 26" aria-hidden="true">
-    <circle r={R} className={styles.spent} />
-    <circle r={R} transform="rotate(-90)" strokeDasharray={`${share * AROUND} ${AROUND}`} />
+    <circle r={RADIUS} className={styles.spent} />
+    <circle r={RADIUS} transform="rotate(-90)" strokeDasharray={`${share * CIRCUMFERENCE} ${CIRCUMFERENCE}`} />
   </svg>
 );
 
-/** A disk write under way. */
-const Write = () => (
+/** The icon for a pending disk write. */
+const DiskWriteIcon = () => (
   <svg className={styles.write} width="26" height="26" viewBox="-13 -13 26 26" aria-hidden="true">
     <rect x="-11" y="-11" width="22" height="22" rx="3" />
     <path d="M0,-6v8M-4,-1.5l4,4 4,-4M-6,6.5h12" />

@@ -23,15 +23,15 @@ const labels = {
 } as const;
 const selectManual = (state: State) => state.manual;
 
-/** What can happen next, while time stands still; under the running clock it can be folded. */
+/** Lists the events that can happen next while the run is paused. It is collapsible unless the manual clock is on. */
 export function NextEvents() {
   const manual = useStore(selectManual);
   const playing = useStore((state) => state.playing) && !manual;
-  // Under the running clock it is open or not as the reader left it on this device.
-  const [unfolded, setUnfolded] = useState(() => readPreference('choicesOpen') === 'true');
-  const open = manual || unfolded;
-  const fold = () => {
-    setUnfolded(!open);
+  // Whether the list is expanded is a preference on this device.
+  const [expanded, setExpanded] = useState(() => readPreference('choicesOpen') === 'true');
+  const open = manual || expanded;
+  const toggle = () => {
+    setExpanded(!open);
     savePreference('choicesOpen', String(!open));
   };
   const choices = useWorkerQuery(actions.fetchNextEventChoices, open && !playing ? 'now' : null);
@@ -47,7 +47,7 @@ export function NextEvents() {
           {manual ? (
             labels.title
           ) : (
-            <LineButton aria-expanded={open} onClick={fold}>
+            <LineButton aria-expanded={open} onClick={toggle}>
               {labels.title}
             </LineButton>
           )}
@@ -60,38 +60,40 @@ export function NextEvents() {
   );
 }
 
-/** So many messages are listed at first: under the running clock there may be a hundred. */
-const MOST = 12;
+/** How many messages are listed initially. With the automatic clock, a hundred may be in flight. */
+const INITIAL_MESSAGE_LIMIT = 12;
 
 export function NextEventChoices({ choices }: { choices: readonly NextEventChoice[] }) {
   const box = useRef<HTMLDivElement>(null);
-  /** Which row was acted on by the keyboard: the next one takes its focus when it is gone. */
-  const acted = useRef(-1);
+  /**
+   * The index of the row that was last activated while focused, or -1. The row that takes its place gets the focus.
+   */
+  const activatedRow = useRef(-1);
   const messages = useStore((state) => state.messages);
   const selection = useStore((state) => state.selection);
   const allDown = useStore((state) => state.servers.slice(1).every(({ status }) => status === 'down'));
-  // The transport of the manual clock has the dice.
+  // With the manual clock, the playback controls already have a "Random event" button.
   const manual = useStore(selectManual);
-  const [most, setMost] = useState(MOST);
+  const [messageLimit, setMessageLimit] = useState(INITIAL_MESSAGE_LIMIT);
   const { run, problem } = useCommand();
   useEffect(() => {
-    if (acted.current === -1) return;
+    if (activatedRow.current === -1) return;
     const rows = rowsOf(box.current);
-    rows[Math.min(acted.current, rows.length - 1)]?.focus();
-    acted.current = -1;
+    rows[Math.min(activatedRow.current, rows.length - 1)]?.focus();
+    activatedRow.current = -1;
   }, [choices]);
 
   if (choices.length === 0) return <p className={styles.empty}>{allDown ? labels.empty : labels.quiet}</p>;
 
-  const act = (choice: NextEventChoice, { name, args }: NextEventChoice['acts'][number]) => {
+  const perform = (choice: NextEventChoice, { name, args }: NextEventChoice['acts'][number]) => {
     const focused = document.activeElement;
-    acted.current = rowsOf(box.current).findIndex((row) => row.closest('li') === focused?.closest('li'));
+    activatedRow.current = rowsOf(box.current).findIndex((row) => row.closest('li') === focused?.closest('li'));
     void run(name, args);
   };
-  const { writes, timers, crowds, ...groups } = groupChoices(choices);
-  const flying = groups.messages.slice(0, most);
-  const listed = [...flying, ...writes, ...timers];
-  const stop = listed.find((choice) => isChoiceSelected(choice, selection)) ?? listed[0];
+  const { writes, timers, crowds: timerGroups, ...groups } = groupChoices(choices);
+  const listedMessages = groups.messages.slice(0, messageLimit);
+  const listed = [...listedMessages, ...writes, ...timers];
+  const tabStopChoice = listed.find((choice) => isChoiceSelected(choice, selection)) ?? listed[0];
   const row = (choice: NextEventChoice) => {
     const { what } = choice;
     return (
@@ -100,29 +102,29 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
         choice={choice}
         message={what.kind === 'message' ? messages.find(({ id }) => id === what.message) : undefined}
         chosen={isChoiceSelected(choice, selection)}
-        tabStop={choice === stop}
-        onAct={(chosen) => act(choice, chosen)}
+        tabStop={choice === tabStopChoice}
+        onAct={(action) => perform(choice, action)}
       />
     );
   };
   return (
     <div ref={box} className={styles.list} onKeyDown={(event) => moveRovingFocus(event, '[data-row]', 'vertical')}>
       <RejectionMessage text={problem} />
-      <Group title={labels.groups.message} any={flying.length > 0}>
-        {flying.map(row)}
+      <Group title={labels.groups.message} any={listedMessages.length > 0}>
+        {listedMessages.map(row)}
       </Group>
-      {groups.messages.length > most && (
-        <Button className={styles.more} onClick={() => setMost(Infinity)}>
-          {labels.more(groups.messages.length - most)}
+      {groups.messages.length > messageLimit && (
+        <Button className={styles.more} onClick={() => setMessageLimit(Infinity)}>
+          {labels.more(groups.messages.length - messageLimit)}
         </Button>
       )}
       <Group title={labels.groups.write} any={writes.length > 0}>
         {writes.map(row)}
       </Group>
-      <Group title={labels.groups.timer} any={timers.length + crowds.length > 0}>
+      <Group title={labels.groups.timer} any={timers.length + timerGroups.length > 0}>
         {timers.map(row)}
-        {crowds.map((crowd) => (
-          <TimerChoiceRow key={crowd.act} {...crowd} selection={selection} onAct={act} />
+        {timerGroups.map((group) => (
+          <TimerChoiceRow key={group.act} {...group} selection={selection} onAct={perform} />
         ))}
       </Group>
       <footer className={styles.foot}>
@@ -135,9 +137,9 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
 
 const rowsOf = (box: HTMLElement | null) => [...(box?.querySelectorAll<HTMLElement>('[data-row]') ?? [])];
 
-function Group({ title, any, children }: { title: string; any: boolean; children: ReactNode }) {
+function Group({ title, any: hasItems, children }: { title: string; any: boolean; children: ReactNode }) {
   return (
-    any && (
+    hasItems && (
       <>
         <h3>{title}</h3>
         <ul>{children}</ul>

@@ -20,29 +20,30 @@ const timer = (
 const message = choice({ kind: 'message', message: 7 });
 const write = choice({ kind: 'write', server: 2, lastIndex: 4 });
 
-test('four timers of one kind are a row of buttons, three are rows of their own (design 7a, manual clock)', () => {
+test('groups four timers of one kind into a row of buttons, but lists three separately', () => {
   const three = groupChoices([timer(1), timer(3), timer(4), timer(2, 'heartbeat')]);
   expect(three.crowds).toEqual([]);
   expect(three.timers).toHaveLength(4);
   const four = groupChoices([timer(1), timer(3), timer(4), timer(5), timer(2, 'heartbeat')]);
-  expect(four.crowds.map(({ act, choices }) => [act, choices.length])).toEqual([['timeout', 4]]);
+  expect(four.crowds.map(({ act: commandName, choices }) => [commandName, choices.length])).toEqual([['timeout', 4]]);
   expect(four.timers).toEqual([timer(2, 'heartbeat')]);
 });
 
-test('every choice is in one group', () => {
+test('puts every choice in exactly one group', () => {
   const { messages, writes, timers } = groupChoices([message, write, timer(1)]);
   expect([messages, writes, timers]).toEqual([[message], [write], [timer(1)]]);
   const others = [timer(1, 'heartbeat'), timer(1, 'election', 'checkQuorum'), timer(2, 'silence')];
   expect(groupChoices(others).timers).toEqual(others);
 });
 
-test('a choice and the thing it is about are one selection', () => {
-  for (const one of [message, write, timer(3)]) expect(isChoiceSelected(one, selectionForChoice(one))).toBe(true);
+test('treats a choice as selected when its message or server is selected', () => {
+  for (const candidate of [message, write, timer(3)])
+    expect(isChoiceSelected(candidate, selectionForChoice(candidate))).toBe(true);
   expect(isChoiceSelected(message, { kind: 'message', message: 8 })).toBe(false);
   expect(isChoiceSelected(timer(3), { kind: 'server', server: 2 })).toBe(false);
 });
 
-test('no two choices share a key', () => {
+test('gives every choice a unique key', () => {
   const all = [message, write, timer(2), timer(2, 'heartbeat'), timer(3)];
   expect(new Set(all.map(choiceKey)).size).toBe(all.length);
 });

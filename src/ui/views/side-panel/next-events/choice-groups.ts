@@ -1,36 +1,36 @@
-/** The choices in their groups, and timers of one kind together where there are many. */
+/** Groups the possible next events for display. */
 import type { NextEventChoice, Selection } from '../../../store/index.ts';
 
 interface Groups {
   readonly messages: readonly NextEventChoice[];
   readonly writes: readonly NextEventChoice[];
-  /** Timers that have a row of their own. */
+  /** Timers that each get their own row. */
   readonly timers: readonly NextEventChoice[];
-  /** Acts that so many timers have in common that they are a row of buttons. */
+  /** Sets of timers that share a command and are numerous enough to share a row of buttons. */
   readonly crowds: readonly { readonly act: TimerCommandName; readonly choices: readonly NextEventChoice[] }[];
 }
 
-/** From so many timers of one kind on, they are a row of buttons. */
+/** The number of timers of one kind at which they start to share a row. */
 const MIN_GROUPED_TIMERS = 4;
-/** What timers do when they run out: that of an election has a leader check its quorum. */
+/** The commands that make a timer expire. On a leader, the election timer's command is `checkQuorum`. */
 const TIMER_COMMANDS = ['heartbeat', 'checkQuorum', 'timeout', 'silence'] as const;
 export type TimerCommandName = (typeof TIMER_COMMANDS)[number];
 
 export function groupChoices(choices: readonly NextEventChoice[]): Groups {
-  const of = (kind: NextEventChoice['what']['kind']) => choices.filter(({ what }) => what.kind === kind);
-  const byAct = TIMER_COMMANDS.map((act) => ({
-    act,
-    choices: choices.filter(({ what, acts }) => what.kind === 'timer' && acts[0]?.name === act),
+  const ofKind = (kind: NextEventChoice['what']['kind']) => choices.filter(({ what }) => what.kind === kind);
+  const byCommand = TIMER_COMMANDS.map((commandName) => ({
+    act: commandName,
+    choices: choices.filter(({ what, acts }) => what.kind === 'timer' && acts[0]?.name === commandName),
   }));
   return {
-    messages: of('message'),
-    writes: of('write'),
-    timers: byAct.flatMap((one) => (one.choices.length < MIN_GROUPED_TIMERS ? one.choices : [])),
-    crowds: byAct.filter((one) => one.choices.length >= MIN_GROUPED_TIMERS),
+    messages: ofKind('message'),
+    writes: ofKind('write'),
+    timers: byCommand.flatMap((group) => (group.choices.length < MIN_GROUPED_TIMERS ? group.choices : [])),
+    crowds: byCommand.filter((group) => group.choices.length >= MIN_GROUPED_TIMERS),
   };
 }
 
-/** The same choice has the same key as long as it can be chosen. */
+/** Returns a React key that is stable for as long as the choice is available. */
 export function choiceKey({ what }: NextEventChoice): string {
   switch (what.kind) {
     case 'message':
@@ -42,7 +42,7 @@ export function choiceKey({ what }: NextEventChoice): string {
   }
 }
 
-/** What stands for it on the stage. */
+/** Returns the message or server to select in the cluster view for a choice. */
 export const selectionForChoice = ({ what }: NextEventChoice): Selection =>
   what.kind === 'message' ? { kind: 'message', message: what.message } : { kind: 'server', server: what.server };
 

@@ -1,22 +1,22 @@
 import { useEffect, useId, useRef, type ReactNode } from 'react';
 import styles from './NotesTab.module.css';
 
-/** A text with its label, as high as it has to be. */
+/** A labeled text area that grows with its content. */
 export function NoteField(props: {
   readonly label: string;
   readonly value: string;
   readonly longest: number;
-  /** It has the focus when it appears. */
+  /** Whether the field takes the focus when it mounts. */
   readonly first?: boolean;
   readonly children?: ReactNode;
   readonly onChange: (text: string) => void;
 }) {
-  const { label, value, longest, first = false, children, onChange } = props;
+  const { label, value, longest: maxLength, first: focusOnMount = false, children, onChange } = props;
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
   useEffect(() => {
-    if (first) field.current?.focus();
-  }, [first]);
+    if (focusOnMount) field.current?.focus();
+  }, [focusOnMount]);
   return (
     <div className={styles.field}>
       <label htmlFor={id}>{label}</label>
@@ -26,8 +26,8 @@ export function NoteField(props: {
           id={id}
           rows={1}
           value={value}
-          maxLength={longest}
-          // Files have such texts on one line.
+          maxLength={maxLength}
+          // Scenario files store these texts on a single line.
           onChange={({ currentTarget }) => onChange(currentTarget.value.replaceAll('\n', ' '))}
         />
         {children}

@@ -10,7 +10,9 @@ import { StepForm } from './StepForm.tsx';
 import { NoteField } from './NoteField.tsx';
 import { notesText } from './text.ts';
 
-/** What the run tells and asks: written here, at the moment that is shown. The step of that moment is the one that is open. */
+/**
+ * The Teach tab, where a user adds notes and questions to the run. The step at the current time is open for editing.
+ */
 export function NotesTab() {
   const scenario = useStore((state) => state.scenario);
   const events = useStore((state) => state.events);
@@ -27,7 +29,7 @@ export function NotesTab() {
       </PanelSection>
       <ol className={styles.steps}>
         {steps.map((step, i) => {
-          // Beyond `at` lies what is to come, and what another future alone has.
+          // Steps after `at` are either in the future or on another branch.
           const isOpen = i <= at && step.moment.events === events;
           return (
             <li key={step.index} className={cx(isOpen && styles.open)}>

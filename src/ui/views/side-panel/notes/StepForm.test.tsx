@@ -12,7 +12,7 @@ const step = {
   question: { text: '', answers, until: '' },
 };
 
-test('a scenario file takes as much as its fields do', () => {
+test('limits each field to a length that a scenario file accepts', () => {
   renderView(<StepForm step={step} at={0} />);
   const fields = screen.getAllByRole<HTMLTextAreaElement>('textbox');
   const [question, text, because, other, note] = fields.map(({ maxLength }) => 'a'.repeat(maxLength));

@@ -10,28 +10,31 @@ import { NoteField } from './NoteField.tsx';
 import styles from './NotesTab.module.css';
 import { notesText } from './text.ts';
 
-/** What is said at a moment and, of a question, what there is to choose from. Every change is kept at once. */
-export function StepForm({ step, at }: { readonly step: StoryStep; readonly at: number }) {
+/** Edits a step's note, or its question and answers. Every change is saved immediately. */
+export function StepForm({ step, at: stepIndex }: { readonly step: StoryStep; readonly at: number }) {
   const { note, question } = step;
-  const ask = (changes: Partial<ScenarioQuestion>) =>
-    question && actions.updateStoryStep(at, { question: { ...question, ...changes } });
-  const answer = (which: number, changes: Partial<ScenarioAnswer>) =>
-    question && ask({ answers: question.answers.map((one, i) => (i === which ? { ...one, ...changes } : one)) });
-  // Whoever has just begun one wants to write it.
+  const updateQuestion = (changes: Partial<ScenarioQuestion>) =>
+    question && actions.updateStoryStep(stepIndex, { question: { ...question, ...changes } });
+  const updateAnswer = (position: number, changes: Partial<ScenarioAnswer>) =>
+    question &&
+    updateQuestion({
+      answers: question.answers.map((answer, i) => (i === position ? { ...answer, ...changes } : answer)),
+    });
+  // A step that was just added gets the focus, so that the user can start typing.
   const [isNew] = useState(note === '' && (question === null || question.text === ''));
-  const say = (
+  const noteField = (
     <NoteField
       label={question ? notesText.sayFirst : notesText.say}
       value={note}
       longest={STORY_LIMITS.note}
       first={isNew && !question}
-      onChange={(text) => actions.updateStoryStep(at, { note: text })}
+      onChange={(text) => actions.updateStoryStep(stepIndex, { note: text })}
     />
   );
   return (
     <div className={styles.form}>
       {question === null ? (
-        say
+        noteField
       ) : (
         <>
           <NoteField
@@ -39,49 +42,53 @@ export function StepForm({ step, at }: { readonly step: StoryStep; readonly at: 
             value={question.text}
             longest={STORY_LIMITS.question}
             first={isNew}
-            onChange={(text) => ask({ text })}
+            onChange={(text) => updateQuestion({ text })}
           />
-          {question.answers.map((one, i) => (
+          {question.answers.map((answer, i) => (
             <div key={i} className={styles.answer}>
               <NoteField
                 label={notesText.answer(i)}
-                value={one.text}
+                value={answer.text}
                 longest={STORY_LIMITS.answer}
-                onChange={(text) => answer(i, { text })}
+                onChange={(text) => updateAnswer(i, { text })}
               >
                 <label className={styles.right}>
                   <input
                     type="checkbox"
                     aria-label={notesText.isRight(i)}
-                    checked={one.right}
-                    onChange={() => answer(i, { right: !one.right })}
+                    checked={answer.right}
+                    onChange={() => updateAnswer(i, { right: !answer.right })}
                   />
                   {notesText.right}
                 </label>
               </NoteField>
-              {one.right && (
+              {answer.right && (
                 <NoteField
                   label={notesText.because}
-                  value={one.because}
+                  value={answer.because}
                   longest={STORY_LIMITS.because}
-                  onChange={(because) => answer(i, { because })}
+                  onChange={(because) => updateAnswer(i, { because })}
                 />
               )}
             </div>
           ))}
           {question.answers.length < STORY_LIMITS.answers && (
             <div>
-              <Button onClick={() => ask({ answers: [...question.answers, { text: '', right: false, because: '' }] })}>
+              <Button
+                onClick={() =>
+                  updateQuestion({ answers: [...question.answers, { text: '', right: false, because: '' }] })
+                }
+              >
                 {notesText.moreAnswers}
               </Button>
             </div>
           )}
-          {say}
+          {noteField}
           <StudentLink missing={whyQuestionIncomplete(question)} />
         </>
       )}
       <div>
-        <Button look="quiet" onClick={() => actions.removeStoryStep(at)}>
+        <Button look="quiet" onClick={() => actions.removeStoryStep(stepIndex)}>
           {question ? notesText.removeQuestion : notesText.removeNote}
         </Button>
       </div>
@@ -89,7 +96,7 @@ export function StepForm({ step, at }: { readonly step: StoryStep; readonly at: 
   );
 }
 
-/** The question without its answer, and without what comes after it. */
+/** A link to the question for students. It omits the correct answer and the rest of the run. */
 function StudentLink({ missing }: { readonly missing: string }) {
   const field = useRef<HTMLInputElement>(null);
   const { copied, copy } = useCopy(field);

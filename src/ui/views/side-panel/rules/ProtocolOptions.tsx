@@ -20,11 +20,11 @@ const labels = {
   undo: 'You can undo an option change like any other action.',
 } as const;
 
-const OWN = 'own';
+const CUSTOM = 'own';
 
 const optionsIn = (group: OptionDefinition['group']) => catalog.options.filter((option) => option.group === group);
 
-/** What servers do beyond Figure 2: all of it as others do it, or one by one. */
+/** The protocol options beyond Figure 2, which can be set with a preset or individually. */
 export function ProtocolOptions() {
   const switches = useStore((state) => state.network.options);
   const { run, problem } = useCommand();
@@ -32,11 +32,11 @@ export function ProtocolOptions() {
   const choices = catalog.presets.map(({ id, label }) => ({ value: id, label }));
   return (
     <section className={styles.options} aria-label={labels.title}>
-      <ToggleGroup<PresetId | typeof OWN>
+      <ToggleGroup<PresetId | typeof CUSTOM>
         label={labels.presets}
-        choices={preset ? choices : [...choices, { value: OWN, label: labels.custom }]}
-        value={preset?.id ?? OWN}
-        onChange={(id) => id !== OWN && void run('setPreset', { preset: id })}
+        choices={preset ? choices : [...choices, { value: CUSTOM, label: labels.custom }]}
+        value={preset?.id ?? CUSTOM}
+        onChange={(id) => id !== CUSTOM && void run('setPreset', { preset: id })}
       />
       <div className={styles.preset}>
         <PanelNote size="small">{preset?.help ?? labels.customHelp}</PanelNote>

@@ -23,60 +23,75 @@ type Verdict = FiringsQuery['verdict'];
 const VERDICTS = (Object.keys(labels.verdict) as Verdict[]).map((value) => ({ value, label: labels.verdict[value] }));
 
 /**
- * The answer tells of firings up to the present; who walks back among them wants to walk forward again, so those of the
- * same line of events that were told before stay.
+ * Adds previously fetched later firings to the worker's result, which ends at the current time. That lets a user who
+ * steps back through the list step forward again. The extra rows are dropped when `listKey` changes.
  */
-function useWalked(told: readonly EventRow[] | null | undefined, of: string): readonly EventRow[] | null | undefined {
-  const [kept, setKept] = useState({ of, told, rows: told });
-  if (kept.of === of && kept.told === told) return kept.rows;
-  const before = kept.of === of ? (kept.rows ?? []) : [];
-  const newest = told?.[0]?.id ?? -1;
-  const later = before.filter((row) => row.id > newest);
-  const next = { of, told, rows: told ? [...later, ...told] : before.length > 0 ? before : told };
+function useRetainedFirings(
+  fetched: readonly EventRow[] | null | undefined,
+  listKey: string,
+): readonly EventRow[] | null | undefined {
+  const [kept, setKept] = useState({ of: listKey, told: fetched, rows: fetched });
+  if (kept.of === listKey && kept.told === fetched) return kept.rows;
+  const previousRows = kept.of === listKey ? (kept.rows ?? []) : [];
+  const newest = fetched?.[0]?.id ?? -1;
+  const later = previousRows.filter((row) => row.id > newest);
+  const next = {
+    of: listKey,
+    told: fetched,
+    rows: fetched ? [...later, ...fetched] : previousRows.length > 0 ? previousRows : fetched,
+  };
   setKept(next);
   return next.rows;
 }
 
-/** Every time a rule acted or refused up to now, newest first; each leads to its moment. */
-export function RuleFirings({ rule: { id, section, byConstruction }, refusals }: { rule: RuleRow; refusals: boolean }) {
+/** Lists the events in which a rule fired, newest first. Clicking one seeks to it. */
+export function RuleFirings({
+  rule: { id, section, byConstruction },
+  refusals: hasRejections,
+}: {
+  rule: RuleRow;
+  refusals: boolean;
+}) {
   const list = useRef<HTMLUListElement>(null);
-  const chosen = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
+  const selectedEvent = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   const [verdict, setVerdict] = useState<Verdict>('both');
   const [limit, setLimit] = useState(PAGE);
   const query = useMemo(
     () => (byConstruction ? null : { rule: id, verdict, before: Infinity, limit }),
     [byConstruction, id, verdict, limit],
   );
-  const told = useWorkerQuery(actions.fetchRuleFirings, query);
-  const rows = useWalked(told, `${useStore((state) => state.epoch)} ${id} ${verdict}`);
+  const fetched = useWorkerQuery(actions.fetchRuleFirings, query);
+  const rows = useRetainedFirings(fetched, `${useStore((state) => state.epoch)} ${id} ${verdict}`);
 
-  // The panel may have been opened at this rule from elsewhere.
+  // Another view may have opened the tab at this rule, so scroll to it.
   useEffect(() => {
     list.current?.closest('[data-rule]')?.scrollIntoView({ block: 'start' });
   }, []);
 
-  /** `[` walks to the firing before, `]` to the one after; from elsewhere both go to the newest. */
-  const walk = (event: KeyboardEvent<HTMLElement>) => {
-    const by = { '[': 1, ']': -1 }[event.key];
-    if (by === undefined || !rows || rows.length === 0) return;
+  /** `[` goes to the previous firing and `]` to the next. If no firing is selected, both go to the newest. */
+  const stepThrough = (event: KeyboardEvent<HTMLElement>) => {
+    const offset = { '[': 1, ']': -1 }[event.key];
+    if (offset === undefined || !rows || rows.length === 0) return;
     event.preventDefault();
     event.stopPropagation();
-    const here = rows.findIndex((row) => row.id === chosen);
-    const next = rows[here === -1 ? 0 : here + by];
+    const current = rows.findIndex((row) => row.id === selectedEvent);
+    const next = rows[current === -1 ? 0 : current + offset];
     if (next) actions.seekEvent(next.id);
-    if (here + by >= rows.length - 1) setLimit(limit + PAGE);
+    if (current + offset >= rows.length - 1) setLimit(limit + PAGE);
   };
 
   return (
-    <div className={styles.firings} onKeyDown={walk}>
+    <div className={styles.firings} onKeyDown={stepThrough}>
       <PanelNote size="small">
         {labels.source(section)}. <SubscriptText text={byConstruction} />
       </PanelNote>
-      {refusals && <ToggleGroup label={labels.verdicts} choices={VERDICTS} value={verdict} onChange={setVerdict} />}
+      {hasRejections && (
+        <ToggleGroup label={labels.verdicts} choices={VERDICTS} value={verdict} onChange={setVerdict} />
+      )}
       <ul ref={list} aria-label={labels.firings} onKeyDown={(event) => moveRovingFocus(event, 'button', 'vertical')}>
         {rows?.map((row) => {
-          const fired = row.fired.filter((one) => one.rule === id);
-          const shown = fired.find((one) => one.verdict === verdict) ?? fired[0];
+          const fired = row.fired.filter((firing) => firing.rule === id);
+          const shown = fired.find((firing) => firing.verdict === verdict) ?? fired[0];
           if (shown === undefined) return null;
           const sentence = ruleSentence(shown, row);
           return (
@@ -84,7 +99,7 @@ export function RuleFirings({ rule: { id, section, byConstruction }, refusals }:
               <MomentButton
                 clock={formatClock(row.at)}
                 mark={shown.verdict === 'refused' ? 'hollow' : 'solid'}
-                aria-current={row.id === chosen || undefined}
+                aria-current={row.id === selectedEvent || undefined}
                 aria-label={`${formatClock(row.at)} s: ${plainText(sentence)}`}
                 onClick={() => actions.seekEvent(row.id)}
               >
@@ -95,7 +110,7 @@ export function RuleFirings({ rule: { id, section, byConstruction }, refusals }:
         })}
       </ul>
       {rows?.length === 0 && !byConstruction && <PanelNote size="small">{labels.none}</PanelNote>}
-      {told?.length === limit && <Button onClick={() => setLimit(limit + PAGE)}>{labels.older}</Button>}
+      {fetched?.length === limit && <Button onClick={() => setLimit(limit + PAGE)}>{labels.older}</Button>}
       {rows && rows.length > 1 && <PanelNote size="small">{labels.walk}</PanelNote>}
     </div>
   );

@@ -36,11 +36,11 @@ const labels = {
 interface Props {
   readonly rule: RuleRow;
   readonly count: RuleCount | undefined;
-  /** What it did in the event of this instant. */
+  /** The rule's firings in the current event. */
   readonly fired: EventRow['fired'];
   readonly row: EventRow | null;
   readonly open: boolean;
-  /** All rules that are off now. */
+  /** All rules that are turned off. */
   readonly unsafe: readonly MutantId[];
 }
 
@@ -53,8 +53,8 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
       ? 'acted'
       : undefined;
   const { acted = 0, refused = 0 } = count ?? {};
-  const ways = mutantsOfRule(id);
-  const off = ways.filter((way) => unsafe.includes(way.id));
+  const mutants = mutantsOfRule(id);
+  const off = mutants.filter((mutant) => unsafe.includes(mutant.id));
   return (
     <li className={styles.rule} data-lit={verdict} data-rule={id} data-off={off.length > 0 || undefined}>
       <LineButton className={styles.line} aria-expanded={open} onClick={() => actions.openRule(open ? '' : id)}>
@@ -78,19 +78,19 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
           </span>
         </span>
       </LineButton>
-      {ways.length > 0 && <RuleSwitch rule={id} ways={ways} unsafe={unsafe} />}
-      {ways.map(({ id: way, short }) => (
+      {mutants.length > 0 && <RuleSwitch rule={id} ways={mutants} unsafe={unsafe} />}
+      {mutants.map(({ id: mutant, short }) => (
         <LineButton
-          key={way}
+          key={mutant}
           className={styles.needed}
           aria-label={`${labels.needed(short)} ${ruleLabel(id)}`}
-          onClick={() => actions.openModelChecker({ start: { kind: 'rule', rule: way } })}
+          onClick={() => actions.openModelChecker({ start: { kind: 'rule', rule: mutant } })}
         >
           <SubscriptText text={labels.needed(short)} />
         </LineButton>
       ))}
-      {off.map(({ id: way, short, help }) => (
-        <p key={way} className={styles.live}>
+      {off.map(({ id: mutant, short, help }) => (
+        <p key={mutant} className={styles.live}>
           <b>
             <SubscriptText text={labels.offLine(short)} />
           </b>
@@ -98,11 +98,11 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
         </p>
       ))}
       {row &&
-        fired.map((one, i) => (
+        fired.map((firing, i) => (
           <p key={i} className={styles.live}>
             {row.server !== 0 && <b className={styles.token}>{sidePanelText.server(row.server)}</b>}
             {labels.litAt(formatClock(row.at))}
-            <NarrationText parts={ruleSentence(one, row)} bullets />
+            <NarrationText parts={ruleSentence(firing, row)} bullets />
           </p>
         ))}
       {open && <RuleFirings rule={rule} refusals={refused > 0} />}
@@ -113,14 +113,14 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
 interface SwitchProps {
   readonly rule: RuleRow['id'];
   readonly ways: readonly BrokenRuleText[];
-  /** Those of all ways that are off now. */
+  /** All rules that are turned off. */
   readonly unsafe: readonly MutantId[];
 }
 
-/** The menu of a rule: each of its conditions can be switched off, and on again. */
-function RuleSwitch({ rule, ways, unsafe }: SwitchProps) {
+/** A menu that turns each of a rule's conditions off or on. */
+function RuleSwitch({ rule, ways: mutants, unsafe }: SwitchProps) {
   const { run, problem } = useCommand();
-  const [at, setAt] = useState<{ readonly x: number; readonly y: number } | null>(null);
+  const [menuPosition, setMenuPosition] = useState<{ readonly x: number; readonly y: number } | null>(null);
   const isOff = (id: string) => unsafe.some((off) => off === id);
   return (
     <>
@@ -128,28 +128,31 @@ function RuleSwitch({ rule, ways, unsafe }: SwitchProps) {
         className={styles.more}
         aria-label={labels.menu(ruleLabel(rule))}
         aria-haspopup="menu"
-        aria-expanded={at !== null}
+        aria-expanded={menuPosition !== null}
         onClick={({ currentTarget }) => {
           const { left, bottom } = currentTarget.getBoundingClientRect();
-          setAt({ x: left, y: bottom });
+          setMenuPosition({ x: left, y: bottom });
         }}
       >
         <icons.Down />
       </LineButton>
       <RejectionMessage text={problem} />
-      {at && (
+      {menuPosition && (
         <LazyMenu
           label={ruleLabel(rule)}
-          items={ways.map(({ id, short }) => {
+          items={mutants.map(({ id, short }) => {
             const label = isOff(id) ? labels.turnOn(short) : labels.turnOff(short);
             return { id, label, content: <SubscriptText text={label} /> };
           })}
-          at={at}
+          at={menuPosition}
           onChoose={(id) => {
-            setAt(null);
-            void run('setRule', { rule: ways.find((way) => way.id === id)!.id, state: isOff(id) ? 'on' : 'off' });
+            setMenuPosition(null);
+            void run('setRule', {
+              rule: mutants.find((mutant) => mutant.id === id)!.id,
+              state: isOff(id) ? 'on' : 'off',
+            });
           }}
-          onClose={() => setAt(null)}
+          onClose={() => setMenuPosition(null)}
         />
       )}
     </>

@@ -23,19 +23,21 @@ const labels = {
 } as const;
 const BOXES = rulesByBox();
 
-/** Figure 2 in our own words, with what its rules did in this run and what they do at this instant. */
+/**
+ * The Rules tab: a paraphrase of Figure 2, with how often each rule has fired and what it did in the current event.
+ */
 export function RulesTab() {
   const counts = useWorkerQuery(actions.fetchRuleCounts, 'run') ?? [];
-  const row = useReference();
+  const row = useHighlightedEvent();
   const open = useStore((state) => state.selectedRule);
   const unsafe = useStore((state) => state.unsafe);
-  const [only, setOnly] = useState(false);
+  const [onlyFired, setOnlyFired] = useState(false);
   const options = useStore((state) => state.optionsExpanded);
-  const wishes = useStore((state) => state.optionsRequests);
-  const panel = useLitInSight(row, open !== '' || options);
+  const optionsRequests = useStore((state) => state.optionsRequests);
+  const panel = useScrollToHighlight(row, open !== '' || options);
   useEffect(() => {
     if (options) panel.current?.scrollTo({ top: 0 });
-  }, [panel, options, wishes]);
+  }, [panel, options, optionsRequests]);
   return (
     <TabScrollArea ref={panel} className={styles.panel}>
       <div className={styles.head}>
@@ -44,11 +46,11 @@ export function RulesTab() {
           <icons.Down />
         </Button>
         <div role="group" aria-label={labels.which}>
-          <Button aria-pressed={!only} onClick={() => setOnly(false)}>
+          <Button aria-pressed={!onlyFired} onClick={() => setOnlyFired(false)}>
             {labels.all}
           </Button>
           {row && (
-            <Button aria-pressed={only} onClick={() => setOnly(true)}>
+            <Button aria-pressed={onlyFired} onClick={() => setOnlyFired(true)}>
               {labels.at(formatClock(row.at))}
             </Button>
           )}
@@ -56,54 +58,54 @@ export function RulesTab() {
       </div>
       {options && <ProtocolOptions />}
       <p className={styles.fired}>{counts.length > 0 ? labels.fired : labels.none}</p>
-      <RuleBoxes counts={counts} row={row} only={only} open={open} unsafe={unsafe} />
+      <RuleBoxes counts={counts} row={row} only={onlyFired} open={open} unsafe={unsafe} />
     </TabScrollArea>
   );
 }
 
-const fetchPresent = (): Promise<EventRow | null> => {
+const fetchLatestEvent = (): Promise<EventRow | null> => {
   const { events } = useStore.getState();
   return events === 0 ? Promise.resolve(null) : actions.fetchEvent(events - 1);
 };
 
-/** The event whose rules are lit: the selected one, with none the last one of the present. */
-function useReference(): EventRow | null {
-  const chosen = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
-  const selected = useEventRow(chosen);
-  const present = useWorkerQuery(fetchPresent, chosen === -1 ? 'present' : null);
-  return (chosen === -1 ? present : selected) ?? null;
+/** Returns the event whose rules are highlighted: the selected event, or otherwise the latest one. */
+function useHighlightedEvent(): EventRow | null {
+  const selectedId = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
+  const selected = useEventRow(selectedId);
+  const latest = useWorkerQuery(fetchLatestEvent, selectedId === -1 ? 'present' : null);
+  return (selectedId === -1 ? latest : selected) ?? null;
 }
 
-/** Brings the first lit rule into sight, once, unless the panel opens at something else that was asked for. */
-function useLitInSight(row: EventRow | null, isAsked: boolean) {
+/** Scrolls to the first highlighted rule once, unless the tab was opened at a specific rule or at the options. */
+function useScrollToHighlight(row: EventRow | null, hasOtherTarget: boolean) {
   const panel = useRef<HTMLDivElement>(null);
   const done = useRef(false);
   useEffect(() => {
     if (row === null || done.current) return;
     done.current = true;
-    if (!isAsked) panel.current?.querySelector('[data-lit]')?.scrollIntoView({ block: 'start' });
-  }, [row, isAsked]);
+    if (!hasOtherTarget) panel.current?.querySelector('[data-lit]')?.scrollIntoView({ block: 'start' });
+  }, [row, hasOtherTarget]);
   return panel;
 }
 
 interface BoxesProps {
   readonly counts: readonly RuleCount[];
-  /** The event whose rules are lit. */
+  /** The event whose rules are highlighted. */
   readonly row: EventRow | null;
-  /** Only the rules of that event. */
+  /** Whether to list only the rules that fired in that event. */
   readonly only: boolean;
   readonly open: string;
   readonly unsafe: readonly MutantId[];
 }
 
-export function RuleBoxes({ counts, row, only, open, unsafe }: BoxesProps) {
+export function RuleBoxes({ counts, row, only: onlyFired, open, unsafe }: BoxesProps) {
   const countOf = new Map(counts.map((count) => [count.rule, count]));
   const firedOf = (rule: RuleRow) => row?.fired.filter((fired) => fired.rule === rule.id) ?? [];
   const boxes = BOXES.map(({ box, title, rules }) => ({
     box,
     title,
     sections: sectionsOf(rules),
-    rules: only ? rules.filter((rule) => firedOf(rule).length > 0) : rules,
+    rules: onlyFired ? rules.filter((rule) => firedOf(rule).length > 0) : rules,
   })).filter(({ rules }) => rules.length > 0);
   if (boxes.length === 0) return <p className={styles.none}>{labels.noneNow}</p>;
   return boxes.map(({ box, title, sections, rules }) => (
@@ -128,7 +130,10 @@ export function RuleBoxes({ counts, row, only, open, unsafe }: BoxesProps) {
   ));
 }
 
-/** The sections of the paper that a box draws on: "§5.1–5.3", "§7"; '' where most of its rules are not from there. */
+/**
+ * Returns the range of paper sections that the rules cite, such as "§5.1–5.3" or "§7". Returns '' if most of the rules
+ * come from other sources.
+ */
 function sectionsOf(rules: readonly RuleRow[]): string {
   const numbers = rules.flatMap(({ section }) => /^§(5\.\d|7)/.exec(section)?.[1] ?? []).sort();
   if (numbers.length * 2 < rules.length) return '';

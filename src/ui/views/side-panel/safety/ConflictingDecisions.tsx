@@ -21,14 +21,14 @@ const labels = {
   elsewhere: 'The two quorums overlap, so the configurations did not cause this violation.',
 } as const;
 
-/** The decisions that exclude each other, and whether anybody was in both (Figure 10). */
-export function ConflictingDecisions({ clash }: { readonly clash: QuorumConflict }) {
-  const chosen = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : -1));
-  const { title, decisions, both } = disjointQuorumsText(clash);
+/** Shows the quorums behind two conflicting decisions, and whether any server was in both (Figure 10). */
+export function ConflictingDecisions({ clash: conflict }: { readonly clash: QuorumConflict }) {
+  const selectedEvent = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : -1));
+  const { title, decisions, both } = disjointQuorumsText(conflict);
   const rows = decisions.flatMap(({ decision, name, rows: groups }, i) =>
     groups.map((row, part): QuorumGridRow => {
       const isMajority = row.agreed.length >= row.needed;
-      const look = { onOpen: () => actions.select({ kind: 'event', event: decision.event }) };
+      const linkProps = { onOpen: () => actions.select({ kind: 'event', event: decision.event }) };
       return {
         name: part === 0 && <Name number={i + 1} name={name} />,
         note: labels.group(row),
@@ -39,14 +39,14 @@ export function ConflictingDecisions({ clash }: { readonly clash: QuorumConflict
         ...(!isMajority && { tone: 'danger' }),
         sentence: labels.row(i + 1, name, row),
         term: decision.term,
-        ...(part === 0 && { ...look, isOpen: decision.event === chosen }),
+        ...(part === 0 && { ...linkProps, isOpen: decision.event === selectedEvent }),
       };
     }),
   );
   return (
     <section className={styles.clash}>
-      <SelectionTitle title={title} lead={<NarrationText parts={violationHeadline(clash.violation)} bullets />} />
-      <QuorumGrid label={labels.grid} rows={rows} {...(decisions.length > 1 && { foot: footOf(clash) })} />
+      <SelectionTitle title={title} lead={<NarrationText parts={violationHeadline(conflict.violation)} bullets />} />
+      <QuorumGrid label={labels.grid} rows={rows} {...(decisions.length > 1 && { foot: overlapRow(conflict) })} />
       {both.length > 0 && (
         <PanelNote size="lead">
           {both.map(({ server, text }) => `S${server}: ${text}.`).join(' ')} {labels.elsewhere}
@@ -62,18 +62,18 @@ const Name = ({ number, name }: { readonly number: number; readonly name: string
   </>
 );
 
-function footOf({ overlap, violation }: QuorumConflict): QuorumGridRow {
+function overlapRow({ overlap, violation }: QuorumConflict): QuorumGridRow {
   const servers = overlap.map(({ server }) => server);
-  const isNobody = servers.length === 0;
+  const isDisjoint = servers.length === 0;
   return {
     name: labels.inBoth,
     note: '',
     members: [],
     agreed: servers,
-    count: isNobody ? labels.none : serversText(servers),
+    count: isDisjoint ? labels.none : serversText(servers),
     verdict: '',
-    ...(isNobody && { tone: 'danger' }),
-    sentence: isNobody ? labels.disjoint : `${labels.inBoth}: ${serversText(servers)}.`,
+    ...(isDisjoint && { tone: 'danger' }),
+    sentence: isDisjoint ? labels.disjoint : `${labels.inBoth}: ${serversText(servers)}.`,
     term: violation.term,
   };
 }

@@ -25,20 +25,20 @@ const labels = {
   checkRange: 'Check a time range…',
 } as const;
 
-/** Whether one order explains what the clients were told up to the present. */
+/** Shows whether the client history up to the current time is linearizable. */
 export function LinearizabilitySection() {
   const verdict = useStore((state) => state.verdict);
-  const alone = useLogsPlacement();
-  // Under the logs, where they stand beside the timeline.
-  const hasLegend = useStore((state) => state.dock === 'timeline') && !alone;
+  const standaloneLogs = useLogsPlacement();
+  // When the logs are next to the timeline, the legend is already shown below them.
+  const hasLegend = useStore((state) => state.dock === 'timeline') && !standaloneLogs;
   if (verdict.kind === 'unchecked') return null;
   return (
     <div className={styles.history} onClick={keepFocus}>
       {verdict.kind === 'checking' && <PanelNote size="lead">{labels.checking}</PanelNote>}
-      {verdict.kind === 'linearizable' && <Order />}
+      {verdict.kind === 'linearizable' && <LinearizationOrder />}
       {verdict.kind === 'undecided' && <SelectionTitle title={labels.undecided} lead={labels.tooHard(verdict.key)} />}
       {verdict.kind === 'notLinearizable' && <LinearizabilityViolation conflict={verdict.conflict} />}
-      {/* Every stretch of a linearizable history is linearizable. */}
+      {/* A linearizable history needs no range check, because each of its time ranges is linearizable too. */}
       {(verdict.kind === 'notLinearizable' || verdict.kind === 'undecided') && (
         <div>
           <Button aria-haspopup="dialog" onClick={() => actions.openDialog('intervalCheck')}>
@@ -51,13 +51,15 @@ export function LinearizabilitySection() {
   );
 }
 
-/** These buttons lead to another tab, moment or branch, where they are gone. The focus waits at this panel's tab. */
+/**
+ * Moves the focus to this panel's tab, because the clicked button disappears when it changes the tab, time or branch.
+ */
 function keepFocus({ target, currentTarget }: MouseEvent): void {
   const tab = currentTarget.closest('[role=tabpanel]')?.getAttribute('aria-labelledby');
   if (tab && (target as Element).closest('button:not([aria-haspopup])')) focusPassively(document.getElementById(tab));
 }
 
-function Order() {
+function LinearizationOrder() {
   const order = useWorkerQuery(actions.fetchLinearization, true);
   if (!order) return null;
   const { last, length, waiting, nextViolation } = order;

@@ -23,12 +23,12 @@ const labels = {
   operations: 'Operations that cannot be linearized',
   why: (times: string) => `This operation ran ${times}. Click for an explanation.`,
   goThere: 'Go to this event',
-  replay: (cure: WhatIfSwitch) => `Replay with ${cure === 'sessions' ? cure : switchName(cure)}`,
+  replay: (fix: WhatIfSwitch) => `Replay with ${fix === 'sessions' ? fix : switchName(fix)}`,
   compareBoth: 'Compare both runs',
   compareReadModes: 'Compare read modes',
 } as const;
 
-/** Answers that no order explains, the event in Raft behind them, and the same run with a cure. */
+/** Shows the operations that can't be linearized, the Raft event that caused this, and a replay with a fix. */
 export function LinearizabilityViolation({ conflict }: { readonly conflict: LinearizabilityConflict }) {
   const { operations, cause } = conflict;
   return (
@@ -85,16 +85,16 @@ function CauseCard({ cause }: { readonly cause: AnomalyCause }) {
 }
 
 function SuggestedFix({ reason }: { readonly reason: AnomalyReason }) {
-  const cure = reason.kind === 'rule' ? reason.rule : reason.kind === 'noSession' ? 'sessions' : 'readIndex';
+  const fix = reason.kind === 'rule' ? reason.rule : reason.kind === 'noSession' ? 'sessions' : 'readIndex';
   return (
     <div className={styles.acts}>
-      <Button look="primary" onClick={() => actions.replayWith(cure)}>
-        {labels.replay(cure)}
+      <Button look="primary" onClick={() => actions.replayWith(fix)}>
+        {labels.replay(fix)}
       </Button>
-      {cure === 'readIndex' ? (
+      {fix === 'readIndex' ? (
         <CompareReadModesButton />
       ) : (
-        <Button onClick={() => actions.replayWith(cure, true)}>{labels.compareBoth}</Button>
+        <Button onClick={() => actions.replayWith(fix, true)}>{labels.compareBoth}</Button>
       )}
     </div>
   );

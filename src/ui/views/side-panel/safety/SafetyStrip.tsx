@@ -26,14 +26,15 @@ export const LINEARIZABILITY = {
 } as const;
 
 /**
- * Always shown: five ticks in a fixed order, a sixth when clients' results are checked, and a button that shows what broke.
- * An early check has no tick; the text names it for as long as all five properties hold.
+ * The safety summary below every tab: a check mark for each of the five properties, and another for linearizability if
+ * it is being checked. An early check, such as the commit rule, has no mark. The text names it if it fails while all
+ * five properties hold.
  */
 export function SafetyStrip() {
   const violations = useStore((state) => state.violations);
   const broken = new Set(violations.map(({ check }) => check));
   const verdict = useStore((state) => state.verdict);
-  const sixth = verdict.kind !== 'unchecked' && LINEARIZABILITY[verdict.kind];
+  const linearizability = verdict.kind !== 'unchecked' && LINEARIZABILITY[verdict.kind];
   const isBroken = useStore(selectHasViolation);
   const main = mainViolation(violations)?.check;
   const early = catalog.checks.find(({ id }) => id === main && isEarlyCheck(id));
@@ -45,9 +46,9 @@ export function SafetyStrip() {
             <CheckMark holds={!broken.has(id)} label={labels.tick(label, !broken.has(id))} />
           </li>
         ))}
-        {sixth && (
-          <li className={styles.sixth} title={labels.sixth(sixth.text)}>
-            <CheckMark holds={sixth.holds} label={labels.sixth(sixth.text)} />
+        {linearizability && (
+          <li className={styles.sixth} title={labels.sixth(linearizability.text)}>
+            <CheckMark holds={linearizability.holds} label={labels.sixth(linearizability.text)} />
           </li>
         )}
       </ul>
@@ -72,7 +73,7 @@ function CheckedAt() {
 
 const QUESTION_MARK = 'M7 7.5c0-4 6-4 6 0c0 2-3 2-3 4.5M10 13.8v2';
 
-/** A box with a tick, a cross on danger, or a question mark where nobody knows. */
+/** A box with a check mark, a cross if `holds` is false, or a question mark if it is null. */
 export const CheckMark = ({ holds, label }: { holds: boolean | null; label?: string }) => (
   <svg
     className={styles.tick}

@@ -29,7 +29,7 @@ const labels = {
   ok: 'holds',
   times: (n: number) => `violated ${n} ${plural(n, 'time', 'times')}`,
   statement: (text: string, section: string) => `${text} (${section})`,
-  nextPair: (n: number, of: number) => `Next violation (${n} of ${of})`,
+  nextPair: (n: number, total: number) => `Next violation (${n} of ${total})`,
   never: (property: string) => `This violates ${property}.`,
   early:
     'This check is not one of the five properties in Figure 3. The check can fail even when all five properties still hold.',
@@ -44,14 +44,14 @@ const labels = {
     'Each client operation appears to execute exactly once, at a single instant between its request and its response. (§8)',
 } as const;
 
-/** Whether the run is safe: what each property says, and where one broke the two events that exclude each other. */
+/** The Safety tab: the status of each property and, after a violation, the two events that conflict. */
 export function SafetyTab() {
   const violations = useStore((state) => state.violations);
   const unsafe = useStore((state) => state.unsafe);
-  // Another branch has another verdict, which stands at the top.
+  // Used as a key, so that switching branches scrolls back to the verdict at the top.
   const branch = useStore((state) => state.branch);
   return (
-    // Where it is higher than its room it scrolls by keys too: nothing in it takes the focus.
+    // Without violations, the tab may contain nothing focusable, so it takes the focus itself for keyboard scrolling.
     <TabScrollArea key={branch} className={styles.panel} tabIndex={violations.length === 0 ? 0 : undefined}>
       {violations.length === 0 ? (
         <>
@@ -108,16 +108,16 @@ function AllHold() {
   return <PanelNote size="lead">{labels.allHold(formatCount(useStore((state) => state.events)))}</PanelNote>;
 }
 
-/** One broken property, one pair, and what it comes from; further pairs one by one. */
+/** Shows one violation at a time, with a button that goes to the next. */
 function Conflicts({ violations, children }: { violations: readonly Violation[]; children: ReactNode }) {
-  const [at, setAt] = useState<number | null>(null);
-  const shown = Math.min(at ?? violations.indexOf(mainViolation(violations)!), violations.length - 1);
+  const [position, setPosition] = useState<number | null>(null);
+  const shown = Math.min(position ?? violations.indexOf(mainViolation(violations)!), violations.length - 1);
   return (
     <>
       <Conflict violation={violations[shown]!} />
       {children}
       {violations.length > 1 && (
-        <Button onClick={() => setAt((shown + 1) % violations.length)}>
+        <Button onClick={() => setPosition((shown + 1) % violations.length)}>
           {labels.nextPair(shown + 1, violations.length)}
         </Button>
       )}
@@ -125,15 +125,17 @@ function Conflicts({ violations, children }: { violations: readonly Violation[];
   );
 }
 
-/** What broke, and the two decisions behind it; of another kind, the two events as numbered cards. */
+/** Shows the quorums behind a violation if they are known, and otherwise the conflicting events as numbered cards. */
 function Conflict({ violation }: { violation: Violation }) {
   const { check, against, event, index } = violation;
   const question = useMemo(() => ({ about: 'event', event }) as const, [event]);
-  const clashes = useWorkerQuery(actions.fetchExplanation, question)?.quorumConflicts ?? [];
-  const clash = clashes.find((one) => one.violation.check === check && one.violation.index === index);
+  const conflicts = useWorkerQuery(actions.fetchExplanation, question)?.quorumConflicts ?? [];
+  const conflict = conflicts.find(
+    (candidate) => candidate.violation.check === check && candidate.violation.index === index,
+  );
   const property = catalog.checks.find(({ id }) => id === check)!;
   const events = [against, event].filter((id) => id >= 0);
-  if (clash) return <ConflictingDecisions clash={clash} />;
+  if (conflict) return <ConflictingDecisions clash={conflict} />;
   return (
     <section>
       <SelectionTitle
@@ -153,13 +155,13 @@ function Conflict({ violation }: { violation: Violation }) {
 
 function Card({ event, number }: { event: EventId; number: number }) {
   const row = useEventRow(event);
-  const chosen = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1)) === event;
-  const sentence = row && sentenceOf(broughtAbout(row));
+  const isSelected = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1)) === event;
+  const sentence = row && sentenceOf(withoutViolation(row));
   return (
     <button
       type="button"
       className={styles.card}
-      aria-pressed={chosen}
+      aria-pressed={isSelected}
       onClick={() => actions.select({ kind: 'event', event })}
     >
       <span className={styles.number}>{number}</span>
@@ -176,20 +178,23 @@ function Card({ event, number }: { event: EventId; number: number }) {
   );
 }
 
-/** The violation itself is told above the cards; a card tells the act that brought it about. */
-function broughtAbout<Row extends { readonly happenings: readonly { readonly what: string }[] }>(row: Row): Row {
-  const acts = row.happenings.filter(({ what }) => what !== 'violates');
-  return acts.length === 0 ? row : { ...row, happenings: acts };
+/**
+ * Removes the violation from an event's description, so that its card describes the cause instead of repeating the
+ * title.
+ */
+function withoutViolation<Row extends { readonly happenings: readonly { readonly what: string }[] }>(row: Row): Row {
+  const causes = row.happenings.filter(({ what }) => what !== 'violates');
+  return causes.length === 0 ? row : { ...row, happenings: causes };
 }
 
-/** The branch in which the rule is on from the start, where there is one. */
+/** Returns the existing branch that replays the run with the rule on, if there is one. */
 const replayOf = (branches: readonly BranchInfo[], rule: MutantId): BranchInfo | undefined =>
   branches.find(
     ({ firstCommand }) =>
       firstCommand?.name === 'setRule' && firstCommand.args['rule'] === rule && firstCommand.args['state'] === 'on',
   );
 
-/** What a rule that is off would have asked, and what would have become of the run with it. */
+/** Describes a rule that is turned off, and offers to replay the run with it on. */
 function RuleOffCard({ id }: { id: MutantId }) {
   const branches = useStore((state) => state.branches);
   const { rule, short, help } = brokenRuleText(id);

@@ -16,21 +16,21 @@ const labels = { to: (label: string) => `${label} to` } as const;
 interface Props {
   readonly label: string;
   readonly commands: readonly CatalogCommand[];
-  /** The arguments that the selection gives. */
+  /** The arguments that come from the selection. */
   readonly args: CommandArgs;
-  /** What else can be done there, in the same row. */
-  readonly others?: readonly Other[];
+  /** Additional buttons for the same row. */
+  readonly others?: readonly ExtraAction[];
 }
 
-interface Other {
+interface ExtraAction {
   readonly label: string;
   readonly help: string;
   readonly act: () => void;
 }
-const NO_OTHERS: readonly Other[] = [];
+const NO_EXTRA_ACTIONS: readonly ExtraAction[] = [];
 
-/** Commands as buttons; one that needs a figure or another server besides the selection asks for it below. */
-export function CommandButtons({ label, commands, args, others = NO_OTHERS }: Props) {
+/** A button for each command. If a command needs a number or a second server, its button opens a small form. */
+export function CommandButtons({ label, commands, args, others = NO_EXTRA_ACTIONS }: Props) {
   const { run, problem } = useCommand();
   const size = useStore((state) => state.size);
   const [open, setOpen] = useState('');
@@ -39,30 +39,30 @@ export function CommandButtons({ label, commands, args, others = NO_OTHERS }: Pr
   const send = (command: CatalogCommand, more: CommandArgs) => run(command.id, { ...argsFor(command, args), ...more });
   return (
     <div className={styles.commands} role="group" aria-label={label}>
-      {sortByLabelLength([...commands, ...others]).map((one) =>
-        'act' in one ? (
-          <Button key={one.label} title={one.help} onClick={one.act}>
-            {one.label}
+      {sortByLabelLength([...commands, ...others]).map((item) =>
+        'act' in item ? (
+          <Button key={item.label} title={item.help} onClick={item.act}>
+            {item.label}
           </Button>
         ) : (
           <Button
-            key={one.id}
-            title={one.help}
-            aria-expanded={extraParameterOf(one, args) ? open === one.id : undefined}
+            key={item.id}
+            title={item.help}
+            aria-expanded={extraParameterOf(item, args) ? open === item.id : undefined}
             onClick={() => {
-              if (extraParameterOf(one, args)) setOpen(open === one.id ? '' : one.id);
-              else void send(one, {});
+              if (extraParameterOf(item, args)) setOpen(open === item.id ? '' : item.id);
+              else void send(item, {});
             }}
           >
-            {one.label}
-            {extraParameterOf(one, args) && '…'}
+            {item.label}
+            {extraParameterOf(item, args) && '…'}
           </Button>
         ),
       )}
       {commands.flatMap(({ id }) =>
-        unsafeVariants(id, args).map((way) => (
-          <Button key={way.label} onClick={() => void run(id, way.args)}>
-            {way.label}
+        unsafeVariants(id, args).map((variant) => (
+          <Button key={variant.label} onClick={() => void run(id, variant.args)}>
+            {variant.label}
           </Button>
         )),
       )}
@@ -78,7 +78,7 @@ export function CommandButtons({ label, commands, args, others = NO_OTHERS }: Pr
         />
       )}
       {opened && param?.type === 'duration' && (
-        <Duration
+        <DurationForm
           key={opened.id}
           label={param.label}
           initial={param.default / 1000}
@@ -94,11 +94,11 @@ export function CommandButtons({ label, commands, args, others = NO_OTHERS }: Pr
   );
 }
 
-/** Of what the selection gives, what this command asks for: commands refuse arguments they do not know. */
+/** Keeps only the arguments that the command declares, because commands reject unknown arguments. */
 const argsFor = ({ params }: CatalogCommand, args: CommandArgs): CommandArgs =>
   Object.fromEntries(params.flatMap(({ name }) => (name in args ? [[name, args[name]!]] : [])));
 
-/** On a phone the sheet may end above it. */
+/** A ref callback that reveals a form, which may be below the visible part of the sheet on a phone. */
 export const scrollFormIntoView = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'nearest' });
 
 interface ServerChoiceProps {
@@ -107,7 +107,7 @@ interface ServerChoiceProps {
   readonly onChoose: (server: number) => void;
 }
 
-/** For a command to a server that is not selected, or between two: which one. */
+/** A row of buttons for choosing the server that a command applies to. */
 export function ServerChoice({ label, servers, onChoose }: ServerChoiceProps) {
   return (
     <div ref={scrollFormIntoView} className={styles.asked} role="group" aria-label={label}>
@@ -123,7 +123,7 @@ export function ServerChoice({ label, servers, onChoose }: ServerChoiceProps) {
 
 const focusField = (element: HTMLElement | null) => element?.querySelector('input')?.focus();
 
-/** How much of a fault, and what that means. When it is done, the focus goes back to the button that opened it. */
+/** A form for the amount of a fault. On completion, the focus returns to the button that opened it. */
 export function FaultAmountForm({ command, args, onDone }: ComponentProps<typeof AmountForm>) {
   const [opener] = useState(() => document.activeElement as HTMLElement | null);
   const done = () => {
@@ -138,7 +138,12 @@ export function FaultAmountForm({ command, args, onDone }: ComponentProps<typeof
   );
 }
 
-function Duration(props: { label: string; initial: number; action: string; onSend: (ms: number) => Promise<string> }) {
+function DurationForm(props: {
+  label: string;
+  initial: number;
+  action: string;
+  onSend: (ms: number) => Promise<string>;
+}) {
   const [ms, setMs] = useState(props.initial);
   return (
     <div className={styles.asked}>
@@ -157,13 +162,13 @@ function Duration(props: { label: string; initial: number; action: string; onSen
   );
 }
 
-/** Carries out commands and keeps the sentence of the last refusal, '' when it was carried out. */
+/** Returns a function that runs commands, and the last command's error message ('' if it succeeded). */
 export function useCommand() {
   const [problem, setProblem] = useState('');
   const run: CommandFunction<Promise<string>> = async (name, args) => {
-    const answer = await actions.command(name, args);
-    setProblem(answer);
-    return answer;
+    const error = await actions.command(name, args);
+    setProblem(error);
+    return error;
   };
   return { run, problem };
 }

@@ -12,7 +12,7 @@ const labels = {
   off: 'Off',
 } as const;
 
-/** Options, each with its rule and its switch. */
+/** A switch for each option, with a link to the option's rule. */
 export function OptionSwitches({ options }: { readonly options: readonly OptionDefinition[] }) {
   const switches = useStore((state) => state.network.options);
   const { run, problem } = useCommand();

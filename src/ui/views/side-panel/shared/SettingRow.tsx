@@ -9,10 +9,10 @@ import { RejectionMessage, PanelNote } from './parts.tsx';
 import styles from './SettingRow.module.css';
 
 const labels = {
-  figure: (dial: string) => `${dial}, exact value`,
-  outOfRange: (dial: string, min: number, max: number, unit: string) =>
-    `${dial} must be between ${[min, max].map((end) => `${end} ${unit}`.trim()).join(' and ')}.`,
-  notWhole: (dial: string, min: number, max: number) => `${dial} must be a whole number from ${min} to ${max}.`,
+  figure: (name: string) => `${name}, exact value`,
+  outOfRange: (name: string, min: number, max: number, unit: string) =>
+    `${name} must be between ${[min, max].map((end) => `${end} ${unit}`.trim()).join(' and ')}.`,
+  notWhole: (name: string, min: number, max: number) => `${name} must be a whole number from ${min} to ${max}.`,
   verdict: {
     stable: (trip: string, timeout: string) =>
       `A round trip takes at most ${trip} and the minimum election timeout is ${timeout}, so candidates have enough time to collect votes.`,
@@ -30,76 +30,88 @@ const labels = {
 
 interface Props {
   readonly dial: SettingDefinition;
-  /** In stored units. */
+  /** The value in stored units, such as microseconds. */
   readonly value: number;
-  /** What the dials as they stand mean for the run; '' for nothing to say here. */
+  /** A note on how the current settings affect the run, or '' for none. */
   readonly verdict: string;
-  /** The one client for which it is turned; 0 for all. */
+  /** The client that the setting applies to, or 0 for all clients. */
   readonly client?: number;
 }
 
-/** A dial as a slider and as a field. Turning it is one command, made when the hand lets go. */
-export const SettingRow = memo(function DialRow({ dial, value, verdict, client = 0 }: Props) {
+/** A setting as a slider and a number field. Dragging the slider issues a single command on release. */
+export const SettingRow = memo(function SettingRow({ dial: setting, value, verdict, client = 0 }: Props) {
   const [dragged, setDragged] = useState<number | null>(null);
   const [problem, setProblem] = useState('');
-  const shown = (dragged ?? value) / perShown(dial);
+  const shown = (dragged ?? value) / storedPerDisplayed(setting);
   const row = useRef<HTMLDivElement>(null);
-  const isAsked = useStore((state) => state.requestedSetting === dial.id);
+  const isRequested = useStore((state) => state.requestedSetting === setting.id);
   useEffect(() => {
-    if (!isAsked) return;
+    if (!isRequested) return;
     actions.clearRequestedSetting();
     row.current?.scrollIntoView({ block: 'center' });
     row.current?.querySelector<HTMLElement>('input:not([type=range])')?.focus();
-  }, [isAsked]);
+  }, [isRequested]);
 
-  const set = async (next: number): Promise<string> => {
+  const save = async (next: number): Promise<string> => {
     if (next === value) return '';
-    return client === 0 || dial.of !== 'eachClient'
-      ? actions.changeSetting(dial.id, next)
-      : actions.command('setClientDial', { client, dial: dial.id, value: next });
+    return client === 0 || setting.of !== 'eachClient'
+      ? actions.changeSetting(setting.id, next)
+      : actions.command('setClientDial', { client, dial: setting.id, value: next });
   };
-  const letGo = async () => {
+  const commitDrag = async () => {
     if (dragged === null) return;
-    setProblem(await set(dragged));
+    setProblem(await save(dragged));
     setDragged(null);
   };
-  const typed = (figure: number): string | Promise<string> => {
+  const commitTyped = (amount: number): string | Promise<string> => {
     setProblem('');
-    const next = Math.round(figure * perShown(dial));
-    if (perShown(dial) === 1 && !Number.isInteger(figure)) return labels.notWhole(dial.label, dial.min, dial.max);
-    const isInside = next >= dial.min && next <= dial.max;
-    return isInside
-      ? set(next)
-      : labels.outOfRange(dial.label, dial.min / perShown(dial), dial.max / perShown(dial), unitOf(dial));
+    const next = Math.round(amount * storedPerDisplayed(setting));
+    if (storedPerDisplayed(setting) === 1 && !Number.isInteger(amount))
+      return labels.notWhole(setting.label, setting.min, setting.max);
+    const isInRange = next >= setting.min && next <= setting.max;
+    return isInRange
+      ? save(next)
+      : labels.outOfRange(
+          setting.label,
+          setting.min / storedPerDisplayed(setting),
+          setting.max / storedPerDisplayed(setting),
+          unitOf(setting),
+        );
   };
   return (
     <div
       ref={row}
       className={styles.setting}
-      onPointerUp={() => void letGo()}
-      onKeyUp={() => void letGo()}
-      onBlur={() => void letGo()}
+      onPointerUp={() => void commitDrag()}
+      onKeyUp={() => void commitDrag()}
+      onBlur={() => void commitDrag()}
     >
       <Slider
-        label={dial.label}
-        value={sliderPositionOf(dial, dragged ?? value)}
+        label={setting.label}
+        value={sliderPositionOf(setting, dragged ?? value)}
         min={0}
         max={SLIDER_STEPS}
         step={1}
-        text={`${shown} ${unitOf(dial)}`}
-        onChange={(position) => setDragged(valueAfterSliderMove(dial, dragged ?? value, position))}
+        text={`${shown} ${unitOf(setting)}`}
+        onChange={(position) => setDragged(valueAfterSliderMove(setting, dragged ?? value, position))}
         beside={
-          <NumberField label={labels.figure(dial.label)} quiet value={shown} unit={unitOf(dial)} onCommit={typed} />
+          <NumberField
+            label={labels.figure(setting.label)}
+            quiet
+            value={shown}
+            unit={unitOf(setting)}
+            onCommit={commitTyped}
+          />
         }
       />
-      <PanelNote size="small">{dial.description}</PanelNote>
+      <PanelNote size="small">{setting.description}</PanelNote>
       {verdict && <p className={styles.verdict}>{verdict}</p>}
       <RejectionMessage text={problem} />
     </div>
   );
 });
 
-/** What stands behind a figure, and how many stored units it has: a percent is 10 parts per thousand. */
+/** The suffix of each unit, and the number of stored units per displayed unit. For example, 1% is stored as 10. */
 const UNITS = {
   ms: { shown: 'ms', size: 1000 },
   perMille: { shown: '%', size: 10 },
@@ -107,29 +119,33 @@ const UNITS = {
   count: { shown: '', size: 1 },
   entries: { shown: 'entries', size: 1 },
 } as const satisfies Record<SettingDefinition['unit'], object>;
-const perShown = ({ unit }: SettingDefinition): number => UNITS[unit].size;
+const storedPerDisplayed = ({ unit }: SettingDefinition): number => UNITS[unit].size;
 const unitOf = ({ unit }: SettingDefinition): string => UNITS[unit].shown;
 
-/** There is time enough for an election when this many round trips fit into the shortest timeout. */
-const ROOM = 5;
+/** Elections count as reliable if this many round trips fit in the minimum election timeout. */
+const MIN_ROUND_TRIPS = 5;
 
-/** What the dials mean for the run (EL-7: broadcastTime << electionTimeout), as one sentence beside the dial. */
-export function settingVerdicts(dials: Settings): Readonly<Partial<Record<SettingId, string>>> {
-  const said: Partial<Record<SettingId, string>> = { jitter: roundTrip(dials) };
+/**
+ * Returns notes on how the settings affect the run, by setting. Raft needs broadcastTime << electionTimeout (§5.6).
+ */
+export function settingVerdicts(settings: Settings): Readonly<Partial<Record<SettingId, string>>> {
+  const notes: Partial<Record<SettingId, string>> = { jitter: roundTripVerdict(settings) };
   const { verdict } = labels;
-  const { loss, electionTimeoutMin, electionTimeoutMax, heartbeatInterval, jitter, timerJitter } = dials;
-  if (loss > 0) said.loss = loss === 1000 ? verdict.allLost : verdict.loss(formatPerMille(loss));
-  if (electionTimeoutMin === electionTimeoutMax && timerJitter === 0) said.electionTimeoutMax = verdict.noSpread;
-  // The latency is the same for all of them, so it does not move them apart.
-  const silence = heartbeatInterval + timerJitter + jitter;
-  if (silence >= electionTimeoutMin)
-    said.heartbeatInterval = verdict.heartbeats(formatSpan(silence), formatSpan(electionTimeoutMin));
-  return said;
+  const { loss, electionTimeoutMin, electionTimeoutMax, heartbeatInterval, jitter, timerJitter } = settings;
+  if (loss > 0) notes.loss = loss === 1000 ? verdict.allLost : verdict.loss(formatPerMille(loss));
+  if (electionTimeoutMin === electionTimeoutMax && timerJitter === 0) notes.electionTimeoutMax = verdict.noSpread;
+  // Latency delays every heartbeat equally, so it doesn't widen the gap between them.
+  const longestGap = heartbeatInterval + timerJitter + jitter;
+  if (longestGap >= electionTimeoutMin)
+    notes.heartbeatInterval = verdict.heartbeats(formatSpan(longestGap), formatSpan(electionTimeoutMin));
+  return notes;
 }
 
-/** Candidate and voter each write to disk before they speak. */
-function roundTrip(dials: Settings): string {
-  const { latency, jitter, diskLatency, electionTimeoutMin, electionTimeoutMax, timerJitter } = dials;
+/**
+ * A round trip includes two disk writes, because the candidate and the voter each persist their vote before sending.
+ */
+function roundTripVerdict(settings: Settings): string {
+  const { latency, jitter, diskLatency, electionTimeoutMin, electionTimeoutMax, timerJitter } = settings;
   const { verdict } = labels;
   const best = 2 * (latency + diskLatency);
   const longest = electionTimeoutMax + timerJitter;
@@ -137,5 +153,5 @@ function roundTrip(dials: Settings): string {
   const worst = best + 2 * jitter;
   const trip = formatSpan(worst);
   const timeout = formatSpan(electionTimeoutMin);
-  return worst * ROOM <= electionTimeoutMin ? verdict.stable(trip, timeout) : verdict.tight(trip, timeout);
+  return worst * MIN_ROUND_TRIPS <= electionTimeoutMin ? verdict.stable(trip, timeout) : verdict.tight(trip, timeout);
 }

@@ -3,33 +3,37 @@ import { actions, type ModelCheckPreset, type Explanation, type Selection, useSt
 import { PanelSection } from './parts.tsx';
 import styles from './parts.module.css';
 
-type Offer = readonly [label: string, question: NonNullable<ModelCheckPreset['question']>];
+type Suggestion = readonly [label: string, question: NonNullable<ModelCheckPreset['question']>];
 
-const ALWAYS: readonly Offer[] = [
+const GENERAL_SUGGESTIONS: readonly Suggestion[] = [
   ['Can a committed entry be lost?', { kind: 'committedLost' }],
   ['What could happen next?', 'next'],
 ];
-const lost = ({ index, term }: { readonly index: number; readonly term: number }): Offer => [
+const entryLostSuggestion = ({ index, term }: { readonly index: number; readonly term: number }): Suggestion => [
   `Can entry ${index} still be lost?`,
   { kind: 'entryLost', index, term },
 ];
 
-/** About what is selected; else about what has not happened, or was refused. */
-function offersAbout(selection: Selection, story?: Explanation): readonly Offer[] {
-  if (selection.kind === 'entry') return [lost(selection)];
+/** Returns model checker questions about the selection, or otherwise about what the explanation says didn't happen. */
+function suggestionsFor(selection: Selection, explanation?: Explanation): readonly Suggestion[] {
+  if (selection.kind === 'entry') return [entryLostSuggestion(selection)];
   if (selection.kind === 'server')
     return [[`Can S${selection.server} win an election?`, { kind: 'wins', server: selection.server }]];
-  if (story?.diagnosis?.kind === 'notCommitted') return [lost(story.diagnosis)];
-  if (story?.diagnosis?.kind === 'noLeader')
+  if (explanation?.diagnosis?.kind === 'notCommitted') return [entryLostSuggestion(explanation.diagnosis)];
+  if (explanation?.diagnosis?.kind === 'noLeader')
     return [
       ['Can a leader be elected?', { kind: 'condition', condition: { name: 'leaderElected', args: { server: 0 } } }],
     ];
-  return story?.event?.happenings.flatMap((one) => (one.what === 'mustNotCommit' ? [lost(one)] : [])).slice(0, 1) ?? [];
+  return (
+    explanation?.event?.happenings
+      .flatMap((happening) => (happening.what === 'mustNotCommit' ? [entryLostSuggestion(happening)] : []))
+      .slice(0, 1) ?? []
+  );
 }
 
-const buttonsOf = (offers: readonly Offer[]) => (
+const buttonsOf = (suggestions: readonly Suggestion[]) => (
   <div className={styles.commands}>
-    {offers.map(([label, question]) => (
+    {suggestions.map(([label, question]) => (
       <Button key={label} onClick={() => actions.openModelChecker({ question })}>
         {label}
       </Button>
@@ -37,21 +41,21 @@ const buttonsOf = (offers: readonly Offer[]) => (
   </div>
 );
 
-/** The way from the selection, or from what Why? tells, to "Can this happen?", with the question filled in. */
-export function ModelCheckerButton({ story }: { readonly story?: Explanation }) {
-  const offers = offersAbout(
+/** Buttons that open the model checker with a question about the selection or the current explanation. */
+export function ModelCheckerButton({ story: explanation }: { readonly story?: Explanation }) {
+  const suggestions = suggestionsFor(
     useStore((state) => state.selection),
-    story,
+    explanation,
   );
-  return offers.length > 0 && buttonsOf(offers);
+  return suggestions.length > 0 && buttonsOf(suggestions);
 }
 
-/** Below why it is so in this run: what can happen in all of them. */
+/** General model checker questions, shown at the end of the Why? tab. */
 export const ModelCheckerSection = () => (
   <PanelSection
     title="Can this happen?"
     note="The model checker explores the possible orders of events, starting from the current state."
   >
-    <div className={styles.allRuns}>{buttonsOf(ALWAYS)}</div>
+    <div className={styles.allRuns}>{buttonsOf(GENERAL_SUGGESTIONS)}</div>
   </PanelSection>
 );

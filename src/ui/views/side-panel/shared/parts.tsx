@@ -1,4 +1,4 @@
-/** What the tabs of the side panel are made of. */
+/** Small components that the side panel's tabs share. */
 import type { ComponentProps, ReactNode } from 'react';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { cx } from '../../../kit/controls/index.ts';
@@ -7,7 +7,7 @@ import type { Selection } from '../../../store/index.ts';
 import { sidePanelText } from './text.ts';
 import styles from './parts.module.css';
 
-/** The room of a tab: it scrolls by itself. */
+/** The scrolling container of a tab. */
 export const TabScrollArea = ({ className, ...props }: ComponentProps<'div'>) => (
   <div className={cx(styles.scroll, className)} {...props} />
 );
@@ -15,7 +15,6 @@ export const TabScrollArea = ({ className, ...props }: ComponentProps<'div'>) =>
 const withSubscripts = (node: ReactNode): ReactNode =>
   typeof node === 'string' ? <SubscriptText text={node} /> : node;
 
-/** A titled part of a panel. */
 export function PanelSection({ title, note, children }: { title: string; note?: string; children: ReactNode }) {
   return (
     <section className={styles.section}>
@@ -28,13 +27,13 @@ export function PanelSection({ title, note, children }: { title: string; note?: 
   );
 }
 
-/** Names and values of a state or a message. */
+/** A list of `FieldRow` names and values. */
 export const FieldList = ({ children }: { children: ReactNode }) => <dl>{children}</dl>;
 
 interface FieldProps {
   readonly name: string;
   readonly children: ReactNode;
-  /** It differs from what it was before the last step. */
+  /** Whether the last event changed the value. */
   readonly changed?: boolean;
 }
 export const FieldRow = ({ name, children, changed = false }: FieldProps) => (
@@ -47,7 +46,7 @@ export const FieldRow = ({ name, children, changed = false }: FieldProps) => (
   </div>
 );
 
-/** What is selected, by name, and what it is. */
+/** A heading with an optional icon and an optional sentence below it. */
 export function SelectionTitle({ glyph, title, lead }: { glyph?: ReactNode; title: ReactNode; lead?: ReactNode }) {
   return (
     <header className={styles.title}>
@@ -60,7 +59,7 @@ export function SelectionTitle({ glyph, title, lead }: { glyph?: ReactNode; titl
   );
 }
 
-/** The sentence of a refusal, where it was caused. */
+/** The reason that a command was rejected, shown next to its control. Renders nothing for ''. */
 export const RejectionMessage = ({ text }: { text: string }) =>
   text && (
     <p role="alert" className={styles.problem}>
@@ -68,12 +67,15 @@ export const RejectionMessage = ({ text }: { text: string }) =>
     </p>
   );
 
-/** A disc, hollow where it was tested and refused; a fault is a red square on edge, any other act one in focus. Decoration: the row says it in words. */
+/**
+ * A decorative marker for an event: a disc, which is hollow for a rejection, or a diamond for a fault (red) or another
+ * user action.
+ */
 export const EventMarker = ({ mark }: { mark: SentenceMark }) => (
   <span className={styles.mark} data-mark={mark} aria-hidden="true" />
 );
 
-const GONE = {
+const MISSING_TEXT = {
   none: '',
   server: 'This server does not exist in this run.',
   client: 'This client does not exist at this point in the run.',
@@ -83,17 +85,17 @@ const GONE = {
   event: 'This event is no longer in the recorded history.',
 } satisfies Record<Selection['kind'], string>;
 
-/** What was selected is not there at the time that is shown. */
+/** Explains that the selected item doesn't exist at the current time. */
 export const MissingSelection = ({ kind }: { kind: Selection['kind'] }) => (
-  <PanelNote size="body">{GONE[kind]}</PanelNote>
+  <PanelNote size="body">{MISSING_TEXT[kind]}</PanelNote>
 );
 
-interface QuietProps extends ComponentProps<'p'> {
+interface PanelNoteProps extends ComponentProps<'p'> {
   readonly size?: 'small' | 'lead' | 'body';
 }
 
-/** A sentence that explains or says that there is nothing. */
-export const PanelNote = ({ size, children, ...props }: QuietProps) => (
+/** Secondary text, such as an explanation or an empty-state message. */
+export const PanelNote = ({ size, children, ...props }: PanelNoteProps) => (
   <p className={styles.quiet} data-size={size} {...props}>
     {withSubscripts(children)}
   </p>
@@ -103,7 +105,7 @@ interface TableProps extends ComponentProps<'table'> {
   readonly head: readonly ReactNode[];
 }
 
-/** What is known of several things, side by side. */
+/** A table with the given column headers. */
 export const PanelTable = ({ head, className, children }: TableProps) => (
   <table className={cx(styles.table, className)}>
     <thead>
@@ -119,7 +121,7 @@ export const PanelTable = ({ head, className, children }: TableProps) => (
   </table>
 );
 
-/** A line of text that can be pressed. */
+/** A button that looks like plain text. */
 export const LineButton = ({ className, ...props }: ComponentProps<'button'>) => (
   <button type="button" className={cx(styles.lineButton, className)} {...props} />
 );
@@ -129,7 +131,7 @@ interface MomentProps extends ComponentProps<'button'> {
   readonly mark: SentenceMark;
 }
 
-/** A line that leads to a moment: when it was, and what happened. */
+/** A button that shows an event's time, marker and description. */
 export const MomentButton = ({ clock, mark, className, children, ...props }: MomentProps) => (
   <LineButton className={cx(styles.moment, className)} {...props}>
     <span>{clock}</span>

@@ -1,4 +1,4 @@
-/** Answers about the scene's moment, as the worker would give them. */
+/** Sample worker query results that match the shared test scene. */
 import type { Happening } from '../../../../history/describe/happening.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { MS } from '../../../../sim/util/time.ts';
@@ -18,14 +18,14 @@ export const makeEventRow = (
   at: number,
   server: number,
   happening: Happening,
-  more: Partial<EventRow> = {},
+  overrides: Partial<EventRow> = {},
 ): EventRow => ({
   ...{ id, at: at * MS, server, kind: 'deliver', cause: id - 1, previous: id - 1, message: 0, marks: 0, fired: [] },
   happenings: [happening],
-  ...more,
+  ...overrides,
 });
 
-const cut = makeEventRow(100, 1104, 0, {
+const partitionEvent = makeEventRow(100, 1104, 0, {
   what: 'commanded',
   name: 'partition',
   args: {
@@ -36,8 +36,8 @@ const cut = makeEventRow(100, 1104, 0, {
   },
   refusal: null,
 });
-const times = scene.eventList.rows[1]!;
-/** S3's vote, the event of the main picture. */
+const timeoutEvent = scene.eventList.rows[1]!;
+/** S3's vote for S4, which is the latest event in the scene. */
 export const voteEvent = scene.eventList.rows[0]!;
 const link = (row: EventRow, by: CausalLink['by']): CausalLink => ({ row, by });
 
@@ -45,7 +45,7 @@ export const voteExplanation: Explanation = {
   query: { about: 'event', event: voteEvent.id },
   now: scene.clock,
   event: voteEvent,
-  causes: [link(cut, 'silence'), link(times, 'message'), link(voteEvent, 'self')],
+  causes: [link(partitionEvent, 'silence'), link(timeoutEvent, 'message'), link(voteEvent, 'self')],
   effects: [
     makeEventRow(144, 1298, 4, { what: 'countsVote', from: 3, granted: true, votes: 2, needed: 3, of: 5, term: 4 }),
   ],
@@ -55,7 +55,7 @@ export const voteExplanation: Explanation = {
   diagnosis: null,
 };
 
-/** Eight causes: more than are shown at once. */
+/** An explanation with eight causes, more than the Why? tab shows initially. */
 export const longExplanation: Explanation = {
   ...voteExplanation,
   causes: [
@@ -144,7 +144,7 @@ const fire = (server: number, timer: 'election' | 'heartbeat', share: number, th
   then: makeEventRow(141, 1289, server, then),
   dueAt: Infinity,
 });
-const starts = { what: 'startsElection', term: 5, waited: 0, again: false } as const;
+const startsElection = { what: 'startsElection', term: 5, waited: 0, again: false } as const;
 
 export const sampleChoices: readonly NextEventChoice[] = [
   deliver(77, { what: 'countsVote', from: 3, granted: true, votes: 2, needed: 3, of: 5, term: 4 }, 4),
@@ -159,7 +159,7 @@ export const sampleChoices: readonly NextEventChoice[] = [
     dueAt: Infinity,
   },
   fire(1, 'heartbeat', 0.4, { what: 'sendsHeartbeats', term: 3, entries: 0 }),
-  ...[2, 3, 4, 5].map((id) => fire(id, 'election', 0.15 * id, starts)),
+  ...[2, 3, 4, 5].map((id) => fire(id, 'election', 0.15 * id, startsElection)),
 ];
 
 export const sampleComparison: BranchComparisonResult = {

@@ -20,25 +20,25 @@ const labels = {
   leadsTo: 'Effects',
 } as const;
 
-/** So many steps are shown at once: where it began, and the last ones. */
-const SHOWN = 5;
+/** How many steps are shown initially: the first cause and the last few. */
+const INITIAL_STEPS = 5;
 
 interface ChainProps {
   readonly causes: readonly CausalLink[];
-  /** Above it, where the panel's title does not say what it tells; '' elsewhere. */
+  /** A heading for when the panel's title doesn't describe the chain, or '' for none. */
   readonly title?: string;
-  /** The event of the chain at which the reader stands, -1 for none. */
+  /** The event in the chain that the user has jumped to, or -1 for none. */
   readonly at: EventId;
   readonly onJump: (event: EventId) => void;
 }
 
-/** A story in order: what began it, how each step led to the next, the event itself. */
-export function CausalChain({ causes, title = '', at, onJump }: ChainProps) {
+/** Lists the causes of an event in order, ending with the event itself. */
+export function CausalChain({ causes, title = '', at: currentEvent, onJump }: ChainProps) {
   const [open, setOpen] = useState(false);
-  // The middle of a client's story holds its point: the cut, the slow clock, the lost answer.
-  const hidden = open || causes.some(({ by }) => by === 'client') ? 0 : Math.max(0, causes.length - SHOWN);
+  // Never collapse a client's chain, because its key step, such as a partition or a lost response, is in the middle.
+  const hidden = open || causes.some(({ by }) => by === 'client') ? 0 : Math.max(0, causes.length - INITIAL_STEPS);
   const last = causes.length - 1;
-  const story = causalChainText(causes);
+  const steps = causalChainText(causes);
   const list = (
     <ol aria-label={title || labels.chain}>
       {causes.map((link, i) => {
@@ -48,13 +48,13 @@ export function CausalChain({ causes, title = '', at, onJump }: ChainProps) {
               <LineButton onClick={() => setOpen(true)}>{labels.more(hidden)}</LineButton>
             </li>
           ) : null;
-        const { text, mark } = story[i]!;
+        const { text, mark } = steps[i]!;
         return (
           <Step
             key={link.row.id}
             clock={formatClock(link.row.at)}
             mark={mark}
-            here={link.row.id === at}
+            here={link.row.id === currentEvent}
             itself={i === last}
             name={plainText(text)}
             onJump={() => onJump(link.row.id)}
@@ -68,40 +68,40 @@ export function CausalChain({ causes, title = '', at, onJump }: ChainProps) {
   return title ? <PanelSection title={title}>{list}</PanelSection> : list;
 }
 
-/** So many steps does a story have in few words. */
-const FEW = 4;
+/** The number of steps in the short chain. */
+const SHORT_CHAIN_STEPS = 4;
 
-/** The last steps of a story in few words; the whole of it is in Why?. */
+/** The last few causes, by headline only. The Why? tab has the full chain. */
 export function ShortCausalChain({ causes, onJump }: Pick<ChainProps, 'causes' | 'onJump'>) {
   const last = causes.at(-1);
   return (
     <ol aria-label={labels.chain}>
-      {causes.slice(-FEW).map((link) => (
+      {causes.slice(-SHORT_CHAIN_STEPS).map((link) => (
         <EventStep key={link.row.id} row={link.row} itself={link === last} onJump={onJump} />
       ))}
     </ol>
   );
 }
 
-interface LeadsProps {
+interface ConsequencesProps {
   readonly explanation: Explanation;
   readonly now: Micros;
   readonly at: EventId;
   readonly onJump: (event: EventId) => void;
 }
 
-/** What the event led to so far, and what it sent that is still on its way. */
-export function Consequences({ explanation: { effects, inFlight }, now, at, onJump }: LeadsProps) {
-  // Of a moment gone back to it is known what came of what was on its way: that is told once.
-  const open = inFlight.filter(({ message }) => effects.every((row) => row.message !== message));
-  if (effects.length + open.length === 0) return null;
+/** Lists an event's effects so far, and the messages from it that are still in flight. */
+export function Consequences({ explanation: { effects, inFlight }, now, at: currentEvent, onJump }: ConsequencesProps) {
+  // After seeking back, a message can be in flight and also have a known effect. List only the effect then.
+  const unresolved = inFlight.filter(({ message }) => effects.every((row) => row.message !== message));
+  if (effects.length + unresolved.length === 0) return null;
   return (
     <PanelSection title={labels.leadsTo}>
       <ol aria-label={labels.leadsTo}>
         {effects.map((row) => (
-          <EventStep key={row.id} row={row} here={row.id === at} onJump={onJump} />
+          <EventStep key={row.id} row={row} here={row.id === currentEvent} onJump={onJump} />
         ))}
-        {open.map((message) => (
+        {unresolved.map((message) => (
           <Step
             key={`m${message.message}`}
             clock={Number.isFinite(message.deliverAt) ? formatClock(message.deliverAt) : '…'}
@@ -122,11 +122,11 @@ interface EventStepProps extends Pick<StepProps, 'here' | 'itself'> {
   readonly onJump: (event: EventId) => void;
 }
 
-/** An event told by its headline alone. */
-function EventStep({ row, onJump, ...where }: EventStepProps) {
+/** A step that shows only the event's headline. */
+function EventStep({ row, onJump, ...flags }: EventStepProps) {
   const { headline, mark } = sentenceOf(row);
   return (
-    <Step clock={formatClock(row.at)} mark={mark} name={plainText(headline)} onJump={() => onJump(row.id)} {...where}>
+    <Step clock={formatClock(row.at)} mark={mark} name={plainText(headline)} onJump={() => onJump(row.id)} {...flags}>
       <NarrationText parts={headline} bullets />
     </Step>
   );
@@ -135,23 +135,31 @@ function EventStep({ row, onJump, ...where }: EventStepProps) {
 interface StepProps {
   readonly clock: string;
   readonly mark: SentenceMark;
-  /** The reader stands here. */
+  /** Whether the user has jumped to this step. */
   readonly here?: boolean;
-  /** It is what the story tells of. */
+  /** Whether this step is the event being explained. */
   readonly itself?: boolean;
   readonly name: string;
   readonly onJump: () => void;
   readonly children: ReactNode;
 }
 
-/** One event of a story; a click goes there. */
-function Step({ clock, mark, here = false, itself = false, name, onJump, children }: StepProps) {
+/** One step of a chain, as a button that jumps to it. */
+function Step({
+  clock,
+  mark,
+  here: isCurrent = false,
+  itself: isExplained = false,
+  name,
+  onJump,
+  children,
+}: StepProps) {
   return (
-    <li className={styles.step} data-itself={itself || undefined}>
+    <li className={styles.step} data-itself={isExplained || undefined}>
       <MomentButton
         clock={clock}
-        mark={drawnAs(mark, itself)}
-        aria-current={here ? 'step' : undefined}
+        mark={markerFor(mark, isExplained)}
+        aria-current={isCurrent ? 'step' : undefined}
         aria-label={`${clock} s: ${name}`}
         onClick={onJump}
       >
@@ -161,8 +169,8 @@ function Step({ clock, mark, here = false, itself = false, name, onJump, childre
   );
 }
 
-/** In a story whatever a person or the network did stands out, red where it broke something; causes are hollow. */
-function drawnAs(mark: SentenceMark, itself: boolean): SentenceMark {
+/** Faults and user actions keep their own markers. Other causes are hollow, and the explained event is solid. */
+function markerFor(mark: SentenceMark, isExplained: boolean): SentenceMark {
   if (mark === 'fault' || mark === 'act') return mark;
-  return itself ? 'solid' : 'hollow';
+  return isExplained ? 'solid' : 'hollow';
 }

@@ -5,10 +5,13 @@ import { hasWorkingLeader, whyQuestionText } from '../../../../narration/index.t
 import { actions, useStore, type Explanation, type ExplanationQuery, type State } from '../../../store/index.ts';
 import styles from './WhyTab.module.css';
 
-/** Nobody leads a majority. */
-const selectNobodyLeads = (state: State) => !hasWorkingLeader(state);
+/** Whether the cluster lacks a leader that can reach a majority. */
+const selectIsLeaderless = (state: State) => !hasWorkingLeader(state);
 
-/** An entry that a follower needs and its leader has dropped, as "leader index"; '' for none. */
+/**
+ * Finds an entry that a follower needs but its leader has compacted. Returns "<leader id> <index>", or '' for none. A
+ * string keeps the selector's result comparable by value.
+ */
 function selectUnsent({ servers }: State): string {
   for (const { id, status, role, nextIndex, snapshotIndex } of servers.slice(1)) {
     if (status !== 'up' || role !== 'leader') continue;
@@ -18,14 +21,14 @@ function selectUnsent({ servers }: State): string {
   return '';
 }
 
-const selectChanges = ({ members }: State) => members.change !== null || members.step !== null;
+const selectIsChanging = ({ members }: State) => members.change !== null || members.step !== null;
 
-/** The selected server, if its votes and copies do not count; 0 for none. */
-const selectVoteless = ({ selection, servers }: State) =>
+/** Returns the selected server if it is a learner or not a member, and 0 otherwise. */
+const selectNonVoter = ({ selection, servers }: State) =>
   selection.kind === 'server' && /learner|none/.test(servers[selection.server]?.standing ?? '') ? selection.server : 0;
 
-/** The selected server, if it goes by other members than the leader of the newest term; 0 for none. */
-function selectStray({ selection, servers, members: { configurationByServer } }: State): number {
+/** Returns the selected server if its configuration differs from the newest leader's, and 0 otherwise. */
+function selectOutOfSyncServer({ selection, servers, members: { configurationByServer } }: State): number {
   if (selection.kind !== 'server') return 0;
   const leaders = servers.slice(1).filter(({ status, role }) => status !== 'down' && role === 'leader');
   const [leader] = leaders.sort((a, b) => b.currentTerm - a.currentTerm);
@@ -34,42 +37,45 @@ function selectStray({ selection, servers, members: { configurationByServer } }:
     : 0;
 }
 
-/** The client that has waited longest, while a read waits at some server; 0 for none. Reads pass too quickly while it plays. */
-function selectWaiting({ playing, servers, clients }: State): number {
+/**
+ * Returns the client that has waited longest if any server has a pending read, and 0 otherwise. It is always 0 during
+ * playback, when reads finish too quickly to ask about.
+ */
+function selectWaitingClient({ playing, servers, clients }: State): number {
   if (playing || !servers.slice(1).some(({ reads }) => reads !== undefined)) return 0;
   return clients.find(({ outcome }) => outcome === 'pending')?.client ?? 0;
 }
 
 interface Props {
-  /** What was asked already. */
+  /** The question that is already being answered. */
   readonly asked: ExplanationQuery | null;
-  /** What the story above says anyway. */
+  /** The diagnosis that is already shown, so that no question repeats it. */
   readonly absence: Explanation['diagnosis'];
 }
 
-/** What everybody asks at such a moment, whatever is selected. */
-export function SuggestedQuestions({ asked, absence }: Props) {
-  const nobodyLeads = useStore(selectNobodyLeads);
+/** Buttons for the questions that users commonly have about the current state. */
+export function SuggestedQuestions({ asked, absence: diagnosis }: Props) {
+  const isLeaderless = useStore(selectIsLeaderless);
   const unsent = useStore(selectUnsent);
-  const changes = useStore(selectChanges);
-  const voteless = useStore(selectVoteless);
-  const stray = useStore(selectStray);
-  const waiting = useStore(selectWaiting);
+  const isChanging = useStore(selectIsChanging);
+  const nonVoter = useStore(selectNonVoter);
+  const outOfSyncServer = useStore(selectOutOfSyncServer);
+  const waitingClient = useStore(selectWaitingClient);
   const questions = useMemo(() => {
     const [server, index] = unsent.split(' ').map(Number);
     const all: ExplanationQuery[] = [];
-    if (nobodyLeads) all.push({ about: 'leader' });
+    if (isLeaderless) all.push({ about: 'leader' });
     if (unsent !== '') all.push({ about: 'unsent', server: server!, index: index! });
-    if (changes) all.push({ about: 'change' });
-    if (voteless !== 0) all.push({ about: 'voter', server: voteless });
-    if (stray !== 0) all.push({ about: 'members', server: stray });
-    if (waiting !== 0) all.push({ about: 'client', client: waiting });
+    if (isChanging) all.push({ about: 'change' });
+    if (nonVoter !== 0) all.push({ about: 'voter', server: nonVoter });
+    if (outOfSyncServer !== 0) all.push({ about: 'members', server: outOfSyncServer });
+    if (waitingClient !== 0) all.push({ about: 'client', client: waitingClient });
     return all;
-  }, [nobodyLeads, unsent, changes, voteless, stray, waiting]);
-  const isCannotSend = absence?.kind === 'compacted' && absence.leads;
+  }, [isLeaderless, unsent, isChanging, nonVoter, outOfSyncServer, waitingClient]);
+  const explainsUnsent = diagnosis?.kind === 'compacted' && diagnosis.leads;
   return questions
-    .filter(({ about }) => about !== asked?.about && !(about === 'unsent' && isCannotSend))
-    .filter(({ about }) => !(about === 'client' && absence?.kind === 'noAnswer'))
+    .filter(({ about }) => about !== asked?.about && !(about === 'unsent' && explainsUnsent))
+    .filter(({ about }) => !(about === 'client' && diagnosis?.kind === 'noAnswer'))
     .map((question) => (
       <Button key={question.about} className={styles.ask} onClick={() => actions.askWhy(question)}>
         <NarrationText parts={whyQuestionText(question)} />

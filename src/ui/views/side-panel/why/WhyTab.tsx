@@ -41,97 +41,109 @@ const labels = {
   origin: 'Origin',
   lastElection: 'The last successful election',
   history: 'How this happened',
-  /** An answer stands for a while, and the run goes on. */
+  /** These titles include the time, because the run may continue while the answer is still on the screen. */
   whyNot: (clock: string) => `Why not? At ${clock} s:`,
   at: (clock: string) => `At ${clock} s:`,
   noAnswer: (clock: string) => `Why is there no response yet? At ${clock} s:`,
   stale: 'Why is this response stale?',
 } as const;
 
-/** Why is it so? The story of the selection, or of what was asked, or else of what happened last. */
+/** The Why? tab. It explains the user's question, the selection or the latest key event, in that order of priority. */
 export function WhyTab() {
   const selection = useStore((state) => state.selection);
   const asked = useStore((state) => state.explanationQuery);
   const playing = useStore((state) => state.playing);
-  const { held, handlers } = useHeld();
+  const { held: isBeingRead, handlers } = useIsBeingRead();
   const about = useMemo(() => asked ?? whyQueryFor(selection) ?? LATEST_KEY_EVENT, [asked, selection]);
-  const answer = useLast(useWorkerQuery(loadExplanation, about, held && playing && about === LATEST_KEY_EVENT));
-  // A click on a step goes there and selects it; the story that the reader walks through stays.
-  const [walk, setWalk] = useState<{ story: Explanation; step: EventId } | null>(null);
-  const walking = walk !== null && selection.kind === 'event' && selection.event === walk.step ? walk : null;
-  const astray = walking !== null && walking.step !== walking.story.event?.id;
-  const story = walking?.story ?? answer;
-  const membersChange = useStore(selectHasMembershipChanged);
+  const answer = useLastLoaded(
+    useWorkerQuery(loadExplanation, about, isBeingRead && playing && about === LATEST_KEY_EVENT),
+  );
+  // Clicking a step selects its event. Pin the explanation, so that it doesn't change while the user steps through it.
+  const [pin, setPin] = useState<{ story: Explanation; step: EventId } | null>(null);
+  const activePin = pin !== null && selection.kind === 'event' && selection.event === pin.step ? pin : null;
+  const isOnOtherStep = activePin !== null && activePin.step !== activePin.story.event?.id;
+  const explanation = activePin?.story ?? answer;
+  const hasMembershipChanged = useStore(selectHasMembershipChanged);
   return (
     <TabScrollArea className={styles.panel} {...handlers}>
-      {astray ? (
-        <Aside text={labels.pinned} action={labels.unpin} onAct={() => setWalk(null)} />
+      {isOnOtherStep ? (
+        <Aside text={labels.pinned} action={labels.unpin} onAct={() => setPin(null)} />
       ) : asked !== null ? (
         <Aside text={labels.asked} question={asked} action={labels.back} onAct={() => actions.askWhy(null)} />
       ) : (
         about === LATEST_KEY_EVENT &&
-        story && <PanelNote size="lead">{selection.kind === 'link' ? labels.link : labels.latest}</PanelNote>
+        explanation && <PanelNote size="lead">{selection.kind === 'link' ? labels.link : labels.latest}</PanelNote>
       )}
-      {story ? (
+      {explanation ? (
         <ExplanationView
-          story={story}
+          story={explanation}
           asks
-          at={astray ? walking.step : -1}
+          at={isOnOtherStep ? activePin.step : -1}
           onJump={(step) => {
-            setWalk({ story, step });
+            setPin({ story: explanation, step });
             actions.seekEvent(step);
           }}
         />
       ) : (
-        story === null && <PanelNote size="lead">{nothingAbout(selection, about)}</PanelNote>
+        explanation === null && <PanelNote size="lead">{emptyText(selection, about)}</PanelNote>
       )}
-      {membersChange && story?.decision && <QuorumSection decision={story.decision} isPart isDone />}
-      <SuggestedQuestions asked={asked} absence={story?.diagnosis ?? null} />
+      {hasMembershipChanged && explanation?.decision && <QuorumSection decision={explanation.decision} isPart isDone />}
+      <SuggestedQuestions asked={asked} absence={explanation?.diagnosis ?? null} />
       <ModelCheckerSection />
     </TabScrollArea>
   );
 }
 
-interface StoryProps {
-  /** It offers the question about all runs that goes with it. */
+interface ExplanationViewProps {
+  /** Whether to offer a related model checker question. */
   readonly asks?: boolean;
   readonly story: Explanation;
   readonly at: EventId;
   readonly onJump: (event: EventId) => void;
 }
-export function ExplanationView({ story, asks = false, at, onJump }: StoryProps) {
-  const { now, event, causes, diagnosis } = story;
+export function ExplanationView({
+  story: explanation,
+  asks: offersModelChecker = false,
+  at: currentEvent,
+  onJump,
+}: ExplanationViewProps) {
+  const { now, event, causes, diagnosis } = explanation;
   return (
     <div className={styles.story} key={event?.id}>
       <SelectionTitle
-        title={<NarrationText parts={explanationTitle(story)} />}
+        title={<NarrationText parts={explanationTitle(explanation)} />}
         lead={diagnosis === null && event && labels.when(formatClock(event.at), formatCount(event.id + 1))}
       />
-      {asks && <ModelCheckerButton story={story} />}
-      {diagnosis && <Absent absence={diagnosis} now={now} />}
+      {offersModelChecker && <ModelCheckerButton story={explanation} />}
+      {diagnosis && <Diagnosis absence={diagnosis} now={now} />}
       {event && (
         <>
-          <CausalChain causes={causes} title={diagnosis ? originOf(story) : ''} at={at} onJump={onJump} />
+          <CausalChain
+            causes={causes}
+            title={diagnosis ? chainTitle(explanation) : ''}
+            at={currentEvent}
+            onJump={onJump}
+          />
           <FiredRuleCards row={event} />
-          <Consequences explanation={story} now={now} at={at} onJump={onJump} />
+          <Consequences explanation={explanation} now={now} at={currentEvent} onJump={onJump} />
         </>
       )}
     </div>
   );
 }
 
-interface AbsentProps {
+interface DiagnosisProps {
   readonly absence: NonNullable<Explanation['diagnosis']>;
-  /** The moment that it is true of. */
+  /** The time at which the diagnosis was made. */
   readonly now: Micros;
 }
 
-/** Why something has not happened: what is missing, and of which servers. The title says what. */
-function Absent({ absence, now }: AbsentProps) {
-  const { sentences, lines } = absenceText(absence, now);
-  const title = absence.kind === 'noAnswer' ? labels.noAnswer : 'safety' in absence ? labels.at : labels.whyNot;
+/** Explains why something hasn't happened, and which servers it is waiting for. */
+function Diagnosis({ absence: diagnosis, now }: DiagnosisProps) {
+  const { sentences, lines } = absenceText(diagnosis, now);
+  const title = diagnosis.kind === 'noAnswer' ? labels.noAnswer : 'safety' in diagnosis ? labels.at : labels.whyNot;
   return (
-    <PanelSection title={absence.kind === 'stale' ? labels.stale : title(formatClock(now))}>
+    <PanelSection title={diagnosis.kind === 'stale' ? labels.stale : title(formatClock(now))}>
       {sentences.map((sentence, i) => (
         <p key={i} className={styles.missing}>
           <NarrationText parts={sentence} bullets />
@@ -157,7 +169,7 @@ function Absent({ absence, now }: AbsentProps) {
   );
 }
 
-function originOf({ query, diagnosis }: Explanation): string {
+function chainTitle({ query, diagnosis }: Explanation): string {
   if (query.about === 'leader') return labels.lastElection;
   return /compacted|stale|noAnswer/.test(diagnosis?.kind ?? '') ? labels.history : labels.origin;
 }
@@ -169,29 +181,29 @@ interface AsideProps {
   readonly onAct: () => void;
 }
 
-const Aside = ({ text, question, action, onAct }: AsideProps) => (
+const Aside = ({ text, question, action, onAct: onAction }: AsideProps) => (
   <div className={styles.aside}>
     <span>
       {text} {question && <b>{<NarrationText parts={whyQuestionText(question)} />}</b>}
     </span>
-    <Button onClick={onAct}>{action}</Button>
+    <Button onClick={onAction}>{action}</Button>
   </div>
 );
 
-function nothingAbout(selection: Selection, about: ExplanationQuery | typeof LATEST_KEY_EVENT): string {
+function emptyText(selection: Selection, about: ExplanationQuery | typeof LATEST_KEY_EVENT): string {
   if (about === LATEST_KEY_EVENT) return labels.nothing;
   return selection.kind === 'event' || selection.kind === 'message' ? labels.gone[selection.kind] : labels.unknown;
 }
 
-/** The last answer stands until the next one is there. */
-function useLast<T>(value: T | undefined): T | undefined {
+/** Keeps returning the previous value while the next one is loading. */
+function useLastLoaded<T>(value: T | undefined): T | undefined {
   const [last, setLast] = useState(value);
   if (value !== undefined && value !== last) setLast(value);
   return value ?? last;
 }
 
-/** Whether pointer or focus is inside: what is read there must not change under the reader while the run plays. */
-function useHeld() {
+/** Tracks whether the pointer or the focus is inside the tab, so that its text can be frozen during playback. */
+function useIsBeingRead() {
   const [pointed, setPointed] = useState(false);
   const [focused, setFocused] = useState(false);
   const handlers = {

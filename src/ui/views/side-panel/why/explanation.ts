@@ -1,7 +1,7 @@
 import type { EventId } from '../../../../sim/state/types.ts';
 import { actions, type Explanation, type ExplanationQuery } from '../../../store/index.ts';
 
-/** Nothing is selected or asked: the key event that happened last. */
+/** The query for the latest key event, used when there is no selection or question. */
 export const LATEST_KEY_EVENT = 'latest';
 
 export async function loadExplanation(about: ExplanationQuery | typeof LATEST_KEY_EVENT): Promise<Explanation | null> {
@@ -10,8 +10,8 @@ export async function loadExplanation(about: ExplanationQuery | typeof LATEST_KE
   return row && actions.fetchExplanation({ about: 'event', event: row.id });
 }
 
-/** One step back along the reasons: the one before the event in question; null when it began the story. */
+/** Returns the direct cause of the explained event, or null if the event starts the chain. */
 export const previousCause = ({ causes }: Explanation): EventId | null => causes.at(-2)?.row.id ?? null;
 
-/** One step on: the first that it led to so far. */
+/** Returns the first effect of the explained event, or null if it has none yet. */
 export const firstEffect = ({ effects }: Explanation): EventId | null => effects[0]?.id ?? null;

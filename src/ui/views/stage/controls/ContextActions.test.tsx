@@ -6,7 +6,7 @@ import type { Selection, State } from '../../../store/index.ts';
 import { arrangeStage } from '../layout/arrangement.ts';
 import { ContextActions } from './ContextActions.tsx';
 
-/** In which nothing is cut. */
+/** A network with no cut links. */
 const network = { ...scene.network, cuts: [], sides: [] };
 
 function draw(selection: Selection, state: Partial<State> = {}, width = 1020): HTMLElement {
@@ -30,7 +30,7 @@ const labels = (view: HTMLElement) =>
     .map(({ firstChild }) => firstChild?.textContent);
 const follower: Selection = { kind: 'server', server: 2 };
 
-test('a server has what can be done to it now, the shortest names first, in a toolbar of its name', () => {
+test('shows a server’s available actions in a toolbar named after it, shortest labels first', () => {
   const view = draw(follower);
   expect(screen.getByRole('toolbar', { name: 'S2' })).toBeVisible();
   expect(labels(view)).toEqual([
@@ -43,12 +43,12 @@ test('a server has what can be done to it now, the shortest names first, in a to
     'Read here',
     'Can it be elected?',
   ]);
-  const ofLeader = labels(draw({ kind: 'server', server: 1 }));
-  expect(ofLeader).toContain('Transfer leadership…');
-  expect(ofLeader).not.toContain('Time out');
+  const leaderLabels = labels(draw({ kind: 'server', server: 1 }));
+  expect(leaderLabels).toContain('Transfer leadership…');
+  expect(leaderLabels).not.toContain('Time out');
 });
 
-test('a message has its own, a link too; an entry has none', () => {
+test('shows actions for a message and a link, but not for an entry', () => {
   expect(labels(draw({ kind: 'message', message: scene.messages[0]!.id }))).toEqual(
     expect.arrayContaining(['Drop', 'Delay…']),
   );
@@ -56,12 +56,12 @@ test('a message has its own, a link too; an entry has none', () => {
   expect(draw({ kind: 'entry', server: 1, index: 1, term: 1 })).toBeEmptyDOMElement();
 });
 
-test('messages that fly too fast to be pressed have none', () => {
+test('hides a message’s actions when playback is too fast to click them', () => {
   expect(draw({ kind: 'message', message: scene.messages[0]!.id }, { playing: true, speed: 1 })).toBeEmptyDOMElement();
   expect(labels(draw(follower, { playing: true, speed: 1 }))).toContain('Crash');
 });
 
-test('there are none while a lesson asks, in front of a class, and in a small embedded picture', () => {
+test('hides all actions during a lesson question, in a presentation and in a small embed', () => {
   const lesson = { position: { phase: 'asking' } } as unknown as State['lesson'];
   expect(draw(follower, { lesson })).toBeEmptyDOMElement();
   expect(draw(follower, { presenting: true })).toBeEmptyDOMElement();
@@ -69,7 +69,7 @@ test('there are none while a lesson asks, in front of a class, and in a small em
   expect(draw(follower, { embedded: true }, 520)).not.toBeEmptyDOMElement();
 });
 
-test('a cut has its button, which says what it heals', () => {
+test('shows a Heal button for a cut link, with the link in its accessible name', () => {
   const view = draw({ kind: 'none' }, { network: { ...network, cuts: [[2, 4]] } });
   expect(labels(view)).toEqual(['Heal']);
   expect(screen.getByRole('button')).toHaveAccessibleName('Heal the link between S2 and S4');

@@ -6,16 +6,16 @@ import type { LinkFaultArrow } from '../network/link-fault-arrows.ts';
 import { HealButtons } from './HealButtons.tsx';
 import { SelectionActions, type SelectionActionsProps } from './SelectionActions.tsx';
 
-/** In front of a class the picture stands alone, and a question is answered before, not by trying. */
+/** Actions are hidden in a presentation, and while commands are blocked, such as during a lesson question. */
 const selectCanAct = (state: State): boolean => !state.presenting && whyNoCommand(state) === '';
-/** A smaller embedded picture has room for itself alone. */
-const LEAST_EMBED = 500;
+/** An embed narrower than this many pixels has no room for action buttons. */
+const MIN_EMBED_WIDTH = 500;
 
-const isTouched = (): boolean => matchMedia('(pointer: coarse)').matches;
-const HEAL = { width: 54, height: 30 };
-const HEAL_TOUCHED = { width: 56, height: 46 };
+const hasTouchPointer = (): boolean => matchMedia('(pointer: coarse)').matches;
+const HEAL_BUTTON = { width: 54, height: 30 };
+const TOUCH_HEAL_BUTTON = { width: 56, height: 46 };
 
-/** What can be done where one looks: to the selection, and to what is cut. */
+/** The buttons inside the cluster view: actions for the selection, and a Heal button for each network fault. */
 export function ContextActions({
   flaws,
   ...props
@@ -23,13 +23,13 @@ export function ContextActions({
   const { arrangement, world } = props;
   const canAct = useStore(selectCanAct);
   const embedded = useStore((state) => state.embedded);
-  const touched = useWindowValue(isTouched, false);
+  const isTouch = useWindowValue(hasTouchPointer, false);
   const { network } = world;
   const barriers = useMemo(
-    () => barriersOf(network, arrangement, touched ? HEAL_TOUCHED : HEAL, flaws),
-    [network, arrangement, touched, flaws],
+    () => barriersOf(network, arrangement, isTouch ? TOUCH_HEAL_BUTTON : HEAL_BUTTON, flaws),
+    [network, arrangement, isTouch, flaws],
   );
-  if (!canAct || (embedded && arrangement.frame.right < LEAST_EMBED)) return null;
+  if (!canAct || (embedded && arrangement.frame.right < MIN_EMBED_WIDTH)) return null;
   return (
     <>
       <SelectionActions {...props} barriers={barriers} />

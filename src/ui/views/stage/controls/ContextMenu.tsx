@@ -14,32 +14,32 @@ interface ContextMenuProps {
   readonly thing: StageTarget;
   readonly world: StageActionContext;
   readonly at: { readonly x: number; readonly y: number };
-  /** Chosen already: what is missing is its figure. */
+  /** An action that was already chosen. If set, the menu opens directly at the prompt for its missing argument. */
   readonly chosen?: StageAction | undefined;
   readonly onClose: () => void;
-  /** Why an act was refused. */
+  /** Receives the error message if a command is rejected. */
   readonly say: (sentence: string) => void;
 }
 
-/** What can be done to a server, a client, a message or a link; everything here is also a button in the side panel. */
+/** The context menu of a server, client, message or link. The side panel has a button for each of its actions too. */
 export function ContextMenu({ thing, world, at, chosen, onClose, say }: ContextMenuProps) {
-  const [asking, setAsking] = useState(chosen?.act.kind === 'ask' ? chosen.act : null);
+  const [prompt, setPrompt] = useState(chosen?.act.kind === 'ask' ? chosen.act : null);
   const hasPages = useStore(selectCanOpenPages);
   const entries = [...menuActionsFor(thing, world), ...(hasPages ? modelCheckQueriesFor(thing) : [])];
   const name = stageText.thing(thing);
 
-  const choose = ({ act }: StageAction) => {
-    if (act.kind === 'ask') return setAsking(act);
+  const choose = ({ act: effect }: StageAction) => {
+    if (effect.kind === 'ask') return setPrompt(effect);
     onClose();
-    runStageAction(thing, act, say);
+    runStageAction(thing, effect, say);
   };
-  if (asking && extraParameterOf(asking.command, asking.args)?.type === 'server') {
-    return <OtherServers {...asking} at={at} size={world.size} onClose={onClose} say={say} />;
+  if (prompt && extraParameterOf(prompt.command, prompt.args)?.type === 'server') {
+    return <OtherServers {...prompt} at={at} size={world.size} onClose={onClose} say={say} />;
   }
-  return asking ? (
+  return prompt ? (
     <LazyPopup label={name} at={at} onClose={onClose}>
       <div className={styles.figure}>
-        <AmountForm {...asking} onDone={onClose} />
+        <AmountForm {...prompt} onDone={onClose} />
       </div>
     </LazyPopup>
   ) : (
@@ -53,14 +53,14 @@ export function ContextMenu({ thing, world, at, chosen, onClose, say }: ContextM
   );
 }
 
-interface OthersProps extends Pick<ContextMenuProps, 'at' | 'onClose' | 'say'> {
+interface OtherServersProps extends Pick<ContextMenuProps, 'at' | 'onClose' | 'say'> {
   readonly command: CatalogCommand;
   readonly args: CommandArgs;
   readonly size: number;
 }
 
-/** For a command between two servers: the other one. */
-function OtherServers({ command, args, size, at, onClose, say }: OthersProps) {
+/** A menu for choosing the second server of a command that involves two. */
+function OtherServers({ command, args, size, at, onClose, say }: OtherServersProps) {
   const { name } = extraParameterOf(command, args)!;
   const others = range(1, size + 1).filter((id) => !Object.values(args).includes(id));
   return (
@@ -77,15 +77,15 @@ function OtherServers({ command, args, size, at, onClose, say }: OthersProps) {
   );
 }
 
-/** Does what needs no figure. */
+/** Runs an action that needs no further input. */
 export function runStageAction(
   thing: StageTarget,
-  act: Exclude<StageAction['act'], { kind: 'ask' }>,
+  effect: Exclude<StageAction['act'], { kind: 'ask' }>,
   say: (sentence: string) => void,
 ) {
-  if (act.kind === 'command') return void actions.command(act.name, act.args).then(say);
-  if (act.kind === 'search') return actions.openModelChecker(act.ask);
+  if (effect.kind === 'command') return void actions.command(effect.name, effect.args).then(say);
+  if (effect.kind === 'search') return actions.openModelChecker(effect.ask);
   actions.select(thing);
-  if (act.kind === 'inspect') actions.openPanel('inspect');
-  else actions.openDialog(act.kind);
+  if (effect.kind === 'inspect') actions.openPanel('inspect');
+  else actions.openDialog(effect.kind);
 }

@@ -7,13 +7,15 @@ import { stageText } from '../text.ts';
 
 interface Props {
   readonly barriers: readonly Barrier[];
-  /** Why it was refused. */
+  /** Receives the error message if a command is rejected. */
   readonly say: (sentence: string) => void;
 }
 
-/** On every barrier the button that takes it away. */
+/** A Heal button for each network fault. */
 export const HealButtons = ({ barriers, say }: Props) =>
-  barriers.map((barrier) => <Heal key={`${barrier.kind} ${barrier.cuts.join(' ')}`} barrier={barrier} say={say} />);
+  barriers.map((barrier) => (
+    <HealButton key={`${barrier.kind} ${barrier.cuts.join(' ')}`} barrier={barrier} say={say} />
+  ));
 
 const NAMES: Readonly<Record<Barrier['kind'], (a: number, b: number) => string>> = {
   partition: () => stageText.healPartition,
@@ -22,10 +24,10 @@ const NAMES: Readonly<Record<Barrier['kind'], (a: number, b: number) => string>>
   client: stageText.healClient,
 };
 
-function Heal({ barrier, say }: { readonly barrier: Barrier; readonly say: Props['say'] }) {
-  const { kind, only, cuts, box } = barrier;
+function HealButton({ barrier, say }: { readonly barrier: Barrier; readonly say: Props['say'] }) {
+  const { kind, only: isOnlyFault, cuts, box } = barrier;
   const pressed = useRef(false);
-  // It goes with its barrier.
+  // Healing removes this button, so move the focus somewhere useful.
   useEffect(() => () => void (pressed.current && recoverFocus()), []);
   return (
     <Button
@@ -34,7 +36,7 @@ function Heal({ barrier, say }: { readonly barrier: Barrier; readonly say: Props
       className={styles.heal}
       style={{ left: box.left, top: box.top, width: box.right - box.left, height: box.bottom - box.top }}
       aria-label={NAMES[kind](...cuts[0]!)}
-      aria-keyshortcuts={only ? 'H' : undefined}
+      aria-keyshortcuts={isOnlyFault ? 'H' : undefined}
       onClick={() => {
         pressed.current = true;
         void heal(barrier).then(say);
@@ -45,13 +47,13 @@ function Heal({ barrier, say }: { readonly barrier: Barrier; readonly say: Props
   );
 }
 
-/** What is cut elsewhere stays cut. The last refusal is told. */
-async function heal({ kind, only, cuts }: Barrier): Promise<string> {
-  if (only) return actions.command('healAll', {});
+/** Heals only this fault. Resolves to the last error message, or to '' on success. */
+async function heal({ kind, only: isOnlyFault, cuts }: Barrier): Promise<string> {
+  if (isOnlyFault) return actions.command('healAll', {});
   const [from, to] = cuts[0]!;
   if (kind === 'poor') return actions.command('healOneWay', { from, to });
   if (kind === 'client') return actions.command('cutClient', { client: from, servers: [] });
-  let refusal = '';
-  for (const [a, b] of cuts) refusal = (await actions.command('healLink', { a, b })) || refusal;
-  return refusal;
+  let error = '';
+  for (const [a, b] of cuts) error = (await actions.command('healLink', { a, b })) || error;
+  return error;
 }

@@ -25,22 +25,22 @@ const arrows: Readonly<Record<string, Point>> = {
 interface KeyboardTargetsProps extends StageContent {
   readonly pace: StagePace;
   readonly onMenu: (thing: StageTarget, element: HTMLElement) => void;
-  /** Enter on what is selected already: its act. */
+  /** Called when Enter is pressed on a message that is already selected. */
   readonly onEnter: (thing: StageTarget) => void;
 }
 
 /**
- * The stage for keyboard and assistive technology: one tab stop, a real button for each server and, when there is time
- * to reach them, for each message. The picture itself is hidden from them.
+ * Makes the cluster view accessible to keyboards and screen readers, which can't use the drawing. It has one tab stop,
+ * and an invisible button for each server and client, and for each message if playback is slow enough.
  */
 export function KeyboardTargets(props: KeyboardTargetsProps) {
   const { selection, movers, onMenu, onEnter } = props;
   const things = useNamedTargets(props);
-  const [stop, setStop] = useState('');
+  const [focusedKey, setFocusedKey] = useState('');
   const keys = things.map(({ thing }) => targetKey(thing));
-  const tabStop = keys.includes(stop) ? stop : keys[0];
+  const tabStop = keys.includes(focusedKey) ? focusedKey : keys[0];
   const group = useRef<HTMLDivElement>(null);
-  // Whoever selects another thing by its number means that one with the next key.
+  // When a number key selects another server, move the focus to it, so that the next key applies to that server.
   useEffect(() => {
     if (!group.current?.contains(document.activeElement)) return;
     const selected = group.current.querySelector<HTMLElement>('[data-selected]');
@@ -48,15 +48,15 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
   }, [selection]);
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
-    const here = event.target as HTMLElement;
-    const thing = targetFromKey(here.dataset['thing']);
+    const focused = event.target as HTMLElement;
+    const thing = targetFromKey(focused.dataset['thing']);
     if (!thing || event.ctrlKey || event.metaKey || event.altKey) return;
     const direction = arrows[event.key];
-    // In front of a class the dot is the clicker's, and blanks the screen.
+    // In a presentation, the period key blanks the screen, because presentation remotes send that key.
     const isDot = event.key === '.' && !useStore.getState().presenting;
     if (isDot || event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) {
-      onMenu(thing, here);
-    } else if (event.key === 'Enter' && thing.kind === 'message' && here.dataset['selected'] !== undefined) {
+      onMenu(thing, focused);
+    } else if (event.key === 'Enter' && thing.kind === 'message' && focused.dataset['selected'] !== undefined) {
       onEnter(thing);
     } else if (direction && !event.shiftKey) {
       const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>('button')];
@@ -64,7 +64,7 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
         const { left, top, width, height } = element.getBoundingClientRect();
         return { x: left + width / 2, y: top + height / 2 };
       };
-      buttons[nextInDirection(middle(here), buttons.map(middle), direction)]?.focus();
+      buttons[nextInDirection(middle(focused), buttons.map(middle), direction)]?.focus();
     } else return;
     event.preventDefault();
     event.stopPropagation();
@@ -86,7 +86,7 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
             aria-pressed={selected}
             tabIndex={keys[i] === tabStop ? 0 : -1}
             style={{ width, height, left: at.x - width / 2, top: at.y - height / 2 }}
-            onFocus={() => setStop(keys[i]!)}
+            onFocus={() => setFocusedKey(keys[i]!)}
           />
         );
       })}
@@ -97,26 +97,26 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
 interface NamedTarget {
   readonly thing: StageTarget;
   readonly name: string;
-  /** Middle of the button. */
+  /** The center of the button. */
   readonly at: Point;
   readonly width: number;
   readonly height: number;
 }
 
-/** The button of a message, in pixels. */
-const MESSAGE = { width: 44, height: 44 };
-/** Where the animation layer moves the buttons of messages from. */
+/** The size of a message's button, in pixels. */
+const MESSAGE_BUTTON = { width: 44, height: 44 };
+/** Message buttons start here, and the animator translates them. */
 const ORIGIN: Point = { x: 0, y: 0 };
 
-/** Servers in id order, the clients, then, while there is time to reach them, messages by arrival; each with its sentence. */
+/** Returns the buttons in order, with their accessible names: servers, clients, and then messages by arrival time. */
 function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
   const { arrangement, cluster, messages, selection, pace, eyes } = props;
-  const rest = useStore(selectPausedTime);
-  const timers = useTimerShares(rest, cluster.servers);
+  const pausedTime = useStore(selectPausedTime);
+  const timers = useTimerShares(pausedTime, cluster.servers);
   const clientNames = useStore(useShallow((state) => arrangement.clients.map(({ id }) => selectClientName(state, id))));
   return useMemo(() => {
     const { positions, ring, clients } = arrangement;
-    // Names say no more than these eyes see.
+    // When viewing as one server, the names reveal only what that server knows.
     const { viewAs, beliefs } = eyes;
     const things = cluster.servers.slice(1).map((server): NamedTarget => {
       const { id } = server;
@@ -125,7 +125,7 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
         viewAs === 0 || viewAs === id
           ? nameOfServer(server, quorumAt(cluster, id).needed, timers[id - 1] ?? null)
           : stageText.believedName(id, role[0], line[0]);
-      const size = Math.max(MESSAGE.width, ring.radius * 2.7);
+      const size = Math.max(MESSAGE_BUTTON.width, ring.radius * 2.7);
       const thing: StageTarget = { kind: 'server', server: id };
       return { thing, name, at: positions[id] ?? ORIGIN, width: size, height: size };
     });
@@ -136,33 +136,41 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
         name: clientNames[i]!,
         at: boxCenter(client),
         width: right - left,
-        height: Math.max(port ? 0 : MESSAGE.height, bottom - top),
+        height: Math.max(port ? 0 : MESSAGE_BUTTON.height, bottom - top),
       });
     }
     const seen = viewAs === 0 ? messages : messages.filter(({ from }) => from === viewAs);
     for (const message of sort(seen, ({ deliverAt }) => deliverAt)) {
       const thing: StageTarget = { kind: 'message', message: message.id };
       if (pace === 'reachable' || isSelected(thing, selection))
-        things.push({ thing, name: nameOfMessage(message, rest || 0), at: ORIGIN, ...MESSAGE });
+        things.push({ thing, name: nameOfMessage(message, pausedTime || 0), at: ORIGIN, ...MESSAGE_BUTTON });
     }
     // A selected link has a button too, so that its menu can be reached.
     const [a, b] = selection.kind === 'link' ? [positions[selection.from], positions[selection.to]] : [];
     if (selection.kind === 'link' && a && b) {
-      things.push({ thing: selection, name: stageText.thing(selection), at: pointBetween(a, b, 0.5), ...MESSAGE });
+      things.push({
+        thing: selection,
+        name: stageText.thing(selection),
+        at: pointBetween(a, b, 0.5),
+        ...MESSAGE_BUTTON,
+      });
     }
     return things;
-  }, [arrangement, cluster, messages, selection, pace, rest, eyes, timers, clientNames]);
+  }, [arrangement, cluster, messages, selection, pace, pausedTime, eyes, timers, clientNames]);
 }
 
 const NONE: readonly (number | null)[] = [];
 
-/** What is left of each timer, for the names; only while paused, since it would be stale before it is read out. */
-function useTimerShares(rest: number, servers: readonly ServerState[]): readonly (number | null)[] {
+/**
+ * Returns the remaining fraction of each timer for the accessible names. It is empty during playback, because a value
+ * would be stale before a screen reader finished saying it.
+ */
+function useTimerShares(pausedTime: number, servers: readonly ServerState[]): readonly (number | null)[] {
   const [shares, setShares] = useState(NONE);
   useEffect(() => {
     const frame = requestAnimationFrame(() =>
       setShares(
-        Number.isNaN(rest)
+        Number.isNaN(pausedTime)
           ? NONE
           : range(live.timers.length / 2).map((i) => {
               const left = timerFractionLeft(live.timers[2 * i]!, live.timers[2 * i + 1]!, live.playhead);
@@ -171,6 +179,6 @@ function useTimerShares(rest: number, servers: readonly ServerState[]): readonly
       ),
     );
     return () => cancelAnimationFrame(frame);
-  }, [rest, servers]);
+  }, [pausedTime, servers]);
   return shares;
 }

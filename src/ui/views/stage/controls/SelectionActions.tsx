@@ -16,67 +16,70 @@ import { stageText } from '../text.ts';
 
 export interface SelectionActionsProps extends Pick<StageContent, 'arrangement' | 'selection'> {
   readonly world: StageActionContext;
-  /** Their buttons stand already. */
+  /** The network faults, whose Heal buttons have already been placed. */
   readonly barriers: readonly Barrier[];
-  /** An act that asks for a figure first, and where its button stands. */
-  readonly onAsk: (thing: StageTarget, button: HTMLElement, offer: StageAction) => void;
-  /** Why an act was refused. */
+  /** Called for an action that needs another argument. The prompt opens next to `button`. */
+  readonly onAsk: (thing: StageTarget, button: HTMLElement, item: StageAction) => void;
+  /** Receives the error message if a command is rejected. */
   readonly say: (sentence: string) => void;
-  /** Words of messages give way to them. */
+  /** Reports the toolbar's position, so that message labels can avoid it. */
   readonly onPlace: (box: Box | null) => void;
 }
 
 const isWide = (): boolean => window.innerWidth >= 900;
 
-/** With another tool in hand the stage is there to be drawn on. */
-const selectIsFree = (state: State): boolean => state.tool === 'select';
+/** Other tools use the cluster view for drawing, so the buttons would be in the way. */
+const selectIsSelectTool = (state: State): boolean => state.tool === 'select';
 
-/** Where no message can be reached its buttons would be gone before the pointer is there. */
+/** During fast playback, a message's buttons would disappear before the pointer could reach them. */
 const selectIsReachable = (state: State): boolean =>
   state.selection.kind !== 'message' || selectStagePace(state) === 'reachable';
 
-/** What can be done to the selection, as buttons beside it. On small windows and in full pictures Inspect alone has them. */
+/**
+ * Buttons next to the selection for its common actions. In a narrow window or a crowded view, they are only in the
+ * Inspect tab.
+ */
 export function SelectionActions(props: SelectionActionsProps) {
   const { selection, world } = props;
   const wide = useWindowValue(isWide, true);
-  // There Inspect is not at hand.
+  // An embed has no Inspect tab, so it shows the buttons at any width.
   const embedded = useStore((state) => state.embedded);
   const reachable = useStore(selectIsReachable);
-  const free = useStore(selectIsFree);
+  const isSelectTool = useStore(selectIsSelectTool);
   const { kind } = selection;
-  if (kind === 'none' || kind === 'entry' || kind === 'event' || !(wide || embedded) || !reachable || !free)
+  if (kind === 'none' || kind === 'entry' || kind === 'event' || !(wide || embedded) || !reachable || !isSelectTool)
     return null;
-  // What has no key is wanted rarely: the menu and Inspect have it.
-  const offers = sortByLabelLength(availableActionsFor(selection, world)).filter(
-    ({ id, key, act }) => (act.kind === 'ask' ? key : findCommand(id)?.key) !== '',
+  // Commands without a keyboard shortcut are rarely needed, so leave them to the menu and the Inspect tab.
+  const items = sortByLabelLength(availableActionsFor(selection, world)).filter(
+    ({ id, key, act: effect }) => (effect.kind === 'ask' ? key : findCommand(id)?.key) !== '',
   );
-  // The last ones give way where room is short. Reading can: the row of tools has it too.
-  if (kind === 'server') offers.sort((a, b) => Number(a.id === 'read') - Number(b.id === 'read'));
-  if (!embedded) offers.push(...modelCheckQueriesFor(selection));
+  // The last buttons are dropped when space is short. Put Read last, because the main toolbar has it too.
+  if (kind === 'server') items.sort((a, b) => Number(a.id === 'read') - Number(b.id === 'read'));
+  if (!embedded) items.push(...modelCheckQueriesFor(selection));
   return (
-    offers.length > 0 && <ActionButtons key={stageText.thing(selection)} {...props} thing={selection} offers={offers} />
+    items.length > 0 && <ActionButtons key={stageText.thing(selection)} {...props} thing={selection} offers={items} />
   );
 }
 
-/** Its button on the stage. */
+/** Returns the selection's button in `KeyboardTargets`. */
 const selectedTarget = () => document.querySelector<HTMLElement>('[data-thing][data-selected]');
 
-const NOTHING: readonly ActionButtonSize[] = [];
-/** As wide as the style sheet makes the cap of a key with the gap before it. */
-const CAP = 24;
+const NO_BUTTONS: readonly ActionButtonSize[] = [];
+/** The width of a shortcut hint plus the gap before it, in pixels. It must match the style sheet. */
+const SHORTCUT_WIDTH = 24;
 
 function ActionButtons(
   props: SelectionActionsProps & { readonly thing: StageTarget; readonly offers: readonly StageAction[] },
 ) {
-  const { arrangement, barriers, world, thing, offers, onAsk, say, onPlace } = props;
+  const { arrangement, barriers, world, thing, offers: items, onAsk: onPrompt, say, onPlace } = props;
   const toolbar = useRef<HTMLDivElement>(null);
-  const [buttons, setButtons] = useState(NOTHING);
+  const [buttons, setButtons] = useState(NO_BUTTONS);
   const { messages } = world;
   const resting = Number.isNaN(useStore(selectPausedTime)) ? null : messages;
-  const [stop, setStop] = useState('');
-  /** What was pressed last, and what stood beside it then. */
+  const [focusedId, setFocusedId] = useState('');
+  /** The index of the last button pressed, and the ids of all buttons at that time. */
   const pressed = useRef<{ readonly at: number; readonly among: readonly string[] } | null>(null);
-  const ids = offers.map(({ id }) => id);
+  const ids = items.map(({ id }) => id);
   const names = ids.join();
   const message = messages.find(({ id }) => thing.kind === 'message' && id === thing.message);
   const place = useMemo(() => {
@@ -91,14 +94,14 @@ function ActionButtons(
   useLayoutEffect(() => {
     setButtons(
       [...toolbar.current!.querySelectorAll('button')].map((button) => {
-        const cap = button.querySelector('kbd') ? CAP : 0;
+        const cap = button.querySelector('kbd') ? SHORTCUT_WIDTH : 0;
         const shown = 'caps' in toolbar.current!.dataset ? cap : 0;
         return { width: button.offsetWidth - shown, height: button.offsetHeight, cap };
       }),
     );
   }, [names]);
-  // What was pressed may be gone by now. The focus goes to what has taken its place, as Restart does that of Crash, else
-  // to what it was done to: the next key must not press something else.
+  // If the pressed button has disappeared, focus its replacement, such as Restart after Crash. Otherwise, focus the
+  // selection, so that the next key press doesn't trigger an unrelated action.
   useEffect(() => {
     const { at, among } = pressed.current ?? { at: -1, among: [] };
     pressed.current = null;
@@ -128,25 +131,25 @@ function ActionButtons(
       onKeyDown={onKeyDown}
     >
       {place?.anchor === 'foot' && <b>{stageText.brief(thing)}</b>}
-      {offers.map((offer, i) => {
-        const { id, label, key, act } = offer;
+      {items.map((item, i) => {
+        const { id, label, key, act: effect } = item;
         return (
           <Button
             key={id}
             data-spare={place && i >= place.count ? '' : undefined}
-            // The run can be paused too.
+            // Name the target, to distinguish this Pause button from the playback control.
             aria-label={`${label}, ${stageText.thing(thing)}`}
             aria-keyshortcuts={key || undefined}
-            tabIndex={id === (ids.includes(stop) ? stop : ids[0]) ? 0 : -1}
-            onFocus={() => setStop(id)}
+            tabIndex={id === (ids.includes(focusedId) ? focusedId : ids[0]) ? 0 : -1}
+            onFocus={() => setFocusedId(id)}
             onClick={({ currentTarget }) => {
               pressed.current = { at: i, among: ids };
-              if (act.kind === 'ask') onAsk(thing, currentTarget, offer);
-              else runStageAction(thing, act, say);
+              if (effect.kind === 'ask') onPrompt(thing, currentTarget, item);
+              else runStageAction(thing, effect, say);
             }}
           >
             {label}
-            {/* One with a modifier would be longer than what it does. */}
+            {/* Omit shortcuts with a modifier, which would be longer than the label. */}
             {key.length === 1 && <kbd aria-hidden="true">{key}</kbd>}
           </Button>
         );

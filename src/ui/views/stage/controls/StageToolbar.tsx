@@ -8,16 +8,16 @@ import { actions, type State, useStore } from '../../../store/index.ts';
 import styles from '../Stage.module.css';
 import { stageText } from '../text.ts';
 
-const DRAWN = ['select', 'partition', 'cut'] as const;
+const POINTER_TOOLS = ['select', 'partition', 'cut'] as const;
 
 type Tool = State['tool'];
 
 interface StageToolbarProps {
-  /** How the chosen tool works, or why nothing came of it: stands in the place of the network's figures. */
+  /** The current tool's instructions or an error message. It replaces the network summary. */
   readonly note: string;
 }
 
-/** What the pointer does on the stage, a client's write or read, and what the network is like. */
+/** The toolbar of the cluster view: pointer tools, client operations and a summary of the network settings. */
 export function StageToolbar({ note }: StageToolbarProps) {
   const { tool: current, network, manual } = useStoreFields('tool', 'network', 'manual');
   const { latency, jitter, loss } = network.dials;
@@ -32,7 +32,7 @@ export function StageToolbar({ note }: StageToolbarProps) {
   return (
     <>
       <ButtonRow label={stageText.tools} className={styles.tools}>
-        {DRAWN.map(toolButton)}
+        {POINTER_TOOLS.map(toolButton)}
         <button type="button" aria-label={stageText.writeName} onClick={() => actions.openDialog('write')}>
           {stageText.write}
         </button>
@@ -58,10 +58,10 @@ export function StageToolbar({ note }: StageToolbarProps) {
   );
 }
 
-/** The one tool that a phone has on its stage: there is no room for a row. */
+/** Toggles the Partition tool on a phone, where there is no room for the full toolbar. */
 export function PartitionButton({ box }: { readonly box: Box }) {
   const isChosen = useStore(({ tool }) => tool === 'partition');
-  // One that a wider window had would be chosen unseen.
+  // Reset the Cut tool if it was chosen in a wider window, because there is no button for it here.
   useEffect(() => {
     if (useStore.getState().tool === 'cut') actions.setTool('select');
   }, []);

@@ -6,8 +6,8 @@ import { placeActions } from './action-placement.ts';
 import type { StageTarget } from './targets.ts';
 
 const buttons = [55, 56, 65, 87, 107].map((width) => ({ width, height: 34, cap: width === 65 ? 0 : 24 }));
-const cutBetween = (one: number[], other: number[]) =>
-  one.flatMap((a) => other.flatMap((b) => [[a, b] as const, [b, a] as const]));
+const cutBetween = (side: number[], other: number[]) =>
+  side.flatMap((a) => other.flatMap((b) => [[a, b] as const, [b, a] as const]));
 const sides = [
   [1, 2],
   [3, 4, 5],
@@ -16,7 +16,7 @@ const cut = { cuts: cutBetween([1, 2], [3, 4, 5]), sides };
 const arranged = (changes: Partial<Parameters<typeof arrangeStage>[0]> = {}) =>
   arrangeStage({ width: 1020, height: 520, size: 5, cuts: [], sides: [], moved: new Map(), labelled: [], ...changes });
 const server = (id: number): StageTarget => ({ kind: 'server', server: id });
-const nothing = { message: undefined, taken: [], resting: [] };
+const noObstacles = { message: undefined, taken: [], resting: [] };
 
 const sizes = [
   { width: 946, height: 513 },
@@ -24,10 +24,10 @@ const sizes = [
   { width: 1120, height: 600 },
 ];
 
-describe('the buttons of a selection', () => {
-  test.each([1, 2, 3, 4, 5])('S%i: lie on no token, label, caption, barrier or way of a message', (id) => {
+describe('the selection’s action buttons', () => {
+  test.each([1, 2, 3, 4, 5])('for S%i do not cover a server, label, caption, partition band or link', (id) => {
     for (const arrangement of sizes.flatMap((size) => [arranged(size), arranged({ ...size, ...cut })])) {
-      const place = placeActions(server(id), buttons, { arrangement, ...nothing })!;
+      const place = placeActions(server(id), buttons, { arrangement, ...noObstacles })!;
       const { positions, ring, texts, band, frame, links, clients } = arrangement;
       expect(boxContains(frame, place)).toBe(true);
       const tools = (text: Box) => place.anchor === 'foot' && text.left === 20 && text.bottom === frame.bottom - 14;
@@ -39,37 +39,37 @@ describe('the buttons of a selection', () => {
     }
   });
 
-  test('stand in the row of the tools where nothing is free beside the server', () => {
+  test('move to the toolbar row if there is no space next to the server', () => {
     const arrangement = arranged();
-    const place = placeActions(server(1), buttons, { arrangement, ...nothing });
+    const place = placeActions(server(1), buttons, { arrangement, ...noObstacles });
     expect(place).toMatchObject({ anchor: 'foot', bottom: 506 });
-    expect(placeActions(server(1), buttons, { arrangement, ...nothing, taken: [place!] })).toMatchObject({
+    expect(placeActions(server(1), buttons, { arrangement, ...noObstacles, taken: [place!] })).toMatchObject({
       anchor: 'start',
       count: 4,
     });
-    expect(placeActions(server(1), buttons, { arrangement, ...nothing, taken: [arrangement.frame] })).toBeNull();
+    expect(placeActions(server(1), buttons, { arrangement, ...noObstacles, taken: [arrangement.frame] })).toBeNull();
   });
 
-  test('stand beside the line of a message, and never on it', () => {
+  test('are placed next to a message’s route without covering it', () => {
     const arrangement = arranged();
     const flying = makeMessage(7, { from: 3, to: 4 });
     const thing: StageTarget = { kind: 'message', message: 7 };
-    const place = placeActions(thing, buttons, { arrangement, ...nothing, message: flying })!;
+    const place = placeActions(thing, buttons, { arrangement, ...noObstacles, message: flying })!;
     const { positions } = arrangement;
     expect(place.anchor).toBe('middle');
     expect(segmentMeetsBox(positions[3]!, positions[4]!, place, 20)).toBe(false);
-    // While others fly there is no such place.
+    // During playback, every link must stay clear, so only the toolbar row is left.
     expect(placeActions(thing, buttons, { arrangement, taken: [], message: flying, resting: null })?.anchor).toBe(
       'foot',
     );
   });
 
-  test('give way to what else stands there, and have no place where nothing is free', () => {
+  test('avoid occupied areas, and are not placed if there is no free space', () => {
     const arrangement = arranged();
-    const first = placeActions(server(2), buttons, { arrangement, ...nothing })!;
-    const second = placeActions(server(2), buttons, { arrangement, ...nothing, taken: [first] })!;
+    const first = placeActions(server(2), buttons, { arrangement, ...noObstacles })!;
+    const second = placeActions(server(2), buttons, { arrangement, ...noObstacles, taken: [first] })!;
     expect(boxesOverlap(first, second)).toBe(false);
     const low = arranged({ width: 620, height: 230 });
-    expect(placeActions(server(2), buttons, { arrangement: low, ...nothing })).toBeNull();
+    expect(placeActions(server(2), buttons, { arrangement: low, ...noObstacles })).toBeNull();
   });
 });

@@ -1,4 +1,4 @@
-/** Where the buttons of the selection stand: beside its words or its line, and on nothing that says something. */
+/** Finds a position for the selection's action buttons that is near the selection and covers nothing important. */
 import { sum } from 'd3';
 import { placeButtons } from '../../../geometry/stage/button-placement.ts';
 import type { LabelSlot } from '../../../geometry/stage/server-labels.ts';
@@ -21,69 +21,70 @@ import type { Arrangement } from '../layout/arrangement.ts';
 import { routeBetween } from '../layout/message-routes.ts';
 import type { StageTarget } from './targets.ts';
 
-/** Between the buttons, and between them and all else. */
+/** The gap between the buttons and around them. All distances in this file are in pixels. */
 const GAP = 6;
-/** A message with its words takes so much on either side of its line. */
+/** The space that a labeled message needs on each side of its route. */
 const LANE = 30;
-/** So much farther than their own server is any other. */
-const APART = 24;
-/** Half a message, beside the line on which it flies. */
-const MESSAGE = 22;
-/** What a covered line is worth in pixels of the way. */
-const LINE = 60;
-/** Of what is selected, in front of buttons that stand far from it. */
-const NAME = { server: 28, client: 36, message: 50, link: 56 };
+/** The buttons must be at least this much closer to their own server than to any other. */
+const MIN_EXTRA_DISTANCE = 24;
+/** The clearance for a message glyph on each side of its route. */
+const MESSAGE_CLEARANCE = 22;
+/** The penalty for covering a link, as an equivalent distance. */
+const LINK_PENALTY = 60;
+/** The width of the selection's name, which precedes the buttons in the toolbar row. */
+const NAME_WIDTH = { server: 28, client: 36, message: 50, link: 56 };
 
-interface Around {
+interface PlacementContext {
   readonly arrangement: Arrangement;
-  /** The selected one. */
+  /** The selected message, if any. */
   readonly message: MessageInFlight | undefined;
-  /** What else stands on the stage. */
+  /** Areas that other buttons already occupy. */
   readonly taken: readonly Box[];
-  /** All messages while they stand still; null: they fly, and none of their lines may be covered. */
+  /** All messages while paused. It is null during playback, when every possible route must stay clear. */
   readonly resting: readonly MessageInFlight[] | null;
 }
 
-/** A button without the cap of its key, and what that adds to its width. */
+/** A button's size without its shortcut hint. `cap` is the width that the hint adds. */
 export interface ActionButtonSize {
   readonly width: number;
   readonly height: number;
   readonly cap: number;
 }
 
-/** Where the buttons wrap, and how they are lined up; at the foot they stand beside the tools, in one row. */
+/** The box that the buttons wrap in, and their alignment. 'foot' means a single row next to the main toolbar. */
 export interface ActionsPlacement extends Box {
   readonly anchor: LabelSlot['anchor'] | 'foot';
-  /** There is room for their keys. */
+  /** Whether there is room for the shortcut hints. */
   readonly caps: boolean;
-  /** So many of them, from the first. */
+  /** How many of the buttons fit, counting from the first. */
   readonly count: number;
 }
-/** Fewer would not be worth a look. */
-const LEAST = 3;
+/** If fewer buttons than this fit, none are shown. */
+const MIN_BUTTONS = 3;
 
-/** Null where nothing is free. */
+/** Returns null if there is no free space. */
 export function placeActions(
   thing: StageTarget,
   buttons: readonly ActionButtonSize[],
-  around: Around,
+  placement: PlacementContext,
 ): ActionsPlacement | null {
-  const whole = buttons.map(({ width, height, cap }) => ({ width: width + cap, height }));
+  const withHints = buttons.map(({ width, height, cap }) => ({ width: width + cap, height }));
   const shown = (caps: boolean, count: number, place: Place | null) => place && { ...place, caps, count };
   const all = buttons.length;
   const fewer = (count: number): ActionsPlacement | null => {
-    if (count < LEAST) return null;
+    if (count < MIN_BUTTONS) return null;
     const first = buttons.slice(0, count);
     return (
-      shown(false, count, placeAtTarget(thing, first, around) ?? placeAtFoot(thing, first, around)) ?? fewer(count - 1)
+      shown(false, count, placeAtTarget(thing, first, placement) ?? placeAtFoot(thing, first, placement)) ??
+      fewer(count - 1)
     );
   };
-  // Their keys are the first to go, then the last of them: Inspect has all.
+  // Drop the shortcut hints first, and then the last buttons. The Inspect tab still has every action.
   return (
-    shown(true, all, placeAtTarget(thing, whole, around)) ??
-    shown(false, all, placeAtTarget(thing, buttons, around)) ??
-    shown(true, all, placeAtFoot(thing, whole, around)) ??
-    shown(false, all, placeAtFoot(thing, buttons, around)) ??
+    shown(true, all, placeAtTarget(thing, withHints, placement)) ??
+    shown(false, all, placeAtTarget(thing, buttons, placement)) ??
+    shown(true, all, placeAtFoot(thing, withHints, placement)) ??
+    shown(false, all, placeAtFoot(thing, buttons, placement)) ??
     fewer(all - 1)
   );
 }
@@ -91,19 +92,19 @@ export function placeActions(
 type Place = Omit<ActionsPlacement, 'caps' | 'count'>;
 type Size = Omit<ActionButtonSize, 'cap'>;
 
-function placeAtTarget(thing: StageTarget, buttons: readonly Size[], around: Around): Place | null {
-  const { arrangement, taken } = around;
+function placeAtTarget(thing: StageTarget, buttons: readonly Size[], placement: PlacementContext): Place | null {
+  const { arrangement, taken } = placement;
   const { frame, positions, ring, texts, band, links, clients } = arrangement;
   const tokens = positions.slice(1);
   const own = thing.kind === 'server' ? positions[thing.server] : undefined;
-  const line = own ? null : lineOf(thing, around);
+  const line = own ? null : lineOf(thing, placement);
   const homes = own ? homesOf(thing, arrangement) : line ? [pointOf(line)] : [];
-  const room: Box = { left: GAP, top: GAP, right: frame.right - GAP, bottom: frame.bottom - GAP };
+  const bounds: Box = { left: GAP, top: GAP, right: frame.right - GAP, bottom: frame.bottom - GAP };
   const boxes = [...texts, ...taken];
-  // The buttons of a server do not give way to each message: they keep off all lines from the first.
+  // A server's buttons avoid all possible routes, so that they don't move whenever a message is sent.
   const lines =
-    around.resting && !own
-      ? around.resting.flatMap((message) => lineOfMessage(message, arrangement) ?? [])
+    placement.resting && !own
+      ? placement.resting.flatMap((message) => lineOfMessage(message, arrangement) ?? [])
       : [...links, ...clients.flatMap(({ token }) => tokens.map((b) => ({ a: boxCenter(token), b })))];
   const stops = links.flatMap(({ stop }) => stop ?? []);
   const others = own ? homesOfOthers(thing, arrangement) : [];
@@ -111,16 +112,18 @@ function placeAtTarget(thing: StageTarget, buttons: readonly Size[], around: Aro
     buttons,
     gap: GAP,
     isFree: (box: Box) =>
-      boxContains(room, box) &&
+      boxContains(bounds, box) &&
       !boxes.some((other) => boxesOverlap(box, other)) &&
       tokens.every((p) => distanceToBox(p, box) >= ring.radius * TOKEN_CLEARANCE_RADII) &&
       stops.every((p) => distanceToBox(p, box) > STOP_RADIUS + GAP) &&
       !(band && segmentMeetsBox(band.a, band.b, box, BAND_WIDTH / 2 + GAP)) &&
       !(line && segmentMeetsBox(...line, box, LANE)) &&
-      // As near to another server they would be read as its own.
-      !others.some((other) => distanceBetweenBoxes(other, box) < distanceBetweenBoxes(home, box) + APART) &&
-      !lines.some(({ a, b }) => segmentMeetsBox(a, b, box, MESSAGE)),
-    burden: (box: Box) => LINE * links.filter(({ a, b }) => segmentMeetsBox(a, b, box)).length,
+      // Buttons that are too close to another server would seem to belong to that server.
+      !others.some(
+        (other) => distanceBetweenBoxes(other, box) < distanceBetweenBoxes(home, box) + MIN_EXTRA_DISTANCE,
+      ) &&
+      !lines.some(({ a, b }) => segmentMeetsBox(a, b, box, MESSAGE_CLEARANCE)),
+    burden: (box: Box) => LINK_PENALTY * links.filter(({ a, b }) => segmentMeetsBox(a, b, box)).length,
   });
   for (const home of homes) {
     const box = placeButtons({ ...home, ...problemOf(home.home) });
@@ -129,14 +132,16 @@ function placeAtTarget(thing: StageTarget, buttons: readonly Size[], around: Aro
   return null;
 }
 
-/** In one row beside the tools, with the name of what they belong to; null where that is taken too. */
+/**
+ * Places the buttons in one row next to the main toolbar, after the selection's name. Returns null if they don't fit.
+ */
 function placeAtFoot(
   thing: StageTarget,
   buttons: readonly Size[],
-  { arrangement: { foot, band }, taken }: Around,
+  { arrangement: { foot, band }, taken }: PlacementContext,
 ): Place | null {
   if (!foot) return null;
-  const width = NAME[thing.kind] + sum(buttons, (button) => button.width + GAP);
+  const width = NAME_WIDTH[thing.kind] + sum(buttons, (button) => button.width + GAP);
   const box = { ...foot, right: foot.left + width };
   const isFree =
     box.right <= foot.right &&
@@ -150,7 +155,7 @@ interface Home {
   readonly anchor: LabelSlot['anchor'];
 }
 
-/** Labels and tokens of all others. */
+/** Returns the label and token boxes of all other servers. */
 const homesOfOthers = (thing: StageTarget, arrangement: Arrangement): Box[] =>
   arrangement.positions.flatMap((_, server) =>
     server === 0 || (thing.kind === 'server' && server === thing.server)
@@ -158,9 +163,9 @@ const homesOfOthers = (thing: StageTarget, arrangement: Arrangement): Box[] =>
       : homesOf({ kind: 'server', server }, arrangement).map(({ home }) => home),
   );
 
-/** The label of a server; where that leaves no room or is not there, its token. */
+/** Returns the boxes to place a server's buttons next to, best first: its label, and then its token. */
 function homesOf(thing: StageTarget, { positions, slots, ring }: Arrangement): Home[] {
-  // Among more servers messages fly everywhere.
+  // In a large cluster, messages can cross any part of the view.
   if (thing.kind !== 'server' || ring.mode !== 'ring') return [];
   const slot = slots[thing.server];
   const { x, y } = positions[thing.server]!;
@@ -172,18 +177,18 @@ function homesOf(thing: StageTarget, { positions, slots, ring }: Arrangement): H
   return slot && slot.lines > 0 ? [{ home: slot, anchor: slot.anchor }, token] : [token];
 }
 
-function lineOf(thing: StageTarget, { arrangement, message }: Around): [Point, Point] | null {
+function lineOf(thing: StageTarget, { arrangement, message }: PlacementContext): [Point, Point] | null {
   if (thing.kind === 'link') {
     const [a, b] = [arrangement.positions[thing.from], arrangement.positions[thing.to]];
     return a && b ? [a, b] : null;
   }
-  const way = message && lineOfMessage(message, arrangement);
-  return way ? [way.a, way.b] : null;
+  const route = message && lineOfMessage(message, arrangement);
+  return route ? [route.a, route.b] : null;
 }
 
 function lineOfMessage(message: MessageInFlight, arrangement: Arrangement) {
-  const way = routeBetween(message, arrangement);
-  return way && { a: way.from, b: pointOnRoute(way, way.length) };
+  const route = routeBetween(message, arrangement);
+  return route && { a: route.from, b: pointOnRoute(route, route.length) };
 }
 
 function pointOf([a, b]: readonly [Point, Point]): Home {

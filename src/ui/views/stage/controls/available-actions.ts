@@ -1,4 +1,4 @@
-/** What can be done to the things of the stage, as menus and buttons offer it. */
+/** The actions that menus and buttons offer for servers, clients, messages and links. */
 import { range } from 'd3';
 import type { CommandArgs } from '../../../../sim/commands/params.ts';
 import type { CommandFunction, CommandName, NamedCommand } from '../../../../sim/index.ts';
@@ -26,7 +26,7 @@ export interface StageAction {
   readonly id: string;
   readonly label: string;
   readonly key: string;
-  /** A command of the registry, with something to ask for first or without; or what the stage itself does. */
+  /** What the action does: run a command, prompt for a command's missing argument, or open a page, dialog or tab. */
   readonly act:
     | ({ readonly kind: 'command' } & NamedCommand)
     | { readonly kind: 'ask'; readonly command: CatalogCommand; readonly args: CommandArgs }
@@ -36,18 +36,18 @@ export interface StageAction {
 
 const commandAction: CommandFunction<StageAction['act']> = (name, args) => ({ kind: 'command', name, args });
 
-/** All that a menu offers: also what Raft does not allow for. */
+/** Returns the context menu's actions, including variants that break Raft's assumptions, such as losing disk state. */
 export const menuActionsFor = (thing: StageTarget, world: StageActionContext): StageAction[] =>
   availableActionsFor(thing, world)
-    .flatMap((offer) => {
-      const command = findCommand(offer.id);
+    .flatMap((action) => {
+      const command = findCommand(action.id);
       return thing.kind === 'server' && command
-        ? [offer, ...unsafeActions(command.id, { server: thing.server })]
-        : [offer];
+        ? [action, ...unsafeActions(command.id, { server: thing.server })]
+        : [action];
     })
-    .concat(thing.kind === 'client' ? linksOfClient(thing.client, world) : []);
+    .concat(thing.kind === 'client' ? clientLinkActions(thing.client, world) : []);
 
-/** What can be done to a thing now, in the order of the registry. */
+/** Returns the actions that apply to a target in its current state, in the order of the command catalog. */
 export function availableActionsFor(thing: StageTarget, world: StageActionContext): StageAction[] {
   const { servers, messages, network } = world;
   const commands = catalog.commands.filter(({ subject }) => subject === thing.kind);
@@ -55,16 +55,16 @@ export function availableActionsFor(thing: StageTarget, world: StageActionContex
     case 'server': {
       const args = { server: thing.server };
       const server = servers[thing.server];
-      const offered = server ? commands.filter(({ id }) => isOfferedForServer(id, server)) : [];
-      return [...offered.map((command) => toStageAction(command, args)), ...ofServer(thing.server, world)];
+      const available = server ? commands.filter(({ id }) => isOfferedForServer(id, server)) : [];
+      return [...available.map((command) => toStageAction(command, args)), ...extraServerActions(thing.server, world)];
     }
     case 'message': {
       const message = messages.find(({ id }) => id === thing.message);
-      const offered = message ? commands.filter(({ id }) => isOfferedForMessage(id, message)) : commands;
-      return offered.map((command) => toStageAction(command, { message: thing.message }));
+      const available = message ? commands.filter(({ id }) => isOfferedForMessage(id, message)) : commands;
+      return available.map((command) => toStageAction(command, { message: thing.message }));
     }
     case 'client':
-      return ofClient(world);
+      return clientActions(world);
     case 'link':
       return commandsForLink(network, thing.from, thing.to).map(({ command: name, args, label }) => ({
         ...toStageAction({ ...findCommand(name)!, label }, args),
@@ -73,17 +73,17 @@ export function availableActionsFor(thing: StageTarget, world: StageActionContex
   }
 }
 
-/** An embed and a presentation have no other pages. */
+/** Embeds and presentations can't navigate to other pages. */
 export const selectCanOpenPages = ({ embedded, presenting }: State): boolean => !embedded && !presenting;
 
-/** What can be asked about a thing in all runs. */
+/** Returns actions that open the model checker with a question about the target. */
 export function modelCheckQueriesFor(thing: StageTarget): StageAction[] {
   if (thing.kind !== 'server') return [];
   const ask = { question: { kind: 'wins', server: thing.server } } as const;
   return [{ id: 'wins', label: stageText.canWin, key: '', act: { kind: 'search', ask } }];
 }
 
-/** A command that needs more than the thing asks for it. */
+/** Wraps a command as an action, which prompts first if `args` doesn't cover all of the command's parameters. */
 function toStageAction(command: CatalogCommand, args: CommandArgs): StageAction {
   const { id, label, key } = command;
   return extraParameterOf(command, args)
@@ -91,15 +91,15 @@ function toStageAction(command: CatalogCommand, args: CommandArgs): StageAction 
     : { id, label, key, act: commandAction(id, args) };
 }
 
-const unsafeActions = (name: CommandName, given: CommandArgs): StageAction[] =>
-  unsafeVariants(name, given).map(({ args, label }) => ({
+const unsafeActions = (name: CommandName, baseArgs: CommandArgs): StageAction[] =>
+  unsafeVariants(name, baseArgs).map(({ args, label }) => ({
     id: label,
     label,
     key: '',
     act: commandAction(name, args),
   }));
 
-function ofServer(server: number, { size }: StageActionContext): StageAction[] {
+function extraServerActions(server: number, { size }: StageActionContext): StageAction[] {
   const others = range(1, size + 1).filter((id) => id !== server);
   const write: StageAction = { id: 'write', label: stageText.writeHere, key: 'W', act: { kind: 'write' } };
   const read: StageAction = { id: 'read', label: stageText.readHere, key: 'R', act: { kind: 'read' } };
@@ -108,24 +108,24 @@ function ofServer(server: number, { size }: StageActionContext): StageAction[] {
   return [write, read, { id: 'cutOff', label: stageText.isolate, key: '', act: commandAction('partition', args) }];
 }
 
-function ofClient({ network }: StageActionContext): StageAction[] {
+function clientActions({ network }: StageActionContext): StageAction[] {
   const { add, settings } = stageText.ofClient;
   const args = { dial: 'clients', value: network.dials.clients + 1 } as const;
-  const offers: StageAction[] = [
+  const items: StageAction[] = [
     { id: 'write', label: stageText.write, key: 'W', act: { kind: 'write' } },
     { id: 'read', label: stageText.read, key: 'R', act: { kind: 'read' } },
   ];
-  if (args.value <= MAX_CLIENTS) offers.push({ id: 'add', label: add, key: '', act: commandAction('setDial', args) });
+  if (args.value <= MAX_CLIENTS) items.push({ id: 'add', label: add, key: '', act: commandAction('setDial', args) });
   if (selectHasSidePanel(useStore.getState()))
-    offers.push({ id: 'inspect', label: settings, key: '', act: { kind: 'inspect' } });
-  return offers;
+    items.push({ id: 'inspect', label: settings, key: '', act: { kind: 'inspect' } });
+  return items;
 }
 
-/** A longer menu would not fit: Inspect has them all. */
-const MOST_LINKS = 9;
+/** With more servers than this, the menu omits a client's links. The Inspect tab lists all of them. */
+const MAX_MENU_LINKS = 9;
 
-const linksOfClient = (client: number, { network, size }: StageActionContext): StageAction[] =>
-  range(1, size > MOST_LINKS ? 1 : size + 1).map((server) => {
+const clientLinkActions = (client: number, { network, size }: StageActionContext): StageAction[] =>
+  range(1, size > MAX_MENU_LINKS ? 1 : size + 1).map((server) => {
     const args = toggleClientLinkArgs(network, client, server);
     const label = stageText.ofClient[args.servers.includes(server) ? 'cut' : 'heal'](server);
     return { id: `cutClient ${server}`, label, key: '', act: commandAction('cutClient', args) };

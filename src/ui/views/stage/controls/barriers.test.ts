@@ -12,14 +12,14 @@ function barriers(cuts: Cuts, sides: readonly (readonly number[])[] = [], server
   const arrangement = arrangeStage({ ...stage, cuts, sides });
   return { arrangement, found: barriersOf({ cuts, sides }, arrangement, size) };
 }
-const apart = bothWays([1, 3], [1, 4], [1, 5], [2, 3], [2, 4], [2, 5]);
+const partitionCuts = bothWays([1, 3], [1, 4], [1, 5], [2, 3], [2, 4], [2, 5]);
 const sides = [
   [1, 2],
   [3, 4, 5],
 ];
 
-test('a partition is one barrier, with its button on the band and on no token or text', () => {
-  const { arrangement, found } = barriers(apart, sides);
+test('treats a partition as one fault, with its button on the band and clear of servers and text', () => {
+  const { arrangement, found } = barriers(partitionCuts, sides);
   const [{ box, ...barrier }] = found as [(typeof found)[number]];
   expect(found).toHaveLength(1);
   expect(barrier).toMatchObject({ kind: 'partition', only: true });
@@ -30,15 +30,15 @@ test('a partition is one barrier, with its button on the band and on no token or
   expect(Math.min(...positions.slice(1).map((p) => distanceToBox(p, box)))).toBeGreaterThan(ring.radius * 1.4);
 });
 
-test('a link that is cut besides is healed by itself, and the partition without it', () => {
-  const { found } = barriers([...apart, ...bothWays([3, 4])], sides);
-  expect(found.map(({ kind, only, cuts }) => [kind, only, cuts.length])).toEqual([
+test('treats a cut link within one side as separate from the partition', () => {
+  const { found } = barriers([...partitionCuts, ...bothWays([3, 4])], sides);
+  expect(found.map(({ kind, only: isOnlyFault, cuts }) => [kind, isOnlyFault, cuts.length])).toEqual([
     ['partition', false, 6],
     ['link', false, 1],
   ]);
 });
 
-test('a link that is cut one way is one barrier, whichever way', () => {
+test('treats a one-way cut in either direction as one fault', () => {
   for (const cut of [
     [2, 4],
     [4, 2],
@@ -46,7 +46,7 @@ test('a link that is cut one way is one barrier, whichever way', () => {
     expect(barriers([cut]).found).toMatchObject([{ kind: 'link', only: true, cuts: [cut] }]);
 });
 
-test('buttons of several links do not lie on each other, and many have none', () => {
+test('keeps the buttons of several links apart, and omits them if too many links are cut', () => {
   const { found } = barriers(bothWays([1, 3], [2, 5], [2, 4], [1, 4]));
   const boxes = found.map(({ box }) => box);
   expect(boxes.length).toBeGreaterThan(2);

@@ -1,4 +1,7 @@
-/** Faults of the network as one heals them: a partition or a client's links as a whole, any other link by itself. */
+/**
+ * Groups network faults into "barriers", each of which gets one Heal button. A partition is one barrier, as are a
+ * client's cut links. Every other faulty link is its own barrier.
+ */
 import { greatest, groups, range } from 'd3';
 import { STOP_RADIUS } from '../../../geometry/stage/partition.ts';
 import {
@@ -19,17 +22,17 @@ import type { LinkFaultArrow } from '../network/link-fault-arrows.ts';
 type Pair = readonly [number, number];
 
 export interface Barrier {
-  /** The links that it cuts or hampers; those of a client begin with its number. */
+  /** The affected links. For a client, each pair is the client id and a server id. */
   readonly cuts: readonly Pair[];
   readonly kind: 'partition' | 'link' | 'poor' | 'client';
-  /** Nothing else is faulty. */
+  /** Whether this is the only fault in the network. */
   readonly only: boolean;
-  /** Of its button. */
+  /** The position of the Heal button. */
   readonly box: Box;
 }
 
-/** More buttons would hide the picture; a link that is selected has its own. */
-const MOST_LINKS = 6;
+/** More buttons than this would hide the cluster. A selected link still has its own Heal button. */
+const MAX_LINK_BUTTONS = 6;
 const GAP = 4;
 
 interface Size {
@@ -37,7 +40,7 @@ interface Size {
   readonly height: number;
 }
 
-/** Those on which a button of this size has a free place. */
+/** Returns the barriers that have room for a Heal button of the given size. */
 export function barriersOf(
   network: Pick<NetworkState, 'cuts' | 'sides'>,
   arrangement: Arrangement,
@@ -52,18 +55,20 @@ export function barriersOf(
   const barriers: Barrier[] = [];
   const add = (kind: Barrier['kind'], cut: readonly Pair[], places: readonly Point[]) => {
     const taken = barriers.map(({ box }) => box);
-    const box = freest(places, size, arrangement, taken);
+    const box = bestPosition(places, size, arrangement, taken);
     if (box) barriers.push({ cuts: cut, kind, only: cut.length === pairs.length + flaws.length, box });
   };
-  if (dividing.length > 0) add('partition', dividing, placesOn(dividing, arrangement, size));
-  if (single.length <= MOST_LINKS) for (const pair of single) add('link', [pair], placesAt(pair, arrangement, size));
-  const poor = flaws.filter(({ client }) => client === 0);
-  for (const { from, to, box } of poor.slice(0, MOST_LINKS)) add('poor', [[from, to]], placesAround(box, size));
-  const cutOff = groups(
+  if (dividing.length > 0) add('partition', dividing, placesOnPartition(dividing, arrangement, size));
+  if (single.length <= MAX_LINK_BUTTONS)
+    for (const pair of single) add('link', [pair], placesAtLink(pair, arrangement, size));
+  const degraded = flaws.filter(({ client }) => client === 0);
+  for (const { from, to, box } of degraded.slice(0, MAX_LINK_BUTTONS))
+    add('poor', [[from, to]], placesAround(box, size));
+  const cutsByClient = groups(
     flaws.filter(({ client }) => client !== 0),
     ({ client }) => client,
   );
-  for (const [client, links] of cutOff.slice(0, MOST_LINKS)) {
+  for (const [client, links] of cutsByClient.slice(0, MAX_LINK_BUTTONS)) {
     add(
       'client',
       links.map(({ to }) => [client, to]),
@@ -73,16 +78,16 @@ export function barriersOf(
   return barriers;
 }
 
-/** Along the band; without one beside the stop discs. */
-function placesOn(pairs: readonly Pair[], arrangement: Arrangement, size: Size): Point[] {
+/** Returns candidate positions along the partition band or, without a band, next to the links' stop signs. */
+function placesOnPartition(pairs: readonly Pair[], arrangement: Arrangement, size: Size): Point[] {
   const { band } = arrangement;
   return band
     ? range(0.04, 0.97, 0.02).map((share) => pointBetween(band.a, band.b, share))
-    : pairs.flatMap((pair) => placesAt(pair, arrangement, size));
+    : pairs.flatMap((pair) => placesAtLink(pair, arrangement, size));
 }
 
-/** Beside the stop disc of a link, which stays in sight. */
-function placesAt([a, b]: Pair, { links }: Arrangement, size: Size): Point[] {
+/** Returns candidate positions next to a link's stop sign that don't cover it. */
+function placesAtLink([a, b]: Pair, { links }: Arrangement, size: Size): Point[] {
   const stop = links.find(({ from, to }) => (from === a && to === b) || (from === b && to === a))?.stop;
   if (!stop) return [];
   const { x, y } = stop;
@@ -103,10 +108,17 @@ function placesAround(box: Box, { width, height }: Size): Point[] {
   ];
 }
 
-/** Away from links, on which messages fly and stop, and on nothing that says something. */
-function freest(middles: readonly Point[], { width, height }: Size, arrangement: Arrangement, taken: readonly Box[]) {
+/**
+ * Picks the position that is farthest from servers and crosses the fewest links, without covering text or stop signs.
+ */
+function bestPosition(
+  centers: readonly Point[],
+  { width, height }: Size,
+  arrangement: Arrangement,
+  taken: readonly Box[],
+) {
   const { frame, positions, ring, texts, links } = arrangement;
-  const boxes = middles.map(({ x, y }) => ({
+  const boxes = centers.map(({ x, y }) => ({
     left: x - width / 2,
     right: x + width / 2,
     top: y - height / 2,
@@ -120,7 +132,7 @@ function freest(middles: readonly Point[], { width, height }: Size, arrangement:
       positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_CLEARANCE_RADII * 0.9),
   );
   return greatest(free, (box) => {
-    const room = Math.min(40, ...positions.slice(1).map((p) => distanceToBox(p, box)));
-    return room - 50 * links.filter(({ a, b }) => segmentMeetsBox(a, b, box, GAP)).length;
+    const clearance = Math.min(40, ...positions.slice(1).map((p) => distanceToBox(p, box)));
+    return clearance - 50 * links.filter(({ a, b }) => segmentMeetsBox(a, b, box, GAP)).length;
   });
 }

@@ -20,40 +20,45 @@ const world: StageActionContext = {
 const idsOf = (thing: StageTarget, changes: Partial<StageActionContext> = {}) =>
   menuActionsFor(thing, { ...world, ...changes }).map(({ id }) => id);
 const withServer = (changed: ReturnType<typeof makeServer>) => ({
-  servers: sceneServers.map((one, id) => (id === changed.id ? changed : one)),
+  servers: sceneServers.map((server, id) => (id === changed.id ? changed : server)),
 });
 
 describe('the menu of a server', () => {
-  test('offers what can be done to one that runs', () => {
+  test('offers the actions for a running server', () => {
     const ids = idsOf({ kind: 'server', server: 2 });
     expect(ids).toEqual(expect.arrayContaining(['crash', 'pause', 'timeout', 'write', 'cutOff']));
     expect(ids).not.toContain('restart');
     expect(ids).not.toContain('resume');
   });
 
-  test('offers no timeout to a leader, and a restart to one that is down', () => {
+  test('omits Time out for a leader, and offers Restart for a crashed server', () => {
     expect(idsOf({ kind: 'server', server: 1 })).not.toContain('timeout');
     const down = idsOf({ kind: 'server', server: 2 }, withServer(makeServer(2, { status: 'down' })));
     expect(down).toContain('restart');
     expect(down).not.toContain('crash');
   });
 
-  test('offers to restart one that is down without what its disk has lost', () => {
+  test('offers restarts that lose disk state, only for a crashed server', () => {
     const down = withServer(makeServer(2, { status: 'down' }));
     const entries = menuActionsFor({ kind: 'server', server: 2 }, { ...world, ...down });
-    const acts = entries.filter(({ label }) => label.startsWith('Restart')).map(({ act }) => 'args' in act && act.args);
-    expect(acts).toEqual([{ server: 2 }, ...['vote', 'term', 'logtail', 'all'].map((lose) => ({ server: 2, lose }))]);
+    const restartArgs = entries
+      .filter(({ label }) => label.startsWith('Restart'))
+      .map(({ act: effect }) => 'args' in effect && effect.args);
+    expect(restartArgs).toEqual([
+      { server: 2 },
+      ...['vote', 'term', 'logtail', 'all'].map((lose) => ({ server: 2, lose })),
+    ]);
     expect(idsOf({ kind: 'server', server: 2 }).filter((id) => id.startsWith('Restart'))).toEqual([]);
   });
 
-  test('cuts it off from all others', () => {
+  test('isolates the server by partitioning it from all others', () => {
     const entry = menuActionsFor({ kind: 'server', server: 2 }, world).find(({ id }) => id === 'cutOff');
     expect(entry?.act).toEqual({ kind: 'command', name: 'partition', args: { sides: [[2], [1, 3, 4, 5]] } });
   });
 });
 
 describe('the menu of a message', () => {
-  test('offers to deliver, drop, delay, duplicate and hold it; a delay asks for its figure', () => {
+  test('offers deliver, drop, delay, duplicate and hold, and prompts for the delay', () => {
     const entries = menuActionsFor({ kind: 'message', message: 71 }, world);
     expect(entries.map(({ id }) => id)).toEqual(
       expect.arrayContaining(['deliver', 'drop', 'delay', 'duplicate', 'hold']),
@@ -66,7 +71,7 @@ describe('the menu of a message', () => {
     });
   });
 
-  test('offers to release a held one', () => {
+  test('offers to release a held message', () => {
     const ids = idsOf({ kind: 'message', message: 5 }, { messages: [makeMessage(5, { fate: 'held' })] });
     expect(ids).toContain('release');
     expect(ids).not.toContain('hold');
@@ -77,14 +82,14 @@ describe('the menu of a message', () => {
 describe('the menu of a link', () => {
   const link: StageTarget = { kind: 'link', from: 1, to: 2 };
 
-  test('cuts an open one either way or both ways', () => {
+  test('offers to cut a working link in one or both directions', () => {
     expect(menuActionsFor(link, world).map(({ label }) => label)).toEqual(
       expect.arrayContaining(['Cut both directions', 'Cut S1 to S2', 'Cut S2 to S1']),
     );
     expect(idsOf(link)).not.toContain('healLink 1 2');
   });
 
-  test('heals a cut one, either way or both ways', () => {
+  test('offers to heal a cut link in one or both directions', () => {
     const cuts = [
       [1, 2],
       [2, 1],
@@ -104,7 +109,7 @@ describe('the menu of a link', () => {
   });
 });
 
-test('a thing survives being an attribute', () => {
+test('a target round-trips through its key', () => {
   for (const thing of [
     { kind: 'server', server: 3 },
     { kind: 'message', message: 71 },
@@ -114,7 +119,7 @@ test('a thing survives being an attribute', () => {
   expect(targetFromKey(undefined)).toBeNull();
 });
 
-test('what is selected is told by kind and id', () => {
+test('isSelected compares both the kind and the id', () => {
   expect(isSelected({ kind: 'server', server: 3 }, { kind: 'server', server: 3 })).toBe(true);
   expect(isSelected({ kind: 'server', server: 3 }, { kind: 'message', message: 3 })).toBe(false);
 });
@@ -123,9 +128,9 @@ describe('a double click', () => {
   beforeEach(() => void vi.spyOn(actions, 'command').mockResolvedValue(''));
   const positions = sceneServers.map((_, id) => ({ x: 100 * id, y: 100 }));
   const arrangement = { positions, ring: { radius: 40 } as never };
-  const click = (id: number, away: number, playing = false) =>
+  const click = (id: number, offset: number, playing = false) =>
     runDefaultAction({ kind: 'server', server: id }, world, {
-      at: { x: 100 * id + away, y: 100 },
+      at: { x: 100 * id + offset, y: 100 },
       arrangement,
       playing,
     });
@@ -135,19 +140,19 @@ describe('a double click', () => {
     expect(actions.command).toHaveBeenCalledWith('crash', { server: 2 });
   });
 
-  test('on the dial around it lets its timer run out, while time stands still', async () => {
+  test('on a server’s timer ring triggers a timeout, but only while paused', async () => {
     await click(2, 52);
     expect(actions.command).toHaveBeenLastCalledWith('timeout', { server: 2 });
     await click(2, 52, true);
     expect(actions.command).toHaveBeenLastCalledWith('crash', { server: 2 });
   });
 
-  test('beside a leader crashes it: it has no dial', async () => {
+  test('just outside a leader crashes it, because the leader has no timer ring', async () => {
     await click(1, 52);
     expect(actions.command).toHaveBeenLastCalledWith('crash', { server: 1 });
   });
 
-  test('on the ring of a leader that counts who answers lets it check that', async () => {
+  test('on a leader’s CheckQuorum ring triggers the quorum check', async () => {
     const counting = { ...world, servers: sceneServers.with(1, makeServer(1, { role: 'leader', heard: [1] })) };
     const clicked = { at: { x: 152, y: 100 }, arrangement, playing: false };
     await runDefaultAction({ kind: 'server', server: 1 }, counting, clicked);

@@ -1,4 +1,4 @@
-/** The things of the stage as the pointer, the keyboard and the menus mean them. */
+/** Helpers for the servers, clients, messages and links that a user can interact with in the cluster view. */
 import type { StageTarget } from '../../../geometry/stage/hit-testing.ts';
 import { distance, type Point } from '../../../geometry/plane.ts';
 import { actions, type Selection, type State } from '../../../store/index.ts';
@@ -7,7 +7,7 @@ import type { Arrangement } from '../layout/arrangement.ts';
 
 export type { StageTarget };
 
-/** As an attribute of the element that stands for it. */
+/** Serializes a target for use in a data attribute. */
 export function targetKey(thing: StageTarget): string {
   switch (thing.kind) {
     case 'client':
@@ -37,8 +37,8 @@ export const isSelected = (thing: StageTarget, selection: Selection): boolean =>
 
 export type StageActionContext = Pick<State, 'servers' | 'messages' | 'network' | 'size'>;
 
-/** Where a double click fell. */
-interface Clicked {
+/** The position and context of a double click. */
+interface DoubleClick {
   readonly at: Point;
   readonly arrangement: Pick<Arrangement, 'positions' | 'ring'>;
   readonly playing: boolean;
@@ -46,28 +46,28 @@ interface Clicked {
 /** The timer ring starts this many token radii from the center. */
 const TIMER_RING = 1.1;
 
-/** The obvious act of a double click; '' when there was nothing to do or it was done, else why not. */
+/** Runs a target's double-click action. Resolves to an error message, or to '' if the command wasn't rejected. */
 export function runDefaultAction(
   thing: StageTarget,
   { servers }: StageActionContext,
-  clicked: Clicked | null = null,
+  clicked: DoubleClick | null = null,
 ): Promise<string> {
   if (thing.kind === 'message') return actions.command('deliver', { message: thing.message });
   if (thing.kind === 'client') actions.openDialog('write');
   if (thing.kind === 'link' || thing.kind === 'client') return Promise.resolve('');
   const { server } = thing;
-  const onDial = clicked ? actOnTimerRing(server, servers, clicked) : undefined;
-  return actions.command(onDial ?? (servers[server]?.status === 'down' ? 'restart' : 'crash'), { server });
+  const timerCommand = clicked ? timerRingCommand(server, servers, clicked) : undefined;
+  return actions.command(timerCommand ?? (servers[server]?.status === 'down' ? 'restart' : 'crash'), { server });
 }
 
-/** While time stands still the ring around a server is a button of its own: its timer runs out. */
-function actOnTimerRing(
+/** Returns the command that expires a server's timer, if the click hit the timer ring while the run was paused. */
+function timerRingCommand(
   id: number,
   servers: StageActionContext['servers'],
-  { at, arrangement, playing }: Clicked,
+  { at, arrangement, playing }: DoubleClick,
 ): 'timeout' | 'checkQuorum' | undefined {
   const server = servers[id];
-  const middle = arrangement.positions[id];
-  if (playing || !server || !middle || distance(at, middle) <= TIMER_RING * arrangement.ring.radius) return undefined;
-  return (['timeout', 'checkQuorum'] as const).find((act) => isOfferedForServer(act, server));
+  const center = arrangement.positions[id];
+  if (playing || !server || !center || distance(at, center) <= TIMER_RING * arrangement.ring.radius) return undefined;
+  return (['timeout', 'checkQuorum'] as const).find((name) => isOfferedForServer(name, server));
 }

@@ -1,4 +1,7 @@
-/** What the pointer means on the stage: select, act, drag a token, draw a lasso, cut links, open a menu (design §5.1). */
+/**
+ * Pointer handling for the cluster view: selecting, double-clicking, dragging servers, drawing faults and opening
+ * menus.
+ */
 import { useRef, useState, type MouseEvent, type PointerEvent, type TouchEvent } from 'react';
 import { pointerPositionIn } from '../../../components/pointer-position.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
@@ -14,17 +17,17 @@ import { stageText } from '../text.ts';
 interface GestureInput extends StageContent {
   readonly onMove: (server: number, to: Point) => void;
   readonly onAct: (thing: StageTarget, at: Point) => void;
-  /** A double click on nothing: everyone back to their place. */
+  /** Called on a double click on the background, which resets the positions of dragged servers. */
   readonly onFit: () => void;
   readonly onMenu: (thing: StageTarget, at: Point) => void;
-  /** A server was clicked with the tool Members in hand. */
+  /** Called when a server is clicked with the Membership tool. */
   readonly onTurn: (server: number) => void;
-  /** Why an act was refused; '' when it was not. */
+  /** Receives a command's error message, or '' if the command succeeded. */
   readonly say: (sentence: string) => void;
 }
 
-/** A press that stays within so many pixels is a click. */
-const STILL = 5;
+/** A press that moves less than this many pixels counts as a click. */
+const CLICK_TOLERANCE = 5;
 const LONG_PRESS = 500;
 const MOUSE_SLACK = 24;
 const TOUCH_SLACK = 46;
@@ -46,20 +49,20 @@ export function useGestures(input: GestureInput) {
   const [stroke, setStroke] = useState<readonly Point[]>([]);
   const [drawing, setDrawing] = useState<'partition' | 'cut' | null>(null);
   const press = useRef<Press | null>(null);
-  /** The click that follows a drag, a stroke or a long press is none. */
-  const spent = useRef(false);
+  /** Whether to ignore the click event that follows a drag or a long press. */
+  const ignoreClick = useRef(false);
   const lastClick = useRef<{ at: Point; thing: StageTarget | null }>({ at: { x: -99, y: -99 }, thing: null });
   const { arrangement, messages, selection, movers } = input;
   const { tool } = useStoreFields('tool');
   const { positions, ring, links } = arrangement;
 
-  const under = (at: Point, { nativeEvent }: MouseEvent): StageTarget[] => {
+  const targetsUnder = (at: Point, { nativeEvent }: MouseEvent): StageTarget[] => {
     const slack = (nativeEvent as globalThis.PointerEvent).pointerType === 'touch' ? TOUCH_SLACK : MOUSE_SLACK;
     return targetsAt(at, {
       servers: positions.slice(1).map((p, i) => ({ id: i + 1, at: p })),
       radius: ring.radius,
       clients: arrangement.clients,
-      // Where messages stand is known to the animation layer, and asked of it when a pointer comes.
+      // Only the animator knows the current positions of messages.
       messages: messages.flatMap(({ id, deliverAt }) => {
         const place = movers.place(id);
         return place ? [{ id, at: place, deliverAt }] : [];
@@ -73,14 +76,14 @@ export function useGestures(input: GestureInput) {
     if (tool === 'members' && thing?.kind === 'server') input.onTurn(thing.server);
     else actions.select(thing ?? { kind: 'none' });
   };
-  const ownThing = (event: MouseEvent): StageTarget | null =>
+  const buttonTarget = (event: MouseEvent): StageTarget | null =>
     event.target instanceof HTMLElement ? targetFromKey(event.target.dataset['thing']) : null;
 
   const { frame } = arrangement;
   const { outline, servers: caught } =
     drawing === 'partition' ? partitionFromGesture(stroke, { positions, radius: ring.radius, frame }) : NO_SIDE;
-  const ways = links.map((link) => ({ id: link, from: link.a, to: link.b }));
-  const crossed = drawing === 'cut' ? linksCrossed(stroke, ways) : NO_LINKS;
+  const segments = links.map((link) => ({ id: link, from: link.a, to: link.b }));
+  const crossed = drawing === 'cut' ? linksCrossed(stroke, segments) : NO_LINKS;
 
   const end = () => {
     if (press.current) clearTimeout(press.current.timer);
@@ -91,10 +94,10 @@ export function useGestures(input: GestureInput) {
 
   const handlers = {
     onPointerDown(event: PointerEvent<HTMLElement>) {
-      if (event.isPrimary) spent.current = false;
+      if (event.isPrimary) ignoreClick.current = false;
       if (event.button !== 0 || !event.isPrimary || isControl(event)) return;
       const at = pointerPositionIn(event);
-      const first = under(at, event)[0] ?? null;
+      const first = targetsUnder(at, event)[0] ?? null;
       const server = first?.kind === 'server' ? first.server : 0;
       const position = positions[server] ?? at;
       const mode = event.shiftKey ? 'partition' : tool === 'select' || tool === 'members' ? null : tool;
@@ -110,7 +113,7 @@ export function useGestures(input: GestureInput) {
           event.pointerType === 'mouse' || !first
             ? 0
             : window.setTimeout(() => {
-                spent.current = true;
+                ignoreClick.current = true;
                 end();
                 input.onMenu(first, { x: clientX, y: clientY });
               }, LONG_PRESS),
@@ -120,7 +123,7 @@ export function useGestures(input: GestureInput) {
       const held = press.current;
       if (held?.id !== event.pointerId) return;
       const at = pointerPositionIn(event);
-      if (!held.moved && distance(held.start, at) < STILL) return;
+      if (!held.moved && distance(held.start, at) < CLICK_TOLERANCE) return;
       if (!held.moved) {
         held.moved = true;
         clearTimeout(held.timer);
@@ -129,40 +132,40 @@ export function useGestures(input: GestureInput) {
       }
       if (held.drawing) setStroke((before) => [...(before.length === 0 ? [held.start] : before), at]);
       else if (held.server > 0)
-        input.onMove(held.server, within({ x: at.x + held.grip.x, y: at.y + held.grip.y }, arrangement));
+        input.onMove(held.server, clampToFrame({ x: at.x + held.grip.x, y: at.y + held.grip.y }, arrangement));
     },
     onPointerUp(event: PointerEvent<HTMLElement>) {
       const held = press.current;
       if (held?.id !== event.pointerId) return;
       if (held.moved) {
-        spent.current = true;
+        ignoreClick.current = true;
         if (held.drawing && caught.length + crossed.length === 0) input.say(stageText.nothingDrawn[held.drawing]);
         else if (held.drawing === 'partition') {
           const outside = positions.map((_, id) => id).filter((id) => id > 0 && !caught.includes(id));
-          void actions.command('partition', { sides: [caught, outside] }).then((refusal) => {
-            // Another one would replace it: next one looks at what comes of it.
-            if (refusal === '') actions.setTool('select');
-            input.say(refusal);
+          void actions.command('partition', { sides: [caught, outside] }).then((error) => {
+            // Switch back to Select, because another stroke would replace the partition that was just drawn.
+            if (error === '') actions.setTool('select');
+            input.say(error);
           });
         } else if (held.drawing === 'cut') void cutAll(crossed).then(input.say);
       }
       end();
     },
     onPointerCancel: end,
-    // A long menu opens under the finger: lifting it must not click an item.
+    // A long menu can open under the finger, so lifting the finger must not click an item.
     onTouchEnd(event: TouchEvent<HTMLElement>) {
-      if (spent.current && event.cancelable) event.preventDefault();
-      spent.current = false;
+      if (ignoreClick.current && event.cancelable) event.preventDefault();
+      ignoreClick.current = false;
     },
     onClick(event: MouseEvent<HTMLElement>) {
-      if (spent.current || isControl(event)) return void (spent.current = false);
+      if (ignoreClick.current || isControl(event)) return void (ignoreClick.current = false);
       const at = pointerPositionIn(event);
-      const things = under(at, event);
-      // A key or assistive technology presses the button itself.
-      const own = ownThing(event);
+      const things = targetsUnder(at, event);
+      // A click from a keyboard or assistive technology has no useful position, so use the button that received it.
+      const own = buttonTarget(event);
       if (event.detail === 0 && own) return choose(own);
       if (event.detail > 1) return;
-      const again = distance(at, lastClick.current.at) < STILL;
+      const again = distance(at, lastClick.current.at) < CLICK_TOLERANCE;
       const chosen = things.findIndex((thing) => isSelected(thing, selection));
       const overlapping = things.filter(({ kind }) => kind === 'message');
       const next =
@@ -173,42 +176,42 @@ export function useGestures(input: GestureInput) {
       choose(next ?? null);
     },
     onDoubleClick(event: MouseEvent<HTMLElement>) {
-      // Two quick choices are no crash.
+      // With the Membership tool, two quick clicks toggle a server and must not crash it.
       if (isControl(event) || tool === 'members') return;
       const { thing } = lastClick.current;
-      const target = thing ?? under(pointerPositionIn(event), event)[0];
-      if (target) input.onAct(target, pointerPositionIn(event));
+      const hit = thing ?? targetsUnder(pointerPositionIn(event), event)[0];
+      if (hit) input.onAct(hit, pointerPositionIn(event));
       else input.onFit();
     },
     onContextMenu(event: MouseEvent<HTMLElement>) {
       if (isControl(event)) return;
       event.preventDefault();
-      // The mouse means what lies under it; a key means the button that has the focus.
+      // A right click applies to what is under the pointer. The menu key applies to the focused button.
       const byMouse = event.nativeEvent.isTrusted && event.button === 2;
-      const target = (byMouse ? null : ownThing(event)) ?? under(pointerPositionIn(event), event)[0] ?? null;
-      if (!target || spent.current) return;
+      const hit = (byMouse ? null : buttonTarget(event)) ?? targetsUnder(pointerPositionIn(event), event)[0] ?? null;
+      if (!hit || ignoreClick.current) return;
       actions.dismissHint();
-      actions.select(target);
-      input.onMenu(target, { x: event.clientX, y: event.clientY });
+      actions.select(hit);
+      input.onMenu(hit, { x: event.clientX, y: event.clientY });
     },
   };
   return { handlers, stroke, outline, drawing, caught, crossed };
 }
 
-/** One command for each link; the last refusal is told. */
+/** Cuts each link with its own command. Resolves to the last error message, or to '' on success. */
 async function cutAll(links: Arrangement['links']): Promise<string> {
-  let refusal = '';
-  for (const { from, to } of links) refusal = (await actions.command('cut', { a: from, b: to })) || refusal;
-  return refusal;
+  let error = '';
+  for (const { from, to } of links) error = (await actions.command('cut', { a: from, b: to })) || error;
+  return error;
 }
 
-/** The tools lie on the stage but are not of it; what happens on a menu React hands up, though it lies elsewhere. */
+/** Whether an event came from a control in the cluster view, or bubbled up through a React portal such as a menu. */
 function isControl({ target, currentTarget }: MouseEvent): boolean {
   return target instanceof Element && (!currentTarget.contains(target) || target.closest('[data-control]') !== null);
 }
 
-/** A token cannot leave the stage. */
-function within(p: Point, { frame, ring }: Arrangement): Point {
+/** Clamps a dragged server's position to the cluster view. */
+function clampToFrame(p: Point, { frame, ring }: Arrangement): Point {
   const margin = ring.radius * 1.7;
   return {
     x: Math.min(Math.max(p.x, frame.left + margin), frame.right - margin),

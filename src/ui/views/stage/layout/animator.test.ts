@@ -3,7 +3,7 @@ import { createRoute } from '../../../geometry/stage/routes.ts';
 import { live } from '../../../store/index.ts';
 import { createStageAnimator, type AnimatedFlight } from './animator.ts';
 
-/** What is written to an element, by attribute. */
+/** Returns a fake element that records the attributes written to it. */
 function element() {
   const written: Record<string, string> = {};
   return { written, setAttribute: (name: string, value: string) => void (written[name] = value) };
@@ -11,20 +11,20 @@ function element() {
 const elements = () => ({ whole: element(), behind: element(), glyph: element(), words: element() });
 type Elements = Parameters<ReturnType<typeof createStageAnimator>['fly']>[2];
 
-test('on a bow the glyph leaves the straight line, and the line behind it ends at the glyph', () => {
+test('moves the glyph along a curved route, with the trail ending at the glyph', () => {
   const movers = createStageAnimator();
-  const way = { ...createRoute({ x: 0, y: 0 }, { x: 400, y: 0 }, 0), bow: { height: 40, span: 400 } };
+  const route = { ...createRoute({ x: 0, y: 0 }, { x: 400, y: 0 }, 0), bow: { height: 40, span: 400 } };
   const drawn = elements();
   const { playhead } = live;
   live.playhead = 50;
   movers.fly(
     1,
-    { route: way, sentAt: 0, deliverAt: 100, stands: null, aside: null, width: 0 },
+    { route, sentAt: 0, deliverAt: 100, stands: null, aside: null, width: 0 },
     drawn as unknown as Elements,
   );
   expect(movers.place(1)).toEqual({ x: 200, y: 40 });
   expect(drawn.glyph.written['transform']).toBe('translate(200.0 40.0)');
-  // It takes (1, 1) to (200, 80 - 40).
+  // The matrix maps the end of the unit curve, (1, 1), to the glyph at (200, 80 - 40).
   expect(drawn.behind.written['transform']).toBe('matrix(200.0 80.00 0 -40.0000 0 0)');
   live.playhead = playhead;
 });
@@ -33,10 +33,10 @@ test.each([
   ['straight', null],
   ['curved', { height: 4, span: 900 }],
 ])('the trail of a %s flight never has a scale of 0, which WebKit does not recover from', (_, bow) => {
-  const way = { ...createRoute({ x: 0, y: 0 }, { x: 900, y: 0 }, 0), ...(bow && { bow }) };
+  const route = { ...createRoute({ x: 0, y: 0 }, { x: 900, y: 0 }, 0), ...(bow && { bow }) };
   const drawn = elements();
   const flight = {
-    route: way,
+    route,
     sentAt: live.playhead,
     deliverAt: live.playhead + 100,
     stands: null,
@@ -49,30 +49,30 @@ test.each([
   expect(scales.map((scale) => Math.abs(scale) > 0)).toEqual([true, true]);
 });
 
-test('words wait while another message flies over them', () => {
+test('hides a label while another message passes over it', () => {
   const movers = createStageAnimator();
   const at = (x: number, y: number) => ({ x, y });
   const common = { sentAt: 0, deliverAt: 100, stands: null, width: 60 };
-  const told: AnimatedFlight = {
+  const labeled: AnimatedFlight = {
     ...common,
     route: createRoute(at(0, 100), at(400, 100), 0),
     aside: { x: 0, y: -23, anchor: 'middle', first: 0, last: 400 },
   };
-  // Comes down through the words when both are half-way.
+  // Crosses the label when both messages are halfway.
   const other: AnimatedFlight = { ...common, route: createRoute(at(200, -60), at(200, 220), 0), aside: null };
   const drawn = elements();
-  movers.fly(1, told, drawn as unknown as Elements);
+  movers.fly(1, labeled, drawn as unknown as Elements);
   movers.fly(2, other, elements() as unknown as Elements);
   const before = { playhead: live.playhead, playing: live.playing };
-  const wordsAt = (playhead: number, playing = true) => {
+  const labelTransformAt = (playhead: number, playing = true) => {
     Object.assign(live, { playhead, playing });
     movers.write();
     return drawn.words.written['transform'];
   };
-  expect(wordsAt(20)).toBe('translate(80.0 0)');
-  expect(wordsAt(50)).toBe('scale(0)');
-  expect(wordsAt(80)).toBe('translate(320.0 0)');
-  // At rest they have a place of their own.
-  expect(wordsAt(50, false)).toBe('translate(200.0 0)');
+  expect(labelTransformAt(20)).toBe('translate(80.0 0)');
+  expect(labelTransformAt(50)).toBe('scale(0)');
+  expect(labelTransformAt(80)).toBe('translate(320.0 0)');
+  // While paused, labels are placed clear of all messages, so they stay visible.
+  expect(labelTransformAt(50, false)).toBe('translate(200.0 0)');
   Object.assign(live, before);
 });

@@ -1,7 +1,6 @@
 /**
- * What moves on the stage, and the one writer that moves it. Elements register here when React has built them; each
- * animation frame writes their transforms (timer rings: dash offsets) from the playhead, straight from `sentAt` and
- * `deliverAt`, and nothing else.
+ * Animates messages and timer rings without React. Components register their elements here after rendering. On each
+ * animation frame, the animator sets their transforms or dash offsets from the playhead, and changes nothing else.
  */
 import { useEffect } from 'react';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
@@ -21,28 +20,31 @@ export interface AnimatedFlight {
   readonly route: MessageRoute;
   readonly sentAt: number;
   readonly deliverAt: number;
-  /** Stands still at this share of its way: reduced motion, or no time of its arrival is known; null: it flies. */
+  /**
+   * The fraction of the route at which the message is parked, or null if it moves. A message is parked with reduced
+   * motion, or if its arrival time is unknown.
+   */
   readonly stands: number | null;
-  /** Where the words stand, and how wide they are. */
+  /** The placement of the label, or null if it has none. `width` is the label's width. */
   readonly aside: MessageLabelPlacement | null;
   readonly width: number;
 }
 interface FlyingElements {
-  /** All of it: hidden before it is sent and after it has arrived. */
+  /** The whole message, which is hidden before it is sent and after it arrives. */
   readonly whole: SVGGElement;
   readonly behind: SVGGElement;
   readonly glyph: SVGGElement;
-  /** Goes with the glyph as far as it does not cover a token. */
+  /** The label, which follows the glyph but stops short of covering a server. */
   readonly words: SVGGElement | null;
 }
-/** The ring, and the thick last fifth of it. */
+/** A timer ring has two arcs: the remaining time, and a thicker arc for the last fifth. */
 type Arc = 'rest' | 'last';
-/** `written`: what stands on the screen, NaN when nothing does yet. */
+/** `written` is the last distance along the route that was drawn: -1 if hidden, and NaN to force a redraw. */
 interface FlightEntry {
   readonly flight: AnimatedFlight;
   readonly elements: FlyingElements;
   written: number;
-  /** Another message flies over its words: they wait until it has passed. */
+  /** Whether the label is hidden because another message is passing over it. */
   covered: boolean;
 }
 interface TimerEntry {
@@ -54,23 +56,25 @@ interface TimerEntry {
 export interface StageAnimator {
   fly(id: number, flight: AnimatedFlight, elements: FlyingElements): void;
   land(id: number): void;
-  /** The button that stands for a message: follows its glyph. */
+  /** Registers a message's keyboard button, which then follows the glyph. */
   follower(id: number, element: HTMLElement | null): void;
   timer(server: number, arc: Arc, element: SVGGeometryElement | null): void;
-  /** Under the manual clock: what is left of each timer, 0 to 1, by server; null: time itself drains them. */
+  /** Fixes each server's timer ring at a fraction from 0 to 1, for the manual clock. Null restores the animation. */
   order(shares: ReadonlyMap<number, number> | null): void;
-  /** Writes everything as it is now; true while something moves. */
+  /** Updates all elements for the current playhead. Returns whether another frame is needed. */
   write(): boolean;
-  /** Where a message's glyph stands now; null when it is not on the stage. */
+  /** Returns the position of a message's glyph, or null if it isn't visible. */
   place(id: number): Point | null;
 }
 
-/** Above this speed timers are not drawn: they would only flicker, and of many small ones much sooner. */
-const fastestTimer = (timers: number): number => (timers > 25 ? 0.5 : 20);
-/** Writes smaller than this many pixels or percent are spared: they would not be seen. */
-const LEAST = 0.3;
-/** Half a message. */
-const GLYPH = 12;
+/**
+ * The highest speed at which timer rings are drawn, since they only flicker above it. It is lower for large clusters.
+ */
+const maxTimerSpeed = (timers: number): number => (timers > 25 ? 0.5 : 20);
+/** Changes smaller than this many pixels or percent aren't visible, so they are skipped. */
+const MIN_CHANGE = 0.3;
+/** Half the size of a message glyph, in pixels. */
+const GLYPH_RADIUS = 12;
 /** In pixels; the message's glyph covers it. */
 const SHORTEST_TRAIL = 1;
 
@@ -80,23 +84,24 @@ export function createStageAnimator(): StageAnimator {
   const timers = new Map<number, TimerEntry>();
   let shares: ReadonlyMap<number, number> | null = null;
 
-  const lengthAlong = ({ route, sentAt, deliverAt, stands }: AnimatedFlight, now: number): number =>
-    route.length * (stands ?? flightProgress(sentAt, deliverAt, now));
+  const lengthAlong = ({ route, sentAt, deliverAt, stands: parkedAt }: AnimatedFlight, now: number): number =>
+    route.length * (parkedAt ?? flightProgress(sentAt, deliverAt, now));
 
   function writeFlight(id: number, entry: FlightEntry): void {
     const { flight, elements } = entry;
     const { route, sentAt, deliverAt } = flight;
     const now = live.playhead;
-    const away = now < sentAt || now >= deliverAt;
-    const along = away ? -1 : lengthAlong(flight, now);
-    if (Math.abs(along - entry.written) < LEAST) return;
-    if (away !== entry.written < 0 || Number.isNaN(entry.written)) turn(elements.whole, route, away);
+    const isHidden = now < sentAt || now >= deliverAt;
+    const along = isHidden ? -1 : lengthAlong(flight, now);
+    if (Math.abs(along - entry.written) < MIN_CHANGE) return;
+    if (isHidden !== entry.written < 0 || Number.isNaN(entry.written)) orient(elements.whole, route, isHidden);
     entry.written = along;
-    if (away) return;
+    if (isHidden) return;
     elements.behind.setAttribute('transform', stretchedTo(route, along));
     elements.glyph.setAttribute('transform', movedTo(route, along));
-    const told = flight.aside && !entry.covered ? movedTo(route, labelAlong(flight.aside, along)) : 'scale(0)';
-    elements.words?.setAttribute('transform', told);
+    const labelTransform =
+      flight.aside && !entry.covered ? movedTo(route, labelAlong(flight.aside, along)) : 'scale(0)';
+    elements.words?.setAttribute('transform', labelTransform);
     const follower = followers.get(id);
     if (follower) follower.style.transform = positionOn(route, along);
   }
@@ -106,16 +111,16 @@ export function createStageAnimator(): StageAnimator {
     return isAway ? null : pointOnRoute(route, lengthAlong({ route, ...flight }, live.playhead));
   }
 
-  /** While nothing moves, words have a place that is clear. */
-  function coverWords(): void {
+  /** Hides labels that another message is passing over. While paused, labels are already placed clear of messages. */
+  function hideCoveredLabels(): void {
     const entries = [...flights.values()];
-    const named = entries.filter(({ flight }) => flight.aside);
-    const places = named.length === 0 ? [] : entries.map((entry) => ({ entry, at: placeOf(entry.flight) }));
-    for (const entry of named) {
+    const labeled = entries.filter(({ flight }) => flight.aside);
+    const places = labeled.length === 0 ? [] : entries.map((entry) => ({ entry, at: placeOf(entry.flight) }));
+    for (const entry of labeled) {
       const { flight } = entry;
-      const words = pointOnRoute(flight.route, labelAlong(flight.aside!, lengthAlong(flight, live.playhead)));
-      const box = messageLabelBox(words, flight.aside!, flight.width);
-      const isOver = (at: Point | null) => at !== null && distanceToBox(at, box) < GLYPH;
+      const labelPoint = pointOnRoute(flight.route, labelAlong(flight.aside!, lengthAlong(flight, live.playhead)));
+      const box = messageLabelBox(labelPoint, flight.aside!, flight.width);
+      const isOver = (at: Point | null) => at !== null && distanceToBox(at, box) < GLYPH_RADIUS;
       const covered = live.playing && places.some((other) => other.entry !== entry && isOver(other.at));
       if (covered === entry.covered) continue;
       entry.covered = covered;
@@ -126,12 +131,12 @@ export function createStageAnimator(): StageAnimator {
   function writeTimer(server: number, entry: TimerEntry): void {
     const setAt = live.timers[2 * (server - 1)] ?? Number.NaN;
     const deadline = live.timers[2 * (server - 1) + 1] ?? Number.NaN;
-    // Without a timer the ring keeps what it last showed: that of a paused server is frozen.
+    // Without a running timer, the ring keeps its last value, so a paused server's ring appears frozen.
     if (Number.isNaN(setAt)) return;
-    const seen = !live.playing || live.speed <= fastestTimer(timers.size);
+    const isVisible = !live.playing || live.speed <= maxTimerSpeed(timers.size);
     const share = shares ? (shares.get(server) ?? 0) : timerFractionLeft(setAt, deadline, live.playhead);
-    const left = seen ? 100 * share : 0;
-    if (Math.abs(left - entry.written) < LEAST) return;
+    const left = isVisible ? 100 * share : 0;
+    if (Math.abs(left - entry.written) < MIN_CHANGE) return;
     entry.written = left;
     entry.rest?.setAttribute('stroke-dashoffset', (100 - left).toFixed(1));
     entry.last?.setAttribute('stroke-dashoffset', left >= 20 ? '20' : (20 - left).toFixed(1));
@@ -165,7 +170,7 @@ export function createStageAnimator(): StageAnimator {
       for (const [server, entry] of timers) writeTimer(server, entry);
     },
     write() {
-      coverWords();
+      hideCoveredLabels();
       for (const [id, entry] of flights) writeFlight(id, entry);
       for (const [server, entry] of timers) writeTimer(server, entry);
       return live.playing;
@@ -183,7 +188,9 @@ const labelAlong = ({ first, last }: MessageLabelPlacement, along: number): numb
 const movedTo = (route: MessageRoute, along: number): string =>
   `translate(${along.toFixed(1)} ${route.bow ? routeOffsetAt(route, along).toFixed(1) : 0})`;
 
-/** Of a line that is 1 long, or of y = x² from 0 to 1: it becomes the way so far. */
+/**
+ * Returns the transform that stretches a unit line, or y = x² from 0 to 1, over the part of the route traveled so far.
+ */
 function stretchedTo(route: MessageRoute, traveled: number): string {
   // After a transform that cannot be inverted, such as a scale of 0, WebKit never draws a non-scaling stroke again.
   const along = Math.max(SHORTEST_TRAIL, traveled);
@@ -192,11 +199,11 @@ function stretchedTo(route: MessageRoute, traveled: number): string {
   return `matrix(${along.toFixed(1)} ${ahead.toFixed(2)} 0 ${(routeOffsetAt(route, along) - ahead).toPrecision(6)} 0 0)`;
 }
 
-function turn(whole: SVGGElement, { from, angle }: MessageRoute, away: boolean): void {
+function orient(whole: SVGGElement, { from, angle }: MessageRoute, isHidden: boolean): void {
   const degrees = ((angle * 180) / Math.PI).toFixed(2);
   whole.setAttribute(
     'transform',
-    away ? 'scale(0)' : `translate(${from.x.toFixed(1)} ${from.y.toFixed(1)}) rotate(${degrees})`,
+    isHidden ? 'scale(0)' : `translate(${from.x.toFixed(1)} ${from.y.toFixed(1)}) rotate(${degrees})`,
   );
 }
 
@@ -205,15 +212,15 @@ function positionOn(route: MessageRoute, along: number): string {
   return `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
 }
 
-const NOW = {};
+const NO_ARGUMENTS = {};
 const fetchShares = async (): Promise<ReadonlyMap<number, number> | null> => {
   const choices = await actions.fetchNextEventChoices();
   return choices && new Map(choices.flatMap(({ what }) => (what.kind === 'timer' ? [[what.server, what.share]] : [])));
 };
 
-/** Under the manual clock the rings show in which order timers would run out, and do not drain. */
+/** With the manual clock, freezes the timer rings so that they show the order in which the timers would expire. */
 export function useManualTimers(movers: StageAnimator): void {
   const { manual } = useStoreFields('manual');
-  const shares = useWorkerQuery(fetchShares, manual ? NOW : null);
+  const shares = useWorkerQuery(fetchShares, manual ? NO_ARGUMENTS : null);
   useEffect(() => movers.order(manual ? (shares ?? null) : null), [manual, shares, movers]);
 }

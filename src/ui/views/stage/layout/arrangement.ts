@@ -1,4 +1,6 @@
-/** Everything about the stage that has a place: computed anew when servers, cuts or the size change, never per frame. */
+/**
+ * Computes the layout of the cluster view. It runs when the servers, the cuts or the size change, never on every frame.
+ */
 import { isOnSide, placeCaptions } from '../../../geometry/stage/captions.ts';
 import { type ClientPlacement, isFreeForClient, placeClient } from '../../../geometry/stage/client-placement.ts';
 import { type ClientListLayout, layOutClientList } from '../../../geometry/stage/client-list.ts';
@@ -15,26 +17,26 @@ export interface ArrangementInput {
   readonly size: number;
   readonly cuts: readonly (readonly [number, number])[];
   readonly sides: readonly (readonly number[])[];
-  /** Servers that the user has dragged elsewhere, by id. */
+  /** The positions of servers that the user has dragged, by id. */
   readonly moved: ReadonlyMap<number, Point>;
-  /** From 10 servers on only some have words. */
+  /** The servers that get a label in a cluster of 10 or more. In smaller clusters, all of them do. */
   readonly labelled: readonly number[];
-  /** Groups that are outlined, and whether each has a caption with its count. */
+  /** The server groups to outline. `counted` is whether each gets a caption with its count. */
   readonly groups?: readonly (readonly number[])[];
   readonly counted?: boolean;
-  /** In the corner of the stage so many chips say which rules and options servers follow. */
+  /** The number of chips for disabled rules and options, which take up space at the top left. */
   readonly chips?: number;
-  /** So many clients take their places. */
+  /** The number of clients to place. */
   readonly clients?: number;
-  /** Even a single one goes by its number, and needs room for what it is told. */
+  /** Whether clients are shown as C1, C2 and so on, with room for their status, even if there is only one. */
   readonly numbered?: boolean;
-  /** In front of a class: neither tools nor what runs stand on it. */
+  /** Whether this is the projector view, which has no toolbar or run caption. */
   readonly presentation?: boolean;
-  /** On a phone the tool Partition has a button of its own on the stage. */
+  /** Whether to leave room for the Partition button on a phone. */
   readonly hasButton?: boolean;
-  /** A tool is in hand: on a phone words give way to how it works. */
+  /** Whether a drawing tool is active. On a phone, its instructions replace the labels and captions. */
   readonly drawing?: boolean;
-  /** The card of the tool Members stands above the other tools. */
+  /** Whether to leave room for the membership card above the toolbar. */
   readonly hasCard?: boolean;
 }
 
@@ -43,9 +45,11 @@ export interface LinkShape {
   readonly to: number;
   readonly a: Point;
   readonly b: Point;
-  /** crossing: cut by the band; oneWay: `from` cannot reach `to`, but the other way works. */
+  /**
+   * 'crossing' is a link cut by the partition band. 'oneWay' means that only the direction from `from` to `to` is cut.
+   */
   readonly state: 'open' | 'crossing' | 'cut' | 'oneWay';
-  /** Of a cut link without a band. */
+  /** The position of the stop sign, or null if the link works or crosses the partition band. */
   readonly stop: Point | null;
 }
 
@@ -54,79 +58,84 @@ export interface Arrangement {
   readonly compact: boolean;
   readonly ring: RingLayout;
   readonly positions: readonly Point[];
-  /** Servers with a wide timer ring: around a diamond, and around the crown of a leader that has a timer. */
+  /** The servers that need a wider timer ring: candidates, and leaders that have a timer. */
   readonly wide: readonly number[];
   readonly slots: readonly LabelSlot[];
-  /** A lone writer is left out where nothing is free for it. */
+  /** A single unnumbered client is omitted if there is no room for it. */
   readonly clients: readonly ClientPlacement[];
-  /** Where words stand: of servers, of sides, of the run, of the tools, and the clients. */
+  /** The areas that labels, captions, the toolbar and clients occupy. */
   readonly texts: readonly Box[];
-  /** What is free of the row of the tools; null where they do not stand on the stage. */
+  /** The unused part of the toolbar row, or null if there is no toolbar. */
   readonly foot: Box | null;
-  /** The button of the tool Partition on a phone. */
+  /** The position of the Partition button on a phone. */
   readonly button: Box | null;
   readonly band: PartitionBand | null;
   readonly captions: readonly (Box | null)[];
-  /** The same for groups of members. */
+  /** The caption of each outlined group, or null if it has no room. */
   readonly groupCaptions: readonly (Box | null)[];
-  /** By side: its caption found no corner on that side. */
+  /** For each partition side, whether its caption had to be placed away from that side. */
   readonly astray: readonly boolean[];
   readonly links: readonly LinkShape[];
-  /** By server id: the letter of its side, '' when there are no sides or the band tells them apart. */
+  /**
+   * The letter of each server's partition side, indexed by id. It is '' without a partition, or if there is a band.
+   */
   readonly letters: readonly string[];
-  /** Font scale of labels. */
+  /** The font scale of the labels. */
   readonly scale: number;
 }
 
 const NO_GROUPS: readonly never[] = [];
-/** A narrower stage is a phone's. */
-const COMPACT = 600;
+/** Below this width in pixels, the view uses the phone layout. */
+const COMPACT_BELOW = 600;
 const TOOLS_HEIGHT = 58;
 const CARD_HEIGHT = 46;
-/** Its buttons are as high as a finger wants them. */
-const TOUCHED_CARD = 54;
+/** Taller on a phone, so that the card's buttons are large enough to tap. */
+const TOUCH_CARD_HEIGHT = 54;
 const CARD_WIDTH = 760;
-/** Where the last of them ends; the figures behind them give way. */
+/** The right edge of the last tool button. The network summary after it may be replaced. */
 const TOOLS_END = 436;
-const TOOL = 38;
+const TOOL_HEIGHT = 38;
 const MARGIN = 14;
-/** On a phone roles stand above and below the tokens. */
+/** Extra room on a phone, where labels are above and below the servers. */
 const LABELS_BELOW = 26;
 const BUTTON = { width: 92, height: 44 };
-/** A chip below what runs. */
-const CHIP = 38;
-/** A title and two lines; on a phone a short title. */
+/** The height of one chip below the run caption. */
+const CHIP_HEIGHT = 38;
+/** Room for a title and two lines. On a phone, a caption has only a short title. */
 const CAPTION = { width: 236, height: 60 };
 const SHORT_CAPTION = { width: 116, height: 20 };
-/** With more servers a line for each pair would be a grey disc. */
-const MOST_LINKED = 9;
+/** With more servers than this, links aren't drawn, because they would merge into a gray disc. */
+const MAX_LINKED_SERVERS = 9;
 
-/** Radii of timer rings, in those of the token. */
+/** Returns the radius of a timer ring, as a multiple of the server's radius. */
 export const timerRingRadius = (isWide: boolean): number => (isWide ? 1.62 : 1.3);
-/** From there to where messages begin and end. */
-const EDGE = 0.2;
+/** The gap between the timer ring and the ends of message routes, as a multiple of the server's radius. */
+const ROUTE_GAP = 0.2;
 
-/** How far a server keeps messages off, in pixels. */
+/** Returns the distance in pixels from a server's center to the ends of its message routes. */
 export const serverClearance = ({ ring, wide }: Pick<Arrangement, 'ring' | 'wide'>, id: number): number =>
-  ring.radius * (timerRingRadius(wide.includes(id)) + EDGE);
+  ring.radius * (timerRingRadius(wide.includes(id)) + ROUTE_GAP);
 
-/** How far the outline of a group is from the middle of its servers, in radii of a token. */
+/** The largest distance from a server's center to its group's outline, as a multiple of the server's radius. */
 export const MAX_HULL_RADIUS = 1.65;
 
 export const sideLetter = (side: number): string => String.fromCharCode(65 + side);
 
-/** A lone writer takes a free place beside the ring. Numbered clients stand in a list, beyond the end of any partition. */
+/**
+ * Lays out the cluster view. A single unnumbered client goes in a free spot next to the ring. Numbered clients go in a
+ * list that partition bands don't reach.
+ */
 export function arrangeStage(input: ArrangementInput): Arrangement {
   const { width, height, clients = 0, numbered = false, hasCard = false } = input;
   if (clients === 0 || (clients === 1 && !numbered)) return arrangeAround(input, clientAtRest(input));
-  const compact = width < COMPACT;
+  const compact = width < COMPACT_BELOW;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
-  // On a phone the card of the tool Members lies where the list would.
+  // On a phone, the membership card takes the place of the client list.
   if (compact && hasCard) return arrangeAround({ ...input, clients: 0 }, null);
   return arrangeAround(input, null, layOutClientList(clients, frame, compact));
 }
 
-/** The ring and all around it. `home`: the place that is kept for a lone writer. */
+/** Lays out the ring of servers and everything around it. `home` is the spot reserved for a single client. */
 function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, list?: ClientListLayout): Arrangement {
   const {
     width,
@@ -143,10 +152,10 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
     hasCard = false,
   } = input;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
-  const compact = width < COMPACT;
+  const compact = width < COMPACT_BELOW;
   const { places: listed = [], rest = frame } = list ?? {};
   const isBare = compact || presentation;
-  const cardHeight = compact && !presentation ? TOUCHED_CARD : CARD_HEIGHT;
+  const cardHeight = compact && !presentation ? TOUCH_CARD_HEIGHT : CARD_HEIGHT;
   const toolsHeight = (isBare ? 0 : TOOLS_HEIGHT) + (hasCard ? cardHeight : 0);
   const ring = layOutRing(size, { ...rest, bottom: rest.bottom - toolsHeight - (compact ? LABELS_BELOW : 0) });
   const positions = ring.positions.map((p, id) => moved.get(id) ?? p);
@@ -164,7 +173,7 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
   const fixed: Box[] = [
     ...listed,
     ...(button ? [button] : []),
-    ...(isBare ? [] : [{ left: 20, top: 14, right: 260, bottom: 60 + chips * CHIP }]),
+    ...(isBare ? [] : [{ left: 20, top: 14, right: 260, bottom: 60 + chips * CHIP_HEIGHT }]),
     ...(toolsHeight > 0 ? [{ ...tools, right: Math.min(width - 20, tools.right) }] : []),
   ];
   const kept = home ? [...fixed, home] : fixed;
@@ -175,25 +184,26 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
       groups: counted ? groups.map(pointsOf) : [],
       tokens,
       reach: radius * TOKEN_CLEARANCE_RADII,
-      // A list that reaches into the corners moves them inwards.
+      // If the client list reaches the corners, move the captions inward.
       frame: compact || listed.some(({ top }) => top < MARGIN + CAPTION.height) ? rest : frame,
       obstacles,
       band,
       compact,
       ...(compact ? SHORT_CAPTION : CAPTION),
     });
-  const silent = compact && drawing;
-  const clear = silent ? captioned.map(() => null) : captionsClearOf(kept);
-  // What a side can do is worth more than that a client stays where it is.
-  const captions = home && !silent && clear.includes(null) ? captionsClearOf(fixed) : clear;
+  const hidesText = compact && drawing;
+  const clear = hidesText ? captioned.map(() => null) : captionsClearOf(kept);
+  // The partition captions matter more than keeping the client in place.
+  const captions = home && !hidesText && clear.includes(null) ? captionsClearOf(fixed) : clear;
   const obstacles = [...fixed, ...captions.filter((box) => box !== null)];
   const scale = compact ? 0.82 : 1;
-  const everyone = ring.mode === 'ring' ? tokens.map((_, i) => i + 1) : ring.mode === 'tokens' ? input.labelled : [];
-  const ids = silent ? [] : everyone;
+  const labelCandidates =
+    ring.mode === 'ring' ? tokens.map((_, i) => i + 1) : ring.mode === 'tokens' ? input.labelled : [];
+  const ids = hidesText ? [] : labelCandidates;
   const stays = home !== null && isFreeForClient({ ring, tokens, frame, texts: obstacles, band, compact }, home);
   const reserved = stays ? [...obstacles, home] : obstacles;
   const fences = groups.map((ids) => spineOf(positions, ids, ring.centre)).flat();
-  // Letters do not fill their line.
+  // A label may overlap an outline slightly, because text doesn't fill its line box.
   const fenceReach = MAX_HULL_RADIUS * radius - 4;
   const offLinks = compact;
   const slots = placeServerLabels({
@@ -208,18 +218,18 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
     scale,
     offLinks,
   });
-  const said = [...slots.filter(({ lines }) => lines > 0), ...obstacles];
-  const free = () => placeClient({ ring, tokens, frame, texts: said, band, compact });
+  const occupied = [...slots.filter(({ lines }) => lines > 0), ...obstacles];
+  const free = () => placeClient({ ring, tokens, frame, texts: occupied, band, compact });
   const client = input.clients === 1 && !list ? (stays ? home : free()) : null;
   const clients = client ? [client] : listed;
-  const texts = client ? [...said, client] : said;
-  const foot = !compact && !presentation ? freeOfFoot(frame, texts) : null;
-  const links = size > MOST_LINKED ? [] : linkShapes(input, positions, texts, band, radius);
+  const texts = client ? [...occupied, client] : occupied;
+  const foot = !compact && !presentation ? freeToolbarSpace(frame, texts) : null;
+  const links = size > MAX_LINKED_SERVERS ? [] : linkShapes(input, positions, texts, band, radius);
   const letters = positions.map((_, id) => {
     const side = band ? -1 : sides.findIndex((members) => members.includes(id));
     return side < 0 ? '' : sideLetter(side);
   });
-  const astray = sides.map(pointsOf).map((own, i) => {
+  const captionIsOffSide = sides.map(pointsOf).map((own, i) => {
     const others = tokens.filter((p) => !own.includes(p));
     return captions[i] !== null && !isOnSide(captions[i]!, own, others, band);
   });
@@ -237,7 +247,7 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
     band,
     captions: captions.slice(0, sides.length),
     groupCaptions: captions.slice(sides.length),
-    astray,
+    astray: captionIsOffSide,
     links,
     letters,
     scale,
@@ -250,7 +260,9 @@ function spineOf(positions: readonly Point[], ids: readonly number[], centre: Po
   return hullSpine({ members, strangers, centre });
 }
 
-/** At the foot of a phone's stage, between two servers or beside the lowest one. */
+/**
+ * Places the Partition button at the bottom of a phone's view, where it covers no server. Returns null if it can't.
+ */
 function placeButton({ radius }: RingLayout, tokens: readonly Point[], { right, bottom }: Box): Box | null {
   const { width, height } = BUTTON;
   const lefts = [(right - width) / 2, right - width - 4, 4];
@@ -258,19 +270,19 @@ function placeButton({ radius }: RingLayout, tokens: readonly Point[], { right, 
   return boxes.find((box) => tokens.every((p) => distanceToBox(p, box) >= radius * TOKEN_CLEARANCE_RADII)) ?? null;
 }
 
-/** From the tools to the next words. */
-function freeOfFoot({ right, bottom }: Box, texts: readonly Box[]): Box {
-  const row = { left: TOOLS_END, top: bottom - MARGIN - TOOL, right: right - MARGIN, bottom: bottom - MARGIN };
+/** Returns the free part of the toolbar row, from the last tool to the next text. */
+function freeToolbarSpace({ right, bottom }: Box, texts: readonly Box[]): Box {
+  const row = { left: TOOLS_END, top: bottom - MARGIN - TOOL_HEIGHT, right: right - MARGIN, bottom: bottom - MARGIN };
   const next = texts.filter((text) => text.left > TOOLS_END && boxesOverlap(text, row)).map(({ left }) => left);
   return { ...row, right: Math.min(row.right, ...next) };
 }
 
-/** Of the stage that was arranged last: it is asked for again with every cut, and with every step of a drag. */
+/** Caches the result of `clientAtRest`, which is needed again for every cut and every step of a drag. */
 let atRest: { readonly stage: string; readonly client: ClientPlacement | null } = { stage: '', client: null };
 
 /**
- * Where the client stands, or would, while nothing is cut, moved or said: words and captions keep clear of it, so that it
- * does not jump. Null when this is so now.
+ * Returns the client's position in a view without cuts, dragged servers or extra labels. Reserving that spot keeps the
+ * client from jumping. Returns null if the view is already in that state.
  */
 function clientAtRest(input: ArrangementInput): ClientPlacement | null {
   const { width, height, size, cuts, moved, labelled, chips, presentation, hasButton } = input;

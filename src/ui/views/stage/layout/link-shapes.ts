@@ -1,4 +1,4 @@
-/** The links between servers as they are drawn. */
+/** Computes the shape and state of each link between servers. */
 import { isDirectionCut } from '../../../components/commands/available-commands.ts';
 import { type PartitionBand, placeStopSigns } from '../../../geometry/stage/partition.ts';
 import { pointBetween, type Box, type Point } from '../../../geometry/plane.ts';
@@ -16,10 +16,16 @@ export function linkShapes(
   const shapes: LinkShape[] = [];
   for (let i = 1; i <= size; i++) {
     for (let j = i + 1; j <= size; j++) {
-      const [there, back] = [isDirectionCut(cuts, i, j), isDirectionCut(cuts, j, i)];
-      const [from, to] = back && !there ? [j, i] : [i, j];
+      const [forwardCut, backwardCut] = [isDirectionCut(cuts, i, j), isDirectionCut(cuts, j, i)];
+      const [from, to] = backwardCut && !forwardCut ? [j, i] : [i, j];
       const state =
-        there && back ? (band && sideOf(i) !== sideOf(j) ? 'crossing' : 'cut') : there || back ? 'oneWay' : 'open';
+        forwardCut && backwardCut
+          ? band && sideOf(i) !== sideOf(j)
+            ? 'crossing'
+            : 'cut'
+          : forwardCut || backwardCut
+            ? 'oneWay'
+            : 'open';
       shapes.push({ from, to, a: positions[from]!, b: positions[to]!, state, stop: null });
     }
   }

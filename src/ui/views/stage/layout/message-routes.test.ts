@@ -15,39 +15,41 @@ const stages = {
 };
 
 describe.each(Object.entries(stages))('on %s', (_, stage) => {
-  test.each([2, 5, 20])('the ways of %i clients end at the server that they ask, and cross no other', (clients) => {
+  test.each([2, 5, 20])('the routes of %i clients end at the target server and cross no other server', (clients) => {
     const arrangement = arrangeStage({ ...QUIET, ...stage, clients });
     const { positions, ring } = arrangement;
     for (const client of range(1, clients + 1))
       for (const to of range(1, 6)) {
-        const way = routeBetween({ ...ARRIVES, from: 0, to, client }, arrangement)!;
-        expect(distance(pointOnRoute(way, way.length), positions[to]!)).toBeCloseTo(serverClearance(arrangement, to));
+        const route = routeBetween({ ...ARRIVES, from: 0, to, client }, arrangement)!;
+        expect(distance(pointOnRoute(route, route.length), positions[to]!)).toBeCloseTo(
+          serverClearance(arrangement, to),
+        );
         const crossed = range(1, 6).filter((id) =>
-          routeSegments(way).some(({ a, b }) => distanceToSegment(positions[id]!, a, b) < ring.radius),
+          routeSegments(route).some(({ a, b }) => distanceToSegment(positions[id]!, a, b) < ring.radius),
         );
         expect(crossed, `C${client} to S${to}`).toEqual([]);
       }
   });
 });
 
-test('a free way is straight; an answer comes back along the bow, and what is lost ends on it', () => {
+test('an unobstructed route is straight, and a response or a lost message follows the same curve as the request', () => {
   const arrangement = arrangeStage({ ...QUIET, ...stages['a desk'], clients: 5 });
-  const asks = { ...ARRIVES, from: 0, to: 5, client: 2 };
-  expect(routeBetween({ ...asks, to: 2 }, arrangement)!.bow).toBeUndefined();
-  const there = routeBetween(asks, arrangement)!;
-  const back = routeBetween({ ...asks, from: 5, to: 0 }, arrangement)!;
-  const lost = routeBetween({ ...asks, fate: 'lose' }, arrangement)!;
-  expect(there.bow).toBeDefined();
-  expect(distance(pointOnRoute(there, 100), pointOnRoute(back, back.length - 100))).toBeCloseTo(0);
-  expect(pointOnRoute(lost, lost.length)).toEqual(pointOnRoute(there, there.length / 2));
+  const request = { ...ARRIVES, from: 0, to: 5, client: 2 };
+  expect(routeBetween({ ...request, to: 2 }, arrangement)!.bow).toBeUndefined();
+  const outbound = routeBetween(request, arrangement)!;
+  const back = routeBetween({ ...request, from: 5, to: 0 }, arrangement)!;
+  const lost = routeBetween({ ...request, fate: 'lose' }, arrangement)!;
+  expect(outbound.bow).toBeDefined();
+  expect(distance(pointOnRoute(outbound, 100), pointOnRoute(back, back.length - 100))).toBeCloseTo(0);
+  expect(pointOnRoute(lost, lost.length)).toEqual(pointOnRoute(outbound, outbound.length / 2));
 });
 
-test('the lines of a second column of clients leave between the tokens of the first', () => {
+test('the routes from the second column of clients pass between the clients in the first', () => {
   const { clients } = arrangeStage({ ...QUIET, ...stages['a low laptop'], clients: 20 });
-  const behind = clients.filter(({ port, token }) => port!.x < token.left);
-  expect(behind).toHaveLength(10);
-  for (const { id, port, token } of behind) {
-    const met = clients.filter((other) => segmentMeetsBox(port!, { ...port!, x: token.left + 1 }, other.token, 2));
-    expect(met.map((other) => other.id)).toEqual([id]);
+  const secondColumn = clients.filter(({ port, token }) => port!.x < token.left);
+  expect(secondColumn).toHaveLength(10);
+  for (const { id, port, token } of secondColumn) {
+    const touched = clients.filter((other) => segmentMeetsBox(port!, { ...port!, x: token.left + 1 }, other.token, 2));
+    expect(touched.map((other) => other.id)).toEqual([id]);
   }
 });

@@ -13,11 +13,13 @@ const LANE = 6;
 /** The gap between a client and its messages. */
 const CLIENT_GAP = 14;
 /** A duplicate travels this many pixels beside its original. */
-const ASIDE = 10;
+const DUPLICATE_OFFSET = 10;
 
 type Ends = Pick<MessageInFlight, 'from' | 'to' | 'fate' | 'duplicate'> & { readonly client?: number | undefined };
 
-/** From token to token, or to a client; null when one of the two is not there. */
+/**
+ * Returns a message's route between two servers, or a server and a client. Returns null if an endpoint doesn't exist.
+ */
 export function routeBetween(
   { from, to, fate, duplicate, client: number = 1 }: Ends,
   arrangement: Arrangement,
@@ -25,45 +27,50 @@ export function routeBetween(
   const client = arrangement.clients.find(({ id }) => id === number);
   const [a, b] = [placeOf(from, to, arrangement, client), placeOf(to, from, arrangement, client)];
   if (!a || !b) return null;
-  const aside = duplicate ? ASIDE : 0;
-  const [there, here] = [serverClearance(arrangement, from), serverClearance(arrangement, to)];
+  const offset = duplicate ? DUPLICATE_OFFSET : 0;
+  const [fromClearance, toClearance] = [serverClearance(arrangement, from), serverClearance(arrangement, to)];
   const whole = !isClientMessage({ from, to })
-    ? shortenRoute(createRoute(a, b, 0, LANE + aside), there, here)
+    ? shortenRoute(createRoute(a, b, 0, LANE + offset), fromClearance, toClearance)
     : client
-      ? (bowOf(client, from, to, arrangement) ??
+      ? (cachedDetour(client, from, to, arrangement) ??
         shortenRoute(
-          createRoute(a, b, 0, aside),
-          from === 0 ? edgeOfClient(client, a, b) : there,
-          to === 0 ? edgeOfClient(client, b, a) : here,
+          createRoute(a, b, 0, offset),
+          from === 0 ? edgeOfClient(client, a, b) : fromClearance,
+          to === 0 ? edgeOfClient(client, b, a) : toClearance,
         ))
       : shortenRoute(
           createRoute(a, b, 0),
-          from === 0 ? 0 : there + MESSAGE_GLYPH_HALF_HEIGHT,
-          to === 0 ? 0 : here + MESSAGE_GLYPH_HALF_HEIGHT,
+          from === 0 ? 0 : fromClearance + MESSAGE_GLYPH_HALF_HEIGHT,
+          to === 0 ? 0 : toClearance + MESSAGE_GLYPH_HALF_HEIGHT,
         );
   return fate === 'lose' ? { ...whole, length: whole.length * ROUTE_MIDPOINT } : whole;
 }
 
 /** Routes are needed on every frame, and finding a detour is expensive. */
-const bows = new WeakMap<Arrangement, Map<string, MessageRoute | null>>();
+const detourCache = new WeakMap<Arrangement, Map<string, MessageRoute | null>>();
 
-/** Between a client and a server, around the servers that stand between them; null where none does. */
-function bowOf(client: ClientPlacement, from: number, to: number, arrangement: Arrangement): MessageRoute | null {
-  const known = bows.get(arrangement) ?? new Map<string, MessageRoute | null>();
-  bows.set(arrangement, known);
+/** Returns a curved route between a client and a server that avoids other servers, or null if none is in the way. */
+function cachedDetour(
+  client: ClientPlacement,
+  from: number,
+  to: number,
+  arrangement: Arrangement,
+): MessageRoute | null {
+  const cache = detourCache.get(arrangement) ?? new Map<string, MessageRoute | null>();
+  detourCache.set(arrangement, cache);
   const key = `${client.id} ${from || to}`;
-  if (!known.has(key)) known.set(key, bowTo(from || to, client, arrangement));
-  const way = known.get(key) ?? null;
-  return way && to === 0 ? reverseDetour(way) : way;
+  if (!cache.has(key)) cache.set(key, detourTo(from || to, client, arrangement));
+  const route = cache.get(key) ?? null;
+  return route && to === 0 ? reverseDetour(route) : route;
 }
 
-function bowTo(server: number, client: ClientPlacement, arrangement: Arrangement): MessageRoute | null {
+function detourTo(server: number, client: ClientPlacement, arrangement: Arrangement): MessageRoute | null {
   const { positions, ring, slots, clients, foot, frame } = arrangement;
-  // A grid has no way between its servers.
+  // The grid layout has no space between its servers.
   if (ring.mode === 'grid') return null;
-  const [middle, to] = [client.port ?? boxCenter(client.token), positions[server]!];
+  const [center, to] = [client.port ?? boxCenter(client.token), positions[server]!];
   return detour({
-    from: createRoute(middle, to, edgeOfClient(client, middle, to)).from,
+    from: createRoute(center, to, edgeOfClient(client, center, to)).from,
     to,
     edge: serverClearance(arrangement, server),
     tokens: positions.filter((_, id) => id > 0 && id !== server),
@@ -77,17 +84,20 @@ function bowTo(server: number, client: ClientPlacement, arrangement: Arrangement
   });
 }
 
-/** How far the client reaches towards a server: below its token stands what it knows. */
-function edgeOfClient({ token, ...whole }: ClientPlacement, middle: Point, to: Point): number {
+/** Returns the distance from a client's center to its edge toward a server, including the status line below it. */
+function edgeOfClient({ token, ...whole }: ClientPlacement, center: Point, to: Point): number {
   if (whole.port) return 0;
-  const [dx, dy] = [to.x - middle.x, to.y - middle.y];
+  const [dx, dy] = [to.x - center.x, to.y - center.y];
   const { left, right, top, bottom } = dy > 0.15 * Math.abs(dx) ? whole : token;
-  const along = ((dx > 0 ? right - middle.x : middle.x - left) + CLIENT_GAP) / Math.abs(dx);
-  const across = ((dy > 0 ? bottom - middle.y : middle.y - top) + CLIENT_GAP) / Math.abs(dy);
+  const along = ((dx > 0 ? right - center.x : center.x - left) + CLIENT_GAP) / Math.abs(dx);
+  const across = ((dy > 0 ? bottom - center.y : center.y - top) + CLIENT_GAP) / Math.abs(dy);
   return Math.min(along, across) * Math.hypot(dx, dy);
 }
 
-/** Where there is no room for a client its messages come from beside their server, from outside the ring where it can be. */
+/**
+ * Returns the position of an endpoint. If a client has no room, its messages start next to their server, outside the
+ * ring if possible.
+ */
 function placeOf(
   id: number,
   other: number,

@@ -16,15 +16,15 @@ import styles from './MembershipCard.module.css';
 import { membershipCardText } from './text.ts';
 
 interface MembershipCardProps {
-  /** The members as they are chosen and not yet asked for; null while nothing is. */
+  /** The configuration that the user is choosing and hasn't applied yet, or null if there is none. */
   readonly wanted: PlannedConfiguration | null;
   readonly onWant: (wanted: PlannedConfiguration | null) => void;
-  /** No other tools stand on the stage. */
+  /** Whether the toolbar is hidden, as on a phone. */
   readonly bare: boolean;
 }
 
-/** What the change that is under way waits for, or what is left to do after it; '' for nothing. */
-const selectWaiting = (state: State): string => {
+/** Returns what the current change is waiting for or what remains to be done after it, or '' if there is nothing. */
+const selectStatus = (state: State): string => {
   const { change, step } = state.members;
   if (change?.catchUp) {
     const { servers, round, upTo } = change.catchUp;
@@ -39,12 +39,12 @@ const selectWaiting = (state: State): string => {
   return replacement?.step === 'done' ? membershipCardText.replaced(replacement.old, replacement.fresh) : '';
 };
 
-/** Of those that were removed and run on, the first; 0 for none. */
+/** Returns the first removed server that is still running, or 0 if there is none. */
 const selectUnaware = (state: State): number => unawareRemovedServers(state)[0] ?? 0;
 const selectLeader = (state: State): number => leaderOf(state)?.id ?? 0;
 
-/** The only one that leaves while nobody comes; 0 where it is otherwise. */
-function leavingAlone(planned: PlannedConfiguration, wanted: PlannedConfiguration): number {
+/** Returns the removed server if the change removes exactly one and does nothing else, and 0 otherwise. */
+function onlyRemovedServer(planned: PlannedConfiguration, wanted: PlannedConfiguration): number {
   const all = ({ voters, learners }: PlannedConfiguration) => [...voters, ...learners];
   const [first = 0, ...others] = all(planned).filter((id) => memberKindOf(wanted, id) === 'none');
   return others.length === 0 && all(wanted).every((id) => memberKindOf(planned, id) === memberKindOf(wanted, id))
@@ -52,33 +52,35 @@ function leavingAlone(planned: PlannedConfiguration, wanted: PlannedConfiguratio
     : 0;
 }
 
-/** The tool Members in hand: one more server by one press, or several changes at once, chosen on the stage (MC-6). */
+/**
+ * The Membership tool's card. It adds a server with one click, or applies several changes chosen by clicking servers.
+ */
 export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
   const card = useRef<HTMLDivElement>(null);
   const members = useStore((state) => state.members);
   const size = useStore((state) => state.size);
-  const atOnce = useStore((state) => state.unsafe.includes('switchesDirectly'));
-  const waiting = useStore(selectWaiting);
+  const skipsJointConsensus = useStore((state) => state.unsafe.includes('switchesDirectly'));
+  const status = useStore(selectStatus);
   const leader = useStore(selectLeader);
   const unaware = useStore(selectUnaware);
-  /** Why it was refused, as long as nothing else is chosen and nobody else leads. */
-  const [refused, setRefused] = useState({ sentence: '', wanted, leader });
-  const refusal = refused.wanted === wanted && refused.leader === leader ? refused.sentence : '';
+  /** The last error, which is shown until the chosen configuration or the leader changes. */
+  const [rejection, setRejection] = useState({ sentence: '', wanted, leader });
+  const error = rejection.wanted === wanted && rejection.leader === leader ? rejection.sentence : '';
   const planned = plannedConfiguration(members);
   const next = Math.max(size, ...(wanted?.voters ?? [])) + 1;
-  const verdict = wanted && assessMembershipChange(planned, wanted, size, atOnce);
-  const leaves = wanted ? leavingAlone(planned, wanted) : 0;
+  const verdict = wanted && assessMembershipChange(planned, wanted, size, skipsJointConsensus);
+  const removed = wanted ? onlyRemovedServer(planned, wanted) : 0;
 
-  // What is chosen is given up with the tool.
+  // Discard the chosen configuration when the user switches tools.
   useEffect(() => () => onWant(null), [onWant]);
-  // Who came by a key goes on by keys.
+  // If the tool was opened with a keyboard shortcut, move the focus into the card, and restore it afterward.
   useEffect(() => {
     if (document.activeElement?.closest('[data-control]')) return;
     focusPassively(card.current!.querySelector('button'));
     return recoverFocus;
   }, []);
 
-  // Buttons that were pressed by a key may be gone: the first of those in their place is next.
+  // If a key press removed the focused button, focus the first of the new buttons.
   const pressedByKey = useRef(false);
   const isChoosing = wanted !== null;
   useEffect(() => {
@@ -86,9 +88,9 @@ export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
       card.current!.querySelector('button')!.focus();
   }, [isChoosing]);
 
-  const ask: CommandFunction<Promise<void>> = async (name, args) => {
+  const run: CommandFunction<Promise<void>> = async (name, args) => {
     const sentence = await actions.command(name, args);
-    setRefused({ sentence, wanted, leader });
+    setRejection({ sentence, wanted, leader });
     if (sentence === '') onWant(null);
   };
   return (
@@ -101,16 +103,16 @@ export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
       aria-label={membershipCardText.card}
       data-control=""
     >
-      {/* Of their own, so that no button becomes another one under the finger. */}
+      {/* The key makes React replace the buttons, so that a focused button never turns into a different one. */}
       {wanted && verdict ? (
         <Fragment key="chosen">
           <b>{membershipCardText.from(serversText(planned.voters), serversText(wanted.voters))}</b>
-          <Button look="primary" unavailable={!verdict.isPossible} onClick={() => void ask('changeMembers', wanted)}>
+          <Button look="primary" unavailable={!verdict.isPossible} onClick={() => void run('changeMembers', wanted)}>
             {membershipCardText.change}
           </Button>
-          {leaves > 0 ? (
-            <Button onClick={() => void ask('replaceServer', { server: leaves })}>
-              {membershipCardText.replace(leaves, next)}
+          {removed > 0 ? (
+            <Button onClick={() => void run('replaceServer', { server: removed })}>
+              {membershipCardText.replace(removed, next)}
             </Button>
           ) : (
             <Button onClick={() => onWant(withMemberKind(wanted, next, 'voter'))}>
@@ -123,15 +125,15 @@ export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
         </Fragment>
       ) : (
         <>
-          <Button look="primary" onClick={() => void ask('addServer', {})}>
+          <Button look="primary" onClick={() => void run('addServer', {})}>
             {membershipCardText.add}
           </Button>
-          <Button onClick={() => void ask('addServer', { as: 'learner' })}>{membershipCardText.addLearner}</Button>
+          <Button onClick={() => void run('addServer', { as: 'learner' })}>{membershipCardText.addLearner}</Button>
           <Button onClick={() => onWant(withMemberKind(withMemberKind(planned, next, 'voter'), next + 1, 'voter'))}>
             {membershipCardText.addTwo}
           </Button>
           {unaware > 0 && (
-            <Button onClick={() => void ask('crash', { server: unaware })}>
+            <Button onClick={() => void run('crash', { server: unaware })}>
               {membershipCardText.shutDown(unaware)}
             </Button>
           )}
@@ -139,10 +141,10 @@ export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
       )}
       <p
         role="status"
-        data-refuses={refusal !== '' || undefined}
-        data-waits={(refusal === '' && verdict?.isPossible !== false) || undefined}
+        data-refuses={error !== '' || undefined}
+        data-waits={(error === '' && verdict?.isPossible !== false) || undefined}
       >
-        <SubscriptText text={refusal || verdict?.text || waiting || membershipCardText.orClick} />
+        <SubscriptText text={error || verdict?.text || status || membershipCardText.orClick} />
       </p>
     </div>
   );

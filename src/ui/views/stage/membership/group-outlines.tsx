@@ -1,4 +1,4 @@
-/** Who must agree now, as an outline around each group, with its count in a corner (design: Changing members). */
+/** Draws an outline around each group that must reach a majority, and a caption with the group's count. */
 import { memo } from 'react';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { hullPath, hullSpine } from '../../../geometry/stage/hulls.ts';
@@ -9,10 +9,10 @@ import styles from './group-outlines.module.css';
 import type { StageCluster } from '../servers/status-lines.ts';
 import { stageText } from '../text.ts';
 
-/** In radii of a token. They differ, so that two outlines around one server are both seen. */
+/** The distance of each outline, in server radii. The two differ so that both are visible around a shared server. */
 const REACH = { old: 1.52, new: MAX_HULL_RADIUS, first: 1.6, second: 1.6 };
 const CLEARANCE = 1.2;
-/** Held messages lie in a pile in the middle of their link, which may be the middle of the ring. */
+/** Lifts the label above any message pile, which may be at the center of the ring. */
 const ABOVE_PILES = 40;
 
 interface Hull extends ServerGroup {
@@ -20,7 +20,7 @@ interface Hull extends ServerGroup {
   readonly spine: ReturnType<typeof hullSpine>;
 }
 
-/** The outlines of those groups that can have one. */
+/** Returns the outline of each group for which one can be drawn. */
 export function groupOutlinesOf(groups: readonly ServerGroup[], { positions, ring }: Arrangement): readonly Hull[] {
   if (ring.mode !== 'ring') return [];
   return groups.flatMap((group) => {
@@ -47,8 +47,8 @@ export const GroupOutlines = memo(function GroupOutlines({ hulls }: { readonly h
 });
 
 /**
- * The numbers of two majorities that did not meet, and that nobody is in both: in their outlines, or at each of their
- * servers where they have none.
+ * Numbers two disjoint majorities, and notes that no server is in both. A number goes inside its group's outline or, if
+ * the group has none, on each of its servers.
  */
 export const DisjointMajorityLabels = memo(function DisjointMajorityLabels(props: {
   readonly groups: readonly ServerGroup[];
@@ -62,9 +62,9 @@ export const DisjointMajorityLabels = memo(function DisjointMajorityLabels(props
   return (
     <>
       {groups.flatMap(({ look, servers }, i) => {
-        const way = hulls.find((hull) => hull.look === look)?.spine[0];
-        const places = way
-          ? [pointBetween(way.a, way.b, 0.5)]
+        const segment = hulls.find((hull) => hull.look === look)?.spine[0];
+        const places = segment
+          ? [pointBetween(segment.a, segment.b, 0.5)]
           : servers.flatMap((id) => positions[id] ?? []).map(corner);
         return places.map(({ x, y }) => (
           <g key={`${look} ${x} ${y}`} className={styles.number} transform={`translate(${x} ${y})`}>
@@ -85,7 +85,7 @@ export const DisjointMajorityLabels = memo(function DisjointMajorityLabels(props
   );
 });
 
-/** How many of the old and of the new members agree, each where the arrangement has a corner for it. */
+/** Shows how many servers in C_old and in C_new have agreed, for each group that has room for a caption. */
 export function GroupCaptions({ arrangement, cluster }: { arrangement: Arrangement; cluster: StageCluster }) {
   const { groupCaptions, compact, frame } = arrangement;
   if (groupCaptions.length === 0) return null;

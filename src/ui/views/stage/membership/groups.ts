@@ -1,4 +1,6 @@
-/** The groups of servers that the stage outlines: old and new members while both decide, or majorities that did not meet. */
+/**
+ * The server groups that the cluster view outlines: C_old and C_new during joint consensus, or two disjoint majorities.
+ */
 import { useMemo } from 'react';
 import { nextDecision } from '../../../components/quorum/pending-decisions.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
@@ -7,37 +9,37 @@ import { actions, type Explanation, mainViolation, type State, useStore } from '
 import type { StageCluster } from '../servers/status-lines.ts';
 
 export interface ServerGroup {
-  /** Solid and dashed, or numbered. */
+  /** 'old' has a solid outline and 'new' a dashed one. 'first' and 'second' are the numbered disjoint majorities. */
   readonly look: 'old' | 'new' | 'first' | 'second';
   readonly servers: readonly number[];
 }
 
-type Clash = Explanation['quorumConflicts'][number];
+type QuorumConflict = Explanation['quorumConflicts'][number];
 
-const selectBroken = ({ violations }: State): number | null => mainViolation(violations)?.event ?? null;
-const askClash = async (event: number): Promise<Clash | null> =>
+const selectViolationEvent = ({ violations }: State): number | null => mainViolation(violations)?.event ?? null;
+const fetchConflict = async (event: number): Promise<QuorumConflict | null> =>
   (await actions.fetchExplanation({ about: 'event', event }))?.quorumConflicts[0] ?? null;
 
-/** What is outlined now; it stays the same as long as its servers do. */
+/** Returns the groups to outline. The array keeps its identity while the groups don't change. */
 export function useServerGroups({ members }: Pick<StageCluster, 'members'>): readonly ServerGroup[] {
-  const clash = useWorkerQuery(askClash, useStore(selectBroken));
+  const conflict = useWorkerQuery(fetchConflict, useStore(selectViolationEvent));
   const { outgoing, voters } = members.now;
   return useMemo(() => {
-    if (clash) return clashing(clash);
+    if (conflict) return disjointGroups(conflict);
     return outgoing.length === 0
       ? []
       : [
           { look: 'old', servers: outgoing },
           { look: 'new', servers: voters },
         ];
-  }, [clash, outgoing, voters]);
+  }, [conflict, outgoing, voters]);
 }
 
-/** Two quorums that should have met, and did not (Figure 10). */
-function clashing({ decisions, overlap }: Clash): readonly ServerGroup[] {
+/** Returns the two quorums of a conflict if they are disjoint (Figure 10). */
+function disjointGroups({ decisions, overlap }: QuorumConflict): readonly ServerGroup[] {
   const [first, second] = decisions;
   if (!first || !second || overlap.length > 0) return [];
-  const quorum = ({ configuration, agreed }: Clash['decisions'][number]) => votersAmong(configuration, agreed);
+  const quorum = ({ configuration, agreed }: QuorumConflict['decisions'][number]) => votersAmong(configuration, agreed);
   return [
     { look: 'first', servers: quorum(first) },
     { look: 'second', servers: quorum(second) },
@@ -45,8 +47,8 @@ function clashing({ decisions, overlap }: Clash): readonly ServerGroup[] {
 }
 
 /**
- * The cluster as it is told of. Where two majorities did not meet, each leader goes by members of its own: nobody can say
- * then who is none.
+ * Returns the cluster to use for labels. With disjoint majorities, the leaders disagree about the configuration, so no
+ * server is labeled as a non-member.
  */
 export function clusterForLabels(cluster: StageCluster, groups: readonly ServerGroup[]): StageCluster {
   if (groups[0]?.look !== 'first') return cluster;
@@ -58,7 +60,7 @@ export function clusterForLabels(cluster: StageCluster, groups: readonly ServerG
   return { ...cluster, servers };
 }
 
-/** Of the old and of the new members, who has agreed to what is decided next. */
+/** Returns the servers in C_old and in C_new that have agreed to the next commit or election. */
 export function jointQuorumProgress(cluster: StageCluster): readonly QuorumRow[] {
   const { now } = cluster.members;
   return quorumRows(now, nextDecision(cluster)?.agreed ?? []);

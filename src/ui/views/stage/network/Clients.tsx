@@ -18,32 +18,35 @@ import styles from './Clients.module.css';
 import { routeBetween } from '../layout/message-routes.ts';
 import { stageText } from '../text.ts';
 
-/** A lone client appears when it is first needed. Those that the dial has sent away stay while they wait or are selected. */
+/**
+ * Returns the number of clients to draw. A single client appears once it is first used. Clients beyond the configured
+ * count remain while they are waiting or selected.
+ */
 export function selectStageClients(state: State): number {
   const { clients, selection, network } = state;
-  const chosen = selection.kind === 'client' ? Math.min(selection.client, network.clients.length) : 0;
+  const selectedClient = selection.kind === 'client' ? Math.min(selection.client, network.clients.length) : 0;
   const waiting = clients.filter(({ outcome }) => outcome === 'pending').map(({ client }) => client);
   const isNeeded = clients.length > 0 || selectClientsAreNumbered(state) || network.clients[0]?.cutFrom !== undefined;
-  return Math.max(isNeeded ? network.dials.clients : 0, chosen, ...waiting);
+  return Math.max(isNeeded ? network.dials.clients : 0, selectedClient, ...waiting);
 }
 
 interface ClientsProps {
   readonly arrangement: Arrangement;
-  /** 0 for none. */
+  /** The id of the selected client, or 0 for none. */
   readonly selected: number;
-  /** We look through the eyes of a server. */
+  /** Whether the user is viewing as one server, which can't know the clients' state. */
   readonly unknown: boolean;
 }
 
-/** Whoever writes and reads, outside of the cluster: in ink, since they have no term. */
+/** Draws the clients. They use a neutral color, because they have no term. */
 export const Clients = memo(function Clients({ arrangement, selected, unknown }: ClientsProps) {
   const clients = useStore((state) => state.clients);
   const isAlone = !useStore(selectClientsAreNumbered);
   const conflict = useStore(selectConflict);
   return arrangement.clients.map((place) => {
     const { id, token } = place;
-    const knows = unknown ? undefined : selectClient({ clients }, id);
-    const wrong = wrongResponseLine(conflict, knows);
+    const operation = unknown ? undefined : selectClient({ clients }, id);
+    const wrong = wrongResponseLine(conflict, operation);
     const isWrong = wrong !== undefined;
     const { x, y } = boxCenter(token);
     const size = Math.max(place.lines === 2 ? 16 : 14, (token.bottom - token.top) * 0.46);
@@ -54,7 +57,7 @@ export const Clients = memo(function Clients({ arrangement, selected, unknown }:
         textAnchor="middle"
         data-alone={isAlone || undefined}
         data-wrong={isWrong || undefined}
-        data-outcome={knows?.outcome}
+        data-outcome={operation?.outcome}
         data-unknown={unknown || undefined}
       >
         <rect className={styles.token} {...rectOf(token, 0)} />
@@ -68,7 +71,7 @@ export const Clients = memo(function Clients({ arrangement, selected, unknown }:
             <path d="M0,-4.5v5.5m0,1.5v2" />
           </g>
         )}
-        {knows && <Lines place={place} lines={[clientStatusLine(knows), wrong ?? sourceOf(knows)]} />}
+        {operation && <StatusLines place={place} lines={[clientStatusLine(operation), wrong ?? sourceOf(operation)]} />}
       </g>
     );
   });
@@ -87,25 +90,32 @@ function sourceOf({ outcome, target }: ClientOperationState): readonly string[] 
   return outcome === 'pending' ? stageText.noAnswerYet : [];
 }
 
-const LINE = 18;
+const LINE_HEIGHT = 18;
 const GAP = 10;
 
-/** As many as have room, each as the first of its texts that fits. */
-function Lines({ place, lines }: { readonly place: ClientPlacement; readonly lines: readonly (readonly string[])[] }) {
+/** Draws as many status lines as there is room for, using the longest text that fits on each. */
+function StatusLines({
+  place,
+  lines,
+}: {
+  readonly place: ClientPlacement;
+  readonly lines: readonly (readonly string[])[];
+}) {
   const { token, right, bottom } = place;
   const beside = place.port !== undefined;
   const left = beside ? token.right + GAP : place.left;
-  const top = beside ? boxCenter(token).y - (place.lines * LINE) / 2 : bottom - place.lines * LINE;
+  const top = beside ? boxCenter(token).y - (place.lines * LINE_HEIGHT) / 2 : bottom - place.lines * LINE_HEIGHT;
   const size = beside ? 13.5 : 14.5;
   return lines.slice(0, place.lines).map((texts, i) => (
     <text
       key={i}
       className={i === 0 ? styles.line : styles.more}
       x={beside ? left : (left + right) / 2}
-      y={top + (i + 1) * LINE - 5}
+      y={top + (i + 1) * LINE_HEIGHT - 5}
       fontSize={size}
       textAnchor={beside ? 'start' : undefined}
-      // What a numbered client has asked and been told is the premise of a lesson's question, not its answer.
+      // `data-judges` hides text during a lesson question. A numbered client's status stays, because questions rely on
+      // it.
       data-judges={beside ? undefined : ''}
     >
       {firstThatFits(texts, right - left, size)}
@@ -113,18 +123,18 @@ function Lines({ place, lines }: { readonly place: ClientPlacement; readonly lin
   ));
 }
 
-/** Dotted from each client to the servers from which it waits for an answer. */
+/** Draws a dotted line from each client to each server that it is waiting for. */
 export const PendingRequestLines = memo(function PendingRequestLines({
   arrangement,
 }: Pick<ClientsProps, 'arrangement'>) {
   const operations = useStore((state) => state.clients);
-  const ways = arrangement.clients.flatMap(({ id, token, port }) =>
+  const paths = arrangement.clients.flatMap(({ id, token, port }) =>
     serversAwaitedBy(operations.filter(({ client }) => client === id)).flatMap((to) => {
-      const way = routeBetween({ from: 0, to, client: id, fate: 'arrive', duplicate: false }, arrangement);
-      // From a second column it leads out of the list first.
-      const out = port && port.x < token.left ? segmentsPath([{ a: { ...port, x: token.left }, b: port }]) : '';
-      return way ? [out + routePath(way)] : [];
+      const route = routeBetween({ from: 0, to, client: id, fate: 'arrive', duplicate: false }, arrangement);
+      // For a client in the second column, first draw a segment that leads out of the list.
+      const exit = port && port.x < token.left ? segmentsPath([{ a: { ...port, x: token.left }, b: port }]) : '';
+      return route ? [exit + routePath(route)] : [];
     }),
   );
-  return ways.length > 0 && <path className={styles.waits} d={ways.join('')} />;
+  return paths.length > 0 && <path className={styles.waits} d={paths.join('')} />;
 });

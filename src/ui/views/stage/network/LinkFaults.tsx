@@ -7,26 +7,29 @@ import type { Arrangement } from '../layout/arrangement.ts';
 import { type LinkFaultArrow, LINK_FAULT_FONT_SIZE, linkFaultArrows } from './link-fault-arrows.ts';
 import styles from './network.module.css';
 
-/** Their places, and the arrangement in which other words keep clear of them. */
+/** Places the link faults, and returns an arrangement in which their labels are marked as occupied. */
 export function useLinkFaults(
   network: NetworkState,
-  bare: Arrangement,
+  base: Arrangement,
 ): { flaws: readonly LinkFaultArrow[]; arrangement: Arrangement } {
   return useMemo(() => {
-    const flaws = linkFaultArrows(network, bare);
-    return { flaws, arrangement: { ...bare, texts: [...bare.texts, ...flaws.map(({ box }) => box)] } };
-  }, [network, bare]);
+    const flaws = linkFaultArrows(network, base);
+    return { flaws, arrangement: { ...base, texts: [...base.texts, ...flaws.map(({ box }) => box)] } };
+  }, [network, base]);
 }
 
-/** A flaky or slow direction is an arrow that says by how much; a client's cut link is drawn like any other. */
+/** Draws each flaky or slow direction as a labeled arrow, and each cut client link with a stop sign. */
 export const LinkFaults = memo(function LinkFaults({ flaws }: { readonly flaws: readonly LinkFaultArrow[] }) {
-  return flaws.map(({ from, to, client, way, text, box }) => {
+  return flaws.map(({ from, to, client, way: route, text, box }) => {
     const { x, y } = boxCenter(box);
     return (
       <g key={`${client} ${from} ${to}`}>
-        <g fill="none" transform={`translate(${way.from.x} ${way.from.y}) rotate(${(way.angle * 180) / Math.PI})`}>
-          <path className={text ? styles.poor : styles.manyCut} d={localRoutePath(way)} />
-          {text && <path className={styles.keyline} d={`M${way.length - 9},-5l9,5 -9,5`} />}
+        <g
+          fill="none"
+          transform={`translate(${route.from.x} ${route.from.y}) rotate(${(route.angle * 180) / Math.PI})`}
+        >
+          <path className={text ? styles.poor : styles.manyCut} d={localRoutePath(route)} />
+          {text && <path className={styles.keyline} d={`M${route.length - 9},-5l9,5 -9,5`} />}
         </g>
         <g transform={`translate(${x} ${y})`}>
           {text ? (

@@ -16,10 +16,13 @@ import { stageText } from '../text.ts';
 
 const NONE: readonly never[] = [];
 
-/** The messages without those that lie in piles, and the picture with room for these. A pile stays open for one step. */
+/**
+ * Collapses old messages into piles. Returns the remaining messages, the piles, and an arrangement that reserves their
+ * space. An opened pile stays open until the next scenario step.
+ */
 export function useMessagePiles(flying: readonly MessageInFlight[], arrangement: Arrangement, selection: Selection) {
   const until = useStore(selectOldMessageCutoff);
-  const acts = useStore((state) => state.scenario?.acts ?? NONE);
+  const scenarioCommands = useStore((state) => state.scenario?.acts ?? NONE);
   const [opened, setOpened] = useState<{ readonly until: number; readonly links: readonly string[] }>({
     until,
     links: NONE,
@@ -28,18 +31,19 @@ export function useMessagePiles(flying: readonly MessageInFlight[], arrangement:
   const selected = selection.kind === 'message' ? selection.message : 0;
   const sorted = useMemo(() => {
     const old = flying.filter(
-      (message) => message.id !== selected && !open.includes(pileKey(message)) && isOldMessage(message, until, acts),
+      (message) =>
+        message.id !== selected && !open.includes(pileKey(message)) && isOldMessage(message, until, scenarioCommands),
     );
     if (old.length === 0) return { messages: flying, piles: NONE, arrangement };
     const messages = flying.filter((message) => !old.includes(message));
     const piles = placePiles(old, messages, arrangement);
     return { messages, piles, arrangement: { ...arrangement, texts: [...arrangement.texts, ...piles.map(boxOfPile)] } };
-  }, [flying, arrangement, until, acts, open, selected]);
+  }, [flying, arrangement, until, scenarioCommands, open, selected]);
   const onOpen = ({ a, b }: MessagePile) => setOpened({ until, links: [...open, pileKey({ from: a, to: b })] });
   return { ...sorted, onOpen };
 }
 
-/** One button for each link on which old messages wait: their number; it shows them again. */
+/** A button for each pile of old messages. It shows their count, and expands the pile when clicked. */
 export function MessagePiles({
   piles,
   onOpen,
@@ -60,7 +64,7 @@ export function MessagePiles({
         title={name}
         style={{ left: at.x, top: at.y }}
         onClick={() => {
-          // The button is gone then: its focus goes to what it has shown.
+          // Expanding removes this button, so move the focus to the pile's newest message.
           flushSync(() => onOpen(pile));
           const shown = document.querySelector<HTMLElement>(`[data-thing="message ${newest}"]`);
           if (shown) shown.focus();

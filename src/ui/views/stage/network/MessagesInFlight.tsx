@@ -29,45 +29,47 @@ const LABEL_SIZE = 13.5;
 interface MessagesInFlightProps {
   readonly arrangement: Arrangement;
   readonly messages: readonly MessageInFlight[];
-  /** What is said beside the link is not said again beside the glyph. */
+  /** The snapshot transfers that have a label on their link. Their messages get no label of their own. */
   readonly snapshots: readonly SnapshotNote[];
   readonly selected: number;
-  /** Whose eyes we look through: it knows of what it has sent; 0 = nobody's. */
+  /** The server whose perspective is shown, or 0 for none. Messages from other servers are dimmed. */
   readonly viewAs: number;
-  /** Above 20x: lines alone. */
+  /** Whether messages have glyphs. At high speeds, they are drawn as plain lines. */
   readonly glyphs: boolean;
   readonly movers: StageAnimator;
 }
 
-/** The messages on their way: solid behind, dotted ahead, one glyph each (design §4.2). */
+/** Draws each message in flight as a glyph, with a solid trail behind it and a dotted line ahead. */
 export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesInFlightProps) {
   const { arrangement, messages, snapshots, selected, viewAs, glyphs, movers } = props;
-  // On a phone there is no room for words.
-  const named = !arrangement.compact && arrangement.ring.mode === 'ring';
-  // Under the manual clock nothing moves by itself: what waits is not held back by anyone.
-  const { manual, reducedMotion: still } = useStoreFields('manual', 'reducedMotion');
-  const rest = useStore(selectPausedTime);
-  const withWords = useMemo(() => chooseLabeledMessages(messages), [messages]);
+  // Phones and large clusters have no room for message labels.
+  const hasRoomForLabels = !arrangement.compact && arrangement.ring.mode === 'ring';
+  // With the manual clock, every message waits, so none is marked as held.
+  const { manual, reducedMotion } = useStoreFields('manual', 'reducedMotion');
+  const pausedTime = useStore(selectPausedTime);
+  const labeledIds = useMemo(() => chooseLabeledMessages(messages), [messages]);
   const { stands, counts, folded } = useMemo(() => {
-    const waiting = messages.filter(({ deliverAt }) => still || !Number.isFinite(deliverAt));
+    const waiting = messages.filter(({ deliverAt }) => reducedMotion || !Number.isFinite(deliverAt));
     const list = waiting.map((message) => {
-      // Each client has ways of its own.
+      // Negative ids give each client its own queues.
       const { id, from, to, client = 0 } = message;
       return { id, from: from || -client, to: to || -client, length: routeBetween(message, arrangement)?.length ?? 0 };
     });
     return layOutQueues(list, selected);
-  }, [messages, arrangement, still, selected]);
-  // While nothing moves the words of all are placed together: none meets a token, a line or other words.
-  const resting = useMemo(() => {
-    if (Number.isNaN(rest) || !glyphs || !named) return null;
+  }, [messages, arrangement, reducedMotion, selected]);
+  // While paused, place all labels together, so that none overlaps a server, a route or another label.
+  const pausedLabels = useMemo(() => {
+    if (Number.isNaN(pausedTime) || !glyphs || !hasRoomForLabels) return null;
     const list = byLabelPriority(messages).flatMap((message) => {
       const { id, from, kind, sentAt, deliverAt } = message;
       const way = routeBetween(message, arrangement);
-      // Of those that are folded the number alone takes room.
+      // Of the messages that are collapsed into a count, only the one that shows the count takes up space.
       if (!way || (folded.has(id) && !counts.has(id))) return [];
-      const along = way.length * (stands.get(id) ?? flightProgress(sentAt, deliverAt, rest));
+      const along = way.length * (stands.get(id) ?? flightProgress(sentAt, deliverAt, pausedTime));
       const width =
-        folded.has(id) || isTold(message, snapshots) ? 0 : textWidth(inFlightMessageLabel(message), LABEL_SIZE, true);
+        folded.has(id) || hasSnapshotNote(message, snapshots)
+          ? 0
+          : textWidth(inFlightMessageLabel(message), LABEL_SIZE, true);
       return [{ id, group: `${from} ${kind}`, way, along, width }];
     });
     const { positions, ring, texts } = arrangement;
@@ -76,8 +78,8 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
       reach: ring.radius * TOKEN_CLEARANCE_RADII,
       boxes: texts,
     });
-  }, [messages, snapshots, arrangement, glyphs, named, stands, counts, folded, rest]);
-  // Numbers lie over the lines of those that have a glyph.
+  }, [messages, snapshots, arrangement, glyphs, hasRoomForLabels, stands, counts, folded, pausedTime]);
+  // Draw the counts last, so that they are above the other messages' lines.
   const inOrder = [...messages.filter(({ id }) => !folded.has(id)), ...messages.filter(({ id }) => folded.has(id))];
   return inOrder.map((message) => {
     const { id, from } = message;
@@ -91,13 +93,14 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
         folded={folded.has(id) ? (counts.get(id) ?? 0) : null}
         named={
           !folded.has(id) &&
-          !isTold(message, snapshots) &&
-          ((resting ? resting.has(id) : named && withWords.has(id)) || (id === selected && !arrangement.compact))
+          !hasSnapshotNote(message, snapshots) &&
+          ((pausedLabels ? pausedLabels.has(id) : hasRoomForLabels && labeledIds.has(id)) ||
+            (id === selected && !arrangement.compact))
         }
-        rested={resting?.get(id) ?? null}
+        rested={pausedLabels?.get(id) ?? null}
         selected={id === selected}
         manual={manual}
-        still={still}
+        still={reducedMotion}
         stands={stands.get(id) ?? null}
         movers={movers}
       />
@@ -105,7 +108,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
   });
 });
 
-const isTold = ({ kind, from, to }: MessageInFlight, snapshots: readonly SnapshotNote[]): boolean =>
+const hasSnapshotNote = ({ kind, from, to }: MessageInFlight, snapshots: readonly SnapshotNote[]): boolean =>
   kind === 'snapshot' && snapshots.some((note) => note.from === from && note.to === to);
 
 const slotOf = (message: MessageInFlight) =>
@@ -124,7 +127,7 @@ function useRoute({ arrangement, message: { from, to, fate, duplicate, client } 
   );
 }
 
-/** At high speed: which ways are in use. A position would be over before it is seen. */
+/** Draws only a message's route. At high speeds, a moving glyph would be gone before anyone could see it. */
 const LineView = memo(function LineView(props: RouteProps) {
   const { message, unknown } = props;
   const way = useRoute(props);
@@ -141,49 +144,61 @@ const LineView = memo(function LineView(props: RouteProps) {
 });
 
 interface FlightProps extends RouteProps {
-  /** Null: it has a glyph; else the number that stands for so many, 0 = that of another one. */
+  /** Null if the message has a glyph. Otherwise, the count to show, or 0 if another message shows the count. */
   readonly folded: number | null;
   readonly named: boolean;
-  /** Where its words stand while nothing moves. */
+  /** The label's placement while paused. */
   readonly rested: MessageLabelPlacement | null;
   readonly selected: boolean;
   readonly manual: boolean;
   readonly still: boolean;
-  /** Where on its way it stands, as a share of it; null: it flies. */
+  /** The fraction of the route at which the message is parked, or null if it moves. */
   readonly stands: number | null;
   readonly movers: StageAnimator;
 }
 
 const FlightView = memo(function FlightView(props: FlightProps) {
-  const { arrangement, message, unknown, folded, named, rested, selected, manual, still, stands, movers } = props;
+  const {
+    arrangement,
+    message,
+    unknown,
+    folded,
+    named: isLabeled,
+    rested: pausedLabel,
+    selected,
+    manual,
+    still: reducedMotion,
+    stands: parkedAt,
+    movers,
+  } = props;
   const { id, kind, term, sentAt, deliverAt, count, fate } = message;
   const isFolded = folded !== null;
   const route = useRoute(props);
-  const text = named ? inFlightMessageLabel(message) : '';
+  const text = isLabeled ? inFlightMessageLabel(message) : '';
   const width = useMemo(() => textWidth(text, LABEL_SIZE, true), [text]);
-  const aside = useMemo(() => {
-    if (text === '' || rested) return rested;
+  const labelPlacement = useMemo(() => {
+    if (text === '' || pausedLabel) return pausedLabel;
     const { positions, ring, texts } = arrangement;
-    // They keep off a candidate's timer ring and its term too.
+    // The clearance also keeps labels off a candidate's timer ring and term.
     const found = placeMessageLabel(route, width, positions.slice(1), ring.radius * TOKEN_CLEARANCE_RADII, texts);
-    // Where other words stand they wait until they are asked for.
+    // If the label would overlap other text, show it only when the message is selected.
     return found.isFree || selected ? found : null;
-  }, [text, width, rested, route, arrangement, selected]);
+  }, [text, width, pausedLabel, route, arrangement, selected]);
 
   const whole = useRef<SVGGElement>(null);
   const behind = useRef<SVGGElement>(null);
   const glyph = useRef<SVGGElement>(null);
-  const said = useRef<SVGGElement>(null);
+  const label = useRef<SVGGElement>(null);
   useLayoutEffect(() => {
     movers.fly(
       id,
-      { route, sentAt, deliverAt, stands, aside, width },
-      { whole: whole.current!, behind: behind.current!, glyph: glyph.current!, words: said.current },
+      { route, sentAt, deliverAt, stands: parkedAt, aside: labelPlacement, width },
+      { whole: whole.current!, behind: behind.current!, glyph: glyph.current!, words: label.current },
     );
     return () => movers.land(id);
-  }, [movers, id, route, sentAt, deliverAt, stands, aside, width]);
+  }, [movers, id, route, sentAt, deliverAt, parkedAt, labelPlacement, width]);
 
-  // What the mover stretches to the way behind the glyph: any part of a bow is an image of y = x².
+  // The unit shape that the animator stretches into the trail. Any part of a curved route is an affine image of y = x².
   const unit = route.bow ? 'M0,0Q0.5,0 1,1' : 'M0,0H1';
   const upright = `rotate(${(-route.angle * 180) / Math.PI})`;
   return (
@@ -194,12 +209,12 @@ const FlightView = memo(function FlightView(props: FlightProps) {
       data-term={slotOf(message)}
       data-unknown={unknown || undefined}
     >
-      {!isFolded && <path className={still ? styles.behind : styles.ahead} d={localRoutePath(route)} />}
+      {!isFolded && <path className={reducedMotion ? styles.behind : styles.ahead} d={localRoutePath(route)} />}
       <g ref={behind}>
         {!isFolded && <path className={styles.under} d={unit} />}
         {!isFolded && <path className={styles.behind} d={unit} />}
       </g>
-      {still && !isFolded && <path className={styles.arrow} d="M0,0l-9,5.5v-11Z" transform={tipOf(route)} />}
+      {reducedMotion && !isFolded && <path className={styles.arrow} d="M0,0l-9,5.5v-11Z" transform={tipOf(route)} />}
       <g ref={glyph}>
         <g transform={upright}>
           {selected && <circle className={styles.selection} r={MESSAGE_GLYPH_HALF_HEIGHT * 2} />}
@@ -212,13 +227,19 @@ const FlightView = memo(function FlightView(props: FlightProps) {
               direction={route.angle}
             />
           )}
-          {isFolded && folded > 0 && <Count of={folded} />}
-          {!isFolded && fate === 'held' && !manual && <Held />}
+          {isFolded && folded > 0 && <CountBadge of={folded} />}
+          {!isFolded && fate === 'held' && !manual && <HeldIcon />}
         </g>
       </g>
-      {aside && (
-        <g ref={said}>
-          <text className={styles.words} transform={upright} x={aside.x} y={aside.y} textAnchor={aside.anchor}>
+      {labelPlacement && (
+        <g ref={label}>
+          <text
+            className={styles.words}
+            transform={upright}
+            x={labelPlacement.x}
+            y={labelPlacement.y}
+            textAnchor={labelPlacement.anchor}
+          >
             {text}
           </text>
         </g>
@@ -227,14 +248,14 @@ const FlightView = memo(function FlightView(props: FlightProps) {
   );
 });
 
-/** The end of a way and its direction there, seen along the straight line. */
+/** Returns the transform for an arrowhead at the end of a route, in the route's own coordinates. */
 function tipOf(route: MessageRoute): string {
-  const aside = routeOffsetAt(route, route.length);
-  const degrees = (Math.atan(aside - routeOffsetAt(route, route.length - 1)) * 180) / Math.PI;
-  return `translate(${route.length} ${aside}) rotate(${degrees})`;
+  const offset = routeOffsetAt(route, route.length);
+  const degrees = (Math.atan(offset - routeOffsetAt(route, route.length - 1)) * 180) / Math.PI;
+  return `translate(${route.length} ${offset}) rotate(${degrees})`;
 }
 
-function Held() {
+function HeldIcon() {
   return (
     <g transform={`translate(0 ${-MESSAGE_GLYPH_HALF_HEIGHT * 2.1})`}>
       <circle className={styles.plate} r="8" />
@@ -243,8 +264,8 @@ function Held() {
   );
 }
 
-/** So many more wait here. */
-function Count({ of }: { readonly of: number }) {
+/** A badge with the number of additional messages that are waiting. */
+function CountBadge({ of: count }: { readonly of: number }) {
   return (
     <>
       <rect
@@ -256,7 +277,7 @@ function Count({ of }: { readonly of: number }) {
         rx={MESSAGE_GLYPH_HALF_HEIGHT}
       />
       <text className={styles.number} y="4.6" textAnchor="middle">
-        +{of}
+        +{count}
       </text>
     </>
   );

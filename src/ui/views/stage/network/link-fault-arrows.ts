@@ -1,4 +1,4 @@
-/** Faulty links beside the cuts between servers: directions that are flaky or slow, and cut links of clients. */
+/** Places the link faults other than cuts between servers: flaky or slow directions, and cut client links. */
 import { isDirectionCut, describeDegradation } from '../../../components/commands/available-commands.ts';
 import { type Box, boxesOverlap, distanceToBox } from '../../../geometry/plane.ts';
 import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
@@ -11,27 +11,27 @@ import { routeBetween } from '../layout/message-routes.ts';
 export interface LinkFaultArrow {
   readonly from: number;
   readonly to: number;
-  /** Whose link is cut; 0 between servers. */
+  /** The client whose link is cut, or 0 for a link between servers. */
   readonly client: number;
   readonly way: MessageRoute;
-  /** What is wrong with it; '' for a cut, which has a stop disc. */
+  /** The description of the fault, or '' for a cut, which gets a stop sign instead. */
   readonly text: string;
-  /** Of these words or that disc. */
+  /** The position of the label or the stop sign. */
   readonly box: Box;
 }
 
 export const LINK_FAULT_FONT_SIZE = 13;
-const HALF = 10;
-/** Where on its way a sign may stand, the best first. */
+const HALF_HEIGHT = 10;
+/** Candidate positions as fractions of the route, best first. */
 const SHARES = [0.35, 0.5, 0.2, 0.65, 0.8];
 
 export function linkFaultArrows(
-  { degradedLinks: poor, clients, cuts }: NetworkState,
+  { degradedLinks, clients, cuts }: NetworkState,
   arrangement: Arrangement,
 ): readonly LinkFaultArrow[] {
   const { texts, positions, ring } = arrangement;
   const faulty = [
-    ...poor
+    ...degradedLinks
       .filter(({ from, to }) => !isDirectionCut(cuts, from, to))
       .map((link) => ({ from: link.from, to: link.to, client: 0, text: describeDegradation(link) })),
     ...clients.flatMap(({ cutFrom = [] }, i) => cutFrom.map((to) => ({ from: 0, to, client: i + 1, text: '' }))),
@@ -41,18 +41,18 @@ export function linkFaultArrows(
     ![...texts, ...flaws.map((flaw) => flaw.box)].some((other) => boxesOverlap(box, other)) &&
     positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_CLEARANCE_RADII);
   for (const link of faulty) {
-    const way = routeBetween({ ...link, fate: 'arrive', duplicate: false }, arrangement);
-    if (!way) continue;
-    const half = Math.max(HALF, textWidth(link.text, LINK_FAULT_FONT_SIZE, true) / 2 + 4);
-    // Words stand on the outer side of their lane, so that those of both directions can be told apart.
-    const [dx, dy] = [-Math.sin(way.angle), Math.cos(way.angle)];
-    const aside = link.text === '' ? 0 : half * Math.abs(dx) + HALF * Math.abs(dy);
+    const route = routeBetween({ ...link, fate: 'arrive', duplicate: false }, arrangement);
+    if (!route) continue;
+    const halfWidth = Math.max(HALF_HEIGHT, textWidth(link.text, LINK_FAULT_FONT_SIZE, true) / 2 + 4);
+    // Put the label on the outer side of its lane, so that the labels of the two directions don't get confused.
+    const [dx, dy] = [-Math.sin(route.angle), Math.cos(route.angle)];
+    const offset = link.text === '' ? 0 : halfWidth * Math.abs(dx) + HALF_HEIGHT * Math.abs(dy);
     const boxes = SHARES.map((share) => {
-      const on = pointOnRoute(way, way.length * share);
-      const [x, y] = [on.x + dx * aside, on.y + dy * aside];
-      return { left: x - half, right: x + half, top: y - HALF, bottom: y + HALF };
+      const point = pointOnRoute(route, route.length * share);
+      const [x, y] = [point.x + dx * offset, point.y + dy * offset];
+      return { left: x - halfWidth, right: x + halfWidth, top: y - HALF_HEIGHT, bottom: y + HALF_HEIGHT };
     });
-    flaws.push({ ...link, way, box: boxes.find(isFree) ?? boxes[0]! });
+    flaws.push({ ...link, way: route, box: boxes.find(isFree) ?? boxes[0]! });
   }
   return flaws;
 }

@@ -1,4 +1,4 @@
-/** The network: its links, and the messages that it does not deliver. */
+/** Draws the links between servers, and the messages that were blocked or lost. */
 import { memo, useEffect, useRef, useState } from 'react';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { FaultShape } from '../../../kit/glyphs/index.ts';
@@ -29,18 +29,18 @@ import styles from './network.module.css';
 interface LinksProps {
   readonly arrangement: Arrangement;
   readonly selected: { readonly from: number; readonly to: number } | null;
-  /** Those that the stroke of the Cut tool crosses. */
+  /** The links that the Cut tool's current stroke crosses. */
   readonly crossed: readonly LinkShape[];
 }
 
 const linkKey = (a: number, b: number): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
 
-/** Links as hairlines, cuts with their stop discs, the band of a partition (design §4.4). */
+/** Draws working links as thin lines, cut links with stop signs, and a partition as a hatched band. */
 export const NetworkLinks = memo(function NetworkLinks({ arrangement, selected, crossed }: LinksProps) {
   const { ring, links, band } = arrangement;
   const { centre, rx, ry } = ring;
-  const those = (state: LinkShape['state']) => links.filter((link) => link.state === state);
-  const cuts = those('cut');
+  const linksWithState = (state: LinkShape['state']) => links.filter((link) => link.state === state);
+  const cuts = linksWithState('cut');
   const many = cuts.length > 4;
   const marked = links.filter(
     (link) =>
@@ -49,12 +49,12 @@ export const NetworkLinks = memo(function NetworkLinks({ arrangement, selected, 
   );
   return (
     <g fill="none">
-      {/* Where links are drawn it would look like more of them. */}
+      {/* Draw the ring only for clusters without drawn links, because it would look like more links. */}
       {ring.mode === 'tokens' && <ellipse className={styles.ring} cx={centre.x} cy={centre.y} rx={rx} ry={ry} />}
-      <path className={styles.open} d={segmentsPath(those('open'))} />
-      <path className={styles.crossing} d={segmentsPath(those('crossing'))} />
+      <path className={styles.open} d={segmentsPath(linksWithState('open'))} />
+      <path className={styles.crossing} d={segmentsPath(linksWithState('crossing'))} />
       <path className={many ? styles.manyCut : styles.cut} d={segmentsPath(cuts)} />
-      {those('oneWay').map((link) => (
+      {linksWithState('oneWay').map((link) => (
         <OneWay key={linkKey(link.from, link.to)} link={link} arrangement={arrangement} />
       ))}
       {marked.map((link) => (
@@ -70,23 +70,23 @@ export const NetworkLinks = memo(function NetworkLinks({ arrangement, selected, 
   );
 });
 
-/** The way that works as an arrow, the one that does not as a stub with a stop disc, side by side. */
+/** Draws a one-way cut: an arrow for the working direction, next to a stub with a stop sign for the other. */
 function OneWay({ link, arrangement }: { link: LinkShape; arrangement: Arrangement }) {
-  const [there, here] = [serverClearance(arrangement, link.from), serverClearance(arrangement, link.to)];
-  const works = shortenRoute(createRoute(link.b, link.a, 0, 5), here, there);
-  const blocked = shortenRoute(createRoute(link.a, link.b, 0, 5), there, here);
+  const [fromClearance, toClearance] = [serverClearance(arrangement, link.from), serverClearance(arrangement, link.to)];
+  const works = shortenRoute(createRoute(link.b, link.a, 0, 5), toClearance, fromClearance);
+  const blocked = shortenRoute(createRoute(link.a, link.b, 0, 5), fromClearance, toClearance);
   const stub = Math.min(60, blocked.length * 0.25);
-  const turn = (angle: number) => (angle * 180) / Math.PI;
+  const toDegrees = (angle: number) => (angle * 180) / Math.PI;
   return (
     <>
       <path
         className={styles.works}
         d={`M0,0H${works.length}m-9,-5l9,5 -9,5`}
-        transform={`translate(${works.from.x} ${works.from.y}) rotate(${turn(works.angle)})`}
+        transform={`translate(${works.from.x} ${works.from.y}) rotate(${toDegrees(works.angle)})`}
       />
-      <g transform={`translate(${blocked.from.x} ${blocked.from.y}) rotate(${turn(blocked.angle)})`}>
+      <g transform={`translate(${blocked.from.x} ${blocked.from.y}) rotate(${toDegrees(blocked.angle)})`}>
         <path className={styles.cut} d={`M0,0H${stub}`} />
-        <g transform={`translate(${stub + STOP_RADIUS} 0) rotate(${-turn(blocked.angle)})`}>
+        <g transform={`translate(${stub + STOP_RADIUS} 0) rotate(${-toDegrees(blocked.angle)})`}>
           <FaultShape kind="stop" unit={STOP_RADIUS} />
         </g>
       </g>
@@ -106,29 +106,29 @@ function Hatching({ band }: { band: PartitionBand }) {
   );
 }
 
-/** A cut link stops a message the moment it is sent, so it never is in flight: it is shown for about a flight's time. */
+/** A cut link blocks a message as soon as it is sent, so show the blocked message for about one network delay. */
 const selectFlightTime = ({ network: { dials } }: State) => Math.max(10_000, dials.latency + dials.jitter);
-const MOST_BLOCKED = 60;
+const MAX_BLOCKED = 60;
 
-/** Messages that cut links have just stopped. */
+/** Returns the messages that cut links have recently blocked. */
 export function useBlockedMessages(): readonly TimelineMessage[] {
   const cut = useStore((state) => state.network.cuts.length > 0);
   const span = useStore(selectFlightTime);
   const when = useStore((state) => (state.playing && state.speed > 1 ? -1 : state.clock));
   const { epoch } = useStoreFields('epoch');
-  const [strokes, setStrokes] = useState<readonly TimelineMessage[]>([]);
+  const [messages, setMessages] = useState<readonly TimelineMessage[]>([]);
 
   useEffect(() => {
     let current = true;
     if (cut && when >= 0)
-      void actions.fetchTimeline(Math.max(0, when - span), when, MOST_BLOCKED).then((timeline) => {
-        if (current) setStrokes(timeline.messages.filter(({ end, endAt }) => end === 'cut' && endAt > when - span));
+      void actions.fetchTimeline(Math.max(0, when - span), when, MAX_BLOCKED).then((timeline) => {
+        if (current) setMessages(timeline.messages.filter(({ end, endAt }) => end === 'cut' && endAt > when - span));
       });
     return () => {
       current = false;
     };
   }, [cut, span, when, epoch]);
-  return cut && when >= 0 ? strokes : [];
+  return cut && when >= 0 ? messages : [];
 }
 
 interface BlockedProps {
@@ -137,13 +137,13 @@ interface BlockedProps {
 }
 
 /**
- * Dashed from the sender to where a message was stopped, a disc there. One for each way that is blocked: the rounds of a
- * cut-off leader would else lie on top of each other.
+ * Draws a dashed line from the sender to a stop sign. Only the newest message in each direction is drawn, because an
+ * isolated leader's heartbeats would otherwise pile up.
  */
 export function BlockedMessages({ blocked, arrangement }: BlockedProps) {
   const { positions, band, links, ring } = arrangement;
   if (ring.mode !== 'ring') return null;
-  const newest = new Map(blocked.map((stroke) => [`${stroke.from} ${stroke.to}`, stroke]));
+  const newest = new Map(blocked.map((message) => [`${message.from} ${message.to}`, message]));
   return [...newest].map(([key, { from, to, term }]) => {
     const [a, b] = [positions[from], positions[to]];
     if (!a || !b) return null;
@@ -168,17 +168,17 @@ interface Loss {
   readonly id: number;
   readonly at: Point;
 }
-/** More crosses at once would be noise. */
-const MOST_LOST = 12;
+/** Showing more lost messages at the same time would be distracting. */
+const MAX_LOSSES = 12;
 
 interface LossesProps {
   readonly arrangement: Arrangement;
   readonly messages: readonly MessageInFlight[];
-  /** Where messages are lines nobody could tell which was lost. */
+  /** Whether messages have glyphs. Losses aren't shown for plain lines, which can't be told apart. */
   readonly glyphs: boolean;
 }
 
-/** Where a message was lost a cross stands and fades, 600 ms of wall time. */
+/** Draws a cross where a message was lost. The cross fades out over 600 ms of real time. */
 export const LostMessages = memo(function LostMessages({ arrangement, messages, glyphs }: LossesProps) {
   const { servers, run, jumps } = useStoreFields('servers', 'run', 'jumps');
   const [losses, setLosses] = useState<readonly Loss[]>([]);
@@ -192,15 +192,18 @@ export const LostMessages = memo(function LostMessages({ arrangement, messages, 
   useEffect(() => {
     const before = last.current;
     last.current = { messages, jumps, glyphs };
-    // After a jump in time messages are others, and nothing was lost.
+    // Messages that disappear because of a jump in time weren't lost.
     if (before.jumps !== jumps || !before.glyphs) return;
-    const there = new Set(messages.map(({ id }) => id));
+    const stillInFlight = new Set(messages.map(({ id }) => id));
     const lost = before.messages.flatMap((message) => {
       const { id, sentAt, deliverAt } = message;
-      const way = there.has(id) || !wasLost(message, servers, run) ? null : routeBetween(message, arrangement);
-      return way ? [{ id, at: pointOnRoute(way, way.length * flightProgress(sentAt, deliverAt, live.playhead)) }] : [];
+      const route =
+        stillInFlight.has(id) || !wasLost(message, servers, run) ? null : routeBetween(message, arrangement);
+      return route
+        ? [{ id, at: pointOnRoute(route, route.length * flightProgress(sentAt, deliverAt, live.playhead)) }]
+        : [];
     });
-    if (lost.length > 0) setLosses((now) => [...now, ...lost].slice(-MOST_LOST));
+    if (lost.length > 0) setLosses((now) => [...now, ...lost].slice(-MAX_LOSSES));
   }, [arrangement, messages, glyphs, servers, run, jumps]);
 
   return losses.map(({ id, at }) => (
@@ -215,7 +218,7 @@ export const LostMessages = memo(function LostMessages({ arrangement, messages, 
   ));
 });
 
-/** It was to be lost, or went before its time and nobody delivered it, or came to a server that is down. */
+/** Whether a message that just disappeared was lost by the network, dropped early, or sent to a crashed server. */
 function wasLost(message: MessageInFlight, servers: readonly ServerState[], run: Run | null): boolean {
   const { id, fate, deliverAt, to } = message;
   if (fate === 'lose' || servers[to]?.status === 'down') return true;

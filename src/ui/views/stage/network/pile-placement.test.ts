@@ -8,19 +8,19 @@ const waiting = (id: number, from: number, to: number, sentAt = 10) =>
   makeMessage(id, { from, to, sentAt, deliverAt: Infinity });
 
 describe('a message is old', () => {
-  test('when it waits since before the last step', () => {
+  test('if it has been waiting since before the previous step', () => {
     expect(isOldMessage(waiting(1, 1, 2), 20, [])).toBe(true);
     expect(isOldMessage(waiting(1, 1, 2, 30), 20, [])).toBe(false);
   });
 
-  test('unless it arrives by itself, is a client’s, or a later act speaks of it', () => {
+  test('unless it has an arrival time, involves a client, or is used by a later command', () => {
     expect(isOldMessage({ ...waiting(1, 1, 2), deliverAt: 99 }, 20, [])).toBe(false);
     expect(isOldMessage(waiting(1, 0, 2), 20, [])).toBe(false);
     expect(isOldMessage(waiting(1, 1, 2), 20, [{ args: { message: 1 } }])).toBe(false);
   });
 });
 
-test('both ways of a link have one pile, off the message that still counts', () => {
+test('both directions of a link share one pile, which avoids the link’s current message', () => {
   const arrangement = arrangeStage({
     width: 946,
     height: 513,
@@ -36,7 +36,7 @@ test('both ways of a link have one pile, off the message that still counts', () 
     [1, 4, 3],
     [2, 3, 1],
   ]);
-  const [one, other] = [arrangement.positions[1]!, arrangement.positions[4]!];
-  const middle = { x: (one.x + other.x) / 2, y: (one.y + other.y) / 2 };
+  const [first, second] = [arrangement.positions[1]!, arrangement.positions[4]!];
+  const middle = { x: (first.x + second.x) / 2, y: (first.y + second.y) / 2 };
   expect(distance(piles[0]!.at, middle)).toBeGreaterThan(26);
 });

@@ -1,6 +1,6 @@
 /**
- * Messages that a scenario leaves behind: sent before its last step, and no later one speaks of them. They lie in one pile
- * for each link, so that what the present step is about is seen.
+ * Collects a scenario's leftover messages into one pile per link, so that they don't hide what the current step is
+ * about. A message is left over if it was sent before the previous step and no later command uses it.
  */
 import { group, least, sum } from 'd3';
 import { distance, distanceToBox, pointBetween, type Box, type Point } from '../../../geometry/plane.ts';
@@ -16,7 +16,7 @@ export interface MessagePile {
   readonly a: number;
   readonly b: number;
   readonly count: number;
-  /** The message sent last. */
+  /** The id of the most recently sent message. */
   readonly newest: number;
   readonly at: Point;
 }
@@ -24,7 +24,9 @@ export interface MessagePile {
 export const pileKey = ({ from, to }: Pick<MessageInFlight, 'from' | 'to'>): string =>
   from < to ? `${from} ${to}` : `${to} ${from}`;
 
-/** Whatever was sent up to here is old; -1 where nobody tells a story, or the reader goes on with it alone. */
+/**
+ * Returns the time up to which sent messages count as old, or -1 if the user isn't following a lesson or a scenario.
+ */
 export function selectOldMessageCutoff(state: State): number {
   if (state.lesson !== null) return state.lesson.previousStepTime ?? -1;
   if (state.scenario === null || hasLeftScenario(state)) return -1;
@@ -34,62 +36,62 @@ export function selectOldMessageCutoff(state: State): number {
 export function isOldMessage(
   { id, from, to, sentAt, deliverAt }: MessageInFlight,
   until: number,
-  acts: readonly { readonly args: Readonly<Record<string, unknown>> }[],
+  commands: readonly { readonly args: Readonly<Record<string, unknown>> }[],
 ): boolean {
   const waits = !Number.isFinite(deliverAt) && from !== 0 && to !== 0;
-  return waits && sentAt <= until && !acts.some(({ args }) => args['message'] === id);
+  return waits && sentAt <= until && !commands.some(({ args }) => args['message'] === id);
 }
 
-/** Half the width and the height of a pile, with some air. */
-const REACH = { x: 20, y: 16 };
-/** From the middle of a pile to that of a glyph. */
-const APART = 31;
+/** Half the width and height of a pile, including a margin. */
+const HALF_SIZE = { x: 20, y: 16 };
+/** The preferred minimum distance between the centers of a pile and a message glyph. */
+const MIN_DISTANCE = 31;
 const SHARES = [0.5, 0.45, 0.55, 0.4, 0.6, 0.35, 0.65, 0.3, 0.7, 0.25, 0.75, 0.2, 0.8];
-/** Beside the link, where glyphs leave no room on it; that costs as much as lying on one by so many pixels. */
-const ASIDE = 28;
-const COST = 6;
-/** Worse than any glyph. */
-const COVERED = 100;
+/** A pile may move this many pixels off its link, at the cost of an overlap of `OFF_LINK_COST` pixels. */
+const OFF_LINK_DISTANCE = 28;
+const OFF_LINK_COST = 6;
+/** The cost of covering a server or text, which is higher than that of covering any glyph. */
+const COVER_COST = 100;
 
 export const boxOfPile = ({ at: { x, y } }: MessagePile): Box => ({
-  left: x - REACH.x,
-  right: x + REACH.x,
-  top: y - REACH.y,
-  bottom: y + REACH.y,
+  left: x - HALF_SIZE.x,
+  right: x + HALF_SIZE.x,
+  top: y - HALF_SIZE.y,
+  bottom: y + HALF_SIZE.y,
 });
 
-/** Each pile on its link or beside it, where it covers the least of tokens, words, glyphs and other piles. */
+/** Places each pile on or next to its link, where it covers the fewest servers, labels, glyphs and other piles. */
 export function placePiles(
   old: readonly MessageInFlight[],
   others: readonly MessageInFlight[],
   arrangement: Arrangement,
 ): readonly MessagePile[] {
   const { positions, ring, texts } = arrangement;
-  const ways = others.flatMap((message) => {
-    const way = Number.isFinite(message.deliverAt) ? null : routeBetween(message, arrangement);
-    return way ? [{ ...message, way, length: way.length }] : [];
+  const routes = others.flatMap((message) => {
+    const route = Number.isFinite(message.deliverAt) ? null : routeBetween(message, arrangement);
+    return route ? [{ ...message, way: route, length: route.length }] : [];
   });
-  const { stands } = layOutQueues(ways, 0);
-  const taken = ways.map(({ id, way }) => pointOnRoute(way, way.length * stands.get(id)!));
+  const { stands } = layOutQueues(routes, 0);
+  const taken = routes.map(({ id, way: route }) => pointOnRoute(route, route.length * stands.get(id)!));
   return [...group(old, pileKey).values()].map((pile) => {
     const { from, to } = pile[0]!;
     const [a, b] = [Math.min(from, to), Math.max(from, to)];
-    const [one, other] = [positions[a]!, positions[b]!];
-    const aside = ASIDE / (distance(one, other) || 1);
-    const spots = [0, aside, -aside].flatMap((by) =>
+    const [start, end] = [positions[a]!, positions[b]!];
+    const offset = OFF_LINK_DISTANCE / (distance(start, end) || 1);
+    const spots = [0, offset, -offset].flatMap((by) =>
       SHARES.map((share) => {
-        const { x, y } = pointBetween(one, other, share);
-        return { x: x - by * (other.y - one.y), y: y + by * (other.x - one.x), cost: by === 0 ? 0 : COST };
+        const { x, y } = pointBetween(start, end, share);
+        return { x: x - by * (end.y - start.y), y: y + by * (end.x - start.x), cost: by === 0 ? 0 : OFF_LINK_COST };
       }),
     );
-    const covers = (at: (typeof spots)[number]) =>
+    const costOf = (at: (typeof spots)[number]) =>
       at.cost +
-      COVERED *
-        positions.slice(1).filter((token) => distance(token, at) < ring.radius * TOKEN_CLEARANCE_RADII + REACH.y)
+      COVER_COST *
+        positions.slice(1).filter((token) => distance(token, at) < ring.radius * TOKEN_CLEARANCE_RADII + HALF_SIZE.y)
           .length +
-      COVERED * texts.filter((box) => distanceToBox(at, box) < REACH.x).length +
-      sum(taken, (glyph) => Math.max(0, APART - distance(glyph, at)));
-    const at = least(spots, covers)!;
+      COVER_COST * texts.filter((box) => distanceToBox(at, box) < HALF_SIZE.x).length +
+      sum(taken, (glyph) => Math.max(0, MIN_DISTANCE - distance(glyph, at)));
+    const at = least(spots, costOf)!;
     taken.push(at);
     return { a, b, count: pile.length, newest: pile.at(-1)!.id, at };
   });

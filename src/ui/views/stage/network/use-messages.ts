@@ -4,38 +4,41 @@ import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { live, type MessageInFlight, type State } from '../../../store/index.ts';
 
 /**
- * reachable: so slow that a message can be pressed; flights: a flight can be followed; lines: it could not, so messages
- * are lines without glyphs; votes: the same without heartbeats.
+ * How messages are drawn at the current speed.
+ * - reachable: slow enough to click
+ * - flights: slow enough to follow
+ * - lines: too fast to follow, so they are lines without glyphs
+ * - votes: like `lines`, but without heartbeats and successful AppendEntries replies
  */
 export type StagePace = 'reachable' | 'flights' | 'lines' | 'votes';
 
-/** Up to this speed the buttons of messages stay long enough to be reached. */
-const REACHABLE = 0.1;
-/** A flight of fewer wall milliseconds would be a flicker of three pictures. */
+/** Up to this speed, a message's button lasts long enough to be used. */
+const MAX_REACHABLE_SPEED = 0.1;
+/** A flight that takes fewer real milliseconds than this, about three frames, would only flicker. */
 const SHORTEST_FLIGHT = 50;
 
 export const selectStagePace = ({ playing, speed, network: { dials } }: State): StagePace => {
-  if (!playing || speed <= REACHABLE) return 'reachable';
+  if (!playing || speed <= MAX_REACHABLE_SPEED) return 'reachable';
   if (speed > 50) return 'votes';
   const flight = (dials.latency + dials.jitter / 2) / 1000 / speed;
   return speed > 20 || flight < SHORTEST_FLIGHT ? 'lines' : 'flights';
 };
 
-/** The present while time stands still; NaN while it goes on. */
+/** Returns the current time while paused, and NaN during playback. */
 export const selectPausedTime = ({ playing, clock }: State): number => (playing ? Number.NaN : clock);
 
-/** Above 4x a change of role is a cut: a morph would still run when the next one comes. */
+/** Role changes aren't animated above 4x, because one animation would still be running when the next starts. */
 export const selectAnimatesRoles = ({ playing, speed }: State): boolean => !playing || speed <= 4;
 
-/** Wall milliseconds between two pictures of the lines: they show which links are in use, calmly. */
-const LINES_EVERY = 250;
+/** The real milliseconds between updates when messages are drawn as lines. A slow rate avoids flicker. */
+const LINES_INTERVAL = 250;
 
-/** The messages to draw: at once where a flight can be followed, else four times a second. */
+/** Returns the messages to draw. They update on every frame, or four times a second if they are drawn as lines. */
 export function useVisibleMessages(pace: StagePace): readonly MessageInFlight[] {
   const { messages: published, jumps } = useStoreFields('messages', 'jumps');
   const [shown, setShown] = useState(published);
   const lines = pace === 'lines' || pace === 'votes';
-  // A jump is drawn at once: whoever compares two pictures must not find the old messages after it.
+  // Update immediately after a jump in time, so that the old messages are never drawn with the new state.
   const [jumped, setJumped] = useState(jumps);
   if (jumps !== jumped) {
     setJumped(jumps);
@@ -52,9 +55,9 @@ export function useVisibleMessages(pace: StagePace): readonly MessageInFlight[] 
 
   useEffect(() => {
     if (!lines) return;
-    const look = () => setShown(live.messages);
-    const first = setTimeout(look);
-    const timer = setInterval(look, LINES_EVERY);
+    const refresh = () => setShown(live.messages);
+    const first = setTimeout(refresh);
+    const timer = setInterval(refresh, LINES_INTERVAL);
     return () => {
       clearTimeout(first);
       clearInterval(timer);

@@ -5,12 +5,12 @@ import styles from './servers.module.css';
 
 interface LeaseProps extends NonNullable<ServerState['lease']> {
   readonly term: number;
-  /** Of the leader's token. */
+  /** The center of the leader's token. */
   readonly at: Point;
   readonly radius: number;
 }
 
-/** A bar in the crown that runs out, and is filled again whenever a majority has answered (LL-1). */
+/** A bar that shows the time left on a leader's lease. It refills whenever a majority replies (LL-1). */
 export function LeaseBar({ ends, lasts, term, at, radius }: LeaseProps) {
   const share = useStore(({ clock }) => Math.max(0, Math.min(1, (ends - clock) / lasts)));
   const size = { width: 1.1 * radius, height: 0.18 * radius };

@@ -1,4 +1,4 @@
-/** The election timer of a leader: it has one while it counts who answers it (CQ-1), or hands over (LT-4). */
+/** A leader's timer ring, which appears with CheckQuorum (CQ-1) and during a leadership transfer (LT-4). */
 import { memo, useEffect, useMemo, useState } from 'react';
 import { quorumRingPaths } from '../../../geometry/stage/quorum-ring.ts';
 import type { StageAnimator } from '../layout/animator.ts';
@@ -10,21 +10,23 @@ interface Props {
   readonly id: number;
   readonly radius: number;
   readonly width: number;
-  /** Of so many servers so many have answered lately; one of one: nobody is counted. */
+  /** The number of servers that have replied since the last check. 1 of 1 draws a plain timer ring. */
   readonly heard: number;
   readonly of: number;
   readonly needed: number;
   readonly movers: StageAnimator;
 }
 
-/** An arc for each server, solid if it has answered; they all run out with the timer. A bar stands after the majority. */
-export const QuorumRing = memo(function QuorumRing({ id, radius, width, heard, of, needed, movers }: Props) {
-  const ring = useMemo(() => quorumRingPaths(radius, heard, of, needed), [radius, heard, of, needed]);
+/**
+ * Draws an arc for each server, solid if it has replied, and a bar at the majority. The arcs shrink with the timer.
+ */
+export const QuorumRing = memo(function QuorumRing({ id, radius, width, heard, of: total, needed, movers }: Props) {
+  const ring = useMemo(() => quorumRingPaths(radius, heard, total, needed), [radius, heard, total, needed]);
   return (
     <>
       <path className={styles.heard} d={ring.heard.path} />
       <path className={styles.silent} d={ring.silent.path} />
-      {/* Dashes begin anew with each arc, so one offset drains them all. */}
+      {/* The dash pattern restarts on each arc, so one offset animates all of them. */}
       <path
         ref={(element) => movers.timer(id, 'rest', element)}
         className={styles.timer}
@@ -34,33 +36,38 @@ export const QuorumRing = memo(function QuorumRing({ id, radius, width, heard, o
         strokeDasharray="100 200"
         strokeDashoffset="100"
       />
-      {of > 1 && <path className={styles.majority} d={ring.bar} />}
+      {total > 1 && <path className={styles.majority} d={ring.bar} />}
     </>
   );
 });
 
-/** Wall milliseconds for which a fall is not shown while playing: each check forgets all, and most answer at once. */
-const CALM = 400;
+/**
+ * During playback, a drop in the count is delayed by this many real milliseconds. Each check resets the count and most
+ * servers reply immediately, so the ring would otherwise flicker.
+ */
+const DROP_DELAY = 400;
 
-/** How many have answered each leader since its last check, by id; nothing where nobody is counted. */
+/**
+ * Returns how many voters have replied to each leader since its last check, indexed by id. Other servers get undefined.
+ */
 export function useQuorumResponses(cluster: StageCluster, playing: boolean): readonly (number | undefined)[] {
-  // As text, which is equal as long as they are.
+  // A string, so that equal counts compare as equal.
   const now = useMemo(() => (cluster.servers.some((server) => server?.heard) ? countHeard(cluster) : ''), [cluster]);
   const [shown, setShown] = useState(now);
   const [counts, before] = [countsIn(now), countsIn(shown)];
-  const falls = playing && counts.some((count = 0, id) => count > 0 && count < (before[id] ?? 0));
-  if (!falls && shown !== now) setShown(now);
+  const hasDropped = playing && counts.some((count = 0, id) => count > 0 && count < (before[id] ?? 0));
+  if (!hasDropped && shown !== now) setShown(now);
 
   useEffect(() => {
-    if (!falls) return;
-    const timer = setTimeout(() => setShown(''), CALM);
+    if (!hasDropped) return;
+    const timer = setTimeout(() => setShown(''), DROP_DELAY);
     return () => clearTimeout(timer);
-  }, [falls]);
+  }, [hasDropped]);
 
-  return counts.map((count, id) => count && Math.max(count, falls ? (before[id] ?? 0) : 0));
+  return counts.map((count, id) => count && Math.max(count, hasDropped ? (before[id] ?? 0) : 0));
 }
 
-/** Learners answer too, and do not count (LN-1). */
+/** Counts only voters, because learners reply too (LN-1). */
 const countHeard = (cluster: StageCluster): string =>
   cluster.servers
     .map((server) => server?.heard?.filter((id) => quorumAt(cluster, server.id).voters.includes(id)).length)

@@ -13,42 +13,42 @@ import { stageText } from '../text.ts';
 interface LabelProps {
   readonly slot: LabelSlot;
   readonly scale: number;
-  /** Joined by newlines: the longest first, the one that fits is shown. */
+  /** Alternative texts for the role, longest first and separated by newlines. The first that fits is shown. */
   readonly role: string;
-  /** What matters now, joined by newlines: the longest first, the one that fits is shown. */
+  /** Alternative texts for the status line, in the same format. */
   readonly line: string;
-  /** Below it, where neither ballots nor another branch need the room. */
+  /** A second status line, shown unless the vote boxes or `diffLabel` need its space. */
   readonly more?: string;
-  /** The line tells how a leader fares: a question of a lesson may be about that. */
+  /** Whether to hide the status lines during a lesson question, because they could give away the answer. */
   readonly judges: boolean;
   readonly term: number;
-  /** Answers of the voters, '0' none, '1' granted, '2' refused, one letter each; '' when nobody votes. */
+  /** One character per voter: '0' for no reply, '1' for granted and '2' for denied. It is '' outside an election. */
   readonly ballots?: string;
-  /** They only say how they would vote. */
+  /** Whether the ballots are pre-votes. */
   readonly areAsked?: boolean;
-  /** Of the snapshot that it gets, the parts that have arrived, and how many there are; of 0: none is told here. */
+  /** The number of snapshot chunks received, out of `totalChunks`. If that is 0, no progress is shown. */
   readonly arrived?: number | undefined;
   readonly of?: number | undefined;
-  /** The votes it takes. */
+  /** The number of votes needed to win. */
   readonly needed: number;
-  /** What it is in the branch that this one is compared with; '' when nothing differs. */
+  /** How the server differs in the compared branch or the planned configuration, or '' if it doesn't. */
   readonly elsewhere: string;
 }
 
-/** Role, the line on what matters now, and a candidate's ballots, in the slot that was found for them. */
+/** Draws a server's role, status lines and votes in its label slot. */
 export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
-  const { slot, scale, role, line, judges, term, needed, elsewhere } = props;
-  const { more = '', ballots = '', areAsked = false, arrived = 0, of = 0 } = props;
+  const { slot, scale, role, line, judges: hideInQuestion, term, needed, elsewhere: diffLabel } = props;
+  const { more = '', ballots = '', areAsked: isPreVote = false, arrived = 0, of: totalChunks = 0 } = props;
   if (slot.lines === 0) return null;
   const width = slot.right - slot.left;
   const x = startIn(slot, 0);
   const roleSize = Math.max(14, 17.4 * scale);
   const lineSize = Math.max(13, 14.5 * scale);
   const [text, second] = [line, more].map((texts) => firstThatFits(texts.split('\n'), width, lineSize));
-  // What it is in the other branch takes the last line there is; the shape of the token says the role as well.
+  // `diffLabel` replaces the last line, even if that is the role, because the token's shape shows the role too.
   const lastLine = slot.lines === 3 && ballots !== '' ? 2 : slot.lines;
-  const isTaken = (row: number) => elsewhere !== '' && row === lastLine;
-  // Where there are two lines only, the boxes say the same as the words.
+  const isTaken = (row: number) => diffLabel !== '' && row === lastLine;
+  // With only two lines, the vote boxes replace the status line, which would say the same thing.
   const boxesInstead = slot.lines === 2 && ballots !== '';
   const rowTop = slot.top + roleSize * 1.3 + (boxesInstead ? 0 : lineSize * 1.5);
   return (
@@ -64,48 +64,51 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
           x={x}
           y={slot.top + roleSize * 0.98 + lineSize * 1.3}
           fontSize={lineSize}
-          data-judges={judges || undefined}
+          data-judges={hideInQuestion || undefined}
         >
           <SubscriptText text={text!} inSvg />
         </text>
       )}
-      {of > 0 && (
-        <g data-term={termColorSlot(term)} transform={`translate(${startIn(slot, chunksWidth(of))} ${rowTop})`}>
-          <SnapshotChunks arrived={arrived} of={of} />
+      {totalChunks > 0 && (
+        <g
+          data-term={termColorSlot(term)}
+          transform={`translate(${startIn(slot, chunksWidth(totalChunks))} ${rowTop})`}
+        >
+          <SnapshotChunks arrived={arrived} of={totalChunks} />
         </g>
       )}
-      {second !== '' && hasSecondLine(slot, ballots, elsewhere) && (
+      {second !== '' && hasSecondLine(slot, ballots, diffLabel) && (
         <text
           className={styles.line}
           x={x}
           y={slot.top + roleSize * 0.98 + lineSize * 2.6}
           fontSize={lineSize}
-          data-judges={judges || undefined}
+          data-judges={hideInQuestion || undefined}
         >
           <SubscriptText text={second!} inSvg />
         </text>
       )}
-      {elsewhere !== '' && (
+      {diffLabel !== '' && (
         <text
           className={styles.elsewhere}
           x={x}
           y={slot.top + roleSize * 0.98 + lineSize * 1.3 * (lastLine - 1)}
           fontSize={lineSize}
         >
-          <SubscriptText text={elsewhere} inSvg />
+          <SubscriptText text={diffLabel} inSvg />
         </text>
       )}
       {ballots !== '' && slot.lines > 1 && !(boxesInstead && isTaken(2)) && (
-        <Ballots slot={slot} top={rowTop} term={term} ballots={ballots} areAsked={areAsked} needed={needed} />
+        <Ballots slot={slot} top={rowTop} term={term} ballots={ballots} areAsked={isPreVote} needed={needed} />
       )}
     </g>
   );
 });
 
-export const hasSecondLine = ({ lines }: LabelSlot, ballots: string, elsewhere: string): boolean =>
-  lines === 3 && ballots === '' && elsewhere === '';
+export const hasSecondLine = ({ lines }: LabelSlot, ballots: string, diffLabel: string): boolean =>
+  lines === 3 && ballots === '' && diffLabel === '';
 
-/** Where something so wide begins in a slot; of width 0: where its text is anchored. */
+/** Returns the left edge of content of the given width in a slot. With a width of 0, that is the text anchor. */
 const startIn = ({ left, right, anchor }: LabelSlot, width: number): number =>
   anchor === 'start' ? left : anchor === 'end' ? right - width : (left + right - width) / 2;
 
@@ -115,23 +118,25 @@ interface BallotsProps extends Pick<LabelProps, 'slot' | 'term' | 'needed'> {
   readonly top: number;
 }
 
-/** One box per voter, a heavy bar after those that are needed: granted ones first, so that the bar is what they must reach. */
-function Ballots({ slot, top, term, ballots, areAsked, needed }: BallotsProps) {
+/**
+ * Draws a box for each voter, and a bar after the number needed. Granted votes come first, so they fill toward the bar.
+ */
+function Ballots({ slot, top, term, ballots, areAsked: isPreVote, needed }: BallotsProps) {
   const width = slot.right - slot.left;
   const gap = 3.6;
   const barGap = 10;
   const box = Math.min(14.5, (width - barGap) / ballots.length - gap);
-  const whole = ballots.length * (box + gap) + barGap - gap;
-  const left = startIn(slot, whole);
+  const totalWidth = ballots.length * (box + gap) + barGap - gap;
+  const left = startIn(slot, totalWidth);
   const ordered = [...ballots].sort((a, b) => rank(a) - rank(b));
   return (
-    <g data-term={termColorSlot(term)} data-asked={(areAsked && box > SHORTEST) || undefined}>
+    <g data-term={termColorSlot(term)} data-asked={(isPreVote && box > MIN_DASHED_BOX) || undefined}>
       {ordered.map((vote, i) => {
         const x = left + i * (box + gap) + (i >= needed ? barGap : 0);
         return (
           <g key={i} transform={`translate(${x} ${top})`}>
             <rect className={vote === '1' ? styles.granted : styles.open} width={box} height={box} rx="2" />
-            {vote === '1' && areAsked && (
+            {vote === '1' && isPreVote && (
               <path
                 className={styles.refused}
                 d={`M3,${box / 2}l${box * 0.22},${box * 0.22}L${box - 3},${box * 0.28}`}
@@ -151,16 +156,16 @@ function Ballots({ slot, top, term, ballots, areAsked, needed }: BallotsProps) {
   );
 }
 
-/** Smaller boxes have no room for dashes. */
-const SHORTEST = 8;
+/** Boxes smaller than this have no room for a dashed border. */
+const MIN_DASHED_BOX = 8;
 
 const rank = (vote: string) => (vote === '1' ? 0 : vote === '0' ? 1 : 2);
 
 const HINT_SIZE = 15;
-/** Half a message. */
-const GLYPH = 11;
+/** Half the size of a message glyph, in pixels. */
+const GLYPH_RADIUS = 11;
 
-/** The only hint of the page: a ring around the leader, and what a double click does (design §10). */
+/** The first-visit hint: a ring around the leader, and a note that double-clicking crashes it. */
 export function LeaderHint({ leader, arrangement }: { readonly leader: number; readonly arrangement: Arrangement }) {
   const { frame, positions, ring, slots, texts, links } = arrangement;
   const at = positions[leader]!;
@@ -169,13 +174,13 @@ export function LeaderHint({ leader, arrangement }: { readonly leader: number; r
   const text = touch ? stageText.hintTouch : stageText.hint;
   const width = textWidth(text, HINT_SIZE, true);
   const left = startIn(slot, width);
-  // A leader has no ballots: it says so where their line is, unless a message could pass or other words stand there.
+  // Use the line that a candidate's votes would take, unless a link or other text crosses it.
   const box = { left, right: left + width, top: slot.bottom - 4 - HINT_SIZE, bottom: slot.bottom };
   const isFree =
     slot.lines === 3 &&
     boxContains(frame, box) &&
     !texts.some((other) => other !== slot && boxesOverlap(other, box)) &&
-    !links.some(({ a, b }) => segmentMeetsBox(a, b, box, GLYPH));
+    !links.some(({ a, b }) => segmentMeetsBox(a, b, box, GLYPH_RADIUS));
   if (!isFree) return null;
   return (
     <g data-control="">

@@ -1,4 +1,4 @@
-/** What is said beside each server: of itself, or what the server through whose eyes we look believes. */
+/** Labels each server with its own state or, when viewing as one server, with what that server believes about it. */
 import { type ServerState, useStore } from '../../../store/index.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
 import { hasSecondLine, ServerLabel } from './ServerLabel.tsx';
@@ -13,12 +13,12 @@ interface Props {
   readonly arrangement: Arrangement;
   readonly cluster: StageCluster;
   readonly eyes: ServerPerspective;
-  /** How many have answered each leader lately, by id. */
+  /** How many servers have recently replied to each leader, indexed by id. */
   readonly heard: readonly (number | undefined)[];
-  /** Told beside their links. */
+  /** The snapshot transfers that already have a label on their link. */
   readonly snapshots: readonly SnapshotNote[];
   readonly unanswered: readonly UnansweredNote[];
-  /** The leader at which the hint stands, which needs room; 0 for none. */
+  /** The leader whose second line is taken by the first-visit hint, or 0 for none. */
   readonly hinted: number;
 }
 
@@ -30,30 +30,30 @@ export function ServerLabels({ arrangement, cluster, eyes, heard, snapshots, una
   return cluster.servers.slice(1).map((server) => {
     const { id, role, currentTerm } = server;
     const slot = slots[id]!;
-    const there = elsewhere.get(id) ?? '';
+    const diffLabel = elsewhere.get(id) ?? '';
     const { voters, needed } = quorumAt(cluster, id);
-    const common = { slot, scale, needed, term: currentTerm, judges: role === 'leader', elsewhere: there };
+    const common = { slot, scale, needed, term: currentTerm, judges: role === 'leader', elsewhere: diffLabel };
     if (viewAs !== 0 && viewAs !== id) {
       const { role = [''], line = [] } = beliefs.get(id) ?? {};
       return <ServerLabel key={id} {...common} role={role.join('\n')} line={line.join('\n')} />;
     }
     const ballots = ballotsOf(server, voters);
-    const lines = hasSecondLine(slot, ballots, there) ? 2 : 1;
+    const lines = hasSecondLine(slot, ballots, diffLabel) ? 2 : 1;
     const note = snapshots.find(({ to }) => to === id);
     const ignores = unanswered.flatMap(({ from, to }) => (to === id ? [from] : []));
     const [line, more] = serverStatusLines(server, cluster, { now, lines, heard: heard[id], ignores, note });
-    const gets = lines === 1 || note ? undefined : snapshotInFlightTo(server, cluster);
+    const incoming = lines === 1 || note ? undefined : snapshotInFlightTo(server, cluster);
     return (
       <ServerLabel
         key={id}
         {...common}
         role={roleLabel(server, cluster, slot.lines)}
         line={line.join('\n')}
-        more={gets || id === hinted ? '' : more.join('\n')}
+        more={incoming || id === hinted ? '' : more.join('\n')}
         ballots={ballots}
         areAsked={role === 'preCandidate'}
-        arrived={gets?.arrived}
-        of={gets?.of}
+        arrived={incoming?.arrived}
+        of={incoming?.of}
       />
     );
   });

@@ -18,7 +18,7 @@ import {
 import { type StageCluster, snapshotInFlightTo } from './status-lines.ts';
 import { stageText } from '../text.ts';
 
-/** The notes, and the picture with room for them. */
+/** Places the labels of snapshot transfers, and returns an arrangement that reserves their space. */
 export function useSnapshotNotes(arrangement: Arrangement, cluster: StageCluster, selection: Selection) {
   const sent = useMemo(() => snapshotTransfersKey(cluster, selection), [cluster, selection]);
   return useMemo(() => {
@@ -36,14 +36,14 @@ const NONE: readonly SnapshotNote[] = [];
 interface SnapshotTransfersProps {
   readonly snapshots: readonly SnapshotNote[];
   readonly cluster: StageCluster;
-  /** The server through whose eyes we look, 0 = nobody's: whoever sends knows how far it is. */
+  /** The server whose perspective is shown, or 0 for none. Transfers from other servers are dimmed. */
   readonly viewAs: number;
 }
 
 export function SnapshotTransfers({ snapshots, cluster, viewAs }: SnapshotTransfersProps) {
   return snapshots.map((note) => {
-    const { from, to, of } = note;
-    const { part = of, arrived = of } = snapshotInFlightTo(cluster.servers[to]!, cluster) ?? {};
+    const { from, to, of: totalChunks } = note;
+    const { part = totalChunks, arrived = totalChunks } = snapshotInFlightTo(cluster.servers[to]!, cluster) ?? {};
     const { currentTerm } = cluster.servers[from]!;
     const unknown = viewAs !== 0 && viewAs !== from;
     return <Snapshot key={`${from} ${to}`} {...{ note, part, arrived, unknown }} term={currentTerm} />;
@@ -52,16 +52,16 @@ export function SnapshotTransfers({ snapshots, cluster, viewAs }: SnapshotTransf
 
 interface NoteProps extends Pick<SnapshotChunksProps, 'arrived'> {
   readonly note: SnapshotNote;
-  /** The one that is sent, counted from 1. */
+  /** The number of the chunk being sent, starting at 1. */
   readonly part: number;
   readonly term: number;
   readonly unknown: boolean;
 }
 
-/** What a snapshot covers, its parts, those that have arrived with a tick, and what will follow it. */
+/** Draws a transfer's title, its chunks, and the log entries that will be sent after it. */
 const Snapshot = memo(function Snapshot({ note, part, arrived, term, unknown }: NoteProps) {
-  const { box, last, of, isBrief } = note;
-  const { then, behind } = isBrief ? NOTHING_BEHIND : snapshotNoteRow(note);
+  const { box, last, of: totalChunks, isBrief } = note;
+  const { then, behind: laterEntries } = isBrief ? NO_LATER_ENTRIES : snapshotNoteRow(note);
   const { height } = NOTE_CHUNK_BOX;
   const base = height - 4;
   return (
@@ -73,16 +73,16 @@ const Snapshot = memo(function Snapshot({ note, part, arrived, term, unknown }: 
       transform={`translate(${box.left} ${box.top})`}
     >
       <text className={styles.title} y={NOTE_TITLE_FONT_SIZE * 0.95} fontSize={NOTE_TITLE_FONT_SIZE}>
-        {isBrief ? stageText.part(part, of) : stageText.snapshot(last, part, of)}
+        {isBrief ? stageText.part(part, totalChunks) : stageText.snapshot(last, part, totalChunks)}
       </text>
       <g transform="translate(0 25)">
-        <SnapshotChunks arrived={arrived} of={of} />
-        {behind.length > 0 && (
+        <SnapshotChunks arrived={arrived} of={totalChunks} />
+        {laterEntries.length > 0 && (
           <text className={styles.then} x={then} y={base} fontSize={NOTE_ENTRY_FONT_SIZE}>
             {stageText.then}
           </text>
         )}
-        {behind.map(({ x, width, text }) => (
+        {laterEntries.map(({ x, width, text }) => (
           <g key={text} transform={`translate(${x} 0)`}>
             <rect className={styles.entry} width={width} height={height} rx="3" />
             <text className={styles.index} x={width / 2} y={base} fontSize={NOTE_ENTRY_FONT_SIZE} textAnchor="middle">
@@ -95,28 +95,28 @@ const Snapshot = memo(function Snapshot({ note, part, arrived, term, unknown }: 
   );
 });
 
-const NOTHING_BEHIND = { then: 0, behind: [] };
+const NO_LATER_ENTRIES = { then: 0, behind: [] };
 
 interface SnapshotChunksProps {
   readonly arrived: number;
   readonly of: number;
 }
 
-/** A box for each part of a snapshot: those that have arrived have a tick, the next one is half full. */
-export function SnapshotChunks({ arrived, of }: SnapshotChunksProps) {
+/** Draws a box for each chunk, or one progress bar if there are many. Received chunks have a check mark. */
+export function SnapshotChunks({ arrived, of: totalChunks }: SnapshotChunksProps) {
   const { width, height, gap } = NOTE_CHUNK_BOX;
-  if (of <= MAX_DRAWN_CHUNKS)
-    return range(of).map((i) => <Chunk key={i} x={i * (width + gap)} state={Math.sign(arrived - i)} />);
-  const whole = chunksWidth(of);
+  if (totalChunks <= MAX_DRAWN_CHUNKS)
+    return range(totalChunks).map((i) => <Chunk key={i} x={i * (width + gap)} state={Math.sign(arrived - i)} />);
+  const barWidth = chunksWidth(totalChunks);
   return (
     <>
-      <rect className={styles.part} width={whole} height={height} rx="3" />
-      <rect className={styles.arrived} width={(whole * arrived) / of} height={height} rx="3" />
+      <rect className={styles.part} width={barWidth} height={height} rx="3" />
+      <rect className={styles.arrived} width={(barWidth * arrived) / totalChunks} height={height} rx="3" />
     </>
   );
 }
 
-/** `state`: 1 it has arrived, 0 it comes next, -1 it waits. */
+/** `state` is 1 if the chunk has arrived, 0 if it is next, and -1 otherwise. */
 function Chunk({ x, state }: { readonly x: number; readonly state: number }) {
   const { width: w, height: h } = NOTE_CHUNK_BOX;
   return (

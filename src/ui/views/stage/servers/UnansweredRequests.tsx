@@ -1,4 +1,6 @@
-/** Requests for votes that loyal servers do not answer (CQ-3): a dashed line to a hollow dot, as long as somebody waits. */
+/**
+ * Draws vote requests that were ignored because of leader stickiness (CQ-3), for as long as the candidate is waiting.
+ */
 import { memo, useEffect, useState } from 'react';
 import { colorTermOfMessage, termColorSlot } from '../../../kit/term-colors.ts';
 import { segmentsPath } from '../../../geometry/paths.ts';
@@ -21,8 +23,8 @@ import styles from './notes.module.css';
 import { isElecting } from './tokens.tsx';
 import { stageText } from '../text.ts';
 
-/** Those who ask while others may stay silent, as text; '' for nobody. */
-const selectAskers = ({ servers, network }: State): string =>
+/** Returns the space-separated ids of the running candidates and pre-candidates, or '' if leader stickiness is off. */
+const selectCandidates = ({ servers, network }: State): string =>
   network.options.stickiness
     ? servers
         .slice(1)
@@ -30,123 +32,135 @@ const selectAskers = ({ servers, network }: State): string =>
         .map(({ id }) => id)
         .join(' ')
     : '';
-/** In a longer candidacy with more messages none is told. */
-const MOST_STROKES = 300;
+/** If an election has more messages than this, no ignored requests are shown. */
+const MAX_MESSAGES = 300;
 const NONE: readonly TimelineMessage[] = [];
 
-/** Since the present candidacy of each began, which is when its timer was set. */
+/** Returns the ignored requests of each candidate's current election, which began when its timer was last set. */
 export function useUnansweredRequests(): readonly TimelineMessage[] {
-  const askers = useStore(selectAskers);
-  const when = useStore(({ playing, speed, clock }) => (askers === '' || (playing && speed > 1) ? -1 : clock));
+  const candidates = useStore(selectCandidates);
+  const when = useStore(({ playing, speed, clock }) => (candidates === '' || (playing && speed > 1) ? -1 : clock));
   const { epoch } = useStoreFields('epoch');
-  const [strokes, setStrokes] = useState(NONE);
+  const [requests, setRequests] = useState(NONE);
 
   useEffect(() => {
     let current = true;
-    const since = new Map(askers.split(' ').map((id) => [Number(id), live.timers[2 * (Number(id) - 1)] ?? Number.NaN]));
+    const since = new Map(
+      candidates.split(' ').map((id) => [Number(id), live.timers[2 * (Number(id) - 1)] ?? Number.NaN]),
+    );
     const from = Math.min(...since.values());
     if (when >= 0 && Number.isFinite(from))
-      void actions.fetchTimeline(from, when, MOST_STROKES).then((timeline) => {
+      void actions.fetchTimeline(from, when, MAX_MESSAGES).then((timeline) => {
         const isOpen = ({ ignored, from, sentAt, endAt }: TimelineMessage) =>
           ignored === true && sentAt >= (since.get(from) ?? Infinity) && endAt <= when;
         const open = timeline.messages.filter(isOpen);
-        if (current) setStrokes((before) => (idsOf(before) === idsOf(open) ? before : open));
+        if (current) setRequests((before) => (idsOf(before) === idsOf(open) ? before : open));
       });
     return () => {
       current = false;
     };
-  }, [askers, when, epoch]);
-  return when >= 0 ? strokes : NONE;
+  }, [candidates, when, epoch]);
+  return when >= 0 ? requests : NONE;
 }
 
-const idsOf = (strokes: readonly TimelineMessage[]): string => strokes.map(({ id }) => id).join();
+const idsOf = (requests: readonly TimelineMessage[]): string => requests.map(({ id }) => id).join();
 
 export interface UnansweredNote {
   readonly from: number;
   readonly to: number;
   readonly term: number;
-  /** Null among many servers, where a line to each would be a fan over everything. */
+  /** The start of the line, or null in a large cluster, where lines to every server would cover the view. */
   readonly start: Point | null;
   readonly dot: Point;
 }
-interface Placed {
+interface UnansweredLayout {
   readonly notes: readonly UnansweredNote[];
-  readonly said: Said | null;
+  readonly said: NoReplyLabel | null;
   readonly arrangement: Arrangement;
 }
-interface Said {
-  /** The middle of its baseline. */
+interface NoReplyLabel {
+  /** The center of the text's baseline. */
   readonly at: Point;
   readonly box: Box;
 }
 
-const DOT = 6.5;
-const SIZE = 13.5;
+const DOT_RADIUS = 6.5;
+const FONT_SIZE = 13.5;
 
-/** One for each that does not answer, words beside the first that has room for them, and the picture that they leave. */
-export function placeUnanswered(strokes: readonly TimelineMessage[], arrangement: Arrangement): Placed {
-  if (strokes.length === 0 || arrangement.ring.mode === 'grid') return { notes: NOTHING, said: null, arrangement };
-  const notes = strokes.flatMap(({ from, to, kind, term }): UnansweredNote[] => {
-    const way = routeBetween({ from, to, fate: 'arrive', duplicate: false }, arrangement);
-    const dot = way && pointOnRoute(way, way.length - DOT);
+/** Places a dot for each ignored request and one shared label. The returned arrangement reserves their space. */
+export function placeUnanswered(requests: readonly TimelineMessage[], arrangement: Arrangement): UnansweredLayout {
+  if (requests.length === 0 || arrangement.ring.mode === 'grid') return { notes: NO_NOTES, said: null, arrangement };
+  const notes = requests.flatMap(({ from, to, kind, term }): UnansweredNote[] => {
+    const route = routeBetween({ from, to, fate: 'arrive', duplicate: false }, arrangement);
+    const dot = route && pointOnRoute(route, route.length - DOT_RADIUS);
     return dot
       ? [
           {
             from,
             to,
             term: colorTermOfMessage(kind, term),
-            start: arrangement.ring.mode === 'ring' ? way.from : null,
+            start: arrangement.ring.mode === 'ring' ? route.from : null,
             dot,
           },
         ]
       : [];
   });
-  const said = notes.map(({ dot }) => besideDot(dot, notes, arrangement)).find((place) => place !== null) ?? null;
-  const taken = notes.map(({ dot: { x, y } }) => ({ left: x - DOT, right: x + DOT, top: y - DOT, bottom: y + DOT }));
-  const texts = [...arrangement.texts, ...taken, ...(said ? [said.box] : [])];
-  return { notes, said, arrangement: { ...arrangement, texts } };
+  const label = notes.map(({ dot }) => placeLabel(dot, notes, arrangement)).find((place) => place !== null) ?? null;
+  const taken = notes.map(({ dot: { x, y } }) => ({
+    left: x - DOT_RADIUS,
+    right: x + DOT_RADIUS,
+    top: y - DOT_RADIUS,
+    bottom: y + DOT_RADIUS,
+  }));
+  const texts = [...arrangement.texts, ...taken, ...(label ? [label.box] : [])];
+  return { notes, said: label, arrangement: { ...arrangement, texts } };
 }
-const NOTHING: readonly UnansweredNote[] = [];
+const NO_NOTES: readonly UnansweredNote[] = [];
 
-function besideDot({ x, y }: Point, notes: readonly UnansweredNote[], arrangement: Arrangement): Said | null {
+function placeLabel({ x, y }: Point, notes: readonly UnansweredNote[], arrangement: Arrangement): NoReplyLabel | null {
   const { compact, frame, positions, ring, texts, links } = arrangement;
   if (compact || ring.mode !== 'ring') return null;
-  const half = textWidth(stageText.noAnswer, SIZE, true) / 2;
-  const aside = half + DOT + 6;
+  const half = textWidth(stageText.noAnswer, FONT_SIZE, true) / 2;
+  const offset = half + DOT_RADIUS + 6;
   const places = [
-    { x, y: y - DOT - 7 },
-    { x: x - aside, y: y + 4.5 },
-    { x: x + aside, y: y + 4.5 },
-    { x, y: y + DOT + 16 },
-    { x: x - aside, y: y - DOT },
-    { x: x + aside, y: y - DOT },
+    { x, y: y - DOT_RADIUS - 7 },
+    { x: x - offset, y: y + 4.5 },
+    { x: x + offset, y: y + 4.5 },
+    { x, y: y + DOT_RADIUS + 16 },
+    { x: x - offset, y: y - DOT_RADIUS },
+    { x: x + offset, y: y - DOT_RADIUS },
   ];
   for (const at of places) {
-    const box = { left: at.x - half, right: at.x + half, top: at.y - SIZE, bottom: at.y + 3 };
+    const box = { left: at.x - half, right: at.x + half, top: at.y - FONT_SIZE, bottom: at.y + 3 };
     const isFree =
       boxContains(frame, box) &&
       texts.every((text) => !boxesOverlap(text, box)) &&
       positions.slice(1).every((token) => distanceToBox(token, box) >= ring.radius * TOKEN_CLEARANCE_RADII) &&
-      notes.every(({ start, dot }) => distanceToBox(dot, box) >= DOT && !(start && segmentMeetsBox(start, dot, box))) &&
+      notes.every(
+        ({ start, dot }) => distanceToBox(dot, box) >= DOT_RADIUS && !(start && segmentMeetsBox(start, dot, box)),
+      ) &&
       links.every(({ a, b }) => !segmentMeetsBox(a, b, box));
     if (isFree) return { at, box };
   }
   return null;
 }
 
-/** Below the servers, as all that only the network knows. */
-export const UnansweredRequests = memo(function UnansweredRequests({ notes, said }: Omit<Placed, 'arrangement'>) {
+/** Drawn in the network layer, because a candidate can't know that its request was ignored. */
+export const UnansweredRequests = memo(function UnansweredRequests({
+  notes,
+  said: label,
+}: Omit<UnansweredLayout, 'arrangement'>) {
   return (
     <>
       {notes.map(({ from, to, term, start, dot }) => (
         <g key={`${from} ${to}`} data-term={termColorSlot(term)}>
           {start && <path className={styles.under} d={segmentsPath([{ a: start, b: dot }])} />}
           {start && <path className={styles.ignored} d={segmentsPath([{ a: start, b: dot }])} />}
-          <circle className={styles.dot} cx={dot.x} cy={dot.y} r={DOT} />
+          <circle className={styles.dot} cx={dot.x} cy={dot.y} r={DOT_RADIUS} />
         </g>
       ))}
-      {said && (
-        <text className={styles.noAnswer} x={said.at.x} y={said.at.y} textAnchor="middle">
+      {label && (
+        <text className={styles.noAnswer} x={label.at.x} y={label.at.y} textAnchor="middle">
           {stageText.noAnswer}
         </text>
       )}

@@ -12,7 +12,7 @@ const knowledge: ServerKnowledge = {
   ],
 };
 
-test('what a server believes is told with who says so and since when, longest first', () => {
+test('describes what a server believes and when it last heard, longest text first', () => {
   const beliefs = beliefsOf(knowledge, 1_288_000);
   expect(beliefs.get(1)).toEqual({
     role: ['Leader of term 3, according to S3', 'Leader of term 3', 'Leader, term 3?', 'Leader?'],
@@ -22,10 +22,10 @@ test('what a server believes is told with who says so and since when, longest fi
   expect(beliefs.has(3)).toBe(false);
 });
 
-test('of whom it never heard it knows nothing', () =>
+test('reports a server that was never heard from as unknown', () =>
   expect(beliefsOf(knowledge, 1_288_000).get(2)).toEqual({ role: ['No messages received', 'Unknown'], line: [] }));
 
-test('of what differs in the other branch each server tells what tells most', () => {
+test('labels each server with its most significant difference in the compared branch', () => {
   const comparison: BranchComparisonResult = {
     a: 2,
     b: 1,

@@ -1,4 +1,4 @@
-/** What a server believes of the others, and what differs in the compared branch, in the words of the stage. */
+/** Label text for what a server believes about the others, and for how the compared branch differs. */
 import { formatSpan } from '../../../../narration/index.ts';
 import { otherBranchText } from '../../../../narration/navigation/differences.ts';
 import { believedText } from '../../../../narration/state/knowledge.ts';
@@ -6,19 +6,19 @@ import { plainText } from '../../../../narration/core/parts.ts';
 import type { BranchComparisonResult, ServerKnowledge } from '../../../store/index.ts';
 import { stageText } from '../text.ts';
 
-/** What a server is believed to be, and since when: the longest text of each first. */
+/** A server's believed role and when it was last heard from. Each is a list of alternative texts, longest first. */
 export interface ServerBelief {
   readonly role: readonly string[];
   readonly line: readonly string[];
 }
 
 const NEVER = -1;
-const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
 export function beliefsOf(knowledge: ServerKnowledge, now: number): ReadonlyMap<number, ServerBelief> {
   return new Map(
     knowledge.others.map((heard) => {
-      const believed = capital(plainText(believedText(heard)));
+      const believed = capitalize(plainText(believedText(heard)));
       if (heard.event === NEVER) return [heard.server, { role: [believed, stageText.unknownRole], line: [] }];
       const ago = formatSpan(Math.max(0, now - heard.at));
       return [
@@ -36,7 +36,7 @@ export function beliefsOf(knowledge: ServerKnowledge, now: number): ReadonlyMap<
   );
 }
 
-/** The first difference of each server: they come most telling first. */
+/** Describes each server's first difference, which is its most significant one. */
 export function firstDifferencesOf(comparison: BranchComparisonResult): ReadonlyMap<number, string> {
   const lines = new Map<number, string>();
   for (const { what, servers, b } of comparison.differences)

@@ -1,4 +1,4 @@
-/** What a server is to the cluster: whose vote and copy count, where they do not for all alike (MC-2, LN-1). */
+/** Label text and token styles for servers that aren't ordinary voters (MC-2, LN-1). */
 import { range } from 'd3';
 import {
   type PlannedConfiguration,
@@ -11,14 +11,14 @@ import { stageText } from '../text.ts';
 
 type Membership = Pick<State, 'members'>;
 
-/** How its token is drawn: a learner's has a dotted ring, that of whoever is no member is pale. */
+/** A learner's token has a dotted ring, and a non-member's token is pale. */
 export type TokenStyle = 'learner' | 'stranger' | undefined;
 
 export function tokenStyleOf({ standing }: ServerState): TokenStyle {
   return standing === 'none' ? 'stranger' : standing === 'learner' ? 'learner' : undefined;
 }
 
-/** In the place of its role, while it only follows; '' where the role says it. */
+/** Returns the label that replaces "Follower" for a learner or a non-member, or '' to use the role. */
 export function membershipLabel({ id, role, standing }: ServerState, { members }: Membership): string {
   if (role !== 'follower') return '';
   if (standing === 'learner') return stageText.standing.learner;
@@ -27,7 +27,7 @@ export function membershipLabel({ id, role, standing }: ServerState, { members }
   return [...voters, ...learners].includes(id) ? stageText.standing.joins : stageText.standing.none;
 }
 
-/** In a line, the longest text first; [] where nothing sets it apart. */
+/** Returns alternative texts for a server's membership status, longest first, or [] for an ordinary voter. */
 export function membershipLine({ id, role, standing }: ServerState, { members }: Membership): readonly string[] {
   const { now, change } = members;
   if (change?.catchUp?.servers.includes(id)) return stageText.standing.catchesUp(change.catchUp.round);
@@ -39,13 +39,15 @@ export function membershipLine({ id, role, standing }: ServerState, { members }:
   return role === 'leader' ? stageText.standing.leaves : stageText.standing.isOld;
 }
 
-/** Whom a server asks for votes and copies, and how many of them it needs; while old and new members decide, the new ones. */
+/**
+ * Returns the voters in a server's configuration and the size of its quorum. During joint consensus, it uses C_new.
+ */
 export function quorumAt(cluster: Membership & Pick<State, 'unsafe' | 'size'>, id: number) {
   const { voters } = configurationKnownTo(cluster, id).configuration;
   return { voters, of: voters.length, needed: quorumOf({ size: voters.length, unsafe: cluster.unsafe }) };
 }
 
-/** What is said at each server that the choice concerns. */
+/** Returns a label for each server that the chosen membership change would affect. */
 export const plannedChangeLabels = (
   planned: PlannedConfiguration,
   wanted: PlannedConfiguration,
@@ -53,7 +55,7 @@ export const plannedChangeLabels = (
 ): ReadonlyMap<number, string> =>
   new Map(
     range(1, size + 1).flatMap((id) => {
-      const place = memberKindOf(wanted, id);
-      return place === memberKindOf(planned, id) ? [] : [[id, stageText.standing.planned[place]] as const];
+      const kind = memberKindOf(wanted, id);
+      return kind === memberKindOf(planned, id) ? [] : [[id, stageText.standing.planned[kind]] as const];
     }),
   );

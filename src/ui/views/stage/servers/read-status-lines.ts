@@ -4,16 +4,18 @@ import type { ServerState } from '../../../store/index.ts';
 
 type Line = readonly string[];
 
-/** What matters most comes first; none for most servers. */
+/** Returns the lines in order of importance. Most servers have none. */
 export function readStatusLines({ reads, lease, clockRate }: ServerState, now: number): readonly Line[] {
   const clock = clockRate === undefined ? undefined : [`clock runs at ${clockRate}%`, `clock ${clockRate}%`];
   return [reads && readsLine(reads), lease && leaseLine(lease.ends - now), clock].filter((line) => line !== undefined);
 }
 
 function readsLine({ count, waitsFor, readIndex }: NonNullable<ServerState['reads']>): Line {
-  const what = { commit: 'a commit', round: 'a majority', leader: 'readIndex', apply: `entry ${readIndex}` }[waitsFor];
+  const awaited = { commit: 'a commit', round: 'a majority', leader: 'readIndex', apply: `entry ${readIndex}` }[
+    waitsFor
+  ];
   const reads = count === 1 ? 'read needs' : `${count} reads need`;
-  return [`${reads} ${what}`, `${pluralize(count, 'read', 'reads')} waiting`, pluralize(count, 'read', 'reads')];
+  return [`${reads} ${awaited}`, `${pluralize(count, 'read', 'reads')} waiting`, pluralize(count, 'read', 'reads')];
 }
 
 function leaseLine(left: number): Line {

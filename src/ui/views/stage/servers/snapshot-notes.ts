@@ -1,4 +1,4 @@
-/** What is said of a snapshot on its way: beside the link that it takes, where there is room. */
+/** Places the label of each snapshot transfer next to its link, if there is room. */
 import { placeLinkLabel } from '../../../geometry/stage/link-labels.ts';
 import type { Box } from '../../../geometry/plane.ts';
 import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
@@ -8,32 +8,32 @@ import type { Arrangement } from '../layout/arrangement.ts';
 import { type StageCluster, snapshotInFlightTo } from './status-lines.ts';
 import { stageText } from '../text.ts';
 
-/** What stays the same while its parts are sent. */
+/** The properties of a transfer that stay the same from chunk to chunk. */
 export interface StageSnapshotTransfer {
   readonly from: number;
   readonly to: number;
-  /** It covers all entries up to here, in so many parts. */
+  /** The last index that the snapshot covers. */
   readonly last: number;
   readonly of: number;
-  /** The last entry of the leader: what lies behind the snapshot is sent after it. */
+  /** The leader's last log index. The entries after the snapshot are sent once it is installed. */
   readonly lastIndex: number;
 }
 export interface SnapshotNote extends StageSnapshotTransfer {
   readonly box: Box;
-  /** There is room for its parts alone. */
+  /** Whether there is room for only a short title and the chunks. */
   readonly isBrief: boolean;
 }
 
-/** With more servers the stage is full: only what goes to the selected one is told. */
-const MOST_SERVERS = 5;
+/** With more servers than this, only a transfer to the selected server gets a label. */
+const MAX_SERVERS = 5;
 
-/** As text, which is equal as long as they are; '' for none. */
+/** Serializes the current transfers, so that equal transfers compare as equal. Returns '' if there are none. */
 export function snapshotTransfersKey(cluster: Pick<StageCluster, 'servers' | 'network'>, selection: Selection): string {
   const { servers } = cluster;
   if (!servers.some((leader) => leader?.sending)) return '';
-  const chosen = selection.kind === 'server' ? selection.server : 0;
-  const told = servers.slice(1).filter(({ id }) => servers.length - 1 <= MOST_SERVERS || id === chosen);
-  return told
+  const selectedServer = selection.kind === 'server' ? selection.server : 0;
+  const receivers = servers.slice(1).filter(({ id }) => servers.length - 1 <= MAX_SERVERS || id === selectedServer);
+  return receivers
     .flatMap((server) => {
       const sent = snapshotInFlightTo(server, cluster);
       return sent ? [[sent.from, server.id, sent.last, sent.of, servers[sent.from]!.lastIndex].join(' ')] : [];
@@ -42,11 +42,17 @@ export function snapshotTransfersKey(cluster: Pick<StageCluster, 'servers' | 'ne
 }
 
 const readSnapshot = (line: string): StageSnapshotTransfer => {
-  const [from, to, last, of, lastIndex] = line.split(' ').map(Number) as [number, number, number, number, number];
-  return { from, to, last, of, lastIndex };
+  const [from, to, last, totalChunks, lastIndex] = line.split(' ').map(Number) as [
+    number,
+    number,
+    number,
+    number,
+    number,
+  ];
+  return { from, to, last, of: totalChunks, lastIndex };
 };
 
-/** Those of `snapshotTransfersKey` for which there is room. */
+/** Places the transfers in a key from `snapshotTransfersKey`, omitting those that don't fit. */
 export function placeSnapshotNotes(snapshots: string, arrangement: Arrangement): readonly SnapshotNote[] {
   const { frame, ring, positions, texts, links } = arrangement;
   const notes: SnapshotNote[] = [];
@@ -80,43 +86,43 @@ export const NOTE_TITLE_FONT_SIZE = 15;
 export const NOTE_ENTRY_FONT_SIZE = 13;
 export const NOTE_CHUNK_BOX = { width: 22, height: 17, gap: 4 };
 const HEIGHT = 44;
-/** More parts are one bar, more entries are told by their range. */
+/** More chunks than this are drawn as one progress bar. */
 export const MAX_DRAWN_CHUNKS = 8;
-const MOST_ENTRIES = 3;
+const MAX_DRAWN_ENTRIES = 3;
 
 function widthOf(snapshot: StageSnapshotTransfer, isBrief: boolean): number {
-  const { last, of } = snapshot;
-  const title = isBrief ? stageText.part(of, of) : stageText.snapshot(last, of, of);
+  const { last, of: totalChunks } = snapshot;
+  const title = isBrief ? stageText.part(totalChunks, totalChunks) : stageText.snapshot(last, totalChunks, totalChunks);
   return Math.max(
     textWidth(title, NOTE_TITLE_FONT_SIZE, true),
-    isBrief ? chunksWidth(of) : snapshotNoteRow(snapshot).width,
+    isBrief ? chunksWidth(totalChunks) : snapshotNoteRow(snapshot).width,
   );
 }
 
-export const chunksWidth = (of: number): number =>
-  Math.min(of, MAX_DRAWN_CHUNKS) * (NOTE_CHUNK_BOX.width + NOTE_CHUNK_BOX.gap) - NOTE_CHUNK_BOX.gap;
+export const chunksWidth = (totalChunks: number): number =>
+  Math.min(totalChunks, MAX_DRAWN_CHUNKS) * (NOTE_CHUNK_BOX.width + NOTE_CHUNK_BOX.gap) - NOTE_CHUNK_BOX.gap;
 
-interface Behind {
+interface EntryBox {
   readonly x: number;
   readonly width: number;
   readonly text: string;
 }
 
-/** Below the title: the parts, a word, and the entries that follow. */
-export function snapshotNoteRow({ last, of, lastIndex }: StageSnapshotTransfer) {
-  const parts = chunksWidth(of);
+/** Lays out the row below the title: the chunks, the word "then", and the entries after the snapshot. */
+export function snapshotNoteRow({ last, of: totalChunks, lastIndex }: StageSnapshotTransfer) {
+  const chunksEnd = chunksWidth(totalChunks);
   const count = Math.max(0, lastIndex - last);
   const texts =
-    count > MOST_ENTRIES
+    count > MAX_DRAWN_ENTRIES
       ? [stageText.entries(last + 1, lastIndex)]
       : Array.from({ length: count }, (_, i) => `${last + 1 + i}`);
-  const then = parts + 9;
-  let end = count === 0 ? parts : then + textWidth(stageText.then, NOTE_ENTRY_FONT_SIZE) + 7;
-  const behind = texts.map((text): Behind => {
+  const then = chunksEnd + 9;
+  let end = count === 0 ? chunksEnd : then + textWidth(stageText.then, NOTE_ENTRY_FONT_SIZE) + 7;
+  const laterEntries = texts.map((text): EntryBox => {
     const width = Math.max(NOTE_CHUNK_BOX.width, textWidth(text, NOTE_ENTRY_FONT_SIZE, true) + 8);
     const x = end;
     end += width + NOTE_CHUNK_BOX.gap;
     return { x, width, text };
   });
-  return { then, behind, width: count === 0 ? end : end - NOTE_CHUNK_BOX.gap };
+  return { then, behind: laterEntries, width: count === 0 ? end : end - NOTE_CHUNK_BOX.gap };
 }

@@ -1,4 +1,4 @@
-/** What matters now about one server, or about one side of a partition, in one line. */
+/** Chooses the status lines for a server, and for a side of a partition. */
 import type { LabelSlot } from '../../../geometry/stage/server-labels.ts';
 import { pendingElection } from '../../../components/quorum/pending-decisions.ts';
 import {
@@ -17,50 +17,50 @@ import { stageText } from '../text.ts';
 
 export type StageCluster = Pick<State, 'servers' | 'size' | 'members' | 'network' | 'logs' | 'unsafe'>;
 
-/** The role as a word; a server that is down or paused is that before anything else. */
+/** Returns a server's main label. Being down, paused or a non-voter takes priority over the role. */
 export function roleLabel(server: ServerState, cluster: StageCluster, lines: LabelSlot['lines']): string {
   if (server.status === 'down') return stageText.down;
   if (server.status === 'paused') return server.stalled ? stageText.stalled : stageText.paused;
   const standing = membershipLabel(server, cluster);
   if (standing !== '') return standing;
-  // Where there is but one line it is short, too.
+  // A slot with only one line is also narrow.
   return lines === 1 && server.role === 'preCandidate' ? stageText.preVote : stageText.role[server.role];
 }
 
-/** What the stage knows of a server beside its own state. */
+/** Inputs for the status lines that don't come from the server's own state. */
 export interface ServerStatusContext {
-  /** The present, for a lease. */
+  /** The current time, used for leases. */
   readonly now?: number;
-  /** Lines for which its slot has room. */
+  /** The number of status lines that fit in the label slot. */
   readonly lines?: 1 | 2;
-  /** How many have answered this leader lately; undefined: nobody is counted. */
+  /** How many servers have recently replied to this leader, or undefined without CheckQuorum. */
   readonly heard?: number | undefined;
-  /** Candidates that this loyal server does not answer. */
+  /** The candidates that this server ignores because of leader stickiness. */
   readonly ignores?: readonly number[];
-  /** What is told of the snapshot that it gets beside its link already: all, or its parts alone. */
+  /** The label that this server's incoming snapshot already has on its link, if any. */
   readonly note?: { readonly isBrief: boolean } | undefined;
 }
 
-/** A list of texts, the longest first: the one that fits is shown. */
+/** Alternative texts, longest first. The first that fits is shown. */
 type Line = readonly string[];
 
-/** What matters most, and below it, where there is room, something more; [] for nothing. */
+/** Returns a server's main status line and a secondary line. Either may be empty. */
 export function serverStatusLines(
   server: ServerState,
   cluster: StageCluster,
-  around: ServerStatusContext = {},
+  context: ServerStatusContext = {},
 ): readonly [Line, Line] {
-  const [line, more] = roleLines(server, cluster, around);
-  const [first, second] = readStatusLines(server, around.now ?? 0);
+  const [line, more] = roleLines(server, cluster, context);
+  const [first, second] = readStatusLines(server, context.now ?? 0);
   if (!first) return [line, more];
   const isBusy = server.status !== 'up' || server.votes.length > 0;
   if (isBusy) return [line, first];
-  // A leader that counts answers needs both lines for that, or the short form.
-  const [short] = roleLines(server, cluster, { ...around, lines: 1 });
-  return second || around.lines !== 2 ? [first, second ?? []] : [short, first];
+  // The read status takes one line, so get the one-line form of the role's status.
+  const [short] = roleLines(server, cluster, { ...context, lines: 1 });
+  return second || context.lines !== 2 ? [first, second ?? []] : [short, first];
 }
 
-function roleLines(server: ServerState, cluster: StageCluster, around: ServerStatusContext): readonly [Line, Line] {
+function roleLines(server: ServerState, cluster: StageCluster, context: ServerStatusContext): readonly [Line, Line] {
   const { status, role, since, inbox, snapshotIndex } = server;
   if (status === 'down') return [stageText.crashedAt(`${formatClock(since)} s`), []];
   if (status === 'paused') return [stageText.pausedSince(`${formatClock(since)} s`, inbox), []];
@@ -68,31 +68,31 @@ function roleLines(server: ServerState, cluster: StageCluster, around: ServerSta
   const standing = membershipLine(server, cluster);
   const { of, needed } = quorumAt(cluster, server.id);
   if (role === 'candidate') return [votesLine(server, cluster), standing];
-  const begins = snapshotIndex === 0 ? [] : stageText.logBegins(snapshotIndex + 1);
-  const { ignores = [], heard } = around;
+  const logStart = snapshotIndex === 0 ? [] : stageText.logBegins(snapshotIndex + 1);
+  const { ignores = [], heard } = context;
   if (role === 'follower') {
-    const line = followerLine(server, cluster, around);
-    const more = ignores.length > 0 ? stageText.ignores(ignores) : begins;
+    const line = followerLine(server, cluster, context);
+    const more = ignores.length > 0 ? stageText.ignores(ignores) : logStart;
     if (standing.length === 0) return [line, more];
     return [standing, tokenStyleOf(server) ? stageText.standing.notVoting : more];
   }
   const { transferee = 0 } = server;
   if (heard === undefined) {
     const line = transferee === 0 ? leaderLine(server, cluster) : stageText.transferring(transferee);
-    // The counts of both groups stand in the corners.
+    // The group captions already show the counts for C_old and C_new.
     if (isJoint(cluster)) return [standing, isCommitting(server, cluster) ? stageText.needsBoth : []];
-    return standing.length === 0 ? [line, begins] : [standing, line];
+    return standing.length === 0 ? [line, logStart] : [standing, line];
   }
-  // Each check begins a new count (CQ-2): a leader that a majority can answer has not lost it.
-  const isYoung = heard < needed && whyLeaderIsIsolated(cluster, server) === '';
-  const counted = isYoung ? stageText.newCount(heard, of) : stageText.quorumCount(heard, of, needed);
+  // Each check restarts the count (CQ-2), so a low count is no problem if a majority can still reply.
+  const isStillCounting = heard < needed && whyLeaderIsIsolated(cluster, server) === '';
+  const counted = isStillCounting ? stageText.newCount(heard, of) : stageText.quorumCount(heard, of, needed);
   if (transferee !== 0) return [stageText.transferring(transferee), counted];
   if (isCommitting(server, cluster)) return [leaderLine(server, cluster), counted];
-  if (around.lines !== 2) return [counted, []];
-  return isYoung ? stageText.newCountLines(heard, of) : stageText.quorumCountLines(heard, of, needed);
+  if (context.lines !== 2) return [counted, []];
+  return isStillCounting ? stageText.newCountLines(heard, of) : stageText.quorumCountLines(heard, of, needed);
 }
 
-/** EL-3; while old and new members must both agree, the votes of each. */
+/** Returns a candidate's vote count, separately for C_old and C_new during joint consensus. */
 function votesLine(server: ServerState, cluster: StageCluster): Line {
   const { configuration, agreed } = pendingElection(cluster, server);
   if (configuration.outgoing.length === 0) return stageText.votes(agreed.length, quorumAt(cluster, server.id).needed);
@@ -102,7 +102,7 @@ function votesLine(server: ServerState, cluster: StageCluster): Line {
 
 const isJoint = ({ members }: StageCluster): boolean => members.now.outgoing.length > 0;
 
-/** There is an entry for which copies or answers still come. */
+/** Whether a leader that can reach a majority has an entry that it hasn't committed yet. */
 const isCommitting = (server: ServerState, cluster: StageCluster): boolean =>
   whyLeaderIsIsolated(cluster, server) === '' && progressOfLeader(cluster, server).needs !== 'nothing';
 
@@ -124,15 +124,17 @@ function leaderLine(server: ServerState, cluster: StageCluster): Line {
   }
 }
 
-/** The snapshot that is on its way to a server, and how many of its parts have arrived. */
+/**
+ * Returns the snapshot that is being sent to a server and how many chunks have arrived, or undefined if there is none.
+ */
 export function snapshotInFlightTo(server: ServerState, cluster: Pick<StageCluster, 'servers' | 'network'>) {
   const { id, currentTerm, receiving, snapshotIndex } = server;
-  const leader = cluster.servers.find((one) => one?.sending && one.currentTerm >= currentTerm);
+  const leader = cluster.servers.find((other) => other?.sending && other.currentTerm >= currentTerm);
   const sent = leader?.sending?.find(({ to }) => to === id);
   if (!leader || !sent || server.status === 'down' || isCut(cluster, leader.id, id)) return undefined;
   const { last, part, of, size } = sent;
-  const got = receiving?.last === last ? Math.ceil(receiving.size / size) : 0;
-  return { from: leader.id, last, part, of, arrived: snapshotIndex >= last ? of : got };
+  const received = receiving?.last === last ? Math.ceil(receiving.size / size) : 0;
+  return { from: leader.id, last, part, of, arrived: snapshotIndex >= last ? of : received };
 }
 
 function followerLine(server: ServerState, cluster: StageCluster, { note, lines }: ServerStatusContext): Line {
@@ -142,7 +144,7 @@ function followerLine(server: ServerState, cluster: StageCluster, { note, lines 
   if (snapshot) {
     const { last, part, of } = snapshot;
     if (note?.isBrief === false) return stageText.logEnds(server.lastIndex);
-    // Its parts stand beside the link, or below where there is room for two lines.
+    // The chunks are already drawn next to the link, or on the second line.
     return note || lines === 2 ? stageText.getsSnapshot(last) : stageText.getsChunk(part, of);
   }
   const hears =
@@ -156,7 +158,10 @@ function followerLine(server: ServerState, cluster: StageCluster, { note, lines 
   return votedFor !== 0 && votedFor !== id ? stageText.votedFor(votedFor) : stageText.waits;
 }
 
-/** A newer term runs somewhere. That alone ends nothing: candidates on a minority side count their terms up for ever. */
+/**
+ * Whether some server has a higher term. That doesn't depose the leader by itself, because candidates on a minority
+ * side keep increasing their terms.
+ */
 function isOvertaken(leader: ServerState, cluster: StageCluster): boolean {
   return leader.currentTerm < highestTerm(cluster);
 }
@@ -165,30 +170,30 @@ function highestTerm({ servers }: StageCluster): number {
   return Math.max(0, ...servers.slice(1).map(({ currentTerm }) => currentTerm));
 }
 
-/** What one side of a partition can do now. */
+/** Describes whether one side of a partition can elect a leader and commit. */
 export function partitionSideLine(side: readonly number[], cluster: StageCluster): string {
   const running = side.map((id) => cluster.servers[id]!).filter(({ status }) => status === 'up');
   const leader = running.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm)[0];
-  // Each server counts by its own configuration, which may differ from the one that the newest leader uses.
+  // Each server uses its own configuration, which may differ from the newest leader's.
   if (leader && whyLeaderIsIsolated(cluster, leader) === '') return stageText.side.leads(leader.id);
-  if (lackingIn(quorumStatusForCluster(cluster, side)) > 0) {
+  if (shortfallOf(quorumStatusForCluster(cluster, side)) > 0) {
     if (leader) return stageText.side.stillLeads(leader.id);
     return running.some((server) => canWin(cluster, server)) ? stageText.side.canElect : stageText.side.cannot;
   }
-  const here = quorumStatusForCluster(
+  const runningQuorum = quorumStatusForCluster(
     cluster,
     running.map(({ id }) => id),
   );
-  const lacking = lackingIn(here);
-  if (lacking > 0) return stageText.side.needs(lacking);
+  const shortfall = shortfallOf(runningQuorum);
+  if (shortfall > 0) return stageText.side.needs(shortfall);
   if (leader && !isOvertaken(leader, cluster)) return stageText.side.stillLeads(leader.id);
-  const isAlone = ({ id }: ServerState) =>
-    lackingIn(quorumStatusForServer(cluster, id, serverReachability(cluster, id).responding)) > 0;
-  if (running.every(isAlone)) return stageText.side.cannot;
-  return here.agreed === here.needed && side.length > 3
-    ? stageText.side.canElectIfAll(here.needed)
+  const lacksQuorum = ({ id }: ServerState) =>
+    shortfallOf(quorumStatusForServer(cluster, id, serverReachability(cluster, id).responding)) > 0;
+  if (running.every(lacksQuorum)) return stageText.side.cannot;
+  return runningQuorum.agreed === runningQuorum.needed && side.length > 3
+    ? stageText.side.canElectIfAll(runningQuorum.needed)
     : stageText.side.canElect;
 }
 
-const lackingIn = ({ agreed, needed }: ReturnType<typeof quorumStatusForCluster>): number =>
+const shortfallOf = ({ agreed, needed }: ReturnType<typeof quorumStatusForCluster>): number =>
   Math.max(0, needed - agreed);

@@ -21,13 +21,13 @@ interface PlaceProps {
   readonly x: number;
   readonly y: number;
   readonly radius: number;
-  /** Its timer ring is a wide one. */
+  /** Whether the server needs the wider timer ring. */
   readonly isWide: boolean;
   readonly role: GlyphRole;
   readonly status: GlyphStatus;
-  /** It is no member that counts. */
+  /** The style for a learner or a non-member. */
   readonly look: TokenStyle;
-  /** The server through whose eyes we look cannot know this. */
+  /** Whether to dim the server, because the user is viewing as a different one. */
   readonly unknown: boolean;
 }
 
@@ -36,14 +36,14 @@ interface TokenProps extends PlaceProps {
   readonly letter: string;
 }
 
-/** A server: the outline is its role, the bullet its term (design §4.1). */
+/** Draws a server. The shape shows its role, and the bullet shows its term. */
 export const ServerToken = memo(function ServerToken(props: TokenProps) {
   const { id, x, y, radius: r, isWide, role, status, term, letter, look, unknown } = props;
   const down = status === 'down';
-  // Within a ring a crown is a little smaller.
+  // Shrink the leader's crown slightly so that it fits inside the timer ring.
   const size = role === 'leader' && isWide ? 0.92 : 1;
   const wide = isElecting(role) && !down;
-  // The bullet of a long term would lie on the server's name.
+  // Move the bullet down if it would cover the server's name, as a three-digit term would.
   const low = wide || term > 99;
   return (
     <g
@@ -55,7 +55,7 @@ export const ServerToken = memo(function ServerToken(props: TokenProps) {
       data-unknown={unknown || undefined}
       transform={`translate(${x} ${y})`}
     >
-      {/* Down is always a circle: a crash takes the role. */}
+      {/* A crashed server is always a circle, because it has no role. */}
       <path
         className={styles.outline}
         d={outlinePath(down ? 'circle' : OUTLINE_OF_ROLE[role], r * size)}
@@ -98,11 +98,11 @@ export const ServerToken = memo(function ServerToken(props: TokenProps) {
 
 interface TokenBackdropProps extends PlaceProps {
   readonly term: number;
-  /** It lies within an outline. */
+  /** Whether the server is inside a group outline. */
   readonly inside: boolean;
-  /** selected: by the reader; caught: inside the lasso's loop; differs: in the compared branch it is not so. */
+  /** The highlight: selected by the user, caught in the partition lasso, or different in the compared branch. */
   readonly ring: 'none' | 'selected' | 'caught' | 'differs';
-  /** Of so many servers so many have answered this leader lately, and it needs so many; 0: it has no timer. */
+  /** How many of the `total` voters have recently replied to this leader. 0 means that the leader has no timer. */
   readonly heard: number;
   readonly of: number;
   readonly needed: number;
@@ -110,8 +110,8 @@ interface TokenBackdropProps extends PlaceProps {
 }
 
 /**
- * What lies under a token: the plate that keeps the lines off, the ring of a selection, the election timer. The timers
- * run at 60 Hz, so they are in another layer than the texts, which then are not painted again.
+ * Draws what is under a server: a circle that hides the links, the highlight and the election timer. Timers animate on
+ * every frame, so they are in a separate layer to avoid repainting the text.
  */
 export const TokenBackdrop = memo(function TokenBackdrop(props: TokenBackdropProps) {
   const {
@@ -128,7 +128,7 @@ export const TokenBackdrop = memo(function TokenBackdrop(props: TokenBackdropPro
     look,
     unknown,
     heard,
-    of,
+    of: total,
     needed,
     movers,
   } = props;
@@ -146,9 +146,9 @@ export const TokenBackdrop = memo(function TokenBackdrop(props: TokenBackdropPro
       {status !== 'down' && role !== 'leader' && look !== 'learner' && <Timer {...timer} />}
       {look === 'learner' && <circle className={styles.learner} r={timer.radius} data-term={termColorSlot(term)} />}
       {status !== 'down' && role === 'leader' && heard > 0 && (
-        // Around the middle of the crown.
+        // Center the ring on the crown.
         <g transform={`translate(0 ${-0.13 * r})`}>
-          <QuorumRing {...timer} heard={heard} of={of} needed={needed} />
+          <QuorumRing {...timer} heard={heard} of={total} needed={needed} />
         </g>
       )}
     </g>
@@ -160,7 +160,9 @@ const ARCS = [
   { arc: 'last', length: 20, thickness: 2 },
 ] as const;
 
-/** Full at reset, drains clockwise from twelve o'clock, twice as thick under 20 %: both arcs are moved, never drawn anew. */
+/**
+ * A ring that is full after a reset and drains clockwise. The last 20% is twice as thick. The animator moves both arcs.
+ */
 function Timer({ id, radius, width, movers }: { id: number; radius: number; width: number; movers: StageAnimator }) {
   return (
     <g transform="rotate(-90)">
@@ -181,44 +183,46 @@ function Timer({ id, radius, width, movers }: { id: number; radius: number; widt
   );
 }
 
-/** A diamond reaches further than a circle. */
+/** Whether the role is candidate or pre-candidate. Their diamond shape is wider than a circle. */
 export const isElecting = (role: GlyphRole | undefined): boolean => role === 'candidate' || role === 'preCandidate';
 
-/** Wall milliseconds between two changes of a role that the eye is shown: faster ones are merged into one (design §3.5). */
-const CALM = 400;
+/** The minimum real milliseconds between two displayed role changes. Faster changes are merged to avoid flicker. */
+const MIN_ROLE_DURATION = 400;
 
-interface Shown {
+interface ShownRole {
   readonly role: GlyphRole;
   readonly since: number;
 }
 
-/** The role of each server, by id, as it is drawn: at once while paused, never twice within 400 ms while playing. */
+/**
+ * Returns the role to draw for each server, indexed by id. It is exact while paused, and throttled during playback.
+ */
 export function useThrottledRoles(servers: readonly ServerState[], playing: boolean): readonly GlyphRole[] {
   const now = useMemo(() => servers.map((server) => server?.role ?? 'follower'), [servers]);
-  const [shown, setShown] = useState<readonly Shown[]>([]);
-  const behind = playing && now.some((role, id) => shown[id]?.role !== role);
+  const [shown, setShown] = useState<readonly ShownRole[]>([]);
+  const isOutdated = playing && now.some((role, id) => shown[id]?.role !== role);
 
   useEffect(() => {
-    if (!behind) return;
-    const waits = now.flatMap((role, id) => {
+    if (!isOutdated) return;
+    const delays = now.flatMap((role, id) => {
       const drawn = shown[id];
-      return drawn?.role === role ? [] : (drawn?.since ?? -Infinity) + CALM - performance.now();
+      return drawn?.role === role ? [] : (drawn?.since ?? -Infinity) + MIN_ROLE_DURATION - performance.now();
     });
     const settle = () => setShown((before) => merge(before, now, performance.now()));
-    const timer = setTimeout(settle, Math.max(0, Math.min(...waits)));
+    const timer = setTimeout(settle, Math.max(0, Math.min(...delays)));
     return () => clearTimeout(timer);
-  }, [behind, now, shown]);
+  }, [isOutdated, now, shown]);
 
   return useMemo(() => (playing ? now.map((role, id) => shown[id]?.role ?? role) : now), [playing, now, shown]);
 }
 
-/** The picture with a wide ring around each diamond, and around each crown with a timer. */
+/** Returns the arrangement with wide timer rings for candidates, and for leaders that have a timer. */
 export function useTimerRingLayout(
   arrangement: Arrangement,
   servers: readonly ServerState[],
   roles: readonly GlyphRole[],
 ) {
-  // As text, which is equal as long as they are.
+  // A string, so that equal lists compare as equal.
   const wide = useMemo(() => {
     const isWide = ({ id, status, heard, transferee }: ServerState) =>
       status !== 'down' && (isElecting(roles[id]) || heard !== undefined || transferee !== undefined);
@@ -230,17 +234,19 @@ export function useTimerRingLayout(
   );
 }
 
-function merge(before: readonly Shown[], now: readonly GlyphRole[], wall: number): readonly Shown[] {
+function merge(before: readonly ShownRole[], now: readonly GlyphRole[], realTime: number): readonly ShownRole[] {
   return now.map((role, id) => {
     const drawn = before[id];
-    return drawn && (drawn.role === role || wall - drawn.since < CALM) ? drawn : { role, since: wall };
+    return drawn && (drawn.role === role || realTime - drawn.since < MIN_ROLE_DURATION)
+      ? drawn
+      : { role, since: realTime };
   });
 }
 
-/** Half the side of the glyph. */
+/** Half the size of the disk write icon, in pixels. */
 const UNIT = 11;
 
-/** A disk write under way stands beside its server, on the side where its words are not. */
+/** Draws an icon for a pending disk write next to its server, on the side opposite the label. */
 export const DiskWrites = memo(function DiskWrites(props: {
   readonly servers: readonly ServerState[];
   readonly arrangement: Arrangement;
