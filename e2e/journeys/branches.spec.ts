@@ -7,7 +7,7 @@ test('an action in the past creates a branch, which can be compared, renamed, de
 }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntil(/^S\d is the leader of term 1/);
   const leader = await cluster.leader();
   const elected = await cluster.clock.innerText();
   await page.keyboard.press('Shift+ArrowLeft');

@@ -21,7 +21,7 @@ class Lesson {
   }
 
   /** Waits for a phase, such as Read, Predict or Watch, which the panel's heading names. */
-  async expectTo(phase: string): Promise<void> {
+  async expectPhase(phase: string): Promise<void> {
     await expect(this.panel.getByRole('heading', { level: 2, name: phase })).toBeVisible();
   }
 
@@ -47,11 +47,11 @@ test('by mouse: a wrong prediction leads to a replay and an explanation; each ph
   await lesson.open('logs');
   await expect(page.getByRole('heading', { level: 1, name: 'Lesson 3: The replicated log' })).toBeVisible();
   await expect(page.getByText('Step 1 of 5')).toBeVisible();
-  await lesson.expectTo('Read');
+  await lesson.expectPhase('Read');
   await expectAccessible(page);
   await lesson.button('Continue').click();
 
-  await lesson.expectTo('Predict');
+  await lesson.expectPhase('Predict');
   await expect(lesson.submit).toHaveAttribute('aria-disabled', 'true');
   await lesson.button('Show hint').click();
   await expect(lesson.panel).toContainText('S1 appends each write to the end of its log when the write arrives.');
@@ -60,14 +60,14 @@ test('by mouse: a wrong prediction leads to a replay and an explanation; each ph
   await expectAccessible(page);
   await lesson.button('Close').click();
   await lesson.submit.click();
-  await lesson.expectTo('Watch');
-  await lesson.expectTo('What did you see?');
+  await lesson.expectPhase('Watch');
+  await lesson.expectPhase('What did you see?');
   await expectAccessible(page);
   await lesson.panel.getByRole('button', { name: 'x=1' }).click();
-  await lesson.expectTo('Watch again');
-  await lesson.expectTo('What did you see?');
+  await lesson.expectPhase('Watch again');
+  await lesson.expectPhase('What did you see?');
   await lesson.panel.getByRole('button', { name: 'x=2' }).click();
-  await lesson.expectTo('Explanation');
+  await lesson.expectPhase('Explanation');
   await expect(lesson.panel).toContainText('Your answer: x=1, then x=2, on every server');
   await expect(lesson.panel).toContainText('Correct answer: x=2, then x=1, on every server');
   await expect(lesson.panel).toContainText('Writes are ordered by the time they were sent.');
@@ -77,12 +77,12 @@ test('by mouse: a wrong prediction leads to a replay and an explanation; each ph
   await lesson.button('Continue').click();
 
   // This question is answered by clicking a log entry.
-  await lesson.expectTo('Predict');
+  await lesson.expectPhase('Predict');
   await page.getByRole('gridcell', { name: /^Entry 2 on S3/ }).click();
   await expect(lesson.panel.getByRole('button', { name: /^Entry 2 on S3/ })).toHaveAttribute('aria-pressed', 'true');
   await lesson.submit.click();
   // A correct answer skips the observation question.
-  await lesson.expectTo('Explanation');
+  await lesson.expectPhase('Explanation');
   await expect(page.getByText('Step 3 of 5')).toBeVisible();
 });
 
@@ -90,49 +90,49 @@ test('by keyboard only: the lesson from its first step to its last', async ({ pa
   const keyboard = new Keyboard(page);
   const lesson = new Lesson(page);
   await lesson.open('logs');
-  await lesson.expectTo('Read');
+  await lesson.expectPhase('Read');
   await keyboard.press('Enter');
-  await lesson.expectTo('Predict');
+  await lesson.expectPhase('Predict');
   await keyboard.press('2');
   await expect(lesson.option(/^x=2, then x=1/)).toBeChecked();
   await keyboard.press('Enter');
-  await lesson.expectTo('Explanation');
+  await lesson.expectPhase('Explanation');
   await expect(lesson.panel.getByRole('heading', { name: 'Explanation' })).toBeFocused();
-  await keyboard.goTo(lesson.button('Show the deciding event'));
+  await keyboard.moveFocusTo(lesson.button('Show the deciding event'));
   await keyboard.press('Enter');
   await expect(lesson.panel.getByRole('region', { name: 'Event details' })).toBeVisible();
-  await keyboard.goTo(lesson.button('Continue'));
+  await keyboard.moveFocusTo(lesson.button('Continue'));
   await keyboard.press('Enter');
 
-  await lesson.expectTo('Predict');
+  await lesson.expectPhase('Predict');
   const entry = lesson.panel.getByRole('button', { name: /^Entry 1 on S1/ });
-  await keyboard.goTo(entry);
+  await keyboard.moveFocusTo(entry);
   await keyboard.press('Enter');
-  await keyboard.goTo(lesson.submit);
+  await keyboard.moveFocusTo(lesson.submit);
   await keyboard.press('Enter');
-  await lesson.expectTo('What did you see?');
+  await lesson.expectPhase('What did you see?');
   await keyboard.press('1');
-  await lesson.expectTo('Explanation');
+  await lesson.expectPhase('Explanation');
   await keyboard.press('Enter');
 
-  await lesson.expectTo('Predict');
-  await keyboard.goTo(lesson.panel.getByRole('textbox', { name: 'Terms of the entries in S3’s log' }));
+  await lesson.expectPhase('Predict');
+  await keyboard.moveFocusTo(lesson.panel.getByRole('textbox', { name: 'Terms of the entries in S3’s log' }));
   await page.keyboard.type('1 1');
-  await keyboard.goTo(lesson.submit);
+  await keyboard.moveFocusTo(lesson.submit);
   await keyboard.press('Enter');
-  await lesson.expectTo('Explanation');
+  await lesson.expectPhase('Explanation');
   await expect(lesson.panel).toContainText('Your answer: 1 1');
   await keyboard.press('Enter');
-  await lesson.expectTo('Read');
+  await lesson.expectPhase('Read');
   await keyboard.press('Backspace');
-  await lesson.expectTo('Predict');
+  await lesson.expectPhase('Predict');
 });
 
 test('the lesson detects when the student causes a stale read', async ({ page }) => {
   const [lesson, cluster] = [new Lesson(page), new Cluster(page)];
   await page.goto('./#lesson/stale-read/your-turn');
-  await lesson.expectTo('Your turn');
-  await cluster.choose(4, 'Read here');
+  await lesson.expectPhase('Your turn');
+  await cluster.chooseServerAction(4, 'Read here');
   await page.getByRole('radio', { name: /^Local read \(any server\)/ }).check();
   await cluster.button('Send').click();
   await expect(lesson.panel).toContainText('The server had not applied x=2 yet');
@@ -143,7 +143,7 @@ test('the lesson detects when the student causes a stale read', async ({ page })
 test('an open question blocks playback, and the submit button is visible at every window size', async ({ page }) => {
   const lesson = new Lesson(page);
   await lesson.open('two-writes');
-  await lesson.expectTo('Predict');
+  await lesson.expectPhase('Predict');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toHaveAttribute('aria-disabled', 'true');
   const moment = page.getByRole('heading', { name: /^Logs at/ });
   const initialText = await moment.innerText();
@@ -151,7 +151,7 @@ test('an open question blocks playback, and the submit button is visible at ever
   await page.keyboard.press('End');
   await page.keyboard.press('Space');
   await expect(moment).toHaveText(initialText);
-  await lesson.expectTo('Predict');
+  await lesson.expectPhase('Predict');
 
   for (const [width, height] of [
     [820, 1180],
@@ -172,7 +172,7 @@ test('the cluster view shows neither the scenario title nor the replica counts w
 }) => {
   const lesson = new Lesson(page);
   await page.goto('./#lesson/both-must-agree/three-of-five');
-  await lesson.expectTo('Predict');
+  await lesson.expectPhase('Predict');
   const count = page.getByText(/^Cnew: only 1 of 3$/);
   await expect(count).toBeAttached();
   await expect(count).toBeHidden();
@@ -191,6 +191,6 @@ test('a link to a question reveals nothing about the run while the lesson panel 
   await expect(page.getByRole('heading', { level: 1 })).toHaveCount(0);
   await expect(page.getByRole('region', { name: 'Cluster' })).toHaveCount(0);
   deliver();
-  await new Lesson(page).expectTo('Predict');
+  await new Lesson(page).expectPhase('Predict');
   await expect(page.getByText(/lease is still valid/)).toHaveCount(0);
 });

@@ -45,11 +45,11 @@ test('a link restores the state, time, branches and view in another browser', as
   const cluster = new Cluster(page);
   await cluster.open({ seed: 3 });
   // Reorder the messages, so that the second RequestVote arrives first.
-  await cluster.goUntil(/requesting votes|Election/);
+  await cluster.skipUntil(/requesting votes|Election/);
   await page.keyboard.press('m');
   await page.keyboard.press('m');
   await page.keyboard.press('n');
-  await cluster.goUntil(/^S\d is the leader of term/);
+  await cluster.skipUntil(/^S\d is the leader of term/);
   const leader = await cluster.leader();
   // Partition the leader and one follower from the rest, and crash a server on the majority side.
   const [follower, other] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
@@ -77,8 +77,8 @@ test('a link restores the state, time, branches and view in another browser', as
   const recipient = new Cluster(recipientPage);
   await recipientPage.goto(link);
   await expect(notices(recipientPage)).toContainText(/^Shared run with \d actions?, paused at [\d.]+ s\./);
-  expect(await recipient.states()).toBe(await cluster.states());
-  expect(await recipient.events()).toBe(await cluster.events());
+  expect(await recipient.serverStates()).toBe(await cluster.serverStates());
+  expect(await recipient.eventCount()).toBe(await cluster.eventCount());
   expect(await visibleState(recipient)).toEqual(await visibleState(cluster));
   expect(await readShareDialog(recipientPage)).toEqual({ link, hash });
   await recipientPage.context().close();
@@ -87,15 +87,15 @@ test('a link restores the state, time, branches and view in another browser', as
 test('the URL is updated while the run is paused, and a reload restores the run', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open({ seed: 11 });
-  await cluster.goUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntil(/^S\d is the leader of term 1/);
   await expect.poll(() => page.url()).toMatch(/#1/);
   await cluster.step();
   const { link } = await readShareDialog(page);
   await expect.poll(() => page.url()).toBe(link);
-  const [clock, states] = [await cluster.clock.innerText(), await cluster.states()];
+  const [clock, states] = [await cluster.clock.innerText(), await cluster.serverStates()];
   await page.reload();
   await expect(cluster.clock).toHaveText(clock);
-  expect(await cluster.states()).toBe(states);
+  expect(await cluster.serverStates()).toBe(states);
   await expect(cluster.button('Play')).toBeVisible();
 });
 
@@ -143,7 +143,7 @@ test('a truncated link shows an error, can be copied, and falls back to the defa
   await speedUpClock(page);
   const cluster = new Cluster(page);
   await cluster.open({ seed: 4 });
-  await cluster.goUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntil(/^S\d is the leader of term 1/);
   const { link } = await readShareDialog(page);
   const damaged = link.slice(0, -9);
   await page.goto('about:blank');

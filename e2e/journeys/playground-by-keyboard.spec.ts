@@ -54,7 +54,7 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
     await press(String(first), 'c');
     await expect(cluster.server(first)).toHaveAccessibleName(/follower/);
     await press('Space');
-    await expect.poll(() => cluster.agree(first, second)).toBe(true);
+    await expect.poll(() => cluster.haveSameLog(first, second)).toBe(true);
     await press('Space');
   });
 
@@ -72,7 +72,7 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
     await press('Space');
     await expect(page.getByRole('gridcell', { name: /set x to new|x=new/ }).first()).toBeVisible();
     await press('h');
-    await expect.poll(() => cluster.agree(second, third)).toBe(true);
+    await expect.poll(() => cluster.haveSameLog(second, third)).toBe(true);
     await press('Space', 'Shift+Y');
     const removal = cluster.eventList
       .getByRole('row')
@@ -84,7 +84,7 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
     const followers = ['1', '2', '3', '4', '5'].filter((id) => id !== String(third));
     await press(String(third), 'c');
     for (const id of followers) await press(id, 't');
-    await cluster.goUntil(/^Split vote in term \d+/);
+    await cluster.skipUntil(/^Split vote in term \d+/);
   });
 
   await expect(page.getByText('Safety holds', { exact: true })).toBeVisible();

@@ -25,9 +25,9 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
 
   const second = await cluster.leader();
   await test.step('the old leader restarts and catches up', async () => {
-    await cluster.choose(first, 'Restart');
+    await cluster.chooseServerAction(first, 'Restart');
     await cluster.button('Play').click();
-    await expect.poll(() => cluster.agree(first, second)).toBe(true);
+    await expect.poll(() => cluster.haveSameLog(first, second)).toBe(true);
     await cluster.pause();
   });
 
@@ -47,7 +47,7 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
     await cluster.tab('Network').click();
     await cluster.button('Play').click();
     await page.getByRole('tabpanel', { name: 'Network' }).getByRole('button', { name: 'Heal all' }).click();
-    await expect.poll(() => cluster.agree(second, third)).toBe(true);
+    await expect.poll(() => cluster.haveSameLog(second, third)).toBe(true);
     await cluster.pause();
     await cluster.tab('Events').click();
     const minority = new RegExp(`S[${second}${neighbor}] (steps down and )?deletes entr`);
@@ -60,8 +60,9 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
 
   await test.step('all followers time out together, so the vote is split', async () => {
     await cluster.server(third).dblclick();
-    for (const id of [1, 2, 3, 4, 5].filter((server) => server !== third)) await cluster.choose(id, 'Time out');
-    await cluster.goUntil(/^Split vote in term \d+/);
+    for (const id of [1, 2, 3, 4, 5].filter((server) => server !== third))
+      await cluster.chooseServerAction(id, 'Time out');
+    await cluster.skipUntil(/^Split vote in term \d+/);
   });
 
   await cluster.tab('Safety').click();
@@ -71,7 +72,7 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
 
 /** Draws a loop around two servers that are next to each other. */
 async function lasso(page: Page, cluster: Cluster, a: number, b: number): Promise<void> {
-  const [from, to] = [await cluster.middle(a), await cluster.middle(b)];
+  const [from, to] = [await cluster.centerOf(a), await cluster.centerOf(b)];
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const along = { x: (70 * (to.x - from.x)) / length, y: (70 * (to.y - from.y)) / length };
   const across = { x: -along.y, y: along.x };

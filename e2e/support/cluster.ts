@@ -11,14 +11,14 @@ export class Cluster {
   readonly headline: Locator;
   readonly clock: Locator;
   readonly speed: Locator;
-  readonly transport: Locator;
+  readonly playbackControls: Locator;
 
   constructor(page: Page) {
     this.page = page;
     this.headline = page.getByRole('heading', { level: 1 });
-    this.transport = page.getByRole('region', { name: 'Playback controls' });
-    this.clock = this.transport.getByText(/^\d+\.\d{3} s$/);
-    this.speed = this.transport.getByRole('combobox', { name: 'Speed' });
+    this.playbackControls = page.getByRole('region', { name: 'Playback controls' });
+    this.clock = this.playbackControls.getByText(/^\d+\.\d{3} s$/);
+    this.speed = this.playbackControls.getByRole('combobox', { name: 'Speed' });
   }
 
   /** Opens a run with a fixed seed. Like every link, it opens paused before the first event. */
@@ -47,7 +47,7 @@ export class Cluster {
   }
 
   /** Returns the accessible names of all servers, one per line. */
-  async states(): Promise<string> {
+  async serverStates(): Promise<string> {
     const names = await this.page
       .getByRole('group', { name: 'Servers and messages' })
       .getByRole('button', { name: /^S\d+, / })
@@ -57,14 +57,14 @@ export class Cluster {
   }
 
   /** Returns the number of events so far, as shown next to the safety status. */
-  async events(): Promise<number> {
+  async eventCount(): Promise<number> {
     const text = await this.page.getByText(/^[\d,]+ events? checked$/).innerText();
     return Number(text.replace(/\D/g, ''));
   }
 
   /** Presses a navigation key until `isDone` returns true. After each press, it waits for the run to move. */
-  async travel(key: string, isDone: () => Promise<boolean>): Promise<void> {
-    const moment = async () => `${await this.events()} at ${await this.clock.innerText()}`;
+  async pressUntil(key: string, isDone: () => Promise<boolean>): Promise<void> {
+    const moment = async () => `${await this.eventCount()} at ${await this.clock.innerText()}`;
     for (let pressed = 0; pressed < 120 && !(await isDone()); pressed++) {
       const before = await moment();
       await this.page.keyboard.press(key);
@@ -75,15 +75,15 @@ export class Cluster {
 
   async step(times = 1): Promise<void> {
     for (let i = 0; i < times; i++) {
-      const before = await this.events();
+      const before = await this.eventCount();
       await this.button('Step forward one event').click();
-      await expect.poll(() => this.events(), { intervals: [5, 10, 20, 50] }).toBe(before + 1);
+      await expect.poll(() => this.eventCount(), { intervals: [5, 10, 20, 50] }).toBe(before + 1);
     }
   }
 
   /** Skips from one key event to the next until the headline matches. */
-  async goUntil(pattern: RegExp): Promise<void> {
-    await this.travel('Shift+ArrowRight', async () => pattern.test(await this.headline.innerText()));
+  async skipUntil(pattern: RegExp): Promise<void> {
+    await this.pressUntil('Shift+ArrowRight', async () => pattern.test(await this.headline.innerText()));
     // Deselect the event that the run stopped at.
     await this.page.keyboard.press('Escape');
   }
@@ -105,31 +105,31 @@ export class Cluster {
   /**
    * Returns the part of a server's accessible name that describes its log, such as "last log index 3, commitIndex 2".
    */
-  async log(id: number): Promise<string> {
+  async logSummary(id: number): Promise<string> {
     const name = (await this.server(id).getAttribute('aria-label')) ?? '';
     return /(last log index|empty log).*$/.exec(name)?.[0] ?? '';
   }
 
   /** Whether two servers have the same last log index and commitIndex. */
-  async agree(a: number, b: number): Promise<boolean> {
-    const [logA, logB] = [await this.log(a), await this.log(b)];
+  async haveSameLog(a: number, b: number): Promise<boolean> {
+    const [logA, logB] = [await this.logSummary(a), await this.logSummary(b)];
     return logA !== '' && logA === logB;
   }
 
-  async middle(id: number): Promise<{ x: number; y: number }> {
+  async centerOf(id: number): Promise<{ x: number; y: number }> {
     const box = await this.server(id).boundingBox();
     if (!box) throw new Error(`S${id} is not visible in the cluster view`);
     return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   }
 
   async tap(id: number): Promise<void> {
-    const { x, y } = await this.middle(id);
+    const { x, y } = await this.centerOf(id);
     await this.page.touchscreen.tap(x, y);
   }
 
   /** Touches a server and holds until its menu opens. */
   async longPress(id: number): Promise<void> {
-    const { x, y } = await this.middle(id);
+    const { x, y } = await this.centerOf(id);
     const client = await this.page.context().newCDPSession(this.page);
     await client.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] });
     await expect(this.page.getByRole('menu')).toBeVisible();
@@ -137,7 +137,7 @@ export class Cluster {
   }
 
   /** Chooses an item from a server's context menu. */
-  async choose(id: number, item: string): Promise<void> {
+  async chooseServerAction(id: number, item: string): Promise<void> {
     await this.server(id).click({ button: 'right' });
     // Match the whole name plus an optional shortcut key, because a crashed server has several items that start with
     // "Restart".
@@ -145,12 +145,12 @@ export class Cluster {
   }
 
   /** Chooses an item from the More menu of the playback controls. */
-  async more(item: string | RegExp): Promise<void> {
-    await this.transport.getByRole('button', { name: 'More', exact: true }).click();
+  async chooseFromMoreMenu(item: string | RegExp): Promise<void> {
+    await this.playbackControls.getByRole('button', { name: 'More', exact: true }).click();
     await this.page.getByRole('menuitem', { name: item }).click();
   }
 
-  async way(item: string): Promise<void> {
+  async chooseFromNavigationMenu(item: string): Promise<void> {
     await this.button('More ways to navigate').click();
     await this.page.getByRole('menuitem', { name: item }).click();
   }

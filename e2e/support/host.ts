@@ -5,9 +5,9 @@ import { extname, join, normalize } from 'node:path';
 /** A minimal static web server that serves folders under URL paths. */
 export interface Host {
   /** The URL of the first folder, with a trailing slash. */
-  readonly address: string;
+  readonly url: string;
   /** Returns the number of requests received so far. */
-  asked(): number;
+  requestCount(): number;
   /** Stops the server and closes its connections. */
   close(): Promise<void>;
   /** Restarts the server on the same port. */
@@ -56,8 +56,8 @@ export async function serve(mounts: Readonly<Record<string, string>>, hostname =
   await open();
   const name = hostname.includes(':') ? `[${hostname}]` : hostname;
   return {
-    address: `http://${name}:${port}${first}`,
-    asked: () => count,
+    url: `http://${name}:${port}${first}`,
+    requestCount: () => count,
     open,
     close: () =>
       new Promise((done) => {

@@ -26,15 +26,15 @@ export class Keyboard {
    * Presses `key` until an element that matches `target` has the focus. Use Tab between widgets, and arrow keys within
    * one.
    */
-  async goTo(target: Locator, key = 'Tab'): Promise<void> {
+  async moveFocusTo(target: Locator, key = 'Tab'): Promise<void> {
     for (let pressed = 0; pressed < MAX_PRESSES; pressed++) {
-      if (await this.isAt(target)) return;
+      if (await this.hasFocus(target)) return;
       await this.press(key);
     }
     await expect(target, `reached with ${key}`).toBeFocused();
   }
 
-  async isAt(target: Locator): Promise<boolean> {
+  async hasFocus(target: Locator): Promise<boolean> {
     return (await this.page.locator(':focus').and(target).count()) > 0;
   }
 }

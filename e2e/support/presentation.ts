@@ -12,7 +12,7 @@ interface SmallText {
 /** Drives the presentation view. */
 export class Presentation {
   readonly page: Page;
-  readonly whole: Locator;
+  readonly root: Locator;
   readonly reveal: Locator;
   readonly back: Locator;
   /** The forward button, whose label changes with the state. */
@@ -22,15 +22,15 @@ export class Presentation {
 
   constructor(page: Page) {
     this.page = page;
-    this.whole = page.locator('[data-presentation]');
-    this.reveal = this.whole.getByRole('complementary').getByRole('button', { name: 'Reveal' });
+    this.root = page.locator('[data-presentation]');
+    this.reveal = this.root.getByRole('complementary').getByRole('button', { name: 'Reveal' });
     this.back = this.button('Back');
-    this.next = this.whole.getByRole('navigation').getByRole('button').last();
-    this.chart = this.whole.getByRole('list', { name: 'Votes for each answer' });
+    this.next = this.root.getByRole('navigation').getByRole('button').last();
+    this.chart = this.root.getByRole('list', { name: 'Votes for each answer' });
   }
 
   button(name: string | RegExp): Locator {
-    return this.whole.getByRole('button', { name });
+    return this.root.getByRole('button', { name });
   }
 
   async present(): Promise<void> {
@@ -51,11 +51,11 @@ export class Presentation {
    * Advances a lesson until it reaches a phase. Presses only while the lesson is waiting, and lets each press take
    * effect.
    */
-  async goOnTo(targetPhase: WaitingPhase, press = () => this.page.keyboard.press('PageDown')): Promise<void> {
-    const phase = () => this.whole.getAttribute('data-lesson');
+  async advanceTo(targetPhase: WaitingPhase, press = () => this.page.keyboard.press('PageDown')): Promise<void> {
+    const phase = () => this.root.getAttribute('data-lesson');
     const moment = async () => `${await phase()} at ${this.page.url()}`;
     for (let pressed = 0; pressed < 20; pressed++) {
-      await expect(this.whole).toHaveAttribute('data-lesson', WAITING_PHASES);
+      await expect(this.root).toHaveAttribute('data-lesson', WAITING_PHASES);
       if ((await phase()) === targetPhase) return;
       // The button is briefly disabled when a question appears, so that the class has time to read it.
       await expect(this.next).toBeEnabled();
@@ -63,13 +63,13 @@ export class Presentation {
       await press();
       await expect.poll(moment, { intervals: [20, 50] }).not.toBe(before);
     }
-    await expect(this.whole).toHaveAttribute('data-lesson', targetPhase);
+    await expect(this.root).toHaveAttribute('data-lesson', targetPhase);
   }
 
   /**
    * Lists the text that is too small for the back row: under 26 px on screen, or under 24 px for numbers in SVG glyphs.
    */
-  async tooSmall(): Promise<SmallText[]> {
+  async findSmallText(): Promise<SmallText[]> {
     return this.page.evaluate(() => {
       const found: SmallText[] = [];
       const walker = document.createTreeWalker(document.querySelector('[data-presentation]')!, NodeFilter.SHOW_TEXT);

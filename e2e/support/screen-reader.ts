@@ -26,14 +26,14 @@ export class ScreenReader {
   }
 
   /** Returns all announcements so far, one per line. */
-  async heard(): Promise<string> {
+  async announcements(): Promise<string> {
     return this.page.evaluate(() => (window as unknown as { announcements: string[] }).announcements.join('\n'));
   }
 
   /** Waits until the announcements after character offset `from` match `pattern`, and returns them. */
-  async hears(pattern: RegExp, from = 0): Promise<string> {
-    await expect.poll(async () => (await this.heard()).slice(from), { timeout: 30_000 }).toMatch(pattern);
-    return (await this.heard()).slice(from);
+  async waitForAnnouncement(pattern: RegExp, from = 0): Promise<string> {
+    await expect.poll(async () => (await this.announcements()).slice(from), { timeout: 30_000 }).toMatch(pattern);
+    return (await this.announcements()).slice(from);
   }
 
   /** Returns the accessibility tree as text. */

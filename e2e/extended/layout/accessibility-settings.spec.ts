@@ -116,7 +116,9 @@ test.describe('on a touch screen', () => {
           await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name }).tap();
       };
       // The event that the run stops at stays selected.
-      await cluster.travel('Shift+ArrowRight', async () => /is the leader/.test(await cluster.headline.innerText()));
+      await cluster.pressUntil('Shift+ArrowRight', async () =>
+        /is the leader/.test(await cluster.headline.innerText()),
+      );
       await checkAllSizes('the run');
       await openView('Logs');
       await checkAllSizes('logs');
@@ -131,7 +133,7 @@ test.describe('on a touch screen', () => {
       await cluster.longPress(1);
       await checkAllSizes('the server menu', '[role=menu]');
       await page.keyboard.press('Escape');
-      await cluster.transport.getByRole('button', { name: 'More', exact: true }).tap();
+      await cluster.playbackControls.getByRole('button', { name: 'More', exact: true }).tap();
       await checkAllSizes('the More menu', '[role=menu]');
       await page.keyboard.press('Escape');
       await cluster.button('Menu').tap();
@@ -191,7 +193,7 @@ test.describe('at 200% zoom', () => {
         await page.setViewportSize(size);
         await page.getByRole('radio', { name: 'Details' }).check();
         for (const control of [
-          ...(await cluster.transport.getByRole('button').all()),
+          ...(await cluster.playbackControls.getByRole('button').all()),
           cluster.speed,
           ...(await page.getByRole('tab').all()),
         ]) {

@@ -28,7 +28,7 @@ test('on a laptop the cluster gets the full height, and the E key expands the ti
 test('a partition can be drawn as a box around one side, or as a line between the two sides', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  const [s1, s2, s5] = [await cluster.middle(1), await cluster.middle(2), await cluster.middle(5)];
+  const [s1, s2, s5] = [await cluster.centerOf(1), await cluster.centerOf(2), await cluster.centerOf(5)];
   const drag = async (from: { x: number; y: number }, to: { x: number; y: number }) => {
     await cluster.button('Partition').click();
     await page.mouse.move(from.x, from.y);

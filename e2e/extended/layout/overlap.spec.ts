@@ -49,10 +49,10 @@ for (const servers of [3, 5, 9])
   test(`nothing overlaps text with ${servers} servers, in an election, a write and a partition`, async ({ page }) => {
     const cluster = new Cluster(page);
     await cluster.open({ servers });
-    await cluster.goUntil(/^Election/);
+    await cluster.skipUntil(/^Election/);
     await cluster.step(2);
     await expectLegible(page, servers, 'election');
-    await cluster.goUntil(/^S\d is the leader of term 1/);
+    await cluster.skipUntil(/^S\d is the leader of term 1/);
     const leader = await cluster.leader();
     await page.keyboard.press('w');
     await page.getByRole('dialog', { name: 'Client write' }).getByRole('button', { name: 'Send', exact: true }).click();
@@ -80,7 +80,7 @@ const findCoveredMessages = (page: Page) =>
 test('a server’s buttons cover no text or message, with or without a partition', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S1 is the leader of term 1/);
+  await cluster.skipUntil(/^S1 is the leader of term 1/);
   for (const when of ['connected', 'partitioned']) {
     for (const id of [1, 2, 3, 4, 5]) {
       await cluster.server(id).click();

@@ -33,7 +33,7 @@ test('a partition is drawn with a finger, and each side is labeled', async ({ pa
   const tool = cluster.button('Partition');
   await tool.tap();
   await expect(page.getByText(/^Draw around the servers on one side/)).toBeVisible();
-  const [s1, s2] = [await cluster.middle(1), await cluster.middle(2)];
+  const [s1, s2] = [await cluster.centerOf(1), await cluster.centerOf(2)];
   await page.mouse.move(s1.x - 40, s1.y - 40);
   await page.mouse.down();
   await page.mouse.move(s2.x + 40, s2.y + 40, { steps: 6 });
@@ -81,7 +81,7 @@ test('stepping, Why? and the space-time diagram work by touch', async ({ page })
   const cluster = new Cluster(page);
   await cluster.open({ seed: 6 });
   const sheet = page.getByRole('region', { name: 'Selection' });
-  const tapControl = async (name: string) => cluster.transport.getByRole('button', { name, exact: true }).tap();
+  const tapControl = async (name: string) => cluster.playbackControls.getByRole('button', { name, exact: true }).tap();
   /** Goes to the next key event, and waits until it is shown. */
   const nextKeyEvent = async () => {
     // The event becomes the selection, so the bottom sheet describes it.
@@ -98,7 +98,7 @@ test('stepping, Why? and the space-time diagram work by touch', async ({ page })
     await nextKeyEvent();
   const leader = await cluster.leader();
   const electionTime = await cluster.clock.innerText();
-  const states = await cluster.states();
+  const states = await cluster.serverStates();
 
   await expect(sheet.getByRole('heading').first()).toContainText(`S${leader} becomes the leader of term 1`);
   await sheet.getByRole('button', { name: 'Why?' }).tap();
@@ -117,7 +117,7 @@ test('stepping, Why? and the space-time diagram work by touch', async ({ page })
   await tapControl('Step back one event');
   await expect(cluster.clock).toHaveText(time);
   for (let key = 0; key < 20 && (await cluster.clock.innerText()) !== electionTime; key++) await nextKeyEvent();
-  await expect.poll(() => cluster.states()).toBe(states);
+  await expect.poll(() => cluster.serverStates()).toBe(states);
 
   await chooseFromMoreMenu('Space-time');
   await expect(page.getByRole('region', { name: 'Space-time diagram' })).toBeVisible();

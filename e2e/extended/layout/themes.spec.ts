@@ -73,7 +73,7 @@ test('accessible in both themes: every panel, and a rule with its firings', asyn
     expect(await box('region', 'Playback controls')).toEqual([0, 576, 1020, 52]);
   });
 
-  await cluster.goUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntil(/^S\d is the leader of term 1/);
   await page.keyboard.press('2');
   for (const name of PANELS)
     await test.step(name, async () => {
@@ -100,9 +100,9 @@ test('accessible in both themes: every dialog', async ({ page }) => {
     'New run': () => cluster.button('New run').click(),
     'Client write': () => cluster.button('Client write').click(),
     'Go to time': () => page.keyboard.press('g'),
-    'Key events': () => cluster.way('Choose key events…'),
+    'Key events': () => cluster.chooseFromNavigationMenu('Choose key events…'),
     'Run until': async () => {
-      await cluster.way('Run until…');
+      await cluster.chooseFromNavigationMenu('Run until…');
       // Open the form for a condition too.
       await dialog
         .getByRole('button', { name: /applies/ })
@@ -111,7 +111,7 @@ test('accessible in both themes: every dialog', async ({ page }) => {
     },
     Bookmarks: async () => {
       await page.keyboard.press('b');
-      await cluster.more('Bookmarks…');
+      await cluster.chooseFromMoreMenu('Bookmarks…');
       await dialog.getByRole('button', { name: 'Note' }).click();
     },
   }))
@@ -136,7 +136,7 @@ test('accessible in both themes: branches, their dialog, their comparison, and t
     await expectAccessible(page);
   });
   await test.step('the Branches dialog', async () => {
-    await cluster.more('Branches…');
+    await cluster.chooseFromMoreMenu('Branches…');
     const dialog = page.getByRole('dialog', { name: 'Branches' });
     await dialog
       .getByRole('button', { name: /^Rename/ })
@@ -153,7 +153,7 @@ test('accessible in both themes: branches, their dialog, their comparison, and t
     await expectAccessible(page);
   });
   await test.step('the list of possible next events', async () => {
-    await cluster.more(/^Manual clock/);
+    await cluster.chooseFromMoreMenu(/^Manual clock/);
     await expect(cluster.headline).toHaveText(/^Your move/);
     const next = page.getByRole('region', { name: 'What can happen next' });
     await next.getByRole('listitem').first().getByRole('button').first().click();
@@ -166,7 +166,7 @@ test('accessible in both themes: the space-time diagram, with a selection and fr
 }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntil(/^S\d is the leader of term 1/);
   await page.keyboard.press('e');
   const diagram = page.getByRole('region', { name: 'Space-time diagram' });
   await expect(diagram.getByRole('gridcell').first()).toBeAttached();

@@ -6,17 +6,17 @@ import { expect, test } from '../../support/test.ts';
 /** Drives the experiment dialog, starting from the lesson that links to it. */
 class Experiment {
   readonly page: Page;
-  readonly over: Locator;
+  readonly dialog: Locator;
 
   constructor(page: Page) {
     this.page = page;
-    this.over = page.getByRole('dialog', { name: 'Why randomize election timeouts?' });
+    this.dialog = page.getByRole('dialog', { name: 'Why randomize election timeouts?' });
   }
 
   async open(): Promise<void> {
     await this.page.goto('./#lesson/random-timeouts/how-much');
     await this.page.getByRole('button', { name: 'Open the experiment' }).click();
-    await expect(this.over).toBeVisible();
+    await expect(this.dialog).toBeVisible();
   }
 
   /** Submits both predictions by keyboard, and starts 100 trials for each range. */
@@ -25,19 +25,19 @@ class Experiment {
       ['Which timeout range gives the shortest median downtime?', fastest],
       ['Which timeout range gives the longest tail?', longestTail],
     ] as const) {
-      const choice = this.over.getByRole('radiogroup', { name: question }).getByRole('radio', { name: range });
+      const choice = this.dialog.getByRole('radiogroup', { name: question }).getByRole('radio', { name: range });
       await choice.focus();
       await this.page.keyboard.press('Space');
       await expect(choice).toBeChecked();
     }
-    await this.over.getByRole('radio', { name: '100 trials' }).check({ force: true });
-    await this.over.getByRole('button', { name: 'Submit and start' }).focus();
+    await this.dialog.getByRole('radio', { name: '100 trials' }).check({ force: true });
+    await this.dialog.getByRole('button', { name: 'Submit and start' }).focus();
     await this.page.keyboard.press('Enter');
   }
 
-  async done(): Promise<void> {
+  async waitForResults(): Promise<void> {
     await expect(
-      this.over.getByText('Finished 600 trials. Each trial is a separate run of the simulator.', { exact: true }),
+      this.dialog.getByText('Finished 600 trials. Each trial is a separate run of the simulator.', { exact: true }),
     ).toBeVisible({
       timeout: 60_000,
     });
@@ -48,7 +48,7 @@ test('hides the results until a prediction is made, and can be used by keyboard 
   page,
 }) => {
   const experiment = new Experiment(page);
-  const { over: dialog } = experiment;
+  const { dialog } = experiment;
   await experiment.open();
 
   await test.step('shows no results before the prediction', async () => {
@@ -63,7 +63,7 @@ test('hides the results until a prediction is made, and can be used by keyboard 
 
   await test.step('predicts, runs, and shows the results', async () => {
     await experiment.predict('150–300 milliseconds', '150–150 milliseconds');
-    await experiment.done();
+    await experiment.waitForResults();
     await expect(dialog.getByRole('status').filter({ hasText: 'median' })).toHaveText(/Finished 600 trials/);
     await expect(dialog.getByRole('row', { name: /^150–200 ms 100 / })).toBeVisible();
     await expect(
@@ -94,10 +94,10 @@ test('the dialog fits a phone screen, and clicking a point on a curve opens its 
   const desktopSize = page.viewportSize()!;
   await page.setViewportSize({ width: 390, height: 844 });
   const experiment = new Experiment(page);
-  const { over: dialog } = experiment;
+  const { dialog } = experiment;
   await experiment.open();
   await experiment.predict('150–175 milliseconds', '150–151 milliseconds');
-  await experiment.done();
+  await experiment.waitForResults();
   await expectAccessible(page);
   const overflows = await dialog.evaluate((element) => element.scrollWidth > element.clientWidth);
   expect(overflows).toBe(false);

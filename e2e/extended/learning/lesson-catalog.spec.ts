@@ -8,13 +8,13 @@ import { expect, test } from '../../support/test.ts';
 class LessonCatalog {
   readonly page: Page;
   readonly lessons: Locator;
-  readonly opened: Locator;
+  readonly details: Locator;
   readonly quiz: Locator;
 
   constructor(page: Page) {
     this.page = page;
     this.lessons = page.getByRole('dialog', { name: 'Lessons' });
-    this.opened = this.lessons.getByRole('complementary', { name: 'Lesson details' });
+    this.details = this.lessons.getByRole('complementary', { name: 'Lesson details' });
     this.quiz = page.getByRole('dialog', { name: 'Quiz' });
   }
 
@@ -23,7 +23,7 @@ class LessonCatalog {
     await expect(this.cards.first()).toBeVisible();
   }
 
-  async toQuiz(): Promise<void> {
+  async openQuiz(): Promise<void> {
     await this.lessons.getByRole('button', { name: 'Quiz', exact: true }).first().click();
     await expect(this.quiz).toBeVisible();
   }
@@ -43,7 +43,7 @@ test('a quiz question is answered, explained, exported and deleted; accessible i
   const catalog = new LessonCatalog(page);
   await catalog.open();
   await expectAccessible(page);
-  await catalog.toQuiz();
+  await catalog.openQuiz();
   const { quiz } = catalog;
   // Every question is available before any lesson is completed.
   await expect(quiz.getByRole('region', { name: 'Leader election' }).getByRole('button').first()).toBeVisible();
@@ -69,7 +69,7 @@ test('a quiz question is answered, explained, exported and deleted; accessible i
   await expect(cluster.clock).not.toHaveText('0.000 s');
 
   await catalog.open();
-  await catalog.toQuiz();
+  await catalog.openQuiz();
   await quiz.getByRole('button', { name: 'Delete progress…' }).click();
   await expect(quiz.getByText('This will delete 1 answer')).toBeVisible();
   await expect(quiz.getByRole('button', { name: 'Cancel' })).toBeFocused();
@@ -102,7 +102,7 @@ test('on a phone a lesson’s details fill the screen, and every button is large
   const catalog = new LessonCatalog(page);
   await catalog.cards.nth(1).click();
   await expect(catalog.cards).toHaveCount(0);
-  await expect(catalog.opened.getByRole('button', { name: 'Start' })).toBeVisible();
+  await expect(catalog.details.getByRole('button', { name: 'Start' })).toBeVisible();
   for (const button of await catalog.lessons.getByRole('button').all()) {
     const box = (await button.boundingBox())!;
     expect(Math.min(box.width, box.height), await button.innerText()).toBeGreaterThanOrEqual(44);

@@ -7,7 +7,7 @@ test('finds a run in which the selected server wins an election, plays it as a b
 }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntil(/^S\d is the leader of term 1/);
   const follower = ((await cluster.leader()) % 5) + 1;
   await page.keyboard.press(String(follower));
   await cluster.button(`Can S${follower} win an election?`).click();

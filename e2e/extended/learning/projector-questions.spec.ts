@@ -29,22 +29,22 @@ test('votes are tallied privately in the presentation and the notes, then reveal
     const lessonNotes = notes.getByRole('region', { name: 'Notes for the whole lesson' });
     const note = await lessonNotes.getByRole('paragraph').first().innerText();
     expect(note.length).toBeGreaterThan(10);
-    await expect(presentation.whole.getByText(note)).toHaveCount(0);
+    await expect(presentation.root.getByText(note)).toHaveCount(0);
     await expectAccessible(notes);
   });
 
   await test.step('the votes for each answer stay hidden', async () => {
-    await presentation.goOnTo('asking', () => notes.getByRole('button', { name: 'Next step' }).click());
-    expect(await presentation.tooSmall()).toEqual([]);
+    await presentation.advanceTo('asking', () => notes.getByRole('button', { name: 'Next step' }).click());
+    expect(await presentation.findSmallText()).toEqual([]);
     await presentation.button(/^A: /).click();
     for (const key of ['2', '2', '2', 'u']) await page.keyboard.press(key);
-    await expect(presentation.whole.getByText('3 votes')).toBeVisible();
+    await expect(presentation.root.getByText('3 votes')).toBeVisible();
     // Going back a step by accident and then forward again keeps the votes.
     await page.keyboard.press('PageUp');
     await expect(presentation.reveal).toBeHidden();
-    await presentation.goOnTo('asking');
+    await presentation.advanceTo('asking');
     await expect(presentation.reveal).toBeVisible();
-    await expect(presentation.whole.getByText('3 votes')).toBeVisible();
+    await expect(presentation.root.getByText('3 votes')).toBeVisible();
     await expect(presentation.chart).toBeHidden();
     await expectAccessible(page);
   });
@@ -52,7 +52,7 @@ test('votes are tallied privately in the presentation and the notes, then reveal
   await test.step('the notes control the presentation', async () => {
     await notes.getByRole('button', { name: 'Add a vote for B' }).click();
     await notes.getByLabel('Votes for A').fill('12');
-    await expect(presentation.whole.getByText('15 votes')).toBeVisible();
+    await expect(presentation.root.getByText('15 votes')).toBeVisible();
     await notes.getByRole('button', { name: 'Blank screen' }).click();
     await expect(page.locator('[data-blank]')).toBeVisible();
     await notes.getByRole('button', { name: 'Show screen' }).click();
@@ -80,9 +80,9 @@ test('votes are tallied privately in the presentation and the notes, then reveal
   await test.step('the correct answer is revealed, with the votes for each answer', async () => {
     await page.keyboard.press('Enter');
     await expect(presentation.reveal).toBeHidden();
-    await presentation.goOnTo('explaining');
+    await presentation.advanceTo('explaining');
     await expect(presentation.chart.getByRole('listitem')).toHaveText([/12 votes, correct/, /3 votes/, /0 votes/]);
-    expect(await presentation.tooSmall()).toEqual([]);
+    expect(await presentation.findSmallText()).toEqual([]);
     await expectAccessible(page);
   });
 });
@@ -92,14 +92,14 @@ test('a question in the presentation gives nothing away; votes can be typed, and
 }) => {
   const presentation = new Presentation(page);
   await presentation.presentLesson('log-replication/appended');
-  await presentation.goOnTo('asking');
+  await presentation.advanceTo('asking');
   await expect(presentation.reveal).toBeVisible();
 
   // The usual headline and replica counts would reveal the answer, so they are hidden.
-  const headline = presentation.whole.getByRole('heading', { level: 1 });
+  const headline = presentation.root.getByRole('heading', { level: 1 });
   await expect(headline).toHaveText('Replicating and committing an entry');
-  for (const spoiler of await presentation.whole.locator('[data-judges]').all()) await expect(spoiler).toBeHidden();
-  const placeholder = await presentation.whole
+  for (const spoiler of await presentation.root.locator('[data-judges]').all()) await expect(spoiler).toBeHidden();
+  const placeholder = await presentation.root
     .locator('[data-beyond]')
     .evaluate((element) => getComputedStyle(element, '::after').content);
   expect(placeholder).toContain('Predict first');
@@ -110,20 +110,20 @@ test('a question in the presentation gives nothing away; votes can be typed, and
     await page.keyboard.type(votes);
     await page.keyboard.press('Enter');
   }
-  await expect(presentation.whole.getByText('72 votes')).toBeHidden();
+  await expect(presentation.root.getByText('72 votes')).toBeHidden();
   await page.keyboard.press('Escape');
-  await expect(presentation.whole.getByText('72 votes')).toBeVisible();
+  await expect(presentation.root.getByText('72 votes')).toBeVisible();
   for (let vote = 0; vote < 72; vote++) await page.keyboard.press('u');
 
   await page.keyboard.press('3');
-  await expect(presentation.whole.getByText('1 vote')).toBeVisible();
+  await expect(presentation.root.getByText('1 vote')).toBeVisible();
   // Clicking a server focuses it, but actions on the server are blocked while the question is open.
-  await presentation.whole.locator('[data-thing]').first().click();
+  await presentation.root.locator('[data-thing]').first().click();
   await page.keyboard.press('c');
-  await expect(presentation.whole.getByText(/^Press Enter to reveal the answer first/)).toBeVisible();
+  await expect(presentation.root.getByText(/^Press Enter to reveal the answer first/)).toBeVisible();
   await page.keyboard.press('Enter');
   await expect(presentation.reveal).toBeHidden();
-  await presentation.goOnTo('explaining');
+  await presentation.advanceTo('explaining');
   await expect(presentation.chart.getByRole('listitem').filter({ hasText: 'correct' })).toHaveText(
     /3, 1 vote, correct/,
   );
@@ -133,18 +133,18 @@ test('a question in the presentation gives nothing away; votes can be typed, and
 test('after the last step the presentation names the next lesson, and one more press opens it', async ({ page }) => {
   const presentation = new Presentation(page);
   await presentation.presentLesson('several-copies/agree');
-  const ending = presentation.whole.getByRole('status', { name: 'Lesson complete' });
-  await presentation.goOnTo('ended');
+  const ending = presentation.root.getByRole('status', { name: 'Lesson complete' });
+  await presentation.advanceTo('ended');
   await expect(ending.getByRole('heading', { name: /^Next: / })).toBeVisible();
-  expect(await presentation.tooSmall()).toEqual([]);
+  expect(await presentation.findSmallText()).toEqual([]);
   await expectAccessible(page);
   // Going back shows the last step again.
   await page.keyboard.press('PageUp');
   await expect(ending).toBeHidden();
-  await presentation.goOnTo('ended');
+  await presentation.advanceTo('ended');
   await expect(ending).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(ending).toBeHidden();
   await expect.poll(() => page.url()).toContain('#lesson/a-majority/');
-  await expect(presentation.whole).toBeVisible();
+  await expect(presentation.root).toBeVisible();
 });

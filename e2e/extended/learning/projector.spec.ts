@@ -13,7 +13,7 @@ test.use({ viewport: { width: 1920, height: 1080 } });
 async function openRun(page: Page): Promise<Cluster> {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntil(/^S\d is the leader of term 1/);
   return cluster;
 }
 
@@ -27,7 +27,7 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
   await test.step('the cluster fills the presentation', async () => {
     await expect(page.getByRole('region', { name: 'Playback controls' })).toBeHidden();
     await expect(page.getByRole('toolbar')).toBeHidden();
-    expect(await presentation.tooSmall()).toEqual([]);
+    expect(await presentation.findSmallText()).toEqual([]);
   });
 
   await test.step('the shortcut list starts with the presentation shortcuts and has no links out', async () => {
@@ -82,7 +82,7 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
       return [x + width / 2, y + height / 2, width];
     };
     expect(await ringGeometry()).toEqual([600, 400, 86]);
-    const { x, y } = await cluster.middle(2);
+    const { x, y } = await cluster.centerOf(2);
     await page.mouse.move(x, y);
     await expect
       .poll(async () => Math.hypot((await ringGeometry())[0]! - x, (await ringGeometry())[1]! - y))
@@ -122,19 +122,19 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
     await page.keyboard.press('u');
     await expect(cluster.server(3)).not.toHaveAccessibleName(/down/);
     // The logs appear with the leader's first entry. Hiding them makes room for the labels of the partition's sides.
-    const logs = presentation.whole.getByRole('region', { name: 'Logs' });
+    const logs = presentation.root.getByRole('region', { name: 'Logs' });
     await expect(logs).toBeVisible();
     await page.keyboard.press('g');
     await expect(logs).toBeHidden();
     await page.keyboard.press('l');
     for (const key of ['1', '2', 'Enter']) await page.keyboard.press(key);
-    await expect(presentation.whole.getByText(/^Majority side: 3 of 5/)).toBeVisible();
-    expect(await presentation.tooSmall()).toEqual([]);
+    await expect(presentation.root.getByText(/^Majority side: 3 of 5/)).toBeVisible();
+    expect(await presentation.findSmallText()).toEqual([]);
     await page.keyboard.press('e');
     await expect(
-      presentation.whole.locator('[data-picture="spaceTime"], [data-shows="spaceTime"]').first(),
+      presentation.root.locator('[data-picture="spaceTime"], [data-shows="spaceTime"]').first(),
     ).toBeVisible();
-    expect(await presentation.tooSmall()).toEqual([]);
+    expect(await presentation.findSmallText()).toEqual([]);
   });
 });
 
@@ -142,7 +142,7 @@ test('two labeled buttons move forward and back without a clicker, and do not co
   // Turn off full screen, so that the test can resize the window.
   await page.addInitScript(() => Object.defineProperty(Document.prototype, 'fullscreenEnabled', { get: () => false }));
   const presentation = new Presentation(page);
-  const { whole: root, next, back } = presentation;
+  const { root, next, back } = presentation;
   const headline = root.getByRole('heading', { level: 1 });
   await page.goto('./#figure-8');
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
@@ -196,8 +196,7 @@ test('the presentation has the expected layout, fits any screen, and cannot be e
   await presentation.present();
 
   await test.step('the headline, cluster and timeline have the expected heights, and nothing overflows', async () => {
-    const heightOf = async (selector: string) =>
-      (await presentation.whole.locator(selector).boundingBox())?.height ?? 0;
+    const heightOf = async (selector: string) => (await presentation.root.locator(selector).boundingBox())?.height ?? 0;
     expect(await heightOf('header')).toBeCloseTo(140, 0);
     expect(await heightOf('[data-picture="stage"]')).toBeGreaterThan(600);
     expect(await heightOf('section[aria-label="Timeline"], [data-picture="timeline"]')).toBeCloseTo(312, 0);
@@ -233,7 +232,7 @@ test('the presentation has the expected layout, fits any screen, and cannot be e
     const headlineText = await cluster.headline.innerText();
     page.once('dialog', (dialog) => void dialog.accept());
     await page.reload();
-    await expect(presentation.whole).toBeVisible();
+    await expect(presentation.root).toBeVisible();
     await expect(cluster.headline).toHaveText(headlineText);
   });
 
@@ -248,7 +247,7 @@ test('the presentation has the expected layout, fits any screen, and cannot be e
           window.history.back();
         }),
     );
-    await expect(presentation.whole).toBeVisible();
+    await expect(presentation.root).toBeVisible();
     expect(await cluster.headline.innerText()).toBe(headlineText);
     let dialogType = '';
     page.on('dialog', (dialog) => {
@@ -268,7 +267,7 @@ test('the QR code links to the current state, exiting restores the page, and a s
   const presentation = new Presentation(page);
   await page.getByRole('tab', { name: 'Events' }).click();
   // Drag a server, to check later that it keeps its position.
-  const from = await cluster.middle(3);
+  const from = await cluster.centerOf(3);
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(from.x - 90, from.y - 90, { steps: 4 });
@@ -293,7 +292,7 @@ test('the QR code links to the current state, exiting restores the page, and a s
     expect(scanned).toContain('#');
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toBeHidden();
-    await expect(presentation.whole).toBeVisible();
+    await expect(presentation.root).toBeVisible();
     await other.goto(scanned);
     await expect(new Cluster(other).headline).toHaveText(await cluster.headline.innerText());
   });
@@ -306,7 +305,7 @@ test('the QR code links to the current state, exiting restores the page, and a s
     await other.evaluate((value) => sessionStorage.setItem('raftarium.wall', value), name);
     await other.reload();
     await other.getByRole('button', { name: 'Present' }).click();
-    await expect(new Presentation(other).whole).toBeVisible();
+    await expect(new Presentation(other).root).toBeVisible();
     await notes.getByRole('button', { name: 'Blank screen' }).click();
     await expect(page.locator('[data-blank]')).toBeVisible();
     await expect(other.locator('[data-blank]')).toBeHidden();
@@ -317,7 +316,7 @@ test('the QR code links to the current state, exiting restores the page, and a s
 
   await test.step('exiting restores the page', async () => {
     await page.keyboard.press('Escape');
-    await expect(presentation.whole).toBeHidden();
+    await expect(presentation.root).toBeHidden();
     await expect(page.getByRole('tab', { name: 'Events' })).toHaveAttribute('aria-selected', 'true');
     expect(await cluster.server(3).boundingBox()).toEqual(draggedBox);
     await expect.poll(() => page.url()).toBe(url);

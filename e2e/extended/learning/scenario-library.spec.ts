@@ -10,13 +10,13 @@ import { expect, test } from '../../support/test.ts';
 /** Drives the scenario library. */
 class Library {
   readonly page: Page;
-  readonly whole: Locator;
-  readonly opened: Locator;
+  readonly dialog: Locator;
+  readonly details: Locator;
 
   constructor(page: Page) {
     this.page = page;
-    this.whole = page.getByRole('dialog', { name: 'Scenarios' });
-    this.opened = this.whole.getByRole('complementary', { name: 'Scenario details' });
+    this.dialog = page.getByRole('dialog', { name: 'Scenarios' });
+    this.details = this.dialog.getByRole('complementary', { name: 'Scenario details' });
   }
 
   async open(): Promise<void> {
@@ -25,7 +25,7 @@ class Library {
   }
 
   get cards(): Locator {
-    return this.whole.getByRole('listitem').getByRole('button', { name: / minutes?$/ });
+    return this.dialog.getByRole('listitem').getByRole('button', { name: / minutes?$/ });
   }
 
   card(title: string): Locator {
@@ -33,11 +33,11 @@ class Library {
   }
 
   topic(title: string): Locator {
-    return this.whole.getByRole('button', { name: new RegExp(`^${title}, \\d+ `) });
+    return this.dialog.getByRole('button', { name: new RegExp(`^${title}, \\d+ `) });
   }
 
   button(name: string): Locator {
-    return this.whole.getByRole('button', { name, exact: true });
+    return this.dialog.getByRole('button', { name, exact: true });
   }
 }
 
@@ -101,14 +101,14 @@ test('by mouse: finishing a scenario marks it as completed, and a scenario from 
 
   await test.step('choose a topic and a card, read the details, and start', async () => {
     await library.topic('Log replication and repair').click();
-    await expect(library.whole.getByRole('heading', { name: 'Log replication and repair' })).toBeVisible();
+    await expect(library.dialog.getByRole('heading', { name: 'Log replication and repair' })).toBeVisible();
     await library.card('Figure 7: log inconsistencies').click();
-    await expect(library.opened.getByRole('heading', { name: 'Figure 7: log inconsistencies' })).toBeVisible();
-    await expect(library.opened).toContainText('7 servers · 8 minutes · §5.3');
-    await expect(library.opened).toContainText('Common misconception');
+    await expect(library.details.getByRole('heading', { name: 'Figure 7: log inconsistencies' })).toBeVisible();
+    await expect(library.details).toContainText('7 servers · 8 minutes · §5.3');
+    await expect(library.details).toContainText('Common misconception');
 
     await library.button('Start paused').click();
-    await expect(library.whole).toBeHidden();
+    await expect(library.dialog).toBeHidden();
     await expect(scenario(page)).toContainText('Figure 7: log inconsistencies');
     await expect(scenario(page)).toContainText('Scenario 7 · 7 servers');
     await expect(cluster.clock).toHaveText('0.000 s');
@@ -144,12 +144,12 @@ test('on a phone a scenario’s details fill the screen, are accessible, and do 
   await cluster.open();
   const library = new Library(page);
   await library.open();
-  await expect(library.opened).toBeHidden();
+  await expect(library.details).toBeHidden();
   await expectAccessible(page);
   await library.cards.nth(1).click();
-  await expect(library.opened).toBeVisible();
+  await expect(library.details).toBeVisible();
   await expect(library.cards).toHaveCount(0);
-  await library.whole.getByRole('button', { name: /All scenarios/ }).click();
+  await library.dialog.getByRole('button', { name: /All scenarios/ }).click();
   await expect(library.cards.nth(1)).toBeFocused();
 
   await library.card('A normal election').click();

@@ -18,7 +18,7 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
   await speedUpClock(page);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('#lesson/losing-a-leader');
-  const start = await screenReader.hears(/is the leader of term/);
+  const start = await screenReader.waitForAnnouncement(/is the leader of term/);
   // The leader and its term are announced.
   expect(start).toMatch(/S1 is the leader of term 3/);
   const tree = await screenReader.tree();
@@ -28,9 +28,9 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
 
   /** Presses the keys and returns everything announced until `pattern` matches. */
   const pressAndListen = async (keys: readonly string[], pattern: RegExp) => {
-    const from = (await screenReader.heard()).length;
+    const from = (await screenReader.announcements()).length;
     await screenReader.press(...keys);
-    return screenReader.hears(pattern, from);
+    return screenReader.waitForAnnouncement(pattern, from);
   };
 
   // The event and the question are announced.

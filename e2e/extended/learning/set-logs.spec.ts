@@ -133,7 +133,7 @@ test('typed logs are analyzed, validated and used to start a run', async ({ page
     await expect(editor).toBeHidden();
     await expect(page.getByRole('heading', { level: 1, name: 'The cluster has no leader' })).toBeVisible();
     await expect(cluster.server(1)).toHaveAccessibleName(/down/);
-    await cluster.goUntil(/^S2 is the leader of term/);
+    await cluster.skipUntil(/^S2 is the leader of term/);
     await cluster.button('Undo new run').click();
     await expect(cluster.server(5)).toBeVisible();
   });

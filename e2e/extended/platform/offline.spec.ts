@@ -36,7 +36,7 @@ test.afterEach(async () => {
 const RUN = '#cluster?seed=3';
 
 /** Opens the page, and waits until the service worker has cached every file. */
-async function visit(page: Page, baseUrl = host.address): Promise<void> {
+async function visit(page: Page, baseUrl = host.url): Promise<void> {
   await page.goto(baseUrl + RUN);
   await page.waitForFunction(async () => {
     await navigator.serviceWorker.ready;
@@ -64,7 +64,7 @@ test('the manual opens from the menu when the server is down, and is accessible'
 test('everything works when the server is closed after the first visit', async ({ page, context }) => {
   await visit(page);
   await host.close();
-  const before = host.asked();
+  const before = host.requestCount();
 
   await page.reload();
   const cluster = new Cluster(page);
@@ -106,7 +106,7 @@ test('everything works when the server is closed after the first visit', async (
     const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('Shift+N')]);
     await expect(notes.getByRole('button', { name: 'Blank screen' })).toBeVisible();
   });
-  expect(host.asked()).toBe(before);
+  expect(host.requestCount()).toBe(before);
 });
 
 test('an update installs atomically, is offered, and applies only to the tab that accepts it', async ({
@@ -134,11 +134,11 @@ test('an update installs atomically, is offered, and applies only to the tab tha
   await test.step('a complete update is offered, and accepting it keeps the position in the run', async () => {
     await completeUpdate();
     // The browser checks for an update when a page loads, and shows the cached version in the meantime.
-    await other.goto(host.address + RUN);
+    await other.goto(host.url + RUN);
     const cluster = new Cluster(other);
     await expect(other.getByText('A new version is available.')).toBeVisible();
     expect(await other.title()).toBe('Raftarium');
-    await cluster.goUntil(/^S\d is the leader of term 1/);
+    await cluster.skipUntil(/^S\d is the leader of term 1/);
     await cluster.step(2);
     const clock = await cluster.clock.innerText();
     const headline = await cluster.headline.innerText();
@@ -165,7 +165,7 @@ test('two copies on one host do not share their files', async ({ page, context }
   host = await serve({ '/one/': folder, '/one/two/': second });
   await visit(page);
   const other = await context.newPage();
-  await visit(other, `${host.address}two/`);
+  await visit(other, `${host.url}two/`);
   // The first copy's service worker also handles the subpath until the second copy has its own.
   const names = () => other.evaluate(async () => (await caches.keys()).map((name) => / \S*\/(\w+)\/ /.exec(name)?.[1]));
   await expect.poll(async () => (await names()).sort()).toEqual(['one', 'two']);

@@ -40,14 +40,14 @@ test('the single-file build runs, writes, shows the library and exports a scenar
   await page.evaluate(() => document.fonts.ready);
   expect(await page.evaluate(() => [...document.fonts].some(({ status }) => status === 'loaded'))).toBe(true);
 
-  await cluster.goUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntil(/^S\d is the leader of term 1/);
   await page.keyboard.press('w');
   await page.getByRole('dialog').getByRole('textbox', { name: 'Key' }).fill('x');
   await page.getByRole('dialog').getByRole('textbox', { name: 'Value' }).fill('1');
   await page.getByRole('dialog').getByRole('button', { name: 'Send', exact: true }).click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect
-    .poll(async () => (await cluster.step(), cluster.log(await cluster.leader())))
+    .poll(async () => (await cluster.step(), cluster.logSummary(await cluster.leader())))
     .toMatch(/last log index 1/);
 
   await page.getByRole('button', { name: 'Scenarios' }).click();

@@ -6,7 +6,7 @@ import { expect, test } from '../../support/test.ts';
 test('a run survives a reload', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open({ seed: 11 });
-  await cluster.goUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntil(/^S\d is the leader of term 1/);
   await cluster.server(3).dblclick();
   await expect(cluster.server(3)).toHaveAccessibleName(/down/);
   await page.goto('./');
@@ -82,7 +82,7 @@ test('a crashed worker restarts automatically, and after a second crash the user
     });
   const cluster = new Cluster(page);
   await cluster.open({ seed: 5 });
-  await cluster.goUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntil(/^S\d is the leader of term 1/);
   const [headline, clock] = [await cluster.headline.innerText(), await cluster.clock.innerText()];
 
   await kill();

@@ -20,7 +20,7 @@ async function runTo(cluster: Cluster, seconds: number): Promise<void> {
 test('the read dialog is accessible while it shows an error', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.choose(1, 'Read here');
+  await cluster.chooseServerAction(1, 'Read here');
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Key').fill('ä');
   await cluster.button('Send').click();
@@ -45,7 +45,7 @@ test('clients can be added, configured and disconnected; faults prompt for an am
   await runTo(cluster, 0.5);
   await expect(clusterView.getByText(/^lease:? .*\d+ ms( left)?$/)).toBeVisible();
 
-  await cluster.choose(5, 'Set clock speed…');
+  await cluster.chooseServerAction(5, 'Set clock speed…');
   await page.getByRole('textbox', { name: 'Clock speed' }).fill('5');
   await press(page, 'Enter');
   await expect(page.getByRole('textbox', { name: 'Clock speed' })).toHaveAccessibleDescription(/10.*400/);

@@ -34,7 +34,7 @@ test('menus take the focus while they are open and restore it when they close', 
 
     await page.keyboard.press('.');
     await expectAccessible(page);
-    const center = await cluster.middle(3);
+    const center = await cluster.centerOf(3);
     await page.mouse.click(center.x, center.y - 150);
     await expect(menu).toHaveCount(0);
     await expect(cluster.server(3)).toBeFocused();
@@ -49,7 +49,7 @@ test('menus take the focus while they are open and restore it when they close', 
   await test.step('right-clicking another server while a menu is open opens that server’s menu', async () => {
     await cluster.server(3).click({ button: 'right' });
     await expect(page.getByRole('menu', { name: 'S3' })).toBeVisible();
-    const { x, y } = await cluster.middle(5);
+    const { x, y } = await cluster.centerOf(5);
     await page.mouse.click(x, y, { button: 'right' });
     await expect(page.getByRole('menu', { name: 'S5' })).toBeVisible();
     await expect(page.getByRole('menu')).toHaveCount(1);
@@ -98,11 +98,11 @@ test('radio buttons, tabs and tooltips follow the standard keyboard conventions'
     await cluster.tab('Network').click();
     const sides = page.getByRole('radiogroup', { name: 'Side for S2' });
     await sides.getByRole('radio', { name: 'A' }).click();
-    const events = await cluster.events();
+    const events = await cluster.eventCount();
     await page.keyboard.press('ArrowRight');
     await expect(sides.getByRole('radio', { name: 'B' })).toBeChecked();
     await expect(sides.getByRole('radio', { name: 'B' })).toBeFocused();
-    expect(await cluster.events()).toBe(events);
+    expect(await cluster.eventCount()).toBe(events);
     await page.keyboard.press('2');
     await expect(cluster.server(2)).toHaveAttribute('aria-pressed', 'true');
   });

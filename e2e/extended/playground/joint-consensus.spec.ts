@@ -7,7 +7,7 @@ import { expect, test } from '../../support/test.ts';
 test('the dialog grows a cluster from three to five servers through joint consensus, by keyboard', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open({ seed: 3, servers: 3 });
-  await cluster.goUntil(/^S3 is the leader/);
+  await cluster.skipUntil(/^S3 is the leader/);
   await page.getByRole('tab', { name: 'Inspect' }).click();
   const panel = page.getByRole('tabpanel', { name: 'Inspect' });
   await cluster.button('Change membership…').click();
@@ -34,7 +34,7 @@ test('the dialog grows a cluster from three to five servers through joint consen
   const step = panel.getByRole('list', { name: 'Progress of the membership change' }).locator('[aria-current=step]');
   await expect(step).toHaveText(/1 C\s?old/);
   await expect(panel).toContainText('The change is on hold until S4 and S5 have caught up');
-  await cluster.travel('ArrowRight', async () => /2 C\s?old,new/.test((await step.textContent()) ?? ''));
+  await cluster.pressUntil('ArrowRight', async () => /2 C\s?old,new/.test((await step.textContent()) ?? ''));
   await expect(panel).toContainText(/A quorum needs separate majorities of C\s?old and C\s?new/);
   await expect(panel.getByText(/^Old configuration \(2 needed\): /)).toHaveCount(1);
   await expect(panel.getByText(/^New configuration \(3 needed\): /)).toHaveCount(1);
@@ -44,7 +44,7 @@ test('the dialog grows a cluster from three to five servers through joint consen
   // Screen readers announce a server's configuration with its log.
   const logs = page.getByRole('grid', { name: 'Logs of all servers' });
   await expect(logs.getByRole('rowheader', { name: /^S3, .*Its configuration is S1–3 and S1–5/ })).toHaveCount(1);
-  await cluster.travel('ArrowRight', async () => (await step.count()) === 0);
+  await cluster.pressUntil('ArrowRight', async () => (await step.count()) === 0);
   await expect(logs.getByRole('rowheader', { name: /^S3, .*Its configuration is S1–5\./ })).toHaveCount(1);
 });
 

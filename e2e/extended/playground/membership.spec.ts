@@ -6,7 +6,7 @@ import { expect, test } from '../../support/test.ts';
 test('a server added with the mouse catches up and becomes a voter', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open({ seed: 3, servers: 3 });
-  await cluster.goUntil(/^S3 is the leader/);
+  await cluster.skipUntil(/^S3 is the leader/);
   const clusterView = page.getByRole('region', { name: 'Cluster' });
   await cluster.button('Membership').click();
   await cluster.button('Add a server').click();
@@ -14,7 +14,7 @@ test('a server added with the mouse catches up and becomes a voter', async ({ pa
   await expect(clusterView.getByText('S4 is catching up with the leader’s log')).toBeVisible();
   await expect(clusterView.locator('text=New server')).toHaveCount(1);
 
-  await cluster.travel('ArrowRight', async () => (await clusterView.locator('text=New server').count()) === 0);
+  await cluster.pressUntil('ArrowRight', async () => (await clusterView.locator('text=New server').count()) === 0);
   await expect(page.getByRole('region', { name: /^Timeline/ }).getByText('S4', { exact: true })).toHaveCount(1);
 
   // Clicking a server marks it for removal and previews the new configuration.
@@ -34,7 +34,7 @@ test('a server added with the mouse catches up and becomes a voter', async ({ pa
 test('adding two servers by keyboard needs majorities of both configurations', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open({ seed: 3, servers: 3 });
-  await cluster.goUntil(/^S3 is the leader/);
+  await cluster.skipUntil(/^S3 is the leader/);
   const clusterView = page.getByRole('region', { name: 'Cluster' });
   await page.keyboard.press('Shift+I');
   await expect(cluster.button('Add a server')).toBeFocused();
@@ -48,8 +48,8 @@ test('adding two servers by keyboard needs majorities of both configurations', a
   await expect(cluster.server(5)).toBeVisible();
 
   const oldQuorumLabel = clusterView.getByText(/^C\s?old\s?: /);
-  await cluster.travel('ArrowRight', async () => (await oldQuorumLabel.count()) > 0);
+  await cluster.pressUntil('ArrowRight', async () => (await oldQuorumLabel.count()) > 0);
   await expect(oldQuorumLabel).toHaveText(/^C\s?old\s?: only 1 of 3$/);
   await expect(clusterView.getByText(/^C\s?new\s?: /)).toHaveText(/^C\s?new\s?: only 1 of 5$/);
-  await cluster.travel('ArrowRight', async () => (await oldQuorumLabel.count()) === 0);
+  await cluster.pressUntil('ArrowRight', async () => (await oldQuorumLabel.count()) === 0);
 });

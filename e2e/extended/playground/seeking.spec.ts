@@ -21,12 +21,12 @@ async function drag(page: Page, [first, ...points]: readonly Point[], onStop: ()
 test('dragging the playback position moves the clock, and revisiting a time shows the same state', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntil(/^S\d is the leader of term 1/);
   const slider = page.getByRole('region', { name: 'Whole run' }).getByRole('slider');
   const { x, y, width, height } = (await slider.boundingBox())!;
   const at = (fraction: number): Point => ({ x: x + fraction * width, y: y + height / 2 });
   const value = async () => Number(await slider.getAttribute('aria-valuenow'));
-  const shown = async () => [await cluster.clock.innerText(), await cluster.events(), await cluster.states()];
+  const shown = async () => [await cluster.clock.innerText(), await cluster.eventCount(), await cluster.serverStates()];
   const end = Number(await slider.getAttribute('aria-valuemax'));
   const perPixel = (Number.parseFloat(await cluster.clock.innerText()) * 1000) / end;
   expect(perPixel).toBeCloseTo(1, 1);
@@ -50,8 +50,8 @@ test('dragging the playback position moves the clock, and revisiting a time show
 test('dragging the timeline moves the clock, and End restores the latest state', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S\d is the leader of term 1/);
-  const shown = async () => [await cluster.clock.innerText(), await cluster.events(), await cluster.states()];
+  await cluster.skipUntil(/^S\d is the leader of term 1/);
+  const shown = async () => [await cluster.clock.innerText(), await cluster.eventCount(), await cluster.serverStates()];
   const latestState = await shown();
   const time = async () => Number.parseFloat(await cluster.clock.innerText());
   const end = await time();

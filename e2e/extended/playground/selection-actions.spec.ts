@@ -47,9 +47,9 @@ test('Space and arrow keys control playback after a click, and the focused contr
   await test.step('the keys still control playback after a click on a server or a tab', async () => {
     for (const clicked of [cluster.server(2), cluster.tab('Rules')]) {
       await clicked.click();
-      const before = await cluster.events();
+      const before = await cluster.eventCount();
       await page.keyboard.press('ArrowRight');
-      await expect.poll(() => cluster.events()).toBeGreaterThan(before);
+      await expect.poll(() => cluster.eventCount()).toBeGreaterThan(before);
       await expect(clicked).toBeFocused();
     }
     await page.keyboard.press('Space');

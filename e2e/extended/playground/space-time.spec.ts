@@ -6,15 +6,15 @@ test('selecting an event in the space-time diagram by keyboard selects it in eve
   const cluster = new Cluster(page);
   const keyboard = new Keyboard(page);
   await keyboard.open();
-  await cluster.goUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntil(/^S\d is the leader of term 1/);
   const leader = await cluster.leader();
   const elected = await cluster.clock.innerText();
   await keyboard.press('e');
   const diagram = page.getByRole('region', { name: 'Space-time diagram' });
   const grid = diagram.getByRole('grid', { name: 'Events by server and time' });
-  await keyboard.goTo(grid.locator('[tabindex="0"]'));
+  await keyboard.moveFocusTo(grid.locator('[tabindex="0"]'));
   const row = grid.getByRole('row').nth(leader - 1);
-  await keyboard.goTo(row.locator('*'), 'ArrowDown');
+  await keyboard.moveFocusTo(row.locator('*'), 'ArrowDown');
   // The cells render shortly after the grid.
   await expect(row.getByRole('gridcell').nth(2)).toBeAttached();
   await keyboard.press('End');
@@ -39,7 +39,7 @@ test('selecting an event in the space-time diagram by keyboard selects it in eve
   await keyboard.press('Shift+Y');
   await expect(cluster.eventList.getByRole('row', { selected: true })).toContainText(time!);
 
-  await keyboard.goTo(cluster.button('Back to cluster'), 'Shift+Tab');
+  await keyboard.moveFocusTo(cluster.button('Back to cluster'), 'Shift+Tab');
   await keyboard.press('Enter');
   await expect(diagram).toBeHidden();
   await expect(cluster.headline).not.toHaveText(/^Space-time/);

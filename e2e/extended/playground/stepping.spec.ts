@@ -6,11 +6,11 @@ test('with the manual clock, choosing events by keyboard can produce a split vot
   const cluster = new Cluster(page);
   const keyboard = new Keyboard(page);
   await keyboard.open({ servers: 4 });
-  await keyboard.goTo(cluster.transport.getByRole('button', { name: 'More', exact: true }));
+  await keyboard.moveFocusTo(cluster.playbackControls.getByRole('button', { name: 'More', exact: true }));
   await keyboard.press('Enter');
   const manual = page.getByRole('menuitem', { name: /^Manual clock/ });
   await expect(manual).toBeVisible();
-  await keyboard.goTo(manual, 'ArrowDown');
+  await keyboard.moveFocusTo(manual, 'ArrowDown');
   await keyboard.press('Enter');
   await expect(cluster.headline).toHaveText(/^Your move/);
 
@@ -18,12 +18,12 @@ test('with the manual clock, choosing events by keyboard can produce a split vot
   const next = page.getByRole('region', { name: 'What can happen next' });
   const choices = next.getByRole('listitem').getByRole('button');
   await expect(choices.first()).toBeVisible();
-  await keyboard.goTo(choices);
+  await keyboard.moveFocusTo(choices);
   /** Finds the event in the list and runs it. */
   const choose = async (name: RegExp) => {
     const choice = next.getByRole('button', { name }).first();
     await expect(choice).toBeVisible();
-    await keyboard.goTo(choice, 'ArrowDown');
+    await keyboard.moveFocusTo(choice, 'ArrowDown');
     await keyboard.press('Enter');
     await expect(choice).toBeHidden();
     // The focus moves to the next event in the list.
@@ -48,11 +48,11 @@ test('with the manual clock, choosing events by keyboard can produce a split vot
 
   // No server can win term 1 anymore, so progress needs an election timeout.
   await keyboard.press('y');
-  await keyboard.goTo(page.getByRole('button', { name: 'Why is there no leader?' }));
+  await keyboard.moveFocusTo(page.getByRole('button', { name: 'Why is there no leader?' }));
   await keyboard.press('Enter');
   await expect(page.getByRole('tabpanel', { name: 'Why?' })).toContainText(/S1 and S2 each have 2 of the 3 votes/);
   await keyboard.press('Shift+Y');
-  await keyboard.goTo(choices);
+  await keyboard.moveFocusTo(choices);
   await choose(/S1’s election timer\. Then S1 starts a new election in term 2/);
   await expect(cluster.server(1)).toHaveAccessibleName(/candidate, term 2/);
 });

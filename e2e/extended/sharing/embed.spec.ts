@@ -36,13 +36,13 @@ test.afterEach(async () => {
 
 /** Opens a page that embeds Raftarium. `urlSuffix` is the part of the iframe's URL after `?embed`. */
 async function embed(page: Page, urlSuffix: string, { width = 720, height = 420 } = {}): Promise<FrameLocator> {
-  const source = `${host.address}?embed${urlSuffix}`.replaceAll('&', '&amp;');
+  const source = `${host.url}?embed${urlSuffix}`.replaceAll('&', '&amp;');
   await writeFile(
     join(folder, 'index.html'),
     `<!doctype html><title>A course</title><link rel="icon" href="data:,"><h1>Consensus</h1>
      <iframe src="${source}" width="${width}" height="${height}" title="Raft"></iframe>`,
   );
-  await page.goto(blog.address);
+  await page.goto(blog.url);
   const frame = page.frameLocator('iframe');
   await expect(frame.getByRole('button', { name: /^(Play|Pause)$/ })).toBeVisible();
   return frame;
@@ -196,7 +196,7 @@ test('autoplay restarts a manual-clock run if the link points to its end', async
 });
 
 test('the embed fits a frame of any size, and is accessible', async ({ page }) => {
-  await page.goto(`${host.address}?embed#figure-8?at=0.05`);
+  await page.goto(`${host.url}?embed#figure-8?at=0.05`);
   for (const { width, height, logs } of [
     { width: 320, height: 240, logs: false },
     { width: 320, height: 420, logs: false },

@@ -5,7 +5,7 @@ import { expect, test } from '../../support/test.ts';
 test('an exported SVG does not depend on installed fonts or on browser-only features', async ({ page, context }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntil(/^S\d is the leader of term 1/);
   await page.keyboard.press('s');
   const [download] = await Promise.all([
     page.waitForEvent('download'),

@@ -10,7 +10,7 @@ import { expect, test } from '../../support/test.ts';
 async function openShare(page: Page): Promise<Share> {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntil(/^S\d is the leader of term 1/);
   await cluster.server(3).dblclick();
   await expect(cluster.server(3)).toHaveAccessibleName(/down/);
   return new Share(page).open();
@@ -20,13 +20,13 @@ class Share {
   readonly page: Page;
   readonly dialog: Locator;
   readonly link: Locator;
-  readonly address: Locator;
+  readonly baseUrl: Locator;
 
   constructor(page: Page) {
     this.page = page;
     this.dialog = page.getByRole('dialog', { name: 'Share this run' });
     this.link = this.dialog.getByRole('textbox', { name: 'Link', exact: true });
-    this.address = this.dialog.getByRole('textbox', { name: 'Base URL' });
+    this.baseUrl = this.dialog.getByRole('textbox', { name: 'Base URL' });
   }
 
   async open(): Promise<this> {
@@ -39,10 +39,10 @@ class Share {
     return this.dialog.getByRole('button', { name, exact: true });
   }
 
-  async change(baseUrl: string): Promise<void> {
+  async setBaseUrl(baseUrl: string): Promise<void> {
     await this.button('Change').click();
-    await this.address.fill(baseUrl);
-    await this.address.press('Enter');
+    await this.baseUrl.fill(baseUrl);
+    await this.baseUrl.press('Enter');
   }
 
   async save(button: string): Promise<{ readonly name: string; readonly bytes: Buffer }> {
@@ -102,13 +102,13 @@ test('the link can be copied, encodes the chosen starting point, and shows the s
 
   await test.step('keys do not reach the page behind the dialog', async () => {
     // Keys must not reach the page even if no element has the focus. Otherwise, `c` would crash the selected server.
-    const before = await new Cluster(page).states();
+    const before = await new Cluster(page).serverStates();
     await page.evaluate(() => (document.activeElement as HTMLElement).blur());
     for (const key of ['2', 'c', 'ArrowRight', 'Space']) await page.keyboard.press(key);
     await expect(share.dialog).toBeVisible();
     await page.keyboard.press('Escape');
     await expect(share.dialog).toBeHidden();
-    expect(await new Cluster(page).states()).toBe(before);
+    expect(await new Cluster(page).serverStates()).toBe(before);
   });
 });
 
@@ -177,18 +177,18 @@ test('the base URL is validated, used everywhere and remembered', async ({ page 
     ['https://me:secret@example.org/', 'username and password'],
     ['https://example.org/?x=1', '? or #'],
   ] as const) {
-    await share.change(bad);
+    await share.setBaseUrl(bad);
     await expect(share.dialog.getByRole('alert')).toContainText(why);
-    await expect(share.address).toBeFocused();
+    await expect(share.baseUrl).toBeFocused();
     await page.keyboard.press('Escape');
   }
   await expectAccessible(page);
-  await share.change('nonsense');
+  await share.setBaseUrl('nonsense');
   await expectAccessible(page);
   await page.keyboard.press('Escape');
-  await expect(share.address).toHaveValue(/127\.0\.0\.1/);
+  await expect(share.baseUrl).toHaveValue(/127\.0\.0\.1/);
 
-  await share.change('https://example.org/raft/');
+  await share.setBaseUrl('https://example.org/raft/');
   await expect(share.link).toHaveValue(/^https:\/\/example\.org\/raft\/#/);
   await expect(share.dialog.getByText(/cannot open/)).toBeHidden();
   await expect(share.dialog.getByRole('textbox', { name: 'Embed code' })).toHaveValue(
@@ -198,7 +198,7 @@ test('the base URL is validated, used everywhere and remembered', async ({ page 
 
   await page.reload();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  await expect((await new Share(page).open()).address).toHaveValue('https://example.org/raft/');
+  await expect((await new Share(page).open()).baseUrl).toHaveValue('https://example.org/raft/');
 });
 
 test('the SVG export is self-contained, the PNG has twice its size, and exporting one view gives a smaller image', async ({
@@ -206,7 +206,7 @@ test('the SVG export is self-contained, the PNG has twice its size, and exportin
   context,
 }) => {
   const share = await openShare(page);
-  await share.change('https://example.org/');
+  await share.setBaseUrl('https://example.org/');
   await expect(share.link).toHaveValue(/example/);
   const svg = await share.save('SVG');
   expect(svg.name).toMatch(/^raftarium-.*-\d+\.\d{3}s\.svg$/);

@@ -10,14 +10,14 @@ export interface ExperimentSetting {
   /** The maximum number of trials. The user can choose fewer to get results sooner. */
   readonly trials: number;
   /** The simulated time after which a trial is abandoned. */
-  readonly cap: Micros;
+  readonly timeLimit: Micros;
   /**
    * The published curve: the fraction of trials (0 to 1) that finished by each time. It is empty if none was published.
    */
   readonly published: readonly PublishedPoint[];
   readonly publishedMean: Micros;
   /** Whether the true mean is higher than `publishedMean`, because the published curve runs off its graph. */
-  readonly meanIsBound: boolean;
+  readonly meanIsLowerBound: boolean;
 }
 
 export interface PublishedPoint {
@@ -29,7 +29,7 @@ export interface Trial {
   readonly setting: string;
   readonly seed: number;
   /** The measured time, or null if the trial hit the time limit. */
-  readonly took: Micros | null;
+  readonly elapsed: Micros | null;
 }
 
 /** A trial as the text of a scenario file. */

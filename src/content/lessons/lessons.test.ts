@@ -182,7 +182,7 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
   });
 
   test('can be completed with correct answers', () => {
-    const path = playThrough(lesson, { answer: ({ prompt }) => rightAnswer(prompt), look: rightObservation });
+    const path = playThrough(lesson, { answer: ({ prompt }) => rightAnswer(prompt), observe: rightObservation });
     expect(path.some(({ phase }) => phase === 'replaying')).toBe(false);
     for (const { step, phase, answer } of path) {
       if (phase === 'explaining')
@@ -204,7 +204,7 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
           const answers = wrongAnswers(prompt, servers);
           return answers[nth % answers.length] ?? rightAnswer(prompt);
         },
-        look: wrongObservation,
+        observe: wrongObservation,
       });
       const questions = lesson.steps.filter(({ question }) => question !== undefined).length;
       expect(path.filter(({ phase }) => phase === 'replaying')).toHaveLength(questions);

@@ -8,7 +8,7 @@ const [plan] = PLAYLISTS;
 test('follows the order of the active plan, and returns no lesson after its last one', () => {
   const path = plan!.lessons.map((id) => findNextLesson(course, id, plan!.id));
   expect(path.map(({ next }) => next?.id ?? '')).toEqual([...plan!.lessons.slice(1), '']);
-  expect(path[1]!.plan).toEqual({ title: plan!.title, at: 2, of: plan!.lessons.length });
+  expect(path[1]!.plan).toEqual({ title: plan!.title, position: 2, total: plan!.lessons.length });
 });
 
 test('follows the syllabus if no plan is active or the lesson is not in the plan', () => {

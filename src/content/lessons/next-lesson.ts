@@ -7,7 +7,7 @@ export interface NextLesson {
   /**
    * The current lesson's position in the active plan, counting from 1. It is null if the lesson is in no active plan.
    */
-  readonly plan: { readonly title: string; readonly at: number; readonly of: number } | null;
+  readonly plan: { readonly title: string; readonly position: number; readonly total: number } | null;
 }
 
 /** The id of the tour, which comes before the first lesson. */
@@ -26,6 +26,6 @@ export function findNextLesson({ lessons, playlists }: LessonsAndPlaylists, id: 
   const next = index < 0 && id !== TOUR_ID ? undefined : lessons.find((lesson) => lesson.id === order[index + 1]);
   return {
     next: next ?? null,
-    plan: activePlan ? { title: activePlan.title, at: index + 1, of: order.length } : null,
+    plan: activePlan ? { title: activePlan.title, position: index + 1, total: order.length } : null,
   };
 }

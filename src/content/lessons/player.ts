@@ -50,7 +50,7 @@ export interface PlaybackTarget {
   readonly run: string;
   /** The destination, or null to stay at the current moment. */
   readonly to: RunMarker | null;
-  /** `closely` plays to the deciding event of a question, and shows that event even if it is a routine one. */
+  /** `closely` plays to the deciding event of a question, and lingers on that event even if it is a routine one. */
   readonly mode: 'play' | 'closely' | 'slow' | 'jump';
   /** The starting point, or null to start at the current moment. */
   readonly from: RunMarker | null;

@@ -29,8 +29,8 @@ function due({ done, answers }: Progress, hard = false): readonly string[] {
     .split(' ')
     .filter(Boolean)
     .map((answer) => ({ question: answer.replace('!', ''), right: !answer.startsWith('!') }));
-  return dueQuizItems([item('q01', hard)], lessons, { done: [...done], answers: given }).map(
-    ({ item, form: variantIndex }) => quizVariantKey(item.id, variantIndex),
+  return dueQuizItems([item('q01', hard)], lessons, { done: [...done], answers: given }).map(({ item, variantIndex }) =>
+    quizVariantKey(item.id, variantIndex),
   );
 }
 

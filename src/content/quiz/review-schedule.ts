@@ -11,8 +11,8 @@ import type { QuizItem } from './types.ts';
 export interface DueQuizItem {
   readonly item: QuizItem;
   /** The index in `item.variants`. */
-  readonly form: number;
-  readonly asked: MultipleChoiceQuestion;
+  readonly variantIndex: number;
+  readonly variant: MultipleChoiceQuestion;
 }
 
 /** Returns the key under which an answer is stored, such as "q07/2". The key counts variants from 1. */
@@ -41,7 +41,7 @@ function dueVariant(item: QuizItem, { done, answers }: AnswerHistory): readonly 
   const itemAnswers = answers.filter(({ question }) => lessonOrItemId(question) === item.id);
   if (itemAnswers.filter(({ right }) => right).length >= (item.hard ? 3 : 2)) return [];
   const variantIndex = itemAnswers.length % item.variants.length;
-  const due: readonly DueQuizItem[] = [{ item, form: variantIndex, asked: item.variants[variantIndex]! }];
+  const due: readonly DueQuizItem[] = [{ item, variantIndex, variant: item.variants[variantIndex]! }];
   const last = itemAnswers.at(-1);
   if (last === undefined) return due;
   const since = answers.slice(answers.lastIndexOf(last) + 1).map(({ question }) => lessonOrItemId(question));

@@ -12,7 +12,7 @@ test('runs consecutive seeds, with the same results as running each one separate
   const trials = [11, 12, 13].map((seed) => ({
     setting: '150-300',
     seed,
-    took: measureTrial(TIMEOUT_RANGES[5]!, seed),
+    elapsed: measureTrial(TIMEOUT_RANGES[5]!, seed),
   }));
   expect(reply).toEqual({ ok: true, value: trials });
 });

@@ -16,7 +16,7 @@ export function createExperimentService(wall: () => number): RpcCall<ExperimentA
       const trials: Trial[] = [];
       do {
         const seed = firstSeed + trials.length;
-        trials.push({ setting, seed, took: TRIAL_RUNNERS[experiment].measure(setting, seed) });
+        trials.push({ setting, seed, elapsed: TRIAL_RUNNERS[experiment].measure(setting, seed) });
       } while (trials.length < count && wall() < until);
       return trials;
     },

@@ -17,19 +17,19 @@ function setting(maxMs: number, published: readonly PublishedPoint[], mean: numb
   return {
     id: `150-${maxMs}`,
     label: `150–${maxMs} ms`,
-    longest: maxMs * MS,
+    maxTimeout: maxMs * MS,
     trials: hasEqualTimeouts ? 100 : 1000,
-    cap: 200_000 * MS,
+    timeLimit: 200_000 * MS,
     timerJitter: hasEqualTimeouts ? 50 : 0,
     published,
     publishedMean: mean * MS,
-    meanIsBound: hasEqualTimeouts,
+    meanIsLowerBound: hasEqualTimeouts,
   };
 }
 
 export interface TimeoutRangeSetting extends ExperimentSetting {
   /** The maximum election timeout, in microseconds. */
-  readonly longest: number;
+  readonly maxTimeout: number;
   /**
    * Equal timeouts would expire together forever, so only the imprecision of real timers (0.05 ms here) lets a
    * candidate win.

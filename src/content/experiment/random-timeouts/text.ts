@@ -8,6 +8,7 @@ export const trialText = {
   title: (label: string, seed: number) => `Election timeouts of ${label}, trial ${seed}`,
   crash:
     'S1 crashes. Its last heartbeat reset all four followers’ election timers at the same time. Only S4 and S5 have logs that are up-to-date enough to win an election.',
-  heard: (elapsed: Micros) => `All three followers have heard from the new leader, ${ms(elapsed)} after the crash.`,
-  gaveUp: (timeLimit: Micros) => `No leader was established within ${timeLimit / SECOND} s, so the trial ends here.`,
+  leaderKnown: (elapsed: Micros) =>
+    `All three followers have heard from the new leader, ${ms(elapsed)} after the crash.`,
+  timedOut: (timeLimit: Micros) => `No leader was established within ${timeLimit / SECOND} s, so the trial ends here.`,
 } as const;

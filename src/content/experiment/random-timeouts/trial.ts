@@ -34,7 +34,7 @@ const CRASH_STREAM = 0x7fff_0000;
  */
 const LOGS: readonly (readonly number[])[] = [[1], [1], [1], [1, 1], [1, 1, 1]];
 
-export function createTrialRun({ longest, timerJitter }: TimeoutRangeSetting, seed: number): Run {
+export function createTrialRun({ maxTimeout, timerJitter }: TimeoutRangeSetting, seed: number): Run {
   const { options, ...run } = defaultRun(seed, SERVERS);
   return {
     ...run,
@@ -52,7 +52,7 @@ export function createTrialRun({ longest, timerJitter }: TimeoutRangeSetting, se
         jitter: 300,
         diskLatency: 5 * MS,
         electionTimeoutMin: 150 * MS,
-        electionTimeoutMax: longest,
+        electionTimeoutMax: maxTimeout,
         heartbeatInterval: HEARTBEAT,
         timerJitter,
       },
@@ -70,7 +70,7 @@ export function measureTrial(setting: TimeoutRangeSetting, seed: number): Micros
   const world = worldBeforeCrash(setting, seed);
   const from = world.now;
   executeCommand(world, 'crash', { server: LEADER });
-  return runUntilLeaderIsKnown(world, from + setting.cap) ? world.now - from : null;
+  return runUntilLeaderIsKnown(world, from + setting.timeLimit) ? world.now - from : null;
 }
 
 /** Returns the same trial as a scenario file, with notes at the start and the end of the measurement. */
@@ -79,11 +79,11 @@ export function buildTrialScenario(setting: TimeoutRangeSetting, seed: number): 
   const from = { events: world.events, now: world.now };
   executeCommand(world, 'crash', { server: LEADER });
   const crash = { at: world.now, after: world.takenNow };
-  const hasLeader = runUntilLeaderIsKnown(world, from.now + setting.cap);
+  const hasLeader = runUntilLeaderIsKnown(world, from.now + setting.timeLimit);
   const end = { at: world.now, after: world.takenNow };
   const notes = [
     { ...crash, note: trialText.crash },
-    { ...end, note: hasLeader ? trialText.heard(world.now - from.now) : trialText.gaveUp(setting.cap) },
+    { ...end, note: hasLeader ? trialText.leaderKnown(world.now - from.now) : trialText.timedOut(setting.timeLimit) },
   ];
   const title = trialText.title(setting.label, seed);
   return { text: writeScenario(recordScenario({ run: world.run, end, title, notes })), from };

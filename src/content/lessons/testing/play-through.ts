@@ -6,7 +6,7 @@ import { playLessonRuns } from './lesson-runs.ts';
 export interface ScriptedReader {
   answer(question: LessonQuestion, servers: number): LessonAnswer;
   /** Returns the option to choose for the observation question. `attempt` counts from 0. */
-  look(question: LessonQuestion, attempt: number): number;
+  observe(question: LessonQuestion, attempt: number): number;
 }
 
 /**
@@ -71,7 +71,7 @@ function nextPosition(
     case 'asking':
       return reduceLesson(lesson, position, { kind: 'lock', answer: reader.answer(question!, servers) });
     case 'observing':
-      return reduceLesson(lesson, position, { kind: 'observe', option: reader.look(question!, observed.length) });
+      return reduceLesson(lesson, position, { kind: 'observe', option: reader.observe(question!, observed.length) });
     default:
       return reduceLesson(lesson, position, { kind: 'continue' });
   }

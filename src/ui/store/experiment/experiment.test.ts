@@ -134,17 +134,17 @@ describe('an experiment', () => {
 });
 
 describe('its figures', () => {
-  const setting = { ...randomTimeouts.settings[0]!, cap: 1000 };
-  const line = (...took: readonly (number | null)[]) =>
+  const setting = { ...randomTimeouts.settings[0]!, timeLimit: 1000 };
+  const line = (...elapsed: readonly (number | null)[]) =>
     withTrials(
-      createTrialSeries(setting, took.length),
-      took.map((took, i) => ({ setting: setting.id, seed: i + 1, took })),
+      createTrialSeries(setting, elapsed.length),
+      elapsed.map((elapsed, i) => ({ setting: setting.id, seed: i + 1, elapsed })),
     );
 
   test('a share of the trials was no longer than its figure', () => {
     const ten = line(10, 90, 20, 80, 30, 70, 40, 60, 50, 100);
     expect([0.5, 0.9, 0.99].map((share) => getTimeAtQuantile(ten, share)?.time)).toEqual([50, 90, 100]);
-    expect(getTrialAtQuantile(ten, 0.5)).toMatchObject({ seed: 9, took: 50 });
+    expect(getTrialAtQuantile(ten, 0.5)).toMatchObject({ seed: 9, elapsed: 50 });
     expect(getMeanTime(ten)).toEqual({ time: 55, atLeast: false });
     expect(getTimeAtQuantile(line(), 0.5)).toBeNull();
     expect(getMeanTime(line())).toBeNull();
@@ -159,8 +159,8 @@ describe('its figures', () => {
   });
 
   test('the fastest and the longest, once all have some', () => {
-    const named = (id: string, ...took: readonly (number | null)[]) => ({
-      ...line(...took),
+    const named = (id: string, ...elapsed: readonly (number | null)[]) => ({
+      ...line(...elapsed),
       setting: { ...setting, id },
     });
     expect(findFastestSetting([named('a', 5), named('b')])).toBe('');

@@ -27,9 +27,9 @@ export const createTrialSeries = (setting: ExperimentSetting, wanted: number): T
 
 export function withTrials(line: TrialSeries, more: readonly Trial[]): TrialSeries {
   const trials = [...line.trials, ...more].sort((a, b) => lengthOf(a) - lengthOf(b) || a.seed - b.seed);
-  return { ...line, trials, capped: trials.filter(({ took }) => took === null).length };
+  return { ...line, trials, capped: trials.filter(({ elapsed }) => elapsed === null).length };
 }
-const lengthOf = ({ took }: Trial): number => took ?? Infinity;
+const lengthOf = ({ elapsed }: Trial): number => elapsed ?? Infinity;
 
 /** The trial that so large a share was no longer than; null without trials. */
 export function getTrialAtQuantile({ trials }: TrialSeries, share: number): Trial | null {
@@ -41,15 +41,15 @@ export function getTimeAtQuantile(line: TrialSeries, share: number): TrialTime |
   return trial && getTrialTime(trial, line.setting);
 }
 
-export const getTrialTime = ({ took }: Trial, { cap }: ExperimentSetting): TrialTime => ({
-  time: took ?? cap,
-  atLeast: took === null,
+export const getTrialTime = ({ elapsed }: Trial, { timeLimit }: ExperimentSetting): TrialTime => ({
+  time: elapsed ?? timeLimit,
+  atLeast: elapsed === null,
 });
 
 /** What was given up counts as if it had ended then, so the true mean is higher. */
 export function getMeanTime({ trials, setting, capped }: TrialSeries): TrialTime | null {
   if (trials.length === 0) return null;
-  const sum = trials.reduce((sum, { took }) => sum + (took ?? setting.cap), 0);
+  const sum = trials.reduce((sum, { elapsed }) => sum + (elapsed ?? setting.timeLimit), 0);
   return { time: sum / trials.length, atLeast: capped > 0 };
 }
 

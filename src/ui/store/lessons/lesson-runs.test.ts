@@ -141,10 +141,10 @@ describe('questions apart from lessons', () => {
     const lesson = LESSONS.find(({ quiz }) => quiz.length > 0)!;
     const progress = { lessons: { [lesson.id]: { step: lesson.steps[0]!.id, done: true } }, answers: [] };
     const [due] = await dueAfter(progress);
-    const wrong = due!.asked.answers.findIndex((option) => !option.right);
+    const wrong = due!.variant.answers.findIndex((option) => !option.right);
     await actions.answerQuiz(due!, wrong);
     await actions.answerQuiz(due!, 99);
-    const { misconception } = due!.asked.answers[wrong]!;
+    const { misconception } = due!.variant.answers[wrong]!;
     expect(state().progress.answers).toMatchObject([{ question: `${due!.item.id}/1`, right: false, misconception }]);
     expect(state().progress.answers).toHaveLength(1);
   });

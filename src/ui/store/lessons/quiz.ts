@@ -44,7 +44,7 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
       pages.setPage('quiz');
       store.setState({ quizPreset: { item, form } });
     },
-    answerQuiz({ item, form, asked }, option) {
+    answerQuiz({ item, variantIndex: form, variant: asked }, option) {
       const chosen = asked.answers[option];
       if (chosen === undefined) return;
       const { right, wrong } = gradeOption(chosen);

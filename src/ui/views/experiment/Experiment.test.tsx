@@ -29,7 +29,7 @@ function showResults(): void {
       line,
       Array.from({ length: 10 }, (_, n) => {
         const time = times[i] ?? null;
-        return { setting: line.setting.id, seed: n + 1, took: time === null ? null : (time + n) * 1000 };
+        return { setting: line.setting.id, seed: n + 1, elapsed: time === null ? null : (time + n) * 1000 };
       }),
     ),
   );

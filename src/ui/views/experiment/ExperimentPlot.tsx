@@ -97,7 +97,7 @@ type Plane = ReturnType<typeof curvePlane>;
 
 /** Returns the times of the finished trials, and the total number of trials. */
 function timesOf({ trials }: TrialSeries) {
-  return { times: trials.flatMap(({ took }) => took ?? []), of: trials.length };
+  return { times: trials.flatMap(({ elapsed }) => elapsed ?? []), of: trials.length };
 }
 
 function Axes({ plane }: { readonly plane: Plane }) {
@@ -136,10 +136,10 @@ function Axes({ plane }: { readonly plane: Plane }) {
 function Labels({ lines, plane }: { readonly lines: readonly TrialSeries[]; readonly plane: Plane }) {
   const ends = lines
     .flatMap(({ setting, trials }) => {
-      const last = trials.findLast(({ took }) => took !== null);
-      if (last?.took == null) return [];
+      const last = trials.findLast(({ elapsed }) => elapsed !== null);
+      if (last?.elapsed == null) return [];
       const share = (trials.indexOf(last) + 1) / trials.length;
-      return [{ ...setting, x: plane.x(last.took), y: plane.y(share) }];
+      return [{ ...setting, x: plane.x(last.elapsed), y: plane.y(share) }];
     })
     .sort((a, b) => a.x - b.x);
   const first = plane.left + AXIS_LABEL_WIDTH;

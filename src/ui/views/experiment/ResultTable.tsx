@@ -44,7 +44,7 @@ export function ResultTable() {
 
 function LineRow({ line, dash }: { readonly line: TrialSeries; readonly dash: string }) {
   const { setting, trials, wanted, capped } = line;
-  const { publishedMean, meanIsBound } = setting;
+  const { publishedMean, meanIsLowerBound } = setting;
   return (
     <tr>
       <th scope="row">
@@ -53,7 +53,7 @@ function LineRow({ line, dash }: { readonly line: TrialSeries; readonly dash: st
         </svg>
         {setting.label}
         <span className={styles.count}>{experimentText.count(trials.length, wanted)}</span>
-        {capped > 0 && <span className={styles.cap}>{experimentText.cap(capped, setting.cap)}</span>}
+        {capped > 0 && <span className={styles.cap}>{experimentText.cap(capped, setting.timeLimit)}</span>}
       </th>
       {QUANTILES.map((share) => (
         <Quantile key={share} line={line} share={share} />
@@ -62,7 +62,7 @@ function LineRow({ line, dash }: { readonly line: TrialSeries; readonly dash: st
         <span className={styles.plain}>{textOf(getMeanTime(line))}</span>
         <small>
           {experimentText.paper(
-            meanIsBound ? experimentText.paperAtLeast(publishedMean) : electionTimeText(publishedMean),
+            meanIsLowerBound ? experimentText.paperAtLeast(publishedMean) : electionTimeText(publishedMean),
           )}
         </small>
       </td>

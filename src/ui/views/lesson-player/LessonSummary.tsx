@@ -86,7 +86,7 @@ function QuizQuestion({ due, follows, onGoOn }: QuestionProps) {
   useEffect(() => {
     if (follows || given !== null) heading.current?.focus();
   }, [follows, given]);
-  const { text, answers } = due.asked;
+  const { text, answers } = due.variant;
   const chosen = given === null ? undefined : answers[given];
   const wrong = chosen && gradeOption(chosen).wrong;
   const answer = (option: number) => {
@@ -106,7 +106,7 @@ function QuizQuestion({ due, follows, onGoOn }: QuestionProps) {
             <AnswerVerdict right={!wrong} label={wrong ? questionText.wrong : questionText.right} text={chosen.text} />
             {wrong && <MisconceptionNote wrong={wrong} />}
             <p>
-              <Prose text={correctExplanation(due.asked)} />
+              <Prose text={correctExplanation(due.variant)} />
             </p>
           </>
         )}

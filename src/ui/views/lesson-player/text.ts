@@ -102,8 +102,8 @@ export const lessonPlayerText = {
   again: 'Review question',
   another: 'Next question',
   nextLesson: (title: string) => `Next: ${title}`,
-  inPlan: ({ title, at, of }: { readonly title: string; readonly at: number; readonly of: number }) =>
-    `This is lesson ${at} of ${of} in the lesson plan “${title}”.`,
+  inPlan: ({ title, position, total }: { readonly title: string; readonly position: number; readonly total: number }) =>
+    `This is lesson ${position} of ${total} in the lesson plan “${title}”.`,
   restart: 'Try again',
 
   stage: 'Cluster',

@@ -43,7 +43,7 @@ function EndingCard({ id, title }: { readonly id: string; readonly title: string
     <section className={styles.ending} aria-label={projectorText.ending.end} role="status">
       <p>
         {projectorText.ending.end}: <SubscriptText text={title} />
-        {plan && ` (${projectorText.ending.inPlan(plan.at, plan.of)})`}
+        {plan && ` (${projectorText.ending.inPlan(plan.position, plan.total)})`}
       </p>
       {next && (
         <>

@@ -41,7 +41,7 @@ export function QuizQuestionCard({ question, place, given, note, next, onAnswer,
   const [chosen, setChosen] = useState(-1);
   const isSubmitted = given >= 0;
   const heading = useRef<HTMLHeadingElement>(null);
-  const { text, answers } = question.asked;
+  const { text, answers } = question.variant;
   useEffect(() => heading.current?.focus(), []);
 
   const submit = () => {
@@ -63,7 +63,7 @@ export function QuizQuestionCard({ question, place, given, note, next, onAnswer,
         <Prose text={text} plain />
       </h2>
       {isSubmitted ? (
-        <Answered asked={question.asked} chosen={given} />
+        <Answered asked={question.variant} chosen={given} />
       ) : (
         <OptionCards options={answers} chosen={chosen} onChoose={setChosen} />
       )}

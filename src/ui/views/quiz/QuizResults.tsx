@@ -26,7 +26,7 @@ export function QuestionList({ title, asked, place, progress, onGo }: ListProps)
         {asked.map((question, i) => {
           const { right, of } = tallyForQuestion(question, progress);
           return (
-            <li key={`${question.item.id}/${question.form}`}>
+            <li key={`${question.item.id}/${question.variantIndex}`}>
               <button
                 type="button"
                 aria-current={i === place}
@@ -34,7 +34,7 @@ export function QuestionList({ title, asked, place, progress, onGo }: ListProps)
                 onClick={() => onGo(i)}
               >
                 <span>
-                  <Prose text={question.asked.text} plain />
+                  <Prose text={question.variant.text} plain />
                 </span>
                 {/* The overview omits "Not answered yet", because repeating it for every question would be noise. */}
                 {of > 0 ? (

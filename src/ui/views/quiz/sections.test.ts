@@ -33,12 +33,16 @@ const syllabus: Syllabus = {
 };
 const answer = (question: string, right: boolean) => ({ question, right, given: '', misconception: '', when: '' });
 const answered = (...answers: LessonProgress['answers']): LessonProgress => ({ lessons: {}, answers });
-const due = (id: string, form: number): DueQuizItem => ({ item: item(id), form, asked: item(id).variants[form]! });
+const due = (id: string, variantIndex: number): DueQuizItem => ({
+  item: item(id),
+  variantIndex,
+  variant: item(id).variants[variantIndex]!,
+});
 const sections = quizSections(syllabus, []);
 
 describe('quiz sections', () => {
   const asked = (due: readonly DueQuizItem[]) =>
-    quizSections(syllabus, due).map(({ id, asked }) => [id, asked.map(({ asked }) => asked.text).join(', ')]);
+    quizSections(syllabus, due).map(({ id, asked }) => [id, asked.map(({ variant }) => variant.text).join(', ')]);
   const topics = [
     ['elections', 'q01 one, q02 one, q01 two, q02 two'],
     ['safety', 'q05 one, q05 two'],
@@ -79,8 +83,8 @@ describe('the next question', () => {
     let progress = answered();
     const seen: string[] = [];
     for (let i = 0; i < 24; i++) {
-      const { item, form } = sections.find(({ id }) => id === position.section)!.asked[position.at]!;
-      seen.push(`${item.id}/${form + 1}`);
+      const { item, variantIndex } = sections.find(({ id }) => id === position.section)!.asked[position.at]!;
+      seen.push(`${item.id}/${variantIndex + 1}`);
       progress = answered(...progress.answers, answer(seen.at(-1)!, true));
       position = nextQuestionAfter(sections, position, progress);
     }

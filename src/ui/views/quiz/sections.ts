@@ -32,13 +32,19 @@ export function quizSections({ parts, lessons, quiz }: Syllabus, due: readonly D
 
 /** Lists each variant as a separate question, ordered so that the variants of one item are far apart. */
 function variantsOf(items: readonly QuizItem[]): readonly DueQuizItem[] {
-  const all = items.flatMap((item) => item.variants.map((asked, form): DueQuizItem => ({ item, form, asked })));
-  return all.sort((a, b) => a.form - b.form);
+  const all = items.flatMap((item) =>
+    item.variants.map((variant, variantIndex): DueQuizItem => ({ item, variantIndex, variant })),
+  );
+  return all.sort((a, b) => a.variantIndex - b.variantIndex);
 }
 
-/** Finds a variant of a quiz item in the topic sections. `form` is the variant's zero-based index. */
-export function positionOfQuestion(sections: readonly QuizSection[], item: string, form: number): QuizPosition | null {
-  const matches = (question: DueQuizItem) => question.item.id === item && question.form === form;
+/** Finds a variant of a quiz item in the topic sections. `variantIndex` is the variant's zero-based index. */
+export function positionOfQuestion(
+  sections: readonly QuizSection[],
+  item: string,
+  variantIndex: number,
+): QuizPosition | null {
+  const matches = (question: DueQuizItem) => question.item.id === item && question.variantIndex === variantIndex;
   const section = sections.find(({ id, asked }) => id !== DUE_SECTION_ID && asked.some(matches));
   return section ? { section: section.id, at: section.asked.findIndex(matches) } : null;
 }
@@ -97,9 +103,9 @@ export interface AnswerTally {
  * "lesson/step" for a prediction.
  */
 const isAnswerTo =
-  ({ item, form }: DueQuizItem) =>
+  ({ item, variantIndex }: DueQuizItem) =>
   ({ question }: GivenAnswer): boolean =>
-    question === quizVariantKey(item.id, form);
+    question === quizVariantKey(item.id, variantIndex);
 
 const count = (answers: readonly GivenAnswer[]): AnswerTally => ({
   right: answers.filter(({ right }) => right).length,
