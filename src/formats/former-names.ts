@@ -62,10 +62,10 @@ const FORMER_NAMES: ReadonlyMap<string, string> = new Map(
 
 export const standardName = (name: string): string => STANDARD_NAMES.get(name) ?? name;
 
-/** Takes either name. Returns undefined for something that was never renamed. */
+/** Returns the former name, given either name. Returns undefined if the name was never changed. */
 export const formerName = (name: string): string | undefined => FORMER_NAMES.get(standardName(name));
 
-/** The standard name for a former name, and the reverse. Returns the name itself for something that was never renamed. */
+/** Returns the standard name for a former name and vice versa. A name that was never changed is returned as is. */
 export const otherName = (name: string): string => STANDARD_NAMES.get(name) ?? FORMER_NAMES.get(name) ?? name;
 
 /** A copy of `fields` whose keys are standard names. */

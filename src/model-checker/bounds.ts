@@ -7,7 +7,7 @@ export interface BoundDefinition {
   readonly label: string;
   readonly min: number;
   readonly max: number;
-  /** It may be Infinity as well. */
+  /** Whether Infinity is also a valid value. */
   readonly allowsInfinity?: true;
 }
 
@@ -23,7 +23,7 @@ export const BOUNDS: readonly BoundDefinition[] = [
   { id: 'reads', label: 'Client reads', min: 0, max: 1 },
 ];
 
-/** Only elections, one message at a time. Other bounds are defined by what they add to these. */
+/** Bounds that allow only elections, with one message at a time. Other bounds extend these. */
 export const ELECTIONS_ONLY: Omit<ModelCheckBounds, 'term'> = {
   steps: Infinity,
   writes: 0,
@@ -35,16 +35,18 @@ export const ELECTIONS_ONLY: Omit<ModelCheckBounds, 'term'> = {
   reads: 0,
 };
 
-/** Null if every bound is in range. */
+/** Returns an error message, or null if every bound is in range. */
 export function boundsProblem(bounds: ModelCheckBounds): string | null {
-  const wrong = BOUNDS.find(({ id, min, max, allowsInfinity }) => {
+  const invalid = BOUNDS.find(({ id, min, max, allowsInfinity }) => {
     const value = bounds[id];
     return value === Infinity ? !allowsInfinity : !Number.isInteger(value) || value < min || value > max;
   });
-  return wrong === undefined ? null : `${wrong.label} must be a whole number from ${wrong.min} to ${wrong.max}.`;
+  return invalid === undefined
+    ? null
+    : `${invalid.label} must be a whole number from ${invalid.min} to ${invalid.max}.`;
 }
 
-/** "12 steps, maximum term 6, 1 crash, 2 writes, one message at a time" */
+/** Returns text such as "12 steps, maximum term 6, 1 crash, 2 writes, one message at a time". */
 export function boundsText({
   steps,
   term,
@@ -56,14 +58,14 @@ export function boundsText({
   transfers,
   reads,
 }: ModelCheckBounds): string {
-  const some = (n: number, one: string, many: string) =>
-    n === Infinity ? `any number of ${many}` : n === 0 ? `no ${many}` : pluralize(n, one, many);
-  const ifAny = (n: number, one: string, many: string) => (n === 0 ? [] : [pluralize(n, one, many)]);
+  const countText = (n: number, singular: string, plural: string) =>
+    n === Infinity ? `any number of ${plural}` : n === 0 ? `no ${plural}` : pluralize(n, singular, plural);
+  const ifAny = (n: number, singular: string, plural: string) => (n === 0 ? [] : [pluralize(n, singular, plural)]);
   return [
-    some(steps, 'step', 'steps'),
+    countText(steps, 'step', 'steps'),
     `maximum term ${term}`,
-    some(crashes, 'crash', 'crashes'),
-    some(writes, 'write', 'writes'),
+    countText(crashes, 'crash', 'crashes'),
+    countText(writes, 'write', 'writes'),
     ...ifAny(reads, 'read', 'reads'),
     ...ifAny(snapshots, 'snapshot', 'snapshots'),
     ...ifAny(changes, 'membership change', 'membership changes'),

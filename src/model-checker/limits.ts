@@ -1,14 +1,17 @@
-/** What is too large to be searched. */
+/** The size limits of a search. */
 import { messagesInFlight, type World } from '../sim/index.ts';
 
-/** By the search's own estimate. The rest of a gigabyte is for the program and its garbage. */
+/**
+ * Compared with the search's own estimate. This leaves the rest of a gigabyte for the program and the garbage
+ * collector.
+ */
 export const MAX_SEARCH_BYTES = 800_000_000;
 
 export const MAX_SEARCH_SERVERS = 9;
 const MAX_ENTRIES = 2000;
 const MAX_MESSAGES = 500;
 
-/** Null where the world can be searched. */
+/** Returns an error message if the world is too large to search, and otherwise null. */
 export function sizeProblem(world: World): string | null {
   const { nodes } = world;
   if (nodes.length > MAX_SEARCH_SERVERS)

@@ -1,4 +1,4 @@
-/** A prepared world of the simulator as the start of a search. */
+/** Converts a simulator world from `prepareWorld` into the model that a search starts from. */
 import type { ModelMessage } from './engine/choice.ts';
 import { withoutRounds, withoutRound } from './engine/heartbeat-rounds.ts';
 import type { RaftModel, ModelNode } from './engine/types.ts';
@@ -9,14 +9,14 @@ import { stateMachineAt, serializeStateMachine } from '../sim/state/state-machin
 import type { SearchTarget } from './search-target.ts';
 import type { ModelCheckBounds } from './types.ts';
 
-/** How many new servers the changes of the members may bring in. */
+/** The number of servers that membership changes may add during a search. */
 export const MAX_NEW_SERVERS = 2;
 export const newServersWithin = ({ changes }: ModelCheckBounds): number => (changes > 0 ? MAX_NEW_SERVERS : 0);
 
 export function modelFromWorld(
   world: World,
   bounds: ModelCheckBounds,
-  { goal: _goal, assumptions: _assumes, extraBounds, ...needs }: SearchTarget,
+  { goal: _goal, assumptions: _assumptions, extraBounds, ...requirements }: SearchTarget,
 ): RaftModel<unknown> {
   const newServers = newServersWithin(bounds);
   const nodes = world.nodes.map(({ server, status, durable }): ModelNode => {
@@ -26,10 +26,10 @@ export function modelFromWorld(
   });
   for (let i = 0; i < newServers; i++) nodes.push({ server: bootNewServer(nodes.length + 1), down: false, outbox: [] });
   return {
-    ...needs,
+    ...requirements,
     options: world.options,
-    // A read changes nothing, so only a question about reads needs any.
-    bounds: { ...bounds, reads: needs.readMode === undefined ? 0 : bounds.reads, ...extraBounds },
+    // Reads don't change replicated state, so only a query about reads includes them.
+    bounds: { ...bounds, reads: requirements.readMode === undefined ? 0 : bounds.reads, ...extraBounds },
     nodes,
     newServers,
     earlier: world.held.flatMap((envelope) => toEarlierMessage(envelope) ?? []),
@@ -38,17 +38,17 @@ export function modelFromWorld(
   };
 }
 
-/** Null for a message of a client, or to one. */
+/** Returns null for a message to or from a client. */
 export const toModelMessage = ({ from, to, body }: Envelope): ModelMessage | null =>
   body.type === 'ClientRequest' || body.type === 'ClientAnswer' ? null : { from, to, message: body };
 
-/** A message from before the search, as the search knows it; null where it serves a client alone. */
+/** Converts a message that was sent before the search. Returns null if it only serves a client request. */
 export function toEarlierMessage(envelope: Envelope): ModelMessage | null {
   const flight = toModelMessage(envelope);
   return flight === null || 'request' in flight.message ? null : withoutRound(flight);
 }
 
-/** A leader does not know that a client has stopped waiting. */
+/** Removes the leader's pending requests that no client is waiting for anymore, and session registrations. */
 function withWaitingClients(server: Server, world: World): Server {
   const { role } = server.volatile;
   if (role.name !== 'leader') return server;

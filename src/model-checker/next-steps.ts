@@ -1,4 +1,4 @@
-/** What could come next: all runs of one or two steps, grouped by what is different afterwards. */
+/** Lists what could happen next: all runs of one or two steps, grouped by their effect on each server. */
 import { followWholeScript, successors } from './engine/scripted-steps.ts';
 import { NO_GHOST } from './engine/commit-ghost.ts';
 import { StateSpace, type StateRow } from './engine/state-space.ts';
@@ -25,7 +25,9 @@ const spaceOf = (prepared: World): StateSpace<unknown> =>
     ),
   );
 
-/** A server that is down has lost its role already (PS-4). */
+/**
+ * A server that is down has already lost its volatile state (PS-4), so compare with its state just after a restart.
+ */
 function differencesAt({ server, down }: ModelNode, after: ModelNode): readonly ServerDifference[] {
   if (!down) return serverDifferences(server, after.server);
   if (after.down) return [];
@@ -35,7 +37,7 @@ function differencesAt({ server, down }: ModelNode, after: ModelNode): readonly 
   ];
 }
 
-/** The most telling first. */
+/** Returns the most significant outcomes first. */
 export function listNextOutcomes(world: World): ParseResult<{ prospects: readonly NextOutcome[] }> {
   const problem = sizeProblem(world);
   if (problem !== null) return { ok: false, problem };
@@ -47,23 +49,22 @@ export function listNextOutcomes(world: World): ParseResult<{ prospects: readonl
     for (const [i, node] of run.at(-1)!.after.nodes.entries()) {
       const { server } = node;
       for (const { about, description } of differencesAt(run[0]!.before.nodes[i]!, node)) {
-        const differs = `S${server.id} ${description}`;
-        const { runs = 0, steps = run.map((taken) => describeStep(taken, world.options)) } =
-          prospects.get(differs) ?? {};
-        prospects.set(differs, { change: differs, about, server: server.id, runs: runs + 1, steps });
+        const change = `S${server.id} ${description}`;
+        const { runs = 0, steps = run.map((step) => describeStep(step, world.options)) } = prospects.get(change) ?? {};
+        prospects.set(change, { change, about, server: server.id, runs: runs + 1, steps });
       }
     }
   }
 
-  const firsts = stepsFrom(space.first);
-  for (const { step } of firsts) count(step);
-  for (const first of firsts) for (const { step } of stepsFrom(first.state)) count(first.step, step);
+  const firstSteps = stepsFrom(space.first);
+  for (const { step } of firstSteps) count(step);
+  for (const first of firstSteps) for (const { step } of stepsFrom(first.state)) count(first.step, step);
   const order = (a: NextOutcome, b: NextOutcome) =>
     ORDER.indexOf(a.about) - ORDER.indexOf(b.about) || a.steps.length - b.steps.length || a.server - b.server;
   return { ok: true, prospects: [...prospects.values()].sort(order) };
 }
 
-/** Plays the steps of a prospect of this world. */
+/** Replays the steps of an outcome from `listNextOutcomes` in the simulator. */
 export function playSteps(world: World, choices: readonly ModelChoice[]): WitnessRun {
   const prepared = prepareWorld(world);
   return replaySteps(prepared, followWholeScript(spaceOf(prepared.world), choices).run);

@@ -1,4 +1,4 @@
-/** Questions that bring their own start, as a run that the page can open. */
+/** Builds problems: queries that come with their own starting run, which the page can open. */
 import { paperOptionsOf } from '../sim/settings/options.ts';
 import { type ClaimId, getClaim } from './claims/index.ts';
 import type { Claim } from './claims/claim.ts';
@@ -13,7 +13,7 @@ import { modelFromWorld } from './model.ts';
 import { replaySteps } from './replay/replay.ts';
 import type { ModelCheckBounds, ModelCheckProblem } from './types.ts';
 
-const ANYTHING: ModelCheckBounds = {
+const SCRIPT_BOUNDS: ModelCheckBounds = {
   ...ELECTIONS_ONLY,
   term: Infinity,
   writes: Infinity,
@@ -22,33 +22,33 @@ const ANYTHING: ModelCheckBounds = {
   flights: 2,
 };
 
-/** Under the manual clock. What the steps `after` have sent and may still arrive stays in flight. */
+/** Builds a run under the manual clock. Messages that the steps in `after` sent but did not deliver stay in flight. */
 export function runFrom(start: InitialCluster, after: readonly ScriptedStep[] = []): Run {
-  const { maxEntries, snapshotParts, ...given } = initialOptions(start);
+  const { maxEntries, snapshotParts, ...raftOptions } = initialOptions(start);
   const { servers, unsafe, logs } = start;
-  const usual = defaultRun(1, servers);
+  const defaults = defaultRun(1, servers);
   const initial = createInitialCluster(start).servers.map(({ id, persistent: { currentTerm, votedFor, log } }) => {
     return { id, currentTerm, votedFor, log: log.entries.map(({ term }) => term) };
   });
   const options = {
-    ...usual.options,
-    ...paperOptionsOf(given),
+    ...defaults.options,
+    ...paperOptionsOf(raftOptions),
     maxEntries,
     ...(unsafe && { unsafe }),
     ...(snapshotParts && { snapshotParts }),
   };
-  const begun: Run = { ...usual, clock: 'manual', options, ...(logs && { initial }) };
-  if (after.length === 0) return begun;
-  const prepared = prepareWorld(worldAfter(begun));
+  const initialRun: Run = { ...defaults, clock: 'manual', options, ...(logs && { initial }) };
+  if (after.length === 0) return initialRun;
+  const prepared = prepareWorld(worldAfter(initialRun));
   const space = new StateSpace(
-    modelFromWorld(prepared.world, ANYTHING, { observer: NO_GHOST, goal: {}, seesMessages: true }),
+    modelFromWorld(prepared.world, SCRIPT_BOUNDS, { observer: NO_GHOST, goal: {}, seesMessages: true }),
   );
   const { run, state } = followWholeScript(space, after);
   const { nodes, flights } = space.cluster(state);
   return replaySteps(prepared, run, { kept: [...flights, ...nodes.flatMap(({ outbox }) => outbox)], only: true }).run;
 }
 
-/** Three servers, three terms, two entries, two messages in flight, all rules on: every run, however long. */
+/** Checks safety in runs of any length, with three servers, three terms, two writes and two messages in flight. */
 export const SMALL_CLUSTER_PROBLEM: ModelCheckProblem = {
   run: runFrom({ servers: 3 }),
   query: { kind: 'breaks', property: 'any' },
@@ -58,11 +58,18 @@ export const SMALL_CLUSTER_PROBLEM: ModelCheckProblem = {
 export function problemForClaim(id: ClaimId): ModelCheckProblem & Pick<Claim, 'statement' | 'kind'> {
   const { statement, kind, start, after, bounds } = getClaim(id);
   const { term, steps = Infinity, flights = 0, entries } = bounds;
-  const within = { ...ELECTIONS_ONLY, term, steps, flights, writes: entries === 0 ? 0 : Infinity, crashes: Infinity };
-  return { statement, kind, run: runFrom(start, after), query: { kind: 'claim', claim: id }, bounds: within };
+  const searchBounds = {
+    ...ELECTIONS_ONLY,
+    term,
+    steps,
+    flights,
+    writes: entries === 0 ? 0 : Infinity,
+    crashes: Infinity,
+  };
+  return { statement, kind, run: runFrom(start, after), query: { kind: 'claim', claim: id }, bounds: searchBounds };
 }
 
-/** The same start and question in Raft as published. */
+/** Returns the same problem without any broken rules. */
 export function withAllRules(problem: ModelCheckProblem): ModelCheckProblem {
   const { unsafe: _unsafe, ...options } = problem.run.options;
   return { ...problem, run: { ...problem.run, options } };

@@ -1,4 +1,7 @@
-/** Fills in what a question leaves open, and notes the facts about the start that its answer could be misread without. */
+/**
+ * Fills in the details that a query leaves open, and adds notes about the starting state that help to interpret the
+ * result.
+ */
 import { isUpToDate, isLeading } from './engine/predicates.ts';
 import { configurationOf, isMajority } from '../raft/core/configuration.ts';
 import type { Index, ServerId, Term } from '../raft/index.ts';
@@ -27,7 +30,7 @@ export function resolveQuery(world: World, query: ModelCheckQuery): ResolvedQuer
     case 'committedLost':
     case 'committedOverwritten': {
       const note =
-        'Because a rule is turned off, an uncommitted entry is treated as committed once any server’s commitIndex has covered it.';
+        'Because a rule was turned off or a disk lost data, an uncommitted entry is treated as committed once any server’s commitIndex has covered it.';
       return { query, notes: world.guaranteesVoid ? [note] : [] };
     }
     default:
@@ -46,7 +49,7 @@ function resolveEntry(world: World, query: ModelCheckQuery & EntryQuery): Resolv
     };
   }
   const term = given ?? defaultTermAt(world, index, server);
-  const entry = held.find((one) => one.term === term);
+  const entry = held.find((candidate) => candidate.term === term);
   const notes = given === undefined ? otherEntryNotes(world, index, term) : [];
   if (entry === undefined) notes.push(`No server has ${entryText(index, term)} at the start.`);
   else if (kind === 'entryCommitted' && server !== undefined && isCommitted(world, entry))
@@ -85,7 +88,9 @@ function resolveElection(world: World, query: ModelCheckQuery & ElectionQuery): 
 const voteNotes = (world: World, { server, candidate }: VoteQuery): readonly string[] =>
   isBehind(world, candidate, server) ? [restrictionNote(`keeps S${server} from voting for S${candidate}`)] : [];
 
-/** Whether the voter would reject the candidate because of its log. With a rule off, this is not claimed. */
+/**
+ * Whether the voter would reject the candidate because of its log. Always false if Raft's guarantees no longer hold.
+ */
 function isBehind({ nodes, guaranteesVoid }: World, candidate: ServerId, voter: ServerId): boolean {
   const [candidateLog, voterLog] = [candidate, voter].map((id) => nodes[id - 1]?.durable.log);
   return !guaranteesVoid && candidateLog !== undefined && voterLog !== undefined && !isUpToDate(candidateLog, voterLog);

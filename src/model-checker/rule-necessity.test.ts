@@ -12,41 +12,42 @@ import { checkQuery, findRun, replayFromStart } from './testing/queries.ts';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-test.each(MUTANT_IDS)('%s: the run that is named shows what the rule is needed for', (rule) => {
-  const need = getRuleNecessity(rule);
+test.each(MUTANT_IDS)('%s: the documented search or example shows why the rule is needed', (rule) => {
+  const necessity = getRuleNecessity(rule);
   const row = read('../../docs/model-checker.md')
     .split('\n')
     .find((line) => line.includes(`): \`${standardName(rule)}\``));
   expect(row?.replace(/ +/g, ' ')).toContain(
-    need.kind === 'search' ? `| ${need.property} | ${need.steps} |` : need.why,
+    necessity.kind === 'search' ? `| ${necessity.property} | ${necessity.steps} |` : necessity.why,
   );
-  if (need.kind !== 'search') {
-    const example = need.scenario === null ? read(`../${need.file}`) : findLibraryScenario(need.scenario)!.text;
+  if (necessity.kind !== 'search') {
+    const example =
+      necessity.scenario === null ? read(`../${necessity.file}`) : findLibraryScenario(necessity.scenario)!.text;
     expect(example).toMatch(new RegExp(`${rule}|${standardName(rule)}`));
     return;
   }
-  const { run, query, bounds } = need.problem;
-  const played = findRun(worldAfter(run), query, bounds);
-  expect(played.steps).toHaveLength(need.steps);
-  const world = replayFromStart(played);
+  const { run, query, bounds } = necessity.problem;
+  const witness = findRun(worldAfter(run), query, bounds);
+  expect(witness.steps).toHaveLength(necessity.steps);
+  const world = replayFromStart(witness);
   if (query.kind === 'staleRead') expect(checkHistory(clientHistory(world).recorded).kind).toBe('notLinearizable');
   else {
-    const first = toArray(world.violations).find(({ check }) => checkOf(check).label === need.property);
-    expect(first?.event).toBeGreaterThanOrEqual(played.steps.at(-2)!.end.events);
+    const first = toArray(world.violations).find(({ check }) => checkOf(check).label === necessity.property);
+    expect(first?.event).toBeGreaterThanOrEqual(witness.steps.at(-2)!.end.events);
   }
 });
 
 test.each([...BREAK_IT_LEVELS.slice(0, -1), 'readsBeforeCommit', 'switchesDirectly'] as const)(
   '%s: with the rule on, the same search finds nothing',
   (rule) => {
-    const need = getRuleNecessity(rule);
-    if (need.kind !== 'search') throw new Error('A level needs a search.');
-    const { run, query, bounds } = withAllRules(need.problem);
+    const necessity = getRuleNecessity(rule);
+    if (necessity.kind !== 'search') throw new Error('A level needs a search.');
+    const { run, query, bounds } = withAllRules(necessity.problem);
     expect(checkQuery(worldAfter(run), query, bounds).result?.kind).toBe('none');
   },
 );
 
-test('fixedTimeouts: servers that start together tie term after term', () => {
+test('fixedTimeouts: servers that start at the same time have a split vote in every term', () => {
   const world = createWorld(defaultRun(1, 3), { unsafe: ['fixedTimeouts'] });
   advanceTo(world, 3_000_000);
   expect([newestLeader(world), world.nodes[0]!.durable.currentTerm]).toEqual([null, 20]);

@@ -1,4 +1,7 @@
-/** "Is this rule needed?" For every rule that can be switched off: the search that shows it, or why none does. */
+/**
+ * Shows why each rule that can be turned off is needed: a search that finds a violation, or the reason why no search
+ * can.
+ */
 import { campaign, clientWrite } from './claims/claim.ts';
 import type { ScriptedStep } from './engine/scripted-steps.ts';
 import type { InitialCluster } from './engine/initial-cluster.ts';
@@ -13,40 +16,44 @@ type RuleBounds = Partial<ModelCheckBounds> & Pick<ModelCheckBounds, 'term'>;
 
 const NEW_CLUSTER = 'a new three-server cluster';
 
-/** `NEW_CLUSTER` by default. The steps in `after` must have the same effect with all rules on. */
+/**
+ * The starting state, which is a new three-server cluster by default. The steps in `after` must have the same effect
+ * with all rules on.
+ */
 interface RuleStart extends Partial<InitialCluster> {
   readonly description?: string;
   readonly after?: readonly ScriptedStep[];
 }
 
-/** Made when it is asked for, since a start may have to be played. */
-type Row = (rule: MutantId) => RuleNecessity;
+/** Entries are built lazily, because building a starting state may run the simulator. */
+type NecessityFactory = (rule: MutantId) => RuleNecessity;
 
-/** `steps`: of the shortest run; a test searches for each. */
+/** `steps` is the length of the shortest violating run. `rule-necessity.test.ts` verifies it. */
 function breaks(
-  falls: ViolatedProperty,
+  violated: ViolatedProperty,
   steps: number,
-  within: RuleBounds,
+  bounds: RuleBounds,
   { description = NEW_CLUSTER, after, ...start }: RuleStart = {},
-): Row {
+): NecessityFactory {
   return (rule) => {
-    const isRead = falls === 'linearizability';
-    const query: ModelCheckQuery = isRead ? { kind: 'staleRead' } : { kind: 'breaks', property: falls };
+    const isRead = violated === 'linearizability';
+    const query: ModelCheckQuery = isRead ? { kind: 'staleRead' } : { kind: 'breaks', property: violated };
     const run = runFrom({ servers: 3, ...start, unsafe: [rule] }, after);
-    const problem = { run, query, bounds: { ...ELECTIONS_ONLY, ...within, steps } };
+    const problem = { run, query, bounds: { ...ELECTIONS_ONLY, ...bounds, steps } };
     return {
       kind: 'search',
       problem,
-      property: isRead ? 'Linearizability' : checkOf(falls).label,
+      property: isRead ? 'Linearizability' : checkOf(violated).label,
       steps,
       from: description,
     };
   };
 }
 
-/** `shown`: a scenario of the library, or the file in `src` with the run that shows it. */
-function notSearchable(kind: 'progress' | 'beyond', why: string, shown: string): Row {
-  return () => (shown.endsWith('.ts') ? { kind, why, scenario: null, file: shown } : { kind, why, scenario: shown });
+/** `example` is the name of a library scenario, or the path in `src` of a file that demonstrates the problem. */
+function notSearchable(kind: 'progress' | 'beyond', why: string, example: string): NecessityFactory {
+  return () =>
+    example.endsWith('.ts') ? { kind, why, scenario: null, file: example } : { kind, why, scenario: example };
 }
 
 const IN_ONE_CHUNK: RuleStart = {
@@ -58,7 +65,7 @@ const TRAPS = 'raft/paper/traps.test.ts';
 const STALE_LEASE_READ =
   'A lease read can return a stale value. The model checker cannot show this, because it does not model time.';
 
-const ROWS: Readonly<Record<MutantId, Row>> = {
+const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
   forgetsVote: breaks('electionSafety', 5, { term: 1, crashes: 1 }),
   forgetsTerm: breaks('electionSafety', 5, { term: 1, crashes: 1 }),
   losesTail: breaks('leaderCompleteness', 7, { term: 2, writes: 1, crashes: 1 }),
@@ -198,9 +205,9 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
   ),
 };
 
-export const getRuleNecessity = (rule: MutantId): RuleNecessity => ROWS[rule](rule);
+export const getRuleNecessity = (rule: MutantId): RuleNecessity => NECESSITIES[rule](rule);
 
-/** The levels of "Break it", from four steps to Figure 8. */
+/** The levels of "Break it", from the easiest (four steps) to the hardest (Figure 8). */
 export const BREAK_IT_LEVELS: readonly MutantId[] = [
   'votesTwice',
   'halfIsEnough',

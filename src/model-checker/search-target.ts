@@ -6,19 +6,18 @@ import type { World } from '../sim/index.ts';
 
 type ModelFields = 'observer' | 'named' | 'seesCrashes' | 'seesMessages' | 'seesClients' | 'readMode' | 'avoids';
 
-/** What to look for, and what the model must keep for that. */
 export interface SearchTarget<Ghost = unknown> extends Pick<RaftModel<Ghost>, ModelFields> {
   readonly goal: SearchGoal<Ghost>;
-  /** Bounds that are a part of the question. */
+  /** Bounds that the query itself imposes. */
   readonly extraBounds?: Pick<ModelBounds, 'entries' | 'among'>;
-  /** What a "no" must say of them. */
+  /** Sentences that describe `extraBounds`, to be shown with a "no". */
   readonly assumptions?: readonly string[];
 }
 
-/** For a question that the start already answers. */
+/** The target for a query that is already true in the starting state. */
 export const ALREADY_TRUE: SearchTarget<null> = { observer: NO_GHOST, goal: { matchesState: () => true } };
 
-/** The question cannot be put to this world. The message is a sentence for whoever asked. */
+/** The query can't be checked in this world. The message is shown to the user. */
 export class UnsupportedQueryError extends Error {}
 
 export function requireServer({ nodes }: World, server: ServerId, newServers = 0): void {

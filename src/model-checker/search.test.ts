@@ -1,5 +1,8 @@
 /** @module-tag slow */
-/** Each kind of question: a run that is found shows it in the simulator, and what cannot be judged is refused. */
+/**
+ * Tests each kind of query: a found run must reach the goal in the simulator, and an unsupported query must be
+ * rejected.
+ */
 import { describe, expect, test } from 'vitest';
 import { predicateFor } from '../sim/conditions/predicates/index.ts';
 import { replicate, campaign, clientWrite } from './claims/claim.ts';
@@ -40,7 +43,7 @@ import { SUPPORTED_CONDITIONS } from './supported-checks.ts';
 import { runFrom } from './problems.ts';
 import { checkQuery, findRun, replayFromStart } from './testing/queries.ts';
 
-/** A second into a run whose clock runs: a leader has committed its first entry. */
+/** Returns a world one second into a run under the automatic clock, when a leader has committed its first entry. */
 function running(preset: PresetId = 'paper', servers = 3): World {
   const world = createWorld(defaultRun(1, servers, preset));
   advanceTo(world, 1_000_000);
@@ -49,7 +52,7 @@ function running(preset: PresetId = 'paper', servers = 3): World {
 const withLogs = (...logs: string[]) => worldAfter(runFrom({ servers: logs.length, logs }));
 const logsIn = ({ nodes }: World) =>
   nodes.map(({ durable: { log } }) => log.entries.slice(0, log.length).map(({ term }) => term));
-const endingOf = (...asked: Parameters<typeof checkQuery>) => checkQuery(...asked).result?.kind;
+const resultKindOf = (...args: Parameters<typeof checkQuery>) => checkQuery(...args).result?.kind;
 
 function condition(name: ConditionName, args: CommandArgs = {}) {
   const parsed = parseCondition({ name, args });
@@ -60,39 +63,39 @@ function condition(name: ConditionName, args: CommandArgs = {}) {
 describe('entries and elections', () => {
   const figure8 = withLogs('1 2', '1 2', '1 3');
 
-  test('an old entry on a majority can be lost, and the one before it cannot', () => {
+  test('an entry from an earlier term can be lost even if a majority stores it, but an entry that all logs share cannot', () => {
     const { nodes } = replayFromStart(findRun(figure8, { kind: 'entryLost', index: 2 }));
     const { persistent, volatile } = nodes[2]!.server;
     expect([termAt(persistent.log, 2), volatile.commitIndex]).toEqual([3, 3]);
-    expect(endingOf(figure8, { kind: 'entryLost', index: 1 }, { steps: 8 })).toBe('none');
+    expect(resultKindOf(figure8, { kind: 'entryLost', index: 1 }, { steps: 8 })).toBe('none');
   });
 
-  test('only the server that is named counts as the winner', () => {
+  test('an election query counts only a win by the named server', () => {
     expect(newestLeader(replayFromStart(findRun(withLogs('', '', ''), { kind: 'wins', server: 3 })))?.id).toBe(3);
     expect(findRun(figure8, { kind: 'wins', server: 3, lacking: 2 }).decisive).toMatchObject({ step: 1, rule: 'RV-3' });
     const behind = withLogs('1 1', '1 1', '1');
-    expect(endingOf(behind, { kind: 'wins', server: 3, lacking: 2 })).toBe('none');
+    expect(resultKindOf(behind, { kind: 'wins', server: 3, lacking: 2 })).toBe('none');
     expect(logsIn(replayFromStart(findRun(behind, { kind: 'wins', server: 3 })))[2]).toEqual([1, 1]);
   });
 
   test('a committed entry is lost only with a rule off', () => {
     const world = worldAfter(runFrom({ servers: 3 }, [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)]));
-    expect(endingOf(world, { kind: 'committedLost' }, { term: 2 })).toBe('none');
+    expect(resultKindOf(world, { kind: 'committedLost' }, { term: 2 })).toBe('none');
     executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
     expect(
       logsIn(replayFromStart(findRun(world, { kind: 'committedLost' }, { term: 2 }))).filter(([term]) => term === 2),
     ).toHaveLength(2);
   });
 
-  test('a request for a vote that was lost before the start is not sent again', () => {
+  test('a RequestVote that was dropped before the search is not sent again', () => {
     const world = withLogs('', '', '');
     executeCommand(world, 'timeout', { server: 1 });
     expect(findRun(world, { kind: 'wins', server: 1 }, { term: 1 }).steps).toHaveLength(1);
     for (const { id } of world.held) executeCommand(world, 'drop', { message: id });
-    expect(endingOf(world, { kind: 'wins', server: 1 }, { term: 1 })).toBe('none');
+    expect(resultKindOf(world, { kind: 'wins', server: 1 }, { term: 1 })).toBe('none');
   });
 
-  test('a server that is down and cut off comes back without a crash to spare', () => {
+  test('a crashed and isolated server can restart and win, even if the bounds allow no crashes', () => {
     const world = running();
     executeCommand(world, 'crash', { server: 2 });
     executeCommand(world, 'partition', { sides: [[2], [1, 3]] });
@@ -116,21 +119,27 @@ describe('conditions', () => {
     violation: () => worldAfter(runFrom({ servers: 3, unsafe: ['votesTwice'] })),
   };
 
-  test.each(Object.keys(SUPPORTED_CONDITIONS) as ConditionName[])('%s comes true in the last step', (name) => {
-    const asked = condition(name, ARGS[name]);
-    let holds = false;
-    replayFromStart(findRun((WORLDS[name] ?? running)(), { kind: 'condition', condition: asked }), (world, event) => {
-      holds ||= predicateFor(name)(world, event, asked.args);
-    });
-    expect(holds).toBe(true);
-  });
+  test.each(Object.keys(SUPPORTED_CONDITIONS) as ConditionName[])(
+    '%s is true in the last step of the found run',
+    (name) => {
+      const parsedCondition = condition(name, ARGS[name]);
+      let holds = false;
+      replayFromStart(
+        findRun((WORLDS[name] ?? running)(), { kind: 'condition', condition: parsedCondition }),
+        (world, event) => {
+          holds ||= predicateFor(name)(world, event, parsedCondition.args);
+        },
+      );
+      expect(holds).toBe(true);
+    },
+  );
 
-  test('runs in which another one comes true can be left out', () => {
+  test('"without" excludes the runs in which another condition becomes true', () => {
     const behind = withLogs('1', '1', '');
-    const played = findRun(behind, { kind: 'wins', server: 3, without: condition('leaderElected', { server: 1 }) });
-    expect(played.steps[1]!.description).toContain('so S2 becomes the leader');
+    const witness = findRun(behind, { kind: 'wins', server: 3, without: condition('leaderElected', { server: 1 }) });
+    expect(witness.steps[1]!.description).toContain('so S2 becomes the leader');
     const without = condition('messageArrives', { kind: 'append', server: 3 });
-    expect(endingOf(behind, { kind: 'wins', server: 3, without }, { steps: 8 })).toBe('none');
+    expect(resultKindOf(behind, { kind: 'wins', server: 3, without }, { steps: 8 })).toBe('none');
   });
 });
 
@@ -142,7 +151,7 @@ test.each([
   [{ members: 'S1 S3' }, false],
   [{ leader: null }, false],
   [{ log: { S2: '1' } }, true],
-])('the expectation %j, negated: %s', (expected, not) => {
+])('finds a run for the expectation %j (negated: %s)', (expected, not) => {
   const world = replayFromStart(findRun(running(), { kind: 'expect', expect: expected, not }));
   const problems = Object.entries(expected).map(([name, value]) =>
     findExpectation(name)!.check({ world } as History, value as never),
@@ -151,12 +160,12 @@ test.each([
 });
 
 describe('reads', () => {
-  test.each(['any', 'leader'] as const)('a read from the store of %s can be stale', (way) => {
+  test.each(['any', 'leader'] as const)('a local read (%s) can be stale', (way) => {
     const world = replayFromStart(findRun(running(), { kind: 'staleRead', way }));
     expect(checkHistory(clientHistory(world).recorded).kind).toBe('notLinearizable');
   });
 
-  test.each(['readIndex', 'follower'] as const)('a read by %s cannot, however long the run', (way) => {
+  test.each(['readIndex', 'follower'] as const)('a %s read is never stale, in runs of any length', (way) => {
     const { result } = checkQuery(running(), { kind: 'staleRead', way }, { steps: Infinity, term: 2, crashes: 0 });
     expect(result).toEqual({ kind: 'none', exhausted: true });
   });
@@ -170,36 +179,39 @@ test.each([
     '1 1 1 4 4 5 5 6 6 6, 1 1 1 4 4 5 5 6 6, 1 1 1 4, 1 1 1 4 4 5 5 6 6 6 6, 1 1 1 4 4 5 5 6 6 6 7 7, 1 1 1 4 4 4 4, 1 1 1 2 2 2 3 3 3 3 3',
     false,
   ],
-])('the logs %s come about', (text, shortest) => {
+])('finds a run that produces the logs %s', (text, shortest) => {
   const logs = text.split(', ').map((log) => log.split(' ').map(Number));
   const { run, query, bounds } = problemForLogs(logs);
   const opened = startModelCheck(worldAfter(run), query, bounds, shortest ? {} : { maxStates: 1 });
-  const ending = opened.ok ? opened.search.advance(Infinity).result : null;
-  expect(ending?.kind === 'found' && [logsIn(replayFromStart(ending.witness)), ending.shortest]).toEqual([
+  const result = opened.ok ? opened.search.advance(Infinity).result : null;
+  expect(result?.kind === 'found' && [logsIn(replayFromStart(result.witness)), result.shortest]).toEqual([
     logs,
     shortest,
   ]);
 });
 
-test.each(Object.keys(CLAIMS) as ClaimId[])('the claim %s fares in the simulator as in its test', (id) => {
-  const { run, query, bounds, kind } = problemForClaim(id);
-  const within = kind === 'can' ? bounds : { ...bounds, steps: 4 };
-  expect(endingOf(worldAfter(run), query, within)).toBe(kind === 'can' ? 'found' : 'none');
-});
+test.each(Object.keys(CLAIMS) as ClaimId[])(
+  'the claim %s has the expected result when checked from a simulator world',
+  (id) => {
+    const { run, query, bounds, kind } = problemForClaim(id);
+    const searchBounds = kind === 'can' ? bounds : { ...bounds, steps: 4 };
+    expect(resultKindOf(worldAfter(run), query, searchBounds)).toBe(kind === 'can' ? 'found' : 'none');
+  },
+);
 
 test('State Machine Safety takes a longer run than the commit rule: two different entries must be applied', () => {
   const world = worldAfter(runFrom({ servers: 3, logs: ['1', '2', ''], unsafe: ['commitsByCount'] }));
   const shortest = (property: CheckId | 'any') => {
     const query: ModelCheckQuery = { kind: 'breaks', property };
-    const played = findRun(world, query, { ...defaultBoundsFor(world, query), term: 4, writes: 0, steps: 14 });
-    return [...new Set(toArray(replayFromStart(played).violations).map(({ check }) => check))];
+    const witness = findRun(world, query, { ...defaultBoundsFor(world, query), term: 4, writes: 0, steps: 14 });
+    return [...new Set(toArray(replayFromStart(witness).violations).map(({ check }) => check))];
   };
   expect(shortest('any')).toEqual(['commitRule']);
   expect(shortest('commitRule')).toEqual(['commitRule']);
   expect(shortest('stateMachineSafety')).toEqual(['commitRule', 'leaderCompleteness', 'stateMachineSafety']);
 });
 
-test('whoever follows the hints is there after the shortest number of steps', () => {
+test('following the hints reaches the goal in the minimum number of steps', () => {
   const world = worldAfter(runFrom({ servers: 3, unsafe: ['countsLateVotes'] }));
   const query: ModelCheckQuery = { kind: 'breaks', property: 'any' };
   const bounds = { ...defaultBoundsFor(world, query), flights: 1 };
@@ -217,7 +229,7 @@ test('whoever follows the hints is there after the shortest number of steps', ()
   expect(after).toHaveLength(6);
 });
 
-test('what could come next is grouped by what differs, and can be played', () => {
+test('next outcomes are grouped by their effect, and can be replayed', () => {
   const world = withLogs('1', '1', '');
   const next = listNextOutcomes(world);
   const leading = next.ok ? next.prospects.filter(({ about }) => about === 'leader') : [];
@@ -229,15 +241,15 @@ test('what could come next is grouped by what differs, and can be played', () =>
   expect(newestLeader(replayFromStart(playSteps(world, choices)))?.id).toBe(2);
 });
 
-test('a leader that is down runs again, and has no leadership to lose', () => {
+test('the next outcomes of a crashed leader include restarting, but not stepping down', () => {
   const world = worldAfter(runFrom({ servers: 3 }, campaign(1, 2)));
   executeCommand(world, 'crash', { server: 1 });
   const next = listNextOutcomes(world);
-  const ofS1 = next.ok ? next.prospects.filter(({ server }) => server === 1).map(({ change }) => change) : [];
-  expect(ofS1).toEqual(['S1 restarts', 'S1 becomes a candidate in term 2']);
+  const changesAtS1 = next.ok ? next.prospects.filter(({ server }) => server === 1).map(({ change }) => change) : [];
+  expect(changesAtS1).toEqual(['S1 restarts', 'S1 becomes a candidate in term 2']);
 });
 
-test('what a search takes for granted about its start is said', () => {
+test('a search lists its assumptions about the starting state', () => {
   const world = running();
   executeCommand(world, 'setDial', { dial: 'diskLatency', value: 5000 });
   const opened = startModelCheck(world, { kind: 'committedLost' }, defaultBoundsFor(world, { kind: 'committedLost' }));

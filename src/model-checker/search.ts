@@ -1,4 +1,4 @@
-/** Runs a query from a world of the simulator: as a search, or one chosen step at a time. */
+/** Runs a query from a simulator world, either as a search or one user-chosen step at a time. */
 import { BreadthFirstSearch } from './engine/breadth-first-search.ts';
 import { followScript, type ScriptResult, reachesGoal, successors } from './engine/scripted-steps.ts';
 import { StateSpace } from './engine/state-space.ts';
@@ -24,13 +24,15 @@ import type {
 } from './types.ts';
 
 export interface ModelCheckOptions {
-  /** Steps that are taken already. A found run begins with them; `bounds.steps` counts from their end. */
+  /** Steps that have already been taken. A found run starts with them, and they don't count toward `bounds.steps`. */
   readonly after?: readonly ModelChoice[];
-  /** It ends unfinished at so many states, and in any case before it takes a gigabyte. */
+  /** The search ends as `unfinished` after this many states, or earlier if it reaches its memory limit. */
   readonly maxStates?: number;
 }
 
-/** Where a run to given logs is known, a shortest one is looked for among so many states. */
+/**
+ * If the planner has found a run for a `logs` query, the search looks for a shorter run in at most this many states.
+ */
 const STATES_FOR_SHORTER = 200_000;
 
 export function startModelCheck(
@@ -39,47 +41,47 @@ export function startModelCheck(
   bounds: ModelCheckBounds,
   { after = [], maxStates = Infinity }: ModelCheckOptions = {},
 ): ParseResult<{ search: ModelCheck }> {
-  const opened = open(world, query, bounds, after);
-  if (!opened.ok) return opened;
-  const { prepared, space, goal, run, state } = opened;
+  const setup = setUpSearch(world, query, bounds, after);
+  if (!setup.ok) return setup;
+  const { prepared, space, goal, run, state } = setup;
   const search = new BreadthFirstSearch(space, goal, bounds.steps, state);
-  const built = query.kind === 'logs' ? executePlan(space, state, query.logs, bounds, world.options) : null;
+  const plannedRun = query.kind === 'logs' ? executePlan(space, state, query.logs, bounds, world.options) : null;
   const found = (rest: readonly ModelStep[], shortest: boolean): ModelCheckResult => {
     return { kind: 'found', witness: replaySteps(prepared, [...run, ...rest]), shortest };
   };
 
   function resultAfter(states: number): ModelCheckResult | null {
-    for (let left = states; left > 0; left -= STATES_PER_LIMIT_CHECK) {
-      const outcome = search.advance(Math.min(left, STATES_PER_LIMIT_CHECK));
+    for (let remaining = states; remaining > 0; remaining -= STATES_PER_LIMIT_CHECK) {
+      const outcome = search.advance(Math.min(remaining, STATES_PER_LIMIT_CHECK));
       if (outcome !== null) return outcome.kind === 'found' ? found(outcome.run, true) : outcome;
-      if (built !== null && search.states >= Math.min(STATES_FOR_SHORTER, maxStates)) return found(built, false);
+      if (plannedRun !== null && search.states >= Math.min(STATES_FOR_SHORTER, maxStates))
+        return found(plannedRun, false);
       if (search.states >= maxStates || search.bytes >= MAX_SEARCH_BYTES) return { kind: 'unfinished' };
     }
     return null;
   }
 
   let result: ModelCheckResult | null = null;
-  const advance: ModelCheck['advance'] = (more) => {
-    result ??= resultAfter(more);
-    const { states, depth, share } = search;
-    return { states, depth, depthFraction: share, result };
+  const advance: ModelCheck['advance'] = (stateCount) => {
+    result ??= resultAfter(stateCount);
+    const { states, depth, depthFraction } = search;
+    return { states, depth, depthFraction, result };
   };
-  return { ok: true, search: { ...opened.resolved, assumptions: prepared.assumptions, advance } };
+  return { ok: true, search: { ...setup.resolved, assumptions: prepared.assumptions, advance } };
 }
 
-/** After so many states the limits are looked at. */
 const STATES_PER_LIMIT_CHECK = 100;
 
-/** `bounds.steps` is left to the caller. */
+/** Replays the chosen steps and lists the possible next ones. The caller must enforce `bounds.steps`. */
 export function walkSteps(
   world: World,
   query: ModelCheckQuery,
   bounds: ModelCheckBounds,
   choices: readonly ModelChoice[],
 ): ParseResult<{ walk: ManualWalk }> {
-  const opened = open(world, query, bounds, choices);
-  if (!opened.ok) return opened;
-  const { prepared, space, goal, run, state } = opened;
+  const setup = setUpSearch(world, query, bounds, choices);
+  if (!setup.ok) return setup;
+  const { prepared, space, goal, run, state } = setup;
   const next = successors(space, state)
     .filter(({ step }) => step.after !== step.before || reachesGoal(goal, step))
     .map(({ step }) => describeStep(step, world.options));
@@ -87,19 +89,19 @@ export function walkSteps(
   return { ok: true, walk: { witness, reachesGoal: run.length > 0 && reachesGoal(goal, run.at(-1)!), next } };
 }
 
-interface Opened extends ScriptResult<unknown> {
+interface SearchSetup extends ScriptResult<unknown> {
   readonly resolved: ResolvedQuery;
   readonly prepared: PreparedWorld;
   readonly space: StateSpace<unknown>;
   readonly goal: SearchGoal<unknown>;
 }
 
-function open(
+function setUpSearch(
   world: World,
   query: ModelCheckQuery,
   bounds: ModelCheckBounds,
   choices: readonly ModelChoice[],
-): ParseResult<Opened> {
+): ParseResult<SearchSetup> {
   const problem = boundsProblem(bounds) ?? sizeProblem(world);
   if (problem !== null) return { ok: false, problem };
   try {

@@ -6,7 +6,10 @@ import type { NamedCondition } from '../sim/conditions/parse.ts';
 import { formatList } from '../sim/util/english.ts';
 import type { ModelCheckQuery } from './types.ts';
 
-/** `server`: the one that an event changes. `cluster`: all running servers, when one changes its role, votes or applies an entry. */
+/**
+ * What a condition needs to observe. `server` is the server that an event changes. `cluster` is all running servers,
+ * checked whenever one of them changes its role, votes or applies an entry.
+ */
 type ConditionScope = 'server' | 'cluster' | 'messages' | 'crashes' | 'clients' | 'checks';
 
 /** A condition that is not listed is rejected. */
@@ -45,7 +48,7 @@ export const SUPPORTED_EXPECTATIONS: readonly string[] = [
 
 const NO_CLOCKS = 'The model checker cannot check leases, because they depend on clocks and it does not model time.';
 
-/** Null if the query is supported. */
+/** Returns why the query is not supported, or null if it is. */
 export function whyUnsupported(query: ModelCheckQuery): string | null {
   const { without } = query;
   if (without?.name === 'violation')
@@ -59,12 +62,13 @@ function whyGoalUnsupported(query: ModelCheckQuery): string | null {
       return whyConditionUnsupported(query.condition);
     case 'expect': {
       const names = Object.keys(query.expect).map(standardName);
-      const twice = names.find((name, i) => names.indexOf(name) !== i);
-      if (twice !== undefined) return `“${formerName(twice)}” is the former name of “${twice}”. Use only one of them.`;
-      const other = names.find((name) => !SUPPORTED_EXPECTATIONS.includes(name));
-      if (names.length > 0 && other === undefined) return null;
-      const what = other === undefined ? 'an empty expectation' : `“${other}”`;
-      return `The model checker cannot check ${what}. It supports only expectations that describe a state: ${formatList(SUPPORTED_EXPECTATIONS, 'and')}.`;
+      const duplicate = names.find((name, i) => names.indexOf(name) !== i);
+      if (duplicate !== undefined)
+        return `“${formerName(duplicate)}” is the former name of “${duplicate}”. Use only one of them.`;
+      const unsupported = names.find((name) => !SUPPORTED_EXPECTATIONS.includes(name));
+      if (names.length > 0 && unsupported === undefined) return null;
+      const subject = unsupported === undefined ? 'an empty expectation' : `“${unsupported}”`;
+      return `The model checker cannot check ${subject}. It supports only expectations that describe a state: ${formatList(SUPPORTED_EXPECTATIONS, 'and')}.`;
     }
     case 'staleRead':
       if (query.way === 'lease') return `${NO_CLOCKS} Choose another read mode.`;

@@ -1,4 +1,4 @@
-/** Queries and their results as sentences. */
+/** Describes queries and their results in English. */
 import { serverOrAny } from '../sim/conditions/definitions.ts';
 import { getClaim } from './claims/index.ts';
 import type { Index, Term } from '../raft/index.ts';
@@ -62,7 +62,7 @@ function goalText(goal: Exclude<QueryGoal, { kind: 'claim' | 'condition' }>): st
   }
 }
 
-/** By question kind or condition name. */
+/** Keyed by query kind or condition name. */
 const DEFINITIONS: Readonly<Partial<Record<QueryGoal['kind'] | ConditionName, string>>> = {
   entryLost:
     'An entry is lost when no server stores it anymore, or when a server’s commitIndex covers a different entry at the same index.',
@@ -76,15 +76,15 @@ const DEFINITIONS: Readonly<Partial<Record<QueryGoal['kind'] | ConditionName, st
     'Two leaders in different terms are normal in Raft. Election Safety only rules out two leaders in the same term.',
 };
 
-/** Defines the term that the question uses, where readers could take it in more than one way; otherwise ''. */
+/** Returns the definition of an ambiguous term that the query uses, or '' if there is none. */
 export const definitionFor = (query: ModelCheckQuery): string =>
   DEFINITIONS[query.kind === 'condition' ? query.condition.name : query.kind] ?? '';
 
-/** "3,141 states" */
+/** Returns text such as "3,141 states". */
 export const statesText = (states: number): string =>
   `${states.toLocaleString('en-US')} ${states === 1 ? 'state' : 'states'}`;
 
-/** A search without a result was stopped. */
+/** A null `result` means that the search was stopped early. */
 export function resultText({ result, states, depth }: ModelCheckProgress, bounds: ModelCheckBounds): string {
   if (result?.kind === 'found') {
     const { length } = result.witness.steps;
@@ -99,5 +99,6 @@ export function resultText({ result, states, depth }: ModelCheckProgress, bounds
     return `No, not within these bounds: ${boundsText(bounds)}. The model checker explored ${statesText(states)}, ${beyond}.`;
   }
   const why = result === null ? 'was stopped after' : 'reached its limit at';
-  return `Inconclusive: the search ${why} ${statesText(states)}. There is no matching run of up to ${pluralize(depth, 'step', 'steps')}.`;
+  const checked = depth === 0 ? '' : ` There is no matching run of up to ${pluralize(depth, 'step', 'steps')}.`;
+  return `Inconclusive: the search ${why} ${statesText(states)}.${checked}`;
 }

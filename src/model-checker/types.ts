@@ -10,13 +10,13 @@ import type { CheckId, EventId, Run, RunCommand } from '../sim/index.ts';
 export type { ModelChoice };
 
 export type ModelCheckQuery = QueryGoal & {
-  /** Only runs in which this condition does not come true count. */
+  /** Excludes the runs in which this condition becomes true. */
   readonly without?: NamedCondition;
   /** These servers crash before the first step and stay down. */
   readonly down?: readonly ServerId[];
 };
 
-/** A query about one specific entry. Another entry at the same index does not answer it. */
+/** A query about one specific entry. A different entry at the same index doesn't count. */
 export interface EntryQuery {
   readonly kind: 'entryLost' | 'entryOverwritten' | 'entryCommitted' | 'entryApplied';
   readonly index: Index;
@@ -26,17 +26,17 @@ export interface EntryQuery {
   readonly server?: ServerId;
 }
 
-/** The server wins an election after the start. */
+/** Whether the server can win an election after the start of the search. */
 export interface ElectionQuery {
   readonly kind: 'wins';
   readonly server: ServerId;
-  /** The term that it wins. */
+  /** The term that the server must win. */
   readonly term?: Term;
-  /** No other server wins an election first. */
+  /** If set, no other server may win an election first. */
   readonly next?: true;
-  /** When it wins, its log lacks the entry that is now at this index. */
+  /** The server must win without having the entry that is currently at this index. */
   readonly lacking?: Index;
-  /** Identifies that entry where the logs differ. */
+  /** The term of the `lacking` entry, which identifies it if the logs differ at that index. */
   readonly lackingTerm?: Term;
 }
 
@@ -49,39 +49,48 @@ export interface VoteQuery {
 
 export type QueryGoal =
   | EntryQuery
-  /** The same for any entry that is committed, now or later. */
+  /** Whether any entry that is committed, now or later, can be lost or overwritten. */
   | { readonly kind: 'committedLost' | 'committedOverwritten' }
   | ElectionQuery
   | VoteQuery
   | { readonly kind: 'breaks'; readonly property: CheckId | 'any' }
-  /** A read misses a write that was answered before the read began. It goes the clients' usual way unless said. */
+  /**
+   * Whether a read can miss a write that completed before the read began. `way` is the read mode, and defaults to the
+   * run's.
+   */
   | { readonly kind: 'staleRead'; readonly way?: ReadModeId }
-  /** A condition of "Run until". */
+  /** Whether a "Run until" condition can become true. */
   | { readonly kind: 'condition'; readonly condition: NamedCondition }
-  /** All of an `expect` of a scenario file holds at once; with `not`, some of it fails. */
+  /**
+   * Whether all expectations in a scenario's `expect` object can hold at the same time. With `not`, whether any can
+   * fail.
+   */
   | { readonly kind: 'expect'; readonly expect: Readonly<Record<string, unknown>>; readonly not?: boolean }
-  /** The logs have these terms, S1 first. */
+  /** Whether the servers can have logs with these terms, starting with S1. */
   | { readonly kind: 'logs'; readonly logs: readonly (readonly Term[])[] }
-  /** What proves a claim of our texts that says "can", or would refute one that says "never". */
+  /** Whether a run proves a `can` claim or refutes a `never` claim. See `claims/`. */
   | { readonly kind: 'claim'; readonly claim: ClaimId };
 
-/** How far a search goes, counted from its start. `steps`, `writes` and `crashes` may be Infinity. */
+/** The limits of a search. Actions are counted from its start. `steps`, `writes` and `crashes` may be Infinity. */
 export interface ModelCheckBounds {
   readonly steps: number;
-  /** The highest term that anybody may begin. */
+  /** The highest term in which a server may start an election. */
   readonly term: Term;
   readonly writes: number;
   readonly crashes: number;
-  /** The grain. 0: one message at a time. More: messages overlap, and so many are in flight while other things happen. */
+  /**
+   * The number of messages that may stay in flight between steps. With 0, each message is delivered or lost
+   * immediately.
+   */
   readonly flights: number;
   readonly snapshots: number;
-  /** Changes of the members, each by one or two voters. */
+  /** The number of membership changes. Each adds or removes one or two voters. */
   readonly changes: number;
   readonly transfers: number;
   readonly reads: number;
 }
 
-/** A query with its own start: the moment after the last command of `run`. */
+/** A query with its own starting state, which is the moment after the last command of `run`. */
 export interface ModelCheckProblem {
   readonly run: Run;
   readonly query: ModelCheckQuery;
@@ -93,47 +102,53 @@ export interface ModelCheck {
   readonly query: ModelCheckQuery;
   /** Facts about the start that the reader needs to interpret any answer, a sentence or two each. */
   readonly notes: readonly string[];
-  /** What it takes for granted about its start, a sentence each. They belong beside every "no". */
+  /** One sentence for each simplification of the starting state. Show these with every "no". */
   readonly assumptions: readonly string[];
-  /** Goes on from so many more states. To stop, call it no more; to go on, call it again. */
+  /** Expands up to `states` more states. The search only runs during this call, so there is nothing to cancel. */
   advance(states: number): ModelCheckProgress;
 }
 
 export interface ModelCheckProgress {
-  /** Different states seen. */
+  /** The number of distinct states seen so far. */
   readonly states: number;
-  /** All runs of up to so many steps are checked. */
+  /** All runs with up to this many steps have been checked. */
   readonly depth: number;
-  /** How much of the next step is checked, from 0 to 1. */
+  /** The progress toward the next depth, from 0 to 1. */
   readonly depthFraction: number;
-  /** Null while it can go on. */
+  /** Null until the search ends. */
   readonly result: ModelCheckResult | null;
 }
 
 export type ModelCheckResult =
-  /** Without steps where it is so already. Only a run to given logs may be other than a `shortest` one. */
+  /** The run has no steps if the goal is already true. `shortest` can be false only for a `logs` query. */
   | { readonly kind: 'found'; readonly witness: WitnessRun; readonly shortest: boolean }
-  /** `exhausted`: more steps would reach no new state. */
+  /** `exhausted` is true if a higher step bound would not reach any new state. */
   | { readonly kind: 'none'; readonly exhausted: boolean }
-  /** It has seen as many states as it may keep. */
+  /** The search reached its limit on states or memory. */
   | { readonly kind: 'unfinished' };
 
-/** Steps of a search, played in the simulator under the manual clock. */
+/** The steps of a search, replayed in the simulator under the manual clock. */
 export interface WitnessRun {
-  /** From time 0: the commands before the start, then `prepare`, then those of the steps. */
+  /** The whole run from time 0: the original commands, then `prepare`, then the commands of the steps. */
   readonly run: Run;
-  /** Takes the clock, heals links, resumes servers, lets disks finish, and drops what never arrives. */
+  /**
+   * The commands that switch to the manual clock, heal links, resume servers, complete disk writes and drop unused
+   * messages.
+   */
   readonly prepare: readonly RunCommand[];
-  /** After `prepare`. */
+  /** The moment after `prepare`. */
   readonly start: Moment;
   readonly steps: readonly WitnessStep[];
-  /** Where a rule that is off first matters; else the last election, else the last step. `step` counts from 0. */
+  /**
+   * The key event: where a broken rule first matters, otherwise the last election, otherwise the last step. `step` is
+   * 0-based.
+   */
   readonly decisive: { readonly step: number; readonly event: EventId; readonly rule: RuleId | null } | null;
 }
 
 export interface DescribedStep {
   readonly choice: ModelChoice;
-  /** What happens, without a full stop: "S1 votes for S2, so S2 leads term 5". */
+  /** A sentence without a final period, such as "S1 votes for S2, so S2 becomes the leader of term 5". */
   readonly description: string;
 }
 
@@ -142,30 +157,30 @@ export interface WitnessStep extends DescribedStep {
   readonly end: Moment;
 }
 
-/** Where somebody stands who takes the steps of a search by hand. */
+/** The current position when the user chooses the steps by hand. */
 export interface ManualWalk {
   readonly witness: WitnessRun;
-  /** The last step shows what was asked. */
+  /** Whether the last step reaches the query's goal. */
   readonly reachesGoal: boolean;
-  /** Every step within the bounds that changes something. */
+  /** Every possible next step that changes the state or reaches the goal. */
   readonly next: readonly DescribedStep[];
 }
 
-/** One thing that can be different within two steps. */
+/** A change that can happen to a server within two steps. */
 export interface NextOutcome {
-  /** "S2 leads term 3". */
+  /** Such as "S2 becomes the leader of term 3". */
   readonly change: string;
   readonly about: 'leader' | 'commit' | 'log' | 'vote' | 'role' | 'term';
   readonly server: ServerId;
-  /** How many runs of one or two steps bring it about. */
+  /** The number of runs of one or two steps that cause this change. */
   readonly runs: number;
-  /** A shortest of them. */
+  /** One of the shortest such runs. */
   readonly steps: readonly DescribedStep[];
 }
 
-/** What shows that a rule is needed. */
+/** The evidence that a rule is needed. */
 export type RuleNecessity =
-  /** The search finds a run of `steps` steps that breaks `property`. `from` names its start. */
+  /** Without the rule, a run of `steps` steps violates `property`. `from` describes the starting state. */
   | {
       readonly kind: 'search';
       readonly problem: ModelCheckProblem;
@@ -174,8 +189,8 @@ export type RuleNecessity =
       readonly from: string;
     }
   /**
-   * `progress`: no safety property needs it. `beyond`: one does, in runs that the search lacks. A `scenario` of the
-   * library shows it, or else a test in `file`.
+   * `progress`: the rule is needed only for liveness. `beyond`: the rule is needed for safety, but only in runs that
+   * the model doesn't cover. The library scenario `scenario` demonstrates this, or if that is null, a test in `file`.
    */
   | {
       readonly kind: 'progress' | 'beyond';

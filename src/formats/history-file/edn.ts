@@ -5,11 +5,13 @@ import { type FieldValue, RecordFields, NESTED } from './fields.ts';
 import { exactNumber } from './numbers.ts';
 import { BadRecordError, type SourceSpan } from './types.ts';
 
-/** A string, a comment, a character literal such as `\(`, or a number that a double may round. */
+/** Matches a string, a comment, a character literal such as `\(`, or a number that may lose precision as a double. */
 const TOKENS = /"[^"\\]*(?:\\[^][^"\\]*)*"|;.*|\\\W|(?<=[\s,[({])-?\d[\d.]{15,}[NM]?(?=[\s,\])}])/g;
 const NEEDS_REWRITING = /[;\\]|[\d.]{16}/;
 
-/** The library rounds long numbers, joins the tokens around a comment, and takes `\(` for a bracket. */
+/**
+ * Works around the library, which rounds long numbers, joins the tokens around a comment, and treats `\(` as a bracket.
+ */
 function rewriteToken(token: string): string {
   if (token.startsWith('"')) return token;
   if (token.startsWith(';')) return ' ';

@@ -1,33 +1,33 @@
-/** A bounded part of a checked history, as plain data that a page can draw. */
+/** Selects one page of operations from a checked history, as plain data that the UI can draw. */
 import type { HistoryOperation, RegisterValue, LinearizabilityVerdict } from '../../linearizability/types.ts';
 import { REGISTER_KEY } from './jepsen.ts';
 import { positionOf, quoteSource } from './report.ts';
 import type { HistoryFile } from './types.ts';
 
 export interface ExcerptOperation {
-  /** Its index in the history. */
+  /** The operation's index in the history. */
   readonly id: number;
   readonly client: string;
-  /** Such as "put x = 1". */
+  /** A short description, such as "put x = 1". */
   readonly label: string;
-  /** Its line in the file, and the text there. */
+  /** The operation's line number in the file. `source` is the text of its record. */
   readonly position: string;
   readonly source: string;
   readonly call: number;
   /** Null if the outcome is unknown. */
   readonly return: number | null;
-  /** Its place in the linearization order, from 1; 0 if it has none. */
+  /** The 1-based position in the linearization order, or 0 if the operation is not in it. */
   readonly orderNumber: number;
-  /** Its place in the conflict, from 1; 0 if it is not part of one. */
+  /** The 1-based position in the conflict, or 0 if the operation is not part of one. */
   readonly conflictNumber: number;
 }
 
 export interface ExcerptQuery {
-  /** `conflict` selects only the conflict and the writes whose values it saw. */
+  /** `conflict` selects only the conflicting operations and the writes whose values they returned. */
   readonly scope: 'all' | 'conflict';
   /** Null selects all keys. */
   readonly key: string | null;
-  /** How many operations to skip. Null selects the part with the conflict, or otherwise the first part. */
+  /** How many operations to skip. Null selects the page with the conflict, or the first page if there is none. */
   readonly start: number | null;
 }
 
@@ -38,16 +38,16 @@ export interface HistoryExcerpt {
   readonly start: number;
   readonly end: number;
   readonly total: number;
-  /** The offsets of the neighboring parts; null where there is none. */
+  /** The offsets of the previous and next pages, or null if there is no such page. */
   readonly previous: number | null;
   readonly next: number | null;
-  /** In linearization order if there is one, otherwise by call time. */
+  /** Sorted in linearization order if the history is linearizable, and otherwise by call time. */
   readonly operations: readonly ExcerptOperation[];
 }
 
-const PART_SIZE = 100;
-/** How many operations to show after the one at which the history goes wrong. */
-const TRAILING = 10;
+const PAGE_SIZE = 100;
+/** How many operations to show after the one at which the check failed. */
+const TRAILING_OPERATIONS = 10;
 const MAX_VALUE_LENGTH = 16;
 
 export function createExcerpts(
@@ -68,8 +68,9 @@ export function createExcerpts(
     const matching = sorted.filter(
       (id) => (scope === 'all' || evidence.has(id)) && (key === null || operations[id]!.key === key),
     );
-    const start = wanted ?? Math.max(0, Math.min(matching.indexOf(focus) + 1 + TRAILING, matching.length) - PART_SIZE);
-    const ids = matching.slice(start, start + PART_SIZE);
+    const start =
+      wanted ?? Math.max(0, Math.min(matching.indexOf(focus) + 1 + TRAILING_OPERATIONS, matching.length) - PAGE_SIZE);
+    const ids = matching.slice(start, start + PAGE_SIZE);
     const end = start + ids.length;
     return {
       scope,
@@ -77,7 +78,7 @@ export function createExcerpts(
       start,
       end,
       total: matching.length,
-      previous: start > 0 ? Math.max(0, start - PART_SIZE) : null,
+      previous: start > 0 ? Math.max(0, start - PAGE_SIZE) : null,
       next: end < matching.length ? end : null,
       operations: ids.map((id): ExcerptOperation => {
         const operation = operations[id]!;
@@ -97,14 +98,14 @@ export function createExcerpts(
   };
 }
 
-/** For each index below `size`, its place in `items`, from 1; 0 if it is not there. */
+/** Maps each index below `size` to its 1-based position in `items`, or to 0 if it is not in `items`. */
 function numberItems(items: readonly number[], size: number): Uint32Array {
   const numbers = new Uint32Array(size);
   for (const [i, item] of items.entries()) numbers[item] = i + 1;
   return numbers;
 }
 
-/** Values that grow by appends differ at their ends, so a long value keeps its end. */
+/** Shortens a long value from the front, because values built by appends differ only at the end. */
 function showValue(value: RegisterValue): string {
   if (value === null) return 'no value';
   const text = value.length > MAX_VALUE_LENGTH ? `…${value.slice(1 - MAX_VALUE_LENGTH)}` : value;

@@ -28,21 +28,21 @@ const RETURN_NAME = /^(end|ret|return|finish|stop|complete|response|reply)(e?d)?
 const CONDITION_NAME = /^(from|to|expect(ed)?|if_?(match|version|value))$/;
 const AMOUNT_NAME = /^(value|by|delta|amount)$/;
 
-/** What the record lacks that an extra field could hold under another name. */
-type Gap = 'result' | 'return';
+/** A standard field that a record is missing, and whose value an extra field could hold under another name. */
+type MissingField = 'result' | 'return';
 
 export class ExtraFields {
   readonly #warn: WarningHandler;
-  /** A field that appears next to "result" or "return" somewhere in the file is not another name for it. */
-  readonly #seenBeside: Record<Gap, Set<string>> = { result: new Set(), return: new Set() };
-  /** The first record in which each field could fill each gap. */
-  readonly #suspects: Record<Gap, Map<string, RecordFields>> = { result: new Map(), return: new Map() };
+  /** Fields that appear next to "result" or "return" somewhere in the file, and so cannot be aliases for them. */
+  readonly #seenBeside: Record<MissingField, Set<string>> = { result: new Set(), return: new Set() };
+  /** For each possible alias of "result" or "return", the first record in which it appears. */
+  readonly #suspects: Record<MissingField, Map<string, RecordFields>> = { result: new Map(), return: new Map() };
 
   constructor(warn: WarningHandler) {
     this.#warn = warn;
   }
 
-  /** `completed`: the operation is taken to have been executed and answered. */
+  /** `completed` is whether the operation counts as executed, because its client received a response. */
   check(fields: RecordFields, action: RegisterAction, completed: boolean): void {
     const { op } = action;
     for (const [name, datum] of fields.values) {
@@ -57,9 +57,9 @@ export class ExtraFields {
 
   /** Call this after the last record. */
   finish(): void {
-    for (const gap of ['return', 'result'] as const) {
-      for (const [name, fields] of this.#suspects[gap]) {
-        if (!this.#seenBeside[gap].has(name)) throw misnamed(fields, name, gap);
+    for (const missing of ['return', 'result'] as const) {
+      for (const [name, fields] of this.#suspects[missing]) {
+        if (!this.#seenBeside[missing].has(name)) throw misnamedFieldError(fields, name, missing);
       }
     }
   }
@@ -67,7 +67,7 @@ export class ExtraFields {
   #checkReturn(fields: RecordFields, name: string, datum: FieldValue, reportsFailure: boolean): void {
     if (fields.raw('return') != null) this.#seenBeside.return.add(name);
     else if (isPlaceholder(datum) || datum === 0 || reportsFailure || name === 'timeout') return;
-    else if (RETURN_NAME.test(name) || closestMatch(name, ['return'])) throw misnamed(fields, name, 'return');
+    else if (RETURN_NAME.test(name) || closestMatch(name, ['return'])) throw misnamedFieldError(fields, name, 'return');
     else if (!HISTORY_FIELDS.includes(name) && isScalar(datum) && isNumeral(String(datum)))
       this.#suspect('return', name, fields);
   }
@@ -79,35 +79,36 @@ export class ExtraFields {
     name: string,
     datum: FieldValue,
   ): void {
-    if (op === 'put' || op === 'append' || (op === 'increment' && isOne(name, datum))) return;
+    if (op === 'put' || op === 'append' || (op === 'increment' && isAmountOfOne(name, datum))) return;
     const result = fields.raw('result');
     if (result !== undefined) this.#seenBeside.result.add(name);
     const isMissing = completed && result === undefined;
-    // A program that writes every field leaves a placeholder in "result" if it puts the value somewhere else, and a
-    // placeholder in "value" for operations that take none.
+    // A program that always writes every field leaves a placeholder in "result" if it stores the value elsewhere, and a
+    // placeholder in "value" for operations that have no argument.
     const mayHoldResult = isPlaceholder(datum) ? isMissing && op === 'get' : result == null || result === '';
     if (mayHoldResult && (RESULT_NAME.test(name) || closestMatch(name, ['result'])))
-      throw misnamed(fields, name, 'result');
+      throw misnamedFieldError(fields, name, 'result');
     if (isMissing && !HISTORY_FIELDS.includes(name)) this.#suspect('result', name, fields);
   }
 
-  #suspect(gap: Gap, name: string, fields: RecordFields): void {
-    if (!this.#suspects[gap].has(name)) this.#suspects[gap].set(name, fields);
+  #suspect(missing: MissingField, name: string, fields: RecordFields): void {
+    if (!this.#suspects[missing].has(name)) this.#suspects[missing].set(name, fields);
   }
 }
 
-function misnamed(fields: RecordFields, name: string, gap: Gap): BadRecordError {
-  const content = gap === 'result' ? 'what the operation returned' : 'the time of the response';
+function misnamedFieldError(fields: RecordFields, name: string, missing: MissingField): BadRecordError {
+  const content = missing === 'result' ? 'what the operation returned' : 'the time of the response';
   return fields.error(
-    `This operation has ${quoteName(name)} but no “${gap}”. If ${quoteName(name)} is ${content}, rename it to “${gap}”. Otherwise, remove it.`,
+    `This operation has ${quoteName(name)} but no “${missing}”. If ${quoteName(name)} is ${content}, rename it to “${missing}”. Otherwise, remove it.`,
   );
 }
 
-const isOne = (name: string, datum: FieldValue): boolean => AMOUNT_NAME.test(name) && (datum === 1 || datum === '1');
+const isAmountOfOne = (name: string, datum: FieldValue): boolean =>
+  AMOUNT_NAME.test(name) && (datum === 1 || datum === '1');
 
 function checkArgument(fields: RecordFields, op: RegisterAction['op'], name: string, datum: FieldValue): void {
   if (isPlaceholder(datum)) return;
-  if (op === 'increment' && AMOUNT_NAME.test(name) && !isOne(name, datum) && datum !== fields.raw('result')) {
+  if (op === 'increment' && AMOUNT_NAME.test(name) && !isAmountOfOne(name, datum) && datum !== fields.raw('result')) {
     throw fields.error(
       `An increment always adds 1, but ${quoteName(name)} is ${formatFieldValue(datum)}. The new value belongs in “result”.`,
     );
@@ -129,13 +130,15 @@ function checkOutcome(
 ): boolean {
   const outcome = outcomeOfField(name, datum);
   if (outcome === undefined) return false;
-  const said = `${quoteName(name)} is ${formatFieldValue(datum)}`;
+  const description = `${quoteName(name)} is ${formatFieldValue(datum)}`;
   if (outcome === 'success' && fields.raw('return') == null && !RETURN_NAME.test(name)) {
-    throw fields.error(`${said}, but “return” is missing. A completed operation needs the time of its response.`);
+    throw fields.error(
+      `${description}, but “return” is missing. A completed operation needs the time of its response.`,
+    );
   }
   const repeatsResult = action.op === 'cas' && action.result === false && datum === false;
   if (outcome !== 'success' && completed && !repeatsResult) {
-    throw fields.error(`${said}, but an operation with “return” counts as successful. ${OUTCOME_ADVICE}`);
+    throw fields.error(`${description}, but an operation with “return” counts as successful. ${OUTCOME_ADVICE}`);
   }
   return outcome !== 'success';
 }

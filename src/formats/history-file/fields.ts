@@ -4,7 +4,7 @@ import { formatList } from '../../sim/util/english.ts';
 import { isNumeral } from './numbers.ts';
 import { BadRecordError, type SourceSpan } from './types.ts';
 
-/** Stands for a nested object, map or set. No field may hold one, so its content is not kept. */
+/** A placeholder for a nested object, map or set. These are never valid values, so their content is not kept. */
 export const NESTED: unique symbol = Symbol('nested');
 
 /** EDN keywords and symbols are strings without the colon. Numbers that a double would round are strings too. */
@@ -14,7 +14,7 @@ const MAX_SHOWN = 40;
 
 export class RecordFields {
   readonly span: SourceSpan;
-  /** By lowercase name. */
+  /** Keyed by lowercase field name. */
   readonly values = new Map<string, FieldValue>();
 
   constructor(span: SourceSpan) {
@@ -32,7 +32,7 @@ export class RecordFields {
     this.values.set(name, value);
   }
 
-  /** Undefined if the record has no such field. */
+  /** Returns undefined if the record has no such field. */
   raw(name: string): FieldValue | undefined {
     return this.values.get(name);
   }
@@ -42,12 +42,12 @@ export class RecordFields {
     throw this.wrongType(name, expected, datum);
   }
 
-  /** `datum` is the field's value, or a part of it. */
+  /** Reads a register value. Pass `datum` to read an item of a list instead of the whole field. */
   value(name: string, datum: FieldValue | undefined = this.raw(name)): RegisterValue {
     return datum === null ? null : this.text(name, 'a string, a number or null', datum);
   }
 
-  /** The meaning of the field's word, in any letter case. */
+  /** Looks up the field's value in `meanings`, ignoring case. */
   choice<Meaning>(name: string, meanings: ReadonlyMap<string, Meaning>): Meaning {
     const datum = this.raw(name);
     const meaning = isScalar(datum) ? meanings.get(String(datum).trim().toLowerCase().replace(/^:/, '')) : undefined;
@@ -55,14 +55,16 @@ export class RecordFields {
     return meaning;
   }
 
-  /** A number with all its digits. It may be in quotes, as many programs write 64-bit numbers. */
+  /**
+   * Reads a number as text, to keep all its digits. Quotes are allowed, because many programs quote 64-bit numbers.
+   */
   numeral(name: string): string {
     const text = this.text(name, 'a number').trim();
     if (!isNumeral(text)) throw this.wrongType(name, 'a number');
     return text;
   }
 
-  /** A client or process: a number stays a number. */
+  /** Reads a client or process id. Numeric ids are not converted to strings. */
   label(name: string): number | string {
     const datum = this.raw(name);
     return typeof datum === 'number' ? datum : this.text(name);

@@ -5,7 +5,10 @@ import { findRecordEnd } from './records.ts';
 import { LOG_EVENT } from './syntax.ts';
 import { BadRecordError, type SourceSpan, type WarningHandler } from './types.ts';
 
-/** Skipping a line that looks like a damaged event could hide an operation. */
+/**
+ * Matches a line that looks like a malformed event. Such a line is an error, because skipping it could hide an
+ * operation.
+ */
 const PART_OF_EVENT = /(?:^|jepsen\.(?:util|print)[\s:-]+)\d+\s+:|:(?:invoke|ok|fail|info)\W+:(?:read|write|cas)\b/;
 
 export function* readLogEvents(text: string, warn: WarningHandler): Generator<RecordFields> {
@@ -31,7 +34,7 @@ function readEvent([, process = '', type = '', f = '', rest]: RegExpExecArray, s
   fields.add('process', /^\d/.test(process) ? Number(process) : 'nemesis');
   fields.add('type', type);
   fields.add('f', f);
-  // The rest of any other line is free text, such as an error message.
+  // Only a client's :invoke and :ok lines have a value. Other lines end in free text, such as an error message.
   if (rest === undefined || fields.raw('process') === 'nemesis' || (type !== 'invoke' && type !== 'ok')) return fields;
   // An error message may follow the value, after a tab.
   const source = `{:value [${rest.split('\t', 1)[0]}\n]}`;

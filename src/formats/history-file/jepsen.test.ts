@@ -3,7 +3,7 @@ import { checkHistory } from '../../linearizability/index.ts';
 import { readHistory } from './reader.ts';
 import { readValid } from './testing/read-valid.ts';
 
-/** Events as a text log has them, separated by semicolons. */
+/** Builds a text log from events that are separated by semicolons. */
 const log = (events: string): string => events.replaceAll('; ', '\n');
 const verdictOf = (events: string): string => checkHistory(readValid(log(events)).operations).kind;
 
@@ -98,7 +98,7 @@ describe('semantics', () => {
     }
   });
 
-  test('takes the key from :key', () =>
+  test('reads the key from the :key field', () =>
     expect(readValid('{:process 0, :type :invoke, :f :append, :key "a", :value "b"}').operations).toMatchObject([
       { op: 'append', key: 'a', value: 'b' },
     ]));

@@ -102,7 +102,7 @@ function checkExtraFields(fields: RecordFields, type: string, warn: WarningHandl
     const outcome = isResult && datum !== true ? 'failure' : outcomeOfField(name, datum);
     if (type === 'ok' && outcome !== undefined && outcome !== 'success') {
       throw fields.error(
-        `${quoteName(name)} is ${formatFieldValue(datum)}, but only “type” and “value” say how an operation ended. Move it there, or remove it.`,
+        `${quoteName(name)} is ${formatFieldValue(datum)}, but only “type” and “value” say how an operation ended. Record the outcome in those two fields, and remove this field.`,
       );
     }
     warn(`The field ${quoteName(name)} is ignored.`, fields.span.line);
@@ -112,7 +112,7 @@ function checkExtraFields(fields: RecordFields, type: string, warn: WarningHandl
 const isPair = (datum: FieldValue | undefined): datum is readonly [FieldValue, FieldValue] =>
   isList(datum) && datum.length === 2;
 
-/** The first invocation decides. Every other event must match it. */
+/** Infers the key style from the first invocation. Every other event must use the same style. */
 function keyStyleOf(fields: RecordFields, op: RegisterAction['op']): KeyStyle {
   if (fields.raw('key') !== undefined) return 'field';
   const value = fields.raw('value');

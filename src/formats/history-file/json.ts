@@ -4,10 +4,10 @@ import { type FieldValue, RecordFields, NESTED } from './fields.ts';
 import { exactNumber } from './numbers.ts';
 import type { SourceSpan } from './types.ts';
 
-/** Unlike `JSON.parse`, this sees repeated names and keeps every digit of a number. */
+/** Unlike `JSON.parse`, this detects duplicate keys and keeps every digit of a number. */
 export function parseJsonRecord(source: string, span: SourceSpan): RecordFields {
   const fields = new RecordFields(span);
-  /** The items of each open list; null for an open object. */
+  /** A stack with the items of each unclosed list, and null for each unclosed object. */
   const open: (FieldValue[] | null)[] = [];
   let name = '';
   const add = (datum: FieldValue): void => {

@@ -1,4 +1,4 @@
-/** Numbers of a file, taken exactly: nanoseconds since 1970 have more digits than a double holds. */
+/** Reads and compares numbers without rounding. Timestamps in nanoseconds have more digits than a double can hold. */
 
 /** A JSON number as `digits` times ten to the `exponent`. */
 interface Decimal {
@@ -6,8 +6,8 @@ interface Decimal {
   readonly exponent: number;
 }
 
-/** A double tells apart all numbers that are written with so few characters. */
-const ALWAYS_EXACT = 15;
+/** Numbers with at most this many characters stay distinct as doubles. */
+const MAX_EXACT_LENGTH = 15;
 
 export const isNumeral = (text: string): boolean => /^-?\d{1,40}(\.\d{1,40})?(e[+-]?0?\d{1,2})?$/i.test(text);
 
@@ -21,19 +21,19 @@ export function compareNumerals(a: string, b: string): number {
   const rounded = Number(a) - Number(b);
   if (rounded !== 0 || a === b) return rounded;
   const [x, y] = [decimalOf(a), decimalOf(b)];
-  const least = Math.min(x.exponent, y.exponent);
-  const scaled = ({ digits, exponent }: Decimal): bigint => BigInt(`${digits}${'0'.repeat(exponent - least)}`);
+  const minExponent = Math.min(x.exponent, y.exponent);
+  const scaled = ({ digits, exponent }: Decimal): bigint => BigInt(`${digits}${'0'.repeat(exponent - minExponent)}`);
   return Number(scaled(x) - scaled(y));
 }
 
 const survivesRounding = (numeral: string): boolean =>
-  numeral.length <= ALWAYS_EXACT || compareNumerals(numeral, String(Number(numeral))) === 0;
+  numeral.length <= MAX_EXACT_LENGTH || compareNumerals(numeral, String(Number(numeral))) === 0;
 
-/** The text that a number stands for as a value: 1.0 is '1', and a long number keeps all its digits. */
+/** Converts a number to its register value: 1.0 becomes '1', and a long number keeps all its digits. */
 const textOf = (numeral: string): string =>
   !/^-?\d{2,}$/.test(numeral) && isNumeral(numeral) && survivesRounding(numeral) ? String(Number(numeral)) : numeral;
 
-/** A number as written in a file: a double if that loses nothing, otherwise a string with all its digits. */
+/** Returns the number as a double if that is lossless, and otherwise as a string with all its digits. */
 export function exactNumber(numeral: string): number | string {
   const number = Number(numeral);
   if (String(number) === numeral) return number;
@@ -41,7 +41,10 @@ export function exactNumber(numeral: string): number | string {
   return String(number) === text ? number : text;
 }
 
-/** Turns these times into doubles in the same order: the times themselves if possible, or else their ranks. */
+/**
+ * Returns a function that maps these times to doubles and preserves their order. If rounding would change any time, the
+ * function returns ranks instead.
+ */
 export function createTimestampConverter(times: readonly string[]): (time: string) => number {
   if (times.every(survivesRounding)) return Number;
   const sorted = times.toSorted(compareNumerals);

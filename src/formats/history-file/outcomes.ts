@@ -19,7 +19,7 @@ const NO_VALUE = /^(null|nil|none|undefined|missing|absent|(err|key)?(notfound|n
 const ERROR_MESSAGE = /^err|error|exception|timed? ?out|deadline|refused|not found|unavailable/i;
 const LONGEST_WORD = 30;
 
-/** "Timed out", ":timed-out" and "TIMED_OUT" are the same word. */
+/** Normalizes case and punctuation, so that "Timed out", ":timed-out" and "TIMED_OUT" compare equal. */
 const normalize = (datum: FieldValue | undefined): string =>
   isScalar(datum) && typeof datum !== 'number' && String(datum).length <= LONGEST_WORD
     ? String(datum)
@@ -32,11 +32,11 @@ export const outcomeOfWord = (datum: FieldValue | undefined): RecordedOutcome | 
 
 const meansNoValue = (datum: FieldValue): boolean => NO_VALUE.test(normalize(datum));
 
-/** Whether the text looks like a client's report on a request, such as "error" or "not found", instead of a value. */
+/** Whether the text looks like a request status, such as "error" or "not found", instead of a stored value. */
 export const isStatusWord = (text: string): boolean =>
   outcomeOfWord(text) !== undefined || meansNoValue(text) || ERROR_MESSAGE.test(text);
 
-/** What programs write into a field that they have nothing to put in. */
+/** Whether the value is one that programs commonly write into an unused field. */
 export const isPlaceholder = (datum: FieldValue | undefined): boolean =>
   datum == null || datum === '' || datum === false;
 
@@ -45,7 +45,7 @@ const FAILURE_FLAG =
   /^(is_?)?(err|error|errors|exception|fail|failed|failure|timed[_-]?out|unknown)(_?(msg|message|code))?\??$/;
 const STATUS = /^(status|outcome|(status_?)?code)$/;
 
-/** What a field that the checker doesn't read says about the request; undefined if it says nothing. */
+/** Returns the outcome that an extra field such as "status" reports, or undefined if it reports none. */
 export function outcomeOfField(name: string, datum: FieldValue): RecordedOutcome | undefined {
   if (datum === null || datum === '') return undefined;
   const word = outcomeOfWord(datum);
@@ -62,6 +62,6 @@ export function outcomeOfField(name: string, datum: FieldValue): RecordedOutcome
     if (/^2\d\d$/.test(String(datum))) return 'success';
     return datum === 404 || meansNoValue(datum) ? undefined : 'failure';
   }
-  // In other fields, true and false are about something else, and "info" is a log level.
+  // In any other field, a boolean is not an outcome. In a log level field, neither is "info" or "error".
   return typeof datum === 'boolean' || /level|severity/.test(name) ? undefined : word;
 }

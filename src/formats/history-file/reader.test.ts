@@ -7,7 +7,7 @@ import { readValid } from './testing/read-valid.ts';
 
 const DEFAULTS = { client: '0', op: '"get"', key: '"x"', call: '1' };
 
-/** A record with these fields, and with each default that they don't name. */
+/** Builds a JSON record from `fields`, and fills in the rest from `DEFAULTS`. */
 function line(fields: string): string {
   const defaults = Object.entries(DEFAULTS).filter(([name]) => !fields.includes(`"${name}":`));
   return `{${defaults.map(([name, value]) => `"${name}":${value},`).join('')}${fields}}`;
@@ -15,7 +15,7 @@ function line(fields: string): string {
 const put = (fields: string): string => line(`"op":"put","value":"v",${fields}`);
 const cas = (fields: string): string => line(`"op":"cas","from":1,"to":2,${fields}`);
 
-test.each(Object.entries(OPERATION_MIXES))('reads back what writeHistory writes: %s', (_, mix) => {
+test.each(Object.entries(OPERATION_MIXES))('reads back the output of serializeHistory: %s', (_, mix) => {
   const operations = generateHistory({ mix, operations: 100, clients: 5, keys: 2, lost: 20 }, seededRandomInt(1));
   const file = readValid(serializeHistory(operations));
   expect(file.operations).toEqual(operations);
@@ -59,7 +59,7 @@ describe('syntax', () => {
     expect(readHistory(`\r\n${text}`)).toMatchObject({ ok: false, line: 2, problem: expect.stringContaining(problem) }),
   );
 
-  test('applies the limit to records that share a line', () =>
+  test('enforces the record limit when all records are on one line', () =>
     expect(readHistory('{}'.repeat(500_001))).toMatchObject({ line: 0, problem: expect.stringContaining('500000') }));
 });
 
@@ -103,7 +103,7 @@ describe('fields', () => {
     },
   );
 
-  test('a status word is an ordinary value if the history writes it, or starts with it', () => {
+  test('treats a status word as an ordinary value if it is written in the history or is the initial value', () => {
     const get = (word: string): string => line(`"return":2,"result":"${word}"`);
     const append = line('"op":"append","value":"k"');
     const { operations } = readValid(
@@ -147,7 +147,7 @@ describe('fields', () => {
     [line('"reslut":1,"return":2'), 'has “reslut” but no “result”'],
     [line('"observed":1,"return":2'), 'has “observed” but no “result”'],
     [cas('"ok":true,"return":2'), 'has “ok” but no “result”'],
-    // A return time in another field, or none.
+    // A return time that is missing or is in another field.
     [put('"retrun":2'), 'has “retrun” but no “return”'],
     [put('"end":"12:00:01"'), 'has “end” but no “return”'],
     [put('"latency":2'), 'has “latency” but no “return”'],

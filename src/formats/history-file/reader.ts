@@ -45,7 +45,8 @@ export function readHistory(text: string, initial: RegisterValue = null): ReadHi
 /** Each iteration parses the records again, one at a time. Keeping them all would take more time and memory. */
 function readRecords(raw: string, warn: WarningHandler): Iterable<RecordFields> {
   if (raw.trimEnd().split('\n', MAX_LINES + 1).length > MAX_LINES) throw tooLong('lines');
-  // `plain` keeps every offset. It is slow on large files, and changes nothing in ASCII text without code fences.
+  // `toPlainText` preserves offsets. It is slow on large files, so skip it for ASCII text without code fences, which it
+  // would not change.
   const text = /[^\t\n\r -_a-~]/.test(raw) ? toPlainText(raw) : raw;
   const syntax = syntaxOf(text);
   if (syntax === 'log') return { [Symbol.iterator]: () => readLogEvents(text, warn) };
@@ -60,4 +61,4 @@ function readRecords(raw: string, warn: WarningHandler): Iterable<RecordFields> 
 }
 
 const tooLong = (unit: string): BadRecordError =>
-  new BadRecordError(null, `The file has more than ${MAX_LINES} ${unit}. Split it by key.`);
+  new BadRecordError(null, `The file has more than ${MAX_LINES} ${unit}. Split it into several files by key, and check each file separately.`);

@@ -4,12 +4,15 @@ import { BadRecordError, type SourceSpan } from './types.ts';
 
 /** A bracket, or a character that can start a string or a comment. */
 const NEXT_DELIMITER = { json: /["/{}[\]]/g, edn: /[";\\{}[\]()]/g } as const;
-/** Brackets inside these don't count. In EDN, a backslash starts a character literal. */
+/** Brackets inside strings and comments are ignored. In EDN, a backslash starts a character literal. */
 const STRING_OR_COMMENT = {
   json: /"[^"\\\n]*(?:\\.[^"\\\n]*)*"|\/\/.*|\/\*[^]*?(?:\*\/|$)/y,
   edn: /"[^"\\]*(?:\\[^][^"\\]*)*"|;.*|\\[^]/y,
 } as const;
-/** Commas, comments and, in EDN, the tag of a record. A semicolon starts a comment only in EDN. */
+/**
+ * Matches the text allowed between records: whitespace, commas, comments and EDN tags. A semicolon starts a comment
+ * only in EDN.
+ */
 const BETWEEN_RECORDS = {
   json: new RegExp(String.raw`[\s,]+|(?!;)(?:${COMMENT.source})`, 'y'),
   edn: new RegExp(String.raw`[\s,]+|${COMMENT.source}|#[a-z][\w./-]*`, 'iy'),
@@ -59,7 +62,7 @@ export function* findRecords(text: string, syntax: 'json' | 'edn'): Generator<So
     throw new BadRecordError(list, 'The list that starts here is never closed. The file may be truncated.');
 }
 
-/** The offset after the bracket that closes the one at `start`. Problems are reported at `span`. */
+/** Returns the offset after the bracket that closes the bracket at `start`. Errors are reported at `span`. */
 export function findRecordEnd(text: string, start: number, syntax: 'json' | 'edn', span: SourceSpan): number {
   const next = NEXT_DELIMITER[syntax];
   const skipped = STRING_OR_COMMENT[syntax];

@@ -1,11 +1,14 @@
-/** The sentences about a checked history that the command line and the page share. */
+/** Describes a checked history in text that both the CLI and the web app show. */
 import type { HistoryConflict, RegisterValue } from '../../linearizability/types.ts';
 import { pluralize } from '../../sim/util/english.ts';
 import type { HistoryFile, SourceSpan } from './types.ts';
 
 const MAX_QUOTED = 240;
 
-/** A record on one line. Values that grow by appends differ at their ends, so a long record loses its middle. */
+/**
+ * Returns a record's text on one line. A long record is shortened in the middle, because values built by appends differ
+ * only at the end.
+ */
 export function quoteSource(text: string, { start, end }: SourceSpan): string {
   const source =
     end - start <= MAX_QUOTED
@@ -20,13 +23,13 @@ export function positionOf({ spans, sharesLines }: HistoryFile, index: number): 
   return sharesLines ? `${line}:${column}` : String(line);
 }
 
-/** "4 operations on 1 key" */
+/** Returns text such as "4 operations on 1 key". */
 export function describeSize({ operations }: HistoryFile): string {
   const keys = new Set(operations.map(({ key }) => key));
   return `${pluralize(operations.length, 'operation', 'operations')} on ${pluralize(keys.size, 'key', 'keys')}`;
 }
 
-/** Sentences that say what went wrong. There may be none. */
+/** Returns zero or more sentences that explain the conflict. */
 export function explainConflict(file: HistoryFile, conflict: HistoryConflict): string[] {
   const sentences = conflict.kind === 'other' ? [] : [describeAnomaly(file, conflict)];
   if (!conflict.minimal)
@@ -54,11 +57,14 @@ function describeAnomaly(file: HistoryFile, conflict: Exclude<HistoryConflict, {
     case 'executedTwice':
       return `The result of ${read} would be correct if the write on ${line(conflict.write)} had been executed twice.`;
     case 'neverWritten':
-      return `No combination of the writes that had started in time can produce the result of ${read}.`;
+      return `No combination of the writes that started before ${read} completed can produce its result.`;
   }
 }
 
-/** The usual default value, "" or "0", that a read returned although nothing wrote it; null if there is none. */
+/**
+ * Returns the likely initial value, "" or "0", if a read returned it although no operation wrote it. Otherwise returns
+ * null.
+ */
 export function suggestInitial({ operations }: HistoryFile, conflict: HistoryConflict): RegisterValue {
   if (conflict.kind !== 'neverWritten') return null;
   const read = operations[conflict.read]!;

@@ -17,14 +17,14 @@ function skipPreamble(text: string, from: number): number {
   return offset;
 }
 
-/** Text that is none of the three counts as JSON, so that the JSON reader reports what is wrong with it. */
+/** Unrecognized text is treated as JSON, so that the JSON reader reports what is wrong with it. */
 export function syntaxOf(text: string): HistorySyntax {
   const first = skipPreamble(text, 0);
   if (text[first] === '{') return text[skipPreamble(text, first + 1)] === ':' ? 'edn' : 'json';
   return LOG_EVENT.test(text) ? 'log' : 'json';
 }
 
-/** Tells a history from a scenario file. `head` is the beginning of the file's text. */
+/** Distinguishes a history file from a scenario file. `head` is the beginning of the file's text. */
 export function looksLikeHistory(name: string, head: string): boolean {
   if (syntaxOf(head) !== 'json') return true;
   if (/["“](raftarium|steps)["”]\s*:/.test(head)) return false;

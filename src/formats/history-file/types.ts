@@ -1,7 +1,9 @@
-/** A history file after it was read, and the errors that stop the reading. */
+/** The result of reading a history file: its operations, or an error. */
 import type { HistoryOperation } from '../../linearizability/types.ts';
 
-/** The place of a record in the file. `line` and `column` count from 1; `start` and `end` are offsets into the text. */
+/**
+ * The location of a record in the file. `line` and `column` are 1-based; `start` and `end` are offsets into the text.
+ */
 export interface SourceSpan {
   readonly line: number;
   readonly column: number;
@@ -26,7 +28,7 @@ export interface HistoryProblem {
   /** 0 if the problem concerns the whole file. */
   readonly line: number;
   readonly problem: string;
-  /** The text at that place, shortened; '' if there is none. */
+  /** The shortened source text at the error, or '' if there is none. */
   readonly source: string;
 }
 
@@ -40,7 +42,7 @@ export interface SourcedOperation {
 
 export type WarningHandler = (warning: string, line: number) => void;
 
-/** Stops the reading. `span` is null if the problem concerns the whole file. */
+/** Thrown when the file cannot be read. `span` is null if the problem concerns the whole file. */
 export class BadRecordError extends Error {
   readonly span: SourceSpan | null;
 

@@ -1,8 +1,11 @@
-/** Tells a stored "timeout" from a client's report of a timeout, by the values that the history writes. */
+/**
+ * Works out which values a history can store, to distinguish a stored value such as "timeout" from a status with the
+ * same text.
+ */
 import { requestOf, valueWritten } from '../../linearizability/model.ts';
 import type { RegisterAction, RegisterValue } from '../../linearizability/types.ts';
 
-/** False only if no order of the operations can store this text. */
+/** Returns false only if no order of the operations can store this text. */
 export type MayBeStored = (text: string) => boolean;
 
 /** `getActions` is called at most once, on first use. Most histories never need it. */

@@ -1,47 +1,53 @@
-/** Undoes what programs between sender and reader do to a link. */
+/** Repairs the changes that email clients, chat apps and word processors make to a link. */
 
-/** Escaped twice is common; more often than this nobody does it by accident. */
+/** Links are often escaped twice, but hardly ever more than four times. */
 const MAX_ESCAPES = 4;
 
-/** Ends a sentence, a quotation or markup, and no link that people read. */
-const BEHIND = '.,;:!?\'"’”»›…*~`)]}>|\\-_/&';
+/** Characters that can end a sentence, a quotation or markup, but never a readable link. */
+const TRAILING_PUNCTUATION = '.,;:!?\'"’”»›…*~`)]}>|\\-_/&';
 
-/** What stands behind `#`, of a whole link too, as it was before it was escaped, broken into lines or put into a sentence. */
+/**
+ * Returns the text after `#`, without the escapes, line breaks and surrounding text that were added to the link.
+ * Accepts a hash or a whole URL.
+ */
 export function cleanUpHash(text: string): string {
   let clean = text;
   for (let i = 0; i < MAX_ESCAPES; i++) {
-    clean = clean.replaceAll(/&(amp|#38|#x26);/gi, '&').replaceAll(/(%[0-9a-f]{2})+/gi, unescaped);
+    clean = clean.replaceAll(/&(amp|#38|#x26);/gi, '&').replaceAll(/(%[0-9a-f]{2})+/gi, decodeEscapes);
   }
-  // What is not seen: spaces without a width, hyphens that are shown at the end of a line alone.
+  // Remove invisible characters, such as zero-width spaces and soft hyphens.
   clean = clean.replaceAll(/\p{Cf}|(?!\s)\p{Cc}/gu, '');
-  // Hyphens that do not break, and the sign of subtraction.
+  // Replace Unicode hyphens and the minus sign with an ASCII hyphen.
   clean = clean.replaceAll(/[\u2010\u2011\u2212]/g, '-');
   clean = clean.replaceAll(/\s+/g, (gap) => (/[\r\n\u2028\u2029]/.test(gap) ? '' : ' '));
   const link = afterHash(clean).trim();
-  // A run knows its own length; see `payload/envelope.ts`.
-  return /^\d/.test(link) ? link.replaceAll(' ', '') : withoutSentence(link);
+  // A run link contains its own length, so trailing text does no harm. See `payload/envelope.ts`.
+  return /^\d/.test(link) ? link.replaceAll(' ', '') : stripTrailingText(link);
 }
 
 function afterHash(text: string): string {
   const at = text.indexOf('#');
-  // A whole link, or just the `#`.
+  // Strip the prefix only if it is empty or looks like a URL.
   return at === 0 || /[/:.]/.test(text.slice(0, Math.max(at, 0))) ? text.slice(at + 1) : text;
 }
 
-/** A blank ends the link, but for one beside a sign that goes on with it: `seed=7 & servers=9`. */
-function withoutSentence(link: string): string {
+/**
+ * Removes the text that follows the link. A space ends the link, unless it is next to a separator, as in `seed=7 &
+ * servers=9`.
+ */
+function stripTrailingText(link: string): string {
   const joined = link
     .replaceAll(/[–—]/g, '-')
     .replaceAll(/ ?(=|:(?=\d)) ?/g, '$1')
     .replaceAll(/ ?([?&]) ?(?=[\w-]+=)/g, '$1');
-  const [alone = ''] = joined.split(' ', 1);
-  let { length } = alone;
-  while (length > 0 && BEHIND.includes(alone[length - 1]!)) length--;
-  return alone.slice(0, length);
+  const [firstWord = ''] = joined.split(' ', 1);
+  let { length } = firstWord;
+  while (length > 0 && TRAILING_PUNCTUATION.includes(firstWord[length - 1]!)) length--;
+  return firstWord.slice(0, length);
 }
 
-/** As it is, where it stands for no character. */
-function unescaped(escapes: string): string {
+/** Returns the input unchanged if the percent escapes are not valid UTF-8. */
+function decodeEscapes(escapes: string): string {
   try {
     return decodeURIComponent(escapes);
   } catch {

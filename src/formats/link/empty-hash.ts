@@ -1,2 +1,4 @@
-/** Whether an address asks for nothing. It stands apart, so that a page without a link loads nothing to read it with. */
+/**
+ * Whether the URL has no link in its hash. This is a separate module so that such a page doesn't load the link reader.
+ */
 export const isEmptyHash = (hash: string): boolean => hash === '' || hash === '#';

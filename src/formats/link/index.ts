@@ -1,6 +1,6 @@
 /**
- * Reads and writes links. The page loads this module only when it has a link to read or write; `empty-hash.ts` tells it
- * whether there is one.
+ * Reads and writes links. The page loads this module on demand, and uses `empty-hash.ts` to check whether there is a
+ * link to read.
  */
 export type * from './types.ts';
 export { readLink } from './reader.ts';

@@ -3,24 +3,24 @@ import { defaultRun } from '../../sim/index.ts';
 import { readLink, writeRunLink } from './index.ts';
 import { branchedSession, randomSession, toSharedRun } from './testing/random-sessions.ts';
 
-// A message of a chat holds 2,000 characters, and a QR code that a phone reads from a wall some 1,000.
-const LOOK = { view: 'space-time', tab: 'rules', selection: 'S3', as: 2 } as const;
+// Links must stay short: a chat message holds 2,000 characters, and a projected QR code about 1,000.
+const VIEW_STATE = { view: 'space-time', tab: 'rules', selection: 'S3', as: 2 } as const;
 const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 
 test.each([
   [1, 140],
   [20, 300],
   [200, 1500],
-])('%i interventions, with what is looked at, fit into %i characters', async (interventions, most) => {
+])('a link with %i commands and a view state fits in %i characters', async (commandCount, maxLength) => {
   for (const seed of SEEDS) {
-    const shared = toSharedRun(randomSession(seed, interventions), LOOK, 'Monday, group 2');
+    const shared = toSharedRun(randomSession(seed, commandCount), VIEW_STATE, 'Monday, group 2');
     const hash = await writeRunLink(shared);
-    expect(hash.length).toBeLessThanOrEqual(most);
+    expect(hash.length).toBeLessThanOrEqual(maxLength);
     expect(await readLink(hash)).toEqual({ kind: 'run', shared });
   }
 });
 
-test('20 interventions in a run of other dials and sizes do, too', async () => {
+test('a link with 20 commands, custom settings and nine servers fits in 300 characters', async () => {
   for (const seed of SEEDS) {
     const run = defaultRun(seed * 0x10001001, 9);
     const options = { ...run.options, noop: false, dials: { ...run.options.dials, loss: 100, diskLatency: 2000 } };
@@ -29,10 +29,10 @@ test('20 interventions in a run of other dials and sizes do, too', async () => {
   }
 });
 
-test('a branch costs some thirty characters, since it travels without what it shares', async () => {
+test('four branches add at most 160 characters, because shared commands are stored once', async () => {
   for (const seed of SEEDS) {
-    const alone = await writeRunLink(toSharedRun(randomSession(seed, 20)));
+    const unbranched = await writeRunLink(toSharedRun(randomSession(seed, 20)));
     const branched = await writeRunLink(branchedSession(seed, 20, 4));
-    expect(branched.length - alone.length).toBeLessThanOrEqual(160);
+    expect(branched.length - unbranched.length).toBeLessThanOrEqual(160);
   }
 });

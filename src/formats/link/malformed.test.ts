@@ -23,57 +23,59 @@ const READABLE = [
   '#cluster?seed=7&servers=9',
 ];
 
-const MORSELS = [
+const FRAGMENTS = [
   ...['%', '%25', '%ff', '&amp;', '#', '?', '=', '~', '..', '-1', '1e99', '<script>', '\u0000', '\u202e', '\ud800'],
   ...['null', '[]', '{}', '""', '9007199254740993', ',', ']', '"__proto__"', 'true', '[[[[', '𝒳', ' ', '\n'],
 ];
 
-/** A text that something has gone over: parts of it changed, moved, doubled or lost. */
-function mangled(text: string, dice: RandomSource): string {
+/** Randomly changes, moves, duplicates or deletes parts of the text. */
+function corruptText(text: string, random: RandomSource): string {
   let result = text;
-  for (let changes = 1 + dice(3); changes > 0; changes--) {
-    const at = dice(result.length);
-    const to = Math.min(result.length, at + dice(6));
+  for (let changes = 1 + random(3); changes > 0; changes--) {
+    const at = random(result.length);
+    const to = Math.min(result.length, at + random(6));
     const middle = [
       '',
-      MORSELS[dice(MORSELS.length - 1)]!,
-      String.fromCharCode(dice(1) === 0 ? dice(127) : dice(0xffff)),
-      String(dice(1 << dice(30)) - dice(1) * 5),
-      result.slice(at, to).repeat(1 + dice(2)),
-      result.slice(dice(result.length)).slice(0, 8),
-    ][dice(5)]!;
+      FRAGMENTS[random(FRAGMENTS.length - 1)]!,
+      String.fromCharCode(random(1) === 0 ? random(127) : random(0xffff)),
+      String(random(1 << random(30)) - random(1) * 5),
+      result.slice(at, to).repeat(1 + random(2)),
+      result.slice(random(result.length)).slice(0, 8),
+    ][random(5)]!;
     result = result.slice(0, at) + middle + result.slice(to);
   }
-  return dice(9) === 0 ? result.slice(0, dice(result.length)) : result;
+  return random(9) === 0 ? result.slice(0, random(result.length)) : result;
 }
 
-function withOtherBytes(link: string, dice: RandomSource): string {
+function corruptBytes(link: string, random: RandomSource): string {
   const bytes = fromBase64url(link.slice(10));
-  for (let changes = 1 + dice(3); changes > 0; changes--) bytes[dice(bytes.length - 1)] = dice(255);
-  return wrapBytes(dice(3) === 0 ? bytes.slice(0, dice(bytes.length)) : bytes);
+  for (let changes = 1 + random(3); changes > 0; changes--) bytes[random(bytes.length - 1)] = random(255);
+  return wrapBytes(random(3) === 0 ? bytes.slice(0, random(bytes.length)) : bytes);
 }
 
-/** What may arrive: nonsense, links that were changed, and links whose checksum is right and whose words are wrong. */
-async function hostile(seed: number): Promise<string> {
-  const dice = createRandomSource(seed);
-  const pick = <T>(list: readonly T[]): T => list[dice(list.length - 1)]!;
-  switch (dice(5)) {
+/**
+ * Generates a malformed link: random text, a corrupted link, or a link with a valid checksum and a corrupted payload.
+ */
+async function malformedLink(seed: number): Promise<string> {
+  const random = createRandomSource(seed);
+  const pick = <T>(list: readonly T[]): T => list[random(list.length - 1)]!;
+  switch (random(5)) {
     case 0:
-      return `#1${Array.from({ length: dice(300) }, () => String.fromCharCode(dice(dice(3) === 0 ? 0xffff : 127))).join('')}`;
+      return `#1${Array.from({ length: random(300) }, () => String.fromCharCode(random(random(3) === 0 ? 0xffff : 127))).join('')}`;
     case 1:
-      return mangled(pick(LINKS), dice);
+      return corruptText(pick(LINKS), random);
     case 2:
-      return mangled(pick(READABLE), dice);
+      return corruptText(pick(READABLE), random);
     case 3:
-      return withOtherBytes(pick(LINKS), dice);
+      return corruptBytes(pick(LINKS), random);
     default:
-      return wrapPayload(mangled(pick(TEXTS), dice));
+      return wrapPayload(corruptText(pick(TEXTS), random));
   }
 }
 
-/** What is wrong with an answer; '' when nothing is. */
-function flaw(hash: string, address: ParsedLink): string {
-  switch (address.kind) {
+/** Describes what is wrong with the result of `readLink`, or returns '' if the result is acceptable. */
+function findDefect(hash: string, parsedLink: ParsedLink): string {
+  switch (parsedLink.kind) {
     case 'none':
     case 'cluster':
     case 'scenario':
@@ -83,29 +85,29 @@ function flaw(hash: string, address: ParsedLink): string {
     case 'game':
       return '';
     case 'unreadable':
-      if (address.text !== hash) return 'the text is not kept';
-      return /^[A-Z].{20,700}\.$/su.test(address.problem) ? '' : `no sentence: ${address.problem}`;
+      if (parsedLink.text !== hash) return 'the text is not kept';
+      return /^[A-Z].{20,700}\.$/su.test(parsedLink.problem) ? '' : `malformed message: ${parsedLink.problem}`;
     case 'run': {
-      const { run, moment, end, title, branches } = address.shared;
+      const { run, moment, end, title, branches } = parsedLink.shared;
       const { simulatorVersion } = run;
       const parsed = parseRun({ ...run, simulatorVersion: Math.min(simulatorVersion, SIMULATOR_VERSION) });
       if (!parsed.ok) return parsed.problem;
-      if (isBefore(end, moment) || !(moment.now >= 0) || title.length > 160) return 'moment or title';
-      return branches === null || branches.list.some(({ id }) => id === branches.shown) ? '' : 'branches';
+      if (isBefore(end, moment) || !(moment.now >= 0) || title.length > 160) return 'invalid moment or title';
+      return branches === null || branches.list.some(({ id }) => id === branches.shown) ? '' : 'the shown branch does not exist';
     }
   }
 }
 
-test(`of ${COUNT} hostile links each is a valid run or a sentence, and none an exception`, async () => {
+test(`each of ${COUNT} malformed links is either parsed or rejected with a message, and none throws`, async () => {
   const kinds: Record<string, number> = {};
   for (let seed = 1; seed <= COUNT; seed++) {
-    const hash = await hostile(seed);
-    const address = await readLink(hash);
-    const found = flaw(hash, address);
+    const hash = await malformedLink(seed);
+    const parsedLink = await readLink(hash);
+    const found = findDefect(hash, parsedLink);
     expect(found === '' ? '' : `seed ${seed}: ${found}\n${hash}`).toBe('');
-    kinds[address.kind] = (kinds[address.kind] ?? 0) + 1;
+    kinds[parsedLink.kind] = (kinds[parsedLink.kind] ?? 0) + 1;
   }
-  // Else the test would try nothing that comes near to a run.
+  // Check that the generator produces both valid and invalid links.
   expect(kinds['run']).toBeGreaterThan(COUNT / 50);
   expect(kinds['unreadable']).toBeGreaterThan(COUNT / 2);
 });

@@ -1,4 +1,4 @@
-/** Reads what stands behind the `#` of an address. It never throws and opens nothing. */
+/** Parses the hash of a URL. An invalid link gives an `unreadable` result instead of an exception. */
 import { NewerLinkError, InvalidLinkError } from './payload/errors.ts';
 import { parseReadableLink } from './readable/reader.ts';
 import { LINK_VERSION, unwrapPayload } from './payload/envelope.ts';
@@ -7,17 +7,17 @@ import type { ParsedLink } from './types.ts';
 import { decodePayload } from './payload/decoder.ts';
 import { linkMessages } from './messages.ts';
 
-/** No address bar lets more pass, and what is read is gone through several times. */
-const LONGEST = 8_000_000;
+/** Bounds the work of cleaning up a hash, which takes several passes. Browsers don't allow longer URLs. */
+const MAX_HASH_LENGTH = 8_000_000;
 
-/** `hash`: with or without the `#`; a whole link will do as well. */
+/** Accepts a hash with or without the `#`, or a whole URL. */
 export async function readLink(hash: string): Promise<ParsedLink> {
-  const read = await parseHash(hash);
-  return 'kind' in read ? read : { kind: 'unreadable', problem: read.problem, text: hash };
+  const result = await parseHash(hash);
+  return 'kind' in result ? result : { kind: 'unreadable', problem: result.problem, text: hash };
 }
 
 async function parseHash(hash: string): Promise<ParsedLink | { problem: string }> {
-  if (hash.length > LONGEST) return { problem: linkMessages.tooLong };
+  if (hash.length > MAX_HASH_LENGTH) return { problem: linkMessages.tooLong };
   const text = cleanUpHash(hash);
   if (text === '') return { kind: 'none' };
   const version = text.charAt(0);
@@ -25,14 +25,14 @@ async function parseHash(hash: string): Promise<ParsedLink | { problem: string }
   return /[2-9]/.test(version) ? { problem: linkMessages.newer(linkMessages.newerForm) } : parseReadableLink(text);
 }
 
-async function readRun(sealed: string): Promise<ParsedLink | { problem: string }> {
-  const unsealed = await unwrapPayload(sealed);
-  if ('problem' in unsealed) return unsealed;
+async function readRun(envelope: string): Promise<ParsedLink | { problem: string }> {
+  const payload = await unwrapPayload(envelope);
+  if ('problem' in payload) return payload;
   try {
-    return { kind: 'run', shared: decodePayload(unsealed.text) };
-  } catch (fault) {
-    if (fault instanceof NewerLinkError) return { problem: linkMessages.newer(fault.message) };
-    if (fault instanceof InvalidLinkError) return { problem: linkMessages.notARun(fault.message) };
-    throw fault;
+    return { kind: 'run', shared: decodePayload(payload.text) };
+  } catch (error) {
+    if (error instanceof NewerLinkError) return { problem: linkMessages.newer(error.message) };
+    if (error instanceof InvalidLinkError) return { problem: linkMessages.notARun(error.message) };
+    throw error;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What links mean that have been given away. This file only grows: nothing in it is changed or taken out, because somebody
- * may have such a link in a book, a mail or a slide. Whoever changes the form of links adds one of the new form below.
+ * Links that released versions created, with their expected contents. Never change or remove a case, because such links
+ * may be in books, emails or slides. When you change the link format, add a case in the new format.
  */
 import { expect, test } from 'vitest';
 import { type ParsedLink, readLink, writeRunLink } from './index.ts';
@@ -46,7 +46,7 @@ const VOTED_ONCE = {
   },
 } as const satisfies ParsedLink;
 
-const MADE: readonly (readonly [hash: string, meaning: ParsedLink])[] = [
+const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] = [
   [
     '#1AAAgIptlizbUMdcx1TGAw2goIzYWAA',
     {
@@ -277,7 +277,7 @@ const MADE: readonly (readonly [hash: string, meaning: ParsedLink])[] = [
     '#1AADqu6d2PY3BbsJADER_ZZTzKgIqPoAv4FBuKAcrGfBWyVpaW4n4-yrbgnyx541n7sd0PJ--0jkdPnP_P4Z0SN21EKsFux000l2wyI_VHC_YA4-8Es66sjqyI7SSPW6bvW2ZDlephARmigesvH8SpEwIlT9RxVvdBCvzC1ZGIheE7smsS49vQ7G2N3NstmdOrJ6waR6VKysWusuTjr12No9Ws6k1OlZxpffdMAy_',
     VOTED_ONCE,
   ],
-  // The same, since links end on a letter or a digit.
+  // The same link in the current format, which always ends with a letter or a digit.
   [
     '#1AADrP8qEPY3BbsJADER_ZZTzKgIqPoAv4FBuKAcrGfBWyVpaW4n4-yrbgnyx541n7sd0PJ--0jkdPnP_P4Z0SN21EKsFux000l2wyI_VHC_YA4-8Es66sjqyI7SSPW6bvW2ZDlephARmigesvH8SpEwIlT9RxVvdBCvzC1ZGIheE7smsS49vQ7G2N3NstmdOrJ6waR6VKysWusuTjr12No9Ws6k1OlZxpffdMAy_A',
     VOTED_ONCE,
@@ -381,15 +381,21 @@ const MADE: readonly (readonly [hash: string, meaning: ParsedLink])[] = [
   ],
 ];
 
-test.each(MADE.map(([hash, meaning]) => [hash.slice(0, 40), hash, meaning]))('%s', async (_, hash, meaning) => {
-  // What came later stands at its default: more may be said of a run, never something else.
-  expect(await readLink(hash as string)).toMatchObject(meaning as object);
-});
+test.each(RELEASED_LINKS.map(([hash, expected]) => [hash.slice(0, 40), hash, expected]))(
+  'reads the released link %s',
+  async (_, hash, expected) => {
+    // Match partially, because fields that were added later appear with their default values.
+    expect(await readLink(hash as string)).toMatchObject(expected as object);
+  },
+);
 
-// What comes later has codes of its own, so whoever shares a run without it gives away the same link as ever. Older links
-// may end on another character.
-const RUNS = MADE.filter(([hash, { kind }]) => kind === 'run' && /[^-_]$/.test(hash)).map(([hash]) => hash);
-test.each(RUNS.map((hash) => [hash.slice(0, 40), hash]))('%s is written the same again', async (_, hash) => {
-  const address = await readLink(hash);
-  expect(address.kind === 'run' && (await writeRunLink(address.shared))).toBe(hash);
-});
+// New features get their own codes, so a run that doesn't use them must produce the same link as before. Older links
+// that end with `-` or `_` are the exception.
+const RUNS = RELEASED_LINKS.filter(([hash, { kind }]) => kind === 'run' && /[^-_]$/.test(hash)).map(([hash]) => hash);
+test.each(RUNS.map((hash) => [hash.slice(0, 40), hash]))(
+  'writes the released link %s again unchanged',
+  async (_, hash) => {
+    const parsed = await readLink(hash);
+    expect(parsed.kind === 'run' && (await writeRunLink(parsed.shared))).toBe(hash);
+  },
+);

@@ -11,36 +11,36 @@ import { cases } from '../../dev/testing/cases.ts';
 const START = { events: 0, now: 0 };
 const atStart = (run: Run): SharedRun => ({ run, branches: null, moment: START, end: START, look: {}, title: '' });
 
-async function back(shared: SharedRun): Promise<unknown> {
-  const address = await readLink(await writeRunLink(shared));
-  return address.kind === 'run' ? address.shared : address;
+async function roundTrip(shared: SharedRun): Promise<unknown> {
+  const parsed = await readLink(await writeRunLink(shared));
+  return parsed.kind === 'run' ? parsed.shared : parsed;
 }
 
-/** Any valid commands at all, applicable or not. */
+/** Generates well-formed commands, whether or not they would have any effect in the run. */
 function randomCommands(seed: number, servers: number): readonly RunCommand[] {
-  const dice = createRandomSource(seed);
+  const random = createRandomSource(seed);
   const world = createWorld(defaultRun(seed, servers));
   let [at, after] = [0, 0];
-  return Array.from({ length: dice(40) }, () => {
-    const definition = COMMANDS[dice(COMMANDS.length - 1)]!;
-    const time = dice(1) * dice(1 << dice(30));
-    after = time === 0 ? after + dice(2) : dice(1) * dice(100);
+  return Array.from({ length: random(40) }, () => {
+    const definition = COMMANDS[random(COMMANDS.length - 1)]!;
+    const time = random(1) * random(1 << random(30));
+    after = time === 0 ? after + random(2) : random(1) * random(100);
     at += time;
-    return { at, after, name: definition.id, args: randomArgs(world, definition, dice) };
+    return { at, after, name: definition.id, args: randomArgs(world, definition, random) };
   });
 }
 
-describe('what comes back is what was sent', () => {
-  test('any commands in clusters of any size', async () => {
+describe('writing and then reading a link preserves', () => {
+  test('random commands in clusters of any size', async () => {
     for (let seed = 1; seed <= cases(100); seed++) {
       const run = { ...defaultRun(seed * 7_654_321, 1 + (seed % 51)), commands: randomCommands(seed, 1 + (seed % 51)) };
-      // Some random commands make no valid run: a dial whose ends cross, a partition of one server.
+      // Skip invalid runs, such as those with a minimum timeout above the maximum, or a partition of a single server.
       const parsed = parseRun(run);
-      if (parsed.ok) expect(await back(atStart(parsed.run))).toEqual(atStart(parsed.run));
+      if (parsed.ok) expect(await roundTrip(atStart(parsed.run))).toEqual(atStart(parsed.run));
     }
   });
 
-  test('options, dials, rules that are off, initial histories and the manual clock', async () => {
+  test('options, settings, disabled rules, starting logs and the manual clock', async () => {
     const { options, ...run } = defaultRun(0xffff_ffff, 3);
     const dials = { ...options.dials, electionTimeoutMin: 10_000, loss: 1000, timerJitter: 70 };
     const initial = [
@@ -58,10 +58,10 @@ describe('what comes back is what was sent', () => {
         dials: { ...dials, writeRate: 10, compactAfter: 50 },
       },
     });
-    expect(await back(shared)).toEqual(shared);
+    expect(await roundTrip(shared)).toEqual(shared);
   });
 
-  test('any text that a client may write, and any title', async () => {
+  test('any written value and any title', async () => {
     const text = fc.string({ unit: 'grapheme', maxLength: 16 }).filter((value) => !/\p{C}/u.test(value));
     await fc.assert(
       fc.asyncProperty(text, text, async (written, title) => {
@@ -69,52 +69,56 @@ describe('what comes back is what was sent', () => {
         const args = { op: 'set', key: 'x', value, target: 0 };
         const run = { ...defaultRun(1), commands: [{ at: 1, after: 0, name: 'write', args } as const] };
         const shared = { ...atStart(run), title: [...title.trim().replaceAll(/\s+/g, ' ')].slice(0, 80).join('') };
-        expect(await back(shared)).toEqual(shared);
+        expect(await roundTrip(shared)).toEqual(shared);
       }),
     );
   });
 
-  test('branches, the moment, the end, and what is looked at', async () => {
+  test('branches, the current moment, the end and the view state', async () => {
     for (let seed = 1; seed <= 10; seed++) {
       const shared = branchedSession(seed, 20, seed % 6);
       const look = { view: 'logs', tab: 'inspect', selection: 'S1:4', as: 5, rule: 'RV-3' } as const;
-      const sent = { ...shared, moment: { events: 17, now: 123_456 }, look, title: 'Two futures' };
-      expect(await back(sent)).toEqual(sent);
+      const sent = { ...shared, moment: { events: 17, now: 123_456 }, look, title: 'Two branches' };
+      expect(await roundTrip(sent)).toEqual(sent);
     }
   });
 
-  test('what is told: a scenario of the library by its name, or steps with notes and questions', async () => {
-    const known = { ...atStart(defaultRun(1)), story: 'figure-8' };
-    expect(await back(known)).toEqual(known);
+  test('the story: the name of a library scenario, or steps with notes and questions', async () => {
+    const libraryRun = { ...atStart(defaultRun(1)), story: 'figure-8' };
+    expect(await roundTrip(libraryRun)).toEqual(libraryRun);
     const answers = [
-      { text: 'Yes', right: false, because: 'Two of five are no majority.' },
+      { text: 'Yes', right: false, because: 'Two of five is not a majority.' },
       { text: 'No', right: true, because: '' },
     ];
-    const untold = answers.map(({ text }) => ({ text, right: false, because: '' }));
+    const withoutSolution = answers.map(({ text }) => ({ text, right: false, because: '' }));
     const story = [
       { moment: { events: 5, now: 0 }, note: 'Five servers start.', question: null },
       { moment: { events: 9, now: 412_000 }, note: '', question: { text: 'Is it safe?', answers, until: 'end' } },
-      { moment: { events: 9, now: 412_000 }, note: '“x” < 5', question: { text: 'Now?', answers: untold, until: '' } },
+      {
+        moment: { events: 9, now: 412_000 },
+        note: '“x” < 5',
+        question: { text: 'Now?', answers: withoutSolution, until: '' },
+      },
     ] as const;
     const shared = { ...atStart(defaultRun(1)), story };
-    expect(await back(shared)).toEqual(shared);
+    expect(await roundTrip(shared)).toEqual(shared);
   });
 
-  test('a title with joined emoji, without what turns the direction of writing', async () => {
+  test('joined emoji in a title, but not text direction overrides', async () => {
     const titled = (title: string) => ({ ...atStart(defaultRun(1)), title });
-    expect(await back(titled('👩‍🏫 Raft'))).toEqual(titled('👩‍🏫 Raft'));
-    expect(await back(titled('a\u202eb'))).toEqual(titled('a b'));
+    expect(await roundTrip(titled('👩‍🏫 Raft'))).toEqual(titled('👩‍🏫 Raft'));
+    expect(await roundTrip(titled('a\u202eb'))).toEqual(titled('a b'));
   });
 
   test('a run of 5,000 commands', async () => {
     const shared = toSharedRun(randomSession(1, 5000));
-    expect(await back(shared)).toEqual(shared);
+    expect(await roundTrip(shared)).toEqual(shared);
   });
 
-  test('the version of the simulator, the newer one as well', async () => {
+  test('the simulator version, even if it is newer than this one', async () => {
     for (const simulatorVersion of [1, 2, 77]) {
       const shared = atStart({ ...defaultRun(1), simulatorVersion });
-      expect(await back(shared)).toEqual(shared);
+      expect(await roundTrip(shared)).toEqual(shared);
     }
   });
 });

@@ -1,4 +1,4 @@
-/** What a link says: which run to open, at which moment, and what to look at. */
+/** The contents of a link: what to open, at which moment, and in which view. */
 import type { ScenarioQuestion } from '../scenario/types.ts';
 import type { StoredBranches, Moment } from '../../history/index.ts';
 import type { Micros, PresetId, Run } from '../../sim/index.ts';
@@ -6,57 +6,64 @@ import type { RuleId } from '../../raft/catalog/index.ts';
 
 export type ParsedLink =
   | { readonly kind: 'none' }
-  /** `#1<payload>`: a run by its parts. */
+  /** `#1<payload>`: a complete run, encoded in the link. */
   | { readonly kind: 'run'; readonly shared: SharedRun }
-  /** `#figure-8?at=1.288.2&view=space-time`: a scenario of the library, by its name. */
+  /**
+   * `#figure-8?at=1.288.2&view=space-time`: a library scenario. `place` is the position to open, and `look` is the view
+   * state.
+   */
   | {
       readonly kind: 'scenario';
       readonly name: string;
       readonly place: LinkPosition | null;
       readonly look: LinkViewState;
     }
-  /** `#lesson/losing-a-leader/acked`: a lesson at a step, by their ids; `step` '': where the reader stopped. */
+  /**
+   * `#lesson/losing-a-leader/acked`: a lesson id and a step id. If `step` is '', the lesson resumes where the student
+   * stopped.
+   */
   | { readonly kind: 'lesson'; readonly lesson: string; readonly step: string }
-  /** `#lessons`: the list of them. */
+  /** `#lessons`: the lesson catalog. */
   | { readonly kind: 'lessons' }
-  /** `#experiment`: the page of the trials with random timeouts. */
+  /** `#experiment`: the election timeout experiment. */
   | { readonly kind: 'experiment' }
-  /** `#break-it`: the game. */
+  /** `#break-it`: the Break it game. */
   | { readonly kind: 'game' }
-  /** `#cluster?seed=7&servers=9&options=etcd`: a fresh cluster. */
+  /** `#cluster?seed=7&servers=9&options=etcd`: a new cluster. */
   | { readonly kind: 'cluster'; readonly seed?: number; readonly servers?: number; readonly preset?: PresetId }
   | UnreadableLink;
 
 export interface UnreadableLink {
   readonly kind: 'unreadable';
-  /** What is wrong, where, and what to do, in one sentence or two. */
+  /** A message that says what is wrong and what to do about it. */
   readonly problem: string;
-  /** The text as it stood there, to be copied. */
+  /** The original text of the link, so that the user can copy it. */
   readonly text: string;
 }
 
-/** A moment as people and links write it: the time, after so many events taken at that very instant. */
+/** A position in a run: the time, and the number of events already processed at exactly that time. */
 export interface LinkPosition {
   readonly at: Micros;
   readonly taken: number;
 }
 
 export interface SharedRun {
-  /** The branch that is shown; its `simulatorVersion` is that of whoever made the link. */
+  /** The run of the current branch. Its `simulatorVersion` is the version that created the link. */
   readonly run: Run;
-  /** All branches where there are several. */
+  /** All branches, or null if there is only one. */
   readonly branches: StoredBranches | null;
   readonly moment: Moment;
-  /** How far the shown branch is known. */
+  /** How far the current branch has been simulated. */
   readonly end: Moment;
+  /** The view state to restore. */
   readonly look: LinkViewState;
-  /** What the sender called it; '' for nothing. */
+  /** The title that the sender entered, or '' if there is none. */
   readonly title: string;
-  /** What is told in it: the name of its scenario in the library, or steps of its own; absent for nothing. */
+  /** The run's notes and questions, if any: the name of a library scenario, or a list of steps. */
   readonly story?: string | readonly SharedStep[];
 }
 
-/** What is said and asked at a moment of a run. */
+/** The note and question for one moment of a run. */
 export interface SharedStep {
   readonly moment: Moment;
   readonly note: string;
@@ -64,13 +71,13 @@ export interface SharedStep {
   readonly question: ScenarioQuestion | null;
 }
 
-/** What travels of what the sender looked at; what is left out stands at its default. */
+/** The sender's view, tab and selection. Omitted fields have their default values. */
 export interface LinkViewState {
   readonly view?: 'space-time' | 'logs';
   readonly tab?: string;
-  /** "S3", "m7", "S1-S2", "S1:4", "e120". */
+  /** A server ("S3"), message ("m7"), network link ("S1-S2"), log entry ("S1:4") or event ("e120"). */
   readonly selection?: string;
-  /** Through whose eyes. */
+  /** The id of the server whose point of view is shown. */
   readonly as?: number;
   readonly rule?: RuleId;
 }

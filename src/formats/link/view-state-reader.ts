@@ -47,7 +47,7 @@ export const VIEW_STATE_READERS: Readonly<Record<keyof LinkViewState, FieldReade
   },
 };
 
-/** What cannot be read is left out: nobody has typed it, and the run is worth seeing without it. */
+/** Drops invalid fields without an error, because the run is still useful without them. */
 export function decodeViewState(raw: unknown): LinkViewState {
   const values: readonly unknown[] = Array.isArray(raw) ? raw : [];
   const read = VIEW_STATE_FIELDS.map(

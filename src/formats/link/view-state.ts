@@ -1,10 +1,14 @@
-/** What travels of what the sender looked at: by name in readable links, by position in others. */
+/**
+ * Encodes the view state and the title of a link. Readable links store view fields by name, and run links by position.
+ */
 import type { LinkViewState } from './types.ts';
 
-/** At most so many characters in what the sender called it. */
-const LONGEST_TITLE = 80;
+const MAX_TITLE_LENGTH = 80;
 
-/** Position is the place in a link's payload: the list only grows at its end. `name` is that in a readable link. */
+/**
+ * A field's index is its position in a link's payload, so this list is append-only. `name` is its parameter in a
+ * readable link.
+ */
 export const VIEW_STATE_FIELDS: readonly { readonly key: keyof LinkViewState; readonly name: string }[] = [
   { key: 'view', name: 'view' },
   { key: 'tab', name: 'tab' },
@@ -13,15 +17,18 @@ export const VIEW_STATE_FIELDS: readonly { readonly key: keyof LinkViewState; re
   { key: 'rule', name: 'rule' },
 ];
 
-/** By position; what is left out is 0. */
-export function encodeViewState(look: LinkViewState): readonly unknown[] {
-  const values: unknown[] = VIEW_STATE_FIELDS.map(({ key }) => look[key] ?? 0);
+/** Returns the fields by position, with 0 for an omitted field. */
+export function encodeViewState(viewState: LinkViewState): readonly unknown[] {
+  const values: unknown[] = VIEW_STATE_FIELDS.map(({ key }) => viewState[key] ?? 0);
   while (values.at(-1) === 0) values.pop();
   return values;
 }
 
-/** On one line, and short: it is shown, never put into markup. What joins letters and emoji stays. */
+/**
+ * Reduces a title to one short line without control characters. Zero-width joiners and non-joiners are kept, because
+ * emoji and some scripts need them.
+ */
 export function cleanTitle(title: unknown): string {
   if (typeof title !== 'string') return '';
-  return [...title.replaceAll(/(?:(?![\u200c\u200d])[\p{C}\s])+/gu, ' ').trim()].slice(0, LONGEST_TITLE).join('');
+  return [...title.replaceAll(/(?:(?![\u200c\u200d])[\p{C}\s])+/gu, ' ').trim()].slice(0, MAX_TITLE_LENGTH).join('');
 }

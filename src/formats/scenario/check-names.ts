@@ -1,9 +1,9 @@
-/** What the name of a check stands for in a scenario file. */
+/** Matches the names of safety checks in scenario files to violations. */
 import { type CheckId, isEarlyCheck } from '../../sim/index.ts';
 
 /**
- * Whether a violation of `check` counts for the name `named`. Released files write `stateMachineSafety` for the early checks
- * too, so that name covers them.
+ * Whether a violation of `check` matches the name `named` in a file. Released files also use `stateMachineSafety` for
+ * the stricter checks that detect its violation early, so that name covers them too.
  */
 export const isCoveredBy = (check: CheckId, named: unknown): boolean =>
   check === named || (named === 'stateMachineSafety' && isEarlyCheck(check));

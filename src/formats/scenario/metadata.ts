@@ -1,24 +1,24 @@
-/** What a scenario says of itself, whoever asks: a card of the library or whoever plays it. */
+/** The descriptive fields of a scenario, which the library cards and the scenario player show. */
 export interface ScenarioMetadata {
   readonly title: string;
-  /** What whoever goes through it will have seen. */
+  /** What the student learns from the scenario. */
   readonly goal: string;
   /** A false belief that the scenario disproves; '' if there is none. */
   readonly misconception: string;
-  /** Why that is wrong, and what is true. */
+  /** Why the misconception is wrong. */
   readonly correction: string;
-  /** What the reader will do, a line each. */
+  /** Tasks for the student, one line each. */
   readonly tasks: readonly string[];
-  /** For whoever teaches it. */
+  /** Notes for the teacher. */
   readonly teacher: string;
   readonly minutes: number;
-  /** Where it stands in the literature: "§5.4.2". */
+  /** The relevant sections of the paper or dissertation, such as "§5.4.2". */
   readonly sections: readonly string[];
-  /** How the end is best drawn: as the timeline or as the logs; what a preview shows. */
+  /** Whether the scenario's preview shows the timeline or the final logs. */
   readonly shows: 'timeline' | 'logs';
 }
 
-/** In a file all but the title may be left out. */
+/** In a file, only the title is required. */
 export type FileMetadata = Pick<ScenarioMetadata, 'title'> & Partial<ScenarioMetadata>;
 
 export const readMetadata = (file: FileMetadata): ScenarioMetadata => ({

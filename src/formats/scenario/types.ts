@@ -1,6 +1,6 @@
 /**
- * What a scenario is once its file has been read (`file/` says how a file looks): a cluster as it begins, steps that
- * are taken when their moment comes, and what must be true. Times are integer microseconds of simulated time.
+ * A parsed scenario: an initial cluster, a list of steps, and expectations. The file format is defined in `file/`.
+ * Times are integer microseconds of simulated time.
  */
 import type { AnswerOption, MultipleChoiceQuestion } from '../multiple-choice.ts';
 import type { ScenarioMetadata } from './metadata.ts';
@@ -10,35 +10,35 @@ import type { ServerId } from '../../raft/core/types.ts';
 import type { ExpectationName } from './expectations/index.ts';
 
 export interface Scenario extends ScenarioMetadata {
-  /** The run before anything was done: it has no commands. */
+  /** The initial run, which has no commands. */
   readonly start: Run;
   readonly steps: readonly ScenarioStep[];
-  /** What is true at the end. */
+  /** The expectations that must hold after the last step. */
   readonly expect: readonly ScenarioExpectation[];
 }
 
-/** Wait, act, then say, ask and expect; each may be missing. */
+/** A step waits, runs its action, shows its note and question, and checks its expectations. Each part is optional. */
 export interface ScenarioStep {
-  /** Null: at once, after the step before it. */
+  /** Null if the step runs immediately after the previous one. */
   readonly wait: StepWait | null;
   readonly action: StepAction | null;
-  /** What there is to see here; '' for nothing. */
+  /** The text to show after the step, or '' if there is none. */
   readonly note: string;
   readonly question: ScenarioQuestion | null;
-  /** What lessons call the moment just after it, unique among steps; '' for nothing. */
+  /** A unique name that lessons use for the moment just after the step, or '' if there is none. */
   readonly label: string;
   readonly expect: readonly ScenarioExpectation[];
 }
 
 export type StepWait =
-  /** The time, after so many events taken at that very instant (0: before them all). */
+  /** Waits until the time `at`, and then for `after` events at exactly that time. */
   | { readonly kind: 'at'; readonly at: Micros; readonly after: number }
-  /** So long after the step before it. */
+  /** Waits for the duration `by` after the previous step. */
   | { readonly kind: 'later'; readonly by: Micros }
-  /** Until a condition of `sim/conditions` holds; a scenario that waits longer than `within` has failed. */
+  /** Waits until a condition from `sim/conditions` holds. The step fails if that takes longer than `within`. */
   | { readonly kind: 'until'; readonly condition: string; readonly args: CommandArgs; readonly within: Micros };
 
-/** A command of `sim/commands`, or a verb of `verbs/` that stands for several of them. */
+/** A command from `sim/commands`, or a verb from `verbs/` that expands to several commands. */
 export interface StepAction {
   readonly verb: string;
   readonly args: StepActionArgs;
@@ -46,7 +46,7 @@ export interface StepAction {
 export type StepActionArgs = Readonly<Record<string, StepActionValue>>;
 export type StepActionValue = CommandArgs[string] | readonly ServerId[] | MessageRef;
 
-/** A message in flight by what it is: of several the one that was sent first. */
+/** Describes a message in flight. If several messages match, the oldest is used. */
 export interface MessageRef {
   readonly type:
     | 'RequestVote'
@@ -64,53 +64,55 @@ export interface MessageRef {
     | 'ClientAnswer';
   readonly from: ServerId;
   readonly to: ServerId;
-  /** Which client is at one end; without it any. */
+  /** The client that sends or receives the message. If omitted, any client matches. */
   readonly client?: number;
 }
 
 /** A question that the reader answers before the scenario continues. Links and saved runs contain it too. */
 export interface ScenarioQuestion extends MultipleChoiceQuestion {
   readonly answers: readonly ScenarioAnswer[];
-  /** The label of the later step that decides it, or `end`; '' for the next step that says or asks something. */
+  /**
+   * The label of the later step that reveals the answer, or `end`. '' means the next step with a note or a question.
+   */
   readonly until: string;
 }
 
 /** The fields of an option that a scenario can set. A saved run must have all of them. */
 export type ScenarioAnswer = Required<Pick<AnswerOption, 'text' | 'right' | 'because'>>;
 
-/** One fact that must hold, of the registry `expectations/`. `value` is as the file has it, validated. */
+/** An assertion from the registry in `expectations/`. `value` is the validated value from the file. */
 export interface ScenarioExpectation {
   readonly name: ExpectationName;
   readonly value: unknown;
 }
 
-/** A scenario that was played: the run that it is, and where its steps came to lie. */
+/** The result of running a scenario: the run, the moments of its steps, and any failures. */
 export interface ScenarioResult {
   readonly run: Run;
   readonly end: Moment;
   readonly story: readonly StoryStep[];
-  /** The moments of labelled steps, just after them, by their labels; without those that were not reached. */
+  /** The moment just after each labeled step, by label. Steps that were not reached are missing. */
   readonly markers: Readonly<Record<string, Moment>>;
-  /** Steps that were refused or waited in vain, and expectations that do not hold; empty when all is well. */
+  /** Rejected actions, waits that timed out, and failed expectations. Empty if the scenario passed. */
   readonly failures: readonly ScenarioFailure[];
 }
 
-/** A step that says or asks something, and when. */
+/** A step that has a note or a question, with its moment in the run. */
 export interface StoryStep {
-  /** Position in `steps`, from 0. */
+  /** The index in `steps`. */
   readonly index: number;
-  /** Just after it was done. */
+  /** The moment just after the step ran. */
   readonly moment: Moment;
   readonly note: string;
   readonly question: ScenarioQuestion | null;
 }
 
 export interface ScenarioFailure {
-  /** Position in `steps`, from 0; -1 for what was expected of the end. */
+  /** The index in `steps`, or -1 for an expectation at the end of the scenario. */
   readonly step: number;
-  /** Where in the file it is written, such as steps, 3, expect, log, S2; empty for nowhere. */
+  /** The JSON path in the file, such as ['steps', 3, 'expect', 'log', 'S2']. Empty if there is no location. */
   readonly path: readonly (string | number)[];
-  /** What was expected and what is, as a sentence. */
+  /** The failure message. */
   readonly problem: string;
   readonly event: EventId;
 }

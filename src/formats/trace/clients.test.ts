@@ -11,32 +11,35 @@ import type { TraceLine } from './types.ts';
 
 const linesOf = (history: History) => [...traceLines(history, 1)].map((line) => JSON.parse(line) as TraceLine);
 
-test.each([3, 4, 5])('the lines give every operation, and how each server stands to its clients (seed %i)', (seed) => {
-  const history = randomClientHistory(seed);
-  const lines = linesOf(history);
-  const { clients, nodes } = history.end;
-  const ends = lines.filter(({ operation }) => operation !== undefined && operation.outcome !== 'pending');
-  expect(ends.length).toBeGreaterThan(5);
-  expect(ends).toMatchObject(
-    toArray(clients.closed).map(({ id, client, returnedAt, outcome, result }) => ({
-      t: returnedAt,
-      operation: { id, client, outcome, ...(outcome === 'done' && { result }) },
-    })),
-  );
-  for (const { id, server, clock, stalled } of nodes) {
-    const { round, leaseUntil } = roundsOf(server);
-    const serving = lines.findLast((line) => line.server === `S${id}` && line.serving)?.serving;
-    expect(serving ?? { reads: [], round: 0, leaseUntil: 0 }).toEqual({
-      reads: waitingReadsOf(server),
-      round,
-      leaseUntil,
-    });
-    const told = lines.findLast(({ changed }) => `S${id}` in changed)!.changed[`S${id}`]!;
-    expect([told.clockRate ?? 100, told.stalled ?? false]).toEqual([clock.rate, stalled]);
-  }
-});
+test.each([3, 4, 5])(
+  "a trace contains every client operation, and each server's pending reads, lease and clock (seed %i)",
+  (seed) => {
+    const history = randomClientHistory(seed);
+    const lines = linesOf(history);
+    const { clients, nodes } = history.end;
+    const completions = lines.filter(({ operation }) => operation !== undefined && operation.outcome !== 'pending');
+    expect(completions.length).toBeGreaterThan(5);
+    expect(completions).toMatchObject(
+      toArray(clients.closed).map(({ id, client, returnedAt, outcome, result }) => ({
+        t: returnedAt,
+        operation: { id, client, outcome, ...(outcome === 'done' && { result }) },
+      })),
+    );
+    for (const { id, server, clock, stalled } of nodes) {
+      const { round, leaseUntil } = roundsOf(server);
+      const serving = lines.findLast((line) => line.server === `S${id}` && line.serving)?.serving;
+      expect(serving ?? { reads: [], round: 0, leaseUntil: 0 }).toEqual({
+        reads: waitingReadsOf(server),
+        round,
+        leaseUntil,
+      });
+      const traced = lines.findLast(({ changed }) => `S${id}` in changed)!.changed[`S${id}`]!;
+      expect([traced.clockRate ?? 100, traced.stalled ?? false]).toEqual([clock.rate, stalled]);
+    }
+  },
+);
 
-test('sessions stand in fields of their own, and a snapshot’s data stays the store', () => {
+test('sessions have their own fields, and the data of a snapshot contains only the key-value store', () => {
   const run = runWith({}, 1);
   const history = createHistory({ ...run, options: { ...run.options, noop: false, sessions: true } });
   advance(history, 500 * MS);

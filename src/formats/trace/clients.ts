@@ -1,4 +1,4 @@
-/** Clients as a trace tells them: their operations, and what a server holds for them. */
+/** Builds the client-related fields of a trace: commands, operations, and a server's state for serving reads. */
 import { waitingReadsOf } from '../../raft/clients/read-index.ts';
 import { roundsOf } from '../../raft/replication/heartbeat-rounds.ts';
 import { serialOf } from '../../raft/clients/sessions.ts';
@@ -17,10 +17,10 @@ export function toTraceCommand(command: Command): TraceCommand {
 }
 
 export function clientFields({ id, operation, before, after }: SimEvent): Pick<TraceLine, 'operation' | 'serving'> {
-  const isNews = operation?.askedBy === id || operation?.returnedBy === id;
+  const startsOrEndsOperation = operation?.askedBy === id || operation?.returnedBy === id;
   const serving = after && servingOf(after);
   return {
-    ...(isNews && { operation: operationOf(operation) }),
+    ...(startsOrEndsOperation && { operation: operationOf(operation) }),
     ...(before !== null && serving !== null && !deepEqual(servingOf(before), serving) && { serving }),
   };
 }

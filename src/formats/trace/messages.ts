@@ -1,4 +1,4 @@
-/** Messages as a trace tells them: who to whom, and the fields of Figure 2. */
+/** Converts a message to its trace form: the sender, the receiver, and the fields from Figure 2. */
 import { CLIENT, type Envelope, type LossReason } from '../../sim/index.ts';
 import { toTraceCommand } from './clients.ts';
 import { toTraceEntries, toTraceConfiguration } from './servers.ts';
@@ -7,10 +7,17 @@ export function toTraceMessage(
   { id, from, to, sentAt, body }: Envelope,
   lost: LossReason | null,
 ): Record<string, unknown> {
-  return { id, from: end(from), to: end(to), sentAt, ...fieldsOf(body), ...(lost === null ? {} : { lost }) };
+  return {
+    id,
+    from: endpointName(from),
+    to: endpointName(to),
+    sentAt,
+    ...fieldsOf(body),
+    ...(lost === null ? {} : { lost }),
+  };
 }
 
-const end = (id: number): string => (id === CLIENT ? 'client' : `S${id}`);
+const endpointName = (id: number): string => (id === CLIENT ? 'client' : `S${id}`);
 
 function fieldsOf(body: Envelope['body']): object {
   switch (body.type) {

@@ -6,21 +6,21 @@ import type { TraceHeader } from './types.ts';
 /** Whether the text appears to be a trace. `readTraceHeader` validates it. */
 export const looksLikeTrace = (text: string): boolean => /^\s*\{\s*"raftarium"\s*:\s*"trace"/.test(text);
 
-/** `line`: the first one. */
+/** Parses the first line of a trace. */
 export function readTraceHeader(line: string): ParseResult<{ head: TraceHeader }> {
   let raw: Partial<Record<keyof TraceHeader, unknown>> | null;
   try {
     raw = JSON.parse(line) as typeof raw;
   } catch {
-    return wrong('Line 1 is not valid JSON.');
+    return failure('Line 1 is not valid JSON.');
   }
-  if (raw?.raftarium !== 'trace') return wrong('Line 1 must begin with {"raftarium":"trace".');
-  if (raw.version !== 1) return wrong(`Line 1: expected trace version 1, got ${String(raw.version)}.`);
+  if (raw?.raftarium !== 'trace') return failure('Line 1 must begin with {"raftarium":"trace".');
+  if (raw.version !== 1) return failure(`Line 1: expected trace version 1, got ${String(raw.version)}.`);
   const parsed = parseRun(raw.run);
-  if (!parsed.ok) return wrong(`Line 1: ${parsed.problem}`);
+  if (!parsed.ok) return failure(`Line 1: ${parsed.problem}`);
   const end = parseMoment(raw.end);
   if (end === null)
-    return wrong(
+    return failure(
       'Line 1: “end” must give the number of events and the end time in microseconds (at most one year), such as {"events": 120, "now": 1500000}.',
     );
   return { ok: true, head: { raftarium: 'trace', version: 1, run: parsed.run, end } };
@@ -33,4 +33,4 @@ export function playTrace({ run, end }: { readonly run: Run; readonly end: Momen
   return history;
 }
 
-const wrong = (problem: string) => ({ ok: false, problem }) as const;
+const failure = (problem: string) => ({ ok: false, problem }) as const;

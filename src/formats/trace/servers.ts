@@ -1,4 +1,4 @@
-/** Servers as a trace tells them: the state of Figure 2 that a reader can follow, and whether they run. */
+/** Converts server state to its trace form: the variables from Figure 2, and whether the server is running. */
 import { type Log, type Snapshot, snapshotOf } from '../../raft/core/log.ts';
 import type { SimNode, World } from '../../sim/index.ts';
 import { restoreStateMachine, serializeStateMachine } from '../../sim/state/state-machine.ts';
@@ -8,29 +8,31 @@ import type { TraceServer, TraceSnapshot } from './types.ts';
 
 type State = Pick<SimNode, 'server' | 'status' | 'stalled' | 'clock'>;
 
-/** By position; cheap, since servers are immutable. */
+/**
+ * Captures the state of all servers for `changedServers`. A shallow copy is enough, because server state is immutable.
+ */
 export const serverStatesOf = (world: World): readonly State[] =>
   world.nodes.map(({ server, status, stalled, clock }) => ({ server, status, stalled, clock }));
 
-/** Those of which a trace has something new to say; all of them without a `before`, and each that has come since. */
+/** Returns the servers that changed or were added since `before`, or all servers if `before` is null. */
 export function changedServers(before: readonly State[] | null, world: World): Readonly<Record<string, TraceServer>> {
   const changed = world.nodes.filter((node, i) => differs(before?.[i], node));
-  return Object.fromEntries(changed.map((node) => [`S${node.id}`, told(node)]));
+  return Object.fromEntries(changed.map((node) => [`S${node.id}`, toTraceServer(node)]));
 }
 
 function differs(a: State | undefined, b: State): boolean {
   if (a?.status !== b.status || a.clock.rate !== b.clock.rate) return true;
   if (a.server === b.server) return false;
-  const [was, is] = [a.server, b.server];
+  const [previous, current] = [a.server, b.server];
   return (
-    was.persistent !== is.persistent ||
-    was.volatile.role.name !== is.volatile.role.name ||
-    was.volatile.commitIndex !== is.volatile.commitIndex ||
-    was.volatile.lastApplied !== is.volatile.lastApplied
+    previous.persistent !== current.persistent ||
+    previous.volatile.role.name !== current.volatile.role.name ||
+    previous.volatile.commitIndex !== current.volatile.commitIndex ||
+    previous.volatile.lastApplied !== current.volatile.lastApplied
   );
 }
 
-function told({ server, status, stalled, clock }: State): TraceServer {
+function toTraceServer({ server, status, stalled, clock }: State): TraceServer {
   const { currentTerm, votedFor, log } = server.persistent;
   const { role, commitIndex, lastApplied } = server.volatile;
   return {
@@ -52,7 +54,7 @@ function snapshotIn(log: Log): Pick<TraceServer, 'snapshot'> {
   const snapshot = snapshotOf(log);
   if (snapshot === null) return {};
   const { index: lastIncludedIndex, term: lastIncludedTerm } = snapshot;
-  // `data` was the store alone before there were sessions, and stays so.
+  // For backward compatibility, `data` contains only the key-value store, and sessions are a separate field.
   const { sessions, ...store } = restoreStateMachine(snapshot);
   const data = serializeStateMachine({ ...store, sessions: [] });
   return {
@@ -66,14 +68,14 @@ function snapshotIn(log: Log): Pick<TraceServer, 'snapshot'> {
   };
 }
 
-/** `lastConfig` was a list before members could change, and stays one. */
+/** For backward compatibility, `lastConfig` is only the list of voters. `members` has the full configuration. */
 export const toTraceConfiguration = ({ lastConfig }: Pick<Snapshot, 'lastConfig'>): TraceConfiguration => ({
   lastConfig: lastConfig.voters,
   members: lastConfig,
 });
 type TraceConfiguration = Pick<TraceSnapshot, 'lastConfig' | 'members'>;
 
-/** Only a client's entry has a command, only a change of the members says who they are; a no-op says nothing. */
+/** `command` is '' for no-op and configuration entries. Only configuration entries have `members`. */
 export const toTraceEntries = (entries: Log['entries']): TraceServer['log'] =>
   entries.map(({ index, term, payload }) => ({
     index,

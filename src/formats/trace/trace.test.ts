@@ -7,9 +7,9 @@ import { MS } from '../../sim/util/time.ts';
 import { looksLikeTrace, playTrace, readTraceHeader, traceLines, traceSlice } from './index.ts';
 import type { TraceHeader, TraceLine, TraceServer } from './types.ts';
 
-const all = (history: History) => [...traceLines(history)];
+const allLines = (history: History) => [...traceLines(history)];
 const parsed = (history: History) =>
-  all(history)
+  allLines(history)
     .slice(1)
     .map((line) => JSON.parse(line) as TraceLine);
 
@@ -19,14 +19,14 @@ function headOf(line: string): TraceHeader {
   return read.head;
 }
 
-test('the first line alone gives all others', () => {
+test('the whole trace can be regenerated from its first line', () => {
   for (let seed = 1; seed <= 10; seed++) {
-    const lines = all(busyHistory(seed));
-    expect(all(playTrace(headOf(lines[0]!)))).toEqual(lines);
+    const lines = allLines(busyHistory(seed));
+    expect(allLines(playTrace(headOf(lines[0]!)))).toEqual(lines);
   }
 });
 
-test('what has changed, put on top of one another, is the state at any time', () => {
+test('applying the changes of every line in order gives the final server states', () => {
   for (let seed = 1; seed <= 5; seed++) {
     const history = busyHistory(seed);
     const state: Record<string, TraceServer> = {};
@@ -34,15 +34,15 @@ test('what has changed, put on top of one another, is the state at any time', ()
     for (const { id, status, server } of history.end.nodes) {
       const { log, currentTerm, votedFor } = server.persistent;
       const { role, commitIndex, lastApplied } = server.volatile;
-      const told = state[`S${id}`]!;
-      expect(told).toMatchObject({ currentTerm, votedFor, role: role.name, commitIndex, lastApplied });
-      expect([told.up, told.paused]).toEqual([status !== 'down', status === 'paused']);
-      expect(told.log.map(({ term }) => term)).toEqual(log.entries.slice(0, log.length).map(({ term }) => term));
+      const traced = state[`S${id}`]!;
+      expect(traced).toMatchObject({ currentTerm, votedFor, role: role.name, commitIndex, lastApplied });
+      expect([traced.up, traced.paused]).toEqual([status !== 'down', status === 'paused']);
+      expect(traced.log.map(({ term }) => term)).toEqual(log.entries.slice(0, log.length).map(({ term }) => term));
     }
   }
 });
 
-test('one line an event, numbered from 1, behind the start with all servers', () => {
+test('a trace has a start line with all servers, and then one line per event, numbered from 1', () => {
   const history = busyHistory(1);
   const [start, ...events] = parsed(history);
   expect(start).toMatchObject({ n: 0, t: 0, kind: 'start', server: '', rules: [] });
@@ -52,7 +52,7 @@ test('one line an event, numbered from 1, behind the start with all servers', ()
   expect(events).toHaveLength(history.end.events);
 });
 
-describe('a write and a crash', () => {
+describe('the trace of a write and a crash', () => {
   const history = createHistory(defaultRun(1));
   advance(history, 1000 * MS);
   issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
@@ -61,7 +61,7 @@ describe('a write and a crash', () => {
   issueCommand(history, 'crash', { server: 2 });
   const lines = parsed(history);
 
-  test('the command, the request, and the entry in every log', () => {
+  test('contains the write command, the client request and the replicated entry', () => {
     const args = { op: 'set', key: 'x', value: '1', target: 0 };
     expect(lines).toContainEqual(
       expect.objectContaining({ kind: 'command', server: 'client', command: { name: 'write', args } }),
@@ -75,7 +75,7 @@ describe('a write and a crash', () => {
     expect(append.changed[append.server]!.log.at(-1)).toEqual(entry);
   });
 
-  test('what went down, and the second command that came too late', () => {
+  test('shows the crashed server as down, and a second crash command as rejected', () => {
     expect(lines.find(({ command }) => command?.['name'] === 'crash')).toMatchObject({
       server: 'S2',
       changed: { S2: { up: false, paused: false } },
@@ -84,7 +84,7 @@ describe('a write and a crash', () => {
   });
 });
 
-test('a log that begins behind a snapshot can be made again from the snapshot and its entries', () => {
+test("a server's key-value store can be rebuilt from the snapshot and the entries in the trace", () => {
   const run = defaultRun(1, 3);
   const options = { ...run.options, dials: { ...run.options.dials, writeRate: 50, compactAfter: 8 } };
   const history = createHistory({ ...run, options });
@@ -99,12 +99,12 @@ test('a log that begins behind a snapshot can be made again from the snapshot an
     const { snapshot, log, lastApplied } = state[`S${id}`]!;
     expect(log[0]!.index).toBe(snapshot!.lastIncludedIndex + 1);
     expect(log.at(-1)!.index).toBe(lastIndex(server.persistent.log));
-    const made = new Map(JSON.parse(snapshot!.data) as [string, string][]);
+    const rebuilt = new Map(JSON.parse(snapshot!.data) as [string, string][]);
     for (const { index, command } of log) {
       const [key = '', value = ''] = command.split('=');
-      if (index <= lastApplied && command !== '') made.set(key, value);
+      if (index <= lastApplied && command !== '') rebuilt.set(key, value);
     }
-    expect([...made].sort()).toEqual(machine.keys.map((key, i) => [key, machine.values[i]]));
+    expect([...rebuilt].sort()).toEqual(machine.keys.map((key, i) => [key, machine.values[i]]));
   }
   expect(parsed(history)).toContainEqual(
     expect.objectContaining({
@@ -113,7 +113,7 @@ test('a log that begins behind a snapshot can be made again from the snapshot an
   );
 });
 
-test('a server that is added appears in the line that adds it, and entries and snapshots say who the members are', () => {
+test('a new server first appears in the line that adds it, and entries and snapshots contain the configuration', () => {
   const run = defaultRun(1, 3);
   const history = createHistory(run);
   advance(history, 1000 * MS);
@@ -126,17 +126,17 @@ test('a server that is added appears in the line that adds it, and entries and s
   expect(added.changed['S4']).toMatchObject({ up: true, role: 'follower', currentTerm: 0, log: [] });
   expect(lines.filter(({ n }) => n < added.n).some(({ changed }) => 'S4' in changed)).toBe(false);
   const members = { voters: [1, 2, 3], outgoing: [], learners: [4] };
-  const brought = lines.find(({ changed }) => changed['S4']?.log.some((entry) => entry.members !== undefined))!;
-  expect(brought.changed['S4']!.log.at(-1)).toMatchObject({ command: '', members });
+  const replicatedLine = lines.find(({ changed }) => changed['S4']?.log.some((entry) => entry.members !== undefined))!;
+  expect(replicatedLine.changed['S4']!.log.at(-1)).toMatchObject({ command: '', members });
   const state: Record<string, TraceServer> = {};
   for (const { changed } of lines) Object.assign(state, changed);
   expect(state['S1']!.snapshot).toMatchObject({ lastConfig: [1, 2, 3], members });
-  expect(all(playTrace(headOf(all(history)[0]!)))).toEqual(all(history));
+  expect(allLines(playTrace(headOf(allLines(history)[0]!)))).toEqual(allLines(history));
 });
 
-test('slices of any size, put together, are the whole, and leave the present where it is', () => {
+test('slices of any size add up to the whole trace, and do not move the current position', () => {
   const history = busyHistory(2);
-  const whole = all(history)
+  const whole = allLines(history)
     .map((line) => `${line}\n`)
     .join('');
   seekTime(history, history.end.now / 2);
@@ -156,8 +156,8 @@ test('slices of any size, put together, are the whole, and leave the present whe
 
 const headWith = (end: object) => JSON.stringify({ raftarium: 'trace', version: 1, run: defaultRun(1), end });
 
-test('a run before its first event is two lines', () => {
-  expect(all(createHistory(defaultRun(1, 1)))).toHaveLength(2);
+test('the trace of a run without events has two lines', () => {
+  expect(allLines(createHistory(defaultRun(1, 1)))).toHaveLength(2);
 });
 
 test.each([
@@ -167,13 +167,13 @@ test.each([
   ['{"raftarium":"trace","version":2}', 'expected trace version 1, got 2'],
   ['{"raftarium":"trace","version":1}', 'A run must be an object'],
   [headWith({ events: -1, now: 0 }), '“end”'],
-  // It would play forever.
+  // Replaying this header would never finish.
   [headWith({ events: 1e15, now: 1e15 }), 'at most one year'],
-])('%s is answered with a sentence', (line, part) => {
+])('rejects the header %s with a message', (line, part) => {
   expect(readTraceHeader(line)).toMatchObject({ ok: false, problem: expect.stringContaining(part) as string });
 });
 
-test('a trace is told from other files by its beginning', () => {
-  expect(looksLikeTrace(all(busyHistory(1)).join('\n'))).toBe(true);
+test('looksLikeTrace distinguishes a trace from a scenario file', () => {
+  expect(looksLikeTrace(allLines(busyHistory(1)).join('\n'))).toBe(true);
   expect(looksLikeTrace('{ "raftarium": 1, "title": "trace" }')).toBe(false);
 });

@@ -1,6 +1,7 @@
 /**
- * A run as lines of JSON, for programs that are not this one. The first line is the run itself; then one line for the
- * state before the first event (`n` = 0), then one an event. Round trip: the first line alone gives all others.
+ * A trace describes a run in JSON Lines format, for other programs to read. The first line is a header with the run
+ * itself. It is followed by one line for the initial state (`n` = 0), and one line per event. The header is enough to
+ * regenerate all other lines.
  */
 import type { Serial, Sessions } from '../../raft/clients/sessions.ts';
 import type { Configuration, Role, ServerId, WaitingRead } from '../../raft/core/types.ts';
@@ -11,45 +12,48 @@ export interface TraceHeader {
   readonly raftarium: 'trace';
   readonly version: 1;
   readonly run: Run;
-  /** How far it is known: how many lines follow. */
+  /** The number of events in the trace, and the time at which it ends. */
   readonly end: Moment;
 }
 
 export interface TraceLine {
-  /** Events from 1 on: after event `n` the servers in `changed` are as it says. */
+  /** The 1-based event number. `changed` has the server states after this event. */
   readonly n: number;
-  /** Simulated microseconds. */
+  /** The simulated time in microseconds. */
   readonly t: Micros;
   readonly kind: EventKind | 'start';
-  /** Where it happened: "S3"; "client", or "" for none. */
+  /** Where the event happened: a server such as "S3", "client", or "" if it has no location. */
   readonly server: string;
   /** The message that arrived or was lost: `id`, `from`, `to`, `sentAt`, then its fields by their names in Figure 2. */
   readonly message?: Readonly<Record<string, unknown>>;
-  /** What was done: `name`, `args`, and `refused` with the reason where it could not be done. */
+  /** The command that was issued: `name`, `args`, and `refused` with the reason if it was rejected. */
   readonly command?: Readonly<Record<string, unknown>>;
-  /** A client's operation, where it begins, goes on or ends. */
+  /** The client operation that this event starts or ends. */
   readonly operation?: TraceOperation;
-  /** Of `server`, where any of it has changed. */
+  /** The state that `server` keeps for serving reads, if the event changed it. */
   readonly serving?: TraceServing;
-  /** Rules that acted or refused, by their ids. */
+  /** The ids of the rules that fired, including those that rejected something. */
   readonly rules: readonly string[];
-  /** Whole states of every server that changed; all of them in line 0, and one that is added in the line that adds it. */
+  /**
+   * The full state of every server that changed. Line 0 has all servers, and a new server appears in the line that adds
+   * it.
+   */
   readonly changed: Readonly<Record<string, TraceServer>>;
 }
 
 export interface TraceServer {
   readonly up: boolean;
   readonly paused: boolean;
-  /** It is paused while its clock runs on. */
+  /** Set if the server is paused but its clock keeps running. */
   readonly stalled?: true;
-  /** In per cent of the right speed; absent for 100. */
+  /** The clock speed as a percentage of real time. Omitted if it is 100. */
   readonly clockRate?: number;
   readonly role: Role['name'];
   readonly currentTerm: number;
   readonly votedFor: ServerId;
   readonly commitIndex: number;
   readonly lastApplied: number;
-  /** What the log begins behind, by the names of Figure 13; absent where it begins with entry 1. */
+  /** The snapshot that precedes the log, with the field names of Figure 13. Omitted if the log starts at index 1. */
   readonly snapshot?: TraceSnapshot;
   readonly log: readonly TraceEntry[];
 }
@@ -57,28 +61,28 @@ export interface TraceServer {
 export interface TraceEntry extends TraceCommand {
   readonly index: number;
   readonly term: number;
-  /** Who the members are from here on; absent where they do not change. */
+  /** The new configuration. Only configuration entries have it. */
   readonly members?: Configuration;
 }
 
 export interface TraceSnapshot {
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
-  /** The voters as of that entry. */
+  /** The voters as of the last included entry. */
   readonly lastConfig: readonly ServerId[];
-  /** All members as of that entry. */
+  /** The full configuration as of the last included entry. */
   readonly members: Configuration;
-  /** The store as of that entry. */
+  /** The serialized key-value store. */
   readonly data: string;
-  /** The one that was used longest ago comes first; absent without any. */
+  /** The client sessions, least recently used first. Omitted if there are none. */
   readonly sessions?: Sessions;
 }
 
 export interface TraceCommand {
   readonly command: string;
-  /** Of a command that is sent within a session. */
+  /** The session id and sequence number, if the command was sent in a session. */
   readonly session?: Serial;
-  /** Of `register`: beyond so many sessions the least recently used expire. */
+  /** For a `register` command, the maximum number of sessions. Beyond it, the least recently used sessions expire. */
   readonly mostSessions?: number;
 }
 
@@ -87,13 +91,16 @@ export interface TraceOperation
     Pick<SimOperation, 'id' | 'client' | 'attempts' | 'retries' | 'outcome'>,
     Partial<Pick<SimOperation, 'result' | 'index' | 'remark'>> {
   readonly command: string;
-  /** Absent for a write. */
+  /** The read mode. Omitted for a write. */
   readonly way?: ReadModeId;
 }
 
 export interface TraceServing {
   readonly reads: readonly WaitingRead[];
-  /** A leader's last round of heartbeats, and the end of its lease in microseconds of its own clock; 0 for none. */
+  /**
+   * The number of the leader's latest heartbeat round, or 0. `leaseUntil` is the end of its lease in microseconds of
+   * its own clock, or 0.
+   */
   readonly round: number;
   readonly leaseUntil: number;
 }

@@ -1,4 +1,4 @@
-/** A history as the lines of its trace, any stretch of it at a time. */
+/** Writes the lines of a trace, all together or in slices. */
 import { endMoment, type History, momentAfter, worldAt } from '../../history/index.ts';
 import { CLIENT, type SimEvent, takeEvent, type World } from '../../sim/index.ts';
 import { clientFields } from './clients.ts';
@@ -6,11 +6,14 @@ import { toTraceMessage } from './messages.ts';
 import { changedServers, serverStatesOf } from './servers.ts';
 import type { TraceHeader, TraceLine } from './types.ts';
 
-/** Lines from number `from` on, each a JSON text without its end of line: 0 is the run, 1 the start, then one an event. */
+/**
+ * Yields the JSON lines, without newlines, starting at line `from`. Line 0 is the header, line 1 is the initial state,
+ * and each later line is an event.
+ */
 export function* traceLines(history: History, from = 0): Generator<string> {
   if (from <= 0) yield JSON.stringify(headerOf(history));
   const next = Math.max(from, 2);
-  // The history's present is left alone: this world is our own.
+  // Replay in a separate copy of the world, so that the history's current position doesn't move.
   const world = worldAt(history, momentAfter(history, next - 3));
   if (from <= 1) yield JSON.stringify(startOf(world));
   while (world.events < history.end.events) {
@@ -22,13 +25,16 @@ export function* traceLines(history: History, from = 0): Generator<string> {
 }
 
 export interface TraceSlice {
-  /** Each with its end of line; '' where `from` lies beyond the last. */
+  /** The lines, each ending with a newline. Empty if `from` is past the last line. */
   readonly lines: string;
-  /** The number of the line to go on from; null after the last. */
+  /** The `from` value for the next slice, or null if this is the last slice. */
   readonly next: number | null;
 }
 
-/** Whole lines from number `from` on, until they hold `limit` characters: at least one, however long it is. */
+/**
+ * Returns whole lines, starting at line `from`, until they reach `limit` characters. The last line may exceed the
+ * limit.
+ */
 export function traceSlice(history: History, from: number, limit: number): TraceSlice {
   let lines = '';
   let next = from;
@@ -49,15 +55,15 @@ function startOf(world: World): TraceLine {
 }
 
 function lineOf(event: SimEvent, changed: TraceLine['changed']): TraceLine {
-  const { id, at, kind, server, operation, envelope, lost, command, refusal, fired } = event;
-  const refused = refusal === null ? {} : { refused: refusal.reason };
+  const { id, at, kind, server, operation, envelope, lost, command, refusal: rejection, fired } = event;
+  const rejectionField = rejection === null ? {} : { refused: rejection.reason };
   return {
     n: id + 1,
     t: at,
     kind,
     server: server === CLIENT ? (operation === null ? '' : 'client') : `S${server}`,
     ...(envelope === null ? {} : { message: toTraceMessage(envelope, lost) }),
-    ...(command === null ? {} : { command: { name: command.name, args: command.args, ...refused } }),
+    ...(command === null ? {} : { command: { name: command.name, args: command.args, ...rejectionField } }),
     ...clientFields(event),
     rules: [...new Set(fired.map(({ rule }) => rule))],
     changed,

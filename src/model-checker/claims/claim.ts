@@ -1,4 +1,7 @@
-/** What a claim of our texts is, and the moves in which its beginnings are told. */
+/**
+ * A claim is a statement about Raft that a lesson or quiz relies on. The helpers here script the steps that run before
+ * a claim's search.
+ */
 import type { ServerId } from '../../raft/index.ts';
 import type { ScriptedStep } from '../engine/scripted-steps.ts';
 import type { StandaloneQuery } from '../engine/standalone-search.ts';
@@ -6,18 +9,18 @@ import type { StandaloneQuery } from '../engine/standalone-search.ts';
 export interface Claim extends StandaloneQuery {
   /** The claim in one sentence. */
   readonly statement: string;
-  /** `never`: a run that reaches the goal refutes it. `can`: such a run proves it. */
+  /** For `never`, a run that reaches the goal refutes the claim. For `can`, such a run proves it. */
   readonly kind: 'never' | 'can';
 }
 
-/** What one server has to ask of another arrives, and so does the answer. */
+/** Delivers the current request from one server to another, and then its reply. */
 export const exchange = (from: ServerId, to: ServerId): ScriptedStep => ({
   do: 'request',
   flight: { from, to },
   answer: 'arrives',
 });
 
-/** A server stands for election, and these voters answer. */
+/** Makes a server time out and exchange RequestVote with these voters. */
 export const campaign = (server: ServerId, ...voters: readonly ServerId[]): readonly ScriptedStep[] => [
   { do: 'timeout', server },
   ...voters.map((to) => exchange(server, to)),
@@ -25,13 +28,13 @@ export const campaign = (server: ServerId, ...voters: readonly ServerId[]): read
 
 export const clientWrite = (server: ServerId): readonly ScriptedStep[] => [{ do: 'write', server }];
 
-/** A leader brings its log to these followers: it may be refused first, and a second time where the log is longer. */
+/** Replicates the leader's log to these followers. Three exchanges each allow for up to two rejections. */
 export const replicate = (from: ServerId, ...followers: readonly ServerId[]): readonly ScriptedStep[] =>
   followers.flatMap((to) => Array.from({ length: 3 }, () => exchange(from, to)));
 
 export const restart = (server: ServerId): readonly ScriptedStep[] => [{ do: 'restart', server }];
 
-/** What it has to say leaves, and is late. */
+/** Sends the current request from one server to another, and leaves it in flight. */
 export const sendDelayed = (from: ServerId, to: ServerId): readonly ScriptedStep[] => [
   { do: 'send', flight: { from, to } },
 ];

@@ -10,27 +10,27 @@ import { INVARIANT_CLAIMS, CLAIMS } from './index.ts';
 
 const start = { servers: 3 };
 
-describe('what always holds', { tags: ['slow'] }, () => {
-  const all = Object.entries(INVARIANT_CLAIMS);
-  /** The first of them that a choice refutes. One that changes nothing refutes none. */
-  const refuted = (taken: ModelStep<CommitGhost>): string | undefined =>
-    taken.after === taken.before ? undefined : all.find(([, { isViolatedBy }]) => isViolatedBy(taken))?.[0];
+describe('invariant claims', { tags: ['slow'] }, () => {
+  const invariants = Object.entries(INVARIANT_CLAIMS);
+  /** Returns the id of the first invariant that the step violates. A step that changes nothing is skipped. */
+  const firstViolated = (step: ModelStep<CommitGhost>): string | undefined =>
+    step.after === step.before ? undefined : invariants.find(([, { isViolatedBy }]) => isViolatedBy(step))?.[0];
 
   test.each([
-    ['four terms, as Figure 8 needs them', { term: 4, entries: 1 }],
+    ['the four terms that Figure 8 needs', { term: 4, entries: 1 }],
     ['three terms and two entries', { term: 3, entries: 2, steps: 11 }],
-    ['a message that comes late', { term: 2, entries: 1, flights: 1, steps: 11 }],
-  ])('%s: no run refutes it', (_, bounds) => {
+    ['one delayed message', { term: 2, entries: 1, flights: 1, steps: 11 }],
+  ])('no run violates an invariant with %s', (_, bounds) => {
     const { run } = runStandaloneSearch({
       start,
       bounds: extendedBounds(bounds),
-      matchesStep: (taken) => refuted(taken) !== undefined,
+      matchesStep: (step) => firstViolated(step) !== undefined,
     });
-    expect(run && `${refuted(run.at(-1)!)}: ${runText(run)}`).toBeNull();
+    expect(run && `${firstViolated(run.at(-1)!)}: ${runText(run)}`).toBeNull();
   });
 
-  /** Without this rule, a run refutes it: the search would have found one. */
-  const HELD_BY: Readonly<Partial<Record<keyof typeof INVARIANT_CLAIMS, MutantId>>> = {
+  /** For each invariant, a broken rule that violates it. This shows that the search can detect a violation. */
+  const VIOLATING_RULES: Readonly<Partial<Record<keyof typeof INVARIANT_CLAIMS, MutantId>>> = {
     'one-leader-per-term': 'votesTwice',
     'one-vote-per-term': 'forgetsVote',
     'terms-only-grow': 'forgetsTerm',
@@ -48,36 +48,36 @@ describe('what always holds', { tags: ['slow'] }, () => {
     'old-leaders-are-refused': 'acceptsOldLeader',
   };
 
-  test.each(Object.entries(HELD_BY))('%s: refuted with %s', (claim, rule) => {
-    const is = INVARIANT_CLAIMS[claim as keyof typeof INVARIANT_CLAIMS].isViolatedBy;
+  test.each(Object.entries(VIOLATING_RULES))('%s is violated with the broken rule %s', (claim, rule) => {
+    const isViolation = INVARIANT_CLAIMS[claim as keyof typeof INVARIANT_CLAIMS].isViolatedBy;
     const servers = rule === 'halfIsEnough' ? 4 : 3;
     const { run } = runStandaloneSearch({
       start: { servers, unsafe: [rule] },
       bounds: { term: 3, entries: 2, steps: 10 },
-      matchesStep: is,
+      matchesStep: isViolation,
     });
     expect(run).not.toBeNull();
   });
 
-  /** One server before and after a step that no rule takes. */
-  const changes = (before: Omit<ServerSpec, 'id'>, after: Omit<ServerSpec, 'id'>): ModelStep<CommitGhost> => {
-    const clusterWith = (given: Omit<ServerSpec, 'id'>) => {
-      return { ...createInitialCluster(start), servers: [serverFromSpec({ id: 1, ...given }, defaultOptions(3))] };
+  /** Builds an artificial step that changes one server from `before` to `after`. */
+  const artificialStep = (before: Omit<ServerSpec, 'id'>, after: Omit<ServerSpec, 'id'>): ModelStep<CommitGhost> => {
+    const clusterWith = (spec: Omit<ServerSpec, 'id'>) => {
+      return { ...createInitialCluster(start), servers: [serverFromSpec({ id: 1, ...spec }, defaultOptions(3))] };
     };
     return { before: clusterWith(before), choice: { do: 'timeout', server: 1 }, events: [], after: clusterWith(after) };
   };
   const leader = { role: 'leader', currentTerm: 1, log: [1, 1] } as const;
 
   test.each([
-    ['leads-until-a-later-term', changes(leader, { currentTerm: 1 })],
-    ['leaders-only-append', changes(leader, { ...leader, log: [1] })],
-    ['followers-learn-of-commits', changes({ log: [1] }, { log: [1], commitIndex: 1 })],
-  ] as const)('%s: refuted by a step that no rule takes', (claim, step) => {
+    ['leads-until-a-later-term', artificialStep(leader, { currentTerm: 1 })],
+    ['leaders-only-append', artificialStep(leader, { ...leader, log: [1] })],
+    ['followers-learn-of-commits', artificialStep({ log: [1] }, { log: [1], commitIndex: 1 })],
+  ] as const)('%s is violated by an artificial step that the protocol never takes', (claim, step) => {
     expect(INVARIANT_CLAIMS[claim].isViolatedBy(step)).toBe(true);
   });
 });
 
-test.each(Object.entries(CLAIMS))('%s', (_, claim) => {
+test.each(Object.entries(CLAIMS))('a search confirms the claim %s', (_, claim) => {
   const { run } = runStandaloneSearch({ ...claim, bounds: extendedBounds(claim.bounds) });
   if (claim.kind === 'can') expect(run, claim.statement).not.toBeNull();
   else expect(run && runText(run), claim.statement).toBeNull();

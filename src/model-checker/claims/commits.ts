@@ -1,11 +1,14 @@
-/** What our texts say of the moment when an entry is safe, and of entries that are not. */
+/** Claims about when an entry is committed, and when it can still be lost. */
 import { entryAt, lastIndex, NOBODY, termAt } from '../../raft/index.ts';
 import type { CommitGhost } from '../engine/commit-ghost.ts';
 import type { ModelCluster } from '../engine/types.ts';
 import { sharePrefix, isLeading, newestLeader, sameEntry } from '../engine/predicates.ts';
 import { exchange, replicate, type Claim, restart, sendDelayed, campaign, clientWrite } from './claim.ts';
 
-/** Figure 8 up to (c), without its first entry: S1 has brought its entry of term 1 to others, and S5 has one of term 2. */
+/**
+ * The start of Figure 8, without the entry that all servers share. S1 has an entry from term 1, S5 has one from term 2,
+ * and S1 is the leader again.
+ */
 const FIGURE_8 = [
   ...campaign(1, 2, 3),
   ...clientWrite(1),
@@ -18,7 +21,10 @@ const FIGURE_8 = [
   ...campaign(1, 2, 3),
 ];
 
-/** The newest leader lacks an entry that a server has applied, after this many won elections at most. */
+/**
+ * Returns a test for whether the newest leader is missing an applied entry, after at most this many successful
+ * elections.
+ */
 const isLostAfter =
   (elections: number) =>
   (after: ModelCluster<CommitGhost>): boolean => {
@@ -198,8 +204,10 @@ export const COMMIT_CLAIMS = {
     bounds: { term: 2, entries: 2 },
     matchesStep: ({ before, after }) =>
       after.servers.some(({ persistent }, i) => {
-        const was = before.servers[i]!.persistent.log;
-        return persistent.log.length < was.length && !sameEntry(entryAt(persistent.log, 1), entryAt(was, 1));
+        const previousLog = before.servers[i]!.persistent.log;
+        return (
+          persistent.log.length < previousLog.length && !sameEntry(entryAt(persistent.log, 1), entryAt(previousLog, 1))
+        );
       }),
   },
 } as const satisfies Record<string, Claim>;

@@ -1,9 +1,12 @@
-/** What our texts say of a leader that another one has replaced, and that does not know it yet. */
+/** Claims about a leader that has been replaced but doesn't know it yet. */
 import { termAt } from '../../raft/index.ts';
 import { isLeading } from '../engine/predicates.ts';
 import { replicate, type Claim, campaign, clientWrite } from './claim.ts';
 
-/** S1 leads term 1 and has brought x to S2; S2 then wins term 2 with S4 and S5. S3 has heard nothing of that. */
+/**
+ * S1 wins term 1 and replicates an entry to S2. S2 then wins term 2 with the votes of S4 and S5, unnoticed by S1 and
+ * S3.
+ */
 const REPLACED = [...campaign(1, 2, 3), ...clientWrite(1), ...replicate(1, 2), ...campaign(2, 4, 5)];
 
 export const DEPOSED_LEADER_CLAIMS = {

@@ -1,9 +1,9 @@
-/** What our texts say of elections. */
+/** Claims about elections. */
 import { NOBODY } from '../../raft/index.ts';
 import { sharePrefix, electedIn, isLeading } from '../engine/predicates.ts';
 import { type Claim, campaign } from './claim.ts';
 
-const TIE = [...campaign(1), ...campaign(3), ...campaign(1, 2).slice(1), ...campaign(3, 4).slice(1)];
+const SPLIT_VOTE = [...campaign(1), ...campaign(3), ...campaign(1, 2).slice(1), ...campaign(3, 4).slice(1)];
 
 export const ELECTION_CLAIMS = {
   'half-decides-nothing': {
@@ -12,7 +12,7 @@ export const ELECTION_CLAIMS = {
     start: { servers: 4 },
     after: campaign(1, 2, 3),
     bounds: { term: 3, entries: 2, among: [1, 2] },
-    matchesStep: (taken) => electedIn(taken).length > 0 || taken.after.ghost.committed.length > 0,
+    matchesStep: (step) => electedIn(step).length > 0 || step.after.ghost.committed.length > 0,
   },
   'majority-goes-on': {
     statement:
@@ -27,7 +27,7 @@ export const ELECTION_CLAIMS = {
     statement: 'If the votes in a four-server cluster are split two to two, that term never has a leader.',
     kind: 'never',
     start: { servers: 4 },
-    after: TIE,
+    after: SPLIT_VOTE,
     bounds: { term: 2, entries: 0 },
     matchesState: (after) => after.ghost.leaders[1] !== undefined && after.ghost.leaders[1] !== NOBODY,
   },
@@ -35,7 +35,7 @@ export const ELECTION_CLAIMS = {
     statement: 'After a split vote, a leader can be elected in the next term.',
     kind: 'can',
     start: { servers: 4 },
-    after: TIE,
+    after: SPLIT_VOTE,
     bounds: { term: 2, entries: 0 },
     matchesState: (after) => after.ghost.leaders.length > 2,
   },
@@ -43,9 +43,9 @@ export const ELECTION_CLAIMS = {
     statement: 'If two candidates have two votes each, the fifth server’s vote can still elect one of them.',
     kind: 'can',
     start: { servers: 5 },
-    after: TIE,
+    after: SPLIT_VOTE,
     bounds: { term: 1, entries: 0 },
-    matchesStep: (taken) => electedIn(taken).length > 0,
+    matchesStep: (step) => electedIn(step).length > 0,
   },
   'two-leaders-at-once': {
     statement: 'Two servers can be leaders at the same time, in different terms.',
@@ -72,10 +72,9 @@ export const ELECTION_CLAIMS = {
     kind: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 1, flights: 1 },
-    matchesStep: (taken) =>
-      electedIn(taken).some(
-        ({ persistent }) =>
-          !sharePrefix(persistent.log, taken.after.ghost.committed, taken.after.ghost.committed.length),
+    matchesStep: (step) =>
+      electedIn(step).some(
+        ({ persistent }) => !sharePrefix(persistent.log, step.after.ghost.committed, step.after.ghost.committed.length),
       ),
   },
   'a-voter-of-the-loser-knows-more': {
@@ -100,7 +99,7 @@ export const ELECTION_CLAIMS = {
     kind: 'can',
     start: { servers: 3, logs: ['1 1 2', '1 1 1 1 1', '1 1'] },
     bounds: { term: 3, entries: 0 },
-    matchesStep: (taken) => electedIn(taken).some(({ id }) => id === 2),
+    matchesStep: (step) => electedIn(step).some(({ id }) => id === 2),
     named: true,
   },
   'the-last-log-cannot-win': {

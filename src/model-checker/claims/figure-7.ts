@@ -1,4 +1,4 @@
-/** The logs of Figure 7, brought about by elections, writes and messages alone. */
+/** The claim that the logs of Figure 7 can result from ordinary elections, writes and messages. */
 import { type Log, termAt } from '../../raft/index.ts';
 import { replicate, type Claim, restart, campaign, clientWrite } from './claim.ts';
 
@@ -24,18 +24,18 @@ export const FIGURE_7_CLAIMS = {
       ...campaign(1, 2, 3, 4),
       ...[...clientWrite(1), ...clientWrite(1), ...clientWrite(1)],
       ...replicate(1, 2, 3, 4, 5, 6, 7),
-      // (f) leads terms 2 and 3, and nobody gets its entries.
+      // (f) is the leader of terms 2 and 3, and replicates none of its entries.
       ...campaign(7, 2, 3, 4),
       ...[...clientWrite(7), ...clientWrite(7), ...clientWrite(7)],
       ...restart(7),
       ...campaign(7, 2, 3, 4),
       ...[...clientWrite(7), ...clientWrite(7), ...clientWrite(7), ...clientWrite(7), ...clientWrite(7)],
-      // (e) leads term 4.
+      // (e) is the leader of term 4.
       ...[...campaign(6), ...campaign(6), ...campaign(6, 1, 2, 3)],
       ...[...clientWrite(6), ...replicate(6, 3)],
       ...[...clientWrite(6), ...replicate(6, 1, 2, 4, 5)],
       ...[...clientWrite(6), ...clientWrite(6)],
-      // The server at the top leads term 5, (c) term 6 and (d) term 7.
+      // The server at the top is the leader of term 5, (c) of term 6, and (d) of term 7.
       ...campaign(1, 2, 3, 4),
       ...[...clientWrite(1), ...clientWrite(1), ...replicate(1, 2, 4, 5)],
       ...campaign(4, 1, 2, 3),

@@ -1,6 +1,6 @@
 /**
- * What our texts say about all runs of Raft: what always holds, what never happens, and what can. A text names its claims
- * beside it; `claims.test.ts` searches for runs that refute or prove them.
+ * The statements about Raft that lessons and quizzes rely on: what always holds, what never happens, and what can
+ * happen. Content refers to claims by id, and `claims.test.ts` verifies each claim with a search.
  */
 import { INVARIANT_CLAIMS } from './invariants.ts';
 import type { Claim } from './claim.ts';
@@ -16,7 +16,7 @@ export const CLAIMS: Readonly<Record<keyof typeof claims, Claim>> = claims;
 
 export type ClaimId = keyof typeof INVARIANT_CLAIMS | keyof typeof claims;
 
-/** What always holds gets a start and bounds here that a reader can wait for. */
+/** Returns a claim by id. An invariant gets a default cluster, and bounds small enough for an interactive search. */
 export function getClaim(id: ClaimId): Claim {
   if (id in CLAIMS) return CLAIMS[id as keyof typeof claims];
   const { statement, isViolatedBy } = INVARIANT_CLAIMS[id as keyof typeof INVARIANT_CLAIMS];

@@ -1,4 +1,4 @@
-/** What no run of any cluster shows. One search holds all of these, from servers that have just been installed. */
+/** Claims that hold in every run. A single search from a new cluster checks all of them. */
 import { lastIndex, majorityOf, NOBODY, termAt } from '../../raft/index.ts';
 import type { CommitGhost } from '../engine/commit-ghost.ts';
 import type { ModelStep } from '../engine/types.ts';
@@ -6,16 +6,17 @@ import { sharePrefix, countCopies, survivesStep, isUpToDate, isLeading, newestLe
 
 export interface InvariantClaim {
   readonly statement: string;
-  /** What would refute it. */
-  readonly isViolatedBy: (taken: ModelStep<CommitGhost>) => boolean;
+  readonly isViolatedBy: (step: ModelStep<CommitGhost>) => boolean;
 }
 
-/** Whether it is so of any server, before and after. */
-const ofAny = (
-  taken: ModelStep<CommitGhost>,
-  is: (before: ModelStep['before']['servers'][number], after: ModelStep['before']['servers'][number]) => boolean,
+/** Whether the step changed some server in a way that satisfies `predicate`. */
+const someChangedServer = (
+  step: ModelStep<CommitGhost>,
+  predicate: (before: ModelStep['before']['servers'][number], after: ModelStep['before']['servers'][number]) => boolean,
 ): boolean =>
-  taken.after.servers.some((server, i) => server !== taken.before.servers[i] && is(taken.before.servers[i]!, server));
+  step.after.servers.some(
+    (server, i) => server !== step.before.servers[i] && predicate(step.before.servers[i]!, server),
+  );
 
 export const INVARIANT_CLAIMS = {
   'one-leader-per-term': {
@@ -27,8 +28,8 @@ export const INVARIANT_CLAIMS = {
   },
   'one-vote-per-term': {
     statement: 'A server votes for at most one candidate per term, even if it crashes and restarts.',
-    isViolatedBy: (taken) =>
-      ofAny(taken, ({ persistent: before }, { persistent: after }) => {
+    isViolatedBy: (step) =>
+      someChangedServer(step, ({ persistent: before }, { persistent: after }) => {
         return (
           before.currentTerm === after.currentTerm && before.votedFor !== NOBODY && before.votedFor !== after.votedFor
         );
@@ -36,43 +37,43 @@ export const INVARIANT_CLAIMS = {
   },
   'terms-only-grow': {
     statement: 'A server never goes back to an earlier term.',
-    isViolatedBy: (taken) =>
-      ofAny(taken, (before, after) => after.persistent.currentTerm < before.persistent.currentTerm),
+    isViolatedBy: (step) =>
+      someChangedServer(step, (before, after) => after.persistent.currentTerm < before.persistent.currentTerm),
   },
   'votes-for-no-log-behind': {
     statement: 'A server never votes for a candidate whose log is less up-to-date than its own.',
-    isViolatedBy: (taken) =>
-      ofAny(taken, ({ persistent: before }, { id, persistent }) => {
+    isViolatedBy: (step) =>
+      someChangedServer(step, ({ persistent: before }, { id, persistent }) => {
         const { currentTerm, votedFor } = persistent;
         const voted = votedFor !== before.votedFor || currentTerm !== before.currentTerm;
         if (!voted || votedFor === NOBODY || votedFor === id) return false;
-        return !isUpToDate(taken.after.servers[votedFor - 1]!.persistent.log, persistent.log);
+        return !isUpToDate(step.after.servers[votedFor - 1]!.persistent.log, persistent.log);
       }),
   },
   'leads-until-a-later-term': {
     statement: 'Under the rules in Figure 2, a leader remains leader until it crashes or discovers a higher term.',
-    isViolatedBy: (taken) =>
-      ofAny(taken, (before, after) => {
+    isViolatedBy: (step) =>
+      someChangedServer(step, (before, after) => {
         const sameTerm = before.persistent.currentTerm === after.persistent.currentTerm;
-        return isLeading(before) && !isLeading(after) && sameTerm && survivesStep(taken, after.id);
+        return isLeading(before) && !isLeading(after) && sameTerm && survivesStep(step, after.id);
       }),
   },
   'commits-with-a-majority': {
     statement: 'A leader advances commitIndex only to an entry that a majority of all servers has stored.',
-    isViolatedBy: (taken) =>
-      ofAny(taken, (before, after) => {
+    isViolatedBy: (step) =>
+      someChangedServer(step, (before, after) => {
         const { commitIndex } = after.volatile;
         if (!isLeading(after) || commitIndex <= before.volatile.commitIndex) return false;
         return (
-          countCopies(taken.after, after.persistent.log, commitIndex) <
-          majorityOf(taken.after.servers.map(({ id }) => id))
+          countCopies(step.after, after.persistent.log, commitIndex) <
+          majorityOf(step.after.servers.map(({ id }) => id))
         );
       }),
   },
   'commits-by-its-own-term': {
     statement: 'A leader does not advance commitIndex until a majority has stored an entry of the leader’s own term.',
-    isViolatedBy: (taken) =>
-      ofAny(taken, (before, { persistent, volatile }) => {
+    isViolatedBy: (step) =>
+      someChangedServer(step, (before, { persistent, volatile }) => {
         if (volatile.role.name !== 'leader' || volatile.commitIndex <= before.volatile.commitIndex) return false;
         return termAt(persistent.log, volatile.commitIndex) !== persistent.currentTerm;
       }),
@@ -96,27 +97,27 @@ export const INVARIANT_CLAIMS = {
   },
   'commit-index-grows': {
     statement: 'A server’s commitIndex never decreases unless the server restarts.',
-    isViolatedBy: (taken) =>
-      ofAny(taken, (before, after) => {
-        return after.volatile.commitIndex < before.volatile.commitIndex && survivesStep(taken, after.id);
+    isViolatedBy: (step) =>
+      someChangedServer(step, (before, after) => {
+        return after.volatile.commitIndex < before.volatile.commitIndex && survivesStep(step, after.id);
       }),
   },
   'applies-what-is-committed': {
     statement: 'A server never applies an entry beyond its commitIndex.',
-    isViolatedBy: (taken) => ofAny(taken, (_, { volatile }) => volatile.lastApplied > volatile.commitIndex),
+    isViolatedBy: (step) => someChangedServer(step, (_, { volatile }) => volatile.lastApplied > volatile.commitIndex),
   },
   'followers-learn-of-commits': {
     statement: 'A follower’s commitIndex never exceeds the highest commitIndex that a leader has had.',
-    isViolatedBy: (taken) =>
-      ofAny(
-        taken,
-        (_, after) => !isLeading(after) && after.volatile.commitIndex > lastIndex(taken.before.ghost.committed),
+    isViolatedBy: (step) =>
+      someChangedServer(
+        step,
+        (_, after) => !isLeading(after) && after.volatile.commitIndex > lastIndex(step.before.ghost.committed),
       ),
   },
   'leaders-only-append': {
     statement: 'A leader never overwrites or deletes entries in its own log.',
-    isViolatedBy: (taken) =>
-      ofAny(taken, ({ persistent, ...before }, after) => {
+    isViolatedBy: (step) =>
+      someChangedServer(step, ({ persistent, ...before }, after) => {
         return (
           isLeading({ persistent, ...before }) &&
           isLeading(after) &&
@@ -139,22 +140,21 @@ export const INVARIANT_CLAIMS = {
   },
   'terms-grow-along-a-log': {
     statement: 'Within a log, terms never decrease from one entry to the next.',
-    isViolatedBy: (taken) =>
-      ofAny(taken, (_, { persistent: { log } }) => {
+    isViolatedBy: (step) =>
+      someChangedServer(step, (_, { persistent: { log } }) => {
         for (let index = 2; index <= lastIndex(log); index++)
           if (termAt(log, index) < termAt(log, index - 1)) return true;
         return false;
       }),
   },
   'only-leaders-change-logs': {
-    statement:
-      'Without snapshots, a follower’s log changes only when the follower receives an AppendEntries RPC that contains entries.',
-    isViolatedBy: (taken) => {
-      const { choice } = taken;
-      return ofAny(taken, (was, { id, persistent: { log } }) => {
+    statement: 'Without snapshots, a follower’s log changes only when the follower receives an AppendEntries RPC that contains entries.',
+    isViolatedBy: (step) => {
+      const { choice } = step;
+      return someChangedServer(step, (previous, { id, persistent: { log } }) => {
         if (
-          sharePrefix(log, was.persistent.log, lastIndex(was.persistent.log)) &&
-          lastIndex(log) === lastIndex(was.persistent.log)
+          sharePrefix(log, previous.persistent.log, lastIndex(previous.persistent.log)) &&
+          lastIndex(log) === lastIndex(previous.persistent.log)
         )
           return false;
         if (choice.do === 'write') return choice.server !== id;
@@ -165,9 +165,9 @@ export const INVARIANT_CLAIMS = {
   },
   'removes-only-by-replacing': {
     statement: 'Without snapshots, a server deletes entries only when a conflicting entry replaces the first of them.',
-    isViolatedBy: (taken) =>
-      ofAny(taken, ({ persistent: { log: was } }, { persistent: { log } }) => {
-        return lastIndex(log) < lastIndex(was) && sharePrefix(log, was, lastIndex(log));
+    isViolatedBy: (step) =>
+      someChangedServer(step, ({ persistent: { log: previous } }, { persistent: { log } }) => {
+        return lastIndex(log) < lastIndex(previous) && sharePrefix(log, previous, lastIndex(log));
       }),
   },
   'old-leaders-are-refused': {

@@ -1,6 +1,7 @@
 /**
- * Breadth first through all runs of a model, in slices. The first run that shows the goal is therefore a shortest one. Of a
- * state that is done with, only its fingerprint stays, its parent, and which of the parent's steps led to it.
+ * A breadth-first search of a model's runs that can be advanced in slices. The first run that reaches the goal is a
+ * shortest one. For each explored state, it keeps only a fingerprint, the parent, and the index of the step from the
+ * parent.
  */
 import { successors } from './scripted-steps.ts';
 import { RecentRows } from './storage/recent-rows.ts';
@@ -11,13 +12,13 @@ import type { SearchGoal, ModelStep } from './types.ts';
 
 export type SearchOutcome<Ghost> =
   | { readonly kind: 'found'; readonly run: readonly ModelStep<Ghost>[] }
-  /** `exhausted`: more steps would reach no new state. */
+  /** `exhausted` is true if a higher step bound would not reach any new state. */
   | { readonly kind: 'none'; readonly exhausted: boolean };
 
 export class BreadthFirstSearch<Ghost> {
-  /** All runs of up to so many steps are checked. */
+  /** All runs with up to this many steps have been checked. */
   depth = 0;
-  /** Null while it can go on. */
+  /** Null until the search ends. */
   outcome: SearchOutcome<Ghost> | null = null;
   private readonly space: StateSpace<Ghost>;
   private readonly goal: SearchGoal<Ghost>;
@@ -27,13 +28,13 @@ export class BreadthFirstSearch<Ghost> {
   private readonly seen = new FingerprintSet();
   private readonly queue = new RowStore();
   private readonly origins = new RowStore();
-  /** The number of the state that is gone on from, and of the step from it. */
+  /** The number of the state being expanded, and the index of the step being visited. */
   private readonly origin = new Int32Array(2);
-  private hit: Int32Array | null = null;
-  /** States are numbered in the order in which they were seen. Those of the present depth lie from `from` to before `to`. */
+  private goalOrigin: Int32Array | null = null;
+  /** States are numbered in order of discovery. Those at the current depth range from `from` to `to` (exclusive). */
   private from = 0;
   private to = 1;
-  private done = 0;
+  private expanded = 0;
 
   constructor(space: StateSpace<Ghost>, goal: SearchGoal<Ghost>, steps = Infinity, first: StateRow = space.first) {
     this.space = space;
@@ -41,56 +42,56 @@ export class BreadthFirstSearch<Ghost> {
     this.steps = steps;
     this.first = first;
     this.recent = new RecentRows(first.length);
-    this.admit(first);
+    this.enqueueIfNew(first);
     if (goal.matchesState?.(space.cluster(first))) this.outcome = { kind: 'found', run: [] };
     else if (steps === 0) this.outcome = { kind: 'none', exhausted: false };
   }
 
-  /** How many different states it has seen. */
+  /** The number of distinct states seen so far. */
   get states(): number {
     return this.seen.size;
   }
 
-  /** How much of the next depth is checked, from 0 to 1. */
-  get share(): number {
-    return (this.done - this.from) / Math.max(1, this.to - this.from);
+  /** The fraction of the current depth that has been expanded, from 0 to 1. */
+  get depthFraction(): number {
+    return (this.expanded - this.from) / Math.max(1, this.to - this.from);
   }
 
-  /** About how much memory it holds. */
+  /** An estimate of the memory in use. */
   get bytes(): number {
-    const waiting = (this.states - this.done) * this.first.byteLength;
-    return this.seen.bytes + this.states * this.origin.byteLength + waiting + this.space.parts.bytes;
+    const queuedBytes = (this.states - this.expanded) * this.first.byteLength;
+    return this.seen.bytes + this.states * this.origin.byteLength + queuedBytes + this.space.parts.bytes;
   }
 
-  /** Goes on from so many more states. */
+  /** Expands up to `states` more states. Returns the outcome, or null if the search is not finished. */
   advance(states: number): SearchOutcome<Ghost> | null {
     const state = this.first.slice();
     for (let i = 0; i < states && this.outcome === null; i++) {
-      this.origin[0] = this.done;
+      this.origin[0] = this.expanded;
       this.origin[1] = 0;
-      this.queue.take(this.done++, state);
+      this.queue.take(this.expanded++, state);
       this.space.each(state, this.visit);
-      if (this.hit !== null) this.outcome = { kind: 'found', run: this.runTo(this.hit) };
-      else if (this.done === this.to) this.deepen();
+      if (this.goalOrigin !== null) this.outcome = { kind: 'found', run: this.runTo(this.goalOrigin) };
+      else if (this.expanded === this.to) this.deepen();
     }
     return this.outcome;
   }
 
   private readonly visit = (): void => {
-    if (this.hit !== null) return;
+    if (this.goalOrigin !== null) return;
     const { space, goal, origin } = this;
-    const isNew = space.changes() && this.admit(space.next);
+    const isNew = space.changes() && this.enqueueIfNew(space.next);
     const matchesEvent = goal.matchesEvent !== undefined && space.someEvent(goal.matchesEvent);
-    if (matchesEvent || goal.matchesStep?.(space.taken()) || (isNew && goal.matchesState?.(space.cluster(space.next))))
-      this.hit = origin.slice();
+    if (matchesEvent || goal.matchesStep?.(space.currentStep()) || (isNew && goal.matchesState?.(space.cluster(space.next))))
+      this.goalOrigin = origin.slice();
     origin[1]!++;
   };
 
-  /** Whether the state is new. */
-  private admit(state: StateRow): boolean {
+  /** Queues the state if it is new, and returns whether it was. */
+  private enqueueIfNew(state: StateRow): boolean {
     if (!this.recent.add(state)) return false;
     const { fingerprints } = this.space.parts;
-    fingerprints.take(state);
+    fingerprints.compute(state);
     if (!this.seen.add(fingerprints.low, fingerprints.high)) return false;
     this.queue.push(state);
     this.origins.push(this.origin);
@@ -105,16 +106,19 @@ export class BreadthFirstSearch<Ghost> {
     if (exhausted || this.depth === this.steps) this.outcome = { kind: 'none', exhausted };
   }
 
-  /** States are kept under the names with which they were first reached, so the steps to one are a real run. */
+  /**
+   * Rebuilds the run by following parents. States keep the server ids with which they were first reached, so the path
+   * is a real run.
+   */
   private runTo(origin: Int32Array): readonly ModelStep<Ghost>[] {
-    const turns = [origin[1]!];
+    const stepIndexes = [origin[1]!];
     while (origin[0] !== 0) {
       this.origins.read(origin[0]!, origin);
-      turns.unshift(origin[1]!);
+      stepIndexes.unshift(origin[1]!);
     }
     let state = this.first;
-    return turns.map((turn) => {
-      const next = successors(this.space, state)[turn]!;
+    return stepIndexes.map((stepIndex) => {
+      const next = successors(this.space, state)[stepIndex]!;
       state = next.state;
       return next.step;
     });

@@ -1,9 +1,12 @@
-/** What a run may still do. It is a part of the state: the same cluster has more futures with a crash to spare. */
+/**
+ * How many actions of each kind a run has left. This is part of the state, because the remaining actions affect what
+ * can be reached.
+ */
 import type { BudgetKind, EnabledAction } from './actions.ts';
 import type { RaftModel } from './types.ts';
 
 export interface ActionBudget extends Readonly<Record<BudgetKind, number>> {
-  /** How many servers exist. */
+  /** The number of servers that exist so far. */
   readonly servers: number;
 }
 
@@ -12,7 +15,10 @@ export function initialBudget({ bounds, nodes, newServers = 0 }: RaftModel<unkno
   return { writes, crashes, snapshots, changes, transfers, reads, servers: nodes.length - newServers };
 }
 
-/** What is left after an act; null where it is one too many. New servers take the next numbers, without a gap. */
+/**
+ * Returns the budget after the action, or null if the action is not allowed. New servers must take the next ids,
+ * without gaps.
+ */
 export function spendBudget(budget: ActionBudget, { choice, cost }: EnabledAction): ActionBudget | null {
   if (cost === null) return budget;
   const added = choice.do === 'changeMembers' ? choice.voters.filter((id) => id > budget.servers) : [];
@@ -21,6 +27,6 @@ export function spendBudget(budget: ActionBudget, { choice, cost }: EnabledActio
   return { ...budget, [cost]: budget[cost] - 1, servers };
 }
 
-/** Acts of one price do the same to every budget. */
+/** Returns a cache key. Actions with the same key have the same effect on any budget. */
 export const costKey = ({ choice, cost }: EnabledAction): string =>
   choice.do === 'changeMembers' ? choice.voters.join() : (cost ?? '');

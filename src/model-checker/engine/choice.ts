@@ -1,4 +1,7 @@
-/** What the world can choose: one step of a run, as plain data. What is sent and never arrives needs no choice. */
+/**
+ * The nondeterministic choices that make up a run, as plain data. A request that is lost needs no choice: it is just
+ * never delivered.
+ */
 import type { Message, ServerId } from '../../raft/index.ts';
 
 export interface ModelMessage {
@@ -17,8 +20,11 @@ export type ModelChoice =
   | DropChoice;
 
 /**
- * At one server. `timeout`: its election timer ends, at which a leader checks its quorum. `silence`: it has not heard its
- * leader for a while. `restart`: it crashes, unless it is down, and starts again. `crash`: it stays down.
+ * An action at one server.
+ * - `timeout`: its election timer expires. A leader checks its quorum instead.
+ * - `silence`: the minimum election timeout passes without contact from its leader.
+ * - `restart`: it crashes, unless it is already down, and restarts.
+ * - `crash`: it crashes and stays down.
  */
 export interface ServerChoice {
   readonly do: 'timeout' | 'silence' | 'restart' | 'crash' | 'write' | 'read' | 'compact';
@@ -35,21 +41,21 @@ export interface MembershipChoice {
   readonly voters: readonly ServerId[];
 }
 
-/** What becomes of the answer to a request. `late`: it is in flight while other things happen. */
+/** What happens to the reply to a request. A `late` reply stays in flight while other steps happen. */
 export type ResponseFate = 'arrives' | 'lost' | 'late';
 
-/** What one server has to ask of another now arrives: a request for a vote, entries, a part of a snapshot. */
+/** A server sends a request, such as RequestVote or AppendEntries, and the request arrives in the same step. */
 export interface RequestChoice {
   readonly do: 'request';
   readonly flight: ModelMessage;
   readonly answer: ResponseFate;
 }
-/** The same request leaves, and is in flight while other things happen. */
+/** A server sends a request, which stays in flight while other steps happen. */
 export interface SendChoice {
   readonly do: 'send';
   readonly flight: ModelMessage;
 }
-/** A message in flight arrives. `duplicate`: a copy of it does, and it stays in flight. */
+/** A message in flight arrives. With `duplicate`, a copy arrives and the original stays in flight. */
 export interface DeliverChoice {
   readonly do: 'arrive' | 'duplicate';
   readonly flight: ModelMessage;

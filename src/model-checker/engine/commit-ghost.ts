@@ -1,18 +1,18 @@
-/** The ghost of claims: who has led, and which entries a commitIndex has covered. */
+/** The ghost state for claims: global knowledge of past leaders and committed entries, which no single server has. */
 import { type Log, NOBODY, type Server, type ServerId, truncate } from '../../raft/index.ts';
 import { logShape } from './value-shapes.ts';
 import { addShapes, addServers } from './shape.ts';
 import type { GhostObserver } from './types.ts';
 
 export interface CommitGhost {
-  /** By term: who was first elected in it. */
+  /** The first leader of each term, indexed by term. */
   readonly leaders: readonly ServerId[];
   /** The longest log prefix that any server’s commitIndex has ever covered. */
   readonly committed: Log;
 }
 
-export const commitObserver = (first: CommitGhost): GhostObserver<CommitGhost> => ({
-  initial: first,
+export const commitObserver = (initial: CommitGhost): GhostObserver<CommitGhost> => ({
+  initial,
   eventKey: ({ id, before: { server: before }, after: { server: after } }) => {
     const isElected = after.volatile.role.name === 'leader' && before.volatile.role.name !== 'leader';
     return isElected || after.volatile.commitIndex > before.volatile.commitIndex ? id : null;
@@ -28,7 +28,7 @@ export const commitObserver = (first: CommitGhost): GhostObserver<CommitGhost> =
   },
 });
 
-/** For questions that look at the servers alone. */
+/** The observer for searches that need no ghost state. */
 export const NO_GHOST: GhostObserver<null> = {
   initial: null,
   eventKey: () => null,
@@ -36,12 +36,14 @@ export const NO_GHOST: GhostObserver<null> = {
   describe: () => {},
 };
 
-/** The first to lead a term stays in the list: Election Safety is about all who ever led it. */
+/**
+ * Keeps the first leader of each term, so that a second leader can be detected even after the first has stepped down.
+ */
 function recordLeader(leaders: readonly ServerId[], { id, persistent, volatile }: Server): readonly ServerId[] {
   const { currentTerm } = persistent;
   if (volatile.role.name !== 'leader' || leaders[currentTerm]) return leaders;
-  const longer = leaders.slice();
-  while (longer.length <= currentTerm) longer.push(NOBODY);
-  longer[currentTerm] = id;
-  return longer;
+  const updated = leaders.slice();
+  while (updated.length <= currentTerm) updated.push(NOBODY);
+  updated[currentTerm] = id;
+  return updated;
 }

@@ -1,49 +1,53 @@
 /**
- * A state as 64 bits that do not depend on the names of its servers. The servers are sorted by all that the state says about
- * each, and the state is hashed in that order. Equal fingerprints mean equal states but for names. Servers that tie keep
- * their order, so a few states are seen under two sets of names: that costs time and loses nothing.
+ * Computes 64-bit fingerprints of states that don't depend on server ids. It sorts the servers by a hash of everything
+ * that the state says about each, and hashes the state in that order. Barring collisions, equal fingerprints mean that
+ * the states are equal up to renaming servers. Tied servers keep their order, so a few symmetric states get different
+ * fingerprints. That costs time but never skips a state.
  */
 import { type HashShape, mixHigh, mixLow } from './shape.ts';
 
 export class Fingerprints {
-  /** The halves of the last fingerprint taken. */
+  /** The two 32-bit halves of the most recent fingerprint. */
   low = 0;
   high = 0;
-  /** By part and server, the two halves of what the part says about that server. Part 0 is "none". */
-  private said: Int32Array;
+  /** For each part and server, the two halves of the part's hash for that server. Part 0 represents an empty slot. */
+  private hashes: Int32Array;
   private parts = 1;
   private readonly servers: number;
   private readonly fixed: number;
   private readonly keys: Int32Array;
   private readonly order: Int32Array;
 
-  /** Only servers about which `fixed` says the same can change places. */
+  /** Two servers are interchangeable only if they have the same hash in `fixed`. */
   constructor(servers: number, fixed: HashShape) {
     this.servers = servers;
-    this.said = new Int32Array(2 * servers * 256);
+    this.hashes = new Int32Array(2 * servers * 256);
     this.keys = new Int32Array(servers);
     this.order = new Int32Array(servers);
     this.fixed = this.register(fixed);
   }
 
-  /** Numbers a part of states: a node, a message, a ghost. */
+  /** Assigns a number to a part of a state, such as a node, a message or the ghost state. */
   register(shape: HashShape): number {
     const width = 2 * this.servers;
     const start = this.parts * width;
-    if (start === this.said.length) {
+    if (start === this.hashes.length) {
       const larger = new Int32Array(2 * start);
-      larger.set(this.said);
-      this.said = larger;
+      larger.set(this.hashes);
+      this.hashes = larger;
     }
     for (let at = 0; at < width; at += 2) {
-      this.said[start + at] = mixLow(shape[0]!, shape[at + 2] ?? 0);
-      this.said[start + at + 1] = mixHigh(shape[1]!, shape[at + 3] ?? 0);
+      this.hashes[start + at] = mixLow(shape[0]!, shape[at + 2] ?? 0);
+      this.hashes[start + at + 1] = mixHigh(shape[1]!, shape[at + 3] ?? 0);
     }
     return this.parts++;
   }
 
-  /** Of the numbers of a state's parts. Their hashes are added up, so the order of messages in flight does not count. */
-  take(state: Int32Array): void {
+  /**
+   * Computes `low` and `high` for a row of part numbers. The parts' hashes are summed, so the order of messages in
+   * flight doesn't matter.
+   */
+  compute(state: Int32Array): void {
     this.sort(state);
     this.low = this.high = 0;
     this.add(this.fixed);
@@ -51,30 +55,30 @@ export class Fingerprints {
   }
 
   private sort(state: Int32Array): void {
-    const { said, servers, keys, order } = this;
+    const { hashes, servers, keys, order } = this;
     const width = 2 * servers;
     for (let server = 0; server < servers; server++) {
-      let key = said[this.fixed * width + 2 * server]!;
-      for (let i = state.length - 1; i >= 0; i--) key = (key + said[state[i]! * width + 2 * server]!) | 0;
-      let place = server;
-      for (; place > 0 && keys[place - 1]! > key; place--) {
-        keys[place] = keys[place - 1]!;
-        order[place] = order[place - 1]!;
+      let key = hashes[this.fixed * width + 2 * server]!;
+      for (let i = state.length - 1; i >= 0; i--) key = (key + hashes[state[i]! * width + 2 * server]!) | 0;
+      let rank = server;
+      for (; rank > 0 && keys[rank - 1]! > key; rank--) {
+        keys[rank] = keys[rank - 1]!;
+        order[rank] = order[rank - 1]!;
       }
-      keys[place] = key;
-      order[place] = 2 * server;
+      keys[rank] = key;
+      order[rank] = 2 * server;
     }
   }
 
   private add(part: number): void {
-    const { said, servers, order } = this;
+    const { hashes, servers, order } = this;
     let low = 0;
     let high = 0;
-    for (let place = 0; place < servers; place++) {
-      const at = part * 2 * servers + order[place]!;
-      // What is said is well stirred already, so one multiplication is enough to make its place count.
-      low = Math.imul(low ^ said[at]!, 0x9e3779b1);
-      high = Math.imul(high ^ said[at + 1]!, 0xc2b2ae35);
+    for (let rank = 0; rank < servers; rank++) {
+      const at = part * 2 * servers + order[rank]!;
+      // The hashes are already well mixed, so one multiplication is enough to make the result depend on their order.
+      low = Math.imul(low ^ hashes[at]!, 0x9e3779b1);
+      high = Math.imul(high ^ hashes[at + 1]!, 0xc2b2ae35);
       low ^= low >>> 15;
       high ^= high >>> 16;
     }

@@ -1,6 +1,7 @@
 /**
- * A leader may number its heartbeats (RI-3), and a number that grows with each would give a search no end. With one read in
- * a run, all that matters of a round is whether it began after that read. So here all such rounds are round 1.
+ * A leader may number its heartbeat rounds (RI-3), and an ever-growing number would make the state space infinite. A
+ * search has at most one read, so it only matters whether a round began after that read. All such rounds are numbered
+ * 1.
  */
 import { type Input, type Options, type Server, type Step, step } from '../../raft/index.ts';
 import { roundsOf } from '../../raft/replication/heartbeat-rounds.ts';
@@ -9,19 +10,25 @@ import type { ModelMessage } from './choice.ts';
 
 export const HEARTBEAT: Input = { type: 'timeout', timer: 'heartbeat' };
 
-/** Only leases and waiting reads make a heartbeat begin a round. */
+/**
+ * Sends a heartbeat without starting a new round, by hiding the lease option and the pending reads that would start
+ * one.
+ */
 export function heartbeatInSameRound(server: Server, options: Options): Step {
   const { reads } = server.volatile;
   if (reads === undefined && options.leases !== true) return step(server, HEARTBEAT, options);
-  const beaten = step(withReads(server, undefined), HEARTBEAT, { ...options, leases: false });
-  return { ...beaten, server: withReads(beaten.server, reads) };
+  const stepped = step(withReads(server, undefined), HEARTBEAT, { ...options, leases: false });
+  return { ...stepped, server: withReads(stepped.server, reads) };
 }
 
-/** False once a duplicate of a follower's question (RI-5) has made a second read of the one. */
+/**
+ * Whether the server still has at most one round and one read. A duplicated ReadIndex request (RI-5) can create a
+ * second.
+ */
 export const isInFirstRound = (server: Server): boolean =>
   roundsOf(server).round <= 1 && (server.volatile.reads?.length ?? 0) <= 1;
 
-/** Without the reads and rounds from before a search. */
+/** Removes the pending reads and heartbeat rounds that the server had before the search. */
 export function withoutRounds(server: Server): Server {
   const { role } = server.volatile;
   if (role.name !== 'leader') return withReads(server, undefined);

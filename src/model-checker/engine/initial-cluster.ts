@@ -1,4 +1,4 @@
-/** A start that is written down: so many servers, perhaps with logs. */
+/** Builds a search's initial cluster from a short description. */
 import {
   bootServer,
   defaultOptions,
@@ -14,20 +14,20 @@ import { paperOptionsOf, type PaperOptionValues } from '../../sim/settings/optio
 import { type CommitGhost, NO_GHOST } from './commit-ghost.ts';
 import type { ModelBounds, ModelCluster, RaftModel } from './types.ts';
 
-/** A cluster at the start of a run: what is not said is as on servers that have just been installed. */
+/** Describes the cluster at the start of a run. Omitted fields default to the state of new servers. */
 export interface InitialCluster extends Partial<PaperOptionValues> {
   readonly servers: number;
-  /** By server, the terms of its entries: '1 1 4'. */
+  /** Each server's log as a list of terms, such as '1 1 4'. */
   readonly logs?: readonly string[];
-  /** By server; the highest term of all logs unless said. Nobody has voted in it. */
+  /** Each server's currentTerm, in which it has not voted. Defaults to the highest term in any log. */
   readonly terms?: readonly Term[];
-  /** How far the logs are committed, and every server knows it. */
+  /** The commitIndex of every server, capped at the length of its log. */
   readonly committed?: number;
-  /** Rules that are off. */
+  /** The broken rules to enable. */
   readonly unsafe?: readonly MutantId[];
-  /** Whether a new leader appends an entry that does nothing (EL-6). Unlike in a run, off by default. */
+  /** Whether a new leader appends a no-op entry (EL-6). Unlike in the simulator, this is off by default. */
   readonly noop?: boolean;
-  /** How many entries a message carries at most. */
+  /** The maximum number of entries in one AppendEntries request. */
   readonly maxEntries?: number;
   readonly snapshotParts?: number;
 }
@@ -38,11 +38,11 @@ export function initialOptions({
   noop = false,
   maxEntries = 64,
   snapshotParts,
-  ...given
+  ...paperOptions
 }: InitialCluster): Options {
   return {
     ...defaultOptions(servers),
-    ...paperOptionsOf({ ...given, noop }),
+    ...paperOptionsOf({ ...paperOptions, noop }),
     maxEntries,
     ...(snapshotParts && { snapshotParts }),
     rules: rulesWith(unsafe),
@@ -59,14 +59,14 @@ export function createInitialCluster(start: InitialCluster): ModelCluster<Commit
     if (currentTerm === 0) return bootServer(i + 1);
     return serverFromSpec({ id: i + 1, currentTerm, log, commitIndex }, options);
   });
-  const first = servers.reduce((a, b) => (b.volatile.commitIndex > a.volatile.commitIndex ? b : a));
-  const committed = truncate(first.persistent.log, first.volatile.commitIndex);
+  const mostCommitted = servers.reduce((a, b) => (b.volatile.commitIndex > a.volatile.commitIndex ? b : a));
+  const committed = truncate(mostCommitted.persistent.log, mostCommitted.volatile.commitIndex);
   const leaders = Array.from({ length: latest + 1 }, () => NOBODY);
   const nodes = servers.map((server) => ({ server, down: false, outbox: [] }));
   return { nodes, servers, flights: [], ghost: { leaders, committed } };
 }
 
-/** All runs from a start, with nothing to remember of them. */
+/** Creates a model without ghost state. */
 export function createPlainModel(start: InitialCluster, bounds: ModelBounds): RaftModel<null> {
   return { options: initialOptions(start), bounds, nodes: createInitialCluster(start).nodes, observer: NO_GHOST };
 }

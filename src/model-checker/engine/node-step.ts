@@ -1,4 +1,4 @@
-/** What one input makes of a node. */
+/** Applies one input to a node, which is a server with its disk and its unsent requests. */
 import type { Options, Server } from '../../raft/index.ts';
 import type { ModelMessage } from './choice.ts';
 import { messageShape } from './value-shapes.ts';
@@ -7,32 +7,35 @@ import { shapeKey } from './shape.ts';
 import type { ModelEvent, ModelNode } from './types.ts';
 
 export interface NodeStepResult {
-  /** The very same node where nothing has changed. */
+  /** The same object as before if nothing changed. */
   readonly after: ModelNode;
   readonly response: ModelMessage | undefined;
 }
 
-/** PS-4: a restart begins with what the disk holds. */
+/** Returns the server that handles the input. A restart begins from the state on disk (PS-4). */
 export const serverBeforeInput = ({ server, disk }: ModelNode, { type }: ModelEvent['input']): Server =>
   type === 'restart' && disk !== undefined ? { ...server, persistent: disk } : server;
 
 export function stepNode(before: ModelNode, input: ModelEvent['input'], options: Options): NodeStepResult {
-  const was = serverBeforeInput(before, input);
-  const { server, sent } = stepServer(was, input, options);
+  const previous = serverBeforeInput(before, input);
+  const { server, sent } = stepServer(previous, input, options);
   const down = input.type === 'crash';
-  const answer = sent.find((flight) => isResponseTo(flight, input));
-  const others = sent.filter((flight) => flight !== answer && !isRepeatedByHeartbeat(flight, server));
-  if (server === was && !down && others.length === 0) return { after: before, response: answer };
+  const response = sent.find((flight) => isResponseTo(flight, input));
+  const others = sent.filter((flight) => flight !== response && !isRepeatedByHeartbeat(flight, server));
+  if (server === previous && !down && others.length === 0) return { after: before, response };
 
   const { persistent, volatile } = server;
-  const goesOn =
-    !down && persistent.currentTerm === was.persistent.currentTerm && volatile.role.name === was.volatile.role.name;
+  const keepsOutbox =
+    !down &&
+    persistent.currentTerm === previous.persistent.currentTerm &&
+    volatile.role.name === previous.volatile.role.name;
   const outbox = new Map(
-    [...(goesOn ? before.outbox : []), ...others].map((flight) => [shapeKey(messageShape(flight)), flight]),
+    [...(keepsOutbox ? before.outbox : []), ...others].map((flight) => [shapeKey(messageShape(flight)), flight]),
   );
-  const durable = volatile.writes.issued > was.volatile.writes.issued ? persistent : (before.disk ?? was.persistent);
+  const durable =
+    volatile.writes.issued > previous.volatile.writes.issued ? persistent : (before.disk ?? previous.persistent);
   return {
     after: { server, down, outbox: [...outbox.values()], disk: durable === persistent ? undefined : durable },
-    response: answer,
+    response,
   };
 }

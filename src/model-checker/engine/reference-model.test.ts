@@ -26,20 +26,20 @@ function packedServer({
 function packedBody(m: Message): number {
   switch (m.type) {
     case 'RequestVoteRequest':
-      return put(P.KIND, Kind.ask) | put(P.INDEX, m.lastLogIndex) | put(P.ITS_TERM, m.lastLogTerm);
+      return put(P.KIND, Kind.requestVote) | put(P.INDEX, m.lastLogIndex) | put(P.INDEX_TERM, m.lastLogTerm);
     case 'RequestVoteResponse':
-      return put(P.KIND, m.voteGranted ? Kind.yes : Kind.no);
+      return put(P.KIND, m.voteGranted ? Kind.voteGranted : Kind.voteDenied);
     case 'AppendEntriesRequest':
       return (
-        put(P.KIND, Kind.append) |
+        put(P.KIND, Kind.appendEntries) |
         put(P.INDEX, m.prevLogIndex) |
-        put(P.ITS_TERM, m.prevLogTerm) |
+        put(P.INDEX_TERM, m.prevLogTerm) |
         logOf(m.entries) |
         put(P.COMMIT, m.leaderCommit)
       );
     case 'AppendEntriesResponse':
       return (
-        put(P.KIND, m.success ? Kind.stored : m.oldTerm ? Kind.oldTerm : Kind.mismatch) |
+        put(P.KIND, m.success ? Kind.success : m.oldTerm ? Kind.oldTerm : Kind.mismatch) |
         put(P.INDEX, m.prevLogIndex) |
         put(P.MATCH, m.matchIndex)
       );
@@ -61,16 +61,16 @@ test.each([
   { term: 3, entries: 2, flights: 0 },
   { term: 2, entries: 1, flights: 1 },
   { term: 1, entries: 1, flights: 2 },
-])('within %o the real core and the packed model come to the same states', (everyday) => {
-  const bounds = { ...everyday, ...extendedBounds(everyday) };
+])('the engine and the reference model reach the same states within %o', (baseBounds) => {
+  const bounds = { ...baseBounds, ...extendedBounds(baseBounds) };
   const real = statesOf({ ...createPlainModel(START, bounds), seesMessages: true }, packed);
   const oracle = P.referenceStates(bounds).map(String);
   expect(sampleSymmetricDifference(real, oracle)).toEqual([]);
-  // Hardly any is seen under two sets of names.
+  // Symmetry reduction misses very few duplicates.
   expect(real.length).toBeLessThan(oracle.length * 1.01);
 });
 
-test('with a rule off they do not', () => {
+test('the engine and the reference model reach different states when a rule is broken', () => {
   const bounds = { term: 2, entries: 1, flights: 0 };
   const real = statesOf(createPlainModel({ ...START, unsafe: ['commitsByCount'] }, bounds), packed);
   expect(sampleSymmetricDifference(real, P.referenceStates(bounds).map(String))).not.toEqual([]);
@@ -80,7 +80,7 @@ test.each([
   { term: 2, entries: 1, flights: 1 },
   { term: 3, entries: 0, flights: 1 },
   { term: 1, entries: 2, flights: 1 },
-])('within %o no state of the servers is missed where spent messages are lost at once', (bounds) => {
+])('dropping obsolete messages loses no server state within %o', (bounds) => {
   const real = statesOf(createPlainModel(START, bounds), (cluster) => packed({ ...cluster, flights: [] }));
   const oracle = P.referenceStates(bounds).map((state) => P.canonical(state.slice(0, 3)).join());
   expect(sampleSymmetricDifference(real, oracle)).toEqual([]);

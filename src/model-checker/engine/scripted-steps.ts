@@ -1,15 +1,15 @@
-/** Steps that somebody names, found among those that are possible. */
+/** Follows a script by matching each of its steps against the steps that the model allows. */
 import type { ResponseFate, ModelChoice, ModelMessage } from './choice.ts';
 import type { StateSpace, StateRow } from './state-space.ts';
 import type { SearchGoal, ModelStep } from './types.ts';
 
-/** A choice, or a request by its ends alone. */
+/** A full choice, or a request identified only by its sender and receiver. */
 export type ScriptedStep =
   | ModelChoice
   | { readonly do: 'request' | 'send'; readonly flight: Omit<ModelMessage, 'message'>; readonly answer?: ResponseFate };
 
 export interface ScriptResult<Ghost> {
-  /** Shorter than the cues where one of them is not possible. */
+  /** The steps taken. The run stops before the first scripted step that is not possible. */
   readonly run: readonly ModelStep<Ghost>[];
   readonly state: StateRow;
 }
@@ -21,19 +21,19 @@ export interface SuccessorState<Ghost> {
 
 export function successors<Ghost>(space: StateSpace<Ghost>, state: StateRow): readonly SuccessorState<Ghost>[] {
   const found: SuccessorState<Ghost>[] = [];
-  space.each(state, () => found.push({ step: space.taken(), state: space.next.slice() }));
+  space.each(state, () => found.push({ step: space.currentStep(), state: space.next.slice() }));
   return found;
 }
 
 export function followScript<Ghost>(
   space: StateSpace<Ghost>,
-  cues: readonly ScriptedStep[],
+  script: readonly ScriptedStep[],
   from: StateRow = space.first,
 ): ScriptResult<Ghost> {
   const run: ModelStep<Ghost>[] = [];
   let state = from;
-  for (const cue of cues) {
-    const next = successors(space, state).find(({ step }) => matchesPartially(cue, step.choice));
+  for (const scripted of script) {
+    const next = successors(space, state).find(({ step }) => matchesPartially(scripted, step.choice));
     if (next === undefined) break;
     run.push(next.step);
     state = next.state;
@@ -41,24 +41,29 @@ export function followScript<Ghost>(
   return { run, state };
 }
 
-/** For steps that a program names: one that is not possible is its mistake. */
-export function followWholeScript<Ghost>(space: StateSpace<Ghost>, cues: readonly ScriptedStep[]): ScriptResult<Ghost> {
-  const followed = followScript(space, cues);
+/** Like `followScript`, but throws if a step is not possible. Use it for scripts that are written in code. */
+export function followWholeScript<Ghost>(
+  space: StateSpace<Ghost>,
+  script: readonly ScriptedStep[],
+): ScriptResult<Ghost> {
+  const followed = followScript(space, script);
   const { length } = followed.run;
-  if (length < cues.length) throw new Error(`Step ${length + 1} cannot happen: ${JSON.stringify(cues[length])}`);
+  if (length < script.length) throw new Error(`Step ${length + 1} cannot happen: ${JSON.stringify(script[length])}`);
   return followed;
 }
 
-/** Whether a step shows what is looked for. */
 export const reachesGoal = <Ghost>(
   { matchesState, matchesEvent, matchesStep }: SearchGoal<Ghost>,
-  taken: ModelStep<Ghost>,
+  step: ModelStep<Ghost>,
 ): boolean =>
-  Boolean(matchesState?.(taken.after) || matchesStep?.(taken) || (matchesEvent && taken.events.some(matchesEvent)));
+  Boolean(matchesState?.(step.after) || matchesStep?.(step) || (matchesEvent && step.events.some(matchesEvent)));
 
-/** Whether all that `said` says is so in `whole`. */
-function matchesPartially(said: unknown, whole: unknown): boolean {
-  if (typeof said !== 'object' || typeof whole !== 'object' || said === null || whole === null) return said === whole;
-  if (Array.isArray(said) && said.length !== (whole as readonly unknown[]).length) return false;
-  return Object.entries(said).every(([key, value]) => matchesPartially(value, (whole as Record<string, unknown>)[key]));
+/** Whether every field in `pattern` has the same value in `actual`. */
+function matchesPartially(pattern: unknown, actual: unknown): boolean {
+  if (typeof pattern !== 'object' || typeof actual !== 'object' || pattern === null || actual === null)
+    return pattern === actual;
+  if (Array.isArray(pattern) && pattern.length !== (actual as readonly unknown[]).length) return false;
+  return Object.entries(pattern).every(([key, value]) =>
+    matchesPartially(value, (actual as Record<string, unknown>)[key]),
+  );
 }

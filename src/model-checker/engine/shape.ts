@@ -1,15 +1,18 @@
 /**
- * A value as hashes of 64 bits: one of all that names no server, and one for each server of what is said about it. To rename
- * servers is then to reorder hashes, and no value has to be rewritten for that.
+ * A shape describes a value as 64-bit hashes: one shared hash of everything that doesn't mention a server, and one hash
+ * for each server that is mentioned. Renaming servers then only reorders the hashes, so no value has to be rewritten.
  */
 import { NOBODY, type ServerId } from '../../raft/index.ts';
 
-/** Two halves a hash. The nameless one stands first; that of server `id` at `2 * id`, where anything is said about it. */
+/**
+ * Each hash is two 32-bit halves. The shared hash is at index 0, and the hash for server `id`, if it has one, is at `2
+ * * id`.
+ */
 export type HashShape = number[];
 
 export const emptyShape = (): HashShape => [1, 2];
 
-/** Each half has constants of its own, so that they collide independently. */
+/** The low and high halves use different constants, so that their collisions are independent. */
 export function mixLow(hash: number, value: number): number {
   const once = Math.imul(hash ^ value, 0x9e3779b1);
   const twice = Math.imul(once ^ (once >>> 15), 0x85ebca6b);
@@ -22,56 +25,60 @@ export function mixHigh(hash: number, value: number): number {
   return ((twice ^ (twice >>> 14)) + 1) | 0;
 }
 
-/** Adds what names no server. The order matters. */
+/** Adds values that are not server ids. Their order matters. */
 export function addValue(shape: HashShape, ...values: readonly (number | boolean | string)[]): void {
   for (const value of values) {
-    if (typeof value === 'string') for (let i = 0; i < value.length; i++) stir(shape, value.charCodeAt(i));
-    stir(shape, typeof value === 'string' ? ~value.length : Number(value));
+    if (typeof value === 'string') for (let i = 0; i < value.length; i++) mixShared(shape, value.charCodeAt(i));
+    mixShared(shape, typeof value === 'string' ? ~value.length : Number(value));
   }
 }
 
 /** Adds a set of servers. */
 export function addServers(shape: HashShape, ...ids: readonly ServerId[]): void {
-  stir(shape, 0);
-  for (const id of ids) if (id !== NOBODY) add(shape, id, 1, 1);
+  mixShared(shape, 0);
+  for (const id of ids) if (id !== NOBODY) addToServer(shape, id, 1, 1);
 }
 
-/** Adds a number for each server, by its id. One that is missing counts as 0. */
+/** Adds one number per server, from an array indexed by server id. A missing number counts as 0. */
 export function addPerServer(shape: HashShape, slots: ArrayLike<number>): void {
-  stir(shape, 0);
-  for (let id = 1; id < slots.length; id++) if (slots[id]) add(shape, id, slots[id]!, slots[id]!);
+  mixShared(shape, 0);
+  for (let id = 1; id < slots.length; id++) if (slots[id]) addToServer(shape, id, slots[id]!, slots[id]!);
 }
 
-/** Adds other shapes, in any order. Several that differ in names alone must differ in one name only, such as a receiver. */
+/**
+ * Adds an unordered set of shapes. Shapes that differ only in server ids may differ in just one id, such as the
+ * receiver.
+ */
 export function addShapes(shape: HashShape, ...members: readonly HashShape[]): void {
   let [low, high] = [0, 0];
   for (const member of members) {
     low += member[0]!;
     high += member[1]!;
     for (let at = 2; at < member.length; at += 2) {
-      if (member[at] || member[at + 1]) add(shape, at / 2, member[at]! ^ member[0]!, member[at + 1]! ^ member[1]!);
+      if (member[at] || member[at + 1])
+        addToServer(shape, at / 2, member[at]! ^ member[0]!, member[at + 1]! ^ member[1]!);
     }
   }
-  stir(shape, low);
-  stir(shape, high);
+  mixShared(shape, low);
+  mixShared(shape, high);
 }
 
-/** Describes each object once: the same entry, log or message stands in many others. */
+/** Caches the shape of each object, because many states share the same entries, logs and messages. */
 export function memoizeShape<Value extends object>(
   describe: (shape: HashShape, value: Value) => void,
 ): (value: Value) => HashShape {
-  const known = new WeakMap<Value, HashShape>();
+  const cache = new WeakMap<Value, HashShape>();
   return (value) => {
-    let shape = known.get(value);
+    let shape = cache.get(value);
     if (shape === undefined) {
       describe((shape = emptyShape()), value);
-      known.set(value, shape);
+      cache.set(value, shape);
     }
     return shape;
   };
 }
 
-/** Equal for equal shapes, names included. */
+/** Returns a map key for the shape. Unlike a fingerprint, the key depends on server ids. */
 export function shapeKey(shape: HashShape): string {
   let [low, high] = [0, 0];
   for (const half of shape) {
@@ -81,13 +88,13 @@ export function shapeKey(shape: HashShape): string {
   return String.fromCharCode(low, low >>> 16, high, high >>> 16);
 }
 
-function stir(shape: HashShape, value: number): void {
+function mixShared(shape: HashShape, value: number): void {
   shape[0] = mixLow(shape[0]!, value);
   shape[1] = mixHigh(shape[1]!, value);
 }
 
-/** The nameless hash so far tells where in the value this is said. */
-function add(shape: HashShape, id: ServerId, low: number, high: number): void {
+/** Adds to one server's hash. Mixing in the shared hash so far records where in the value the server is mentioned. */
+function addToServer(shape: HashShape, id: ServerId, low: number, high: number): void {
   while (shape.length < 2 * id + 2) shape.push(0);
   shape[2 * id] = (shape[2 * id]! + mixLow(shape[0]!, low)) | 0;
   shape[2 * id + 1] = (shape[2 * id + 1]! + mixHigh(shape[1]!, high)) | 0;

@@ -13,7 +13,7 @@ import type { ModelCluster, RaftModel, ModelStep } from './types.ts';
 
 const start = { servers: 3 };
 
-test('the first run that it finds is a shortest one', () => {
+test('finds a shortest run', () => {
   const { run } = runStandaloneSearch({
     start,
     bounds: { term: 2, entries: 0 },
@@ -22,7 +22,7 @@ test('the first run that it finds is a shortest one', () => {
   expect(runText(run!)).toBe('timeout S1, request S1 S2');
 });
 
-test('it sees most clusters under one set of names alone', () => {
+test('symmetry reduction shrinks the state space of three servers more than fivefold', () => {
   const bounds = { term: 2, entries: 1 };
   expect(runStandaloneSearch({ start, bounds }).states).toBeLessThan(
     runStandaloneSearch({ start, bounds, named: true }).states / 5,
@@ -31,22 +31,22 @@ test('it sees most clusters under one set of names alone', () => {
 
 const plain = createPlainModel({ servers: 3, noop: true }, { term: 2, writes: 0, crashes: 0, steps: 7 });
 const within = (bounds: object) => ({ bounds: { ...plain.bounds, ...bounds } });
-const ask = { type: 'RequestVoteRequest', term: 2, candidateId: 3, lastLogIndex: 0, lastLogTerm: 0 } as const;
+const voteRequest = { type: 'RequestVoteRequest', term: 2, candidateId: 3, lastLogIndex: 0, lastLogTerm: 0 } as const;
 
 test.each<[string, Partial<RaftModel<unknown>>]>([
-  ['a server that the question names', { named: [2] }],
-  ['servers that take no part', within({ among: [2, 3] })],
-  ['a message from before the start', { earlier: [{ from: 3, to: 2, message: ask }] }],
+  ['a server that the query names', { named: [2] }],
+  ['a server that does not participate', within({ among: [2, 3] })],
+  ['a message from before the start', { earlier: [{ from: 3, to: 2, message: voteRequest }] }],
   [
-    'PreVote, CheckQuorum and loyal voters',
+    'PreVote, CheckQuorum and leader stickiness',
     { options: { ...plain.options, preVote: true, checkQuorum: true, stickiness: true } },
   ],
-  ['changes of the members', within({ changes: 1, steps: 6 })],
+  ['membership changes', within({ changes: 1, steps: 6 })],
   ['snapshots and transfers', within({ snapshots: 1, transfers: 1, steps: 6 })],
-  ['reads at a follower', { readMode: 'follower', ...within({ reads: 1, term: 1 }) }],
-])('symmetry loses no state with %s', (_, changed) => {
-  const model = { ...plain, ...changed };
-  const outline = ({ servers }: ModelCluster) =>
+  ['follower reads', { readMode: 'follower', ...within({ reads: 1, term: 1 }) }],
+])('symmetry reduction loses no state with %s', (_, overrides) => {
+  const model = { ...plain, ...overrides };
+  const summarize = ({ servers }: ModelCluster) =>
     servers
       .map(({ id, persistent: { currentTerm, votedFor, log }, volatile: { role, commitIndex, reads } }) =>
         [
@@ -63,21 +63,21 @@ test.each<[string, Partial<RaftModel<unknown>>]>([
       .sort()
       .join(' ');
   expect(
-    sampleSymmetricDifference(statesOf(model, outline), statesOf({ ...model, named: [1, 2, 3] }, outline)),
+    sampleSymmetricDifference(statesOf(model, summarize), statesOf({ ...model, named: [1, 2, 3] }, summarize)),
   ).toEqual([]);
 });
 
-test('in slices it comes to the same as in one go, and tells a bound on steps from the end of all states', () => {
-  const begin = (steps?: number) =>
+test('a search gives the same result in slices, and distinguishes reaching the step bound from exhausting all states', () => {
+  const createSearch = (steps?: number) =>
     new BreadthFirstSearch(new StateSpace(createPlainModel(start, { term: 2, entries: 1 })), {}, steps);
-  const [whole, sliced, short] = [begin(), begin(), begin(3)];
+  const [whole, sliced, short] = [createSearch(), createSearch(), createSearch(3)];
   expect(whole.advance(Infinity)).toEqual({ kind: 'none', exhausted: true });
-  while (sliced.advance(7) === null) expect(sliced.share).toBeLessThan(1);
+  while (sliced.advance(7) === null) expect(sliced.depthFraction).toBeLessThan(1);
   expect([sliced.states, sliced.depth]).toEqual([whole.states, whole.depth]);
   expect([short.advance(Infinity), short.depth]).toEqual([{ kind: 'none', exhausted: false }, 3]);
 });
 
-test('a broken rule is the rule of every server in the search', () => {
+test('a broken rule lets the search find a violation that the correct rules prevent', () => {
   expect(initialOptions(start).rules).toBe(rules);
   const twoLeaders = ({ after }: ModelStep<CommitGhost>) =>
     after.servers.some(
@@ -88,7 +88,7 @@ test('a broken rule is the rule of every server in the search', () => {
   expect(runStandaloneSearch({ ...query, start: { servers: 3, unsafe: ['votesTwice'] } }).run).not.toBeNull();
 });
 
-test('what begins in a state that no server can ask from is a mistake, and is told', () => {
+test('throws if a step of the initial script is not possible', () => {
   expect(() => runStandaloneSearch({ start, after: [exchange(1, 2)], bounds: { term: 1 } })).toThrow(
     'Step 1 cannot happen',
   );

@@ -1,4 +1,4 @@
-/** A whole search in one call, from a start that is written down: for claims and tests. */
+/** Runs a whole search in one call, without the simulator. Claims and tests use it. */
 import { BreadthFirstSearch } from './breadth-first-search.ts';
 import { type ScriptedStep, followWholeScript } from './scripted-steps.ts';
 import { commitObserver, type CommitGhost } from './commit-ghost.ts';
@@ -6,20 +6,20 @@ import { StateSpace } from './state-space.ts';
 import { createInitialCluster, initialOptions, type InitialCluster } from './initial-cluster.ts';
 import type { ModelBounds, ModelCluster, SearchGoal, RaftModel, ModelStep } from './types.ts';
 
-/** A question about all runs that begin in one way. */
+/** A goal to search for, with the starting point and the bounds of the search. */
 export interface StandaloneQuery extends SearchGoal<CommitGhost> {
   readonly start: InitialCluster;
-  /** What has happened already when the search begins. */
+  /** Scripted steps that run before the search begins. */
   readonly after?: readonly ScriptedStep[];
   readonly bounds: ModelBounds;
-  /** Whether it matters which server is which. Where it does not, one run stands for all that differ in names alone. */
+  /** Whether the goal depends on server ids. Otherwise, states that differ only in server ids count as one. */
   readonly named?: boolean;
 }
 
 export interface StandaloneResult {
-  /** A shortest run that ends in what was sought; null where there is none. */
+  /** A shortest run that reaches the goal, or null if there is none. */
   readonly run: readonly ModelStep<CommitGhost>[] | null;
-  /** How many different clusters were seen. */
+  /** The number of distinct states that were seen. */
   readonly states: number;
 }
 
@@ -30,7 +30,10 @@ export function runStandaloneSearch(query: StandaloneQuery): StandaloneResult {
   return { run: outcome?.kind === 'found' ? outcome.run : null, states: bfs.states };
 }
 
-/** The cluster after what has happened already. No bound holds for that. */
+/**
+ * Returns the cluster after the query's scripted steps. The search's bounds don't limit those steps, except for
+ * `flights`.
+ */
 export function clusterAfterScript({
   start,
   after = [],

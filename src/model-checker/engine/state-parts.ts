@@ -1,6 +1,7 @@
 /**
- * Millions of states are made of a few thousand parts: nodes, messages, ghosts, budgets. Each part is kept once and has a
- * number. `step` is pure, so it is asked once for each node and input, and the node remembers the answer.
+ * Millions of states share a few thousand parts: nodes, messages, ghost states and budgets. Each distinct part is
+ * stored once and gets an id. Raft's `step` is pure, so it runs once for each node and input, and the node caches the
+ * result.
  */
 import type { Log, Server } from '../../raft/index.ts';
 import { persistentOf, serverOf } from '../../raft/core/state.ts';
@@ -20,14 +21,14 @@ import type { ModelEvent, RaftModel, ModelNode } from './types.ts';
 export interface NodePart extends ModelNode {
   readonly id: number;
   enabled: EnabledSteps | null;
-  /** By the number of a message. */
+  /** Caches the effect of each message on this node, by message id. */
   arrivals: Map<number, NodeTransition> | null;
 }
 export interface MessagePart {
   readonly id: number;
   readonly flight: ModelMessage;
   readonly input: ModelEvent['input'];
-  /** The places of its ends in a state. */
+  /** The indexes of the sender and the receiver in a state row. */
   readonly from: number;
   readonly to: number;
 }
@@ -40,24 +41,26 @@ export interface GhostPart<Ghost> {
 export interface BudgetPart {
   readonly id: number;
   readonly budget: ActionBudget;
-  /** By price, the number of what is left; 0 where it is too high. */
+  /** By cost key, the id of the remaining budget, or 0 if the action is not allowed. */
   readonly next: Map<string, number>;
 }
 
 export interface NodeTransition extends ModelEvent {
   readonly after: NodePart;
-  /** Of its node in a state. */
+  /** The index of the node in a state row. */
   readonly slot: number;
   readonly response: MessagePart | null;
-  /** The number of the first event with the same key for the observer; -1 where it has none. */
+  /**
+   * The id of the first event for which the observer returned the same key, or -1 if the observer ignores this event.
+   */
   readonly eventKey: number;
   readonly isWithinBounds: boolean;
 }
 
-/** What can begin at a node. */
+/** The steps that a node can initiate. */
 export interface EnabledSteps {
   readonly actions: readonly EnabledStep[];
-  /** `heartbeat`: what makes it leave; null where it has left already. */
+  /** `heartbeat` is the transition that sends the request, or null if the request is already in the outbox. */
   readonly requests: readonly { readonly request: MessagePart; readonly heartbeat: NodeTransition | null }[];
 }
 export interface EnabledStep extends EnabledAction {
@@ -69,11 +72,11 @@ type Part<Ghost> = NodePart | MessagePart | GhostPart<Ghost> | BudgetPart;
 
 export class StateParts<Ghost> {
   readonly fingerprints: Fingerprints;
-  /** About how much memory all that is remembered here takes. */
+  /** An estimate of the memory that the parts and caches use. */
   bytes = 0;
   private readonly model: RaftModel<Ghost>;
-  private readonly forget: (server: Server) => Server;
-  private readonly byNumber: (Part<Ghost> | null)[] = [null, null];
+  private readonly reduce: (server: Server) => Server;
+  private readonly byId: (Part<Ghost> | null)[] = [null, null];
   private readonly byKey = new Map<string, Part<Ghost>>();
   private readonly logs = new Map<string, Log>();
   private readonly eventKeys = new Map<string | number, number>();
@@ -81,25 +84,25 @@ export class StateParts<Ghost> {
 
   constructor(model: RaftModel<Ghost>) {
     this.model = model;
-    this.forget = createStateReducer(model);
+    this.reduce = createStateReducer(model);
     this.fingerprints = new Fingerprints(model.nodes.length, symmetryClasses(model));
   }
 
-  /** The place of a number in a state says which kind of part it stands for. */
-  numbered<Kind extends Part<Ghost>>(id: number): Kind {
-    return this.byNumber[id] as Kind;
+  /** Looks up a part by id. The caller knows the kind of part from the id's position in the state row. */
+  partById<Kind extends Part<Ghost>>(id: number): Kind {
+    return this.byId[id] as Kind;
   }
 
-  node({ server: whole, down, disk, outbox }: ModelNode): NodePart {
-    const server = this.forget(whole);
-    return this.once(nodeShape({ server, down, disk, outbox }), (id) => {
-      return { id, server: this.withKnownLog(server), down, disk, outbox, enabled: null, arrivals: null };
+  node({ server: unreduced, down, disk, outbox }: ModelNode): NodePart {
+    const server = this.reduce(unreduced);
+    return this.intern(nodeShape({ server, down, disk, outbox }), (id) => {
+      return { id, server: this.withSharedLog(server), down, disk, outbox, enabled: null, arrivals: null };
     });
   }
 
   flight(flight: ModelMessage): MessagePart {
     const { from, to, message } = flight;
-    return this.once<MessagePart>(messageShape(flight), (id) => ({
+    return this.intern<MessagePart>(messageShape(flight), (id) => ({
       id,
       flight,
       input: { type: 'message', from, message },
@@ -112,29 +115,29 @@ export class StateParts<Ghost> {
     const shape = emptyShape();
     addValue(shape, 'ghost');
     this.model.observer.describe(shape, ghost);
-    return this.once(shape, (id) => ({ id, ghost, next: new Map() }));
+    return this.intern(shape, (id) => ({ id, ghost, next: new Map() }));
   }
 
   budget(budget: ActionBudget): BudgetPart {
     const shape = emptyShape();
     addValue(shape, Object.values(budget).join());
-    return this.once(shape, (id) => ({ id, budget, next: new Map() }));
+    return this.intern(shape, (id) => ({ id, budget, next: new Map() }));
   }
 
   enabledSteps(node: NodePart): EnabledSteps {
     if (node.enabled !== null) return node.enabled;
-    const acts = enabledActions(node, this.model).map((act): EnabledStep => {
-      const { choice, input, cost } = act;
-      return { choice, input, cost, costKey: costKey(act), transition: this.transition(node, input) };
+    const actions = enabledActions(node, this.model).map((action): EnabledStep => {
+      const { choice, input, cost } = action;
+      return { choice, input, cost, costKey: costKey(action), transition: this.transition(node, input) };
     });
-    const beats = !node.down && node.server.volatile.role.name === 'leader';
-    const heartbeat = beats ? this.transition(node, HEARTBEAT) : null;
-    const repeated = beats ? stepServer(node.server, HEARTBEAT, this.model.options).sent : [];
+    const sendsHeartbeats = !node.down && node.server.volatile.role.name === 'leader';
+    const heartbeat = sendsHeartbeats ? this.transition(node, HEARTBEAT) : null;
+    const repeated = sendsHeartbeats ? stepServer(node.server, HEARTBEAT, this.model.options).sent : [];
     const requests = [
       ...node.outbox.map((flight) => ({ request: this.flight(flight), heartbeat: null })),
       ...repeated.map((flight) => ({ request: this.flight(flight), heartbeat })),
     ];
-    return (node.enabled = { actions: acts.filter(({ transition }) => transition.isWithinBounds), requests });
+    return (node.enabled = { actions: actions.filter(({ transition }) => transition.isWithinBounds), requests });
   }
 
   arrival(node: NodePart, { id, input }: MessagePart): NodeTransition {
@@ -144,7 +147,7 @@ export class StateParts<Ghost> {
   }
 
   ghostAfter(id: number, event: NodeTransition): number {
-    const { ghost, next } = this.numbered<GhostPart<Ghost>>(id);
+    const { ghost, next } = this.partById<GhostPart<Ghost>>(id);
     let after = next.get(event.eventKey);
     if (after === undefined) {
       const changed = this.model.observer.after(ghost, event);
@@ -154,30 +157,30 @@ export class StateParts<Ghost> {
     return after;
   }
 
-  /** 0 where the budget does not allow it. */
-  budgetAfter({ id, budget, next }: BudgetPart, offer: EnabledStep): number {
-    if (offer.cost === null) return id;
-    let after = next.get(offer.costKey);
+  /** Returns the id of the remaining budget, or 0 if the budget doesn't allow the action. */
+  budgetAfter({ id, budget, next }: BudgetPart, action: EnabledStep): number {
+    if (action.cost === null) return id;
+    let after = next.get(action.costKey);
     if (after === undefined) {
-      const left = spendBudget(budget, offer);
-      next.set(offer.costKey, (after = left === null ? 0 : this.budget(left).id));
+      const remaining = spendBudget(budget, action);
+      next.set(action.costKey, (after = remaining === null ? 0 : this.budget(remaining).id));
     }
     return after;
   }
 
   private transition(before: NodePart, input: ModelEvent['input']): NodeTransition {
     const { options, bounds } = this.model;
-    const happened = stepNode(before, input, options);
-    const after = happened.after === before ? before : this.node(happened.after);
-    const answer = happened.response === undefined ? null : this.flight(happened.response);
+    const result = stepNode(before, input, options);
+    const after = result.after === before ? before : this.node(result.after);
+    const response = result.response === undefined ? null : this.flight(result.response);
     const id = this.events++;
-    const eventKey = this.eventKeyOf({ id, input, before, after, response: answer });
+    const eventKey = this.eventKeyOf({ id, input, before, after, response });
     const { server } = after;
     const { currentTerm, votedFor } = server.persistent;
-    const campaigns = currentTerm > before.server.persistent.currentTerm && votedFor === server.id;
-    const isWithinBounds = (!campaigns || currentTerm <= bounds.term) && isInFirstRound(server);
+    const startsElection = currentTerm > before.server.persistent.currentTerm && votedFor === server.id;
+    const isWithinBounds = (!startsElection || currentTerm <= bounds.term) && isInFirstRound(server);
     this.bytes += BYTES.transition;
-    return { id, input, before, after, slot: server.id - 1, response: answer, eventKey, isWithinBounds };
+    return { id, input, before, after, slot: server.id - 1, response, eventKey, isWithinBounds };
   }
 
   private eventKeyOf(event: ModelEvent): number {
@@ -187,8 +190,8 @@ export class StateParts<Ghost> {
     return this.eventKeys.get(eventKey)!;
   }
 
-  /** Equal logs are one object: a long one is neither kept nor described again. */
-  private withKnownLog({ id, persistent: { currentTerm, votedFor, log }, volatile }: Server): Server {
+  /** Makes equal logs share one object, so that a long log is stored and hashed only once. */
+  private withSharedLog({ id, persistent: { currentTerm, votedFor, log }, volatile }: Server): Server {
     const key = shapeKey(logShape(log));
     if (!this.logs.has(key)) {
       this.logs.set(key, log);
@@ -197,18 +200,18 @@ export class StateParts<Ghost> {
     return serverOf(id, persistentOf(currentTerm, votedFor, this.logs.get(key)!), volatile);
   }
 
-  private once<Kind extends Part<Ghost>>(shape: HashShape, make: (id: number) => Kind): Kind {
+  private intern<Kind extends Part<Ghost>>(shape: HashShape, make: (id: number) => Kind): Kind {
     const key = shapeKey(shape);
     let part = this.byKey.get(key);
     if (part === undefined) {
       part = make(this.fingerprints.register(shape));
       this.byKey.set(key, part);
-      this.byNumber[part.id] = part;
+      this.byId[part.id] = part;
       this.bytes += BYTES.part;
     }
     return part as Kind;
   }
 }
 
-/** Estimates for V8. */
+/** Estimated object sizes in V8. */
 const BYTES = { part: 2000, transition: 250, memo: 40, entry: 12 } as const;

@@ -1,4 +1,6 @@
-/** A server without what nothing follows from in a search. Servers that differ in that alone are one state. */
+/**
+ * Clears the server fields that cannot affect a search, so that servers that differ only in those fields are one state.
+ */
 import { lastIndex, NOBODY, type Role, type Server } from '../../raft/index.ts';
 import { extrasIn, leaderRoleOf, serverOf, volatileOf, writesOf } from '../../raft/core/state.ts';
 import type { RaftModel } from './types.ts';
@@ -12,14 +14,16 @@ export function createStateReducer({
   seesClients,
   readMode,
 }: RaftModel<unknown>): (server: Server) => Server {
-  // PV-2 and RI-5 ask who leads. Otherwise that serves redirects alone, and the clients of a search go to a leader.
+  // PreVote (PV-2) and follower reads (RI-5) need leaderId. Otherwise it only redirects clients, and a search sends
+  // writes directly to a leader.
   const keepsLeader = options.preVote === true || readMode === 'follower';
-  // What was sent lately only spares messages that a heartbeat repeats. But it can decide which snapshot sets out (SN-5).
+  // sentIndex normally just avoids resending entries, which heartbeats resend anyway. But it can affect which snapshot
+  // is sent (SN-5).
   const keepsSent = Boolean(bounds.snapshots) || nodes.some(({ server }) => server.persistent.log.base.index > 0);
 
   function roleOf({ persistent, volatile: { role } }: Server): Role {
     if (role.name === 'follower') return role;
-    // A refusal counts as little as no answer (EL-3).
+    // A denied vote has the same effect as no reply (EL-3).
     if (role.name !== 'leader') return { name: role.name, votes: role.votes.map((vote) => (vote === 1 ? 1 : 0)) };
     const sent = keepsSent ? role.sentIndex : role.sentIndex.map(() => lastIndex(persistent.log));
     return leaderRoleOf(role.nextIndex, role.matchIndex, sent, seesClients ? role.pending : [], extrasIn(role));

@@ -1,6 +1,7 @@
 /**
- * The states of a model, and the steps between them. A state is the numbers of its parts: the nodes, the ghost, the budget,
- * and a place for each message that may be in flight. Going through steps allocates nothing; `taken` makes one readable.
+ * The states of a model and the steps between them. A state is a row of part ids: the nodes, the ghost state, the
+ * budget, and one slot for each message that may be in flight. Visiting steps allocates no memory. Call `currentStep` during
+ * a visit to get the step as an object.
  */
 import { initialBudget } from './budget.ts';
 import type { ResponseFate, ModelChoice } from './choice.ts';
@@ -16,240 +17,257 @@ import { type ObsoleteMessageTest, obsoleteMessageTest } from './obsolete-messag
 import type { ModelCluster, ModelEvent, RaftModel, ModelStep } from './types.ts';
 
 export type StateRow = Int32Array;
-type Carrying = Extract<ModelChoice, { flight: unknown }>['do'];
-const NOWHERE = -1;
+type MessageChoiceKind = Extract<ModelChoice, { flight: unknown }>['do'];
+const NO_SLOT = -1;
 
 export class StateSpace<Ghost> {
   readonly parts: StateParts<Ghost>;
   readonly first: StateRow;
-  /** Where the step that is being visited leads. The next step overwrites it. */
+  /** The state after the step being visited. The next step overwrites it. */
   readonly next: StateRow;
   private readonly model: RaftModel<Ghost>;
   private readonly earlier: readonly MessagePart[];
-  private readonly takesPart: readonly boolean[];
-  private readonly isSpent: ObsoleteMessageTest | null;
-  /** Places in a state. */
+  private readonly participates: readonly boolean[];
+  private readonly isObsolete: ObsoleteMessageTest | null;
+  /** Indexes into a state row. */
   private readonly ghost: number;
   private readonly budget: number;
   private readonly flights: number;
 
-  // The step that is being visited.
+  // These fields describe the step being visited.
   private state: StateRow;
   private before: ModelCluster<Ghost> | null = null;
   private visit: () => void = () => {};
-  private choice: ModelChoice | Carrying = 'request';
-  private carried: MessagePart | null = null;
+  private choice: ModelChoice | MessageChoiceKind = 'request';
+  private message: MessagePart | null = null;
   private fate: ResponseFate = 'arrives';
   private readonly events: NodeTransition[] = [];
-  private count = 0;
+  private eventCount = 0;
 
   constructor(model: RaftModel<Ghost>) {
     const { nodes, observer, bounds, flights = [], earlier = [] } = model;
     const parts = (this.parts = new StateParts(model));
     this.model = model;
-    this.isSpent = obsoleteMessageTest(model);
+    this.isObsolete = obsoleteMessageTest(model);
     this.earlier = [...new Set(earlier.map((flight) => parts.flight(flight)))];
-    this.takesPart = nodes.map(({ server }) => bounds.among?.includes(server.id) ?? true);
+    this.participates = nodes.map(({ server }) => bounds.among?.includes(server.id) ?? true);
     this.ghost = nodes.length;
     this.budget = nodes.length + 1;
     this.flights = nodes.length + 2;
-    const given = [
+    const initialParts = [
       ...nodes.map((node) => parts.node(node)),
       parts.ghost(observer.initial),
       parts.budget(initialBudget(model)),
       ...flights.map((flight) => parts.flight(flight)),
     ];
     this.state = this.first = new Int32Array(this.flights + (bounds.flights ?? 0));
-    this.first.set(given.map(({ id }) => id));
+    this.first.set(initialParts.map(({ id }) => id));
     this.next = this.first.slice();
   }
 
-  /** Visits every step from `state` within the bounds, always in the same order. Some change nothing. */
+  /** Visits every step from `state` within the bounds, always in the same order. Some steps don't change the state. */
   each(state: StateRow, visit: () => void): void {
     const { parts } = this;
     this.state = state;
     this.before = null;
     this.visit = visit;
-    const budget = parts.numbered<BudgetPart>(state[this.budget]!);
-    for (const flight of this.earlier) this.deliver('arrive', flight, null, NOWHERE);
-    for (let place = 0; place < budget.budget.servers; place++) {
-      if (this.takesPart[place]) this.beginAt(parts.numbered<NodePart>(state[place]!), budget);
+    const budget = parts.partById<BudgetPart>(state[this.budget]!);
+    for (const flight of this.earlier) this.deliver('arrive', flight, null, NO_SLOT);
+    for (let slot = 0; slot < budget.budget.servers; slot++) {
+      if (this.participates[slot]) this.visitStepsFrom(parts.partById<NodePart>(state[slot]!), budget);
     }
-    for (let place = this.flights; place < state.length; place++) {
-      if (state[place] === 0) continue;
-      const flight = parts.numbered<MessagePart>(state[place]!);
-      this.deliver('arrive', flight, null, place);
-      this.deliver('duplicate', flight, null, NOWHERE);
-      this.begin('lose', flight);
-      this.next[place] = 0;
-      this.end();
+    for (let slot = this.flights; slot < state.length; slot++) {
+      if (state[slot] === 0) continue;
+      const flight = parts.partById<MessagePart>(state[slot]!);
+      this.deliver('arrive', flight, null, slot);
+      this.deliver('duplicate', flight, null, NO_SLOT);
+      this.beginStep('lose', flight);
+      this.next[slot] = 0;
+      this.endStep();
     }
   }
 
   /** Whether the step that is being visited leads to another state. */
   changes(): boolean {
     const { state, next } = this;
-    for (let place = 0; place < state.length; place++) if (state[place] !== next[place]) return true;
+    for (let slot = 0; slot < state.length; slot++) if (state[slot] !== next[slot]) return true;
     return false;
   }
 
-  /** Whether it is so of an event of the step that is being visited. */
-  someEvent(is: (event: ModelEvent) => boolean): boolean {
-    for (let i = 0; i < this.count; i++) if (is(this.events[i]!)) return true;
+  /** Whether any event of the step being visited satisfies `predicate`. */
+  someEvent(predicate: (event: ModelEvent) => boolean): boolean {
+    for (let i = 0; i < this.eventCount; i++) if (predicate(this.events[i]!)) return true;
     return false;
   }
 
-  /** The step that is being visited. */
-  taken(): ModelStep<Ghost> {
+  /** Returns the step being visited. */
+  currentStep(): ModelStep<Ghost> {
     const before = (this.before ??= this.cluster(this.state));
     const after = this.changes() ? this.cluster(this.next) : before;
-    return { before, choice: this.chosen(), events: this.events.slice(0, this.count), after };
+    return { before, choice: this.currentChoice(), events: this.events.slice(0, this.eventCount), after };
   }
 
   cluster(state: StateRow): ModelCluster<Ghost> {
     const { parts } = this;
-    const { budget } = parts.numbered<BudgetPart>(state[this.budget]!);
+    const { budget } = parts.partById<BudgetPart>(state[this.budget]!);
     const nodes = [];
-    for (let place = 0; place < budget.servers; place++) nodes.push(parts.numbered<NodePart>(state[place]!));
+    for (let slot = 0; slot < budget.servers; slot++) nodes.push(parts.partById<NodePart>(state[slot]!));
     const flights = [];
-    for (let place = this.flights; place < state.length; place++) {
-      if (state[place] !== 0) flights.push(parts.numbered<MessagePart>(state[place]!).flight);
+    for (let slot = this.flights; slot < state.length; slot++) {
+      if (state[slot] !== 0) flights.push(parts.partById<MessagePart>(state[slot]!).flight);
     }
-    const { ghost } = parts.numbered<GhostPart<Ghost>>(state[this.ghost]!);
+    const { ghost } = parts.partById<GhostPart<Ghost>>(state[this.ghost]!);
     return { nodes, servers: nodes.map(({ server }) => server), flights, ghost };
   }
 
-  private chosen(): ModelChoice {
-    const { choice, carried, fate } = this;
+  private currentChoice(): ModelChoice {
+    const { choice, message, fate } = this;
     if (typeof choice !== 'string') return choice;
-    const { flight } = carried!;
+    const { flight } = message!;
     return choice === 'send' || choice === 'lose' ? { do: choice, flight } : { do: choice, flight, answer: fate };
   }
 
-  private beginAt(node: NodePart, budget: BudgetPart): void {
+  private visitStepsFrom(node: NodePart, budget: BudgetPart): void {
     const { actions, requests } = this.parts.enabledSteps(node);
     for (const { request, heartbeat } of requests) {
-      if (!this.takesPart[request.to]) continue;
-      this.deliver('request', request, heartbeat, NOWHERE);
-      const room = this.roomFor(request, this.state);
-      if (room === NOWHERE) continue;
-      this.begin('send', request);
-      if (heartbeat !== null) this.happen(heartbeat);
-      this.next[room] = request.id;
-      this.end();
+      if (!this.participates[request.to]) continue;
+      this.deliver('request', request, heartbeat, NO_SLOT);
+      const freeSlot = this.findFreeSlot(request, this.state);
+      if (freeSlot === NO_SLOT) continue;
+      this.beginStep('send', request);
+      if (heartbeat !== null) this.apply(heartbeat);
+      this.next[freeSlot] = request.id;
+      this.endStep();
     }
-    for (const offer of actions) {
-      const left = this.parts.budgetAfter(budget, offer);
-      if (left === 0 || (offer.cost === 'transfers' && this.handsToNobody(offer.choice))) continue;
-      this.begin(offer.choice, null);
-      this.happen(offer.transition);
-      // What changes nothing is not counted: the same cluster with less to spend has no other future.
-      if (this.changes()) this.next[this.budget] = left;
-      this.end();
+    for (const action of actions) {
+      const remaining = this.parts.budgetAfter(budget, action);
+      if (remaining === 0 || (action.cost === 'transfers' && this.transfersToDownServer(action.choice))) continue;
+      this.beginStep(action.choice, null);
+      this.apply(action.transition);
+      // An action without effect costs nothing, because the same cluster with a smaller budget can't reach anything
+      // new.
+      if (this.changes()) this.next[this.budget] = remaining;
+      this.endStep();
     }
   }
 
-  /** Nobody chooses a successor that is down. */
-  private handsToNobody(choice: ModelChoice): boolean {
-    return choice.do === 'transfer' && this.parts.numbered<NodePart>(this.state[choice.to - 1]!).down;
+  /** Whether the choice transfers leadership to a server that is down. The search skips such transfers. */
+  private transfersToDownServer(choice: ModelChoice): boolean {
+    return choice.do === 'transfer' && this.parts.partById<NodePart>(this.state[choice.to - 1]!).down;
   }
 
-  /** A message arrives, from `place` among those in flight. Its answer arrives at once, never, or later. */
-  private deliver(choice: Carrying, flight: MessagePart, heartbeat: NodeTransition | null, place: number): void {
+  /**
+   * Delivers a message and frees `slot`, unless that is `NO_SLOT`. Visits one step for each fate of the reply:
+   * delivered, lost or delayed.
+   */
+  private deliver(
+    choice: MessageChoiceKind,
+    flight: MessagePart,
+    heartbeat: NodeTransition | null,
+    slot: number,
+  ): void {
     const { next } = this;
-    this.begin(choice, flight);
-    if (place !== NOWHERE) next[place] = 0;
-    if (heartbeat !== null) this.happen(heartbeat);
+    this.beginStep(choice, flight);
+    if (slot !== NO_SLOT) next[slot] = 0;
+    if (heartbeat !== null) this.apply(heartbeat);
     const arrival = this.arrivalOf(flight);
     if (arrival === null) return;
-    this.happen(arrival);
+    this.apply(arrival);
     const { response } = arrival;
-    if (response === null) return this.end();
-    const heard = this.arrivalOf(response);
-    const isTelling = heard === null || this.hear(heard);
-    if (isTelling || this.model.avoids !== undefined) this.end('lost');
-    const room = this.roomFor(response, next);
-    if (room === NOWHERE) return;
-    next[room] = response.id;
-    this.end('late');
+    if (response === null) return this.endStep();
+    const reply = this.arrivalOf(response);
+    const replyMatters = reply === null || this.visitWithReply(reply);
+    if (replyMatters || this.model.avoids !== undefined) this.endStep('lost');
+    const freeSlot = this.findFreeSlot(response, next);
+    if (freeSlot === NO_SLOT) return;
+    next[freeSlot] = response.id;
+    this.endStep('late');
   }
 
-  /** Visits the step with its answer, and takes the answer back. Says whether it made a difference. */
-  private hear(heard: NodeTransition): boolean {
+  /**
+   * Visits the step with its reply delivered, and then undoes the reply. Returns whether the reply changed the state.
+   */
+  private visitWithReply(reply: NodeTransition): boolean {
     const { next } = this;
-    const node = next[heard.slot]!;
+    const node = next[reply.slot]!;
     const ghost = next[this.ghost]!;
-    this.happen(heard);
-    this.end();
-    const isTelling = next[heard.slot] !== node || next[this.ghost] !== ghost;
-    next[heard.slot] = node;
+    this.apply(reply);
+    this.endStep();
+    const replyMatters = next[reply.slot] !== node || next[this.ghost] !== ghost;
+    next[reply.slot] = node;
     next[this.ghost] = ghost;
-    this.count--;
-    return isTelling;
+    this.eventCount--;
+    return replyMatters;
   }
 
-  /** Null where it cannot arrive now. */
+  /** Returns the effect of delivering the message, or null if it cannot be delivered now. */
   private arrivalOf(flight: MessagePart): NodeTransition | null {
-    const place = flight.to;
-    const node = this.parts.numbered<NodePart>(this.next[place]!);
-    if (node.down || !this.takesPart[place]) return null;
+    const slot = flight.to;
+    const node = this.parts.partById<NodePart>(this.next[slot]!);
+    if (node.down || !this.participates[slot]) return null;
     const arrival = this.parts.arrival(node, flight);
     return arrival.isWithinBounds ? arrival : null;
   }
 
-  /** A message is in flight once at most, since it can be duplicated. */
-  private roomFor({ id }: MessagePart, state: StateRow): number {
-    let room = NOWHERE;
-    for (let place = state.length - 1; place >= this.flights; place--) {
-      if (state[place] === id) return NOWHERE;
-      if (state[place] === 0) room = place;
+  /**
+   * Returns a free slot for the message, or `NO_SLOT`. A message never needs two slots, because it can be duplicated on
+   * delivery.
+   */
+  private findFreeSlot({ id }: MessagePart, state: StateRow): number {
+    let freeSlot = NO_SLOT;
+    for (let slot = state.length - 1; slot >= this.flights; slot--) {
+      if (state[slot] === id) return NO_SLOT;
+      if (state[slot] === 0) freeSlot = slot;
     }
-    return room;
+    return freeSlot;
   }
 
-  private begin(choice: ModelChoice | Carrying, carried: MessagePart | null): void {
+  private beginStep(choice: ModelChoice | MessageChoiceKind, message: MessagePart | null): void {
     const { state, next } = this;
-    for (let place = 0; place < state.length; place++) next[place] = state[place]!;
+    for (let slot = 0; slot < state.length; slot++) next[slot] = state[slot]!;
     this.choice = choice;
-    this.carried = carried;
-    this.count = 0;
+    this.message = message;
+    this.eventCount = 0;
   }
 
-  private happen(transition: NodeTransition): void {
+  private apply(transition: NodeTransition): void {
     const { next, ghost } = this;
     next[transition.slot] = transition.after.id;
     if (transition.eventKey >= 0) next[ghost] = this.parts.ghostAfter(next[ghost]!, transition);
-    this.events[this.count++] = transition;
+    this.events[this.eventCount++] = transition;
   }
 
-  private end(fate: ResponseFate = 'arrives'): void {
+  private endStep(fate: ResponseFate = 'arrives'): void {
     this.fate = fate;
-    this.visitWithoutSpent(this.isSpent === null ? this.next.length : this.flights);
+    this.visitWithoutObsolete(this.isObsolete === null ? this.next.length : this.flights);
   }
 
-  /** Those from `place` on are out of flight during the visit alone: with another fate of the answer they may matter. */
-  private visitWithoutSpent(place: number): void {
+  /**
+   * Visits the step without the obsolete messages from `slot` on. They are restored afterward, because they may matter
+   * if the reply has a different fate.
+   */
+  private visitWithoutObsolete(slot: number): void {
     const { next } = this;
-    for (; place < next.length; place++) {
-      const id = next[place]!;
-      if (id === 0 || !this.becomesSpent(place)) continue;
-      next[place] = 0;
-      this.visitWithoutSpent(place + 1);
-      next[place] = id;
+    for (; slot < next.length; slot++) {
+      const id = next[slot]!;
+      if (id === 0 || !this.becomesObsolete(slot)) continue;
+      next[slot] = 0;
+      this.visitWithoutObsolete(slot + 1);
+      next[slot] = id;
       return;
     }
-    if (!this.model.avoids?.(this.taken())) this.visit();
+    if (!this.model.avoids?.(this.currentStep())) this.visit();
   }
 
-  /** What was not spent before the step is not spent after it, unless one of its ends has changed. */
-  private becomesSpent(place: number): boolean {
+  /** A message can only have become obsolete if it is new, or if the step changed its sender or receiver. */
+  private becomesObsolete(slot: number): boolean {
     const { state, next, parts } = this;
-    const { flight, from, to } = parts.numbered<MessagePart>(next[place]!);
-    if (next[place] === state[place] && next[from] === state[from] && next[to] === state[to]) return false;
-    return this.isSpent!(
+    const { flight, from, to } = parts.partById<MessagePart>(next[slot]!);
+    if (next[slot] === state[slot] && next[from] === state[from] && next[to] === state[to]) return false;
+    return this.isObsolete!(
       flight,
-      parts.numbered<NodePart>(next[from]!).server,
-      parts.numbered<NodePart>(next[to]!).server,
+      parts.partById<NodePart>(next[from]!).server,
+      parts.partById<NodePart>(next[to]!).server,
     );
   }
 }

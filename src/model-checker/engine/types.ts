@@ -1,35 +1,40 @@
-/** The engine's types: a cluster without time, how far to search, and what to look for. */
+/** The engine's types: a model of a cluster without time, the bounds of a search, and its goal. */
 import type { Index, Input, Log, Options, Persistent, ReadMode, Server, ServerId, Term } from '../../raft/index.ts';
 import type { ModelChoice, ModelMessage } from './choice.ts';
 import type { HashShape } from './shape.ts';
 
-/** A server with what the world knows of it. Its disk writes at once. */
+/** A server together with its environment. Its disk writes complete immediately. */
 export interface ModelNode {
   readonly server: Server;
   readonly down: boolean;
-  /** Only where a broken rule has let the server start with less than its disk holds, until it writes again. */
+  /**
+   * The state on disk, if it differs from the server's. That happens only between a restart under a broken rule and the
+   * next write.
+   */
   readonly disk?: Persistent | undefined;
-  /** What it has sent in its present role and term, and no heartbeat repeats: each of these may still arrive. */
+  /**
+   * The requests sent in the current role and term that a heartbeat would not resend. Each of them may still arrive.
+   */
   readonly outbox: readonly ModelMessage[];
 }
 
 /** One state of the search. */
 export interface ModelCluster<Ghost = unknown> {
-  /** S1 stands first. */
+  /** In order of server id, starting with S1. */
   readonly nodes: readonly ModelNode[];
   readonly servers: readonly Server[];
-  /** Empty unless messages overlap. */
+  /** The messages in flight. Always empty if `bounds.flights` is 0. */
   readonly flights: readonly ModelMessage[];
   readonly ghost: Ghost;
 }
 
-/** One input at one server. Within a search, the same event is the same object. */
+/** One input handled by one server. Within a search, equal events are the same object. */
 export interface ModelEvent {
   readonly id: number;
   readonly input: Input | { readonly type: 'crash' };
   readonly before: ModelNode;
   readonly after: ModelNode;
-  /** To the request that arrives in it. */
+  /** The reply, if the input is a request. */
   readonly response: { readonly flight: ModelMessage } | null;
 }
 
@@ -41,71 +46,89 @@ export interface ModelStep<Ghost = unknown> {
   readonly after: ModelCluster<Ghost>;
 }
 
-/** Keeps the ghost: what a question must remember of a run, and no server does. The less that is, the fewer states. */
+/**
+ * Tracks ghost state: the facts about a run's past that a query needs but no server stores. Less ghost state means
+ * fewer search states.
+ */
 export interface GhostObserver<Ghost> {
   readonly initial: Ghost;
-  /** Events with the same key do the same to every ghost; null for one that changes none. Its `id` is always a safe key. */
+  /**
+   * Returns a cache key, or null if the event never changes the ghost state. Events with the same key must have the
+   * same effect. The event's `id` is always a valid key.
+   */
   eventKey(event: ModelEvent): string | number | null;
-  /** Pure: it is asked once for each ghost and event key. */
+  /**
+   * Returns the ghost state after the event. This must be pure, because its result is cached by ghost state and event
+   * key.
+   */
   after(ghost: Ghost, event: ModelEvent): Ghost;
-  /** Ghosts of one shape count as one. */
+  /** Adds the ghost state to `shape`. Ghost states with equal shapes are treated as equal. */
   describe(shape: HashShape, ghost: Ghost): void;
 }
 
-/** How far a search goes, counted from its start. */
+/** The limits of a search. Actions are counted from the start of the search. */
 export interface ModelBounds {
-  /** The highest term that anybody may begin. */
+  /** The highest term in which a server may start an election. */
   readonly term: Term;
-  /** These four have no end unless said. `entries`: the longest log that a client's write may bring about. */
+  /** These four are unlimited by default. `entries` is the log length at which a leader gets no more client writes. */
   readonly steps?: number;
   readonly entries?: number;
   readonly writes?: number;
   readonly crashes?: number;
-  /** These are 0 unless said. `flights`: how many messages may be in flight while other things happen. */
+  /** These four default to 0. `flights` is the number of messages that may stay in flight between steps. */
   readonly flights?: number;
   readonly snapshots?: number;
   readonly changes?: number;
   readonly transfers?: number;
-  /** 1 at most: it takes no more to see an old value. */
+  /** At most 1, because one read is enough to observe a stale value. */
   readonly reads?: number;
-  /** The only servers that take part: the others are down, or cut off. */
+  /** The servers that participate. All others act as if they were down or isolated. */
   readonly among?: readonly ServerId[];
 }
 
-/** Which runs there are. */
+/** Defines the set of runs that a search explores. */
 export interface RaftModel<Ghost> {
   readonly options: Options;
   readonly bounds: ModelBounds;
   readonly nodes: readonly ModelNode[];
   readonly observer: GhostObserver<Ghost>;
-  /** In flight at the start, within `bounds.flights`. */
+  /** The messages in flight at the start. They count toward `bounds.flights`. */
   readonly flights?: readonly ModelMessage[];
-  /** Sent before the start. Each may arrive at any time, and again: so they take no room in a state. */
+  /**
+   * Messages sent before the start. Each may arrive at any time and any number of times, so states don't need to store
+   * them.
+   */
   readonly earlier?: readonly ModelMessage[];
-  /** So many of the last nodes do not exist until a change of the members names them. */
+  /** The number of nodes at the end of `nodes` that don't exist until a membership change adds them. */
   readonly newServers?: number;
-  /** Servers that the question tells apart. Runs that differ in the names of the others count once. */
+  /** The servers that the query refers to by id. Runs that differ only in the ids of other servers count as one. */
   readonly named?: readonly ServerId[];
-  /** A term may get two leaders, so an entry must say who made it. */
+  /** Whether entries record their creator. This is needed if a broken rule can give a term two leaders. */
   readonly signsEntries?: boolean;
-  /** The question sees who is down. To all others, a server that is down is one that is not chosen. */
+  /**
+   * Whether the query can observe that a server is down. If not, a crash is modeled as an immediate restart, because an
+   * idle server looks the same as a crashed one.
+   */
   readonly seesCrashes?: boolean;
-  /** The question sees messages arrive, even those that change nothing. */
+  /** Whether the query can observe message deliveries, including those that change nothing. */
   readonly seesMessages?: boolean;
-  /** How a client reads. */
   readonly readMode?: ReadMode;
-  /** The question sees what clients are told, so leaders keep who waits. */
+  /** Whether the query can observe client responses, in which case leaders must keep their pending requests. */
   readonly seesClients?: boolean;
-  /** The state machine after entry `index`, for a snapshot. */
+  /** Returns the serialized state machine after entry `index`, for a snapshot. */
   readonly stateAt?: (log: Log, index: Index) => string;
-  /** Steps that no run may take. */
-  avoids?(taken: ModelStep<Ghost>): boolean;
+  /** Returns true for steps that the search must not take. */
+  avoids?(step: ModelStep<Ghost>): boolean;
 }
 
-/** What is looked for. `matchesState` runs once per state, and `matchesStep` once per step, about ten times as often. */
+/**
+ * The goal of a search. `matchesState` runs once per state, and `matchesStep` once per step, about ten times as often.
+ */
 export interface SearchGoal<Ghost> {
   matchesState?(cluster: ModelCluster<Ghost>): boolean;
-  /** Of each event of a step: cheaper than `matchesStep`, where one server is enough to tell. */
+  /**
+   * Runs on each event of a step. It is cheaper than `matchesStep`, so prefer it if the goal involves only one server.
+   */
   matchesEvent?(event: ModelEvent): boolean;
-  matchesStep?(taken: ModelStep<Ghost>): boolean;
+  matchesStep?(step: ModelStep<Ghost>): boolean;
 }

@@ -1,4 +1,4 @@
-/** The shapes of Raft's values. This is the one place that knows which of their fields name servers. */
+/** Computes the hash shapes of Raft's values. Only this file knows which of their fields are server ids. */
 import type { Configuration, Entry, LeaderExtras, Log, Role, Sending } from '../../raft/index.ts';
 import type { ModelMessage } from './choice.ts';
 import { emptyShape, addShapes, addServers, addValue, addPerServer, type HashShape, memoizeShape } from './shape.ts';
@@ -32,7 +32,7 @@ export const messageShape = memoizeShape<ModelMessage>((shape, { from, to, messa
   addServers(shape, from);
   addServers(shape, to);
   for (const [field, value] of Object.entries(message)) {
-    // These two name the sender once more.
+    // `candidateId` and `leaderId` only repeat the sender's id.
     if (field !== 'candidateId' && field !== 'leaderId' && typeof value !== 'object') addValue(shape, value);
   }
   if ('entries' in message) for (const entry of message.entries) addShapes(shape, entryShape(entry));

@@ -1,4 +1,4 @@
-/** The conditions of "Run until", asked of the steps of a search. */
+/** Turns the conditions of "Run until" into search goals. */
 import { predicateFor } from '../../sim/conditions/predicates/index.ts';
 import { haveAppliedSameLog } from '../../sim/conditions/predicates/replication.ts';
 import { isLeading } from '../engine/predicates.ts';
@@ -12,9 +12,11 @@ import { SUPPORTED_CONDITIONS } from '../supported-checks.ts';
 import { type SearchTarget, ALREADY_TRUE } from '../search-target.ts';
 import { withServers, replayEvent, createProxyWorld } from './proxy-world.ts';
 
-/** Conditions report changes, but some describe a state. A start that is already in that state answers "yes". */
+/**
+ * Conditions match events, but some also describe a state. If the cluster starts in that state, the answer is "yes".
+ */
 export function conditionTarget(prepared: World, condition: NamedCondition): SearchTarget {
-  return isAlreadyTrue(prepared, condition) ? ALREADY_TRUE : comesTrue(prepared, condition);
+  return isAlreadyTrue(prepared, condition) ? ALREADY_TRUE : becomesTrueTarget(prepared, condition);
 }
 
 function isAlreadyTrue(world: World, { name, args }: NamedCondition): boolean {
@@ -36,25 +38,25 @@ function isAlreadyTrue(world: World, { name, args }: NamedCondition): boolean {
   }
 }
 
-function comesTrue(prepared: World, condition: NamedCondition): SearchTarget {
+function becomesTrueTarget(prepared: World, condition: NamedCondition): SearchTarget {
   const { name, args } = condition;
-  const looksAt = SUPPORTED_CONDITIONS[name];
+  const scope = SUPPORTED_CONDITIONS[name];
   return {
     observer: NO_GHOST,
     goal: goalOf(prepared, condition),
     named: args['server'] ? [Number(args['server'])] : [],
-    seesCrashes: looksAt === 'crashes' || looksAt === 'cluster',
-    seesMessages: looksAt === 'messages',
-    seesClients: looksAt === 'clients',
+    seesCrashes: scope === 'crashes' || scope === 'cluster',
+    seesMessages: scope === 'messages',
+    seesClients: scope === 'clients',
   };
 }
 
-/** The same aim, for the runs in which a condition does not come true. */
+/** Restricts `target` to the runs in which the condition never becomes true. */
 export function avoidCondition(target: SearchTarget, prepared: World, condition: NamedCondition): SearchTarget {
-  const avoided = comesTrue(prepared, condition);
+  const avoided = becomesTrueTarget(prepared, condition);
   return {
     ...target,
-    avoids: (taken) => reachesGoal(avoided.goal, taken) || target.avoids?.(taken) === true,
+    avoids: (step) => reachesGoal(avoided.goal, step) || target.avoids?.(step) === true,
     named: [...(target.named ?? []), ...(avoided.named ?? [])],
     seesCrashes: Boolean(target.seesCrashes || avoided.seesCrashes),
     seesClients: Boolean(target.seesClients || avoided.seesClients),
@@ -63,36 +65,38 @@ export function avoidCondition(target: SearchTarget, prepared: World, condition:
 
 function goalOf(prepared: World, { name, args }: NamedCondition): SearchGoal<unknown> {
   if (SUPPORTED_CONDITIONS[name] === 'clients') {
-    const toldIn = ({ before, input }: ModelEvent) =>
+    const responsesIn = ({ before, input }: ModelEvent) =>
       stepServer(before.server, input, prepared.options).clientResponses;
-    return { matchesEvent: once((event) => toldIn(event).some(({ answer }) => answer.status === 'applied')) };
+    return {
+      matchesEvent: memoizeByEvent((event) => responsesIn(event).some(({ answer }) => answer.status === 'applied')),
+    };
   }
   const world = createProxyWorld(prepared);
   const ghost = world.ghost!;
   const holds = predicateFor(name);
   if (SUPPORTED_CONDITIONS[name] !== 'cluster')
-    return { matchesEvent: once((event) => holds(world, replayEvent(world, ghost, event), args)) };
+    return { matchesEvent: memoizeByEvent((event) => holds(world, replayEvent(world, ghost, event), args)) };
 
-  const retaken = once((event): SimEvent | null => {
+  const replayIfRelevant = memoizeByEvent((event): SimEvent | null => {
     const simulated = replayEvent(world, ghost, event);
     return (simulated.marks & (EventMark.role | EventMark.vote | EventMark.apply)) === 0 ? null : simulated;
   });
-  const is = ({ before, events }: ModelStep): boolean => {
+  const matchesStep = ({ before, events }: ModelStep): boolean => {
     const nodes = before.nodes.slice();
     return events.some((event) => {
       nodes[event.after.server.id - 1] = event.after;
-      const simulated = retaken(event);
+      const simulated = replayIfRelevant(event);
       return simulated !== null && holds(withServers(world, nodes), simulated, args);
     });
   };
-  return { matchesStep: is };
+  return { matchesStep };
 }
 
-function once<Answer>(ask: (event: ModelEvent) => Answer): (event: ModelEvent) => Answer {
-  const known = new Map<number, Answer>();
+function memoizeByEvent<Result>(compute: (event: ModelEvent) => Result): (event: ModelEvent) => Result {
+  const cache = new Map<number, Result>();
   return (event) => {
-    let answer = known.get(event.id);
-    if (answer === undefined) known.set(event.id, (answer = ask(event)));
-    return answer;
+    let result = cache.get(event.id);
+    if (result === undefined) cache.set(event.id, (result = compute(event)));
+    return result;
   };
 }

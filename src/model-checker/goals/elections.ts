@@ -1,4 +1,4 @@
-/** Questions about elections: who can win one, and who can vote for whom. */
+/** Search goals for elections: whether a server can win, and whether it can vote for a given candidate. */
 import { isLeading } from '../engine/predicates.ts';
 import { NO_GHOST } from '../engine/commit-ghost.ts';
 import type { ModelCluster, ModelEvent, ModelStep } from '../engine/types.ts';
@@ -15,7 +15,7 @@ export function winsTarget(
   { server, term, next, lacking, lackingTerm }: ElectionQuery,
 ): SearchTarget<null> {
   const entry = lacking === undefined ? null : existingEntry(world, lacking, lackingTerm);
-  function isAskedWin(event: ModelEvent): boolean {
+  function isRequestedWin(event: ModelEvent): boolean {
     const { id, persistent } = event.after.server;
     if (id !== server || !isElection(event)) return false;
     return (
@@ -23,11 +23,11 @@ export function winsTarget(
     );
   }
   const hasOtherWin = ({ events }: ModelStep): boolean =>
-    events.some((event) => isElection(event) && !isAskedWin(event));
+    events.some((event) => isElection(event) && !isRequestedWin(event));
   return {
     observer: NO_GHOST,
     named: [server],
-    goal: { matchesEvent: isAskedWin },
+    goal: { matchesEvent: isRequestedWin },
     ...(next && { avoids: hasOtherWin }),
   };
 }

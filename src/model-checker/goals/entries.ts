@@ -1,4 +1,4 @@
-/** Questions about one entry: whether it can be lost, overwritten, committed or applied. */
+/** Search goals for log entries: whether an entry can be lost, overwritten, committed or applied. */
 import { isLeading } from '../engine/predicates.ts';
 import { NO_GHOST } from '../engine/commit-ghost.ts';
 import type { ModelEvent, ModelStep } from '../engine/types.ts';
@@ -13,7 +13,8 @@ import { type SafetyGhost, safetyObserver } from './safety-observer.ts';
 
 export function entryLost(world: World, { index, term }: EntryQuery): SearchTarget<null> {
   const entry = existingEntry(world, index, term);
-  // A snapshot does not show what it covers.
+  // The search can't see the entries inside a snapshot, so check here whether an existing snapshot has a different
+  // entry.
   const covering = world.nodes.map(({ durable }) => durable.log).filter(({ base }) => base.index >= index);
   const isReplaced = covering.some((log) => !sameEntry(entryHeldAt(world, log, index) ?? entry, entry));
   return { observer: NO_GHOST, goal: { matchesState: ({ servers }) => isReplaced || isLost(entry, servers) } };
@@ -29,7 +30,7 @@ export function committedLost(world: World): SearchTarget<SafetyGhost> {
         for (let i = length - 1; i >= 0; i--) {
           const { entry } = items[i]!;
           if (isLost(entry, servers)) return true;
-          // Log Matching (§5.3): all then hold those before it, too.
+          // If every server has this entry, Log Matching (§5.3) implies that they have all earlier entries too.
           if (!world.guaranteesVoid && servers.every(({ persistent }) => holdsEntry(persistent.log, entry))) break;
         }
         return false;
@@ -44,13 +45,13 @@ export function entryOverwritten(world: World, query: EntryQuery): SearchTarget<
 }
 
 export function committedOverwritten(world: World): SearchTarget<SafetyGhost> {
-  const is = ({ before, events }: ModelStep<SafetyGhost>): boolean =>
+  const matchesStep = ({ before, events }: ModelStep<SafetyGhost>): boolean =>
     events.some(
       (event) =>
         event.before.server.persistent.log !== event.after.server.persistent.log &&
         toArray(before.ghost.ghost.ledger).some(({ entry }) => overwrites(event, entry)),
     );
-  return { observer: safetyObserver(world, [], ['ledger']), goal: { matchesStep: is } };
+  return { observer: safetyObserver(world, [], ['ledger']), goal: { matchesStep } };
 }
 
 const overwrites = ({ input, before, after }: ModelEvent, entry: Entry): boolean =>
@@ -83,10 +84,10 @@ export function entryCommitted(world: World, query: EntryQuery): SearchTarget {
 }
 
 export function entryApplied(world: World, query: EntryQuery): SearchTarget<null> {
-  const { index, server: asked } = query;
+  const { index, server: requestedServer } = query;
   const isEntry = matcherFor(world, query);
   const hasApplied = ({ id, status, server: { persistent, volatile } }: World['nodes'][number]): boolean =>
-    (asked ?? id) === id &&
+    (requestedServer ?? id) === id &&
     status === 'up' &&
     volatile.lastApplied >= index &&
     isEntry(entryHeldAt(world, persistent.log, index));
@@ -107,13 +108,13 @@ function eventAt({ server }: EntryQuery, matchesEvent: (event: ModelEvent) => bo
   return { observer: NO_GHOST, named: [server], goal };
 }
 
-/** Recognizes the entry. If no server holds it yet, a leader of its term may still create it. */
+/** Returns a test for the query's entry. If no server has the entry yet, a leader of its term may still create it. */
 function matcherFor(world: World, { index, term }: EntryQuery): (entry: Entry | undefined) => boolean {
   const existing = entriesAt(world, index).find((entry) => entry.term === term);
   return (entry) => entry !== undefined && (existing === undefined ? entry.term === term : sameEntry(entry, existing));
 }
 
-/** What a snapshot covers was committed before, and judged then. */
+/** An index inside the snapshot counts as present, because the entry there was checked when it was committed. */
 export function holdsEntry(log: Log, entry: Entry): boolean {
   const own = entryAt(log, entry.index);
   return own === undefined ? entry.index <= log.base.index : sameEntry(own, entry);

@@ -1,4 +1,4 @@
-/** The expectations of scenario files, asked of the states of a search. */
+/** Turns the expectations of scenario files into search goals. */
 import * as v from 'valibot';
 import type { ModelCluster } from '../engine/types.ts';
 import { withStandardKeys } from '../../formats/former-names.ts';
@@ -17,10 +17,14 @@ type Expected = Readonly<Record<string, unknown>>;
 export function expectationTarget(
   prepared: World,
   given: Expected,
-  not: boolean,
+  negated: boolean,
   bounds: ModelCheckBounds,
 ): SearchTarget<SafetyGhost> {
-  const { holds = [], breaks = [], ...others } = read(given) as Expected & { holds?: CheckId[]; breaks?: CheckId[] };
+  const {
+    holds = [],
+    breaks = [],
+    ...others
+  } = parseExpectations(given) as Expected & { holds?: CheckId[]; breaks?: CheckId[] };
   if ('store' in others && bounds.writes > 0) {
     throw new UnsupportedQueryError(
       'The model checker does not try every value that a client could write. To ask about the key-value store, set the bound on client writes to 0.',
@@ -29,32 +33,32 @@ export function expectationTarget(
   const text = JSON.stringify({ ...others, store: Object.keys(others['store'] ?? {}) });
   const named = [...text.matchAll(/\bS(\d+)/g)].map(([, id]) => Number(id));
   for (const id of named) requireServer(prepared, id, newServersWithin(bounds));
-  const memory: GhostField[] = [];
-  if ('leaders' in others) memory.push('leaders');
-  if ('committed' in others) memory.push('ledger');
-  const standIn = createProxyWorld(prepared);
+  const ghostFields: GhostField[] = [];
+  if ('leaders' in others) ghostFields.push('leaders');
+  if ('committed' in others) ghostFields.push('ledger');
+  const proxy = createProxyWorld(prepared);
   const checks = Object.entries(others).map(([name, value]) => ({ ...findExpectation(name)!, value: value as never }));
 
-  function isSo({ nodes, ghost: { ghost, broken } }: ModelCluster<SafetyGhost>): boolean {
+  function meetsExpectations({ nodes, ghost: { ghost, broken } }: ModelCluster<SafetyGhost>): boolean {
     if (holds.some((id) => broken.includes(id)) || !breaks.every((id) => broken.includes(id))) return false;
-    standIn.ghost = ghost;
-    const world = withServers(standIn, nodes);
+    proxy.ghost = ghost;
+    const world = withServers(proxy, nodes);
     if ('store' in others) {
       for (const node of world.nodes) node.machine = stateMachineAt(node.durable.log, node.server.volatile.lastApplied);
     }
-    // Those that are judged look at the present alone.
+    // The supported expectations read only `history.world`, so a stub history is enough.
     return checks.every(({ check, value }) => check({ world } as History, value) === '');
   }
 
   return {
-    observer: safetyObserver(prepared, [...holds, ...breaks], memory),
-    goal: { matchesState: (cluster) => isSo(cluster) !== not },
+    observer: safetyObserver(prepared, [...holds, ...breaks], ghostFields),
+    goal: { matchesState: (cluster) => meetsExpectations(cluster) !== negated },
     named,
     seesCrashes: ['role', 'leader', 'members', 'learners'].some((name) => name in others),
   };
 }
 
-function read(given: Expected): Expected {
+function parseExpectations(given: Expected): Expected {
   const values = Object.entries(withStandardKeys(given)).map(([name, value]) => {
     const parsed = v.safeParse(findExpectation(name)!.schema, value);
     if (!parsed.success) throw new UnsupportedQueryError(parsed.issues[0].message);

@@ -1,4 +1,4 @@
-/** Each answer must be about what was asked: the same entry, the same term, the same servers. */
+/** Tests that each result is about exactly the entry, term and servers that the query names. */
 import { describe, expect, test } from 'vitest';
 import { replicate, campaign, clientWrite } from '../claims/claim.ts';
 import { termAt } from '../../raft/index.ts';
@@ -48,11 +48,11 @@ describe('entries', () => {
     ['entry 3 of term 4 be committed', 'entry 3 of term 7 be committed'],
     ['S2 commit entry 3', 'S2 commit index 3'],
     ['S1 apply entry 3', 'S1 apply index 3'],
-  ])('another entry at the index does not answer “%s”, only “%s”', (specific, other) => {
+  ])('a different entry at the same index does not satisfy “%s”, but satisfies “%s”', (specific, other) => {
     expect([can(DOOMED, specific), can(DOOMED, other)]).toEqual([false, true]);
   });
 
-  test('commits the entry of the given term', () => {
+  test('finds a run that commits the entry of the given term', () => {
     expect(committedTerms(endOf(FIGURE_8, 'entry 2 of term 2 be committed'))[1]).toBe(2);
     expect(committedTerms(endOf(FIGURE_8, 'entry 2 of term 3 be committed'))[1]).toBe(3);
   });
@@ -63,7 +63,7 @@ describe('entries', () => {
     expect(can(FIGURE_8, 'S3 apply entry 2 of term 2', { term: 4 })).toBe(true);
   });
 
-  test('overwrites the entry on the given server', () => {
+  test('finds a run that overwrites the entry on the given server', () => {
     const { nodes } = endOf(FIGURE_8, 'entry 2 be overwritten on S2');
     expect(nodes.map(({ durable }) => termAt(durable.log, 2))).toEqual([2, 3, 3]);
     expect(can(FIGURE_8, 'entry 1 be overwritten')).toBe(false);
@@ -78,7 +78,7 @@ describe('entries', () => {
 });
 
 describe('elections', () => {
-  test('the server wins the given term', () => {
+  test('finds a run in which the server wins the given term', () => {
     expect(newestLeader(endOf(FIGURE_8, 'S3 win in term 7'))?.durable.currentTerm).toBe(7);
     expect(can(FIGURE_8, 'S3 win in term 3')).toBe(false);
   });
@@ -87,7 +87,7 @@ describe('elections', () => {
     expect([can(S3_BEHIND, 'S3 win'), can(S3_BEHIND, 'S3 win the next election')]).toEqual([true, false]);
   });
 
-  test('a vote goes to the given candidate in the given term', () => {
+  test('finds a run with a vote for the given candidate in the given term', () => {
     expect(endOf(FIGURE_8, 'S2 vote for S3 in term 5').nodes[1]!.durable).toMatchObject({
       currentTerm: 5,
       votedFor: 3,
@@ -95,7 +95,7 @@ describe('elections', () => {
     expect(can(FIGURE_8, 'S3 vote for S1 in term 4')).toBe(false);
   });
 
-  test('a server that is down stays down', () => {
+  test('a server that the query marks as down never restarts', () => {
     expect(endOf(FIGURE_8, 'S3 win if S1 is down').nodes.map(({ status }) => status)).toEqual(['down', 'up', 'up']);
     expect(can(FIGURE_8, 'S3 win if S1 and S2 are down')).toBe(false);
     expect(can(FIGURE_8, 'S1 win the next election')).toBe(true);
@@ -114,7 +114,7 @@ describe('elections', () => {
   });
 });
 
-test('the logs agree because they were repaired, not because a server crashed', () => {
+test('finds a run in which the logs agree because they were repaired, not because a server crashed', () => {
   const { nodes } = endOf(FIGURE_8, 'all logs agree');
   expect(new Set(nodes.map(({ durable }) => termAt(durable.log, 2))).size).toBe(1);
 });
@@ -125,7 +125,7 @@ test.each([
   'index 1 be committed',
   'a server reaches term 1',
   'S2 vote for S1',
-])('needs no step when the start already answers “%s”', (text) =>
+])('finds a run of zero steps if “%s” is already true', (text) =>
   expect(findRun(withCommittedEntry(), parse(text)).steps).toEqual([]),
 );
 

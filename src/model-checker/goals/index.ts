@@ -1,4 +1,4 @@
-/** Each kind of question, put to a prepared world. */
+/** Translates each kind of query into a search target. */
 import { commitObserver } from '../engine/commit-ghost.ts';
 import type { Claim } from '../claims/claim.ts';
 import { getClaim } from '../claims/index.ts';
@@ -26,16 +26,18 @@ import { logsTarget } from './logs.ts';
 import { staleReadTarget } from './stale-read.ts';
 import { type SafetyGhost, safetyObserver } from './safety-observer.ts';
 
-/** Takes a query from `resolveQuery`. Throws `UnsupportedQueryError`. */
+/** `query` must come from `resolveQuery`. Throws `UnsupportedQueryError`. */
 export function targetForQuery(world: World, query: ModelCheckQuery, bounds: ModelCheckBounds): SearchTarget {
   const reason = whyUnsupported(query);
   if (reason !== null) throw new UnsupportedQueryError(reason);
   const target = targetForGoal(world, query, bounds);
   const limited = query.down === undefined ? target : keepingDown(target, world, query.down, bounds);
-  return query.without === undefined ? limited : avoidCondition(limited, world, valid(world, query.without, bounds));
+  return query.without === undefined
+    ? limited
+    : avoidCondition(limited, world, validateCondition(world, query.without, bounds));
 }
 
-/** The servers have already crashed. Taking no part in the search keeps them from restarting. */
+/** Excludes the servers in `down` from the search. They have already crashed, and this keeps them from restarting. */
 function keepingDown(
   target: SearchTarget,
   { nodes }: World,
@@ -47,46 +49,46 @@ function keepingDown(
   return { ...target, extraBounds: { ...target.extraBounds, among } };
 }
 
-function targetForGoal(world: World, sought: QueryGoal, bounds: ModelCheckBounds): SearchTarget {
-  if ('server' in sought) requireServer(world, sought.server, newServersWithin(bounds));
-  switch (sought.kind) {
+function targetForGoal(world: World, goal: QueryGoal, bounds: ModelCheckBounds): SearchTarget {
+  if ('server' in goal) requireServer(world, goal.server, newServersWithin(bounds));
+  switch (goal.kind) {
     case 'entryLost':
-      return entryLost(world, sought);
+      return entryLost(world, goal);
     case 'entryOverwritten':
-      return entryOverwritten(world, sought);
+      return entryOverwritten(world, goal);
     case 'entryCommitted':
-      return entryCommitted(world, sought);
+      return entryCommitted(world, goal);
     case 'entryApplied':
-      return entryApplied(world, sought);
+      return entryApplied(world, goal);
     case 'committedLost':
       return committedLost(world);
     case 'committedOverwritten':
       return committedOverwritten(world);
     case 'wins':
-      return winsTarget(world, sought);
+      return winsTarget(world, goal);
     case 'votes':
-      requireServer(world, sought.candidate, newServersWithin(bounds));
-      return votesTarget(sought);
+      requireServer(world, goal.candidate, newServersWithin(bounds));
+      return votesTarget(goal);
     case 'breaks':
-      return violationTarget(world, sought.property);
+      return violationTarget(world, goal.property);
     case 'staleRead':
       if (bounds.reads === 0)
         throw new UnsupportedQueryError(
           'Finding a stale read requires a client read, but the bounds allow none. Set the bound on client reads to 1.',
         );
-      return staleReadTarget(world, sought.way as ReadMode);
+      return staleReadTarget(world, goal.way as ReadMode);
     case 'condition': {
-      const condition = valid(world, sought.condition, bounds);
+      const condition = validateCondition(world, goal.condition, bounds);
       return condition.name === 'violation'
         ? violationTarget(world, condition.args['property'] as CheckId)
         : conditionTarget(world, condition);
     }
     case 'expect':
-      return expectationTarget(world, sought.expect, sought.not === true, bounds);
+      return expectationTarget(world, goal.expect, goal.not === true, bounds);
     case 'logs':
-      return logsTarget(world, sought.logs, bounds);
+      return logsTarget(world, goal.logs, bounds);
     case 'claim':
-      return claimTarget(world, getClaim(sought.claim));
+      return claimTarget(world, getClaim(goal.claim));
   }
 }
 
@@ -117,7 +119,7 @@ function violationTarget(world: World, property: CheckId | 'any'): SearchTarget<
   };
 }
 
-function valid(world: World, given: NamedCondition, bounds: ModelCheckBounds): NamedCondition {
+function validateCondition(world: World, given: NamedCondition, bounds: ModelCheckBounds): NamedCondition {
   const parsed = parseCondition(given);
   if (!parsed.ok) throw new UnsupportedQueryError(parsed.problem);
   const { server } = parsed.condition.args;

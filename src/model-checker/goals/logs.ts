@@ -1,4 +1,4 @@
-/** Whether the servers can come to hold given logs. */
+/** The search goal for whether the servers can end up with the given logs. */
 import { NO_GHOST } from '../engine/commit-ghost.ts';
 import type { ModelCluster, ModelStep } from '../engine/types.ts';
 import { type Log, termAt } from '../../raft/index.ts';
@@ -15,7 +15,7 @@ export function logsTarget(
 ): SearchTarget {
   if (logs.length !== nodes.length) {
     throw new UnsupportedQueryError(
-      `The question has ${pluralize(logs.length, 'log', 'logs')}, but the cluster has ${pluralize(nodes.length, 'server', 'servers')}.`,
+      `Expected ${pluralize(nodes.length, 'log', 'logs')}, one for each server in the cluster, but got ${logs.length}.`,
     );
   }
   if (snapshots > 0 || nodes.some(({ durable }) => durable.log.base.index > 0)) {
@@ -25,20 +25,21 @@ export function logsTarget(
   }
   const matchesState = ({ servers }: ModelCluster) =>
     logs.every(
-      (terms, i) => servers[i]!.persistent.log.length === terms.length && begins(servers[i]!.persistent.log, terms),
+      (terms, i) => servers[i]!.persistent.log.length === terms.length && isPrefixOf(servers[i]!.persistent.log, terms),
     );
   const target = { observer: NO_GHOST, named: nodes.map(({ id }) => id), goal: { matchesState } };
 
-  // Where each entry takes a write and none is to spare, a run that writes any other entry cannot get there.
-  const isByWrites =
+  // If every entry needs a write and no write is spare, a run that writes any other entry can't reach the goal, so
+  // prune it.
+  const everyEntryNeedsWrite =
     !options.noop && !guaranteesVoid && changes === 0 && nodes.every(({ durable }) => durable.log.length === 0);
-  const wastes = ({ choice, after }: ModelStep) =>
-    choice.do === 'write' && !logs.some((terms) => begins(after.servers[choice.server - 1]!.persistent.log, terms));
-  return isByWrites && writes <= countDistinctEntries(logs) ? { ...target, avoids: wastes } : target;
+  const wastesWrite = ({ choice, after }: ModelStep) =>
+    choice.do === 'write' && !logs.some((terms) => isPrefixOf(after.servers[choice.server - 1]!.persistent.log, terms));
+  return everyEntryNeedsWrite && writes <= countDistinctEntries(logs) ? { ...target, avoids: wastesWrite } : target;
 }
 
-/** Whether `terms` begin with the whole log. */
-function begins(log: Log, terms: PlannedLog): boolean {
+/** Whether the log's terms are a prefix of `terms`. */
+function isPrefixOf(log: Log, terms: PlannedLog): boolean {
   for (let index = 1; index <= log.length; index++) if (termAt(log, index) !== terms[index - 1]) return false;
   return true;
 }

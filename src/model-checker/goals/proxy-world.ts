@@ -1,6 +1,6 @@
 /**
- * A world of the simulator that stands in for any state of a search. So the checks, the conditions and the expectations
- * that judge a run on the screen judge all runs, too, and nothing is defined twice.
+ * A reusable simulator world that can be loaded with any search state. This lets the model checker use the simulator's
+ * own safety checks, conditions and expectations instead of defining them again.
  */
 import { PLACEHOLDER_WRITE } from '../engine/actions.ts';
 import { serverBeforeInput } from '../engine/node-step.ts';
@@ -23,7 +23,7 @@ export function createProxyWorld(prepared: World): ProxyWorld {
   return world;
 }
 
-/** The stand-in with these servers. It holds until the next use. */
+/** Loads these servers into the proxy world. The result is valid only until the proxy is used again. */
 export function withServers(world: World, nodes: readonly ModelNode[]): World {
   return { ...world, nodes: nodes.map((node) => toWorldNode(world, node)) };
 }
@@ -36,14 +36,14 @@ function toWorldNode(world: World, { server, down, disk }: ModelNode): World['no
   return node;
 }
 
-/** Takes an event of the search as one of the simulator. Afterwards the stand-in holds the new ghost, and what was broken. */
+/** Replays a search event in the simulator. Afterward, `world` has the updated ghost state and any violations. */
 export function replayEvent(world: ProxyWorld, ghost: Ghost, event: ModelEvent, keepsApplied = false): SimEvent {
   const { input, before } = event;
   const { id, volatile } = before.server;
   const node = toWorldNode(world, before);
   node.durableWrite = 0;
   node.machine = { ...EMPTY_STATE_MACHINE, applied: input.type === 'restart' ? 0 : volatile.lastApplied };
-  node.requests = waitingAt(event).map(({ request }) => ({
+  node.requests = pendingRequests(event).map(({ request }) => ({
     type: 'ClientRequest',
     client: 1,
     request,
@@ -51,7 +51,7 @@ export function replayEvent(world: ProxyWorld, ghost: Ghost, event: ModelEvent, 
   }));
   world.held = [];
   world.violations = emptyList();
-  world.ghost = withoutShortcuts(ghost);
+  world.ghost = withoutCachedProgress(ghost);
   if (!keepsApplied) world.ghost.applied = emptyList();
   world.ghost.durable[id] = node.durable;
 
@@ -61,21 +61,25 @@ export function replayEvent(world: ProxyWorld, ghost: Ghost, event: ModelEvent, 
   if (input.type === 'timeout') draft.timer = input.timer;
   if (input.type === 'crash' || input.type === 'restart')
     draft.command = { at: 0, after: 0, name: input.type, args: { server: id } };
-  if (input.type === 'message') draft.envelope = { ...UNDATED, from: input.from, to: id, body: input.message };
+  if (input.type === 'message')
+    draft.envelope = { ...ENVELOPE_DEFAULTS, from: input.from, to: id, body: input.message };
   if (input.type !== 'crash') stepServer(world, node, input);
   finishEvent(world, input.type === 'message' ? 'deliver' : 'command');
   return draft;
 }
 
-const UNDATED = { id: 0, sentAt: 0, deliverAt: 0, sentBy: NO_EVENT, fate: 'arrive', duplicateOf: 0 } as const;
+const ENVELOPE_DEFAULTS = { id: 0, sentAt: 0, deliverAt: 0, sentBy: NO_EVENT, fate: 'arrive', duplicateOf: 0 } as const;
 
-function waitingAt({ input, before }: ModelEvent): readonly { readonly request: number }[] {
+function pendingRequests({ input, before }: ModelEvent): readonly { readonly request: number }[] {
   const { role, reads = [] } = before.server.volatile;
   return [...(role.name === 'leader' ? role.pending : []), ...reads, ...('request' in input ? [input] : [])];
 }
 
-/** One ghost serves many states, so it may not remember how far it has compared their logs. */
-function withoutShortcuts(ghost: Ghost): Ghost {
+/**
+ * Copies the ghost state and resets its progress in comparing logs, because one ghost state is shared by many states
+ * with different logs.
+ */
+function withoutCachedProgress(ghost: Ghost): Ghost {
   const fork = forkGhost(ghost);
   fork.verified.fill(0);
   for (const { leaders } of fork.terms) for (const { seen } of leaders) seen.fill(0);

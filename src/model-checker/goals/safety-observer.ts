@@ -1,4 +1,4 @@
-/** The simulator's ghost and its checks, as the observer of a search. */
+/** Runs the simulator's safety checks and their ghost state as a search observer. */
 import { addConfigurationShape, entryShape, logShape } from '../engine/value-shapes.ts';
 import { isLeading } from '../engine/predicates.ts';
 import {
@@ -19,14 +19,20 @@ import { replayEvent, createProxyWorld } from './proxy-world.ts';
 
 export interface SafetyGhost {
   readonly ghost: Ghost;
-  /** Of the properties that were asked about. */
+  /** The violated properties, among those that the query is about. */
   readonly broken: readonly CheckId[];
 }
 
-/** Who has led; what is committed, with all that decides it; which entries were ever made; which were applied first. */
+/**
+ * The parts of the ghost state that a search can track.
+ * - `leaders`: the leaders of each term.
+ * - `ledger`: the committed entries, and the acknowledgments that decide future commits.
+ * - `entries`: every entry ever created.
+ * - `applied`: the first entry applied at each index.
+ */
 export type GhostField = 'leaders' | 'ledger' | 'entries' | 'applied';
 
-const NEEDS: Readonly<Record<CheckId, readonly GhostField[]>> = {
+const REQUIRED_FIELDS: Readonly<Record<CheckId, readonly GhostField[]>> = {
   electionSafety: ['leaders'],
   leaderAppendOnly: [],
   logMatching: ['entries'],
@@ -36,41 +42,44 @@ const NEEDS: Readonly<Record<CheckId, readonly GhostField[]>> = {
   applyOrder: [],
 };
 
-/** Only what the properties need, and `more`, tells two ghosts apart. The rest of a ghost is not to be trusted. */
+/**
+ * Tracks only the fields that `properties` need, plus `extraFields`. All other fields of the ghost state are
+ * unreliable.
+ */
 export function safetyObserver(
   prepared: World,
   properties: readonly CheckId[],
-  more: readonly GhostField[] = [],
+  extraFields: readonly GhostField[] = [],
 ): GhostObserver<SafetyGhost> {
   const world = createProxyWorld(prepared);
-  const keeps = new Set([...more, ...properties.flatMap((property) => NEEDS[property])]);
+  const tracked = new Set([...extraFields, ...properties.flatMap((property) => REQUIRED_FIELDS[property])]);
   const brokenNow = (before: readonly CheckId[]) =>
     properties.filter(
       (id) =>
         before.includes(id) ||
         toArray(world.violations).some((violation) => violation.check === id && !comparesStates(violation)),
     );
-  // Nothing happens in a term that all have left, unless one of them forgets its term.
+  // Ignore terms that every server has left. Nothing more can happen in them, unless a server forgets its term.
   const terms = prepared.nodes.map(({ durable }) => durable.currentTerm);
   const firstTerm = prepared.guaranteesVoid ? 0 : Math.min(...terms);
   return {
     initial: { ghost: world.ghost!, broken: brokenNow([]) },
-    eventKey: (event) => (keeps.size + properties.length === 0 ? null : eventKey(event, prepared)),
+    eventKey: (event) => (tracked.size + properties.length === 0 ? null : eventKey(event, prepared)),
     after({ ghost, broken }, event) {
-      replayEvent(world, ghost, event, keeps.has('applied'));
+      replayEvent(world, ghost, event, tracked.has('applied'));
       return { ghost: world.ghost!, broken: brokenNow(broken) };
     },
     describe(shape, { ghost, broken }) {
       addValue(shape, ...broken);
-      if (keeps.has('ledger')) addShapes(shape, rowsShape(ghost.ledger));
-      if (keeps.has('applied')) addShapes(shape, rowsShape(ghost.applied));
-      const open = [...allTerms(ghost)].filter(({ term }) => term >= firstTerm).sort((a, b) => a.term - b.term);
-      for (const { term, leaders, stretches } of open) {
-        if (keeps.has('entries')) for (const { created } of stretches) addShapes(shape, rowsShape(created));
-        for (const leader of keeps.has('leaders') || keeps.has('ledger') ? leaders : []) {
+      if (tracked.has('ledger')) addShapes(shape, rowsShape(ghost.ledger));
+      if (tracked.has('applied')) addShapes(shape, rowsShape(ghost.applied));
+      const activeTerms = [...allTerms(ghost)].filter(({ term }) => term >= firstTerm).sort((a, b) => a.term - b.term);
+      for (const { term, leaders, stretches } of activeTerms) {
+        if (tracked.has('entries')) for (const { created } of stretches) addShapes(shape, rowsShape(created));
+        for (const leader of tracked.has('leaders') || tracked.has('ledger') ? leaders : []) {
           addValue(shape, term);
           addServers(shape, leader.server);
-          if (keeps.has('ledger')) describeUncommitted(shape, leader, ghost.ledger.length);
+          if (tracked.has('ledger')) describeUncommitted(shape, leader, ghost.ledger.length);
         }
       }
     },
@@ -80,7 +89,10 @@ export function safetyObserver(
 /** The search does not track state machine contents. It finds the differing entry earlier, when that entry is applied. */
 const comparesStates = ({ facts }: Violation): boolean => facts['snapshot'] !== undefined;
 
-/** All of an event that the checks look at. An acknowledgement counts even where it changes nothing at its sender. */
+/**
+ * Builds a key from the parts of an event that the checks read. An acknowledgment counts even if its sender is
+ * unchanged.
+ */
 function eventKey(
   { id, input, before: { server: before }, after: { server: after }, response }: ModelEvent,
   start: World,
@@ -88,19 +100,25 @@ function eventKey(
   const { to, message } = response?.flight ?? {};
   const matchIndex = message?.type === 'AppendEntriesResponse' ? message.matchIndex : 0;
   const acknowledges = matchIndex > start.ghost!.ledger.length;
-  const isPublic =
+  const affectsChecks =
     before.persistent.log !== after.persistent.log ||
     isLeading(before) !== isLeading(after) ||
     before.volatile.commitIndex < after.volatile.commitIndex ||
     before.volatile.lastApplied < after.volatile.lastApplied ||
     (start.guaranteesVoid && before.persistent.currentTerm !== after.persistent.currentTerm);
-  if (!acknowledges && !isPublic) return null;
-  // While the members change, the checks look at a leader in the middle of an event, too.
+  if (!acknowledges && !affectsChecks) return null;
+  // During a membership change, the checks also read a leader's intermediate state, so each event needs its own key.
   if (after.persistent.log.change && (isLeading(before) || isLeading(after))) return id;
-  return [after.id, input.type, acknowledges && [to, matchIndex], publicOf(before), publicOf(after)].join();
+  return [
+    after.id,
+    input.type,
+    acknowledges && [to, matchIndex],
+    checkedStateKey(before),
+    checkedStateKey(after),
+  ].join();
 }
 
-function publicOf(server: Server): string {
+function checkedStateKey(server: Server): string {
   const { persistent, volatile } = server;
   return [
     isLeading(server),
@@ -120,7 +138,7 @@ const rowsShape = memoizeShape<AppendOnlyList<{ entry: Entry; committedIn?: numb
   },
 );
 
-/** The ledger is never overwritten, so only what lies behind it can still matter. */
+/** Committed entries never change in the ghost state, so only the entries after them can distinguish two leaders. */
 function describeUncommitted(shape: HashShape, { log, acked, configuration }: LeaderGhost, committed: Index): void {
   addConfigurationShape(shape, configuration);
   addPerServer(

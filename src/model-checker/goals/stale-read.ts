@@ -1,4 +1,4 @@
-/** Whether a read can miss a write that was answered before the read began (§8). */
+/** The search goal for a stale read: a read that misses a write that completed before the read began (§8). */
 import { PLACEHOLDER_WRITE } from '../engine/actions.ts';
 import { stepServer } from '../engine/server-step.ts';
 import { addValue } from '../engine/shape.ts';
@@ -11,24 +11,26 @@ import { type SearchTarget, UnsupportedQueryError } from '../search-target.ts';
 
 type Write = Pick<Entry, 'index' | 'term'>;
 
-interface Reading {
-  /** The last write that was answered before the read. */
+interface ReadProgress {
+  /** The last write that completed before the read began. */
   readonly write: Write;
+  /** Whether the read has not started yet, has started, or has returned a stale value. */
   readonly read: 'toCome' | 'begun' | 'stale';
 }
 
-export function staleReadTarget(world: World, way: ReadMode): SearchTarget<Reading> {
+export function staleReadTarget(world: World, readMode: ReadMode): SearchTarget<ReadProgress> {
   if (world.options.monotonicReads === true && world.clients.all.length === MAX_CLIENTS) {
     throw new UnsupportedQueryError(
       `The model checker needs a new client for its read, but this run already has the maximum of ${MAX_CLIENTS}.`,
     );
   }
-  const toldIn = ({ before, input }: ModelEvent) => stepServer(before.server, input, world.options).clientResponses;
+  const responsesIn = ({ before, input }: ModelEvent) =>
+    stepServer(before.server, input, world.options).clientResponses;
 
-  function after({ write, read }: Reading, event: ModelEvent): Reading {
+  function after({ write, read }: ReadProgress, event: ModelEvent): ReadProgress {
     const { log } = event.after.server.persistent;
     if (event.input.type === 'read') read = 'begun';
-    for (const { answer } of toldIn(event)) {
+    for (const { answer } of responsesIn(event)) {
       if (answer.status === 'applied' && read === 'toCome') {
         const entry = entryAt(log, answer.index);
         if (setsKey(entry) && entry.index >= write.index) write = entry;
@@ -41,11 +43,11 @@ export function staleReadTarget(world: World, way: ReadMode): SearchTarget<Readi
   }
 
   return {
-    readMode: way,
+    readMode,
     seesClients: true,
     observer: {
-      initial: { write: lastAnswered(world), read: 'toCome' },
-      eventKey: (event) => (event.input.type === 'read' || toldIn(event).length > 0 ? event.id : null),
+      initial: { write: lastCompletedWrite(world), read: 'toCome' },
+      eventKey: (event) => (event.input.type === 'read' || responsesIn(event).length > 0 ? event.id : null),
       after,
       describe: (shape, { write, read }) => addValue(shape, write.index, write.term, read),
     },
@@ -58,7 +60,7 @@ const setsKey = (entry: Entry | undefined): entry is Entry =>
   entry.payload.command['op'] === PLACEHOLDER_WRITE.op &&
   entry.payload.command['key'] === PLACEHOLDER_WRITE.key;
 
-function lastAnswered({ clients, ghost }: World): Write {
+function lastCompletedWrite({ clients, ghost }: World): Write {
   const done = toArray(clients.closed).filter(
     ({ outcome, way, remark }) => outcome === 'done' && way === null && remark === '',
   );

@@ -1,4 +1,4 @@
-/** A plan for given logs, carried out in steps of the search: so the real servers confirm it. */
+/** Carries out a plan from `plan.ts` as model steps, so that the real protocol confirms the plan. */
 import { exchange } from '../claims/claim.ts';
 import { isLeading } from '../engine/predicates.ts';
 import { type ScriptedStep, followScript } from '../engine/scripted-steps.ts';
@@ -8,7 +8,7 @@ import type { Options, ServerId } from '../../raft/index.ts';
 import type { ModelCheckBounds } from '../types.ts';
 import { isSameLog, planLogs, type PlannedLog } from './plan.ts';
 
-/** Null where there is no plan, or the start, the options or the bounds do not let it come true. */
+/** Returns null if there is no plan, or if the plan fails with this starting state, options and bounds. */
 export function executePlan(
   space: StateSpace<unknown>,
   first: StateRow,
@@ -24,14 +24,13 @@ export function executePlan(
     return entries.slice(0, length).map(({ term }) => term);
   };
 
-  /** Gives up where the step is not possible, or changes nothing any more. */
-  function repeat(cue: ScriptedStep, isDone: () => boolean): void {
+  /** Repeats a step until `isDone`. Gives up if the step is not possible or has no effect. */
+  function repeat(scripted: ScriptedStep, isDone: () => boolean): void {
     while (!isDone()) {
-      const followed = followScript(space, [cue], state);
-      const [taken] = followed.run;
-      if (taken === undefined || taken.after === taken.before || run.length >= Math.min(bounds.steps, MAX_STEPS))
-        return;
-      run.push(taken);
+      const followed = followScript(space, [scripted], state);
+      const [step] = followed.run;
+      if (step === undefined || step.after === step.before || run.length >= Math.min(bounds.steps, MAX_STEPS)) return;
+      run.push(step);
       state = followed.state;
     }
   }
@@ -40,7 +39,7 @@ export function executePlan(
     repeat({ do: 'restart', server: leader }, () => !isLeading(serverNow(leader)));
     repeat({ do: 'timeout', server: leader }, () => serverNow(leader).persistent.currentTerm >= term);
     for (const voter of voters) repeat(exchange(leader, voter), () => serverNow(voter).persistent.currentTerm >= term);
-    // A leader sends all that it has, so whoever is to get less is served before it writes more.
+    // A leader sends all of its entries, so replicate to the followers that need shorter logs before writing more.
     const changing = [...logs.entries()].filter(([i, log]) => !isSameLog(log, termsAt(i + 1)));
     for (const [i, log] of changing.sort(([, a], [, b]) => a.length - b.length)) {
       repeat({ do: 'write', server: leader }, () => termsAt(leader).length >= log.length);

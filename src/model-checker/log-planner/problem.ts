@@ -1,10 +1,10 @@
-/** "Can these logs come about?", from servers that have just been installed. */
+/** Builds the query for whether a new cluster can end up with the given logs. */
 import { ELECTIONS_ONLY } from '../bounds.ts';
 import { runFrom } from '../problems.ts';
 import type { ModelCheckBounds, ModelCheckProblem } from '../types.ts';
 import { countDistinctEntries, planLogs, type PlannedLog } from './plan.ts';
 
-/** Each entry takes a write. One more term lets a leader spread what the last one left. */
+/** Allows one write per entry, and one extra term in which a leader can replicate the previous leader's entries. */
 export function boundsForLogs(logs: readonly PlannedLog[]): ModelCheckBounds {
   return {
     ...ELECTIONS_ONLY,
@@ -16,7 +16,7 @@ export function boundsForLogs(logs: readonly PlannedLog[]): ModelCheckBounds {
 
 export function problemForLogs(logs: readonly PlannedLog[]): ModelCheckProblem {
   const bounds = boundsForLogs(logs);
-  // With one entry a message more logs can come about, by longer runs.
+  // With one entry per request, more logs are possible but runs are longer, so use that only if necessary.
   const batches = planLogs(logs, bounds.term, false) === null ? { maxEntries: 1 } : {};
   return { run: runFrom({ servers: logs.length, ...batches }), query: { kind: 'logs', logs }, bounds };
 }

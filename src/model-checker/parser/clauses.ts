@@ -8,7 +8,7 @@ const SERVERS = 's[1-9]\\d*(?: (?:and )?s[1-9]\\d*)*';
 const DOWN = `(?:(?:even )?(?:if|when|while|with|though)|although) (${SERVERS}) (?:be |stays? |remains? )?(?:down|dead|offline|crashed)`;
 const DOWN_CLAUSE = new RegExp(`^${DOWN} | ${DOWN}(?=$| before | without )`);
 
-/** `matchMain` reads what is left without the clauses. Returns null unless every word is accounted for. */
+/** `matchMain` parses the text that remains without the clauses. Returns null unless every word is understood. */
 export function matchQuery(
   normalized: string,
   matchMain: (main: string) => QueryGoal | null = matchGoal,
@@ -21,27 +21,27 @@ export function matchQuery(
   if (whole !== null) return { ...whole, ...down };
   const [, main, excluded] = /^(.+) (?:before|without) (.+)$/.exec(rest) ?? [];
   if (main === undefined || excluded === undefined) return null;
-  const sought = matchMain(main);
-  const without = sought && conditionOf(matchGoal(excluded));
-  return sought && without && { ...sought, without, ...down };
+  const goal = matchMain(main);
+  const without = goal && conditionOf(matchGoal(excluded));
+  return goal && without && { ...goal, without, ...down };
 }
 
 function matchGoal(normalized: string): QueryGoal | null {
-  const sought = matchGrammar(normalized);
-  if (sought !== null) return sought;
+  const goal = matchGrammar(normalized);
+  if (goal !== null) return goal;
   const condition = matchCondition(normalized);
   return condition && { kind: 'condition', condition };
 }
 
 /** Only conditions can be excluded. Returns null if no condition means exactly the same as the question. */
-function conditionOf(sought: QueryGoal | null): NamedCondition | null {
-  switch (sought?.kind) {
+function conditionOf(goal: QueryGoal | null): NamedCondition | null {
+  switch (goal?.kind) {
     case 'condition':
-      return sought.condition;
+      return goal.condition;
     case 'breaks':
-      return { name: 'violation', args: { property: sought.property } };
+      return { name: 'violation', args: { property: goal.property } };
     case 'wins': {
-      const { kind: _kind, server, ...details } = sought;
+      const { kind: _kind, server, ...details } = goal;
       return Object.keys(details).length === 0 ? { name: 'leaderElected', args: { server } } : null;
     }
     default:

@@ -13,13 +13,13 @@ export interface PhraseArguments {
   readonly number: number;
 }
 
-/** The first server and the first number in normalized text, with defaults where it has none. */
+/** Extracts the first server and the first number from normalized text, with defaults if they are missing. */
 export const argumentsIn = (normalized: string): PhraseArguments => ({
   server: Number(/\bs(\d+)\b/.exec(normalized)?.[1] ?? 0),
   number: Number(/\b\d+\b/.exec(normalized)?.[0] ?? 2),
 });
 
-/** Every condition, once for each choice that it offers. */
+/** Lists every condition with these arguments, once for each combination of its choice parameters. */
 export function conditionsWith({ server, number }: PhraseArguments): readonly NamedCondition[] {
   return (CONDITIONS as readonly ConditionDefinition[]).flatMap(({ id, params }) => {
     let all: readonly CommandArgs[] = [{}];
@@ -40,7 +40,7 @@ interface Phrase {
   readonly stems: Stems;
 }
 
-/** By arguments. Looking for suggestions tries hundreds of variants of one text. */
+/** Keyed by arguments. The cache matters because the search for suggestions tries hundreds of variants of one text. */
 const phraseCache = new Map<string, readonly Phrase[]>();
 
 export function matchCondition(normalized: string): NamedCondition | null {

@@ -22,7 +22,7 @@ const BE = '(?:be |get |become )?';
 const IN_TERM = `(?: (?:in |for |of )?term ${number('term')})?`;
 const ENTRY = entry('entry', 'index', 'term');
 const INDEX = `index ${number('index')}`;
-/** Only an existing entry can be lost or overwritten, so there "index 2" can only mean that entry. */
+/** Only an existing entry can be lost or overwritten, so in those questions "index 2" means the same as "entry 2". */
 const EXISTING = entry('(?:entry|index)', 'index', 'term');
 const LACKING = `(?: without ${entry('(?:entry|index)', 'lacking', 'lackingTerm')})?`;
 const ELECTED = `${BE}elected(?: as)?(?: new)?(?: leader)?`;
@@ -36,7 +36,7 @@ const SAME_TIME = '(?: at same time| at once| simultaneously)?';
 const STALE_READ =
   '(?:stale read|read be stale|(?:client )?(?:read|get|sees?) stale (?:value|data)|read returns? stale (?:value|data))';
 
-/** "a split vote", "there be a split vote", "a split vote happen". */
+/** Matches phrases such as "split vote", "there be split vote" and "split vote happen". */
 const exists = (noun: string): string =>
   `(?:(?:there be|there|(?:(?:we|cluster|raft) )?(?:have|get)) )?${noun}(?: happen| exists?)?`;
 const broken = (property: string): string[] => [

@@ -15,7 +15,10 @@ export const LEGACY_READ_MODE_PHRASES: Readonly<Record<ReadModeId, string>> = {
   follower: 'by follower read',
 };
 
-/** In a sentence, `{server}` and `{leader}` stand for the server, and `{name}` for the argument of that name. */
+/**
+ * In a sentence, `{server}` and `{leader}` are replaced by the server, and any other `{name}` by the argument of that
+ * name.
+ */
 const CONDITION_PHRASES: Readonly<Partial<Record<ConditionName, ConditionPhrases>>> = {
   leaderElected: ['a leader is elected', '{server} is elected leader'],
   startsElection: ['a server starts an election', '{server} starts an election'],
@@ -55,7 +58,7 @@ const CONDITION_PHRASES: Readonly<Partial<Record<ConditionName, ConditionPhrases
   notLinearizable: ['an answer is not linearizable', 'a client gets the first answer that is not linearizable'],
 };
 
-/** The text for each value of a condition's choice parameter. Any other value stands for itself. */
+/** The text for each value of a condition's choice parameter. Unlisted values are used as they are. */
 const CHOICE_PHRASES: Readonly<Partial<Record<ConditionName, Readonly<Record<string, string>>>>> = {
   messageArrives: {
     voteRequest: 'a request for a vote',
@@ -99,7 +102,7 @@ const CHOICE_PHRASES: Readonly<Partial<Record<ConditionName, Readonly<Record<str
   violation: { any: 'a safety property' },
 };
 
-/** Undefined for a condition that earlier versions did not have. */
+/** Returns undefined for a condition that earlier versions did not have. */
 export function legacyPhrasesFor({ name, args }: NamedCondition): ConditionPhrases | undefined {
   const phrases = CONDITION_PHRASES[name];
   if (phrases === undefined) return undefined;

@@ -1,6 +1,6 @@
 /** Reduces the many spellings of a question to one. It drops only words that cannot change the meaning. */
 
-/** Each word that the grammar uses, followed by the words that stand for it. */
+/** Each line has a word that the grammar uses, followed by its synonyms and inflections. */
 const SYNONYMS: readonly string[] = [
   'be is are being been',
   'get gets getting',
@@ -36,7 +36,7 @@ const BASE_FORMS: ReadonlyMap<string, string> = new Map(
 );
 const NUMBER_WORDS: readonly string[] = 'one two three four five six seven eight nine ten'.split(' ');
 
-/** Applied in order to the words, joined by single spaces. */
+/** Applied in order, after the words have been joined with single spaces. */
 const REWRITES: readonly (readonly [RegExp, string])[] = [
   [/^(?:be it|it be) (?:still |ever )?possible for (.+?) to /, '$1 '],
   [/^(?:be it|it be) (?:still |ever )?possible (?:that|to|for) /, ''],
@@ -48,7 +48,7 @@ const REWRITES: readonly (readonly [RegExp, string])[] = [
   [/\bentry (?:at |with )?index\b/g, 'entry'],
   [/\bserver (?:number )?s?(\d+)\b|\b[sn] ?(\d+)\b/g, 's$1$2'],
   [/\b(?:any server|some server|anyone|anybody|someone|somebody)\b/g, 'server'],
-  // In "server A", the letter is a name.
+  // Remove articles, except in "server A", where the letter is a name.
   [/(?<!^server | server )\b(?:a|an|the)\b|\b(?:an|the)\b/g, ''],
   [/\bhave be\b/g, 'be'],
   [/\b2 leader\b/g, 'two leader'],

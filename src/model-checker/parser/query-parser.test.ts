@@ -82,7 +82,7 @@ const WORDINGS: Readonly<Record<string, readonly string[]>> = {
 };
 
 describe.each(Object.entries(WORDINGS))('%s', (query, wordings) => {
-  test.each([query, ...wordings])('is how %j is understood', (text) => expect(restated(text)).toBe(query));
+  test.each([query, ...wordings])('is the meaning of %j', (text) => expect(restated(text)).toBe(query));
 });
 
 test.each([0, 2])('accepts the sentence of every condition (server %i)', (server) => {

@@ -1,4 +1,4 @@
-/** Reads a question as people type it. Text with any word that is not understood is rejected, with suggestions. */
+/** Parses a question typed in English. Text with any word that is not understood is rejected, with suggestions. */
 import { parseJson } from '../../formats/scenario/file/json-parser.ts';
 import { formatList } from '../../sim/util/english.ts';
 import type { ModelCheckQuery, QueryGoal } from '../types.ts';
@@ -54,7 +54,7 @@ function rejection(typed: string): string {
   return `The model checker does not understand “${quoted}”.`;
 }
 
-/** An `expect` object of a scenario file, which takes the same clauses as any other question. */
+/** Parses a question that contains a scenario's `expect` object. It accepts the same clauses as any other question. */
 function readExpectation(typed: string): ParsedQuery {
   const start = typed.indexOf('{');
   const end = typed.lastIndexOf('}') + 1 || typed.length;

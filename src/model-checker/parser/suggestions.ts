@@ -46,7 +46,7 @@ export function suggestionsFor(normalized: string): readonly string[] {
 const isSupported = (query: ModelCheckQuery | null): query is ModelCheckQuery =>
   query !== null && whyUnsupported(query) === null;
 
-/** The questions that remain when the spelling is corrected and as few adjacent words as possible are left out. */
+/** Finds the questions that match after correcting the spelling and omitting as few adjacent words as possible. */
 function similarQuestions(words: readonly string[]): readonly ModelCheckQuery[] {
   const corrected = normalize(words.map(correctSpelling).join(' ')).split(' ');
   const versions = corrected.join(' ') === words.join(' ') ? [words] : [words, corrected];
@@ -71,7 +71,7 @@ function correctSpelling(word: string): string {
   return within(1) ?? (word.length > 6 ? within(2) : undefined) ?? word;
 }
 
-/** One question of each kind, ordered by how many words it shares with the text. The most common questions break ties. */
+/** Returns one question of each kind, sorted by how many words it shares with the text. Common questions win ties. */
 function examplesLike(words: readonly string[]): readonly ModelCheckQuery[] {
   const { server, number } = argumentsIn(words.join(' '));
   const index = number || 1;

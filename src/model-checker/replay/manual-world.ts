@@ -1,4 +1,4 @@
-/** A world of the simulator, taken in hand so that it does what a search chooses and nothing else. */
+/** Puts a simulator world under the manual clock, so that it does exactly what a search chooses. */
 import type { ServerId } from '../../raft/index.ts';
 import { serverNames } from '../../sim/util/english.ts';
 import {
@@ -21,26 +21,26 @@ import {
 
 export interface PreparedWorld {
   readonly world: World;
-  /** How many commands its run had before. */
+  /** The number of commands in the run before it was prepared. */
   readonly commandsBefore: number;
-  /** What that has taken for granted, a sentence each. */
+  /** One sentence for each simplification that the user should know about. */
   readonly assumptions: readonly string[];
 }
 
-/** The moment after the last command of a run, when all its servers have started. */
+/** Returns the world after the run's last command, once all servers have booted. */
 export function worldAfter(run: Run): World {
   const world = createWorld(run);
   while (world.nextCommand < run.commands.length || world.nodes.some(({ booted }) => !booted)) takeEvent(world);
   return world;
 }
 
-/** One command, a choice's time after the last, with what it makes due at once. */
+/** Issues a command one manual step after the previous one, and processes the events that it causes immediately. */
 export function applyManualCommand<Name extends CommandName>(
   world: World,
   name: Name,
   args: CommandInput<Name>,
 ): SimEvent {
-  // To lose a message takes no time, so that the steps of a run stand evenly on the timeline.
+  // Dropping a message takes no time, so that the steps are evenly spaced on the timeline.
   if (world.manual && name !== 'drop') advanceTo(world, world.now + MANUAL_STEP_TIME);
   const event = executeCommand(world, name, args);
   if (event.refusal !== null)
@@ -49,14 +49,17 @@ export function applyManualCommand<Name extends CommandName>(
   return event;
 }
 
-/** A copy without all that a search does not know: time, cuts, pauses, slow disks, sessions. Crashes the servers in `down`. */
-export function prepareWorld(present: World, down: readonly ServerId[] = []): PreparedWorld {
-  const world = forkWorld(present);
+/**
+ * Returns a copy of the world without the features that a search doesn't model: time, cut links, pauses, slow disks and
+ * sessions. Also crashes the servers in `down`.
+ */
+export function prepareWorld(original: World, down: readonly ServerId[] = []): PreparedWorld {
+  const world = forkWorld(original);
   world.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommand) };
   const assumptions: string[] = [];
   if (world.manual) advanceTo(world, world.now);
   else applyManualCommand(world, 'setClock', { clock: 'manual' });
-  // A cut needs no word: the search may lose any message.
+  // Healing adds no assumption, because the search can drop any message anyway.
   if (commandRejection(world, 'healAll', {}) === null) applyManualCommand(world, 'healAll', {});
   if (!world.options.noop) assumptions.push('New leaders do not append a no-op entry.');
   if (world.dials.compactAfter > 0) {
@@ -72,11 +75,11 @@ export function prepareWorld(present: World, down: readonly ServerId[] = []): Pr
     assumptions.push('Pending disk writes finish before the first step, and later disk writes take no time.');
   }
   const paused = world.nodes.filter(({ status }) => status === 'paused');
-  const behind = paused.filter(({ inbox }) => inbox.length > 0).map(({ id }) => id);
+  const withQueuedEvents = paused.filter(({ inbox }) => inbox.length > 0).map(({ id }) => id);
   for (const { id } of paused) applyManualCommand(world, 'resume', { server: id });
-  if (behind.length > 0)
+  if (withQueuedEvents.length > 0)
     assumptions.push(
-      `Events that were queued at ${serverNames(behind)} during the pause are processed before the first step.`,
+      `Events that were queued at ${serverNames(withQueuedEvents)} during the pause are processed before the first step.`,
     );
   for (const server of down)
     if (nodeOf(world, server).status !== 'down') applyManualCommand(world, 'crash', { server });
@@ -88,5 +91,5 @@ export function prepareWorld(present: World, down: readonly ServerId[] = []): Pr
   if (isReading || world.held.some(({ from, to }) => from === CLIENT || to === CLIENT)) {
     assumptions.push('Pending reads and client messages that are in flight at the start are dropped.');
   }
-  return { world, commandsBefore: present.nextCommand, assumptions };
+  return { world, commandsBefore: original.nextCommand, assumptions };
 }

@@ -1,6 +1,6 @@
 /**
- * Which message of the simulator stands for which of a found run. Knowing the whole run, it drops at once what will never
- * arrive, and duplicates what will arrive twice.
+ * Maps the messages of a found run to messages in the simulator. Because the whole run is known in advance, it can
+ * immediately drop a message that never arrives, and duplicate a message that arrives twice.
  */
 import type { ModelMessage } from '../engine/choice.ts';
 import { withoutRound } from '../engine/heartbeat-rounds.ts';
@@ -9,7 +9,7 @@ import { type MessageId, nodeOf, type SimEvent, type World } from '../../sim/ind
 import { applyManualCommand } from './manual-world.ts';
 import { toEarlierMessage, toModelMessage } from '../model.ts';
 
-/** A run needs a message to arrive, or is sure to send it. */
+/** A future use of a message: the run either delivers it, or is certain to send it. */
 export interface MessageUse {
   readonly flight: ModelMessage;
   readonly arrives: boolean;
@@ -17,16 +17,16 @@ export interface MessageUse {
 
 export interface MessageMap {
   holds(flight: ModelMessage): boolean;
-  /** The event has sent these in the search. */
+  /** Records the simulator's messages from `event` that correspond to the model's messages in `sent`. */
   note(event: SimEvent, sent: readonly ModelMessage[]): void;
   deliver(flight: ModelMessage, later: readonly MessageUse[]): SimEvent;
   dropNeedless(later: readonly MessageUse[]): void;
 }
 
-/** The simulator fills in what the search leaves open: values, and the numbers of requests. */
-const OPEN = ['command', 'data', 'request'];
+/** Fields that the search leaves unspecified and the simulator fills in. They are ignored when matching messages. */
+const IGNORED_FIELDS = ['command', 'data', 'request'];
 const labelOf = (flight: ModelMessage): string =>
-  JSON.stringify(flight, (key, value) => (OPEN.includes(key) ? undefined : value));
+  JSON.stringify(flight, (key, value) => (IGNORED_FIELDS.includes(key) ? undefined : value));
 
 export function createMessageMap(world: World): MessageMap {
   const labels = new Map<MessageId, string>();
@@ -36,8 +36,11 @@ export function createMessageMap(world: World): MessageMap {
   }
   const copiesOf = (label: string): MessageId[] =>
     world.held.map(({ id }) => id).filter((id) => labels.get(id) === label);
-  /** RI-3: while a round for an earlier read is under way, that of the search's read has not begun. */
-  const isEarly = ({ from, message }: ModelMessage): boolean =>
+  /**
+   * Whether this request belongs to the heartbeat round of an earlier read, and so cannot confirm the search's read
+   * (RI-3).
+   */
+  const isFromEarlierRound = ({ from, message }: ModelMessage): boolean =>
     message.type === 'AppendEntriesRequest' &&
     waitingReadsOf(nodeOf(world, from).server).some(({ round }) => round > (message.round ?? 0));
 
@@ -47,7 +50,7 @@ export function createMessageMap(world: World): MessageMap {
       for (const envelope of world.held) {
         const flight = envelope.sentBy === id ? toModelMessage(envelope) : null;
         const same = flight && sent.find((other) => labelOf(withoutRound(other)) === labelOf(withoutRound(flight)));
-        if (same && !isEarly(flight)) labels.set(envelope.id, labelOf(same));
+        if (same && !isFromEarlierRound(flight)) labels.set(envelope.id, labelOf(same));
       }
     },
     deliver(flight, later) {
@@ -63,8 +66,8 @@ export function createMessageMap(world: World): MessageMap {
     dropNeedless(later) {
       const needed = later.filter(({ arrives }) => arrives).map(({ flight }) => labelOf(flight));
       for (const { id } of world.held.toReversed()) {
-        const place = needed.indexOf(labels.get(id) ?? '');
-        if (place >= 0) needed.splice(place, 1);
+        const index = needed.indexOf(labels.get(id) ?? '');
+        if (index >= 0) needed.splice(index, 1);
         else applyManualCommand(world, 'drop', { message: id });
       }
     },

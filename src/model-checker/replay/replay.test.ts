@@ -1,5 +1,8 @@
 /** @module-tag slow */
-/** Random steps from the middle of random lives: the simulator must do each, and judge it as the search does. */
+/**
+ * Takes random model steps from the middle of random runs. The simulator must replay each step and detect the same
+ * violations as the search.
+ */
 import { expect, test } from 'vitest';
 import { createRandomSource, type RandomSource } from '../../sim/random-runs/random-source.ts';
 import { restart } from '../claims/claim.ts';
@@ -18,54 +21,68 @@ import { replaySteps } from './replay.ts';
 import { runFrom } from '../problems.ts';
 import { replayFromStart } from '../testing/queries.ts';
 
-function someWorld(seed: number, dice: RandomSource): World {
-  const unsafe = seed % 2 === 0 ? [MUTANT_IDS[dice(MUTANT_IDS.length - 1)]!] : [];
+function randomWorld(seed: number, random: RandomSource): World {
+  const unsafe = seed % 2 === 0 ? [MUTANT_IDS[random(MUTANT_IDS.length - 1)]!] : [];
   const { run } = (seed % 5 === 0 ? simulateClientRun : simulateFaultRun)(seed, {
     steps: 12,
-    servers: 1 + dice(4),
+    servers: 1 + random(4),
     unsafe,
   });
   const world = createWorld(run);
-  for (let events = dice(500); events > 0 && world.violations.length === 0; events--) takeEvent(world);
+  for (let events = random(500); events > 0 && world.violations.length === 0; events--) takeEvent(world);
   return world;
 }
 
-/** Mostly messages that are answered, or no leader would get anywhere. */
-function someRun(space: StateSpace<unknown>, dice: RandomSource): readonly ModelStep<SafetyGhost>[] {
+/** Returns a random walk. It favors requests, because otherwise leaders would rarely make progress. */
+function randomWalk(space: StateSpace<unknown>, random: RandomSource): readonly ModelStep<SafetyGhost>[] {
   const run: ModelStep<SafetyGhost>[] = [];
   for (let state = space.first; run.length < 40 && !run.at(-1)?.after.ghost.broken.length;) {
     const all = successors(space, state).filter(({ step }) => step.after !== step.before);
     const kinds = [...new Set(all.map(({ step }) => step.choice.do))];
     if (kinds.length === 0) break;
-    const kind = dice(1) === 0 && kinds.includes('request') ? 'request' : kinds[dice(kinds.length - 1)];
-    const some = all.filter(({ step }) => step.choice.do === kind);
-    const next = some[dice(some.length - 1)]!;
+    const kind = random(1) === 0 && kinds.includes('request') ? 'request' : kinds[random(kinds.length - 1)];
+    const candidates = all.filter(({ step }) => step.choice.do === kind);
+    const next = candidates[random(candidates.length - 1)]!;
     run.push(next.step as ModelStep<SafetyGhost>);
     state = next.state;
   }
   return run;
 }
 
-test.each(Array.from({ length: cases(30) }, (_, i) => i + 1))('life %i', (seed) => {
-  const dice = createRandomSource(seed);
-  const present = someWorld(seed, dice);
-  const before = stateHash(present);
-  const prepared = prepareWorld(present);
-  const extras = { flights: dice(2), snapshots: dice(2), changes: dice(2), transfers: dice(1), reads: dice(1) };
-  const bounds = { steps: Infinity, term: Infinity, writes: 5, crashes: 3, ...extras };
-  const properties = CHECKS.map(({ id }) => id);
-  const way = (['any', 'readIndex', 'follower'] as const)[dice(2)]!;
-  const target = { observer: safetyObserver(prepared.world, properties), goal: {}, seesCrashes: dice(1) === 0, way };
-  const run = someRun(new StateSpace(modelFromWorld(prepared.world, bounds, target)), dice);
+test.each(Array.from({ length: cases(30) }, (_, i) => i + 1))(
+  'the simulator agrees with the model on a random walk (seed %i)',
+  (seed) => {
+    const random = createRandomSource(seed);
+    const world = randomWorld(seed, random);
+    const before = stateHash(world);
+    const prepared = prepareWorld(world);
+    const extras = {
+      flights: random(2),
+      snapshots: random(2),
+      changes: random(2),
+      transfers: random(1),
+      reads: random(1),
+    };
+    const bounds = { steps: Infinity, term: Infinity, writes: 5, crashes: 3, ...extras };
+    const properties = CHECKS.map(({ id }) => id);
+    const readMode = (['any', 'readIndex', 'follower'] as const)[random(2)]!;
+    const target = {
+      observer: safetyObserver(prepared.world, properties),
+      goal: {},
+      seesCrashes: random(1) === 0,
+      way: readMode,
+    };
+    const run = randomWalk(new StateSpace(modelFromWorld(prepared.world, bounds, target)), random);
 
-  // `replay` compares the servers after every event.
-  const violations = toArray(replayFromStart(replaySteps(prepared, run)).violations);
-  const broken = properties.filter((id) => violations.some(({ check }) => check === id));
-  expect((run.at(-1)?.after.ghost ?? target.observer.initial).broken).toEqual(broken);
-  expect(stateHash(present)).toBe(before);
-});
+    // `replaySteps` compares the server's state in the model and the simulator after every event.
+    const violations = toArray(replayFromStart(replaySteps(prepared, run)).violations);
+    const broken = properties.filter((id) => violations.some(({ check }) => check === id));
+    expect((run.at(-1)?.after.ghost ?? target.observer.initial).broken).toEqual(broken);
+    expect(stateHash(world)).toBe(before);
+  },
+);
 
-test('what a broken restart leaves out is still on the disk, so a second one loses no more', () => {
+test('an entry that a broken restart skips stays on disk, so a second restart loses no further entry', () => {
   const run = runFrom({ servers: 1, logs: ['1 1 1'], unsafe: ['losesTail'] }, [...restart(1), ...restart(1)]);
   expect(worldAfter(run).nodes[0]!.server.persistent.log.length).toBe(2);
 });

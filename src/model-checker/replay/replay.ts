@@ -1,4 +1,4 @@
-/** The steps of a search as commands of the simulator. They are carried out as they are made, and both must agree. */
+/** Replays the steps of a search as simulator commands, and throws if the model and the simulator disagree. */
 import { PLACEHOLDER_WRITE } from '../engine/actions.ts';
 import type { ModelMessage } from '../engine/choice.ts';
 import { stepServer, isRepeatedByHeartbeat } from '../engine/server-step.ts';
@@ -16,9 +16,12 @@ import { describeStep } from './step-text.ts';
 import type { WitnessRun, WitnessStep } from '../types.ts';
 
 export interface FinalMessages {
-  /** What is to be in flight still. */
+  /** The messages that must still be in flight at the end. */
   readonly kept?: readonly ModelMessage[];
-  /** Nothing else is. Otherwise what the last step sends stays, so that the run ends with what it is to show. */
+  /**
+   * Whether to drop all other messages. By default, messages from the last step stay in flight, so that the run ends
+   * with its key event.
+   */
   readonly only?: boolean;
 }
 
@@ -28,24 +31,24 @@ export function replaySteps(
   { kept = [], only = false }: FinalMessages = {},
 ): WitnessRun {
   const world = forkWorld(prepared.world);
-  const post = createMessageMap(world);
-  /** By event, what is still to come. */
-  const uses = run.flatMap((taken) => taken.events.map((event) => usesOf(event, taken, world.options)));
+  const messageMap = createMessageMap(world);
+  /** For each remaining event, the messages that it delivers or sends. */
+  const uses = run.flatMap((step) => step.events.map((event) => usesOf(event, step, world.options)));
   uses.push(kept.map((flight) => ({ flight, arrives: true })));
-  if (run.length > 0) post.dropNeedless(uses.flat());
+  if (run.length > 0) messageMap.dropNeedless(uses.flat());
   const prepare = world.run.commands.slice(prepared.commandsBefore);
   const start = momentIn(world);
   const events: SimEvent[][] = [];
-  const steps = run.map((taken): WitnessStep => {
+  const steps = run.map((step): WitnessStep => {
     const first = world.nextCommand;
     events.push(
-      taken.events.flatMap((event) => {
+      step.events.flatMap((event) => {
         uses.shift();
-        return isNeedless(event, taken, post) ? [] : play(world, post, event, uses.flat());
+        return isRedundantHeartbeat(event, step, messageMap) ? [] : playEvent(world, messageMap, event, uses.flat());
       }),
     );
-    if (only || taken !== run.at(-1)) post.dropNeedless(uses.flat());
-    return { ...describeStep(taken, world.options), commands: world.run.commands.slice(first), end: momentIn(world) };
+    if (only || step !== run.at(-1)) messageMap.dropNeedless(uses.flat());
+    return { ...describeStep(step, world.options), commands: world.run.commands.slice(first), end: momentIn(world) };
   });
   return { run: world.run, prepare, start, steps, decisive: findDecisiveStep(events) };
 }
@@ -55,23 +58,26 @@ const momentIn = ({ events, now }: World): Moment => ({ events, now });
 function usesOf({ input, before }: ModelEvent, { choice }: ModelStep, options: Options): MessageUse[] {
   if (input === HEARTBEAT && 'flight' in choice) return [{ flight: choice.flight, arrives: false }];
   const { server, sent } = stepServer(before.server, input, options);
-  const sure = sent
+  const certain = sent
     .filter((flight) => !isRepeatedByHeartbeat(flight, server))
     .map((flight) => ({ flight, arrives: false }));
-  if (input.type !== 'message') return sure;
-  return [{ flight: { from: input.from, to: server.id, message: input.message }, arrives: true }, ...sure];
+  if (input.type !== 'message') return certain;
+  return [{ flight: { from: input.from, to: server.id, message: input.message }, arrives: true }, ...certain];
 }
 
-/** A heartbeat that would only send again what is in flight. */
-const isNeedless = ({ input, before, after }: ModelEvent, { choice }: ModelStep, post: MessageMap): boolean =>
-  input === HEARTBEAT && before === after && 'flight' in choice && post.holds(choice.flight);
+/** Whether the event is a heartbeat that would only resend a request that is already in flight. */
+const isRedundantHeartbeat = (
+  { input, before, after }: ModelEvent,
+  { choice }: ModelStep,
+  messageMap: MessageMap,
+): boolean => input === HEARTBEAT && before === after && 'flight' in choice && messageMap.holds(choice.flight);
 
-function play(world: World, post: MessageMap, event: ModelEvent, later: readonly MessageUse[]): SimEvent {
+function playEvent(world: World, messageMap: MessageMap, event: ModelEvent, later: readonly MessageUse[]): SimEvent {
   const { input, before, after } = event;
   const { sent, clientResponses } = stepServer(before.server, input, world.options);
-  const played = commandFor(world, post, event, later);
-  post.note(played, sent);
-  const [found, simulated] = [after.server, nodeOf(world, after.server.id).server].map(outline);
+  const played = commandFor(world, messageMap, event, later);
+  messageMap.note(played, sent);
+  const [found, simulated] = [after.server, nodeOf(world, after.server.id).server].map(summarize);
   if (found !== simulated)
     throw new Error(`The model checker reached ${found}, but the simulator reached ${simulated}.`);
   const reads = clientResponses.some(({ answer }) => answer.status === 'read');
@@ -82,34 +88,38 @@ function play(world: World, post: MessageMap, event: ModelEvent, later: readonly
   return played;
 }
 
-const outline = ({ id, persistent: { currentTerm, votedFor, log }, volatile: { role, commitIndex } }: Server): string =>
+const summarize = ({
+  id,
+  persistent: { currentTerm, votedFor, log },
+  volatile: { role, commitIndex },
+}: Server): string =>
   JSON.stringify({ id, role: role.name, currentTerm, votedFor, commitIndex, last: [lastIndex(log), lastTerm(log)] });
 
-/** Returns the event in which the server takes the input. */
+/** Issues the commands for one model event, and returns the simulator event in which the server handles the input. */
 function commandFor(
   world: World,
-  post: MessageMap,
+  messageMap: MessageMap,
   { input, before }: ModelEvent,
   later: readonly MessageUse[],
 ): SimEvent {
   const server = before.server.id;
-  const ask = (name: 'write' | 'read', args: CommandArgs) =>
+  const sendClientRequest = (name: 'write' | 'read', args: CommandArgs) =>
     applyManualCommand(world, 'deliver', {
       message: applyManualCommand(world, name, { ...args, target: server }).firstSent,
     });
   switch (input.type) {
     case 'message':
-      return post.deliver({ from: input.from, to: server, message: input.message }, later);
+      return messageMap.deliver({ from: input.from, to: server, message: input.message }, later);
     case 'timeout': {
       if (input.timer !== 'election') return applyManualCommand(world, input.timer, { server });
-      const checks = before.server.volatile.role.name === 'leader' && world.options.checkQuorum === true;
-      return applyManualCommand(world, checks ? 'checkQuorum' : 'timeout', { server });
+      const checksQuorum = before.server.volatile.role.name === 'leader' && world.options.checkQuorum === true;
+      return applyManualCommand(world, checksQuorum ? 'checkQuorum' : 'timeout', { server });
     }
     case 'clientRequest':
-      return ask('write', { ...PLACEHOLDER_WRITE, value: freshValue(world) });
+      return sendClientRequest('write', { ...PLACEHOLDER_WRITE, value: freshValue(world) });
     case 'read':
-      // A new client has seen nothing that could protect it (RI-6).
-      return ask('read', {
+      // Use a new client, because monotonic reads would protect a client that has already seen a newer value (RI-6).
+      return sendClientRequest('read', {
         key: PLACEHOLDER_WRITE.key,
         way: input.way,
         client: Math.min(world.clients.all.length + 1, MAX_CLIENTS),
@@ -131,7 +141,7 @@ function commandFor(
   }
 }
 
-/** Each as long as the value that the search writes, so that a snapshot is cut into the same parts. */
+/** Each value has the same length as the search's placeholder, so that snapshots are split into the same chunks. */
 const VALUES = [...'123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'];
 
 function freshValue(world: World): string {

@@ -14,36 +14,39 @@ export const entriesText = (first: Index, last: Index): string =>
 /** The most important change comes first. */
 export function serverDifferences(before: Server, after: Server): readonly ServerDifference[] {
   const found: ServerDifference[] = [];
-  const add = (about: ServerDifference['about'], does: string) => found.push({ about, description: does });
+  const add = (about: ServerDifference['about'], description: string) => found.push({ about, description });
   const { currentTerm, votedFor, log } = after.persistent;
   const { commitIndex } = after.volatile;
-  const [was, is] = [before.volatile.role.name, after.volatile.role.name];
+  const [oldRole, newRole] = [before.volatile.role.name, after.volatile.role.name];
   const isNewTerm = currentTerm !== before.persistent.currentTerm;
-  if (is === 'leader' && (was !== is || isNewTerm)) add('leader', `becomes the leader of term ${currentTerm}`);
+  if (newRole === 'leader' && (oldRole !== newRole || isNewTerm))
+    add('leader', `becomes the leader of term ${currentTerm}`);
   const change = changeOf(before.persistent.log, log);
   if (change !== null) add('log', change);
   if (commitIndex > before.volatile.commitIndex) {
     const advances = `advances commitIndex to ${commitIndex}`;
     if (commitIndex > lastIndex(log)) add('commit', `${advances}, past the end of its log`);
-    else if (was === 'leader' && !isNewTerm) add('commit', advances);
+    else if (oldRole === 'leader' && !isNewTerm) add('commit', advances);
     else add('commit', `applies ${entriesText(before.volatile.commitIndex + 1, commitIndex)}`);
   }
-  if (was === 'leader' && is !== was) add('leader', 'steps down');
+  if (oldRole === 'leader' && newRole !== oldRole) add('leader', 'steps down');
   const votes = votedFor !== NOBODY && (isNewTerm || votedFor !== before.persistent.votedFor);
-  if (is === 'candidate' && isNewTerm) add('role', `becomes a candidate in term ${currentTerm}`);
+  if (newRole === 'candidate' && isNewTerm) add('role', `becomes a candidate in term ${currentTerm}`);
   else if (votes && votedFor !== after.id) add('vote', `votes for S${votedFor}`);
   else if (isNewTerm && !votes) add('term', `updates its term to ${currentTerm}`);
-  if (is === 'preCandidate' && was !== is) add('role', 'starts a PreVote round');
-  if (is === 'follower' && was !== is && was !== 'leader') add('role', 'reverts to follower');
+  if (newRole === 'preCandidate' && oldRole !== newRole) add('role', 'starts a PreVote round');
+  if (newRole === 'follower' && oldRole !== newRole && oldRole !== 'leader') add('role', 'reverts to follower');
   return found;
 }
 
 function changeOf(before: Log, after: Log): string | null {
   if (before === after) return null;
   if (after.base.index !== before.base.index) return `installs a snapshot through index ${after.base.index}`;
-  const [had, has] = [lastIndex(before), lastIndex(after)];
+  const [oldLastIndex, newLastIndex] = [lastIndex(before), lastIndex(after)];
   let first = after.base.index + 1;
-  while (first <= Math.min(had, has) && sameEntry(entryAt(before, first)!, entryAt(after, first)!)) first++;
-  if (first <= had) return `${first <= has ? 'overwrites' : 'deletes'} ${entriesText(first, had)}`;
-  return first <= has ? `appends ${entriesText(first, has)}` : null;
+  while (first <= Math.min(oldLastIndex, newLastIndex) && sameEntry(entryAt(before, first)!, entryAt(after, first)!))
+    first++;
+  if (first <= oldLastIndex)
+    return `${first <= newLastIndex ? 'overwrites' : 'deletes'} ${entriesText(first, oldLastIndex)}`;
+  return first <= newLastIndex ? `appends ${entriesText(first, newLastIndex)}` : null;
 }

@@ -1,4 +1,4 @@
-/** A step of a search in one sentence. */
+/** Describes a step of a search in one sentence. */
 import type { ServerChoice, DeliverChoice, ModelMessage, RequestChoice } from '../engine/choice.ts';
 import { isResponseTo, stepServer } from '../engine/server-step.ts';
 import type { ModelEvent, ModelStep } from '../engine/types.ts';
@@ -7,9 +7,9 @@ import { messageKind, messageName, shortMessageName } from '../../sim/index.ts';
 import { serverDifferences, entriesText } from './server-changes.ts';
 import type { DescribedStep } from '../types.ts';
 
-export const describeStep = (taken: ModelStep, options: Options): DescribedStep => ({
-  choice: taken.choice,
-  description: sentenceOf(taken, options),
+export const describeStep = (step: ModelStep, options: Options): DescribedStep => ({
+  choice: step.choice,
+  description: sentenceOf(step, options),
 });
 
 function sentenceOf({ choice, events }: ModelStep, options: Options): string {
@@ -19,34 +19,34 @@ function sentenceOf({ choice, events }: ModelStep, options: Options): string {
     case 'changeMembers':
       return `S${choice.server} is asked to change the configuration to {${choice.voters.map((id) => `S${id}`).join(', ')}}`;
     case 'send':
-      return `${messageName(sortOf(choice.flight))} is delayed`;
+      return `${messageName(messageInfo(choice.flight))} is delayed`;
     case 'lose':
-      return `${messageName(sortOf(choice.flight))} (${contentOf(choice.flight)}) is lost`;
+      return `${messageName(messageInfo(choice.flight))} (${contentOf(choice.flight)}) is lost`;
     case 'request':
     case 'arrive':
     case 'duplicate':
-      return exchange(
+      return describeExchange(
         choice,
         events.filter(({ input }) => input.type === 'message'),
         options,
       );
     default:
-      return act(choice, events[0]!, options);
+      return describeServerAction(choice, events[0]!, options);
   }
 }
 
-function act({ do: name, server }: ServerChoice, event: ModelEvent, options: Options): string {
+function describeServerAction({ do: name, server }: ServerChoice, event: ModelEvent, options: Options): string {
   const { before, after } = event;
   const { log } = after.server.persistent;
   const effect = effectOf(event, options);
-  const then = effect === undefined ? '' : ` and ${effect}`;
-  const leads = before.server.volatile.role.name === 'leader';
+  const effectClause = effect === undefined ? '' : ` and ${effect}`;
+  const isLeader = before.server.volatile.role.name === 'leader';
   switch (name) {
     case 'timeout':
-      if (!leads) return `S${server} times out${then}`;
-      return `S${server} ${options.checkQuorum === true ? 'runs CheckQuorum' : 'aborts its leadership transfer'}${then}`;
+      if (!isLeader) return `S${server} times out${effectClause}`;
+      return `S${server} ${options.checkQuorum === true ? 'runs CheckQuorum' : 'aborts its leadership transfer'}${effectClause}`;
     case 'silence':
-      return `S${server} ${leads ? 'times out waiting for a new server to catch up' : 'has not heard from its leader for the minimum election timeout'}`;
+      return `S${server} ${isLeader ? 'times out waiting for a new server to catch up' : 'has not heard from its leader for the minimum election timeout'}`;
     case 'crash':
       return `S${server} crashes`;
     case 'restart':
@@ -62,32 +62,37 @@ function act({ do: name, server }: ServerChoice, event: ModelEvent, options: Opt
   }
 }
 
-const FATES = { arrives: '', lost: '; the reply is lost', late: '; the reply is delayed' } as const;
+const FATE_SUFFIXES = { arrives: '', lost: '; the reply is lost', late: '; the reply is delayed' } as const;
 
-function exchange(
+function describeExchange(
   choice: RequestChoice | DeliverChoice,
-  [arrival, heard]: readonly ModelEvent[],
+  [arrival, replyEvent]: readonly ModelEvent[],
   options: Options,
 ): string {
   const { flight } = choice;
-  const effect = heard && effectOf(heard, options);
-  const end = `${effect ? `, so S${flight.from} ${effect}` : ''}${FATES[choice.answer]}`;
-  const name = shortMessageName(sortOf(flight));
-  const late = `${choice.do === 'duplicate' ? 'a duplicate of ' : ''}${name} (${contentOf(flight)})`;
-  return `S${flight.to} ${reception(arrival!, choice.do === 'request' ? null : late, flight, options)}${end}`;
+  const effect = replyEvent && effectOf(replyEvent, options);
+  const end = `${effect ? `, so S${flight.from} ${effect}` : ''}${FATE_SUFFIXES[choice.answer]}`;
+  const name = shortMessageName(messageInfo(flight));
+  const delayedName = `${choice.do === 'duplicate' ? 'a duplicate of ' : ''}${name} (${contentOf(flight)})`;
+  return `S${flight.to} ${describeReception(arrival!, choice.do === 'request' ? null : delayedName, flight, options)}${end}`;
 }
 
-/** `late`: the name of the message, if it was delayed. */
-function reception(arrival: ModelEvent, late: string | null, flight: ModelMessage, options: Options): string {
+/** Describes what the receiver does. `delayedName` names the message if it was delayed, and is otherwise null. */
+function describeReception(
+  arrival: ModelEvent,
+  delayedName: string | null,
+  flight: ModelMessage,
+  options: Options,
+): string {
   const { before, input } = arrival;
-  const answer = stepServer(before.server, input, options).sent.find((sent) => isResponseTo(sent, input))?.message;
+  const reply = stepServer(before.server, input, options).sent.find((sent) => isResponseTo(sent, input))?.message;
   const effect = effectOf(arrival, options);
-  const name = late ?? shortMessageName(sortOf(flight));
-  if (answer !== undefined && 'voteGranted' in answer && answer.voteGranted) {
-    const votes = `${answer.type === 'PreVoteResponse' ? 'grants a pre-vote to' : 'votes for'} S${flight.from}`;
-    return late === null ? votes : `receives ${late} and ${votes}`;
+  const name = delayedName ?? shortMessageName(messageInfo(flight));
+  if (reply !== undefined && 'voteGranted' in reply && reply.voteGranted) {
+    const votes = `${reply.type === 'PreVoteResponse' ? 'grants a pre-vote to' : 'votes for'} S${flight.from}`;
+    return delayedName === null ? votes : `receives ${delayedName} and ${votes}`;
   }
-  const rejects = answer !== undefined && ('voteGranted' in answer || ('success' in answer && !answer.success));
+  const rejects = reply !== undefined && ('voteGranted' in reply || ('success' in reply && !reply.success));
   return `${rejects ? 'rejects' : 'receives'} ${name}${effect ? ` and ${effect}` : ''}`;
 }
 
@@ -97,9 +102,9 @@ function effectOf({ before, after, input }: ModelEvent, options: Options): strin
   return serverDifferences(before.server, after.server)[0]?.description;
 }
 
-const sortOf = ({ from, to, message }: ModelMessage) => ({ from, to, kind: messageKind({ body: message }) });
+const messageInfo = ({ from, to, message }: ModelMessage) => ({ from, to, kind: messageKind({ body: message }) });
 
-/** Enough detail to distinguish it from other messages between the same servers. */
+/** Returns enough detail to distinguish the message from others between the same servers. */
 function contentOf({ message }: ModelMessage): string {
   if (message.type !== 'AppendEntriesRequest' || message.entries.length === 0) return `term ${message.term}`;
   return `term ${message.term}, ${entriesText(message.prevLogIndex + 1, message.prevLogIndex + message.entries.length)}`;

@@ -8,7 +8,7 @@ import {
   type ModelCheckQuery,
 } from '../index.ts';
 
-/** Searches to the end, within the usual bounds unless said. Throws what is refused. */
+/** Runs a search to the end, with `bounds` overriding the default bounds. Throws if the query is rejected. */
 export function checkQuery(
   world: World,
   query: ModelCheckQuery,
@@ -25,7 +25,7 @@ export function findRun(world: World, query: ModelCheckQuery, bounds: Partial<Mo
   return result.witness;
 }
 
-/** Lives the run from its beginning, as whoever opens its link does. `watch` sees the events of the last step. */
+/** Replays a found run from time 0, as opening its link would. `watch` is called for each event of the last step. */
 export function replayFromStart(
   { run, start, steps }: WitnessRun,
   watch?: (world: World, event: SimEvent) => void,

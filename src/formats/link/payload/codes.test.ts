@@ -4,32 +4,35 @@ import { BASE_SETTINGS, BASE_OPTIONS, OMITTED_ARGS, COMMAND_LETTERS, COMMAND_LAY
 
 const namesOf = (params: readonly { readonly name: string }[]) => params.map(({ name }) => name).sort();
 
-test('every shape is of a command, and says or leaves out each of its parameters', () => {
+test('every layout belongs to a command, and each parameter is either in the layout or has a default', () => {
   for (const [command, ...params] of COMMAND_LAYOUTS) {
     const { params: declared } = COMMANDS.find(({ id }) => id === command)!;
-    const leftOut = Object.keys(OMITTED_ARGS[command] ?? {}).filter((name) => !params.includes(name));
-    expect([command, ...[...params, ...leftOut].sort()]).toEqual([command, ...namesOf(declared)]);
+    const omitted = Object.keys(OMITTED_ARGS[command] ?? {}).filter((name) => !params.includes(name));
+    expect([command, ...[...params, ...omitted].sort()]).toEqual([command, ...namesOf(declared)]);
   }
 });
 
-test('what is left out is something that the command takes', () => {
-  for (const [name, given] of Object.entries(OMITTED_ARGS)) {
+test('the defaults for omitted arguments are valid for their commands', () => {
+  for (const [name, defaults] of Object.entries(OMITTED_ARGS)) {
     const { params } = COMMANDS.find(({ id }) => id === name)!;
-    const some = { server: 1, message: 1, key: 'x', value: '1', voters: [1] };
-    const args = Object.fromEntries(namesOf(params).map((param) => [param, given[param] ?? some[param as 'key']]));
+    const sampleArgs = { server: 1, message: 1, key: 'x', value: '1', voters: [1] };
+    const args = Object.fromEntries(
+      namesOf(params).map((param) => [param, defaults[param] ?? sampleArgs[param as 'key']]),
+    );
     expect(parseCommand({ name, args })).toMatchObject({ ok: true });
   }
 });
 
-test('there is a letter for each shape, and no shape, letter or word stands there twice', () => {
+test('every layout has a letter, and layouts, letters and keywords are unique', () => {
   expect(COMMAND_LETTERS.length).toBeGreaterThanOrEqual(COMMAND_LAYOUTS.length);
-  for (const list of [[...COMMAND_LETTERS], KEYWORDS, COMMAND_LAYOUTS.map((shape) => shape.join(' '))]) {
+  for (const list of [[...COMMAND_LETTERS], KEYWORDS, COMMAND_LAYOUTS.map((layout) => layout.join(' '))]) {
     expect(new Set(list).size).toBe(list.length);
   }
 });
 
-// A difference would not be wrong, links would only be longer; and what has been removed must stay readable.
-test('links tell differences from what runs begin with today', () => {
+// A mismatch would only make links longer. Don't fix one by changing the base values, because existing links depend on
+// them.
+test('the base options and settings of links match the current defaults', () => {
   const { servers: _, dials, ...options } = defaultRun(1).options;
   expect(BASE_OPTIONS).toEqual(options);
   expect(BASE_SETTINGS).toEqual(dials);

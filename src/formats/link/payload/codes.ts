@@ -1,14 +1,15 @@
 /**
- * What numbers in links stand for. Links are for ever, so these lists only grow at their ends: nothing in them is moved,
- * changed or taken out, whatever becomes of the commands. What has no code travels by its name, and is only longer.
+ * The tables that map the codes in a link to commands and keywords. Released links must keep working, so these lists
+ * are append-only: never reorder, change or remove an item. Anything without a code is written by name, which only
+ * makes the link longer.
  */
 import type { ArgValue } from '../../../sim/commands/params.ts';
 import type { CommandName } from '../../../sim/index.ts';
 
-/** A command, and those of its parameters whose values a link has, in this order. */
+/** A command name, followed by the parameters whose values the link stores, in order. */
 export type CommandLayout = readonly [command: CommandName, ...params: readonly string[]];
 
-/** What parameters are that a shape leaves out. */
+/** The values of the arguments that a layout omits, by command. */
 export const OMITTED_ARGS: Readonly<Record<string, Readonly<Record<string, ArgValue>>>> = {
   addServer: { as: 'voter', leader: 0 },
   changeMembers: { learners: [], leader: 0 },
@@ -23,7 +24,10 @@ export const OMITTED_ARGS: Readonly<Record<string, Readonly<Record<string, ArgVa
   write: { op: 'set', target: 0, client: 1 },
 };
 
-/** The position gives the letter. A command may have several shapes, one of which has all of its parameters. */
+/**
+ * A layout's index selects its letter in `COMMAND_LETTERS`. A command may have several layouts, one of which has all of
+ * its parameters.
+ */
 export const COMMAND_LAYOUTS: readonly CommandLayout[] = [
   ['crash', 'server'],
   ['restart', 'server'],
@@ -75,10 +79,10 @@ export const COMMAND_LAYOUTS: readonly CommandLayout[] = [
   ['read', 'key', 'way', 'target', 'client'],
 ];
 
-/** The letter of a shape is at the same position. */
+/** The letter for each layout, at the same index as in `COMMAND_LAYOUTS`. */
 export const COMMAND_LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
-/** Words that options and choices are made of. The position is the code; what is not listed travels as it is. */
+/** Option names, setting names and choice values. A keyword's code is its index. Unlisted words are written out. */
 export const KEYWORDS: readonly string[] = [
   'set',
   'delete',
@@ -133,10 +137,12 @@ export const KEYWORDS: readonly string[] = [
   'retries',
 ];
 
-/** The options that a link tells differences from: what `defaultRun` gave when the first link was made. */
+/**
+ * A link stores only the options that differ from these. They are the defaults of `defaultRun` in the first release.
+ */
 export const BASE_OPTIONS: Readonly<Record<string, unknown>> = { noop: true, fastBacktrack: true, maxEntries: 64 };
 
-/** Likewise the dials. */
+/** A link stores only the settings that differ from these. */
 export const BASE_SETTINGS: Readonly<Record<string, unknown>> = {
   latency: 5000,
   jitter: 5000,

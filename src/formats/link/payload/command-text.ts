@@ -1,42 +1,45 @@
-/** Numbers within a text, and a reader that goes through it once. */
+/** Number encoding and a sequential reader for the command text that `commands.ts` defines. */
 import { InvalidLinkError } from './errors.ts';
 import { linkMessages } from '../messages.ts';
 
 const DIGITS = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 
-/** One character for what is below 62, as nearly everything is. */
+/** Encodes a number below 62, the common case, as one character, and a larger one as `~123,`. */
 export const encodeSmallNumber = (number: number): string => DIGITS[number] ?? `~${number},`;
 
 export interface CommandTextReader {
   atEnd(): boolean;
-  /** The next character; throws `InvalidLinkError` at the end, like all below where something else stands there. */
+  /**
+   * Reads the next character. Like the methods below, it throws `InvalidLinkError` if the input is malformed or ends
+   * early.
+   */
   character(): string;
-  /** Goes past this character, if it is the next one. */
+  /** Consumes the next character if it matches, and returns whether it did. */
   skip(character: string): boolean;
-  /** The decimal digits that stand here; 0 for none. */
+  /** Reads a sequence of decimal digits. Returns 0 if there are none. */
   digits(): number;
-  /** Digits, perhaps behind a minus, up to a comma. */
+  /** Reads an optionally negative integer that ends with a comma. */
   number(): number;
-  /** Reads what `encodeSmallNumber` wrote. */
+  /** Reads a number written by `encodeSmallNumber`. */
   small(): number;
   text(length: number): string;
 }
 
 export function createCommandTextReader(source: string): CommandTextReader {
-  let at = 0;
+  let offset = 0;
   const character = (): string => {
-    if (at >= source.length) throw new InvalidLinkError(linkMessages.commandsUnreadable);
-    return source[at++]!;
+    if (offset >= source.length) throw new InvalidLinkError(linkMessages.commandsUnreadable);
+    return source[offset++]!;
   };
   const skip = (wanted: string): boolean => {
-    const found = source[at] === wanted;
-    if (found) at++;
+    const found = source[offset] === wanted;
+    if (found) offset++;
     return found;
   };
   const digits = (): number => {
-    const from = at;
-    while (source[at]! >= '0' && source[at]! <= '9') at++;
-    const number = Number(source.slice(from, at));
+    const from = offset;
+    while (source[offset]! >= '0' && source[offset]! <= '9') offset++;
+    const number = Number(source.slice(from, offset));
     if (!Number.isSafeInteger(number)) throw new InvalidLinkError(linkMessages.commandsUnreadable);
     return number;
   };
@@ -47,7 +50,7 @@ export function createCommandTextReader(source: string): CommandTextReader {
     return value;
   };
   return {
-    atEnd: () => at >= source.length,
+    atEnd: () => offset >= source.length,
     character,
     skip,
     digits,
@@ -59,9 +62,9 @@ export function createCommandTextReader(source: string): CommandTextReader {
       return value;
     },
     text(length) {
-      at += length;
-      if (length < 0 || at > source.length) throw new InvalidLinkError(linkMessages.commandsUnreadable);
-      return source.slice(at - length, at);
+      offset += length;
+      if (length < 0 || offset > source.length) throw new InvalidLinkError(linkMessages.commandsUnreadable);
+      return source.slice(offset - length, offset);
     },
   };
 }

@@ -1,8 +1,8 @@
 /**
- * The commands of a run as one text, each as: the time since the one before (nothing for none), its place among the
- * events of that instant, the letter of its shape, its arguments. `681944.hy24200` is: 0.68 s later, after one event
- * there, a client writes y = 42. Since every part tells where it ends, a command needs no brackets and few commas, and
- * compresses to half of what it takes as a list.
+ * Encodes a run's commands as one string. Each command consists of the time since the previous command (omitted if 0),
+ * its position among the events at that time, its layout's letter, and its arguments. For example, `681944.hy24200`
+ * means that 0.68 s later, after one event at that time, a client writes y = 42. Every part is self-delimiting, so the
+ * text compresses to half the size of a JSON list.
  */
 import {
   commandDefinition,
@@ -17,93 +17,93 @@ import { NewerLinkError, InvalidLinkError } from './errors.ts';
 import { createCommandTextReader, type CommandTextReader, encodeSmallNumber } from './command-text.ts';
 import { linkMessages } from '../messages.ts';
 
-/** As many as a run may have. */
+/** The limit on the number of commands in a run. */
 const MAX_COMMANDS = 100_000;
 
-/** `from`: the time before which none of them lies. */
-export function encodeCommands(commands: readonly RunCommand[], from: number, shapes = COMMAND_LAYOUTS): string {
+/** `from` is the base time for the first command. No command may be earlier. */
+export function encodeCommands(commands: readonly RunCommand[], from: number, layouts = COMMAND_LAYOUTS): string {
   let [at, after, message] = [from, -1, 0];
   const texts = commands.map((command) => {
     const time = command.at - at;
-    const place = time === 0 ? command.after - after - 1 : command.after;
-    const shape = layoutOf(command, shapes);
-    const args = paramsOf(shape).map(({ name, type }) => {
+    const position = time === 0 ? command.after - after - 1 : command.after;
+    const layout = layoutOf(command, layouts);
+    const args = paramsOf(layout).map(({ name, type }) => {
       const value = command.args[name]!;
-      if (type !== 'message') return argument(type, value);
-      // What is done to messages is mostly done to neighbours.
-      const step = (value as number) - message;
+      if (type !== 'message') return encodeArgument(type, value);
+      // Store the difference between message ids, because consecutive commands usually target nearby ids.
+      const delta = (value as number) - message;
       message = value as number;
-      return argument('integer', step);
+      return encodeArgument('integer', delta);
     });
     ({ at, after } = command);
-    return `${time || ''}${formatCommandPosition(place)}${codeOf(shape, shapes)}${args.join('')}`;
+    return `${time || ''}${formatCommandPosition(position)}${codeOf(layout, layouts)}${args.join('')}`;
   });
   return texts.join('');
 }
 
-/** Commands as they stood there: whoever calls it has them parsed. */
-export function decodeCommands(raw: unknown, from: number, shapes = COMMAND_LAYOUTS): RunCommand[] {
+/** Decodes commands without validating their arguments. The caller must pass them to `parseRun`. */
+export function decodeCommands(raw: unknown, from: number, layouts = COMMAND_LAYOUTS): RunCommand[] {
   if (typeof raw !== 'string') throw new InvalidLinkError(linkMessages.commandsUnreadable);
   const reader = createCommandTextReader(raw);
   const commands: RunCommand[] = [];
   let [at, after, message] = [from, -1, 0];
   while (!reader.atEnd()) {
     const time = reader.digits();
-    const place = readCommandPosition(reader);
-    after = time === 0 ? after + place + 1 : place;
+    const position = readCommandPosition(reader);
+    after = time === 0 ? after + position + 1 : position;
     at += time;
-    const shape = readLayout(reader, shapes);
-    const args: Record<string, unknown> = { ...OMITTED_ARGS[shape[0]] };
-    for (const { name, type } of paramsOf(shape)) {
+    const layout = readLayout(reader, layouts);
+    const args: Record<string, unknown> = { ...OMITTED_ARGS[layout[0]] };
+    for (const { name, type } of paramsOf(layout)) {
       if (type === 'message') message += reader.number();
       args[name] = type === 'message' ? message : readArgument(type, reader);
     }
-    commands.push({ at, after, name: shape[0], args: args as RunCommand['args'] });
+    commands.push({ at, after, name: layout[0], args: args as RunCommand['args'] });
     if (commands.length > MAX_COMMANDS) throw new InvalidLinkError(linkMessages.tooManyCommands(MAX_COMMANDS));
   }
   return commands;
 }
 
-/** None, one, or so many. */
-const formatCommandPosition = (place: number): string =>
-  place === 0 ? '' : place === 1 ? '.' : `:${encodeSmallNumber(place)}`;
+/** Encodes the number of preceding events: '' for 0, '.' for 1, and otherwise ':' followed by the number. */
+const formatCommandPosition = (position: number): string =>
+  position === 0 ? '' : position === 1 ? '.' : `:${encodeSmallNumber(position)}`;
 
 function readCommandPosition(reader: CommandTextReader): number {
   if (reader.skip('.')) return 1;
   return reader.skip(':') ? reader.small() : 0;
 }
 
-/** The shortest that says all arguments. */
-function layoutOf({ name, args }: RunCommand, shapes: typeof COMMAND_LAYOUTS): CommandLayout {
-  const leftOut = OMITTED_ARGS[name] ?? {};
-  const fitting = shapes.filter(
-    ([of, ...params]) =>
-      of === name &&
+/** Returns the shortest layout that can represent all of the command's arguments. */
+function layoutOf({ name, args }: RunCommand, layouts: typeof COMMAND_LAYOUTS): CommandLayout {
+  const omitted = OMITTED_ARGS[name] ?? {};
+  const candidates = layouts.filter(
+    ([layoutCommand, ...params]) =>
+      layoutCommand === name &&
       Object.keys(args).every(
-        (arg) => params.includes(arg) || (arg in leftOut && String(leftOut[arg]) === String(args[arg])),
+        (arg) => params.includes(arg) || (arg in omitted && String(omitted[arg]) === String(args[arg])),
       ),
   );
-  const [first = fullLayout(name), ...others] = fitting;
-  return others.reduce((best, shape) => (shape.length < best.length ? shape : best), first);
+  const [first = fullLayout(name), ...others] = candidates;
+  return others.reduce((best, layout) => (layout.length < best.length ? layout : best), first);
 }
 
-/** Of a command that no letter stands for: it travels by its name, with all that it has. */
+/** The layout for a command that has no letter. Such a command is written by name, with all of its arguments. */
 const fullLayout = (name: CommandName): CommandLayout => [
   name,
   ...commandDefinition(name).params.map((param) => param.name),
 ];
 const BY_NAME = '!';
 
-function codeOf(shape: CommandLayout, shapes: typeof COMMAND_LAYOUTS): string {
-  const letter = COMMAND_LETTERS[shapes.indexOf(shape)];
-  return letter ?? `${BY_NAME}${textOf(shape[0])}`;
+function codeOf(layout: CommandLayout, layouts: typeof COMMAND_LAYOUTS): string {
+  const letter = COMMAND_LETTERS[layouts.indexOf(layout)];
+  return letter ?? `${BY_NAME}${encodeText(layout[0])}`;
 }
 
-function readLayout(reader: CommandTextReader, shapes: typeof COMMAND_LAYOUTS): CommandLayout {
+function readLayout(reader: CommandTextReader, layouts: typeof COMMAND_LAYOUTS): CommandLayout {
   const code = reader.character();
-  const shape = code === BY_NAME ? layoutNamed(reader.text(reader.small())) : shapes[COMMAND_LETTERS.indexOf(code)];
-  if (shape === undefined) throw new NewerLinkError(linkMessages.unknownCommand);
-  return shape;
+  const layout = code === BY_NAME ? layoutNamed(reader.text(reader.small())) : layouts[COMMAND_LETTERS.indexOf(code)];
+  if (layout === undefined) throw new NewerLinkError(linkMessages.unknownCommand);
+  return layout;
 }
 
 function layoutNamed(name: string): CommandLayout | undefined {
@@ -119,7 +119,7 @@ function paramsOf([command, ...names]: CommandLayout): readonly {
   return names.map((name) => ({ name, type: declared.find((param) => param.name === name)?.type ?? 'integer' }));
 }
 
-function argument(type: CommandParam['type'], value: RunCommand['args'][string]): string {
+function encodeArgument(type: CommandParam['type'], value: RunCommand['args'][string]): string {
   switch (type) {
     case 'server':
     case 'target':
@@ -132,10 +132,10 @@ function argument(type: CommandParam['type'], value: RunCommand['args'][string])
       return `${value as number},`;
     case 'choice': {
       const code = KEYWORDS.indexOf(value as string);
-      return code < 0 ? `'${textOf(value as string)}` : encodeSmallNumber(code);
+      return code < 0 ? `'${encodeText(value as string)}` : encodeSmallNumber(code);
     }
     case 'text':
-      return textOf(value as string);
+      return encodeText(value as string);
     case 'servers':
       return `${(value as readonly number[]).map(encodeSmallNumber).join('')},`;
     case 'sides':
@@ -143,8 +143,8 @@ function argument(type: CommandParam['type'], value: RunCommand['args'][string])
   }
 }
 
-/** Its length says where it ends, so it may hold anything. */
-const textOf = (text: string): string => `${encodeSmallNumber(text.length)}${text}`;
+/** The length prefix lets the text contain any character. */
+const encodeText = (text: string): string => `${encodeSmallNumber(text.length)}${text}`;
 
 function readArgument(type: CommandParam['type'], reader: CommandTextReader): unknown {
   switch (type) {

@@ -1,4 +1,4 @@
-/** The text of a link becomes a shared run, if it is one: nothing in it is believed. */
+/** Decodes a link's payload into a shared run. The payload is untrusted, so every field is validated. */
 import { isBefore, type StoredBranches, type Moment, MAX_BRANCHES, parseMoment } from '../../../history/index.ts';
 import { parseRun, type Run, type RunCommand, SIMULATOR_VERSION } from '../../../sim/index.ts';
 import { parseBranches } from '../../../history/branches/parse.ts';
@@ -13,49 +13,49 @@ import type { SharedRun } from '../types.ts';
 import { isList, requireInteger } from './values.ts';
 import { linkMessages } from '../messages.ts';
 
-const POSITIONS = 13;
+const FIELD_COUNT = 13;
 
 /** Throws `InvalidLinkError` or `NewerLinkError`. */
 export function decodePayload(text: string): SharedRun {
-  const raw = json(text);
+  const raw = parseJson(text);
   if (!isList(raw)) throw new InvalidLinkError(linkMessages.listExpected);
-  if (raw.length > POSITIONS) throw new NewerLinkError(linkMessages.unknownPart);
-  const at = (position: number): unknown => raw[position] ?? 0;
-  const version = requireInteger(at(0));
-  const run = readRun(at);
-  const [events, now, eventsBeyond, timeBeyond] = isList(at(8)) ? (at(8) as unknown[]).map(requireInteger) : [];
-  const moment = checked(events ?? 0, now ?? 0);
-  const end = checked(moment.events + (eventsBeyond ?? 0), moment.now + (timeBeyond ?? 0));
+  if (raw.length > FIELD_COUNT) throw new NewerLinkError(linkMessages.unknownPart);
+  const field = (position: number): unknown => raw[position] ?? 0;
+  const version = requireInteger(field(0));
+  const run = readRun(field);
+  const [events, now, extraEvents, extraTime] = isList(field(8)) ? (field(8) as unknown[]).map(requireInteger) : [];
+  const moment = requireMoment(events ?? 0, now ?? 0);
+  const end = requireMoment(moment.events + (extraEvents ?? 0), moment.now + (extraTime ?? 0));
   if (isBefore(end, moment)) throw new InvalidLinkError(linkMessages.endsTooEarly);
-  const branches = at(11) === 0 ? null : readBranches(at(11), run);
-  const shown = branches === null ? run : parsed({ ...run, commands: lineOf(branches, branches.shown) });
+  const branches = field(11) === 0 ? null : readBranches(field(11), run);
+  const shown = branches === null ? run : requireRun({ ...run, commands: commandsOfBranch(branches, branches.shown) });
   return {
     run: { ...shown, simulatorVersion: version },
     branches,
     moment,
     end,
-    look: decodeViewState(at(9)),
-    title: at(10) === 0 ? '' : cleanTitle(at(10)),
-    ...(at(12) !== 0 && { story: decodeStory(at(12)) }),
+    look: decodeViewState(field(9)),
+    title: field(10) === 0 ? '' : cleanTitle(field(10)),
+    ...(field(12) !== 0 && { story: decodeStory(field(12)) }),
   };
 }
 
-/** In the words of this version of the simulator: whether another one made it is for others to judge. */
-function readRun(at: (position: number) => unknown): Run {
-  const options = decodeDiff(at(4) || [], BASE_OPTIONS);
-  const dials = decodeDiff(at(5) || [], BASE_SETTINGS);
-  const commands = at(7) === 0 ? [] : decodeCommands(at(7), 0);
-  const initial = at(6) === 0 ? {} : { initial: readInitial(at(6)) };
-  const run = parsed({
-    simulatorVersion: Math.min(requireInteger(at(0)), SIMULATOR_VERSION),
-    seed: at(1),
-    clock: at(3) === 1 ? 'manual' : 'auto',
-    options: { ...options, servers: at(2), dials },
+/** Parses the run as if this simulator version had created it. The caller handles a link from a newer version. */
+function readRun(field: (position: number) => unknown): Run {
+  const options = decodeDiff(field(4) || [], BASE_OPTIONS);
+  const settings = decodeDiff(field(5) || [], BASE_SETTINGS);
+  const commands = field(7) === 0 ? [] : decodeCommands(field(7), 0);
+  const initial = field(6) === 0 ? {} : { initial: readInitial(field(6)) };
+  const run = requireRun({
+    simulatorVersion: Math.min(requireInteger(field(0)), SIMULATOR_VERSION),
+    seed: field(1),
+    clock: field(3) === 1 ? 'manual' : 'auto',
+    options: { ...options, servers: field(2), dials: settings },
     commands,
     ...initial,
   });
   requireKnownKeys(options, run.options);
-  requireKnownKeys(dials, run.options.dials);
+  requireKnownKeys(settings, run.options.dials);
   return run;
 }
 
@@ -76,9 +76,9 @@ function readBranches(raw: unknown, run: Run): StoredBranches {
 
 function readBranch(raw: unknown): unknown {
   if (!isList(raw)) throw new InvalidLinkError(linkMessages.listExpected);
-  const [id, name, parent, events, now, acted, eventsBeyond, timeBeyond, shared, commands] = raw;
-  const fork = checked(requireInteger(events), requireInteger(now));
-  const end = checked(fork.events + requireInteger(eventsBeyond), fork.now + requireInteger(timeBeyond));
+  const [id, name, parent, events, now, acted, extraEvents, extraTime, shared, commands] = raw;
+  const fork = requireMoment(requireInteger(events), requireInteger(now));
+  const end = requireMoment(fork.events + requireInteger(extraEvents), fork.now + requireInteger(extraTime));
   return {
     id,
     name: name === 0 ? '' : name,
@@ -91,26 +91,26 @@ function readBranch(raw: unknown): unknown {
   };
 }
 
-/** All commands of a branch: those that it shares with its parent, then its own. */
-function lineOf({ list }: StoredBranches, id: number): readonly RunCommand[] {
-  const branch = list.find((one) => one.id === id);
+/** Returns all commands of a branch: those that it shares with its parent, followed by its own. */
+function commandsOfBranch({ list }: StoredBranches, id: number): readonly RunCommand[] {
+  const branch = list.find((candidate) => candidate.id === id);
   if (branch === undefined) return [];
-  return [...lineOf({ list } as StoredBranches, branch.parent).slice(0, branch.shared), ...branch.commands];
+  return [...commandsOfBranch({ list } as StoredBranches, branch.parent).slice(0, branch.shared), ...branch.commands];
 }
 
-function checked(events: number, now: number): Moment {
+function requireMoment(events: number, now: number): Moment {
   const moment = parseMoment({ events, now });
   if (moment === null) throw new InvalidLinkError(linkMessages.noSuchMoment);
   return moment;
 }
 
-function parsed(raw: unknown): Run {
+function requireRun(raw: unknown): Run {
   const result = parseRun(raw);
   if (!result.ok) throw new InvalidLinkError(result.problem);
   return result.run;
 }
 
-function json(text: string): unknown {
+function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

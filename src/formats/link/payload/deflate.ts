@@ -1,32 +1,35 @@
-/** The platform's compression, one and the same in browsers and in Node. What comes from a link is bounded as it grows. */
+/** Compresses link payloads with the compression streams that browsers and Node provide. */
 
-/** No run that a person makes unfolds to more; a few hundred bytes can be made to unfold to gigabytes. */
+/** Guards against decompression bombs. No real run comes close to this size. */
 export const MAX_INFLATED_BYTES = 4_000_000;
 
 export async function deflate(text: string): Promise<Uint8Array> {
-  const chunks = await through(new CompressionStream('deflate-raw'), new TextEncoder().encode(text), Infinity);
-  return joined(chunks!);
+  const chunks = await pipeThrough(new CompressionStream('deflate-raw'), new TextEncoder().encode(text), Infinity);
+  return concatChunks(chunks!);
 }
 
-/** `tooLarge` once more than `MAX_INFLATED_BYTES` have come, `damaged` where the bytes are not what `deflate` makes. */
+/**
+ * Returns `tooLarge` if the output exceeds `MAX_INFLATED_BYTES`, and `damaged` if the bytes are not deflated UTF-8
+ * text.
+ */
 export async function inflate(bytes: Uint8Array<ArrayBuffer>): Promise<{ text: string } | 'tooLarge' | 'damaged'> {
   try {
-    const chunks = await through(new DecompressionStream('deflate-raw'), bytes, MAX_INFLATED_BYTES);
+    const chunks = await pipeThrough(new DecompressionStream('deflate-raw'), bytes, MAX_INFLATED_BYTES);
     if (chunks === null) return 'tooLarge';
-    return { text: new TextDecoder('utf-8', { fatal: true }).decode(joined(chunks)) };
+    return { text: new TextDecoder('utf-8', { fatal: true }).decode(concatChunks(chunks)) };
   } catch {
     return 'damaged';
   }
 }
 
-/** Null as soon as more than `most` bytes have come out: the stream is given up there. */
-async function through(
+/** Pipes `bytes` through the stream. Cancels it and returns null as soon as the output exceeds `maxBytes`. */
+async function pipeThrough(
   { writable, readable }: CompressionStream | DecompressionStream,
   bytes: Uint8Array<ArrayBuffer>,
-  most: number,
+  maxBytes: number,
 ): Promise<Uint8Array[] | null> {
   const writer = writable.getWriter();
-  // Whatever goes wrong is told by the reading side as well.
+  // Write errors can be ignored here, because the reader reports them too.
   const written = Promise.all([writer.write(bytes), writer.close()]).catch(() => {});
   const reader = readable.getReader();
   const chunks: Uint8Array[] = [];
@@ -36,7 +39,7 @@ async function through(
     if (done) break;
     chunks.push(value);
     length += value.length;
-    if (length > most) {
+    if (length > maxBytes) {
       await reader.cancel().catch(() => {});
       return null;
     }
@@ -45,12 +48,12 @@ async function through(
   return chunks;
 }
 
-function joined(chunks: readonly Uint8Array[]): Uint8Array {
+function concatChunks(chunks: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(chunks.reduce((length, chunk) => length + chunk.length, 0));
-  let at = 0;
+  let offset = 0;
   for (const chunk of chunks) {
-    bytes.set(chunk, at);
-    at += chunk.length;
+    bytes.set(chunk, offset);
+    offset += chunk.length;
   }
   return bytes;
 }

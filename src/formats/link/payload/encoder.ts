@@ -1,4 +1,7 @@
-/** A shared run as the text that a link compresses: lists by position, differences instead of values. */
+/**
+ * Encodes a shared run as the JSON text that a link compresses. To keep links short, it uses positional arrays and
+ * stores differences instead of absolute values.
+ */
 import type { StoredBranch, StoredBranches } from '../../../history/index.ts';
 import type { Run } from '../../../sim/index.ts';
 import { BASE_SETTINGS, BASE_OPTIONS } from './codes.ts';
@@ -9,13 +12,13 @@ import { encodeStory } from './story.ts';
 import type { SharedRun } from '../types.ts';
 
 /**
- * Positions: simulator version, seed, servers, 1 for the manual clock, options, dials, initial servers, the commands of
- * the shown branch, [events, time] of the moment and then of the end beyond it, look, title, branches, story. What is
- * empty is 0, and left out at the end.
+ * The fields, in order: simulator version, seed, server count, 1 for the manual clock, options, settings, initial
+ * server states, commands, [events, time] of the linked moment followed by the offsets from there to the end, view
+ * state, title, branches, story. An empty field is 0, and trailing zeros are omitted.
  */
 export function encodePayload({ run, branches, moment, end, look, title, story }: SharedRun): string {
   const { servers, dials, ...options } = run.options;
-  const positions: unknown[] = [
+  const fields: unknown[] = [
     run.simulatorVersion,
     run.seed,
     servers,
@@ -23,16 +26,16 @@ export function encodePayload({ run, branches, moment, end, look, title, story }
     orZero(encodeDiff(options, BASE_OPTIONS)),
     orZero(encodeDiff(dials, BASE_SETTINGS)),
     orZero(initialServers(run)),
-    // Where there are branches, they say it.
+    // If there are branches, the commands are stored with them instead.
     (branches === null && encodeCommands(run.commands, 0)) || 0,
     [moment.events, moment.now, end.events - moment.events, end.now - moment.now],
     orZero(encodeViewState(look)),
     cleanTitle(title) || 0,
-    branches === null ? 0 : toBranches(branches),
+    branches === null ? 0 : encodeBranches(branches),
     story === undefined ? 0 : encodeStory(story),
   ];
-  while (positions.at(-1) === 0) positions.pop();
-  return JSON.stringify(positions);
+  while (fields.at(-1) === 0) fields.pop();
+  return JSON.stringify(fields);
 }
 
 const orZero = (list: readonly unknown[]) => (list.length === 0 ? 0 : list);
@@ -40,10 +43,13 @@ const orZero = (list: readonly unknown[]) => (list.length === 0 ? 0 : list);
 const initialServers = ({ initial = [] }: Run) =>
   initial.map(({ id, currentTerm, votedFor, log }) => [id, currentTerm, votedFor, ...log]);
 
-const toBranches = ({ shown, next, list }: StoredBranches) => [shown, next, ...list.map(toBranch)];
+const encodeBranches = ({ shown, next, list }: StoredBranches) => [shown, next, ...list.map(encodeBranch)];
 
-/** [number, name, parent, events and time of the fork, whether an act made it, the end beyond the fork, shared, commands] */
-const toBranch = ({ id, name, parent, fork, acted, end, shared, commands }: StoredBranch) => [
+/**
+ * Encodes a branch as [id, name, parent, fork events, fork time, 1 if a command created the branch, events and time
+ * from the fork to the end, number of commands shared with the parent, its own commands].
+ */
+const encodeBranch = ({ id, name, parent, fork, acted, end, shared, commands }: StoredBranch) => [
   id,
   name || 0,
   parent,

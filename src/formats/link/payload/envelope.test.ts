@@ -9,31 +9,31 @@ const SHARED = toSharedRun(randomSession(3, 30), { view: 'logs' }, 'A title');
 const LINK = await writeRunLink(SHARED);
 
 async function problemOf(hash: string): Promise<string> {
-  const address = await readLink(hash);
-  if (address.kind !== 'unreadable') throw new Error(`This was read: ${hash}`);
-  expect(address.text).toBe(hash);
-  return address.problem;
+  const parsed = await readLink(hash);
+  if (parsed.kind !== 'unreadable') throw new Error(`Expected an unreadable link: ${hash}`);
+  expect(parsed.text).toBe(hash);
+  return parsed.problem;
 }
 
-describe('what programs between sender and reader do to a link does no harm', () => {
+describe('a run link still opens after an email or chat app has altered it', () => {
   const half = LINK.length >> 1;
   test.each([
-    ['a full stop', `${LINK}.`],
-    ['a quote, a bracket and three dots', `${LINK}")...`],
-    ['a word right behind it', `${LINK}thanks`],
-    ['padding', `${LINK}==`],
-    ['line breaks', `${LINK.slice(0, half)}\r\n  ${LINK.slice(half)}`],
-    ['older digits', LINK.replaceAll('-', '+').replaceAll('_', '/')],
-    ['an escaped #', `%2523${LINK.slice(1)}`],
-    ['a parameter of a tracker behind it', `${LINK}?utm_source=chat&amp;x=1`],
-    ['the whole address before it', `http://127.0.0.1:5173/${LINK}`],
-    ['nothing before it', LINK.slice(1)],
+    ['followed by a period', `${LINK}.`],
+    ['followed by a quote, a bracket and an ellipsis', `${LINK}")...`],
+    ['followed by a word without a space', `${LINK}thanks`],
+    ['with base64 padding', `${LINK}==`],
+    ['with a line break', `${LINK.slice(0, half)}\r\n  ${LINK.slice(half)}`],
+    ['with standard base64 digits', LINK.replaceAll('-', '+').replaceAll('_', '/')],
+    ['with an escaped #', `%2523${LINK.slice(1)}`],
+    ['followed by tracking parameters', `${LINK}?utm_source=chat&amp;x=1`],
+    ['as a whole URL', `http://127.0.0.1:5173/${LINK}`],
+    ['without its #', LINK.slice(1)],
   ])('%s', async (_, hash) => {
     expect(await readLink(hash)).toEqual({ kind: 'run', shared: SHARED });
   });
 });
 
-test('a link ends on a letter or a digit, since `_` and `-` often stay outside of what can be clicked', () => {
+test('a link ends with a letter or a digit, because apps often leave a trailing `_` or `-` out of the clickable text', () => {
   for (const last of [0xfe, 0xff]) {
     const bytes = Uint8Array.of(1, 2, last);
     const link = wrapBytes(bytes);
@@ -42,56 +42,56 @@ test('a link ends on a letter or a digit, since `_` and `-` often stay outside o
   }
 });
 
-describe('a link that ends on `_` and holds `--`, as older ones may', () => {
+describe('an older link that ends with `_` and contains `--`', () => {
   const older =
     '#1AADqu6d2PY3BbsJADER_ZZTzKgIqPoAv4FBuKAcrGfBWyVpaW4n4-yrbgnyx541n7sd0PJ--0jkdPnP_P4Z0SN21EKsFux000l2wyI_VHC_YA4-8Es66sjqyI7SSPW6bvW2ZDlephARmigesvH8SpEwIlT9RxVvdBCvzC1ZGIheE7smsS49vQ7G2N3NstmdOrJ6waR6VKysWusuTjr12No9Ws6k1OlZxpffdMAy_';
   test.each([
-    ['without its last letter', older.slice(0, -1)],
-    ['with a dash for two hyphens', older.replace('--', '–')],
-    ['with a longer dash for them', older.replace('--', '—')],
-    ['with a dash for each', older.replaceAll('-', '–')],
-    ['with hyphens that do not break', older.replaceAll('-', '\u2011')],
-    ['with a dash, and without its last letter', older.replace('--', '–').slice(0, -1)],
-  ])('%s', async (_, hash) => {
+    ['without its last character', older.slice(0, -1)],
+    ['with an en dash in place of two hyphens', older.replace('--', '–')],
+    ['with an em dash in place of two hyphens', older.replace('--', '—')],
+    ['with an en dash in place of each hyphen', older.replaceAll('-', '–')],
+    ['with non-breaking hyphens', older.replaceAll('-', '\u2011')],
+    ['with an en dash and without its last character', older.replace('--', '–').slice(0, -1)],
+  ])('opens %s', async (_, hash) => {
     expect(await readLink(hash)).toMatchObject({ kind: 'run', shared: { title: 'One vote' } });
   });
 
-  test('and lacks more is truncated', async () => {
+  test('is reported as truncated if two characters are missing', async () => {
     expect(await problemOf(older.slice(0, -2))).toContain(
       `expected ${older.length} characters, got ${older.length - 2}.`,
     );
   });
 });
 
-test('wherever it is truncated, it is said how much arrived', async () => {
+test('a truncated link reports how many characters were received', async () => {
   for (let length = 11; length < LINK.length; length++) {
     expect(await problemOf(LINK.slice(0, length))).toContain(`expected ${LINK.length} characters, got ${length}.`);
   }
   expect(await problemOf(LINK.slice(0, 5))).toContain('truncated after 5 characters');
-  // As a program shows a long link.
+  // Apps often shorten a long link with an ellipsis.
   expect(await problemOf(`${LINK.slice(0, 60)}…`)).toContain(`expected ${LINK.length} characters, got 60`);
 });
 
-test('whichever character is changed, it is noticed', async () => {
+test('a change to any single character is detected', async () => {
   for (let at = 2; at < LINK.length; at++) {
     const changed = LINK[at] === 'A' ? 'B' : 'A';
     expect(await problemOf(LINK.slice(0, at) + changed + LINK.slice(at + 1))).toMatch(/corrupted|truncated/);
   }
 });
 
-test('of a link in small letters it is said that it was changed, not how much of it is missing', async () => {
+test('a lowercased link is reported as corrupted, not as truncated', async () => {
   const problem = await problemOf(LINK.toLowerCase());
   expect(problem).toMatch(/corrupted.*case-sensitive/);
   expect(problem).not.toContain('truncated');
 });
 
-test('what unfolds to gigabytes is not unfolded', async () => {
+test('rejects a payload that decompresses beyond the size limit', async () => {
   const bomb = await wrapPayload(' '.repeat(20 * MAX_INFLATED_BYTES));
   expect(bomb.length).toBeLessThan(200_000);
   expect(await problemOf(bomb)).toContain('decompressed contents exceed');
 });
 
-describe('what is well sealed and no run', () => {
+describe('a link with a valid checksum and an invalid payload', () => {
   const cases: readonly (readonly [text: string, part: string])[] = [
     ['', 'does not contain a valid run'],
     ['{}', 'does not contain a valid run'],
@@ -132,19 +132,19 @@ describe('what is well sealed and no run', () => {
     ['[1,1,5,0,0,0,0,0,0,0,0,0,[[-5,0,"a"]]]', 'invalid time'],
     ['[1,1,5,0,0,0,0,0,0,0,0,0,[[5,0,"a","b",0,"c"]]]', 'fewer than two answer choices'],
   ];
-  test.each(cases.map(([text, part]) => [text.slice(0, 60), text, part]))('%s', async (_, text, part) => {
+  test.each(cases.map(([text, part]) => [text.slice(0, 60), text, part]))('is rejected: %s', async (_, text, part) => {
     const problem = await problemOf(await wrapPayload(text));
     expect(problem).toContain(part);
     expect(problem.length).toBeLessThan(600);
   });
 });
 
-test('a look that makes no sense is left out, and a title is one short line', async () => {
+test('drops an invalid view state, and shortens the title to one line', async () => {
   const look = ['<script>', 5, '"><img onerror=x>', 99, 'constructor'];
   const text = JSON.stringify([1, 1, 5, 0, 0, 0, 0, 0, [0, 0], look, `<b>\u0000\n\u202e${'x'.repeat(200)}`]);
-  const address = await readLink(await wrapPayload(text));
-  expect(address).toMatchObject({ kind: 'run', shared: { look: {} } });
-  const { title } = (address as Extract<typeof address, { kind: 'run' }>).shared;
-  // Markup in it is text like any other: whoever shows it must not make markup of it.
+  const parsed = await readLink(await wrapPayload(text));
+  expect(parsed).toMatchObject({ kind: 'run', shared: { look: {} } });
+  const { title } = (parsed as Extract<typeof parsed, { kind: 'run' }>).shared;
+  // Markup in a title is kept as plain text, so the UI must never render a title as HTML.
   expect(title).toBe(`<b> ${'x'.repeat(76)}`);
 });

@@ -1,66 +1,74 @@
 /**
- * What surrounds the payload of a link: how long the link is and a checksum, so that one that was cut short or changed on
- * its way can be told as such. `1`, four digits of length, four of checksum, then the compressed payload.
+ * Wraps a link's payload with a length and a checksum, so that a truncated or corrupted link can be detected. The
+ * format is `1`, four base64url digits of length, four digits of checksum, and the compressed payload.
  */
 import { takeBase64urlPrefix, fromBase64url, decodeUint24, toBase64url, encodeUint24 } from './base64url.ts';
 import { deflate, inflate } from './deflate.ts';
 import { linkMessages } from '../messages.ts';
 
-/** The version of the form; it changes with every change that an older reader would misread. */
+/** The version of the link format. Increment it for any change that an older reader would misread. */
 export const LINK_VERSION = '1';
-const HEAD = 8;
-/** `#` and the version. */
-const PREFIX = 2;
-/** Four digits of length reach no further, nor does any address bar. */
-const LONGEST = 0xffffff;
-/** A length that says more was changed on its way: browsers open no address of more than two million characters. */
-const MAX_OPENED = 2_097_152;
+const HEADER_LENGTH = 8;
+/** The length of `#` plus the version digit. */
+const PREFIX_LENGTH = 2;
+/** The largest length that four base64url digits can represent. */
+const MAX_ENCODED_LENGTH = 0xffffff;
+/** Browsers don't open URLs longer than this, so a larger length in the header means that the link is corrupted. */
+const MAX_URL_LENGTH = 2_097_152;
 
-/** The whole hash; the text must not make it longer than 16 million characters. */
+/** Returns the whole hash, including `#`. The result must not exceed 16 million characters. */
 export async function wrapPayload(text: string): Promise<string> {
   return wrapBytes(await deflate(text));
 }
 
 export function wrapBytes(bytes: Uint8Array): string {
   const digits = toBase64url(bytes);
-  // Where links are made clickable, `-` or `_` at the end often stays outside. Three bytes are four digits: where they end
-  // so, one more adds no byte.
+  // Apps that make links clickable often leave out a trailing `-` or `_`. Those digits can only end a complete group of
+  // four, so an extra digit after them doesn't add a byte.
   const body = /[-_]$/.test(digits) ? `${digits}A` : digits;
-  const length = encodeUint24(Math.min(PREFIX + HEAD + body.length, LONGEST));
+  const length = encodeUint24(Math.min(PREFIX_LENGTH + HEADER_LENGTH + body.length, MAX_ENCODED_LENGTH));
   return `#${LINK_VERSION}${length}${checksum(length + body)}${body}`;
 }
 
-/** `text`: what stands behind the version. What follows the payload is no part of it and does no harm. */
+/** `text` is the part of the link after the version digit. Any text after the payload is ignored. */
 export async function unwrapPayload(text: string): Promise<{ text: string } | { problem: string }> {
-  const read = readings(text).map(bodyOf);
-  const found = read.find((one) => 'body' in one) ?? read[0]!;
+  const results = repairCandidates(text).map(bodyOf);
+  const found = results.find((result) => 'body' in result) ?? results[0]!;
   if ('problem' in found) return found;
   const inflated = await inflate(fromBase64url(found.body));
   if (inflated === 'tooLarge') return { problem: linkMessages.tooLarge };
-  // Its checksum is right: nobody has damaged it on the way.
+  // The checksum matched, so the payload was already invalid when the link was created.
   return inflated === 'damaged' ? { problem: linkMessages.notARun(linkMessages.listExpected) } : inflated;
 }
 
-/** What arrived, first as it stands there, then as it may have been: the checksum tells which is right. */
-function readings(text: string): readonly string[] {
-  // Word processors make one dash of two hyphens, some of three or of one.
+/** Returns the text as received, followed by possible repairs of it. The checksum determines which one is right. */
+function repairCandidates(text: string): readonly string[] {
+  // Word processors replace two hyphens with a dash, and some do the same for one or three.
   const hyphens = /[–—]/.test(text) ? ['--', '---', '-'] : [''];
-  return hyphens.flatMap((those) => {
-    // Some programs write the other two digits in their older forms.
-    const arrived = takeBase64urlPrefix(text.replaceAll(/[–—]/g, those).replaceAll('+', '-').replaceAll('/', '_'));
-    // The last letter of an older link, where it stayed outside of what was clicked.
-    return [arrived, `${arrived}-`, `${arrived}_`];
+  return hyphens.flatMap((replacement) => {
+    // Some programs convert `-` and `_` to their standard base64 equivalents.
+    const received = takeBase64urlPrefix(
+      text.replaceAll(/[–—]/g, replacement).replaceAll('+', '-').replaceAll('/', '_'),
+    );
+    // An older link may have lost a trailing `-` or `_` when it was made clickable.
+    return [received, `${received}-`, `${received}_`];
   });
 }
 
-function bodyOf(arrived: string): { body: string } | { problem: string } {
-  const length = arrived.slice(0, 4);
-  const whole = decodeUint24(length) - PREFIX;
-  if (arrived.length < whole && whole > MAX_OPENED) return { problem: linkMessages.wrongLength(whole + PREFIX) };
-  if (arrived.length < HEAD || arrived.length < whole)
-    return { problem: linkMessages.cutShort(arrived.length + PREFIX, arrived.length < HEAD ? null : whole + PREFIX) };
-  const body = arrived.slice(HEAD, whole);
-  return whole < HEAD || checksum(length + body) !== arrived.slice(4, HEAD)
+function bodyOf(received: string): { body: string } | { problem: string } {
+  const length = received.slice(0, 4);
+  const expectedLength = decodeUint24(length) - PREFIX_LENGTH;
+  if (received.length < expectedLength && expectedLength > MAX_URL_LENGTH)
+    return { problem: linkMessages.wrongLength(expectedLength + PREFIX_LENGTH) };
+  if (received.length < HEADER_LENGTH || received.length < expectedLength)
+    return {
+      problem: linkMessages.cutShort(
+        received.length + PREFIX_LENGTH,
+        received.length < HEADER_LENGTH ? null : expectedLength + PREFIX_LENGTH,
+      ),
+    };
+  const body = received.slice(HEADER_LENGTH, expectedLength);
+  return expectedLength < HEADER_LENGTH || checksum(length + body) !== received.slice(4, HEADER_LENGTH)
     ? { problem: linkMessages.damaged }
     : { body };
 }

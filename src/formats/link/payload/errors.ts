@@ -1,7 +1,7 @@
 /** Errors that carry a message out of the nested payload decoders. `readLink` catches them. */
 
-/** What stands there is no run. */
+/** The payload is not a valid run. */
 export class InvalidLinkError extends Error {}
 
-/** What stands there may well be one, but a newer version of this program has made it. */
+/** The payload may be valid, but it uses something that only a newer version of Raftarium understands. */
 export class NewerLinkError extends Error {}

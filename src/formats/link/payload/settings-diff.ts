@@ -1,16 +1,18 @@
-/** Options and dials as what differs from those that links began with: name, value, name, value ... */
+/**
+ * Encodes the options or settings that differ from their base values, as a flat list: name, value, name, value, ...
+ */
 import { NewerLinkError, InvalidLinkError } from './errors.ts';
 import { decodeKeyword, isList, encodeKeyword } from './values.ts';
 import { linkMessages } from '../messages.ts';
 
-/** What `base` does not know always travels; a list that is empty says nothing. */
+/** A value that is not in `base` is always included, unless it is an empty list. */
 export function encodeDiff(values: object, base: Readonly<Record<string, unknown>>): readonly unknown[] {
   return Object.entries<unknown>({ ...values })
     .filter(([name, value]) => base[name] !== value && !(Array.isArray(value) && value.length === 0))
     .flatMap(([name, value]) => [encodeKeyword(name), value]);
 }
 
-/** As they stood there, on top of `base`: whoever calls it has them parsed. */
+/** Applies the differences to `base` without validating them. The caller must pass the result to `parseRun`. */
 export function decodeDiff(raw: unknown, base: Readonly<Record<string, unknown>>): Record<string, unknown> {
   if (!isList(raw)) throw new InvalidLinkError(linkMessages.optionsUnreadable);
   const values = { ...base };
@@ -22,7 +24,7 @@ export function decodeDiff(raw: unknown, base: Readonly<Record<string, unknown>>
   return values;
 }
 
-/** Parsing leaves out what it does not know; a run without it would be another. */
-export function requireKnownKeys(given: Record<string, unknown>, understood: object): void {
-  if (Object.keys(given).some((name) => !(name in understood))) throw new NewerLinkError(linkMessages.unknownWord);
+/** Throws if `parseRun` dropped an unknown option, because the run would behave differently without that option. */
+export function requireKnownKeys(given: Record<string, unknown>, parsed: object): void {
+  if (Object.keys(given).some((name) => !(name in parsed))) throw new NewerLinkError(linkMessages.unknownWord);
 }

@@ -11,24 +11,24 @@ import {
 } from '../index.ts';
 
 async function problemOf(hash: string): Promise<string> {
-  const address = await readLink(hash);
-  if (address.kind !== 'unreadable') throw new Error(`This was read: ${hash}`);
-  expect(address.text).toBe(hash);
-  return address.problem;
+  const parsed = await readLink(hash);
+  if (parsed.kind !== 'unreadable') throw new Error(`Expected an unreadable link: ${hash}`);
+  expect(parsed.text).toBe(hash);
+  return parsed.problem;
 }
 
-test('an empty address asks for nothing', async () => {
+test('a blank hash is not a link', async () => {
   for (const hash of ['', '#', ' ', '#\n']) expect(await readLink(hash)).toEqual({ kind: 'none' });
 });
 
-describe('a fresh cluster', () => {
-  test('seed and servers in any order, each optional', async () => {
+describe('a cluster link', () => {
+  test('accepts optional seed and servers parameters in any order', async () => {
     expect(await readLink('#cluster?servers=9&seed=7')).toEqual({ kind: 'cluster', seed: 7, servers: 9 });
     expect(await readLink('#cluster?seed=0')).toEqual({ kind: 'cluster', seed: 0 });
     expect(await readLink('#cluster')).toEqual({ kind: 'cluster' });
   });
 
-  test('options by the name of a preset', async () => {
+  test('accepts a preset name in the options parameter, and rejects other ways to set options', async () => {
     expect(writeClusterLink(7, 5, 'paper')).toBe('#cluster?seed=7&servers=5');
     for (const hash of [writeClusterLink(7, 5, 'etcd'), '#Cluster?Options=ETCD&seed=7&servers=5']) {
       expect(await readLink(hash)).toEqual({ kind: 'cluster', seed: 7, servers: 5, preset: 'etcd' });
@@ -36,14 +36,14 @@ describe('a fresh cluster', () => {
     expect(await problemOf('#cluster?options=raft')).toContain(
       '“options” must be paper, etcd or hashicorp, not “raft”',
     );
-    const asNamed = { kind: 'cluster', preset: 'hashicorp' };
-    expect(await readLink('#cluster?options=hashicorp/raft')).toEqual(asNamed);
-    expect(await readLink('#cluster?options=hashicorp%2FRaft')).toEqual(asNamed);
+    const expectedLink = { kind: 'cluster', preset: 'hashicorp' };
+    expect(await readLink('#cluster?options=hashicorp/raft')).toEqual(expectedLink);
+    expect(await readLink('#cluster?options=hashicorp%2FRaft')).toEqual(expectedLink);
     for (const part of ['option=etcd', 'preset=etcd', 'preVote=on'])
       expect(await problemOf(`#cluster?${part}`)).toContain(`“${part}” is not a valid parameter`);
   });
 
-  test('every seed and every size', async () => {
+  test('round-trips every seed and cluster size', async () => {
     const seeds = fc.integer({ min: 0, max: 0xffff_ffff });
     const sizes = fc.integer({ min: 1, max: 51 });
     await fc.assert(
@@ -54,8 +54,8 @@ describe('a fresh cluster', () => {
   });
 });
 
-describe('a lesson', () => {
-  test('by its id, at a step by its own', async () => {
+describe('a lesson link', () => {
+  test('contains the lesson id and an optional step id', async () => {
     expect(writeLessonLink('losing-a-leader', 'crash')).toBe('#lesson/losing-a-leader/crash');
     expect(writeLessonLink('losing-a-leader', '')).toBe('#lesson/losing-a-leader');
     for (const hash of ['#lesson/losing-a-leader/crash', 'https://x.org/raft/#Lesson/Losing-A-Leader/crash/.']) {
@@ -64,13 +64,13 @@ describe('a lesson', () => {
     expect(await readLink('#lesson/tour')).toEqual({ kind: 'lesson', lesson: 'tour', step: '' });
   });
 
-  test('or the list of them, or the page of the experiment', async () => {
+  test('round-trips for the lesson catalog and the experiment page', async () => {
     expect(await readLink(writeCatalogLink())).toEqual({ kind: 'lessons' });
     expect(await readLink(writeExperimentLink())).toEqual({ kind: 'experiment' });
   });
 
   test.each(['#lesson', '#lesson/', '#lesson/a/b/c', '#lesson/a?step=b', `#lesson/${'a'.repeat(65)}`])(
-    '%s is none',
+    'is rejected if malformed: %s',
     async (hash) => {
       expect(await problemOf(hash)).toMatch(
         /is not a valid lesson link. Valid links look like #lesson\/losing-a-leader /,
@@ -78,13 +78,13 @@ describe('a lesson', () => {
     },
   );
 
-  test('a scenario may have a name that begins so', async () => {
+  test('is not confused with a scenario whose name starts with "lesson"', async () => {
     expect(await readLink('#lesson-one')).toMatchObject({ kind: 'scenario', name: 'lesson-one' });
   });
 });
 
-describe('a scenario by its name', () => {
-  test('is as people write it', async () => {
+describe('a scenario link', () => {
+  test('contains the scenario name, and the position and view state as parameters', async () => {
     expect(writeScenarioLink('figure-8', null, {})).toBe('#figure-8');
     const look = { view: 'space-time', tab: 'rules', selection: 'S3', as: 2, rule: 'CM-1' } as const;
     expect(writeScenarioLink('figure-8', { at: 1_288_000, taken: 2 }, look)).toBe(
@@ -104,11 +104,11 @@ describe('a scenario by its name', () => {
     ['61.000001.12', 61_000_001, 12],
     ['5', 5_000_000, 0],
     ['5.5', 5_500_000, 0],
-  ])('at=%s', async (text, at, taken) => {
+  ])('parses at=%s', async (text, at, taken) => {
     expect(await readLink(`#split-vote?at=${text}`)).toMatchObject({ name: 'split-vote', place: { at, taken } });
   });
 
-  test('every moment and every selection comes back', async () => {
+  test('round-trips every position and selection', async () => {
     const at = fc.integer({ min: 0, max: MAX_RUN_TIME });
     const taken = fc.integer({ min: 0, max: 9_999_999 });
     const selection = fc.constantFrom('S3', 'm7', 'S1-S2', 'S1:4', 'e120');
@@ -122,31 +122,31 @@ describe('a scenario by its name', () => {
   });
 });
 
-describe('what programs between sender and reader do to a link does no harm', () => {
+describe('a readable link still opens after an email or chat app has altered it', () => {
   const LINK = '#figure-8?at=1.288.2&view=space-time&select=S1:4';
   test.each([
-    ['a full stop', `${LINK}.`],
-    ['a comma and a quote', `${LINK}”,`],
-    ['a dash', `${LINK}–`],
-    ['a mark of emphasis', `${LINK}_`],
-    ['a stroke', `${LINK}/`],
-    ['brackets', `${LINK})>`],
-    ['escaped', `#${encodeURIComponent(LINK.slice(1))}`],
-    ['escaped twice', `#${encodeURIComponent(encodeURIComponent(LINK.slice(1)))}`],
-    ['escaped three times, with its #', [1, 2, 3].reduce(encodeURIComponent, LINK)],
-    ['escaped for markup', LINK.replaceAll('&', '&amp;')],
-    ['escaped for markup twice', LINK.replaceAll('&', '&amp;amp;')],
-    ['escaped for markup, then for an address', encodeURIComponent(LINK.replaceAll('&', '&amp;'))],
+    ['followed by a period', `${LINK}.`],
+    ['followed by a quote and a comma', `${LINK}”,`],
+    ['followed by a dash', `${LINK}–`],
+    ['followed by an underscore', `${LINK}_`],
+    ['followed by a slash', `${LINK}/`],
+    ['followed by brackets', `${LINK})>`],
+    ['URL-encoded', `#${encodeURIComponent(LINK.slice(1))}`],
+    ['URL-encoded twice', `#${encodeURIComponent(encodeURIComponent(LINK.slice(1)))}`],
+    ['URL-encoded three times, including its #', [1, 2, 3].reduce(encodeURIComponent, LINK)],
+    ['HTML-escaped', LINK.replaceAll('&', '&amp;')],
+    ['HTML-escaped twice', LINK.replaceAll('&', '&amp;amp;')],
+    ['HTML-escaped and then URL-encoded', encodeURIComponent(LINK.replaceAll('&', '&amp;'))],
     ['broken into lines', `${LINK.slice(0, 20)}\r\n  ${LINK.slice(20)}\n`],
-    ['with characters that are not seen', `\u200b${LINK.slice(0, 12)}\u00ad\u2060${LINK.slice(12)}\ufeff`],
+    ['with invisible characters', `\u200b${LINK.slice(0, 12)}\u00ad\u2060${LINK.slice(12)}\ufeff`],
     ['without its #', LINK.slice(1)],
-    ['with the whole address before it', `https://example.org/raft/index.html?x=1${LINK}`],
-    ['with an & too many', LINK.replace('&', '&&').replace('?', '?&')],
-    ['with a dash for a hyphen', LINK.replaceAll('-', '–')],
-    ['with hyphens that do not break', LINK.replaceAll('-', '\u2011')],
-    ['with more of the sentence', `${LINK} 4 servers, and then?`],
-    ['with blanks around its signs', LINK.replaceAll(/([?&=])/g, ' $1 ')],
-    ['with blanks that do not break', LINK.replaceAll(/([?:])/g, '\u00a0$1')],
+    ['as a whole URL', `https://example.org/raft/index.html?x=1${LINK}`],
+    ['with extra & characters', LINK.replace('&', '&&').replace('?', '?&')],
+    ['with dashes in place of hyphens', LINK.replaceAll('-', '–')],
+    ['with non-breaking hyphens', LINK.replaceAll('-', '\u2011')],
+    ['followed by the rest of a sentence', `${LINK} 4 servers, and then?`],
+    ['with spaces around its separators', LINK.replaceAll(/([?&=])/g, ' $1 ')],
+    ['with non-breaking spaces', LINK.replaceAll(/([?:])/g, '\u00a0$1')],
   ])('%s', async (_, hash) => {
     expect(await readLink(hash)).toEqual(await readLink(LINK));
     expect(await readLink(hash)).toMatchObject({ kind: 'scenario', place: { at: 1_288_000, taken: 2 } });
@@ -165,7 +165,7 @@ test.each([
   ['#lesson/losing-a-leader/crash?fbclid=x', '#lesson/losing-a-leader/crash'],
   ['#lessons?fbclid=x', '#lessons'],
   ['#experiment&fbclid=x', '#experiment'],
-])('what others have added is left alone: %s', async (hash, link) => {
+])('ignores third-party parameters: %s', async (hash, link) => {
   expect(await readLink(hash)).toEqual(await readLink(link));
   expect(await readLink(hash)).not.toMatchObject({ kind: 'unreadable' });
 });
@@ -177,7 +177,7 @@ test.each([
   ['#figure-8?view=stage', '#figure-8'],
   ['#figure-8?view=Logs&tab=Rules&as=S2&rule=cm-1', '#figure-8?view=logs&tab=rules&as=2&rule=CM-1'],
   ['#figure-8?at=0.05s', '#figure-8?at=0.05'],
-])('what is meant counts, not how it is spelled: %s', async (hash, link) => {
+])('accepts alternative spellings: %s', async (hash, link) => {
   expect(await readLink(hash)).toEqual(await readLink(link));
   expect(await readLink(hash)).not.toMatchObject({ kind: 'unreadable' });
 });
@@ -190,11 +190,11 @@ test.each([
   ['#cluster?seed=7 & servers=9 5', { kind: 'cluster', seed: 7, servers: 9 }],
   ['#figure-8?at=0.05 3', { kind: 'scenario', name: 'figure-8', place: { at: 50_000, taken: 0 }, look: {} }],
   ['#figure-8 3', { kind: 'scenario', name: 'figure-8', place: null, look: {} }],
-])('a blank ends a link, and no number grows by what follows: %s', async (hash, meaning) => {
-  expect(await readLink(hash)).toEqual(meaning);
+])('a space ends the link, so later digits are not appended to a number: %s', async (hash, expected) => {
+  expect(await readLink(hash)).toEqual(expected);
 });
 
-const wrong: readonly (readonly [hash: string, part: string])[] = [
+const invalidLinks: readonly (readonly [hash: string, part: string])[] = [
   ['#cluster?servers=52', '1 to 51'],
   ['#cluster?servers=0', '1 to 51'],
   ['#cluster?servers=', '1 to 51'],
@@ -229,8 +229,8 @@ const wrong: readonly (readonly [hash: string, part: string])[] = [
   [`#x${'.'.repeat(400_000)}x`, 'not a run or a scenario name'],
   [`x${'.'.repeat(400_000)}x`, 'not a run or a scenario name'],
 ];
-test.each(wrong.map(([hash, part]) => [hash.slice(0, 40), hash, part]))(
-  '%s is answered with a sentence that says what is wrong',
+test.each(invalidLinks.map(([hash, part]) => [hash.slice(0, 40), hash, part]))(
+  'rejects %s with a message that says what is wrong',
   async (_, hash, part) => {
     const problem = await problemOf(hash);
     expect(problem).toContain(part);

@@ -1,4 +1,6 @@
-/** Reads links that people can read, and type: a scenario of the library by its name, a fresh cluster, a step of a lesson. */
+/**
+ * Reads the links that people can read and type, such as a library scenario by name, a new cluster, or a lesson step.
+ */
 import { formatList } from '../../../sim/util/english.ts';
 import { OPTION_IDS, type PresetId, PRESETS } from '../../../sim/settings/options.ts';
 import { editDistance } from '../../../sim/util/spelling.ts';
@@ -9,23 +11,29 @@ import type { ParsedLink } from '../types.ts';
 import { linkMessages } from '../messages.ts';
 import { CLUSTER_PATH, EXPERIMENT_PATH, GAME_PATH, LESSONS_PATH } from './writer.ts';
 
-/** By its id, and that of the step. */
+/** Captures the lesson id and the optional step id. */
 const LESSON = /^lesson\/([a-z0-9-]{1,64})(?:\/([a-z0-9-]{1,64}))?$/;
 const BOUNDS = { seed: [0, 0xffff_ffff], servers: [1, 51] } as const;
 
 const CLUSTER_PARAMETERS = [...Object.keys(BOUNDS), 'options'];
 const SCENARIO_PARAMETERS = ['at', ...VIEW_STATE_FIELDS.map((part) => part.name)];
-/** Words of scenario files. Left alone like a stranger's, they would open another cluster than the one that was meant. */
-const OF_FILES = ['preset', ...OPTION_IDS.map((id) => id.toLowerCase())];
-/** What means something in one link or another; that of a lesson has its step behind a `/`. */
-const MEANT = [...CLUSTER_PARAMETERS, ...SCENARIO_PARAMETERS, ...OF_FILES, 'step'];
+/**
+ * Cluster fields of scenario files. They are rejected instead of ignored, because ignoring them would open a different
+ * cluster than the author intended.
+ */
+const SCENARIO_FILE_FIELDS = ['preset', ...OPTION_IDS.map((id) => id.toLowerCase())];
+/**
+ * Parameter names that are never ignored. `step` is here because users may try it, although a lesson link has its step
+ * after a `/`.
+ */
+const RESERVED_NAMES = [...CLUSTER_PARAMETERS, ...SCENARIO_PARAMETERS, ...SCENARIO_FILE_FIELDS, 'step'];
 
-/** `text` has been through `cleanUpHash`. */
+/** `text` must be the output of `cleanUpHash`. */
 export function parseReadableLink(text: string): ParsedLink | { readonly problem: string } {
-  // Others add their parts behind a second `?`, or behind an `&` where there is no `?` yet.
+  // Other sites append their parameters after a second `?`, or after an `&` even if there is no `?`.
   const [path = '', ...query] = text.split(/[?&]/);
   const name = path.replace(/\/$/, '').toLowerCase();
-  const parts = query.filter((part) => part !== '' && !isStrange(part));
+  const parts = query.filter((part) => part !== '' && !isThirdPartyParameter(part));
   if (name === LESSONS_PATH) return { kind: 'lessons' };
   if (name === GAME_PATH) return { kind: 'game' };
   if (name === EXPERIMENT_PATH) return { kind: 'experiment' };
@@ -34,56 +42,60 @@ export function parseReadableLink(text: string): ParsedLink | { readonly problem
   if (/^lesson([^\w-]|$)/.test(name)) return { problem: linkMessages.badLesson(shorten(text)) };
   if (!/^[a-z][a-z0-9-]{0,63}$/.test(name)) return { problem: linkMessages.unknownForm(shorten(text)) };
   const allowed = name === CLUSTER_PATH ? CLUSTER_PARAMETERS : SCENARIO_PARAMETERS;
-  const given = new Map<string, string>();
+  const params = new Map<string, string>();
   for (const part of parts) {
     const [key, value] = split(part);
     if (!allowed.includes(key)) return { problem: linkMessages.unknownName(shorten(part), allowed) };
-    if (given.has(key)) return { problem: linkMessages.twice(key) };
-    given.set(key, value);
+    if (params.has(key)) return { problem: linkMessages.twice(key) };
+    params.set(key, value);
   }
-  return name === CLUSTER_PATH ? readCluster(given) : readScenario(name, given);
+  return name === CLUSTER_PATH ? readCluster(params) : readScenario(name, params);
 }
 
-/** Others add parts of their own to links, as `fbclid`. What is a word of ours, perhaps misspelt, is none of them. */
-function isStrange(part: string): boolean {
+/**
+ * Whether another site added the parameter, such as `fbclid`. Our own parameter names don't count, even if misspelled.
+ */
+function isThirdPartyParameter(part: string): boolean {
   const [key] = split(part);
-  // What others add may be very long.
-  const isMisspelt = (ours: string) => Math.abs(key.length - ours.length) <= 1 && editDistance(key, ours) <= 1;
-  const isOurs = (ours: string) => key === ours || (ours.length > 3 && (key.startsWith(ours) || isMisspelt(ours)));
-  return /^[a-z_][\w-]*$/.test(key) && !MEANT.some(isOurs);
+  // Compare lengths first, because the edit distance is slow for a very long key.
+  const isMisspellingOf = (reserved: string) =>
+    Math.abs(key.length - reserved.length) <= 1 && editDistance(key, reserved) <= 1;
+  const resembles = (reserved: string) =>
+    key === reserved || (reserved.length > 3 && (key.startsWith(reserved) || isMisspellingOf(reserved)));
+  return /^[a-z_][\w-]*$/.test(key) && !RESERVED_NAMES.some(resembles);
 }
 
-function readCluster(given: ReadonlyMap<string, string>): ParsedLink | { problem: string } {
-  const known: { seed?: number; servers?: number; preset?: PresetId } = {};
+function readCluster(params: ReadonlyMap<string, string>): ParsedLink | { problem: string } {
+  const fields: { seed?: number; servers?: number; preset?: PresetId } = {};
   for (const name of ['seed', 'servers'] as const) {
-    const text = given.get(name);
+    const text = params.get(name);
     if (text === undefined) continue;
     const [low, high] = BOUNDS[name];
-    // `Number` alone would take '', ' 5' and '1e3'.
+    // `Number` by itself would accept '', ' 5' and '1e3'.
     const number = /^\d{1,10}$/.test(text) ? Number(text) : -1;
     if (number < low || number > high) return { problem: linkMessages.badNumber(name, low, high, shorten(text)) };
-    known[name] = number;
+    fields[name] = number;
   }
-  const options = given.get('options');
-  if (options === undefined) return { kind: 'cluster', ...known };
+  const options = params.get('options');
+  if (options === undefined) return { kind: 'cluster', ...fields };
   const preset = PRESETS.find(({ id, label }) => [id, label.toLowerCase()].includes(options.toLowerCase()));
-  if (preset !== undefined) return { kind: 'cluster', ...known, preset: preset.id };
+  if (preset !== undefined) return { kind: 'cluster', ...fields, preset: preset.id };
   const allowed = PRESETS.map(({ id }) => id);
   return { problem: linkMessages.badValue('options', formatList(allowed, 'or'), shorten(options)) };
 }
 
-function readScenario(name: string, given: ReadonlyMap<string, string>): ParsedLink | { problem: string } {
-  const at = given.get('at');
+function readScenario(name: string, params: ReadonlyMap<string, string>): ParsedLink | { problem: string } {
+  const at = params.get('at');
   const place = at === undefined ? null : parsePosition(at);
   if (at !== undefined && place === null)
     return { problem: linkMessages.badValue('at', linkMessages.aTime, shorten(at)) };
   const look: Record<string, unknown> = {};
-  for (const { key, name: word } of VIEW_STATE_FIELDS) {
+  for (const { key, name: parameter } of VIEW_STATE_FIELDS) {
     const { allowed, defaults = [], read } = VIEW_STATE_READERS[key];
-    const text = given.get(word);
+    const text = params.get(parameter);
     if (text === undefined || defaults.includes(text.toLowerCase())) continue;
     const value = read(text);
-    if (value === undefined) return { problem: linkMessages.badValue(word, allowed, shorten(text)) };
+    if (value === undefined) return { problem: linkMessages.badValue(parameter, allowed, shorten(text)) };
     look[key] = value;
   }
   return { kind: 'scenario', name, place, look };

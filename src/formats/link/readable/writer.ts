@@ -1,4 +1,7 @@
-/** Writes links that people can read. All that is needed to say in the address what is shown, so it is in the first picture. */
+/**
+ * Writes human-readable links. The page needs these to keep its URL up to date, so this file is part of the first
+ * download.
+ */
 import type { PresetId } from '../../../sim/settings/options.ts';
 import { VIEW_STATE_FIELDS } from '../view-state.ts';
 import { formatPosition } from './position.ts';
@@ -9,25 +12,27 @@ export const LESSONS_PATH = 'lessons';
 export const GAME_PATH = 'break-it';
 export const EXPERIMENT_PATH = 'experiment';
 
-/** `#figure-8?at=1.288.2&view=space-time`. */
-export function writeScenarioLink(name: string, place: LinkPosition | null, look: LinkViewState): string {
-  const at = place === null ? [] : [`at=${formatPosition(place)}`];
-  const looks = VIEW_STATE_FIELDS.flatMap(({ key, name }) => (look[key] === undefined ? [] : [`${name}=${look[key]}`]));
-  return withQuery(name, [...at, ...looks]);
+/** Returns a hash such as `#figure-8?at=1.288.2&view=space-time`. */
+export function writeScenarioLink(name: string, position: LinkPosition | null, viewState: LinkViewState): string {
+  const at = position === null ? [] : [`at=${formatPosition(position)}`];
+  const viewParams = VIEW_STATE_FIELDS.flatMap(({ key, name }) =>
+    viewState[key] === undefined ? [] : [`${name}=${viewState[key]}`],
+  );
+  return withQuery(name, [...at, ...viewParams]);
 }
 
-/** `#cluster?seed=7&servers=9`, and `&options=etcd` where they are not the paper's. */
+/** Returns a hash such as `#cluster?seed=7&servers=9&options=etcd`. The default preset, `paper`, is omitted. */
 export const writeClusterLink = (seed: number, servers: number, preset: PresetId = 'paper'): string =>
   withQuery(CLUSTER_PATH, [`seed=${seed}`, `servers=${servers}`, ...(preset === 'paper' ? [] : [`options=${preset}`])]);
 
-/** `#lesson/losing-a-leader/acked`; `step` '': where the reader stopped. */
+/**
+ * Returns a hash such as `#lesson/losing-a-leader/acked`. If `step` is '', the link resumes where the student stopped.
+ */
 export const writeLessonLink = (lesson: string, step: string): string =>
   step === '' ? `#lesson/${lesson}` : `#lesson/${lesson}/${step}`;
 
-/** `#lessons`: the list of them. */
 export const writeCatalogLink = (): string => `#${LESSONS_PATH}`;
 
-/** `#experiment`: its page. */
 export const writeExperimentLink = (): string => `#${EXPERIMENT_PATH}`;
 
 const withQuery = (name: string, parts: readonly string[]) =>

@@ -1,4 +1,4 @@
-/** Safety properties by whether they have held so far. */
+/** The `holds` and `breaks` expectations, which test whether safety properties have been violated so far. */
 import * as v from 'valibot';
 import type { History } from '../../../history/index.ts';
 import { checkOf, CHECKS, isEarlyCheck, toArray, type Violation, violationSentence } from '../../../sim/index.ts';
@@ -6,37 +6,39 @@ import { isCoveredBy } from '../check-names.ts';
 import { listSchema, keywordSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 
-const NAMES = CHECKS.map(({ id }) => id);
-const names = (id: string, description: string) =>
-  v.pipe(listSchema(`“${id}”`, keywordSchema('A property', NAMES), NAMES.length), v.description(description));
+const CHECK_IDS = CHECKS.map(({ id }) => id);
+const checkListSchema = (id: string, description: string) =>
+  v.pipe(listSchema(`“${id}”`, keywordSchema('A property', CHECK_IDS), CHECK_IDS.length), v.description(description));
 
 export const holds = defineExpectation({
   id: 'holds',
-  schema: names('holds', 'Safety properties and stricter checks that must not have been violated so far.'),
-  check: (history, wanted) =>
-    wanted
-      .map((check) => firstOf(history, check))
-      .flatMap((broken) =>
-        broken ? [`${checkOf(broken.check).label}: expected no violation, got one. ${violationSentence(broken)}`] : [],
+  schema: checkListSchema('holds', 'Safety properties and stricter checks that must not have been violated so far.'),
+  check: (history, expected) =>
+    expected
+      .map((check) => firstViolation(history, check))
+      .flatMap((violation) =>
+        violation
+          ? [`${checkOf(violation.check).label}: expected no violation, got one. ${violationSentence(violation)}`]
+          : [],
       )
       .join(' '),
 });
 
 export const breaks = defineExpectation({
   id: 'breaks',
-  schema: names(
+  schema: checkListSchema(
     'breaks',
     'Safety properties and stricter checks that must have been violated by this point. If the list contains neither commitRule nor applyOrder, stateMachineSafety also covers those two.',
   ),
-  check: ({ world }, wanted) => {
-    const isExact = wanted.some(isEarlyCheck);
+  check: ({ world }, expected) => {
+    const isExact = expected.some(isEarlyCheck);
     const failed = toArray(world.violations).map(({ check }) => check);
-    return wanted
+    return expected
       .filter((named) => !failed.some((check) => (isExact ? check === named : isCoveredBy(check, named))))
       .map((named) => `${checkOf(named).label}: expected a violation, got none.`)
       .join(' ');
   },
 });
 
-const firstOf = ({ world }: History, check: string): Violation | undefined =>
+const firstViolation = ({ world }: History, check: string): Violation | undefined =>
   toArray(world.violations).find((violation) => violation.check === check);

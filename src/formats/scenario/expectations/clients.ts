@@ -1,4 +1,4 @@
-/** What clients have been told. */
+/** Expectations about client operations and their responses. */
 import * as v from 'valibot';
 import type { SimOperation, OperationOutcome } from '../../../sim/state/operation.ts';
 import { toArray, type World } from '../../../sim/index.ts';
@@ -16,8 +16,12 @@ export const clients = defineExpectation({
     listSchema('“clients”', keywordSchema('An outcome', OUTCOMES), MAX_COUNT),
     v.description('The outcome of each client operation, in the order that the operations were submitted.'),
   ),
-  check: ({ world }, wanted) =>
-    describeMismatch('Client outcomes', list(wanted), list(operationsOf(world).map(({ outcome }) => outcome))),
+  check: ({ world }, expected) =>
+    describeMismatch(
+      'Client outcomes',
+      outcomeListText(expected),
+      outcomeListText(operationsOf(world).map(({ outcome }) => outcome)),
+    ),
 });
 
 export const response = defineExpectation({
@@ -31,8 +35,8 @@ export const response = defineExpectation({
     ),
     v.description('The result of each client’s last operation. Use null for a read of a key that has no value.'),
   ),
-  check: ({ world }, wanted) =>
-    Object.entries(wanted)
+  check: ({ world }, expected) =>
+    Object.entries(expected)
       .map(([name, value]) => {
         const last = operationsOf(world).findLast((operation) => operation.client === clientId(name));
         return describeMismatch(`Response to ${name}`, valueText(value), responseText(last));
@@ -47,15 +51,15 @@ export const waiting = defineExpectation({
     clientListSchema('“waiting”'),
     v.description('The complete list of clients that are waiting for a response.'),
   ),
-  check: ({ world }, wanted) =>
+  check: ({ world }, expected) =>
     describeMismatch(
       'Waiting clients',
-      namesText(wanted.map(clientId)),
-      namesText(world.clients.open.map((one) => one.client)),
+      namesText(expected.map(clientId)),
+      namesText(world.clients.open.map((operation) => operation.client)),
     ),
 });
 
-/** In the order of asking. */
+/** Returns all client operations in the order in which they were submitted. */
 const operationsOf = ({ clients: { closed, open } }: World): SimOperation[] =>
   [...toArray(closed), ...open].sort((a, b) => a.id - b.id);
 
@@ -72,7 +76,7 @@ function responseText(operation: SimOperation | undefined): string {
 }
 
 const valueText = (value: string | null): string => (value === null ? 'no value' : `“${value}”`);
-const list = (outcomes: readonly string[]): string => outcomes.join(', ') || 'none';
+const outcomeListText = (outcomes: readonly string[]): string => outcomes.join(', ') || 'none';
 const namesText = (ids: readonly number[]): string =>
   [...new Set(ids)]
     .sort((a, b) => a - b)

@@ -4,21 +4,24 @@ import { logSchema } from '../values/log-terms.ts';
 import { defineExpectation } from './define.ts';
 import { describeMismatch, quoted } from './helpers.ts';
 
-/** Whether or not anybody knows. An entry that a broken rule made somebody take for committed is not. */
+/**
+ * Checks which entries are actually committed, whether or not any server knows it. Entries that a server only considers
+ * committed because of a broken rule don't count.
+ */
 export const committed = defineExpectation({
   id: 'committed',
   schema: v.pipe(
     logSchema('“committed”'),
     v.description('The terms of all committed entries, whether or not any server knows that they are committed.'),
   ),
-  check({ world: { ghost } }, wanted) {
+  check({ world: { ghost } }, expected) {
     const rows = ghost === null ? [] : toArray(ghost.ledger);
-    const claimed = rows.findIndex((row) => row.claimed);
-    const really = claimed < 0 ? rows : rows.slice(0, claimed);
+    const firstWronglyCommitted = rows.findIndex((row) => row.claimed);
+    const committedRows = firstWronglyCommitted < 0 ? rows : rows.slice(0, firstWronglyCommitted);
     return describeMismatch(
       'Terms of the committed entries',
-      quoted(wanted),
-      quoted(really.map(({ entry }) => entry.term).join(' ')),
+      quoted(expected),
+      quoted(committedRows.map(({ entry }) => entry.term).join(' ')),
     );
   },
 });

@@ -1,40 +1,40 @@
-/** Numbers of Figures 2 and 13 that every server has. */
+/** Expectations for the numeric state of each server (Figures 2 and 13 of the paper). */
 import type { SimNode } from '../../../sim/index.ts';
 import { integerSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 import { perServerSchema, describeMismatch, serverLog, checkEachServer } from './helpers.ts';
 
-const HIGHEST = 1_000_000_000;
+const MAX_VALUE = 1_000_000_000;
 
-function number<const Id extends string>(id: Id, description: string, of: (node: SimNode) => number) {
+function counterExpectation<const Id extends string>(id: Id, description: string, getValue: (node: SimNode) => number) {
   return defineExpectation({
     id,
-    schema: perServerSchema(id, description, integerSchema(id, 0, HIGHEST)),
+    schema: perServerSchema(id, description, integerSchema(id, 0, MAX_VALUE)),
     check: (history, wanted) =>
       checkEachServer(history, wanted, (node, expected, name) =>
-        describeMismatch(`${name}’s ${id}`, expected, of(node)),
+        describeMismatch(`${name}’s ${id}`, expected, getValue(node)),
       ),
   });
 }
 
-export const currentTerm = number('currentTerm', 'The currentTerm of each server.', ({ server }) => {
+export const currentTerm = counterExpectation('currentTerm', 'The currentTerm of each server.', ({ server }) => {
   return server.persistent.currentTerm;
 });
-export const commitIndex = number(
+export const commitIndex = counterExpectation(
   'commitIndex',
   'The highest index that each server knows to be committed.',
   ({ server }) => {
     return server.volatile.commitIndex;
   },
 );
-export const lastApplied = number(
+export const lastApplied = counterExpectation(
   'lastApplied',
   'The highest index that each server has applied to its state machine.',
   ({ server }) => {
     return server.volatile.lastApplied;
   },
 );
-export const lastIncludedIndex = number(
+export const lastIncludedIndex = counterExpectation(
   'lastIncludedIndex',
   'The index of the last entry in each server’s snapshot, or 0 if the server has no snapshot.',
   (node) => serverLog(node).base.index,

@@ -1,17 +1,20 @@
-/** One kind of fact that a scenario can expect at a moment. */
+/** A kind of assertion that a scenario can make about the state of its run. */
 import type { GenericSchema } from 'valibot';
 import type { History } from '../../../history/index.ts';
 
 export interface ExpectationDefinition<Id extends string = string, Value = unknown> {
-  /** Its key in `"expect": { ... }`. */
+  /** The key in `"expect": { ... }`. */
   readonly id: Id;
-  /** What a file may say; descriptions in it become the schema's. */
+  /** Validates the expected value. Its descriptions appear in the published JSON Schema. */
   readonly schema: GenericSchema<unknown, Value>;
-  /** '' where it holds at the present of `history`, else what is expected and what is, as a sentence. */
+  /**
+   * Checks the current state of `history`. Returns '' if the expectation holds, and otherwise a message with the
+   * expected and actual values.
+   */
   check(history: History, value: Value): string;
 }
 
-/** As everybody else sees it, whatever its value is. */
+/** An expectation definition with its value type erased, so that different kinds fit in one list. */
 export interface AnyExpectation {
   readonly id: string;
   readonly schema: GenericSchema;

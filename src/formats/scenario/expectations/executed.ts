@@ -5,8 +5,8 @@ import { MAX_NUMBER, lenientSchema, recordSchema, integerSchema } from '../value
 import { defineExpectation } from './define.ts';
 import { describeMismatch } from './helpers.ts';
 
-/** A write as a log shows it. Blanks around its sign do not count. */
-const write = lenientSchema(
+/** A write in the notation of the log view, such as "x=1". Spaces around the operator are ignored. */
+const writeSchema = lenientSchema(
   v.pipe(
     v.string(),
     v.regex(
@@ -14,37 +14,40 @@ const write = lenientSchema(
       ({ input }) => `A write must look like "x=1", "x+1" or "del x", not “${input}”.`,
     ),
   ),
-  (value) => tidy(String(value)),
+  (value) => normalizeWrite(String(value)),
 );
-const tidy = (text: string): string => text.trim().replace(/ ?([=+]) ?/, '$1');
+const normalizeWrite = (text: string): string => text.trim().replace(/ ?([=+]) ?/, '$1');
 
 export const executed = defineExpectation({
   id: 'executed',
   schema: v.pipe(
-    recordSchema('“executed”', write, integerSchema('The number of executions', 0, MAX_NUMBER), '{ "x+1": 1 }'),
+    recordSchema('“executed”', writeSchema, integerSchema('The number of executions', 0, MAX_NUMBER), '{ "x+1": 1 }'),
     v.description(
       'The number of times that the committed entries execute each write, regardless of which client sent it.',
     ),
   ),
   check({ world }, wanted) {
-    const all = executedCommands(world);
+    const commands = executedCommands(world);
     return Object.entries(wanted)
       .flatMap(([text, expected]) => {
-        const actual = all.filter((one) => one === text).length;
+        const actual = commands.filter((command) => command === text).length;
         return describeMismatch(`Executions of ${text}`, expected, actual) || [];
       })
       .join(' ');
   },
 });
 
-/** A repeat (CL-3) and a command without its session (CL-4) stand in the log, but are not executed. */
+/**
+ * Lists the commands that the state machine executes. Duplicates (CL-3) and commands without a session (CL-4) are in
+ * the log, but are not executed.
+ */
 function executedCommands({ ghost }: World): string[] {
   const texts: string[] = [];
   let machine = EMPTY_STATE_MACHINE;
   for (const { entry } of ghost === null ? [] : toArray(ghost.ledger)) {
     machine = applyEntry(machine, entry);
     if (entry.payload.kind === 'command' && machine.remark === '')
-      texts.push(tidy(clientCommandText(entry.payload.command)));
+      texts.push(normalizeWrite(clientCommandText(entry.payload.command)));
   }
   return texts;
 }

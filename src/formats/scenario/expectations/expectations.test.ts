@@ -1,18 +1,20 @@
-/** What can be expected: each kind holds where it is so, and says what is where it is not. */
+/** Tests every kind of expectation with one matching and one mismatching value. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { RULES } from '../../../raft/catalog/index.ts';
 import { MANUAL_CLUSTER, play, problemsOf } from '../testing/scenarios.ts';
 import { EXPECTATIONS, type ExpectationName } from './index.ts';
 
-/** S1 leads term 1 and has committed x=1 with S2; S3 has heard of nothing, and S4 and S5 neither. */
+/**
+ * S1 is the leader of term 1. It has committed x=1 with S2, and has y=2 only in its own log. S3 has received nothing.
+ */
 const STEPS = [
   { do: 'elect', server: 'S1', via: ['S2'] },
   { do: 'client', target: 'S1', key: 'x', value: '1' },
   { do: 'replicate', from: 'S1', to: 'S2' },
   { do: 'client', target: 'S1', key: 'y', value: '2' },
 ];
-const after = (expected: object) => problemsOf(play(MANUAL_CLUSTER, STEPS, expected));
+const problemsFor = (expected: object) => problemsOf(play(MANUAL_CLUSTER, STEPS, expected));
 const atTheEnd = (problem: string) => [`At the end: ${problem}`];
 
 const CASES: Record<ExpectationName, readonly [is: unknown, isNot: unknown, problem: string]> = {
@@ -44,58 +46,58 @@ const CASES: Record<ExpectationName, readonly [is: unknown, isNot: unknown, prob
   fires: [['EL-3', 'CM-1'], ['AE-3'], `${RULES['AE-3'].name} (AE-3): expected at least one firing, got none.`],
   rejects: [['EL-3', 'CM-1'], ['RV-3'], 'Election restriction (RV-3): expected at least one rejection, got none.'],
   mismatches: [{ S2: 0, S3: 0 }, { S2: 1 }, 'Failed consistency checks at S2: expected 1, got 0.'],
-  // What is broken is told by the check's own sentence: see below.
+  // The failure message of `holds` comes from the violated check, and has its own test below.
   holds: [['logMatching'], null, ''],
   breaks: [[], ['logMatching'], 'Log Matching: expected a violation, got none.'],
 };
 
 describe.each(EXPECTATIONS)('$id', ({ id, schema }) => {
-  const [is, isNot, problem] = CASES[id];
+  const [matching, mismatching, problem] = CASES[id];
 
-  test('holds where it is so', () => {
-    expect(after({ [id]: is })).toEqual([]);
+  test('passes when the value matches', () => {
+    expect(problemsFor({ [id]: matching })).toEqual([]);
   });
 
   if (problem !== '') {
-    test('tells what is expected and what is', () => {
-      expect(after({ [id]: isNot })).toEqual(atTheEnd(problem));
+    test('reports the expected and actual values on a mismatch', () => {
+      expect(problemsFor({ [id]: mismatching })).toEqual(atTheEnd(problem));
     });
   }
 
-  test('its schema says what it is, and lets no nonsense pass', () => {
+  test('has a schema with a description that rejects invalid values', () => {
     expect(v.getDescription(schema)).toMatch(/\.$/);
     for (const value of [77, true, 'S', ['S'], { S0: 1 }, { S1: [true] }])
-      expect(v.is(schema, value)).toBe(value === is);
+      expect(v.is(schema, value)).toBe(value === matching);
   });
 });
 
-test('holds: what was broken is told in its own words', () => {
-  const twice = [
+test('`holds` fails with the message of the violated check', () => {
+  const twoElections = [
     { do: 'elect', server: 'S1', via: ['S2'] },
     { do: 'elect', server: 'S3', via: ['S2'] },
   ];
   const cluster = { ...MANUAL_CLUSTER, unsafe: ['votesTwice'] };
-  const played = play(cluster, twice, { holds: ['electionSafety'], breaks: ['electionSafety'] });
+  const played = play(cluster, twoElections, { holds: ['electionSafety'], breaks: ['electionSafety'] });
   expect(problemsOf(played)).toHaveLength(1);
   expect(problemsOf(played)[0]).toMatch(/^At the end: .*S1.*S3/);
 });
 
-test('every server that differs is told by itself, and one that does not exist', () => {
-  expect(after({ currentTerm: { S1: 2, S2: 1, S3: 5, S9: 0 } })).toEqual([
+test('reports each mismatching or nonexistent server separately', () => {
+  expect(problemsFor({ currentTerm: { S1: 2, S2: 1, S3: 5, S9: 0 } })).toEqual([
     ...atTheEnd('S1’s currentTerm: expected 2, got 1.'),
     ...atTheEnd('S3’s currentTerm: expected 5, got 0.'),
     ...atTheEnd('There is no S9: the highest server id is S3.'),
   ]);
 });
 
-test('of a server that is down what its disk holds, and that it is down', () => {
+test('a crashed server has the role "down" and the log that is on its disk', () => {
   const down = [...STEPS, { do: 'crash', server: 'S1' }];
   expect(problemsOf(play(MANUAL_CLUSTER, down, { role: { S1: 'down' }, leader: null, log: { S1: '1 1' } }))).toEqual(
     [],
   );
 });
 
-test('what a broken rule made somebody take for committed is not', () => {
+test('`committed` excludes an entry that a leader only considers committed because of a broken rule', () => {
   const steps = [
     { do: 'elect', server: 'S1', via: ['S2'] },
     { do: 'replicate', from: 'S1', to: 'S2' },

@@ -1,4 +1,4 @@
-/** All kinds of expectation, in the order in which the README explains them. */
+/** The registry of all kinds of expectation. */
 import { breaks, holds } from './checks.ts';
 import { clients, response, waiting } from './clients.ts';
 import { committed } from './committed.ts';

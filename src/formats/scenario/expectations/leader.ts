@@ -3,7 +3,7 @@ import { serverSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 import { describeMismatch, serverOrNone } from './helpers.ts';
 
-/** Of several leaders the one of the highest term is meant. */
+/** If several servers consider themselves leader, the one with the highest term counts. */
 export const leader = defineExpectation({
   id: 'leader',
   schema: v.pipe(

@@ -13,12 +13,16 @@ export const leaders = defineExpectation({
     v.description('The first leader of each term, or null if the term has had no leader so far.'),
   ),
   check({ world: { ghost } }, wanted) {
-    const led = new Map(
+    const leaderByTerm = new Map(
       ghost === null ? [] : Array.from(allTerms(ghost), ({ term, leaders }) => [term, leaders[0]?.server]),
     );
-    const said = Object.entries(wanted).map(([number, expected]) =>
-      describeMismatch(`Leader of term ${number}`, expected ?? 'none', serverOrNone(led.get(Number(number)) ?? 0)),
+    const messages = Object.entries(wanted).map(([number, expected]) =>
+      describeMismatch(
+        `Leader of term ${number}`,
+        expected ?? 'none',
+        serverOrNone(leaderByTerm.get(Number(number)) ?? 0),
+      ),
     );
-    return said.filter((sentence) => sentence !== '').join(' ');
+    return messages.filter((sentence) => sentence !== '').join(' ');
   },
 });

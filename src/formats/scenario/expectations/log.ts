@@ -11,9 +11,9 @@ export const log = defineExpectation({
   ),
   check: (history, wanted) =>
     checkEachServer(history, wanted, (node, expected, name) => {
-      const held = serverLog(node);
-      const { index } = held.base;
-      const what = index === 0 ? `${name}’s log` : `${name}’s log after index ${index}`;
-      return describeMismatch(what, quoted(expected), quoted(logTermsText(held)));
+      const actualLog = serverLog(node);
+      const { index } = actualLog.base;
+      const subject = index === 0 ? `${name}’s log` : `${name}’s log after index ${index}`;
+      return describeMismatch(subject, quoted(expected), quoted(logTermsText(actualLog)));
     }),
 });

@@ -1,4 +1,7 @@
-/** Who belongs to the cluster: as the leader has it, and while nobody leads, as the newest entry says. */
+/**
+ * Expectations for the cluster's configuration. That is the leader's configuration, or the newest configuration entry
+ * if there is no leader.
+ */
 import * as v from 'valibot';
 import { currentConfiguration } from '../../../sim/index.ts';
 import { configurationSchema, serverListSchema } from '../values/servers.ts';

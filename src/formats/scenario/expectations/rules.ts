@@ -1,4 +1,4 @@
-/** Rules by what they did so far. */
+/** The `fires` and `rejects` expectations, which test what rules have done so far. */
 import * as v from 'valibot';
 import type { RuleCount } from '../../../history/index.ts';
 import { countRuleFirings } from '../../../history/queries/rule-firings.ts';
@@ -7,9 +7,13 @@ import { listSchema, keywordSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 
 const RULE_IDS = Object.keys(RULES) as readonly RuleId[];
-const COUNTED = { acted: 'firing', refused: 'rejection' } as const;
+const NOUNS = { acted: 'firing', refused: 'rejection' } as const;
 
-function rules<const Id extends string>(id: Id, verdict: keyof RuleCount & ('acted' | 'refused'), description: string) {
+function ruleExpectation<const Id extends string>(
+  id: Id,
+  verdict: keyof RuleCount & ('acted' | 'refused'),
+  description: string,
+) {
   return defineExpectation({
     id,
     schema: v.pipe(
@@ -20,14 +24,14 @@ function rules<const Id extends string>(id: Id, verdict: keyof RuleCount & ('act
       const counts = countRuleFirings(history);
       const missing = wanted.filter((rule) => !counts.some((count) => count.rule === rule && count[verdict] > 0));
       return missing
-        .map((rule) => `${RULES[rule].name} (${rule}): expected at least one ${COUNTED[verdict]}, got none.`)
+        .map((rule) => `${RULES[rule].name} (${rule}): expected at least one ${NOUNS[verdict]}, got none.`)
         .join(' ');
     },
   });
 }
 
-export const fires = rules('fires', 'acted', 'Rules that must have fired by this point.');
-export const rejects = rules(
+export const fires = ruleExpectation('fires', 'acted', 'Rules that must have fired by this point.');
+export const rejects = ruleExpectation(
   'rejects',
   'refused',
   'Rules that must have rejected a request or blocked an action by this point.',

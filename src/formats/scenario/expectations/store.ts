@@ -15,11 +15,11 @@ export const store = defineExpectation({
       const pairs = Object.entries(expected).sort(([a], [b]) => (a < b ? -1 : 1));
       return describeMismatch(
         `${name}’s key-value store`,
-        written(pairs),
-        written(keys.map((key, i) => [key, values[i]!])),
+        formatPairs(pairs),
+        formatPairs(keys.map((key, i) => [key, values[i]!])),
       );
     }),
 });
 
-const written = (pairs: readonly (readonly [string, string])[]): string =>
+const formatPairs = (pairs: readonly (readonly [string, string])[]): string =>
   pairs.length === 0 ? 'no keys' : pairs.map(([key, value]) => `${key}=${value}`).join(', ');

@@ -1,4 +1,4 @@
-/** Arguments of commands, verbs and conditions: what a file may say for a parameter, there and back. */
+/** Validates, reads and writes the arguments of commands, verbs and conditions in scenario files. */
 import * as v from 'valibot';
 import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 import { findSetting, FIRST_CLIENT, type Micros, SETTINGS } from '../../../sim/index.ts';
@@ -23,40 +23,42 @@ import {
   keywordSchema,
 } from '../values/schemas.ts';
 
-/** Whatever takes arguments: a command, a verb, a condition. */
+/** A command, verb or condition, reduced to its id and parameters. */
 export interface Parameterized {
   readonly id: string;
   readonly params: readonly VerbParam[];
 }
 export type FileArgs = Readonly<Record<string, unknown>>;
 
-/** What a file may say for the parameters, each under its name. */
+/** Returns the schema of each parameter, keyed by parameter name. */
 export function argEntries({ id, params }: Parameterized): v.ObjectEntries {
   return Object.fromEntries(
     params.map((param) => {
       const schema = isSettingValue(id, param)
-        ? settingValue
-        : v.pipe(paramSchema(param), v.description(hintOf(param)));
+        ? settingValueSchema
+        : v.pipe(paramSchema(param), v.description(describeParam(param)));
       return [param.name, defaultOf(param) === undefined ? schema : v.exactOptional(schema)];
     }),
   );
 }
 
-/** Of what `argEntries` has let pass. */
+/**
+ * Converts file arguments to their internal form. `args` must already be validated by the schemas from `argEntries`.
+ */
 export function readArgs({ id, params }: Parameterized, args: FileArgs): StepActionArgs {
   const given = params.filter(({ type, name }) => type !== 'client' || args[name] !== undefined);
   const read = Object.fromEntries(given.map((param) => [param.name, readValue(param, args[param.name])]));
-  if (!changesSetting(id) || !countsMillis(read['dial'])) return read;
+  if (!changesSetting(id) || !isInMilliseconds(read['dial'])) return read;
   return { ...read, value: toMicros(read['value'] as number) };
 }
 
-/** What stands for nothing is left out: no server in particular, no servers, no index, "" and "none". */
+/** Converts arguments to their file form. Optional arguments with an empty value (0, [], "" or "none") are omitted. */
 export function writeArgs({ id, params }: Parameterized, args: StepActionArgs): FileArgs {
-  const told = params.filter((param) => defaultOf(param) === undefined || !isEmptyValue(args[param.name]));
+  const included = params.filter((param) => defaultOf(param) === undefined || !isEmptyValue(args[param.name]));
   const file = withStandardKeys(
-    Object.fromEntries(told.map((param) => [param.name, writeValue(param, args[param.name]!)])),
+    Object.fromEntries(included.map((param) => [param.name, writeValue(param, args[param.name]!)])),
   );
-  if (!changesSetting(id) || !countsMillis(args['dial'])) return file;
+  if (!changesSetting(id) || !isInMilliseconds(args['dial'])) return file;
   return { ...file, value: toMilliseconds(args['value'] as Micros) };
 }
 const isEmptyValue = (value: StepActionValue | undefined): boolean =>
@@ -67,10 +69,10 @@ const isEmptyValue = (value: StepActionValue | undefined): boolean =>
   value === '';
 
 const changesSetting = (id: string): boolean => id === 'setDial' || id === 'setClientDial';
-/** A dial is turned in its own unit: milliseconds, or parts per thousand. */
+/** The `value` of a setting needs its own schema, because its unit depends on the setting. */
 const isSettingValue = (id: string, param: VerbParam): boolean => changesSetting(id) && param.name === 'value';
-const countsMillis = (dial: unknown): boolean => findSetting(String(dial))?.unit === 'ms';
-const settingValue = v.pipe(
+const isInMilliseconds = (setting: unknown): boolean => findSetting(String(setting))?.unit === 'ms';
+const settingValueSchema = v.pipe(
   millisecondsSchema('“value”', 0, toMilliseconds(Math.max(...SETTINGS.map(({ max }) => max)))),
   v.description(
     'The new value, in the unit of the setting: milliseconds, parts per thousand, operations per second, or a count.',
@@ -104,7 +106,7 @@ function paramSchema(param: VerbParam): v.GenericSchema {
   }
 }
 
-function hintOf(param: VerbParam): string {
+function describeParam(param: VerbParam): string {
   if (param.type === 'target') return `${param.label}: a server such as "S1". Default: ${param.zero}.`;
   if (param.type === 'client') return `${param.label}, such as "C2". Default: C1.`;
   if (param.type === 'message') return `${param.label}: ${MESSAGE_FORM}.`;

@@ -1,4 +1,4 @@
-/** What files say of clients: read, played, and written again. */
+/** Tests that client steps and expectations in scenario files are read, run and written correctly. */
 import { expect, test } from 'vitest';
 import { stateHash } from '../../../sim/index.ts';
 import { recordScenario, runScenarioWithHistory, writeScenario } from '../index.ts';
@@ -6,29 +6,29 @@ import { MANUAL_CLUSTER, play, problemsOf, scenarioOf, scenarioWith } from '../t
 
 const X_IS_1 = [{ do: 'elect', server: 'S1', via: ['S2'] }, { do: 'client', key: 'x', value: 1 }, { do: 'deliverAll' }];
 
-test.each(['C2', 'c2', ' C 2 ', '2', 2])('%j is the client C2', (client) => {
+test.each(['C2', 'c2', ' C 2 ', '2', 2])('reads %j as client C2', (client) => {
   expect(writeScenario(scenarioWith({}, [{ do: 'read', client }]))).toContain('"client": "C2"');
 });
 
-test.each(['C0', 'C21', 'S2', '', 1.5, null])('%j is no client', (client) => {
+test.each(['C0', 'C21', 'S2', '', 1.5, null])('rejects %j as a client', (client) => {
   expect(() => scenarioWith({}, [{ do: 'read', client }])).toThrow('must be a client from "C1" to "C20"');
 });
 
-test('a dial of one client is turned in the unit of that dial', () => {
-  const turned = (dial: string, value: number): unknown =>
-    scenarioWith({}, [{ do: 'setClientDial', dial, value }]).steps[0]!.action!.args['value'];
-  expect([turned('clientTimeout', 250), turned('retries', 3)]).toEqual([250_000, 3]);
-  expect(() => turned('clientTimeout', 5)).toThrow('between 10 ms and 10000 ms');
+test("a client setting is given in that setting's unit", () => {
+  const parsedValue = (setting: string, value: number): unknown =>
+    scenarioWith({}, [{ do: 'setClientDial', dial: setting, value }]).steps[0]!.action!.args['value'];
+  expect([parsedValue('clientTimeout', 250), parsedValue('retries', 3)]).toEqual([250_000, 3]);
+  expect(() => parsedValue('clientTimeout', 5)).toThrow('between 10 ms and 10000 ms');
 });
 
-test('reading by lease switches on what it needs, unless the file says otherwise', () => {
+test('lease reads turn on the options that they need, unless the file overrides them', () => {
   const scenario = scenarioWith({ reads: 'Lease', stickiness: false }, []);
   expect(scenario.start.options).toMatchObject({ reads: 'lease', leases: true, checkQuorum: true });
   expect(scenario.start.options.stickiness).not.toBe(true);
   expect(scenarioOf(writeScenario(scenario))).toEqual(scenario);
 });
 
-test('a follower read goes message by message under the manual clock', () => {
+test('a follower read can be delivered message by message under the manual clock', () => {
   const steps = [
     ...X_IS_1,
     { do: 'clientRead', client: 'C2', target: 'S3', way: 'follower' },
@@ -40,7 +40,7 @@ test('a follower read goes message by message under the manual clock', () => {
   expect(problemsOf(play(MANUAL_CLUSTER, steps, { answer: { c2: 1 }, waiting: [], linearizable: true }))).toEqual([]);
 });
 
-test('a message is told apart by its client', () => {
+test('a message description can select a response by its client', () => {
   const deliver = { do: 'deliver', message: { type: 'ClientAnswer', from: 1, to: 'c2' } };
   const steps = [
     ...X_IS_1,
@@ -54,12 +54,12 @@ test('a message is told apart by its client', () => {
   expect(writeScenario(scenarioWith(MANUAL_CLUSTER, steps))).toContain('"from": "S1", "to": "C2"');
 });
 
-test('a request over a cut link is told as such', () => {
+test('reports a client request that cannot reach the server because of a cut link', () => {
   const steps = [...X_IS_1, { do: 'cutClient', servers: 'S1' }, { do: 'clientRead' }];
   expect(problemsOf(play(MANUAL_CLUSTER, steps))).toEqual(['Step 5: The request does not reach S1.']);
 });
 
-test('a wrong answer is named with its client', () => {
+test('a failed response expectation names the client', () => {
   const steps = [...X_IS_1, { do: 'clientRead', client: 2, target: 'S3', way: 'any' }, { do: 'deliverAll' }];
   expect(problemsOf(play(MANUAL_CLUSTER, steps, { answer: { C2: '', C3: null }, linearizable: true }))).toEqual([
     'At the end: Response to C2: expected “”, got no value.',
@@ -68,7 +68,7 @@ test('a wrong answer is named with its client', () => {
   ]);
 });
 
-test('a run with every command for clients and clocks plays back from its recording to the bit', () => {
+test('a recording of every client and clock command replays to the same state hash', () => {
   const dials = {
     clients: 3,
     readRate: 20,
@@ -78,7 +78,7 @@ test('a run with every command for clients and clocks plays back from its record
     mostSessions: 2,
     driftBound: 0,
   };
-  const acts = [
+  const steps = [
     { do: 'setClientDial', client: 'C2', dial: 'clientTimeout', value: 50 },
     { do: 'setClientDial', client: 'C1', dial: 'retries', value: 0 },
     { do: 'write', client: 'C5', op: 'increment' },
@@ -93,12 +93,12 @@ test('a run with every command for clients and clocks plays back from its record
   ];
   const first = play(
     { reads: 'follower', sessions: true, monotonicReads: true, dials },
-    acts.map((act) => ({ after: 100, ...act })),
+    steps.map((step) => ({ after: 100, ...step })),
   );
   const { world } = first.history;
   const recording = recordScenario({ run: world.run, end: { at: world.now, after: world.takenNow }, title: 'Again' });
-  const again = runScenarioWithHistory(scenarioOf(writeScenario(recording)));
+  const replayed = runScenarioWithHistory(scenarioOf(writeScenario(recording)));
   expect(problemsOf(first)).toEqual([]);
-  expect(again.result.run).toEqual(world.run);
-  expect(stateHash(again.history.world)).toBe(stateHash(world));
+  expect(replayed.result.run).toEqual(world.run);
+  expect(stateHash(replayed.history.world)).toBe(stateHash(world));
 });

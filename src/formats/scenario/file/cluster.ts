@@ -1,4 +1,7 @@
-/** The cluster of a file as the run that has no commands yet, and back. Files leave out what stands at its default. */
+/**
+ * Converts the `cluster` field of a scenario file to a run without commands, and back. Default values are omitted from
+ * files.
+ */
 import { DEFAULT_READ_MODE, optionsRequiredBy } from '../../../sim/settings/read-modes.ts';
 import {
   defaultRun,
@@ -19,7 +22,7 @@ import { toMicros, toMilliseconds, serverId, serverName } from '../values/schema
 export const DEFAULT_SERVERS = 5;
 const DEFAULT_SEED = 1;
 
-/** Null where something is wrong, which has been reported then. */
+/** Returns null if the cluster is invalid, after passing each problem to `report`. */
 export function readCluster(cluster: FileCluster, report: ProblemReporter): Run | null {
   const {
     simulatorVersion,
@@ -32,55 +35,65 @@ export function readCluster(cluster: FileCluster, report: ProblemReporter): Run 
     unsafe,
     ...options
   } = cluster;
-  const fresh = defaultRun(seed, servers, preset);
-  const bare = {
-    ...fresh,
-    simulatorVersion: simulatorVersion ?? fresh.simulatorVersion,
-    clock: clock ?? fresh.clock,
-    options: { ...fresh.options, ...optionsRequiredBy(options.reads ?? DEFAULT_READ_MODE), ...options },
+  const defaults = defaultRun(seed, servers, preset);
+  const base = {
+    ...defaults,
+    simulatorVersion: simulatorVersion ?? defaults.simulatorVersion,
+    clock: clock ?? defaults.clock,
+    options: { ...defaults.options, ...optionsRequiredBy(options.reads ?? DEFAULT_READ_MODE), ...options },
   };
-  const ruled = unsafe === undefined || unsafe.length === 0 ? bare : withOptions(bare, { unsafe });
-  const dialled = withOptions(ruled, { dials: toRunSettings(readSettings(dials ?? {})) });
-  const begun = Object.entries(initial).map(([name, server]) => ({ name, server: readServer(name, server) }));
-  const whole = begun.length === 0 ? dialled : { ...dialled, initial: begun.map(({ server }) => server) };
+  const withBrokenRules = unsafe === undefined || unsafe.length === 0 ? base : withOptions(base, { unsafe });
+  const withSettings = withOptions(withBrokenRules, { dials: toRunSettings(readSettings(dials ?? {})) });
+  const initialServers = Object.entries(initial).map(([name, server]) => ({ name, server: readServer(name, server) }));
+  const complete =
+    initialServers.length === 0
+      ? withSettings
+      : { ...withSettings, initial: initialServers.map(({ server }) => server) };
 
-  // The run is built up part by part, so that what is wrong is said of its part.
-  const parts: { path: string[]; run: unknown }[] = [
-    { path: ['cluster'], run: bare },
-    { path: ['cluster', 'unsafe'], run: ruled },
-    { path: ['cluster', 'dials'], run: dialled },
-    ...begun.map(({ name, server }) => ({ path: ['cluster', 'initial', name], run: { ...ruled, initial: [server] } })),
-    { path: ['cluster', 'initial'], run: whole },
+  // Validate the run in stages, so that each problem is reported at the field that causes it.
+  const stages: { path: string[]; run: unknown }[] = [
+    { path: ['cluster'], run: base },
+    { path: ['cluster', 'unsafe'], run: withBrokenRules },
+    { path: ['cluster', 'dials'], run: withSettings },
+    ...initialServers.map(({ name, server }) => ({
+      path: ['cluster', 'initial', name],
+      run: { ...withBrokenRules, initial: [server] },
+    })),
+    { path: ['cluster', 'initial'], run: complete },
   ];
-  const said = new Set<string>();
+  const reported = new Set<string>();
   let run: Run | null = null;
-  for (const part of parts) {
-    const parsed = parseRun(part.run);
+  for (const stage of stages) {
+    const parsed = parseRun(stage.run);
     run = parsed.ok ? parsed.run : null;
-    if (parsed.ok || said.has(parsed.problem)) continue;
-    said.add(parsed.problem);
-    report(part.path, parsed.problem);
+    if (parsed.ok || reported.has(parsed.problem)) continue;
+    reported.add(parsed.problem);
+    report(stage.path, parsed.problem);
   }
-  return said.size === 0 ? run : null;
+  return reported.size === 0 ? run : null;
 }
 
 export function writeCluster({ simulatorVersion, seed, clock, options, initial }: Run): object {
   const { servers, dials, unsafe, ...others } = options;
-  const fresh = defaultRun(seed, servers);
-  const changed = Object.entries(others).filter(([name, value]) => fresh.options[name as 'noop'] !== value);
-  // What the way of reading would switch on must be said even where it is off.
+  const defaults = defaultRun(seed, servers);
+  const changed = Object.entries(others).filter(([name, value]) => defaults.options[name as 'noop'] !== value);
+  // The reader turns on the options that the read mode requires, so write them explicitly if they are off.
   const implied = Object.keys(optionsRequiredBy(options.reads ?? DEFAULT_READ_MODE)).map((id) => [id, false] as const);
-  const turned = SETTINGS.filter(({ id, default: usual }) => (dials[id] ?? usual) !== usual);
+  const changedSettings = SETTINGS.filter(
+    ({ id, default: defaultValue }) => (dials[id] ?? defaultValue) !== defaultValue,
+  );
   return withStandardKeys({
     simulatorVersion,
     servers,
     seed,
-    ...(clock === fresh.clock ? {} : { clock }),
+    ...(clock === defaults.clock ? {} : { clock }),
     ...Object.fromEntries([...implied, ...changed]),
     ...(unsafe === undefined || unsafe.length === 0 ? {} : { unsafe: unsafe.map(standardName) }),
-    ...(turned.length === 0
+    ...(changedSettings.length === 0
       ? {}
-      : { dials: Object.fromEntries(turned.map(({ id }) => [standardName(id), writeSetting(id, dials[id]!)])) }),
+      : {
+          dials: Object.fromEntries(changedSettings.map(({ id }) => [standardName(id), writeSetting(id, dials[id]!)])),
+        }),
     ...(initial === undefined ? {} : { initial: Object.fromEntries(initial.map(writeServer)) }),
   });
 }
@@ -90,11 +103,12 @@ const withOptions = <R extends { readonly options: object }>(run: R, options: ob
   options: { ...run.options, ...options },
 });
 
-const countsMillis = (id: string): boolean => findSetting(id)?.unit === 'ms';
-const writeSetting = (id: keyof Settings, value: number): number => (countsMillis(id) ? toMilliseconds(value) : value);
-function readSettings(dials: Readonly<Record<string, number>>): Record<string, number> {
+const isInMilliseconds = (id: string): boolean => findSetting(id)?.unit === 'ms';
+const writeSetting = (id: keyof Settings, value: number): number =>
+  isInMilliseconds(id) ? toMilliseconds(value) : value;
+function readSettings(settings: Readonly<Record<string, number>>): Record<string, number> {
   return Object.fromEntries(
-    Object.entries(dials).map(([id, value]) => [id, countsMillis(id) ? toMicros(value) : value]),
+    Object.entries(settings).map(([id, value]) => [id, isInMilliseconds(id) ? toMicros(value) : value]),
   );
 }
 

@@ -9,22 +9,22 @@ function utf16(text: string, isLittleEndian: boolean): Uint8Array {
   return new Uint8Array(bytes.buffer);
 }
 
-describe('is read', () => {
+describe('decodeText decodes', () => {
   test.each([
     ['UTF-8', utf8(TEXT)],
-    ['UTF-8 with its mark', utf8(`\uFEFF${TEXT}`)],
-    ['the line ends of Windows', utf8(TEXT.replace('\n', '\r\n'))],
-    ['the line ends of old Macs', utf8(TEXT.replace('\n', '\r'))],
-    ['UTF-16 with its mark, low bytes first', utf16(`\uFEFF${TEXT}`, true)],
-    ['UTF-16 with its mark, high bytes first', utf16(`\uFEFF${TEXT}`, false)],
+    ['UTF-8 with a byte order mark', utf8(`\uFEFF${TEXT}`)],
+    ['CRLF line endings', utf8(TEXT.replace('\n', '\r\n'))],
+    ['CR line endings', utf8(TEXT.replace('\n', '\r'))],
+    ['little-endian UTF-16 with a byte order mark', utf16(`\uFEFF${TEXT}`, true)],
+    ['big-endian UTF-16 with a byte order mark', utf16(`\uFEFF${TEXT}`, false)],
   ])('%s', (_, bytes) => expect(decodeText(bytes)).toEqual({ ok: true, text: TEXT }));
 });
 
-describe('is refused, with its place', () => {
+describe('decodeText reports the line and column of the first invalid byte in', () => {
   test.each([
     ['Windows-1252', Uint8Array.from([...utf8('{\r\n"title": "f'), 0xfc, ...utf8('hrt"')]), 2, 12],
-    ['UTF-16 without its mark', utf16(TEXT, true), 1, 2],
-    ['a picture', Uint8Array.from([0x89, 0x50, 0x4e, 0x47]), 1, 1],
+    ['UTF-16 without a byte order mark', utf16(TEXT, true), 1, 2],
+    ['a PNG image', Uint8Array.from([0x89, 0x50, 0x4e, 0x47]), 1, 1],
   ])('%s', (_, bytes, line, column) => {
     expect(decodeText(bytes)).toMatchObject({ ok: false, problem: { line, column } });
   });

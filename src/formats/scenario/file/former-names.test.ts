@@ -60,7 +60,7 @@ test('a scenario is written with standard names only', () => {
   expect(scenarioOf(written)).toEqual(scenarioOf(RELEASED));
 });
 
-test('the schema for editors has both names', () => {
+test('the published JSON Schema has both the former and the standard names', () => {
   const schema = readFileSync(new URL('../../../../public/scenario.schema.json', import.meta.url), 'utf8');
   expect([...STANDARD_NAMES].flat().filter((name) => !schema.includes(`"${name}"`))).toEqual([]);
 });
@@ -71,7 +71,7 @@ test('keys and values of the key-value store are never renamed', () => {
   expect(JSON.parse(written).steps).toMatchObject(steps);
 });
 
-describe('a problem', () => {
+describe('an error', () => {
   test.each(['dials', 'settings'])('inside “%s” has the path that the file uses', (name) =>
     expect(problemsOf([], { [name]: { loss: -1 } })).toEqual([expect.stringMatching(`^cluster.${name}.loss: `)]),
   );

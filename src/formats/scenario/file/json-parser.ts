@@ -1,4 +1,4 @@
-/** The text of a file as a value, with the place of everything in it: JSON as people type it. */
+/** Parses hand-written JSON, with comments and trailing commas, and keeps the position of every key and value. */
 import {
   createScanner,
   findNodeAtLocation,
@@ -12,11 +12,11 @@ import { otherName, standardName } from '../../former-names.ts';
 import { toPlainText } from '../values/plain-text.ts';
 import type { TextProblem } from './problem.ts';
 
-/** What a file may have in characters; the longest script of the library has some ten thousand. */
+/** The maximum file length in characters. The longest library scenario has about ten thousand. */
 const MAX_TEXT = 1_000_000;
-/** Of what is no JSON at all the first are enough. */
+/** Limits the work spent on a file that is not JSON at all. */
 const MAX_ERRORS = 100;
-/** A scenario nests seven deep. */
+/** A valid scenario is nested at most seven levels deep. */
 const MAX_DEPTH = 32;
 
 export type JsonPath = readonly (string | number)[];
@@ -29,25 +29,26 @@ export interface TextPosition {
 type PathPosition = TextPosition & Pick<TextProblem, 'path'>;
 
 export type ParsedJson =
-  | { readonly ok: true; readonly value: unknown; place(path: JsonPath, of: 'key' | 'value'): PathPosition }
+  | { readonly ok: true; readonly value: unknown; place(path: JsonPath, target: 'key' | 'value'): PathPosition }
   | { readonly ok: false; readonly problems: readonly TextProblem[] };
 
 export function parseJson(raw: string): ParsedJson {
   if (raw.length > MAX_TEXT) {
-    return whole(`A scenario file can have at most ${MAX_TEXT} characters, but this one has ${raw.length}.`);
+    return wholeFileProblem(`A scenario file can have at most ${MAX_TEXT} characters, but this one has ${raw.length}.`);
   }
   const text = toPlainText(raw);
-  if (text.trim() === '') return whole('The file is empty. A scenario starts with “{ "raftarium": 1, ... }”.');
+  if (text.trim() === '')
+    return wholeFileProblem('The file is empty. A scenario starts with “{ "raftarium": 1, ... }”.');
   const tooDeep = depthProblem(text);
   if (tooDeep !== null) return { ok: false, problems: [tooDeep] };
   const errors: ParseError[] = [];
   const tree = parseTree(text, errors, { allowTrailingComma: true });
   const problems = errors.slice(0, MAX_ERRORS).map((error) => syntaxProblem(text, error));
-  if (tree !== undefined && problems.length === 0) problems.push(...twice(text, tree));
+  if (tree !== undefined && problems.length === 0) problems.push(...findDuplicateKeys(text, tree));
   if (tree === undefined || problems.length > 0) return { ok: false, problems: firstOfEachLine(problems) };
-  const place = (path: JsonPath, of: 'key' | 'value'): PathPosition => {
+  const place = (path: JsonPath, target: 'key' | 'value'): PathPosition => {
     const written = pathAsWritten(tree, path);
-    return { ...placeIn(text, tree, written, of), path: formatJsonPath(written) };
+    return { ...positionOfPath(text, tree, written, target), path: formatJsonPath(written) };
   };
   return { ok: true, value: valueOf(tree), place };
 }
@@ -63,14 +64,17 @@ function pathAsWritten(tree: Node, path: JsonPath): JsonPath {
   return written;
 }
 
-/** `steps[3].server` */
+/** Formats a path like `steps[3].server`. */
 export function formatJsonPath(path: JsonPath): string {
   return path.map((key, i) => (typeof key === 'number' ? `[${key}]` : i === 0 ? key : `.${key}`)).join('');
 }
 
-const whole = (problem: string): ParsedJson => ({ ok: false, problems: [{ line: 0, column: 0, path: '', problem }] });
+const wholeFileProblem = (problem: string): ParsedJson => ({
+  ok: false,
+  problems: [{ line: 0, column: 0, path: '', problem }],
+});
 
-/** The parser calls itself for every level, so what would exhaust it is refused first. */
+/** The parser is recursive, so reject text whose nesting could overflow the stack before parsing it. */
 function depthProblem(text: string): TextProblem | null {
   let depth = 0;
   const scanner = createScanner(text, true);
@@ -80,13 +84,13 @@ function depthProblem(text: string): TextProblem | null {
     if ('}]'.includes(first)) depth--;
     if ('{['.includes(first) && ++depth > MAX_DEPTH) {
       const problem = `Lists and objects are nested too deeply here. The limit is ${MAX_DEPTH} levels.`;
-      return { ...placeAt(text, offset), path: '', problem };
+      return { ...positionAt(text, offset), path: '', problem };
     }
   }
   return null;
 }
 
-const SYNTAX: Readonly<Record<string, string>> = {
+const SYNTAX_MESSAGES: Readonly<Record<string, string>> = {
   InvalidSymbol: 'Invalid JSON: text must be in double quotes, except for true, false and null.',
   InvalidNumberFormat: 'Invalid number. Expected a number such as 5 or 1288.5.',
   PropertyNameExpected: 'Expected a field name in double quotes.',
@@ -105,12 +109,15 @@ const SYNTAX: Readonly<Record<string, string>> = {
 };
 
 function syntaxProblem(text: string, { error, offset }: ParseError): TextProblem {
-  const problem = causeAt(text, offset) ?? SYNTAX[printParseErrorCode(error)] ?? 'Invalid JSON.';
-  return { ...placeAt(text, offset), path: '', problem };
+  const problem = explainCommonMistake(text, offset) ?? SYNTAX_MESSAGES[printParseErrorCode(error)] ?? 'Invalid JSON.';
+  return { ...positionAt(text, offset), path: '', problem };
 }
 
-/** What people type that the parser has no word for; null for anything else. */
-function causeAt(text: string, offset: number): string | null {
+/**
+ * Returns a specific message for a common typing mistake that the parser reports only generically. Otherwise returns
+ * null.
+ */
+function explainCommonMistake(text: string, offset: number): string | null {
   const [rest = ''] = text.slice(offset).split('\n', 1);
   if (text.slice(0, offset).trim() === '' && !rest.startsWith('{')) {
     return `A scenario must start with “{”, but this text starts with “${showValue(rest.trim())}”.`;
@@ -118,39 +125,39 @@ function causeAt(text: string, offset: number): string | null {
   if (/^[“”„«»‘’]/.test(rest))
     return `${rest[0]} is a typographic quotation mark. Use straight double quotes (") around names and strings.`;
   const [before] = /\d+,$/.exec(text.slice(Math.max(0, offset - 20), offset)) ?? [];
-  const [behind] = /^\d+/.exec(rest) ?? [];
-  if (before === undefined || behind === undefined) return null;
-  return `“${before}${behind}” contains a comma. Use a period for decimals, as in 1288.5, and no thousands separator.`;
+  const [after] = /^\d+/.exec(rest) ?? [];
+  if (before === undefined || after === undefined) return null;
+  return `“${before}${after}” contains a comma. Use a period for decimals, as in 1288.5, and no thousands separator.`;
 }
 
-/** One mistake makes others behind it; on the lines after it they may be real. */
+/** Keeps only the first error on each line, because later errors on that line usually result from it. */
 function firstOfEachLine(problems: readonly TextProblem[]): TextProblem[] {
   const seen = new Set<number>();
   return problems.filter(({ line }) => !seen.has(line) && seen.add(line));
 }
 
-/** Names that an object has twice: readers of JSON take the last, people mean both. */
-function twice(text: string, tree: Node): TextProblem[] {
+/** Finds duplicate keys. JSON parsers keep only the last value, but the author probably meant both. */
+function findDuplicateKeys(text: string, tree: Node): TextProblem[] {
   const found: TextProblem[] = [];
-  const look = (node: Node, path: JsonPath): void => {
+  const visit = (node: Node, path: JsonPath): void => {
     const seen = new Set<unknown>();
     for (const [i, child] of (node.children ?? []).entries()) {
       if (found.length === MAX_ERRORS) return;
       const [key, value] = node.type === 'object' ? child.children! : [undefined, child];
-      const here = [...path, key === undefined ? i : String(key.value)];
+      const childPath = [...path, key === undefined ? i : String(key.value)];
       if (key !== undefined && seen.has(key.value)) {
         const problem = `“${showValue(key.value)}” appears twice in this object. Remove one of the two.`;
-        found.push({ ...placeAt(text, key.offset), path: formatJsonPath(here), problem });
+        found.push({ ...positionAt(text, key.offset), path: formatJsonPath(childPath), problem });
       }
       seen.add(key?.value);
-      if (value !== undefined) look(value, here);
+      if (value !== undefined) visit(value, childPath);
     }
   };
-  look(tree, []);
+  visit(tree, []);
   return found;
 }
 
-/** Objects have no prototype, so that no name of a file means anything but itself. */
+/** Creates objects without a prototype, so that keys such as `__proto__` have no special meaning. */
 function valueOf(node: Node): unknown {
   if (node.type === 'array') return (node.children ?? []).map(valueOf);
   if (node.type !== 'object') return node.value as unknown;
@@ -161,19 +168,19 @@ function valueOf(node: Node): unknown {
   return object;
 }
 
-/** Of the innermost part of the path that is there. */
-function placeIn(text: string, tree: Node, path: JsonPath, of: 'key' | 'value'): TextPosition {
+/** Returns the position of the deepest part of the path that exists in the file. */
+function positionOfPath(text: string, tree: Node, path: JsonPath, target: 'key' | 'value'): TextPosition {
   for (let length = path.length; length > 0; length--) {
     const node = findNodeAtLocation(tree, [...path.slice(0, length)]);
     if (node === undefined) continue;
     const property = node.parent?.type === 'property' ? node.parent : node;
-    return placeAt(text, of === 'key' ? property.offset : node.offset);
+    return positionAt(text, target === 'key' ? property.offset : node.offset);
   }
-  return placeAt(text, tree.offset);
+  return positionAt(text, tree.offset);
 }
 
-function placeAt(text: string, offset: number): TextPosition {
+function positionAt(text: string, offset: number): TextPosition {
   const before = text.slice(0, offset);
-  const begins = before.lastIndexOf('\n') + 1;
-  return { line: before.split('\n').length, column: offset - begins + 1 };
+  const lineStart = before.lastIndexOf('\n') + 1;
+  return { line: before.split('\n').length, column: offset - lineStart + 1 };
 }

@@ -1,6 +1,6 @@
 /**
- * JSON as people write it: what fits on its line stays there, so that a step is a line where it can be. Of a list of
- * objects each has its own.
+ * Prints JSON compactly. A value stays on one line if it fits, so most steps take a single line. A list of objects
+ * always has one object per line.
  */
 
 const WIDTH = 120;
@@ -9,16 +9,18 @@ export function printJson(value: unknown): string {
   return `${printMultiline(value, '')}\n`;
 }
 
-/** `used`: characters of the line before and behind it. */
+/** `used` is the number of other characters on the line, not counting the indent. */
 function print(value: unknown, indent: string, used: number): string {
   const line = printInline(value);
-  return indent.length + used + line.length <= WIDTH && !listsObjects(value) ? line : printMultiline(value, indent);
+  return indent.length + used + line.length <= WIDTH && !containsObjectList(value)
+    ? line
+    : printMultiline(value, indent);
 }
 
-function listsObjects(value: unknown): boolean {
+function containsObjectList(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false;
   const isObject = (item: unknown) => typeof item === 'object' && !Array.isArray(item);
-  return Array.isArray(value) ? value.some(isObject) : Object.values(value).some(listsObjects);
+  return Array.isArray(value) ? value.some(isObject) : Object.values(value).some(containsObjectList);
 }
 
 function printMultiline(value: unknown, indent: string): string {

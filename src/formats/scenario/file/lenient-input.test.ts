@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { readScenario } from './reader.ts';
 import { writeScenario } from './writer.ts';
 
-// What people type, and what word processors, chats and spreadsheets make of it, means what its author meant. It is
-// written back in one form.
+// The reader accepts loosely typed input, and text altered by word processors, chat apps and spreadsheets. The writer
+// always produces one canonical form.
 
-/** As the page writes it, or what is wrong with it. */
-function written(text: string): string | readonly string[] {
+/** Reads a scenario and returns its canonical text, or its problems if it is invalid. */
+function normalize(text: string): string | readonly string[] {
   const read = readScenario(text);
   if (read.ok) return writeScenario(read.scenario);
   return read.problems.map(({ line, column, problem }) => `${line}:${column}: ${problem}`);
@@ -19,19 +19,19 @@ const PLAIN = `{
   "steps": [{ "after": 150, "do": "crash", "server": "S1" }]
 }`;
 
-describe('the text', () => {
+describe('the text of a file', () => {
   test.each([
     ['comments', PLAIN.replace('"title"', '// it\'s "the {usual} one"\n  /* and\n so on */ "title"')],
-    ['commas behind the last', PLAIN.replace('}]', ',},]')],
-    ['line ends of Windows', PLAIN.replaceAll('\n', '\r\n')],
+    ['trailing commas', PLAIN.replace('}]', ',},]')],
+    ['CRLF line endings', PLAIN.replaceAll('\n', '\r\n')],
     ['a byte order mark', `\uFEFF${PLAIN}`],
-    ['blanks that do not break', PLAIN.replaceAll('  ', '\u00A0\u3000')],
-    ['characters that nobody sees', PLAIN.replace('150', '150\u200B').replace('"title"', '\u2060"title"')],
+    ['Unicode spaces', PLAIN.replaceAll('  ', '\u00A0\u3000')],
+    ['invisible characters', PLAIN.replace('150', '150\u200B').replace('"title"', '\u2060"title"')],
     ['typographic quotes', PLAIN.replaceAll(/"([^"]*)"/g, '“$1”')],
     ['French quotes', PLAIN.replaceAll(/"([^"]*)"/g, '«$1»')],
     ['German quotes', PLAIN.replaceAll(/"([^"]*)"/g, '„$1“')],
-    ['the fences of Markdown', `\`\`\`json\n${PLAIN}\n\`\`\`\n`],
-  ])('with %s', (_, text) => expect(written(text)).toBe(written(PLAIN)));
+    ['a Markdown code fence', `\`\`\`json\n${PLAIN}\n\`\`\`\n`],
+  ])('is accepted with %s', (_, text) => expect(normalize(text)).toBe(normalize(PLAIN)));
 
   test.each([
     ['150,5', '4:28: “150,5” contains a comma.'],
@@ -39,25 +39,25 @@ describe('the text', () => {
     ['“150', '4:24: “ is a typographic quotation mark.'],
     ['“He said “hi” there”', '4:24: “ is a typographic quotation mark.'],
     ['150,, "n": 1', '4:28: Expected a field name in double quotes.'],
-  ])('with %s for a number is told the cause', (number, start) => {
-    const [first] = written(PLAIN.replace('150', number));
+  ])('gets a specific error for %s in place of a number', (number, start) => {
+    const [first] = normalize(PLAIN.replace('150', number));
     expect(first?.slice(0, start.length)).toBe(start);
   });
 
-  test('of another kind is told how scenarios begin', () => {
-    expect(written('Hello,\nhere it is:\n{}')).toContain(
+  test('gets an error that says how a scenario starts if it is not JSON', () => {
+    expect(normalize('Hello,\nhere it is:\n{}')).toContain(
       '1:1: A scenario must start with “{”, but this text starts with “Hello,”.',
     );
   });
 
-  test('keeps what stands in quotes', () => {
+  test('is left unchanged inside strings', () => {
     const title = '“S1” // «S2»\u00A0```';
     const read = readScenario(fileWith({ title }));
     expect(read.ok && read.scenario.title).toBe(title);
   });
 });
 
-const history = (log: unknown) => ({
+const logFields = (log: unknown) => ({
   cluster: { initial: { S1: { currentTerm: 2, log } } },
   expect: { log: { S1: log }, committed: log },
 });
@@ -68,7 +68,7 @@ const crash = (server: unknown) => ({
 const drop = (message: unknown) => ({ steps: [{ do: 'drop', message }] });
 const sent = (from: unknown) => drop({ type: 'RequestVote', from, to: 'S2' });
 
-describe('a value', () => {
+describe('lenient values', () => {
   test.each([
     [crash('s1'), crash('S1')],
     [crash('S 1'), crash('S1')],
@@ -83,18 +83,18 @@ describe('a value', () => {
     [sent('s1'), sent('S1')],
     [drop('M7'), drop('m7')],
     [drop(7), drop('m7')],
-    [history([1, 1, 2]), history('1 1 2')],
-    [history('1,1,2'), history('1 1 2')],
-    [history(' 1\u00A0 1, 2 '), history('1 1 2')],
-    [history(1), history('1')],
-    [history('[1, 1, 2]'), history('1 1 2')],
-    [history('| 1 | 1 | 2 |'), history('1 1 2')],
-    [history('\t1\t\t1\n2'), history('1 1 2')],
+    [logFields([1, 1, 2]), logFields('1 1 2')],
+    [logFields('1,1,2'), logFields('1 1 2')],
+    [logFields(' 1\u00A0 1, 2 '), logFields('1 1 2')],
+    [logFields(1), logFields('1')],
+    [logFields('[1, 1, 2]'), logFields('1 1 2')],
+    [logFields('| 1 | 1 | 2 |'), logFields('1 1 2')],
+    [logFields('\t1\t\t1\n2'), logFields('1 1 2')],
     [startingLog(2, '112'), startingLog(2, '1 1 2')],
     [startingLog(2, '12'), startingLog(2, '1 2')],
     [startingLog(12, '12'), startingLog(12, [12])],
     [{ expect: { committed: '12' } }, { expect: { committed: [12] } }],
-    [history([]), history('')],
+    [logFields([]), logFields('')],
     [{ raftarium: '1', minutes: '5' }, { minutes: 5 }],
     [
       { cluster: { seed: '7', noop: 'false', dials: { latency: '7.5', loss: '25' } } },
@@ -128,9 +128,9 @@ describe('a value', () => {
       { cluster: { preVote: true, checkQuorum: true, noop: true, fastBacktrack: true, membersAtApply: true } },
     ],
     [{ teacher: 'Ask.\r\nShow.\tThen ask.' }, { teacher: 'Ask.\nShow. Then ask.' }],
-  ])('%j', (typed, meant) => {
-    expect(written(fileWith(typed))).toBe(written(fileWith(meant)));
-    expect(readScenario(fileWith(meant)).ok).toBe(true);
+  ])('normalizes %j', (typed, canonical) => {
+    expect(normalize(fileWith(typed))).toBe(normalize(fileWith(canonical)));
+    expect(readScenario(fileWith(canonical)).ok).toBe(true);
   });
 
   test.each([
@@ -143,16 +143,16 @@ describe('a value', () => {
     'S3, S4 and S5',
     [3, '4', 's5'],
     ['S3-S5'],
-  ])('several servers: %j', (voters) => {
+  ])('accepts the server list %j', (voters) => {
     const typed = { steps: [{ do: 'changeMembers', voters }], expect: { members: voters } };
-    const meant = {
+    const canonical = {
       steps: [{ do: 'changeMembers', voters: ['S3', 'S4', 'S5'], learners: [] }],
       expect: { members: 'S3 S4 S5' },
     };
-    expect(written(fileWith(typed))).toBe(written(fileWith(meant)));
+    expect(normalize(fileWith(typed))).toBe(normalize(fileWith(canonical)));
   });
 
-  test.each(['👩‍🏫 Who leads?', 'می‌خواهم', 'क्‍ष', 'מי מוביל?\u200F'])('the text %s stays as it is', (title) => {
+  test.each(['👩‍🏫 Who leads?', 'می‌خواهم', 'क्‍ष', 'מי מוביל?\u200F'])('keeps the text %s unchanged', (title) => {
     const read = readScenario(fileWith({ title }));
     expect(read.ok && read.scenario.title).toBe(title);
   });
@@ -170,7 +170,7 @@ describe('a value', () => {
     [{ title: 'A\u0007' }, 'control characters, but it contains U+0007'],
     [{ '\u200Bgoal': 'See.' }, 'the invisible character U+200B. Did you mean “goal”'],
     [{ steps: [{ do: 'heal All' }] }, 'Did you mean “healAll”'],
-  ])('%j is still refused', (parts, cause) => {
-    expect(written(fileWith(parts))).toEqual([expect.stringContaining(cause)]);
+  ])('still rejects %j', (parts, cause) => {
+    expect(normalize(fileWith(parts))).toEqual([expect.stringContaining(cause)]);
   });
 });

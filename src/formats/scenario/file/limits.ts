@@ -1,2 +1,5 @@
-/** How long the texts of a story may be, for its schema and for whoever writes them on the page. */
+/**
+ * The maximum length of each text in a scenario, and the maximum number of answers. The schema and the UI's forms share
+ * these.
+ */
 export const STORY_LIMITS = { title: 120, note: 2000, question: 500, answers: 8, answer: 300, because: 1000 } as const;

@@ -5,65 +5,65 @@ import { createRandomSource, type RandomSource } from '../../../sim/random-runs/
 import { readScenario } from './reader.ts';
 import { examples } from './testing/examples.ts';
 
-// Files come from anywhere.
+// Scenario files are untrusted input, so the reader must handle any text.
 const count = cases(2000);
 const BATCHES = 20;
 
-describe.each(Array.from({ length: BATCHES }, (_, batch) => batch))('hostile files, part %i', (batch) => {
-  test('become a scenario or sentences, and nothing is thrown', () => {
+describe.each(Array.from({ length: BATCHES }, (_, batch) => batch))('randomly corrupted files, batch %i', (batch) => {
+  test('are either accepted or rejected with messages, and never throw', () => {
     for (let i = batch; i < count; i += BATCHES) {
-      const dice = createRandomSource(i);
-      const text = hostile(examples[dice(examples.length - 1)]!, dice);
-      expectAnswer(text);
+      const random = createRandomSource(i);
+      const text = corrupt(examples[random(examples.length - 1)]!, random);
+      expectValidResult(text);
     }
   });
 });
 
 test.each([
-  ['a deep list', '['.repeat(500_000)],
-  ['deep objects', '{"a":'.repeat(100_000)],
-  ['a deep list where a step may be', `{"raftarium":1,"title":"T","steps":${'['.repeat(1000)}${']'.repeat(1000)}}`],
-  ['one long text', `"${'x'.repeat(900_000)}"`],
-  ['a text without an end', `{"raftarium":1,"title":"${'x'.repeat(900_000)}`],
+  ['deeply nested lists', '['.repeat(500_000)],
+  ['deeply nested objects', '{"a":'.repeat(100_000)],
+  ['deeply nested lists in place of the steps', `{"raftarium":1,"title":"T","steps":${'['.repeat(1000)}${']'.repeat(1000)}}`],
+  ['one long string', `"${'x'.repeat(900_000)}"`],
+  ['an unterminated string', `{"raftarium":1,"title":"${'x'.repeat(900_000)}`],
   ['too many characters', ' '.repeat(1_000_001)],
   ['too many steps', `{"raftarium":1,"title":"T","steps":[${'{"note":"x"},'.repeat(10_000)}{"note":"x"}]}`],
-  ['many strangers', `{"raftarium":1,"title":"T","steps":[${'{"do":"x"},'.repeat(20_000)}{}]}`],
+  ['many unknown steps', `{"raftarium":1,"title":"T","steps":[${'{"do":"x"},'.repeat(20_000)}{}]}`],
   ['many commas', `[${','.repeat(900_000)}]`],
-  ['many names twice', `{${'"a":1,'.repeat(100_000)}"a":1}`],
-  ['a prototype', '{"raftarium":1,"title":"T","steps":[],"__proto__":{"a":1},"constructor":1}'],
+  ['many duplicate keys', `{${'"a":1,'.repeat(100_000)}"a":1}`],
+  ['a __proto__ key', '{"raftarium":1,"title":"T","steps":[],"__proto__":{"a":1},"constructor":1}'],
   ['control characters', '\u0000\u0001\uFFFF'],
-  ['half a pair', `{"raftarium":1,"title":"\uD800","steps":[{"note":"\uDC00"}]}`],
-])('%s is refused in sentences', (_, text) => {
+  ['lone surrogates', `{"raftarium":1,"title":"\uD800","steps":[{"note":"\uDC00"}]}`],
+])('rejects %s with readable messages', (_, text) => {
   expect(readScenario(text).ok).toBe(false);
-  expectAnswer(text);
+  expectValidResult(text);
 });
 
-function expectAnswer(text: string): void {
+function expectValidResult(text: string): void {
   const read = readScenario(text);
   if (read.ok) return;
   expect(read.problems.length).toBeGreaterThan(0);
   expect(read.problems.length).toBeLessThanOrEqual(20);
   const lines = text.split('\n');
   for (const { line, column, problem } of read.problems) {
-    if (!isSentence(problem)) throw new Error(`No sentence: ${problem}`);
-    // Every place is one of the text, or none.
+    if (!isSentence(problem)) throw new Error(`Malformed message: ${problem}`);
+    // A position must be inside the text. Line 0 means the whole file.
     if (line === 0) continue;
     expect(lines[line - 1]).toBeDefined();
     expect(column).toBeLessThanOrEqual(lines[line - 1]!.length + 1);
   }
 }
 
-/** Long lists of what is allowed are fine; what stood in the file is cut short. */
+/** The length limit allows a long list of valid values, but not a long quotation from the file. */
 const isSentence = (problem: string): boolean => /^.+[.]$/su.test(problem) && problem.length < 1500;
 
-/** One to four things that go wrong with files, by accident or on purpose. */
-function hostile(text: string, dice: RandomSource): string {
+/** Applies one to four random mutations to the text. */
+function corrupt(text: string, random: RandomSource): string {
   let result = text;
-  for (let i = dice(3); i >= 0; i--) result = WAYS[dice(WAYS.length - 1)]!(result, dice);
+  for (let i = random(3); i >= 0; i--) result = MUTATIONS[random(MUTATIONS.length - 1)]!(result, random);
   return result;
 }
 
-const anywhere = (text: string, dice: RandomSource): number => dice(text.length);
+const randomOffset = (text: string, random: RandomSource): number => random(text.length);
 const SCRIPT = '<img src=x onerror=alert(1)>';
 const VALUES = [
   ...['null', 'true', '-1', '0.5', '1e308', '-1e-308', '9007199254740993', '99999999999999999999', '""', '[]', '{}'],
@@ -72,39 +72,39 @@ const VALUES = [
 ];
 const NAMES = ['server', 'do', 'at', 'n', 'after', 'when', 'condition', 'expect', 'ask', 'steps', '__proto__', SCRIPT];
 
-const WAYS: readonly ((text: string, dice: RandomSource) => string)[] = [
-  // Truncated.
-  (text, dice) => text.slice(0, anywhere(text, dice)),
-  // One character is another.
-  (text, dice) => {
-    const i = anywhere(text, dice);
-    return text.slice(0, i) + String.fromCharCode(dice(dice(1) === 0 ? 127 : 0xffff)) + text.slice(i + 1);
+const MUTATIONS: readonly ((text: string, random: RandomSource) => string)[] = [
+  // Truncate the text.
+  (text, random) => text.slice(0, randomOffset(text, random)),
+  // Replace one character.
+  (text, random) => {
+    const i = randomOffset(text, random);
+    return text.slice(0, i) + String.fromCharCode(random(random(1) === 0 ? 127 : 0xffff)) + text.slice(i + 1);
   },
-  // A part is missing, or stands there twice, or elsewhere.
-  (text, dice) => {
-    const [i, j] = [anywhere(text, dice), anywhere(text, dice)].sort((a, b) => a - b) as [number, number];
+  // Delete or move a range.
+  (text, random) => {
+    const [i, j] = [randomOffset(text, random), randomOffset(text, random)].sort((a, b) => a - b) as [number, number];
     const part = text.slice(i, j);
     const rest = text.slice(0, i) + text.slice(j);
-    const to = dice(rest.length);
-    return dice(1) === 0 ? rest : rest.slice(0, to) + part + rest.slice(to);
+    const to = random(rest.length);
+    return random(1) === 0 ? rest : rest.slice(0, to) + part + rest.slice(to);
   },
-  // A value is another one.
-  (text, dice) =>
-    replaceOne(text, /(?<=: )("[^"\n]*"|[\d.]+|true|false|null)/g, VALUES[dice(VALUES.length - 1)]!, dice),
-  // A name is another one.
-  (text, dice) => replaceOne(text, /"[^"\n]*"(?=:)/g, JSON.stringify(NAMES[dice(NAMES.length - 1)]!), dice),
-  // A value of the file stands in place of another one.
-  (text, dice) => {
+  // Replace a value with an unusual one.
+  (text, random) =>
+    replaceOne(text, /(?<=: )("[^"\n]*"|[\d.]+|true|false|null)/g, VALUES[random(VALUES.length - 1)]!, random),
+  // Replace a key.
+  (text, random) => replaceOne(text, /"[^"\n]*"(?=:)/g, JSON.stringify(NAMES[random(NAMES.length - 1)]!), random),
+  // Replace a value with another value from the same file.
+  (text, random) => {
     const values = text.match(/(?<=: )("[^"\n]*"|[\d.]+)/g) ?? ['1'];
-    return replaceOne(text, /(?<=: )("[^"\n]*"|[\d.]+)/g, values[dice(values.length - 1)]!, dice);
+    return replaceOne(text, /(?<=: )("[^"\n]*"|[\d.]+)/g, values[random(values.length - 1)]!, random);
   },
-  // Something nests deep.
-  (text, dice) => replaceOne(text, /(?<=: )[\d.]+/g, '['.repeat(dice(60)) + ']'.repeat(dice(60)), dice),
+  // Replace a number with deeply nested brackets.
+  (text, random) => replaceOne(text, /(?<=: )[\d.]+/g, '['.repeat(random(60)) + ']'.repeat(random(60)), random),
 ];
 
-function replaceOne(text: string, pattern: RegExp, by: string, dice: RandomSource): string {
+function replaceOne(text: string, pattern: RegExp, replacement: string, random: RandomSource): string {
   const found = [...text.matchAll(pattern)];
-  const one = found[dice(found.length - 1)];
-  if (one === undefined) return text + by;
-  return text.slice(0, one.index) + by + text.slice(one.index + one[0].length);
+  const match = found[random(found.length - 1)];
+  if (match === undefined) return text + replacement;
+  return text.slice(0, match.index) + replacement + text.slice(match.index + match[0].length);
 }

@@ -1,4 +1,4 @@
-/** A message in a file: by its number, or by its type and its ends. */
+/** Reads and writes references to messages in scenario files: an id, or a type with a sender and a receiver. */
 import * as v from 'valibot';
 import { CLIENT, type MessageId } from '../../../sim/index.ts';
 import { showValue } from '../../../sim/util/validation.ts';
@@ -36,15 +36,15 @@ export const MESSAGE_FORM = `an id such as "m7", or a description such as { "typ
 const messageProblem = ({ input }: { readonly input: unknown }): string =>
   `A message must be ${MESSAGE_FORM}, not “${showValue(input)}”. The message types are ${MESSAGE_TYPES.map(standardName).join(', ')}.`;
 
-/** A bare number is a server. */
-const end = v.union(
+/** A sender or receiver. A bare number means a server. */
+const endpointSchema = v.union(
   [serverSchema('A sender or receiver'), clientSchema('A sender or receiver'), v.literal('client')],
   messageProblem,
 );
 const messageRef = objectSchema('A message', {
   type: keywordSchema('The message type', MESSAGE_TYPES),
-  from: end,
-  to: end,
+  from: endpointSchema,
+  to: endpointSchema,
 });
 const messageNumber = v.pipe(v.string(messageProblem), v.regex(/^m[1-9]\d{0,8}$/, messageProblem));
 const SHORT_MESSAGE = /^\s*[Mm]?([1-9]\d{0,8})\s*$/;
@@ -59,14 +59,19 @@ export type FileMessage = v.InferOutput<typeof messageSchema>;
 export function readMessage(message: FileMessage): MessageId | MessageRef {
   if (typeof message === 'string') return Number(message.slice(1));
   const { type, from, to } = message;
-  const readEnd = (name: string): number => (name.startsWith('S') ? serverId(name) : CLIENT);
-  const named = [from, to].find((name) => name.startsWith('C'));
-  return { type, from: readEnd(from), to: readEnd(to), ...(named !== undefined && { client: clientId(named) }) };
+  const readEndpoint = (name: string): number => (name.startsWith('S') ? serverId(name) : CLIENT);
+  const namedClient = [from, to].find((name) => name.startsWith('C'));
+  return {
+    type,
+    from: readEndpoint(from),
+    to: readEndpoint(to),
+    ...(namedClient !== undefined && { client: clientId(namedClient) }),
+  };
 }
 
 export function writeMessage(message: MessageId | MessageRef): string | object {
   if (typeof message === 'number') return `m${message}`;
-  const outside = message.client === undefined ? 'client' : clientName(message.client);
-  const writeEnd = (id: number): string => (id === CLIENT ? outside : serverName(id));
-  return { type: standardName(message.type), from: writeEnd(message.from), to: writeEnd(message.to) };
+  const clientText = message.client === undefined ? 'client' : clientName(message.client);
+  const writeEndpoint = (id: number): string => (id === CLIENT ? clientText : serverName(id));
+  return { type: standardName(message.type), from: writeEndpoint(message.from), to: writeEndpoint(message.to) };
 }

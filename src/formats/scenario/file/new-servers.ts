@@ -1,21 +1,26 @@
-/** Servers that join on the way: which steps start them. They are numbered in turn, so a file can only name the next. */
+/**
+ * Validates the steps that add servers. New servers are numbered in order, so a step can only name the next unused id.
+ */
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { StepAction, StepActionArgs } from '../types.ts';
 import type { ProblemReporter } from './problem-reporter.ts';
 import type { JsonPath } from './json-parser.ts';
 
-/** Steps that name the servers which they start themselves. */
+/** Whether a step with this verb may name servers that don't exist yet, because the step creates them. */
 export const namesNewServers = (verb: string): boolean => verb === 'addServer' || verb === 'changeMembers';
 
-/** How many servers there are after an act, and `servers` before it. */
-export function serverCountAfter(act: StepAction | null, servers: number): number {
-  if (act?.verb === 'addServer' || act?.verb === 'replaceServer') return servers + 1;
-  return act?.verb === 'changeMembers'
-    ? Math.max(servers, ...membersIn(act.args).map(({ server }) => server))
+/** Returns the number of servers after the action, given the number before it. */
+export function serverCountAfter(action: StepAction | null, servers: number): number {
+  if (action?.verb === 'addServer' || action?.verb === 'replaceServer') return servers + 1;
+  return action?.verb === 'changeMembers'
+    ? Math.max(servers, ...membersIn(action.args).map(({ server }) => server))
     : servers;
 }
 
-/** The arguments for the command: one that adds a server need not be told its name. */
+/**
+ * Reports invalid ids of new servers, and returns the command's arguments. The `server` of `addServer` is removed,
+ * because the simulator assigns that id.
+ */
 export function checkNewServers(
   { verb, args }: StepAction,
   servers: number,
@@ -26,24 +31,24 @@ export function checkNewServers(
   const tooHigh = (server: ServerId, expected: ServerId) =>
     `S${server} does not exist yet. New servers are numbered in order, so the next one must be S${expected}.`;
   if (verb === 'changeMembers') {
-    const newcomers = membersIn(args).filter(({ server }) => server > servers);
-    newcomers.sort((a, b) => a.server - b.server);
-    const place = newcomers.findIndex(({ server }, i) => server > next + i);
-    const stranger = newcomers[place];
-    if (stranger !== undefined) report([...path, stranger.list], tooHigh(stranger.server, next + place));
+    const newServers = membersIn(args).filter(({ server }) => server > servers);
+    newServers.sort((a, b) => a.server - b.server);
+    const index = newServers.findIndex(({ server }, i) => server > next + i);
+    const outOfOrder = newServers[index];
+    if (outOfOrder !== undefined) report([...path, outOfOrder.list], tooHigh(outOfOrder.server, next + index));
     return args;
   }
   const { server: named, ...others } = args;
   const server = named as ServerId;
   if (server > next) report([...path, 'server'], tooHigh(server, next));
   else if (server > 0 && server < next) {
-    const again = 'Use “promote” to make it a voter or “demote” to make it a learner';
-    report([...path, 'server'], `S${server} already exists. ${again}. The next new server is S${next}.`);
+    const advice = 'Use “promote” to make it a voter or “demote” to make it a learner';
+    report([...path, 'server'], `S${server} already exists. ${advice}. The next new server is S${next}.`);
   }
   return others;
 }
 
-/** Of arguments that were wrong there are none. */
+/** A list is missing from `args` if it failed validation. */
 const membersIn = (args: StepActionArgs) =>
   ['voters', 'learners'].flatMap((list) =>
     ((args[list] ?? []) as readonly ServerId[]).map((server) => ({ list, server })),

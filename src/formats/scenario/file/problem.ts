@@ -1,10 +1,10 @@
-/** What is wrong with the text of a scenario: where, what, and what would be right. */
+/** An error in the text of a scenario, with its location. */
 export interface TextProblem {
-  /** From 1; 0 where it is about the whole. */
+  /** 1-based, or 0 if the problem concerns the whole file. */
   readonly line: number;
   readonly column: number;
-  /** As `steps[3].server`; '' for the whole. */
+  /** A path such as `steps[3].server`, or '' for the whole file. */
   readonly path: string;
-  /** A sentence that says what is allowed. */
+  /** A message that says what is wrong and what is allowed. */
   readonly problem: string;
 }

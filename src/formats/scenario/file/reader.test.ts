@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { readScenario } from './reader.ts';
 
-// What is wrong with a file: where, and what is allowed there. `malformed.test.ts` tries that nothing is thrown.
+// Tests the locations and messages of errors in scenario files. `malformed.test.ts` checks that the reader never
+// throws.
 
 const problemsOf = (text: string): string[] => {
   const read = readScenario(text);
@@ -56,21 +57,29 @@ test.each([
   [{ steps: [{ label: 'end' }] }, 'steps[0].label: The end of the scenario already has the label “end”.'],
   [{ raftarium: 2 }, 'raftarium: This file uses format version 2'],
   [{ goals: '' }, 'goals: A scenario has no field “goals”'],
-])('%j', (parts, start) => {
+])('reports exactly one error for %j', (parts, start) => {
   const [first, ...others] = problemsOf(fileWith(parts));
   expect(first?.slice(0, start.length)).toBe(start);
   expect(others).toEqual([]);
 });
 
-describe('servers that come later', () => {
-  const three = (...steps: object[]) => problemsOf(fileWith({ cluster: { servers: 3 }, steps }));
+describe('new servers', () => {
+  const problemsWithThreeServers = (...steps: object[]) => problemsOf(fileWith({ cluster: { servers: 3 }, steps }));
 
-  test('may be named from the step on that adds them', () => {
-    expect(three({ do: 'addServer' }, { do: 'crash', server: 'S4' }, { do: 'replaceServer', server: 'S4' })).toEqual(
+  test('can be referenced by any step after the one that adds them', () => {
+    expect(
+      problemsWithThreeServers(
+        { do: 'addServer' },
+        { do: 'crash', server: 'S4' },
+        { do: 'replaceServer', server: 'S4' },
+      ),
+    ).toEqual([]);
+    expect(problemsWithThreeServers({ do: 'changeMembers', voters: 'S3-S5' }, { do: 'cut', a: 'S4', b: 'S5' })).toEqual(
       [],
     );
-    expect(three({ do: 'changeMembers', voters: 'S3-S5' }, { do: 'cut', a: 'S4', b: 'S5' })).toEqual([]);
-    expect(three({ do: 'add S4' }, { when: { condition: 'applies', server: 'S4', index: 2 } })).toEqual([]);
+    expect(
+      problemsWithThreeServers({ do: 'add S4' }, { when: { condition: 'applies', server: 'S4', index: 2 } }),
+    ).toEqual([]);
   });
 
   test.each([
@@ -100,14 +109,14 @@ describe('servers that come later', () => {
     ],
     [[{ do: 'changeMembers', voters: 'S1', learners: 'S1' }], 'steps[0]: S1 cannot be both a voter and a learner.'],
     [[{ do: 'changeMembers' }], 'steps[0].voters: The step “changeMembership” requires the field “voters”'],
-  ])('%j is refused where it stands', (steps, start) => {
-    const [first, ...others] = three(...steps);
+  ])('rejects %j at the offending field', (steps, start) => {
+    const [first, ...others] = problemsWithThreeServers(...steps);
     expect(first?.slice(0, start.length)).toBe(start);
     expect(others).toEqual([]);
   });
 });
 
-test('places are those of the text, in its order', () => {
+test('errors have a line and column, and are sorted by position', () => {
   const text = '{\n  "raftarium": 1,\n  "title": "",\n  "steps": [\n    { "do": "crash", "server": 77 }\n  ]\n}';
   const read = readScenario(text);
   expect(read.ok ? [] : read.problems.map(({ line, column }) => [line, column])).toEqual([
@@ -116,10 +125,10 @@ test('places are those of the text, in its order', () => {
   ]);
 });
 
-test('a name that is misspelt is told where it stands, and not as missing, too', () => {
+test('a misspelled field is reported once, and not also as a missing field', () => {
   const read = readScenario('{\n  "raftarium": 1,\n  "titel": "A",\n  "steps": [{ "do": "crash", "sever": "S1" }]\n}');
-  const told = read.ok ? [] : read.problems.map(({ line, path }) => [line, path]);
-  expect(told).toEqual([
+  const locations = read.ok ? [] : read.problems.map(({ line, path }) => [line, path]);
+  expect(locations).toEqual([
     [3, 'titel'],
     [4, 'steps[0].sever'],
   ]);

@@ -1,4 +1,4 @@
-/** The text of a scenario file, from anywhere, becomes a scenario, or sentences that say what is wrong with it. */
+/** Parses and validates the untrusted text of a scenario file. */
 import * as v from 'valibot';
 import { standardName } from '../../former-names.ts';
 import { readMetadata } from '../metadata.ts';
@@ -12,43 +12,45 @@ import { fileSchema } from './schema.ts';
 import { readExpect, readSteps } from './steps.ts';
 import { type JsonPath, formatJsonPath, parseJson } from './json-parser.ts';
 
-/** More are not read by anybody at once. */
+/** A longer list of errors would not help the author. */
 const MAX_PROBLEMS = 20;
 
 export type ReadScenarioResult =
   | { readonly ok: true; readonly scenario: Scenario }
   | { readonly ok: false; readonly problems: readonly TextProblem[] };
 
-/** Never throws. Problems stand in the order of the text; at most 20 are told. */
+/** Never throws. Returns at most 20 problems, sorted by position. */
 export function readScenario(text: string): ReadScenarioResult {
   const read = parseJson(text);
   if (!read.ok) return { ok: false, problems: read.problems.slice(0, MAX_PROBLEMS) };
   const found: { path: JsonPath; problem: string; of: 'key' | 'value' }[] = [];
-  const report: ProblemReporter = (path, problem, of = 'value') => {
-    found.push({ path, problem, of });
+  const report: ProblemReporter = (path, problem, target = 'value') => {
+    found.push({ path, problem, of: target });
   };
   const scenario = readValue(read.value, report);
   if (scenario !== null && found.length === 0) return { ok: true, scenario };
-  const told = found.slice(0, MAX_PROBLEMS).map(({ path, problem, of }) => ({
-    ...read.place(path, of),
+  const located = found.slice(0, MAX_PROBLEMS).map(({ path, problem, of: target }) => ({
+    ...read.place(path, target),
     problem,
   }));
-  return { ok: false, problems: inOrder(told) };
+  return { ok: false, problems: dedupeAndSort(located) };
 }
 
-/** First the shape of everything; what things mean is asked only where all have theirs. */
+/** Validates the structure first. Semantic checks run only if the whole structure is valid. */
 function readValue(value: unknown, report: ProblemReporter): Scenario | null {
-  const shaped = v.safeParse(fileSchema, value);
-  if (!shaped.success) {
-    const strangers = shaped.issues.filter(({ expected }) => expected === 'never').map(({ path }) => keysOf(path));
-    for (const { path, message, expected, received } of shaped.issues) {
+  const validated = v.safeParse(fileSchema, value);
+  if (!validated.success) {
+    const unknownFields = validated.issues
+      .filter(({ expected }) => expected === 'never')
+      .map(({ path }) => keysOf(path));
+    for (const { path, message, expected, received } of validated.issues) {
       const keys = keysOf(path);
-      if (received === 'undefined' && strangers.some((stranger) => isMisspelt(stranger, keys))) continue;
+      if (received === 'undefined' && unknownFields.some((unknownField) => isMisspelling(unknownField, keys))) continue;
       report(keys, message, expected === 'never' ? 'key' : 'value');
     }
     return null;
   }
-  const file = shaped.output as unknown as ScenarioFile;
+  const file = validated.output as unknown as ScenarioFile;
   const start = readCluster(file.cluster ?? {}, report);
   const steps = readSteps(file.steps, file.cluster?.servers ?? DEFAULT_SERVERS, report);
   if (start === null) return null;
@@ -63,15 +65,15 @@ function readValue(value: unknown, report: ProblemReporter): Scenario | null {
 const keysOf = (path: readonly { readonly key?: unknown }[] = []): JsonPath =>
   path.map((item) => item.key as string | number);
 
-/** The name that is missing stands there in other letters: one problem, not two. */
-function isMisspelt(stranger: JsonPath, missing: JsonPath): boolean {
-  const [written, meant] = [stranger.at(-1), missing.at(-1)];
-  const together = formatJsonPath(stranger.slice(0, -1)) === formatJsonPath(missing.slice(0, -1));
-  return together && closestMatch(String(written), [standardName(String(meant))]) !== undefined;
+/** Whether the unknown field is a misspelling of the missing field, in which case only the misspelling is reported. */
+function isMisspelling(unknownField: JsonPath, missing: JsonPath): boolean {
+  const [written, intended] = [unknownField.at(-1), missing.at(-1)];
+  const sameParent = formatJsonPath(unknownField.slice(0, -1)) === formatJsonPath(missing.slice(0, -1));
+  return sameParent && closestMatch(String(written), [standardName(String(intended))]) !== undefined;
 }
 
-/** What is said of the same place in the same words is said once. */
-function inOrder(problems: readonly TextProblem[]): TextProblem[] {
+/** Removes duplicate problems and sorts the rest by position. */
+function dedupeAndSort(problems: readonly TextProblem[]): TextProblem[] {
   const seen = new Set<string>();
   return problems
     .filter(({ path, problem }) => !seen.has(path + problem) && seen.add(path + problem))

@@ -1,8 +1,8 @@
-/** A run that was made by hand as a scenario: its commands are the steps, each at its exact place. */
+/** Converts an interactive run to a scenario, with one step for each command at its exact position. */
 import type { Micros, Run } from '../../../sim/index.ts';
 import type { Scenario, ScenarioStep } from '../types.ts';
 
-/** A time, after so many events taken at that very instant. */
+/** A position in a run: the time, and the number of events already processed at exactly that time. */
 export interface RunPosition {
   readonly at: Micros;
   readonly after: number;
@@ -10,18 +10,20 @@ export interface RunPosition {
 
 export interface ScenarioRecording {
   readonly run: Run;
-  /** How far the run is known; the scenario goes on to here. */
+  /** How far the run has been simulated. The scenario ends here. */
   readonly end: RunPosition;
   readonly title: string;
-  /** What is said and asked at moments of it. */
+  /** Notes and questions to show at given positions. */
   readonly notes?: readonly (RunPosition & Pick<ScenarioStep, 'note'> & Partial<Pick<ScenarioStep, 'question'>>)[];
 }
 
-/** Played, it gives the very run again: the same commands and, at its end, the same state. */
+/** Running the returned scenario reproduces the run, with the same commands and the same final state. */
 export function recordScenario({ run, end, title, notes = [] }: ScenarioRecording): Scenario {
-  const { commands, ...bare } = run;
-  const acts = commands.map(({ at, after, name, args }) => step({ at, after }, { action: { verb: name, args } }));
-  const spoken = notes.map(({ at, after, note, question = null }) => step({ at, after }, { note, question }));
+  const { commands, ...start } = run;
+  const commandSteps = commands.map(({ at, after, name, args }) =>
+    step({ at, after }, { action: { verb: name, args } }),
+  );
+  const noteSteps = notes.map(({ at, after, note, question = null }) => step({ at, after }, { note, question }));
   return {
     title,
     goal: '',
@@ -32,24 +34,27 @@ export function recordScenario({ run, end, title, notes = [] }: ScenarioRecordin
     minutes: 0,
     sections: [],
     shows: notes.some(({ question }) => question) ? defaultViewFor(run) : 'timeline',
-    start: { ...bare, commands: [] },
-    steps: [...[...acts, ...spoken].sort(inTime), step(end, {})],
+    start: { ...start, commands: [] },
+    steps: [...[...commandSteps, ...noteSteps].sort(byPosition), step(end, {})],
     expect: [],
   };
 }
 
-/** Who asks about a run with entries asks about its logs. */
+/**
+ * Chooses the view to show with a question: the logs if the run has starting logs or writes, and otherwise the
+ * timeline.
+ */
 export const defaultViewFor = ({ initial, commands }: Run): Scenario['shows'] =>
   initial !== undefined || commands.some(({ name }) => name === 'write') ? 'logs' : 'timeline';
 
-/** Begins with its place. */
-type Placed = ScenarioStep & { readonly wait: Extract<ScenarioStep['wait'], { readonly kind: 'at' }> };
+/** A step that waits for an exact position. */
+type PositionedStep = ScenarioStep & { readonly wait: Extract<ScenarioStep['wait'], { readonly kind: 'at' }> };
 
-function step({ at, after }: RunPosition, what: Partial<ScenarioStep>): Placed {
-  return { action: null, note: '', question: null, label: '', expect: [], ...what, wait: { kind: 'at', at, after } };
+function step({ at, after }: RunPosition, fields: Partial<ScenarioStep>): PositionedStep {
+  return { action: null, note: '', question: null, label: '', expect: [], ...fields, wait: { kind: 'at', at, after } };
 }
 
-/** What happens at the same place keeps its order: first what was done, then what is said of it. */
-function inTime({ wait: a }: Placed, { wait: b }: Placed): number {
+/** The sort is stable, so at the same position commands stay ahead of notes. */
+function byPosition({ wait: a }: PositionedStep, { wait: b }: PositionedStep): number {
   return a.at - b.at || a.after - b.after;
 }

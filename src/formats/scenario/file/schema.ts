@@ -1,4 +1,7 @@
-/** What a scenario file may say. Steps come from the registries: a new command, verb or expectation is here at once. */
+/**
+ * The schema of a scenario file. It is generated from the registries, so a new command, verb or expectation needs no
+ * change here.
+ */
 import * as v from 'valibot';
 import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
 import { DEFAULT_READ_MODE, optionsRequiredBy, READ_MODE_IDS } from '../../../sim/settings/read-modes.ts';
@@ -36,17 +39,24 @@ import {
   booleanSchema,
 } from '../values/schemas.ts';
 
-/** How long a step waits for a condition where the file does not say: ten seconds. */
+/** The default time limit of a `when` step, in milliseconds. */
 export const DEFAULT_WITHIN = 10_000;
 
 interface StepKind extends Parameterized {
   readonly help: string;
 }
-/** Scripts say which server they add. Since it is always the next one, the command itself need not be told. */
-const ADDED = { name: 'server', type: 'target', label: 'Server', zero: 'the next unused id' } as const;
-/** Everything that `do` may name. */
+/**
+ * An `addServer` step may name the new server for readability. The command itself has no such parameter, because it
+ * always uses the next id.
+ */
+const NEW_SERVER_PARAM = { name: 'server', type: 'target', label: 'Server', zero: 'the next unused id' } as const;
+/** The commands and verbs that a step's `do` field can name. */
 export const STEP_KINDS: readonly StepKind[] = [
-  ...COMMANDS.map(({ id, params, help }) => ({ id, params: id === 'addServer' ? [ADDED, ...params] : params, help })),
+  ...COMMANDS.map(({ id, params, help }) => ({
+    id,
+    params: id === 'addServer' ? [NEW_SERVER_PARAM, ...params] : params,
+    help,
+  })),
   ...(VERBS as readonly ScenarioVerb[]),
 ];
 
@@ -55,17 +65,17 @@ function described<S extends v.GenericSchema>(description: string, schema: S) {
   return v.pipe(schema, v.description(description));
 }
 
-/** Objects told apart by the word under `key`; `what` must not have the key at all in the one without a word. */
-function oneOf(
-  what: string,
+/** A union of object schemas, selected by the value of the field `key`. `label` names the object in error messages. */
+function variantSchema(
+  label: string,
   key: string,
-  words: readonly string[],
+  names: readonly string[],
   kinds: readonly v.GenericSchema[],
 ): v.GenericSchema {
   const problem = ({ expected, input }: v.VariantIssue): string => {
-    if (expected === 'Object') return `${what} must be an object in braces, not “${showValue(input)}”.`;
-    if (input === undefined) return `${what} requires the field “${key}”.`;
-    return unknownNameMessage(`“${key}” cannot be`, input, words.map(standardName));
+    if (expected === 'Object') return `${label} must be an object in braces, not “${showValue(input)}”.`;
+    if (input === undefined) return `${label} requires the field “${key}”.`;
+    return unknownNameMessage(`“${key}” cannot be`, input, names.map(standardName));
   };
   return v.variant(key, kinds as unknown as Parameters<typeof v.variant>[1], problem as never) as v.GenericSchema;
 }
@@ -94,7 +104,7 @@ const conditionSchema = (condition: (typeof CONDITIONS)[number]): v.GenericSchem
 
 export const whenSchema = described(
   'Waits until the condition is true, for at most “within” milliseconds.',
-  oneOf(
+  variantSchema(
     'A condition',
     'condition',
     CONDITIONS.map(({ id }) => id),
@@ -102,7 +112,7 @@ export const whenSchema = described(
   ),
 );
 
-const answer = objectSchema('An answer', {
+const answerSchema = objectSchema('An answer', {
   text: lineSchema('An answer', STORY_LIMITS.answer),
   right: optional(described('Marks a correct answer. At least one answer must be correct.', booleanSchema('“right”'))),
   because: optional(proseSchema('“because”', STORY_LIMITS.because)),
@@ -111,7 +121,7 @@ export const askSchema = described(
   'A question that the reader must answer before the scenario continues.',
   objectSchema('“ask”', {
     question: lineSchema('A question', STORY_LIMITS.question),
-    answers: listSchema('“answers”', answer, STORY_LIMITS.answers),
+    answers: listSchema('“answers”', answerSchema, STORY_LIMITS.answers),
     until: optional(
       described(
         'The label of the step that reveals the answer. Default: the next step with a note or a question.',
@@ -121,8 +131,8 @@ export const askSchema = described(
   }),
 );
 
-/** What every step may say, whatever it does. */
-const said = {
+/** The fields that any step may have, whatever its action. */
+const commonFields = {
   note: optional(described('A note that is shown after this step.', proseSchema('A note', STORY_LIMITS.note))),
   ask: optional(askSchema),
   label: optional(
@@ -133,7 +143,7 @@ const said = {
   ),
   expect: optional(expectSchema),
 };
-const waits = {
+const waitFields = {
   at: optional(described('Waits until this time, in milliseconds.', millisecondsSchema('“at”', 0, MAX_DURATION_MS))),
   n: optional(
     described(
@@ -151,18 +161,18 @@ const waits = {
 };
 
 export const stepSchema = lenientSchema(
-  oneOf(
+  variantSchema(
     'A step',
     'do',
     STEP_KINDS.map(({ id }) => id),
     [
-      objectSchema('A step without “do”', { do: optional(v.never()), ...waits, ...said }),
+      objectSchema('A step without “do”', { do: optional(v.never()), ...waitFields, ...commonFields }),
       ...STEP_KINDS.map((kind) =>
         objectSchema(`The step “${standardName(kind.id)}”`, {
-          ...waits,
+          ...waitFields,
           do: described(kind.help, kindSchema(kind.id)),
           ...argEntries(kind),
-          ...said,
+          ...commonFields,
         }),
       ),
     ],
@@ -171,8 +181,8 @@ export const stepSchema = lenientSchema(
   v.looseObject({ do: SHORTHAND_PATTERN }),
 );
 
-/** Where the words of a dial do not say what it counts. */
-const IN_UNITS = {
+/** The unit to append to a setting's description. It is empty if the description already says what is counted. */
+const UNIT_SUFFIXES = {
   ms: ' Unit: milliseconds.',
   perMille: ' Unit: parts per thousand.',
   perSecond: ' Unit: operations per second.',
@@ -184,12 +194,12 @@ const settingsSchema = objectSchema(
   '“settings”',
   Object.fromEntries(
     SETTINGS.map(({ id, label, unit, min, max, description }) => {
-      const value = unit === 'ms' ? milliOf(label, min, max) : integerSchema(label, min, max);
-      return [id, optional(described(`${description}${IN_UNITS[unit]}`, value))];
+      const value = unit === 'ms' ? durationSettingSchema(label, min, max) : integerSchema(label, min, max);
+      return [id, optional(described(`${description}${UNIT_SUFFIXES[unit]}`, value))];
     }),
   ),
 );
-function milliOf(label: string, min: number, max: number) {
+function durationSettingSchema(label: string, min: number, max: number) {
   return millisecondsSchema(label, toMilliseconds(min), toMilliseconds(max));
 }
 
@@ -208,9 +218,9 @@ const initialSchema = recordSchema(
 );
 
 const optionEntries = Object.fromEntries(
-  OPTIONS.map(({ id, help, default: usual }) => [
+  OPTIONS.map(({ id, help, default: defaultValue }) => [
     id,
-    optional(described(`${help} Default: ${usual}.`, booleanSchema(`“${standardName(id)}”`))),
+    optional(described(`${help} Default: ${defaultValue}.`, booleanSchema(`“${standardName(id)}”`))),
   ]),
 );
 
@@ -270,21 +280,21 @@ export const clusterSchema = objectSchema('“cluster”', {
   initial: optional(described('The initial currentTerm, votedFor and log of each server.', initialSchema)),
 });
 
-const texts = (label: string) => proseSchema(label, 4000);
+const longTextSchema = (label: string) => proseSchema(label, 4000);
 export const fileSchema = v.pipe(
   objectSchema('A scenario', {
     $schema: optional(described('The location of this schema, for editors.', proseSchema('“$schema”', 1000))),
     raftarium: described('The version of the file format.', numberSchema(v.literal(1, versionProblem))),
     title: lineSchema('The title', STORY_LIMITS.title),
-    goal: optional(described('What the reader learns from the scenario.', texts('The goal'))),
+    goal: optional(described('What the reader learns from the scenario.', longTextSchema('The goal'))),
     misconception: optional(
       described(
         'A false belief that the scenario disproves. It is shown under “Common misconception”.',
-        texts('The misconception'),
+        longTextSchema('The misconception'),
       ),
     ),
     correction: optional(
-      described('Why the misconception is wrong. It is shown under “In fact”.', texts('The correction')),
+      described('Why the misconception is wrong. It is shown under “In fact”.', longTextSchema('The correction')),
     ),
     minutes: optional(integerSchema('“minutes”', 0, 1000)),
     sections: optional(
@@ -294,7 +304,7 @@ export const fileSchema = v.pipe(
       ),
     ),
     tasks: optional(described('Tasks for the reader.', listSchema('“tasks”', lineSchema('A task', 500), 20))),
-    teacher: optional(described('Notes for the teacher.', texts('“teacher”'))),
+    teacher: optional(described('Notes for the teacher.', longTextSchema('“teacher”'))),
     shows: optional(
       described(
         'Whether the preview shows the timeline or the final logs.',

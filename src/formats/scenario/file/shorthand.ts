@@ -1,14 +1,14 @@
 /**
- * Scripts of Raft are told in lines: `crash S1`, `add S4 learner`, `joint {S1,S2,S3}->{S3,S4,S5}`. Under `do` those mean
- * what they say which name one server, or who the members are to be.
+ * Expands shorthand in a step's `do` field, such as `crash S1`, `add S4 learner` or `joint {S1,S2,S3}->{S3,S4,S5}`.
+ * Shorthand works for steps that take one server, and for membership changes.
  */
 import * as v from 'valibot';
 import { isRecord } from '../../../sim/util/validation.ts';
 
-/** For editors, which know the page's own form of a file. */
+/** Matches shorthand in the published JSON Schema, so that editors don't flag it as an error. */
 export const SHORTHAND_PATTERN = v.pipe(v.string(), v.regex(/^(add|remove|replace|joint)( |$)|^[a-zA-Z]+ S\d+$/));
 
-/** What commands are called in scripts. */
+/** Maps shorthand names to command names. */
 const NAMES: ReadonlyMap<string, string> = new Map([
   ['add', 'addServer'],
   ['remove', 'removeServer'],
@@ -16,7 +16,7 @@ const NAMES: ReadonlyMap<string, string> = new Map([
   ['joint', 'changeMembers'],
 ]);
 
-/** What is no such line stays as it is. */
+/** Returns the step unchanged if it doesn't use shorthand. */
 export function expandShorthand(step: unknown): unknown {
   if (!isRecord(step) || typeof step['do'] !== 'string') return step;
   const [, word = '', rest = ''] = /^\s*([a-z]+)(?:\s+(\S.*?))?\s*$/i.exec(step['do']) ?? [];
@@ -26,7 +26,7 @@ export function expandShorthand(step: unknown): unknown {
 }
 
 function argsOf(name: string, text: string): object {
-  // Who the old members are is known.
+  // Only C_new is needed, because the leader already knows C_old.
   if (name === 'changeMembers') return { voters: text.split(/->|→/).at(-1) };
   const [, server = '', learner] = /^(.*?)\s*(learner)?$/i.exec(text) ?? [];
   return { ...(server !== '' && { server }), ...(learner !== undefined && { as: 'learner' }) };

@@ -1,4 +1,7 @@
-/** The steps of a file as those of a scenario. The final word has what carries them out: `sim` parses every argument. */
+/**
+ * Converts the steps of a file to scenario steps. Arguments are also validated by the parsers in `sim`, which will run
+ * them.
+ */
 import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 import { findCommand, paramProblem, parseCommand } from '../../../sim/index.ts';
 import { CONDITIONS } from '../../../sim/conditions/index.ts';
@@ -28,8 +31,8 @@ export const CONDITION_BY_NAME: ReadonlyMap<string, Parameterized> = new Map(
 
 export function readSteps(steps: readonly FileStep[], servers: number, report: ProblemReporter): ScenarioStep[] {
   let last = { at: 0, n: 0, step: -1 };
-  const labelled = new Map<string, string>(EVERY_PLACE);
-  let started = servers;
+  const labelOwners = new Map<string, string>(BUILT_IN_LABELS);
+  let serverCount = servers;
   return steps.map((step, i) => {
     const path = ['steps', i];
     const { at, n = 0 } = step;
@@ -43,23 +46,23 @@ export function readSteps(steps: readonly FileStep[], servers: number, report: P
       last = { at, n, step: i };
     }
     if (step.label !== undefined) {
-      const taken = labelled.get(step.label);
-      if (taken !== undefined)
-        report([...path, 'label'], `${taken} already has the label “${step.label}”. Labels must be unique.`);
-      labelled.set(step.label, `Step ${i + 1}`);
+      const owner = labelOwners.get(step.label);
+      if (owner !== undefined)
+        report([...path, 'label'], `${owner} already has the label “${step.label}”. Labels must be unique.`);
+      labelOwners.set(step.label, `Step ${i + 1}`);
     }
     const until = step.ask?.until ?? 'end';
     if (until !== 'end' && !steps.some(({ label }, later) => later > i && label === until)) {
       report([...path, 'ask', 'until'], `No later step has the label “${until}”.`);
     }
-    const read = readStep(step, started, path, report);
-    started = serverCountAfter(read.action, started);
+    const read = readStep(step, serverCount, path, report);
+    serverCount = serverCountAfter(read.action, serverCount);
     return read;
   });
 }
 
-/** The places that every scenario has. */
-const EVERY_PLACE = [
+/** The labels that every scenario has, with their names for error messages. */
+const BUILT_IN_LABELS = [
   ['start', 'The start of the scenario'],
   ['end', 'The end of the scenario'],
 ] as const;
@@ -98,11 +101,11 @@ function readWait(
   if (after !== undefined) return { kind: 'later', by: toMicros(after) };
   if (when === undefined) return null;
   const { condition, within = DEFAULT_WITHIN } = when;
-  const here = [...path, 'when'];
-  const args = checkedArgs(CONDITION_BY_NAME.get(condition)!, when, servers, here, report);
+  const whenPath = [...path, 'when'];
+  const args = checkedArgs(CONDITION_BY_NAME.get(condition)!, when, servers, whenPath, report);
   if (args === null) return null;
   const parsed = parseCondition({ name: condition, args });
-  if (!parsed.ok) report(here, parsed.problem);
+  if (!parsed.ok) report(whenPath, parsed.problem);
   return parsed.ok ? { kind: 'until', condition, args: parsed.condition.args, within: toMicros(within) } : null;
 }
 
@@ -113,23 +116,23 @@ function readAction(step: FileStep, servers: number, path: JsonPath, report: Pro
   const checked = checkedArgs(STEP_KIND_BY_NAME.get(verb)!, step, adds ? MAX_SERVER_ID : servers, path, report);
   if (checked === null || findCommand(verb) === undefined) return { verb, args: checked ?? {} };
   const args = adds ? checkNewServers({ verb, args: checked }, servers, path, report) : checked;
-  // A message that is named by what it is gets its number when the step is taken: any number stands for it here.
+  // A message that is described by its type gets its id only when the step runs, so validate with a placeholder id.
   const numbered = Object.entries(args).map(([name, value]) => [name, isMessageRef(value) ? 1 : value] as const);
   const parsed = parseCommand({ name: verb, args: Object.fromEntries(numbered) });
   if (!parsed.ok) report(path, parsed.problem);
   return { verb, args };
 }
 
-/** Null where one of them is wrong, which has been reported. */
+/** Returns null if any argument is invalid, after passing each problem to `report`. */
 function checkedArgs(
-  declared: Parameterized,
+  definition: Parameterized,
   file: FileStep | NonNullable<FileStep['when']>,
   servers: number,
   path: JsonPath,
   report: ProblemReporter,
 ): StepActionArgs | null {
-  const args = readArgs(declared, file);
-  const problems = declared.params.flatMap((param) => {
+  const args = readArgs(definition, file);
+  const problems = definition.params.flatMap((param) => {
     const value = args[param.name];
     const problem = value === undefined ? null : argProblem(param, value, servers);
     return problem === null ? [] : [{ param, problem }];
@@ -139,9 +142,9 @@ function checkedArgs(
 }
 
 function argProblem(param: VerbParam, value: StepActionValue, servers: number): string | null {
-  const stranger = serversIn(param, value).find((id) => id > servers);
-  if (stranger !== undefined)
-    return `There is no S${stranger}: the cluster has ${servers === 1 ? 'only S1' : `S1 to S${servers}`}.`;
+  const unknownServer = serversIn(param, value).find((id) => id > servers);
+  if (unknownServer !== undefined)
+    return `There is no S${unknownServer}: the cluster has ${servers === 1 ? 'only S1' : `S1 to S${servers}`}.`;
   return param.type === 'index' || isMessageRef(value) ? null : paramProblem(param, value);
 }
 

@@ -1,4 +1,7 @@
-/** A file whose shape is right: what `schema.ts` has let pass, before the registries had their final word. */
+/**
+ * A scenario file that has passed `schema.ts`, but not yet the semantic checks. Renamed fields have their internal
+ * names.
+ */
 import type { AnswerOption } from '../../multiple-choice.ts';
 import type { ReadModeId } from '../../../sim/settings/read-modes.ts';
 import type { OptionId, PresetId } from '../../../sim/index.ts';
@@ -19,11 +22,11 @@ export interface FileCluster extends Readonly<Partial<Record<OptionId, boolean>>
   readonly preset?: PresetId;
   readonly reads?: ReadModeId;
   readonly maxEntries?: number;
-  /** Microseconds. */
+  /** In microseconds, like `askWithin`, which files call `requestVoteWithin`. */
   readonly writeJitter?: number;
   readonly askWithin?: number;
   readonly unsafe?: readonly string[];
-  /** Milliseconds, parts per thousand, or a count. */
+  /** The file's `settings`. Each value is in its setting's unit: milliseconds, parts per thousand, or a count. */
   readonly dials?: Readonly<Record<string, number>>;
   readonly initial?: Readonly<Record<string, FileServer>>;
 }
@@ -34,7 +37,7 @@ export interface FileServer {
   readonly log?: string;
 }
 
-/** Beside these the arguments of what it does. */
+/** A step also contains the arguments of its action, as additional fields. */
 export interface FileStep extends FileArgs {
   readonly at?: number;
   readonly n?: number;

@@ -1,13 +1,13 @@
-/** What a reader should know of a run that another simulator may have made. '' for nothing. */
+/** Returns a warning if the run was created with a different simulator version, and otherwise ''. */
 import { SIMULATOR_VERSION } from '../../../sim/state/types.ts';
 
-export function versionNotice(made: number): string {
-  if (made === SIMULATOR_VERSION) return '';
-  return `This run was created with simulator version ${made}. The current version is ${SIMULATOR_VERSION}, so the run may play out differently.`;
+export function versionNotice(version: number): string {
+  if (version === SIMULATOR_VERSION) return '';
+  return `This run was created with simulator version ${version}. The current version is ${SIMULATOR_VERSION}, so the run may play out differently.`;
 }
 
-/** Of a scenario as text, which need not be read for it. */
+/** Like `versionNotice`, but finds the version in a scenario's text without parsing the text. */
 export function versionNoticeIn(text: string): string {
-  const [, made] = /"simulatorVersion"\s*:\s*"?(\d+)/.exec(text) ?? [];
-  return made === undefined ? '' : versionNotice(Number(made));
+  const [, version] = /"simulatorVersion"\s*:\s*"?(\d+)/.exec(text) ?? [];
+  return version === undefined ? '' : versionNotice(Number(version));
 }

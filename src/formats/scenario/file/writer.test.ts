@@ -11,7 +11,7 @@ function read(text: string): Scenario {
   return read.scenario;
 }
 
-describe('a scenario as text', () => {
+describe('writeScenario', () => {
   const text = `{
   "$schema": "./scenario.schema.json",
   "raftarium": 1,
@@ -66,7 +66,7 @@ describe('a scenario as text', () => {
 }
 `;
 
-  test('is read and written as it was', () => {
+  test('round-trips a file that uses every kind of field', () => {
     const lines = writeScenario(read(text)).split('\n');
     expect(lines.filter((line) => !text.includes(`${line}\n`))).toEqual([
       '    "initial": {',
@@ -76,7 +76,7 @@ describe('a scenario as text', () => {
     expect(read(writeScenario(read(text)))).toEqual(read(text));
   });
 
-  test('leaves out what stands at its default', () => {
+  test('omits fields that have their default values', () => {
     const short = writeScenario(read('{ "raftarium": 1, "title": "Short", "steps": [] }'));
     expect(short).toBe(`{
   "$schema": "./scenario.schema.json",
@@ -90,25 +90,25 @@ describe('a scenario as text', () => {
   });
 });
 
-// The promise of "record what I do": the file is the run.
-describe.each(Array.from({ length: 24 }, (_, i) => i + 1))('what was done in life %i', (seed) => {
-  const lived = busyHistory(seed);
-  advance(lived, lived.world.now + SECOND);
-  const { world } = lived;
+// A recorded scenario must reproduce the original run exactly.
+describe.each(Array.from({ length: 24 }, (_, i) => i + 1))('the recording of random run %i', (seed) => {
+  const original = busyHistory(seed);
+  advance(original, original.world.now + SECOND);
+  const { world } = original;
   const end = { at: world.now, after: world.takenNow };
-  const text = writeScenario(recordScenario({ run: world.run, end, title: 'A life' }));
+  const text = writeScenario(recordScenario({ run: world.run, end, title: 'A random run' }));
 
-  test('plays back from its file to the bit', () => {
+  test('replays to the same state hash', () => {
     const { result, history } = runScenarioWithHistory(read(text));
     expect(result.run).toEqual(world.run);
-    expect(result.end).toEqual(currentMoment(lived));
+    expect(result.end).toEqual(currentMoment(original));
     expect(stateHash(history.world)).toBe(stateHash(world));
   });
 
-  test('is written the same again', () => expect(writeScenario(read(text))).toBe(text));
+  test('is unchanged after reading and writing it again', () => expect(writeScenario(read(text))).toBe(text));
 });
 
-test('notes lie at their moments, behind what was done there', () => {
+test('recorded notes are sorted by position, after any command at the same position', () => {
   const { run } = busyHistory(3, 5).world;
   const [first, second] = run.commands;
   const scenario = recordScenario({
@@ -120,7 +120,7 @@ test('notes lie at their moments, behind what was done there', () => {
       { at: first!.at, after: first!.after + 1, note: 'this' },
     ],
   });
-  const said = scenario.steps.filter(({ action, note }) => action === null && note !== '').map(({ note }) => note);
-  expect(said).toEqual(['this', 'then this']);
+  const notes = scenario.steps.filter(({ action, note }) => action === null && note !== '').map(({ note }) => note);
+  expect(notes).toEqual(['this', 'then this']);
   expect(read(writeScenario(scenario))).toEqual(scenario);
 });

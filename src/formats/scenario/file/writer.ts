@@ -1,4 +1,4 @@
-/** A scenario as the text of a file; reading it gives the same scenario again. What stands at its default is left out. */
+/** Serializes a scenario so that `readScenario` returns an equal one. Fields with default values are omitted. */
 import { standardName } from '../../former-names.ts';
 import type { ScenarioExpectation, ScenarioQuestion, Scenario, ScenarioStep } from '../types.ts';
 import { writeArgs } from './args.ts';
@@ -70,7 +70,6 @@ function writeExpect(expect: readonly ScenarioExpectation[]): { readonly expect?
   return { expect: Object.fromEntries(expect.map(({ name, value }) => [name, value])) };
 }
 
-/** Texts that are not empty. */
 function nonEmptyFields(texts: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(texts).filter(([, text]) => text !== ''));
 }

@@ -1,4 +1,4 @@
-/** What a step does: a command of the registry, or a verb that stands for several. */
+/** Runs a step's action: a single command, or a verb that expands to several commands. */
 import { issueCommand } from '../../../history/index.ts';
 import {
   type ArgValue,
@@ -15,59 +15,62 @@ import type { VerbContext } from '../verbs/define.ts';
 import { findVerb } from '../verbs/index.ts';
 import { advanceBeforeManualAction, type ScenarioRunState } from './run-state.ts';
 
-/** '' or why it was refused. */
-export function runAction(play: ScenarioRunState, { verb: name, args }: StepAction): string {
+/** Returns '' on success, and otherwise the reason for the failure. */
+export function runAction(state: ScenarioRunState, { verb: name, args }: StepAction): string {
   const verb = findVerb(name);
-  return verb === undefined ? command(play, name, args) : verb.perform(createVerbContext(play), args);
+  return verb === undefined ? command(state, name, args) : verb.perform(createVerbContext(state), args);
 }
 
-function createVerbContext(play: ScenarioRunState): VerbContext {
+function createVerbContext(state: ScenarioRunState): VerbContext {
   return {
     get world() {
-      return play.history.world;
+      return state.history.world;
     },
-    command: (name, args) => command(play, name, args),
+    command: (name, args) => command(state, name, args),
   };
 }
 
-/** What is refused by the world is an event all the same; what cannot even be asked for is none. */
-function command(play: ScenarioRunState, name: string, args: StepActionArgs): string {
-  advanceBeforeManualAction(play);
-  if (play.stopReason !== '') return play.stopReason;
-  const named = resolved(play.history.world, args);
-  if (typeof named === 'string') return named;
-  const parsed = parseCommand({ name, args: named });
+/**
+ * Issues one command. A command that the simulator rejects is still recorded as an event, but a malformed command is
+ * not.
+ */
+function command(state: ScenarioRunState, name: string, args: StepActionArgs): string {
+  advanceBeforeManualAction(state);
+  if (state.stopReason !== '') return state.stopReason;
+  const resolvedArgs = resolveMessageRefs(state.history.world, args);
+  if (typeof resolvedArgs === 'string') return resolvedArgs;
+  const parsed = parseCommand({ name, args: resolvedArgs });
   if (!parsed.ok) return parsed.problem;
-  const { refusal } = issueCommand(play.history, parsed.command.name, parsed.command.args);
-  return refusal === null || play.recorded ? '' : commandRejectionText(refusal);
+  const { refusal: rejection } = issueCommand(state.history, parsed.command.name, parsed.command.args);
+  return rejection === null || state.recorded ? '' : commandRejectionText(rejection);
 }
 
-/** Messages by their numbers now; a sentence where there is no such message. */
-function resolved(world: World, args: StepActionArgs): Record<string, ArgValue> | string {
+/** Replaces message descriptions with the ids of messages in flight. Returns an error message if there is no match. */
+function resolveMessageRefs(world: World, args: StepActionArgs): Record<string, ArgValue> | string {
   const found: Record<string, ArgValue> = {};
   for (const [name, value] of Object.entries(args)) {
-    if (!isRef(value)) {
+    if (!isMessageRef(value)) {
       found[name] = value as ArgValue;
       continue;
     }
     const message = messagesInFlight(world).find((envelope) => matchesRef(value, envelope));
     if (message === undefined)
-      return `No ${standardName(value.type)} from ${end(value.from, value)} to ${end(value.to, value)} is in flight.`;
+      return `No ${standardName(value.type)} from ${endpointName(value.from, value)} to ${endpointName(value.to, value)} is in flight.`;
     found[name] = message.id;
   }
   return found;
 }
 
-const isRef = (value: StepActionValue): value is MessageRef =>
+const isMessageRef = (value: StepActionValue): value is MessageRef =>
   typeof value === 'object' && !Array.isArray(value) && 'type' in value;
 
-/** Requests between servers carry the kind of message in full. */
+/** Files omit the "Request" suffix from the types of RPC requests, so try both forms. */
 function matchesRef(ref: MessageRef, { from, to, body }: Envelope): boolean {
   if (ref.client !== undefined && ref.client !== clientOfEnvelope({ body })) return false;
   return from === ref.from && to === ref.to && (body.type === ref.type || body.type === `${ref.type}Request`);
 }
 
-function end(id: number, { client }: MessageRef): string {
+function endpointName(id: number, { client }: MessageRef): string {
   if (id !== CLIENT) return `S${id}`;
   return client === undefined ? 'the client' : `C${client}`;
 }

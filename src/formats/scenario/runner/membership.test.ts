@@ -14,13 +14,13 @@ const ELECT_S1 = [
   { do: 'deliverAll' },
 ];
 
-function played(cluster: object, steps: Parameters<typeof play>[1]) {
-  const rehearsal = play(cluster, steps);
-  expect(problemsOf(rehearsal)).toEqual([]);
-  return rehearsal.history;
+function runWithoutFailures(cluster: object, steps: Parameters<typeof play>[1]) {
+  const outcome = play(cluster, steps);
+  expect(problemsOf(outcome)).toEqual([]);
+  return outcome.history;
 }
 
-describe('switching membersAtApply on', () => {
+describe('turning on the Configuration at apply time option', () => {
   /** S3 missed two membership changes. S1 restarted, so its AppendEntries to S3 carries both, with a leaderCommit of 0. */
   const SEND_BOTH_CHANGES = [
     ...ELECT_S1,
@@ -57,7 +57,7 @@ describe('switching membersAtApply on', () => {
   ];
 
   test.each(SWITCHES)('%s is rejected while configuration entries wait at a paused server', (name, args) => {
-    const history = played(MANUAL, WAITING_AT_S3);
+    const history = runWithoutFailures(MANUAL, WAITING_AT_S3);
     expect(commandRejectionText(issueCommand(history, name, args).refusal!)).toMatch(
       /^Configuration entry 3 is still in flight to S3/,
     );
@@ -66,21 +66,24 @@ describe('switching membersAtApply on', () => {
     expect(issueCommand(history, name, args).refusal?.reason).toBe('configurationInFlight');
   });
 
-  test.each(SWITCHES)('%s is rejected while they are in the network, and accepted once they are lost', (name, args) => {
-    const exchanges = ['S2', 'S4', 'S5'].flatMap((server) => [
-      { do: 'deliver', message: { type: 'AppendEntries', from: 'S1', to: server } },
-      { do: 'deliver', message: { type: 'AppendEntriesResponse', from: server, to: 'S1' } },
-    ]);
-    const history = played(MANUAL, [
-      ...SEND_BOTH_CHANGES,
-      ...exchanges,
-      { do: 'heartbeat', server: 'S1' },
-      ...exchanges,
-    ]);
-    expect(issueCommand(history, name, args).refusal?.reason).toBe('configurationInFlight');
-    issueCommand(history, 'partition', { sides: [[3]] });
-    expect(issueCommand(history, name, args).refusal).toBeNull();
-  });
+  test.each(SWITCHES)(
+    '%s is rejected while configuration entries are in flight, and accepted once they are dropped',
+    (name, args) => {
+      const exchanges = ['S2', 'S4', 'S5'].flatMap((server) => [
+        { do: 'deliver', message: { type: 'AppendEntries', from: 'S1', to: server } },
+        { do: 'deliver', message: { type: 'AppendEntriesResponse', from: server, to: 'S1' } },
+      ]);
+      const history = runWithoutFailures(MANUAL, [
+        ...SEND_BOTH_CHANGES,
+        ...exchanges,
+        { do: 'heartbeat', server: 'S1' },
+        ...exchanges,
+      ]);
+      expect(issueCommand(history, name, args).refusal?.reason).toBe('configurationInFlight');
+      issueCommand(history, 'partition', { sides: [[3]] });
+      expect(issueCommand(history, name, args).refusal).toBeNull();
+    },
+  );
 
   test('is accepted if the pending entries come with a leaderCommit that covers them', () => {
     const steps = [
@@ -93,17 +96,17 @@ describe('switching membersAtApply on', () => {
       { do: 'healAll' },
       { do: 'heartbeat', server: 'S1' },
     ];
-    expect(issueCommand(played(MANUAL, steps), ...SWITCHES[0]!).refusal).toBeNull();
+    expect(issueCommand(runWithoutFailures(MANUAL, steps), ...SWITCHES[0]!).refusal).toBeNull();
   });
 });
 
-test('switching membersAtApply off is rejected until a deposed leader has stepped down', () => {
+test('turning off the Configuration at apply time option is rejected until a deposed leader has stepped down', () => {
   const exchange = (from: string, to: string) => [
     { do: 'deliver', message: { type: 'AppendEntries', from, to } },
     { do: 'deliver', message: { type: 'AppendEntriesResponse', from: to, to: from } },
   ];
   // S1 applies {S1, S2}. S3 still uses {S1, S2, S3}, wins term 2 with S2's vote, and commits an entry without S1.
-  const history = played({ ...MANUAL, membersAtApply: true }, [
+  const history = runWithoutFailures({ ...MANUAL, membersAtApply: true }, [
     ...ELECT_S1,
     { do: 'removeServer', server: 'S3' },
     ...exchange('S1', 'S2'),
@@ -119,7 +122,7 @@ test('switching membersAtApply off is rejected until a deposed leader has steppe
 });
 
 test('a change is aborted when one of two new servers is dead, although clients keep the other one busy', () => {
-  const history = played({ servers: 3, dials: { writeRate: 10 } }, [
+  const history = runWithoutFailures({ servers: 3, dials: { writeRate: 10 } }, [
     { at: 1000, do: 'changeMembers', voters: 'S1-S5' },
     { do: 'crash', server: 'S5' },
     { after: 1000, do: 'addServer', server: 'S6', as: 'learner' },
@@ -135,16 +138,16 @@ test.each<[CommandName, CommandArgs]>([
   ['promote', { server: 4 }],
   ['replaceServer', { server: 3 }],
   ['changeMembers', { voters: [1, 2], learners: [] }],
-])('a paused leader rejects %s, whether or not the command names it', (name, args) => {
-  const history = played(MANUAL, [
+])('a paused leader rejects %s, whether or not the command names that leader', (name, args) => {
+  const history = runWithoutFailures(MANUAL, [
     ...ELECT_S1,
     { do: 'addServer', server: 'S4', as: 'learner' },
     { do: 'deliverAll' },
     { do: 'pause', server: 'S1' },
   ]);
   for (const leader of [0, 1]) {
-    const { refusal, sent } = issueCommand(history, name, { ...args, leader });
-    expect([refusal, sent]).toEqual([{ reason: 'serverIsPaused', facts: { server: 1 } }, 0]);
+    const { refusal: rejection, sent } = issueCommand(history, name, { ...args, leader });
+    expect([rejection, sent]).toEqual([{ reason: 'serverIsPaused', facts: { server: 1 } }, 0]);
   }
 });
 
@@ -167,7 +170,7 @@ describe('a leader that removes itself from two servers, with the etcd preset', 
   ];
 
   test('causes a deadlock if its last AppendEntries is lost', () => {
-    const history = played(ETCD, [...STEP_DOWN, ...LOSE_AND_RUN]);
+    const history = runWithoutFailures(ETCD, [...STEP_DOWN, ...LOSE_AND_RUN]);
     const deadlock = { candidate: 2, configuration: { voters: [1, 2], outgoing: [], learners: [] }, blockers: [1] };
     expect(findElectionDeadlock(history.world)).toEqual(deadlock);
     expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({ deadlock });
@@ -179,34 +182,37 @@ describe('a leader that removes itself from two servers, with the etcd preset', 
   });
 
   test.each([
-    ['that message is still in flight', [...STEP_DOWN, { do: 'setClock', clock: 'auto' }]],
-    ['its log is no longer than that of S2', [...STEP_DOWN.filter((step) => step.do !== 'client'), ...LOSE_AND_RUN]],
+    ['its last AppendEntries is still in flight', [...STEP_DOWN, { do: 'setClock', clock: 'auto' }]],
+    ['its log is not longer than the log of S2', [...STEP_DOWN.filter((step) => step.do !== 'client'), ...LOSE_AND_RUN]],
   ])('causes no deadlock if %s', (_, steps) => {
-    const history = played(ETCD, steps);
+    const history = runWithoutFailures(ETCD, steps);
     expect(findElectionDeadlock(history.world)).toBeNull();
     advance(history, 5_000_000);
     expect(newestLeader(history.world)?.id).toBe(2);
   });
 });
 
-describe('the differences that the presets list', () => {
+describe('the documented differences between the presets and the real systems', () => {
   test('with the hashicorp preset, a short log costs one rejection per missing entry', () => {
     const long = { currentTerm: 1, log: Array(20).fill(1).join(' ') };
     const initial = { S1: long, S2: long, S3: { currentTerm: 1, log: '1' } };
-    played({ ...MANUAL, preset: 'hashicorp', initial }, [
+    runWithoutFailures({ ...MANUAL, preset: 'hashicorp', initial }, [
       { do: 'timeout', server: 'S1' },
       { do: 'deliverAll', expect: { leader: 'S1', mismatches: { S3: 19 } } },
     ]);
   });
 
-  test.each(['etcd', 'hashicorp'])('with the %s preset, a removed server is not told and times out', (preset) => {
-    const history = played({ ...MANUAL, preset }, [
-      ...ELECT_S1,
-      { do: 'removeServer', server: 'S3' },
-      { do: 'deliverAll' },
-      { do: 'setClock', clock: 'auto' },
-      { after: 1000, expect: { members: 'S1 S2', goesBy: { S3: 'S1-S3' } } },
-    ]);
-    expect(history.world.nodes[2]!.server.volatile.role.name).toBe('preCandidate');
-  });
+  test.each(['etcd', 'hashicorp'])(
+    'with the %s preset, a removed server never learns of its removal and times out',
+    (preset) => {
+      const history = runWithoutFailures({ ...MANUAL, preset }, [
+        ...ELECT_S1,
+        { do: 'removeServer', server: 'S3' },
+        { do: 'deliverAll' },
+        { do: 'setClock', clock: 'auto' },
+        { after: 1000, expect: { members: 'S1 S2', goesBy: { S3: 'S1-S3' } } },
+      ]);
+      expect(history.world.nodes[2]!.server.volatile.role.name).toBe('preCandidate');
+    },
+  );
 });

@@ -1,4 +1,6 @@
-/** Any steps at all: playing never throws, never hangs, and what comes of it is a run. */
+/**
+ * Runs scenarios made of random steps, to check that the runner never throws or hangs and always produces a valid run.
+ */
 import { expect, test } from 'vitest';
 import { advance, createHistory } from '../../../history/index.ts';
 import { type CommandParam, COMMANDS, parseRun, stateHash } from '../../../sim/index.ts';
@@ -14,73 +16,76 @@ const SERVERS = 3;
 const STEP_KINDS: readonly { readonly id: string; readonly params: readonly VerbParam[] }[] = [...VERBS, ...COMMANDS];
 const TYPES = ['RequestVote', 'RequestVoteResponse', 'AppendEntries', 'AppendEntriesResponse', 'ClientAnswer'] as const;
 
-/** Mostly what a file may say, now and then a server or a message that there is not. */
-function oddValue(param: VerbParam, dice: RandomSource): StepActionValue {
-  const server = () => 1 + dice(SERVERS);
+/** Returns a random argument. It is usually valid, but may refer to a server or message that doesn't exist. */
+function randomValue(param: VerbParam, random: RandomSource): StepActionValue {
+  const server = () => 1 + random(SERVERS);
   switch (param.type) {
     case 'server':
       return server();
     case 'target':
-      return dice(SERVERS);
+      return random(SERVERS);
     case 'message':
-      if (dice(1) === 0) return 1 + dice(40);
-      return { type: TYPES[dice(TYPES.length - 1)]!, from: dice(SERVERS), to: dice(SERVERS) };
+      if (random(1) === 0) return 1 + random(40);
+      return { type: TYPES[random(TYPES.length - 1)]!, from: random(SERVERS), to: random(SERVERS) };
     case 'servers':
       return [...new Set([server(), server()])];
     case 'sides':
       return [[1], [2, 3]];
     case 'index':
-      return dice(3);
+      return random(3);
     default:
-      return plainValue(param, dice);
+      return randomScalar(param, random);
   }
 }
 
-function plainValue(param: CommandParam, dice: RandomSource): StepActionValue {
+function randomScalar(param: CommandParam, random: RandomSource): StepActionValue {
   if (param.type === 'duration' || param.type === 'integer')
-    return param.min + dice(Math.min(50_000, param.max - param.min));
-  return param.type === 'choice' ? param.choices[dice(param.choices.length - 1)]! : 'a';
+    return param.min + random(Math.min(50_000, param.max - param.min));
+  return param.type === 'choice' ? param.choices[random(param.choices.length - 1)]! : 'a';
 }
 
-const argsFor = (params: readonly VerbParam[], dice: RandomSource): StepActionArgs =>
-  Object.fromEntries(params.map((param) => [param.name, oddValue(param, dice)]));
+const argsFor = (params: readonly VerbParam[], random: RandomSource): StepActionArgs =>
+  Object.fromEntries(params.map((param) => [param.name, randomValue(param, random)]));
 
-function oddAct(dice: RandomSource): StepAction {
-  const { id, params } = STEP_KINDS[dice(STEP_KINDS.length - 1)]!;
-  return { verb: id, args: argsFor(params, dice) };
+function randomAction(random: RandomSource): StepAction {
+  const { id, params } = STEP_KINDS[random(STEP_KINDS.length - 1)]!;
+  return { verb: id, args: argsFor(params, random) };
 }
 
-function oddWait(dice: RandomSource): StepWait | null {
-  switch (dice(5)) {
+function randomWait(random: RandomSource): StepWait | null {
+  switch (random(5)) {
     case 0:
-      return { kind: 'at', at: dice(500_000), after: dice(4) };
+      return { kind: 'at', at: random(500_000), after: random(4) };
     case 1:
-      return { kind: 'later', by: dice(100_000) };
+      return { kind: 'later', by: random(100_000) };
     case 2: {
-      const { id, params } = CONDITIONS[dice(CONDITIONS.length - 1)]!;
-      return { kind: 'until', condition: id, args: argsFor(params, dice) as never, within: dice(200_000) };
+      const { id, params } = CONDITIONS[random(CONDITIONS.length - 1)]!;
+      return { kind: 'until', condition: id, args: argsFor(params, random) as never, within: random(200_000) };
     }
     default:
       return null;
   }
 }
 
-test.each(Array.from({ length: 60 }, (_, i) => i + 1))('seed %i', (seed) => {
-  const dice = createRandomSource(seed);
-  const clock = dice(2) === 0 ? 'auto' : 'manual';
-  const dials = { diskLatency: dice(1) * 5, jitter: dice(1) * 5 };
-  const empty = scenarioWith({ servers: SERVERS, seed, clock, dials }, [{ after: 1 }]);
-  const steps = Array.from({ length: 40 }, (): ScenarioStep => {
-    const act = dice(5) === 0 ? null : oddAct(dice);
-    return { wait: oddWait(dice), action: act, note: 'Something.', question: null, label: '', expect: [] };
-  });
-  const { result, history } = runScenarioWithHistory({ ...empty, steps }, { maxEvents: 20_000 });
-  const { run, end, story, failures } = result;
-  expect(parseRun(run).ok).toBe(true);
-  expect(run.commands.length).toBeGreaterThan(10);
-  expect(story.length).toBe(steps.length);
-  for (const { problem } of failures) expect(problem).toMatch(/^Step \d+: \S.*\.$/);
-  const again = createHistory(run);
-  advance(again, end.now, { maxEvents: end.events });
-  expect(stateHash(again.world)).toBe(stateHash(history.world));
-});
+test.each(Array.from({ length: 60 }, (_, i) => i + 1))(
+  'random steps produce a valid, reproducible run (seed %i)',
+  (seed) => {
+    const random = createRandomSource(seed);
+    const clock = random(2) === 0 ? 'auto' : 'manual';
+    const dials = { diskLatency: random(1) * 5, jitter: random(1) * 5 };
+    const empty = scenarioWith({ servers: SERVERS, seed, clock, dials }, [{ after: 1 }]);
+    const steps = Array.from({ length: 40 }, (): ScenarioStep => {
+      const action = random(5) === 0 ? null : randomAction(random);
+      return { wait: randomWait(random), action, note: 'Something.', question: null, label: '', expect: [] };
+    });
+    const { result, history } = runScenarioWithHistory({ ...empty, steps }, { maxEvents: 20_000 });
+    const { run, end, story, failures } = result;
+    expect(parseRun(run).ok).toBe(true);
+    expect(run.commands.length).toBeGreaterThan(10);
+    expect(story.length).toBe(steps.length);
+    for (const { problem } of failures) expect(problem).toMatch(/^Step \d+: \S.*\.$/);
+    const replayed = createHistory(run);
+    advance(replayed, end.now, { maxEvents: end.events });
+    expect(stateHash(replayed.world)).toBe(stateHash(history.world));
+  },
+);

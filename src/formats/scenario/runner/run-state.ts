@@ -1,13 +1,13 @@
-/** What a scenario that is being played has come to, and the bounds that nothing in it can pass. */
+/** The state of a running scenario, and the limits that stop it from running forever. */
 import { catchUp, createHistory, type History, type HistoryOptions } from '../../../history/index.ts';
 import { MANUAL_STEP_TIME, type Micros } from '../../../sim/index.ts';
 import { HOUR } from '../../../sim/util/time.ts';
 import type { Scenario } from '../types.ts';
 
 export interface ScenarioRunOptions extends HistoryOptions {
-  /** Events after which a scenario is given up. */
+  /** The number of events after which the scenario is stopped. */
   readonly maxEvents?: number;
-  /** Asked now and then: true once whoever waits for the end waits no longer. */
+  /** Polled periodically. Return true to stop the scenario because it is taking too long in real time. */
   readonly isOutOfTime?: () => boolean;
 }
 
@@ -15,17 +15,20 @@ export interface ScenarioRunState {
   readonly history: History;
   readonly maxEvents: number;
   readonly isOutOfTime: () => boolean;
-  /** Each step has its exact place: what is refused was refused in the run that it was taken from. */
+  /**
+   * Whether every step has an exact position, as in a recording. A rejected command is then not a failure, because the
+   * original run rejected it too.
+   */
   readonly recorded: boolean;
-  /** Why nothing more is played; '' while it goes on. */
+  /** Why the scenario was stopped early, or '' while it is running. */
   stopReason: string;
-  /** The next act takes place at this very instant, whatever the clock. */
+  /** Whether the next command must run at the current time, without the delay that the manual clock adds. */
   exact: boolean;
 }
 
-/** No scenario that a class goes through comes near. */
+/** Far more events than any classroom scenario needs. */
 const MAX_EVENTS = 2_000_000;
-const LONGEST: Micros = HOUR;
+const MAX_SIMULATED_TIME: Micros = HOUR;
 
 export function createRunState(
   { start, steps }: Scenario,
@@ -35,36 +38,40 @@ export function createRunState(
   return { history: createHistory(start, options), maxEvents, isOutOfTime, recorded, stopReason: '', exact: false };
 }
 
-/** Lets time pass up to `time`, with all that happens until then. */
-export function advanceTo(play: ScenarioRunState, time: Micros, eventsToTake = Infinity): void {
-  const { history, maxEvents, isOutOfTime } = play;
+/** Runs the simulation up to `time`, or for at most `eventsToTake` events. Sets `stopReason` if a limit is reached. */
+export function advanceTo(state: ScenarioRunState, time: Micros, eventsToTake = Infinity): void {
+  const { history, maxEvents, isOutOfTime } = state;
   const { world } = history;
   const last = Math.min(maxEvents, world.events + eventsToTake);
-  const goesOn = !isOutOfTime() && catchUp(history, { events: last, now: Math.min(time, LONGEST) }, isOutOfTime);
-  if (!goesOn) play.stopReason = takesTooLong(history.world.events);
-  else if (history.world.events >= maxEvents) play.stopReason = tooManyEvents(maxEvents);
-  else if (time > LONGEST && history.world.now >= LONGEST) {
-    play.stopReason = 'The scenario was stopped here because it reached the limit of one hour of simulated time.';
+  const finishedInTime =
+    !isOutOfTime() && catchUp(history, { events: last, now: Math.min(time, MAX_SIMULATED_TIME) }, isOutOfTime);
+  if (!finishedInTime) state.stopReason = takesTooLong(history.world.events);
+  else if (history.world.events >= maxEvents) state.stopReason = tooManyEvents(maxEvents);
+  else if (time > MAX_SIMULATED_TIME && history.world.now >= MAX_SIMULATED_TIME) {
+    state.stopReason = 'The scenario was stopped here because it reached the limit of one hour of simulated time.';
   }
 }
 
 const takesTooLong = (events: number): string =>
   `The scenario was stopped after ${events} events because it was taking too long to run.`;
 
-const tooManyEvents = (most: number): string =>
-  `The scenario was stopped here because it reached the limit of ${most} events.`;
+const tooManyEvents = (limit: number): string =>
+  `The scenario was stopped here because it reached the limit of ${limit} events.`;
 
-/** Under the manual clock, where time does not pass by itself, an act comes a little later than the one before. */
-export function advanceBeforeManualAction(play: ScenarioRunState): void {
-  const { world } = play.history;
-  if (world.events >= play.maxEvents) play.stopReason = tooManyEvents(play.maxEvents);
-  else if (play.isOutOfTime()) play.stopReason = takesTooLong(world.events);
-  else if (world.manual && !play.exact) advanceTo(play, world.now + MANUAL_STEP_TIME);
-  play.exact = false;
+/**
+ * Checks the limits before a command. Time doesn't pass under the manual clock, so this also advances it slightly to
+ * keep commands apart.
+ */
+export function advanceBeforeManualAction(state: ScenarioRunState): void {
+  const { world } = state.history;
+  if (world.events >= state.maxEvents) state.stopReason = tooManyEvents(state.maxEvents);
+  else if (state.isOutOfTime()) state.stopReason = takesTooLong(world.events);
+  else if (world.manual && !state.exact) advanceTo(state, world.now + MANUAL_STEP_TIME);
+  state.exact = false;
 }
 
-/** Nothing is done before the servers have started: the first ones at time 0, others when they are added. */
-export function awaitStart(play: ScenarioRunState): void {
-  const { world } = play.history;
-  while (play.stopReason === '' && world.nodes.some(({ booted }) => !booted)) advanceTo(play, world.now, 1);
+/** Advances until every server has booted. The initial servers boot at time 0, and others when they are added. */
+export function awaitStart(state: ScenarioRunState): void {
+  const { world } = state.history;
+  while (state.stopReason === '' && world.nodes.some(({ booted }) => !booted)) advanceTo(state, world.now, 1);
 }

@@ -1,4 +1,4 @@
-/** The moment at which a step is taken. */
+/** Advances the simulation to the point at which a step runs. */
 import { findCondition } from '../../../sim/conditions/index.ts';
 import { type NamedCondition, parseCondition } from '../../../sim/conditions/parse.ts';
 import { eventById } from '../../../history/index.ts';
@@ -10,36 +10,39 @@ import { isCoveredBy } from '../check-names.ts';
 import type { StepWait } from '../types.ts';
 import { awaitStart, advanceTo, type ScenarioRunState } from './run-state.ts';
 
-/** Waits as a step says; `done`: the first event that the step before it has done. '' or what it waited for in vain. */
-export function waitForStep(play: ScenarioRunState, wait: StepWait | null, done: EventId): string {
-  if (wait?.kind !== 'at') awaitStart(play);
+/**
+ * Returns '' on success, and otherwise a failure message. `previousStepStart` is the id of the first event that the
+ * previous step's action caused.
+ */
+export function waitForStep(state: ScenarioRunState, wait: StepWait | null, previousStepStart: EventId): string {
+  if (wait?.kind !== 'at') awaitStart(state);
   switch (wait?.kind) {
     case undefined:
       return '';
     case 'at':
-      return awaitPosition(play, wait.at, wait.after);
+      return awaitPosition(state, wait.at, wait.after);
     case 'later':
-      advanceTo(play, play.history.world.now + wait.by);
-      play.exact = wait.by > 0;
+      advanceTo(state, state.history.world.now + wait.by);
+      state.exact = wait.by > 0;
       return '';
     case 'until':
-      return awaitCondition(play, wait, done);
+      return awaitCondition(state, wait, previousStepStart);
   }
 }
 
-/** All events before `at`, then `after` of that very instant. */
-function awaitPosition(play: ScenarioRunState, at: Micros, after: number): string {
-  const { world } = play.history;
-  play.exact = true;
+/** Processes all events before the time `at`, and then `after` events at exactly that time. */
+function awaitPosition(state: ScenarioRunState, at: Micros, after: number): string {
+  const { world } = state.history;
+  state.exact = true;
   if (at < world.now) return `This step is scheduled for ${at / MS} ms, but the time is already ${world.now / MS} ms.`;
   if (at === world.now && after < world.takenNow) {
     return `This step is scheduled for ${at / MS} ms with n = ${after}, but the event count at that time is already ${world.takenNow}.`;
   }
   if (at > world.now) {
-    advanceTo(play, at - 1);
-    if (play.stopReason === '') passTimeTo(world, at);
+    advanceTo(state, at - 1);
+    if (state.stopReason === '') passTimeTo(world, at);
   }
-  if (play.stopReason === '' && after > world.takenNow) advanceTo(play, at, after - world.takenNow);
+  if (state.stopReason === '' && after > world.takenNow) advanceTo(state, at, after - world.takenNow);
   return '';
 }
 
@@ -51,27 +54,31 @@ function alternativesOf({ name, args }: NamedCondition): readonly CommandArgs[] 
   return covered.length > 0 ? covered.map(({ id }) => ({ property: id })) : [args];
 }
 
-/** What the step before it has done last may have made the condition true already. */
-function awaitCondition(play: ScenarioRunState, { condition: name, args, within }: Until, done: EventId): string {
+/** The last event of the previous step's action is checked first, because it may already satisfy the condition. */
+function awaitCondition(
+  state: ScenarioRunState,
+  { condition: name, args, within }: Until,
+  previousStepStart: EventId,
+): string {
   const parsed = parseCondition({ name, args });
   if (!parsed.ok) return parsed.problem;
   const { condition } = parsed;
   const holds = predicateFor(condition.name);
   const alternatives = alternativesOf(condition);
-  const meets = (event: SimEvent | undefined, world: World) =>
-    event !== undefined && alternatives.some((one) => holds(world, event, one));
-  const { history } = play;
+  const isSatisfiedBy = (event: SimEvent | undefined, world: World) =>
+    event !== undefined && alternatives.some((alternative) => holds(world, event, alternative));
+  const { history } = state;
   const last = history.world.events - 1;
-  if (last >= done && meets(eventById(history, last), history.world)) return '';
+  if (last >= previousStepStart && isSatisfiedBy(eventById(history, last), history.world)) return '';
   const deadline = history.world.now + within;
-  while (play.stopReason === '') {
+  while (state.stopReason === '') {
     const { events } = history.world;
-    advanceTo(play, deadline, 1);
+    advanceTo(state, deadline, 1);
     if (history.world.events === events) break;
-    if (meets(history.world.draft, history.world)) return '';
+    if (isSatisfiedBy(history.world.draft, history.world)) return '';
   }
-  // What ends the scenario is told instead: it has not waited so long.
-  return play.stopReason !== ''
+  // If the scenario was stopped, the wait didn't time out, and the caller reports the stop reason instead.
+  return state.stopReason !== ''
     ? ''
     : `Timed out after ${within / MS} ms while waiting until ${findCondition(condition.name)!.sentence(condition.args)}.`;
 }

@@ -1,4 +1,4 @@
-/** Scenarios for tests, from what a file would say. */
+/** Test helpers that build and run scenarios from the fields of a scenario file. */
 import { readScenario } from '../file/reader.ts';
 import { type ScenarioWithHistory, runScenarioWithHistory } from '../runner/runner.ts';
 import type { ScenarioRunOptions } from '../runner/run-state.ts';
@@ -16,7 +16,7 @@ export function scenarioWith(cluster: object, steps: Steps, expect: object = {})
   return scenarioOf(JSON.stringify({ raftarium: 1, title: 'A test', cluster, steps, expect }));
 }
 
-/** Three servers, no clock, no empty entries: what scripts are mostly told in. */
+/** The usual cluster for scripted tests: three servers, the manual clock and no no-op entries. */
 export const MANUAL_CLUSTER = { servers: 3, clock: 'manual', noop: false } as const;
 
 export const play = (

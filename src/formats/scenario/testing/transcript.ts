@@ -1,4 +1,7 @@
-/** What happened in a scenario as lines of text, for the golden files: what, to whom, what changed, by which rules. */
+/**
+ * Formats a scenario's run for the golden files. Each line has an event, the state that it changed, and the rules that
+ * fired.
+ */
 import type { Server } from '../../../raft/index.ts';
 import type { Fired } from '../../../raft/core/reports.ts';
 import type { Entry } from '../../../raft/core/log.ts';
@@ -13,7 +16,7 @@ export function transcript({ result, history }: { result: ScenarioResult; histor
   const lines: string[] = [];
   const violations = toArray(history.world.violations);
   const story = result.story.slice();
-  const tell = (events: number) => {
+  const addNotesUpTo = (events: number) => {
     while (story.length > 0 && story[0]!.moment.events <= events) {
       const { note, question } = story.shift()!;
       if (note !== '') lines.push(`# ${note}`);
@@ -21,29 +24,29 @@ export function transcript({ result, history }: { result: ScenarioResult; histor
     }
   };
   for (const event of eventsFrom(history, 0)) {
-    tell(event.id);
-    const broken = violations.filter((violation) => violation.event === event.id).map(({ check }) => `!! ${check}`);
-    const parts = [what(event), changed(event), event.fired.map(rule).join(', '), ...broken];
+    addNotesUpTo(event.id);
+    const violated = violations.filter((violation) => violation.event === event.id).map(({ check }) => `!! ${check}`);
+    const parts = [describeEvent(event), describeChanges(event), event.fired.map(rule).join(', '), ...violated];
     lines.push(`${ms(event.at)}  ${parts.filter((part) => part !== '').join('  | ')}`);
   }
-  tell(Infinity);
+  addNotesUpTo(Infinity);
   return lines.join('\n');
 }
 
 const ms = (time: number): string => (time / 1000).toFixed(3).padStart(9);
-const named = (server: number): string => (server === 0 ? 'client' : `S${server}`);
+const nodeName = (server: number): string => (server === 0 ? 'client' : `S${server}`);
 
-function what(event: SimEvent): string {
-  const { kind, server, timer, command, envelope, refusal, lost } = event;
+function describeEvent(event: SimEvent): string {
+  const { kind, server, timer, command, envelope, refusal: rejection, lost } = event;
   const message = envelope === null ? '' : `m${envelope.id} ${route(envelope)} ${body(envelope)}`;
-  const gone = lost === null ? '' : ` lost (${lost})`;
+  const loss = lost === null ? '' : ` lost (${lost})`;
   if (command !== null) {
     const args = Object.entries(command.args).map(([name, value]) => `${name}=${text(value)}`);
     const shown = message === '' ? [command.name, ...args].join(' ') : `${command.name} ${message}`;
-    return `do ${shown}${gone}${refusal === null ? '' : ` refused (${refusal.reason})`}`;
+    return `do ${shown}${loss}${rejection === null ? '' : ` refused (${rejection.reason})`}`;
   }
-  if (message !== '') return `${message}${gone}`;
-  return kind === 'timeout' ? `${named(server)} ${timer} timeout` : `${named(server)} ${kind}`;
+  if (message !== '') return `${message}${loss}`;
+  return kind === 'timeout' ? `${nodeName(server)} ${timer} timeout` : `${nodeName(server)} ${kind}`;
 }
 
 const text = (value: ArgValue): string =>
@@ -53,7 +56,7 @@ const text = (value: ArgValue): string =>
 
 function route(envelope: Envelope): string {
   const client = clientOfEnvelope(envelope);
-  return [envelope.from, envelope.to].map((end) => (end === 0 && client > 1 ? `C${client}` : named(end))).join('->');
+  return [envelope.from, envelope.to].map((end) => (end === 0 && client > 1 ? `C${client}` : nodeName(end))).join('->');
 }
 
 function body({ body }: Envelope): string {
@@ -92,12 +95,12 @@ const entry = ({ index, term, payload }: Entry): string =>
     ? `${index}:${term} ${configurationText(payload.configuration)}`
     : `${index}:${term}`;
 
-/** The state after it, as far as it is not the one before. */
-function changed({ server, before, after }: SimEvent): string {
+/** Lists the parts of the server's state that the event changed. */
+function describeChanges({ server, before, after }: SimEvent): string {
   if (before === null || after === null || before === after) return '';
   const [old, now] = [facts(before), facts(after)];
-  const news = now.filter((fact, i) => fact !== old[i]);
-  return news.length === 0 ? '' : `${named(server)}: ${news.join(', ')}`;
+  const changes = now.filter((fact, i) => fact !== old[i]);
+  return changes.length === 0 ? '' : `${nodeName(server)}: ${changes.join(', ')}`;
 }
 
 function facts({ persistent, volatile }: Server): string[] {
@@ -105,7 +108,7 @@ function facts({ persistent, volatile }: Server): string[] {
   return [
     `T${currentTerm}`,
     volatile.role.name,
-    `voted ${votedFor === 0 ? 'nobody' : named(votedFor)}`,
+    `voted ${votedFor === 0 ? 'nobody' : nodeName(votedFor)}`,
     `log ${log.base.index === 0 ? '' : `after ${log.base.index}: `}${logTermsText(log) || 'empty'}`,
     `commit ${volatile.commitIndex}`,
     `applied ${volatile.lastApplied}`,

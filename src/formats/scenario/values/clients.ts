@@ -1,17 +1,17 @@
-/** A client, in the ways in which people name it. */
+/** Schemas for client names in scenario files. */
 import * as v from 'valibot';
 import { MAX_CLIENTS } from '../../../sim/settings/settings.ts';
 import { showValue } from '../../../sim/util/validation.ts';
 import { plainIntegerSchema, isScalar, listSchema, lenientSchema } from './schemas.ts';
 
-/** For a name that `clientSchema` accepted. */
+/** `name` must have passed `clientSchema`. */
 export const clientId = (name: string): number => Number(name.slice(1));
 export const clientName = (id: number): string => `C${id}`;
 
 const NAMES = Array.from({ length: MAX_CLIENTS }, (_, i) => clientName(i + 1));
 const SHORT_CLIENT = /^\s*[Cc]?\s*([1-9]\d?)\s*$/;
 
-/** "C2"; also `c2`, `C 2` and 2. */
+/** Accepts "C2", and also "c2", "C 2" and 2. */
 export function clientSchema(label: string): v.GenericSchema<string> {
   const problem = ({ input }: { input: unknown }): string =>
     `${label} must be a client from "C1" to "${clientName(MAX_CLIENTS)}", not “${showValue(input)}”.`;
@@ -22,7 +22,7 @@ export function clientSchema(label: string): v.GenericSchema<string> {
   );
 }
 
-/** Several: a list, or "C1 C2", "C1, C2". */
+/** Accepts a list of clients, or a string such as "C1 C2" or "C1, C2". */
 export function clientListSchema(label: string): v.GenericSchema<string[]> {
   const read = (value: unknown): unknown =>
     typeof value === 'string' ? (value.match(/(?:C\s+)?[^\s,;]+/gi) ?? []) : value;

@@ -9,9 +9,9 @@ const MAX_TERM = 9_999_999;
 /** The form that every valid log is converted to. */
 const TERMS = /^(\d{1,7}( \d{1,7})*)?$/;
 
-/** Without a current term, "12" is one entry with term 12. */
+/** "12" is one entry with term 12, unless `currentTerm` is lower than that. Then it is two entries. */
 function parseText(text: string, currentTerm = Infinity): ParsedLog {
-  // A JSON string is not a row of a spreadsheet, so a tab is a space and never an empty cell.
+  // `parseLog` treats tabs as spreadsheet cell separators, but in a JSON string they are just whitespace.
   return parseLog(text.replaceAll(/\s+/g, ' '), {
     name: 'the log',
     maxTerm: MAX_TERM,
@@ -24,7 +24,7 @@ function parseText(text: string, currentTerm = Infinity): ParsedLog {
 /** Returns an invalid value unchanged, for the schema to report. */
 function normalize(value: unknown, currentTerm?: number): unknown {
   const parts = Array.isArray(value) ? value : [value];
-  // 112 without quotes may be three terms or one.
+  // Reject a number such as 112, because it could mean three terms or one.
   if (!parts.every(isScalar) || (typeof value === 'number' && value > 9)) return value;
   const { log, problem } = parseText(parts.join(' '), Array.isArray(value) ? Infinity : currentTerm);
   return problem === '' ? log.join(' ') : value;
@@ -38,20 +38,20 @@ export function logSchema(label: string) {
   const tooLong = ({ input }: { input: string }) =>
     `${label} can have at most ${MAX_CHARACTERS} characters, but it has ${input.length}.`;
   const schema = v.pipe(v.string(problem), v.maxLength(MAX_CHARACTERS, tooLong), v.regex(TERMS, problem));
-  const also = [
+  const alternativeForms = [
     v.pipe(v.string(), v.regex(/^[\d\s,;|()[\]{}-]*$/)),
     plainIntegerSchema(0, 9),
     v.array(plainIntegerSchema(0, MAX_TERM)),
   ];
-  return lenientSchema(schema, normalize, v.union(also));
+  return lenientSchema(schema, normalize, v.union(alternativeForms));
 }
 
-/** Reads a starting log such as "112" with the server's current term, which says whether it can be a single term. */
+/** Normalizes a server's starting log. Its currentTerm decides whether "112" means one term or three. */
 export function withLogForCurrentTerm(server: unknown): unknown {
   if (!isRecord(server) || typeof server['log'] !== 'string') return server;
   const currentTerm = Number(server['currentTerm']);
   return Number.isInteger(currentTerm) ? { ...server, log: normalize(server['log'], currentTerm) } : server;
 }
 
-/** The terms of a log that has passed `logSchema`. */
+/** `log` must have passed `logSchema`. */
 export const parseLogTerms = (log: string): number[] => (log === '' ? [] : log.split(' ').map(Number));

@@ -1,20 +1,20 @@
-/** What word processors, chats and web pages make of JSON becomes plain again. Nothing changes its place. */
+/** Undoes the changes that word processors, chat apps and web pages make to JSON, while preserving all offsets. */
 
-/** Texts in double quotes and comments first: what stands in them stays. */
-const PARTS =
+/** Matches the text to replace. Strings and comments are matched first, so that their content is skipped. */
+const TOKENS =
   /"(?:[^"\\\r\n]|\\.)*"?|\/\/.*|\/\*[^]*?(?:\*\/|$)|„[^“”„«»"\r\n]*“|[“”„«][^“”„«»"\r\n]*[”»]|```\w*|[^\S \t\r\n]|\p{Cf}/gu;
 
 /**
- * Typographic quotes around a text become straight ones. Blanks of other kinds, characters that nobody sees and the
- * fences of Markdown become blanks.
+ * Replaces typographic quotes around a string with straight quotes. Unusual whitespace, invisible characters and
+ * Markdown code fences become spaces.
  */
 export function toPlainText(text: string): string {
-  return text.replaceAll(PARTS, (part) => {
-    if (/^["/]/.test(part)) return part;
-    return /^[“”„«]/.test(part) ? `"${part.slice(1, -1)}"` : ' '.repeat(part.length);
+  return text.replaceAll(TOKENS, (token) => {
+    if (/^["/]/.test(token)) return token;
+    return /^[“”„«]/.test(token) ? `"${token.slice(1, -1)}"` : ' '.repeat(token.length);
   });
 }
 
-/** How Unicode names a character that nobody sees: U+200B. */
+/** Returns the character's Unicode notation, such as U+200B. */
 export const codePointLabel = (character: string): string =>
   `U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`;

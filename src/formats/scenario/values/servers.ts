@@ -1,11 +1,11 @@
-/** Several servers at once, in the ways in which people name them. */
+/** Schemas for lists of servers and for configurations in scenario files. */
 import * as v from 'valibot';
 import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 import { serverLimitNote } from '../../../sim/commands/parse.ts';
 import { showValue } from '../../../sim/util/validation.ts';
 import { plainIntegerSchema, isScalar, lenientSchema, serverSchema, serverId, serverName } from './schemas.ts';
 
-/** Several servers, in whatever way people name them: "S3 S4 S5", "S3-S5", "{S3,S4,S5}", [3, "S4-S5"]. */
+/** Accepts forms such as "S3 S4 S5", "S3-S5", "{S3,S4,S5}" and [3, "S4-S5"]. */
 export function serverListSchema(label: string) {
   const problem = ({ input }: { input: unknown }) =>
     `${label} must be a list of servers such as "S1 S2 S3" or "S1-S3", not “${showValue(input)}”.${serverLimitNote(input)}`;
@@ -16,11 +16,11 @@ export function serverListSchema(label: string) {
       ({ input }) => `${label} can have at most ${MAX_SERVER_ID} items, but it has ${input.length}.`,
     ),
   );
-  const also = v.union([
+  const alternativeForms = v.union([
     v.pipe(v.string(), v.regex(/^(?:[Ss\d\s,;.{}–-]|and)*$/)),
     plainIntegerSchema(1, MAX_SERVER_ID),
   ]);
-  return lenientSchema(schema, (value) => serversIn(value) ?? value, also);
+  return lenientSchema(schema, (value) => serversIn(value) ?? value, alternativeForms);
 }
 
 /** A configuration: "S1 S2 S3", or "S1 S2 S3 -> S3 S4 S5" during joint consensus. */
@@ -30,42 +30,43 @@ export function configurationSchema(label: string) {
   const read = (value: unknown) => {
     const groups = typeof value === 'string' ? value.split(/->|→/) : [value];
     const named = groups.map(serversIn);
-    return named.includes(null) ? value : named.map((group) => inOrder(group!).join(' ')).join(' -> ');
+    return named.includes(null) ? value : named.map((group) => sortUnique(group!).join(' ')).join(' -> ');
   };
   return lenientSchema(
     v.pipe(
       v.string(problem),
-      v.regex(MEMBERS, problem),
-      v.check((text) => !MEMBERS.test(text) || serverLimitNote(text) === '', problem),
+      v.regex(CONFIGURATION_PATTERN, problem),
+      v.check((text) => !CONFIGURATION_PATTERN.test(text) || serverLimitNote(text) === '', problem),
     ),
     read,
     v.union([v.string(), v.array(serverSchema(label))]),
   );
 }
-const MEMBERS = /^(S\d+( S\d+)*( -> S\d+( S\d+)*)?)?$/;
-const inOrder = (names: readonly string[]): string[] => [...new Set(names)].sort((a, b) => serverId(a) - serverId(b));
+const CONFIGURATION_PATTERN = /^(S\d+( S\d+)*( -> S\d+( S\d+)*)?)?$/;
+const sortUnique = (names: readonly string[]): string[] =>
+  [...new Set(names)].sort((a, b) => serverId(a) - serverId(b));
 
-/** Their names one by one; null where something else stands there. */
+/** Expands a value to individual server names. Returns null if any part is not a server or a range. */
 function serversIn(value: unknown): readonly string[] | null {
-  if (!Array.isArray(value)) return isScalar(value) ? joined(wordsOf(String(value)).map(rangeOf)) : null;
-  return joined(value.map((part: unknown) => (isScalar(part) ? serversIn(part) : null)));
+  if (!Array.isArray(value)) return isScalar(value) ? concatOrNull(tokenize(String(value)).map(rangeOf)) : null;
+  return concatOrNull(value.map((part: unknown) => (isScalar(part) ? serversIn(part) : null)));
 }
 
-const wordsOf = (text: string): readonly string[] =>
+const tokenize = (text: string): readonly string[] =>
   text
     .replaceAll(/[{}]|\band\b/gi, ' ')
     .replaceAll(/(?<=S)\s+(?=\d)/gi, '')
     .replaceAll(/\s*(?:[-–]|\.{2,3})\s*/g, '-')
     .split(/[\s,;]+/)
-    .filter((word) => word !== '');
+    .filter((token) => token !== '');
 
-/** "S3", "3", "S3-S5". */
-function rangeOf(word: string): readonly string[] | null {
-  const [, first, last = first] = /^S?([1-9]\d?)(?:-S?([1-9]\d?))?$/i.exec(word) ?? [];
+/** Expands "S3", "3" or "S3-S5" to server names. Returns null for anything else. */
+function rangeOf(token: string): readonly string[] | null {
+  const [, first, last = first] = /^S?([1-9]\d?)(?:-S?([1-9]\d?))?$/i.exec(token) ?? [];
   const [from, to] = [Number(first), Number(last)];
   if (!(from <= to && to <= MAX_SERVER_ID)) return null;
   return Array.from({ length: to - from + 1 }, (_, i) => serverName(from + i));
 }
 
-const joined = (lists: readonly (readonly string[] | null)[]): readonly string[] | null =>
+const concatOrNull = (lists: readonly (readonly string[] | null)[]): readonly string[] | null =>
   lists.includes(null) ? null : lists.flatMap((list) => list!);

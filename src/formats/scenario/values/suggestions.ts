@@ -1,24 +1,30 @@
-/** Words that are not known, in sentences that say which are. */
+/** Builds error messages for unknown names, with spelling suggestions. */
 import { describeAllowed, editDistance } from '../../../sim/util/spelling.ts';
 import { showValue } from '../../../sim/util/validation.ts';
 import { codePointLabel } from './plain-text.ts';
 
 export { editDistance };
 
-/** "Unknown step “partiton”. Did you mean “partition”? Expected ..." `what` begins it: "Unknown step". */
-export function unknownNameMessage(what: string, word: unknown, known: readonly string[]): string {
-  const near = typeof word === 'string' ? closestMatch(word, known) : undefined;
-  const hint = near === undefined ? '.' : `${unseenIn(String(word))}. Did you mean “${near}”?`;
-  return `${what} “${showValue(word)}”${hint} Expected ${describeAllowed(word, known)}.`;
+/**
+ * Returns a message such as "Unknown step “partiton”. Did you mean “partition”? Expected ...", given the prefix
+ * "Unknown step".
+ */
+export function unknownNameMessage(prefix: string, word: unknown, known: readonly string[]): string {
+  const suggestion = typeof word === 'string' ? closestMatch(word, known) : undefined;
+  const hint =
+    suggestion === undefined ? '.' : `${invisibleCharacterNote(String(word))}. Did you mean “${suggestion}”?`;
+  return `${prefix} “${showValue(word)}”${hint} Expected ${describeAllowed(word, known)}.`;
 }
 
-/** Web pages and chats leave such characters in what is copied from them. */
-function unseenIn(word: string): string {
-  const [unseen] = /(?! )[\p{C}\p{Z}]/u.exec(word) ?? [];
-  return unseen === undefined ? '' : `, which contains the invisible character ${codePointLabel(unseen)}`;
+/** Points out an invisible character, which text copied from a web page or a chat often contains. */
+function invisibleCharacterNote(word: string): string {
+  const [invisible] = /(?! )[\p{C}\p{Z}]/u.exec(word) ?? [];
+  return invisible === undefined ? '' : `, which contains the invisible character ${codePointLabel(invisible)}`;
 }
 
-/** The known word that the fewest changes of letters lead to, when they are few for its length. */
+/**
+ * Returns the known word with the smallest edit distance, or undefined if that distance is large for the word's length.
+ */
 export function closestMatch(word: string, known: readonly string[]): string | undefined {
   if (word.length > 40) return undefined;
   const ranked = known.map((candidate) => ({

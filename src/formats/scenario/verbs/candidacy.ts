@@ -1,4 +1,4 @@
-/** One try to be elected, by those that the script names. */
+/** The code that `elect` and `campaign` share: one election attempt with a given list of voters. */
 import { hasRecentLeaderContact } from '../../../raft/roles/leader-stickiness.ts';
 import type { ServerId, Term } from '../../../raft/core/types.ts';
 import { type MessageId, messagesInFlight, nodeOf, type World } from '../../../sim/index.ts';
@@ -7,71 +7,76 @@ import type { StepActionArgs } from '../types.ts';
 import type { VerbContext, VerbParam } from './define.ts';
 import { deliverMessage, finishWrites, firstProblem, messagesBetween, whyUnavailable } from './messages.ts';
 
-/** Who campaigns, and whose votes it asks for. */
+/** `server` is the candidate, and `via` lists the servers that receive its vote requests. */
 export const CANDIDACY_PARAMS: readonly VerbParam[] = [
   { name: 'server', type: 'server', label: 'Server' },
   { name: 'via', type: 'servers', label: 'Voters', mayBeEmpty: true },
 ];
 
-/** Begins once all of them can take part; the answer is '' or why it failed. */
+/**
+ * Calls `run` if the candidate and all voters are available. Returns '' on success, and otherwise a failure message.
+ */
 export function runCandidacy(
-  stage: VerbContext,
+  context: VerbContext,
   args: StepActionArgs,
-  run: (stage: VerbContext, server: ServerId, via: readonly ServerId[]) => string,
+  run: (context: VerbContext, server: ServerId, via: readonly ServerId[]) => string,
 ): string {
   const server = args['server'] as ServerId;
   const via = args['via'] as readonly ServerId[];
-  return ready(stage, server, via) || run(stage, server, via);
+  return checkParticipants(context, server, via) || run(context, server, via);
 }
 
-/** Why not all of them can take part; '' when they can. */
-function ready(stage: VerbContext, server: ServerId, via: readonly ServerId[]): string {
+/** Returns why the listed servers cannot hold the election, or '' if they can. */
+function checkParticipants(context: VerbContext, server: ServerId, via: readonly ServerId[]): string {
   if (via.includes(server)) return `S${server} always votes for itself. Remove it from “via”.`;
-  return firstProblem([server, ...via], (id) => whyUnavailable(stage.world, id));
+  return firstProblem([server, ...via], (id) => whyUnavailable(context.world, id));
 }
 
-/** With PreVote on first whether they would vote for it, and only after a majority's yes for their votes (PV-4). */
-export function requestVotes(stage: VerbContext, server: ServerId, via: readonly ServerId[]): string {
-  const since = stage.world.nextMessage;
+/**
+ * Makes the server time out and request votes. With PreVote, it requests real votes only after a majority grants
+ * pre-votes (PV-4).
+ */
+export function requestVotes(context: VerbContext, server: ServerId, via: readonly ServerId[]): string {
+  const since = context.world.nextMessage;
   return (
-    stage.command('timeout', { server }) ||
-    finishWrites(stage, server) ||
-    (roleOf(stage.world, server) === 'preCandidate' ? requestAll(stage, 'PreVote', server, via, since) : '') ||
-    (roleOf(stage.world, server) === 'candidate' ? requestAll(stage, 'RequestVote', server, via, since) : '') ||
-    holdRest(stage, server, since)
+    context.command('timeout', { server }) ||
+    finishWrites(context, server) ||
+    (roleOf(context.world, server) === 'preCandidate' ? requestAll(context, 'PreVote', server, via, since) : '') ||
+    (roleOf(context.world, server) === 'candidate' ? requestAll(context, 'RequestVote', server, via, since) : '') ||
+    holdOtherMessages(context, server, since)
   );
 }
 
-/** All requests, then all answers: a candidate asks in parallel (EL-1). */
+/** Delivers all requests before any reply, because a candidate sends its requests in parallel (EL-1). */
 function requestAll(
-  stage: VerbContext,
-  what: 'PreVote' | 'RequestVote',
+  context: VerbContext,
+  rpc: 'PreVote' | 'RequestVote',
   server: ServerId,
   via: readonly ServerId[],
   since: MessageId,
 ): string {
-  const request = (voter: ServerId) => {
-    const [sent] = messagesBetween(stage.world, `${what}Request`, server, voter, since);
-    return sent === undefined ? `S${server}’s ${what} request does not reach S${voter}.` : deliverMessage(stage, sent);
+  const deliverRequest = (voter: ServerId) => {
+    const [sent] = messagesBetween(context.world, `${rpc}Request`, server, voter, since);
+    return sent === undefined ? `S${server}’s ${rpc} request does not reach S${voter}.` : deliverMessage(context, sent);
   };
-  const answer = (voter: ServerId) => {
-    const [sent] = messagesBetween(stage.world, `${what}Response`, voter, server, since);
-    if (sent !== undefined) return deliverMessage(stage, sent);
-    return hearsFromLeader(stage.world, voter) ? '' : `No ${what} reply from S${voter} reaches S${server}.`;
+  const deliverReply = (voter: ServerId) => {
+    const [sent] = messagesBetween(context.world, `${rpc}Response`, voter, server, since);
+    if (sent !== undefined) return deliverMessage(context, sent);
+    return hearsFromLeader(context.world, voter) ? '' : `No ${rpc} reply from S${voter} reaches S${server}.`;
   };
-  return firstProblem(via, request) || firstProblem(via, answer);
+  return firstProblem(via, deliverRequest) || firstProblem(via, deliverReply);
 }
 
-/** Under a running clock what the candidate sent to others, or as a leader to all, would arrive by itself. */
-function holdRest(stage: VerbContext, server: ServerId, since: MessageId): string {
-  if (stage.world.manual) return '';
-  const rest = messagesInFlight(stage.world).filter(({ id, from, fate }) => {
+/** Holds the server's other new messages, which the automatic clock would otherwise deliver. */
+function holdOtherMessages(context: VerbContext, server: ServerId, since: MessageId): string {
+  if (context.world.manual) return '';
+  const rest = messagesInFlight(context.world).filter(({ id, from, fate }) => {
     return from === server && id >= since && fate !== 'held';
   });
-  return firstProblem(rest, ({ id }) => stage.command('hold', { message: id }));
+  return firstProblem(rest, ({ id }) => context.command('hold', { message: id }));
 }
 
-/** It hears a leader, and so wants no other (PV-2, CQ-3). */
+/** Whether the server rejects candidates because it recently heard from a leader (PV-2, CQ-3). */
 export const hearsFromLeader = (world: World, server: ServerId): boolean =>
   preventsDisruptiveServers(world.options) && hasRecentLeaderContact(nodeOf(world, server).server);
 

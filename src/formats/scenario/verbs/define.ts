@@ -1,26 +1,26 @@
 /**
- * Verbs that scripts of Raft are told in, each of which stands for several commands: "S1 is elected by S2 and S3". What
- * the run records is those commands.
+ * A verb is a scenario step that expands to several commands, such as "S1 is elected by S2 and S3". The run records
+ * only those commands.
  */
 import type { CommandFunction, CommandParam, World } from '../../../sim/index.ts';
 import type { StepActionArgs } from '../types.ts';
 
-/** Beyond the parameters of commands: an index that may be left out (0). */
+/** A command parameter, or an optional log index, which is 0 if omitted. */
 export type VerbParam = CommandParam | { readonly name: string; readonly type: 'index'; readonly label: string };
 
-/** What a verb can do in the world it is told in. */
+/** A verb's access to the running scenario. */
 export interface VerbContext {
-  /** As it is now. */
+  /** The current state, which changes with each command. */
   readonly world: World;
-  /** Carries out a command of the registry; the answer is '' or why it was refused. */
+  /** Issues a command. Returns '' on success, and otherwise the reason for the rejection. */
   readonly command: CommandFunction<string>;
 }
 
 export interface ScenarioVerb {
   readonly id: string;
   readonly params: readonly VerbParam[];
-  /** What it means, in one sentence: for the schema and the README. */
+  /** The description for the published JSON Schema. */
   readonly help: string;
-  /** The answer is '' or why it could not be done. */
-  perform(stage: VerbContext, args: StepActionArgs): string;
+  /** Returns '' on success, and otherwise a failure message. */
+  perform(context: VerbContext, args: StepActionArgs): string;
 }

@@ -2,19 +2,19 @@ import { messagesInFlight } from '../../../sim/index.ts';
 import type { ScenarioVerb } from './define.ts';
 import { deliverMessage, finishWrites, firstProblem } from './messages.ts';
 
-/** Without timers a cluster falls silent long before. */
+/** A safeguard against endless loops. While no timers expire, a cluster stops sending messages long before this. */
 const MAX_MESSAGES = 5000;
 
 export const deliverAll: ScenarioVerb = {
   id: 'deliverAll',
   params: [],
   help: 'Delivers all messages in flight in the order they were sent, and all the messages that they cause, until none are left.',
-  perform(stage) {
-    for (let arrived = 0; arrived < MAX_MESSAGES; arrived++) {
-      const written = firstProblem(stage.world.nodes, ({ id }) => finishWrites(stage, id));
-      const [message] = messagesInFlight(stage.world);
-      if (written !== '' || message === undefined) return written;
-      const problem = deliverMessage(stage, message);
+  perform(context) {
+    for (let delivered = 0; delivered < MAX_MESSAGES; delivered++) {
+      const writeProblem = firstProblem(context.world.nodes, ({ id }) => finishWrites(context, id));
+      const [message] = messagesInFlight(context.world);
+      if (writeProblem !== '' || message === undefined) return writeProblem;
+      const problem = deliverMessage(context, message);
       if (problem !== '') return problem;
     }
     return `Messages are still in flight after ${MAX_MESSAGES} deliveries.`;

@@ -6,8 +6,8 @@ export const dropAll: ScenarioVerb = {
   id: 'dropAll',
   params: [{ name: 'from', type: 'server', label: 'Sender' }],
   help: 'Drops all of this server’s messages that are still in flight.',
-  perform(stage, args) {
-    const sent = messagesInFlight(stage.world).filter(({ from }) => from === args['from']);
-    return firstProblem(sent, ({ id }) => stage.command('drop', { message: id }));
+  perform(context, args) {
+    const sent = messagesInFlight(context.world).filter(({ from }) => from === args['from']);
+    return firstProblem(sent, ({ id }) => context.command('drop', { message: id }));
   },
 };

@@ -4,35 +4,38 @@ import { requestVotes, CANDIDACY_PARAMS, runCandidacy, hearsFromLeader, roleOf, 
 import type { VerbContext, ScenarioVerb } from './define.ts';
 import { listServerNames } from './messages.ts';
 
-/** From the answers to its first try a candidate knows the highest term of its voters, and its second goes beyond. */
+/**
+ * Two tries are normally enough: the first replies reveal the voters' highest term, and the second try uses a higher
+ * one.
+ */
 const MAX_TRIES = 3;
 
 export const elect: ScenarioVerb = {
   id: 'elect',
   params: CANDIDACY_PARAMS,
   help: 'The server wins an election with the votes of only the listed voters. It retries in a higher term if those voters have already reached its term. All other messages stay in flight.',
-  perform: (stage, args) => runCandidacy(stage, args, campaign),
+  perform: (context, args) => runCandidacy(context, args, campaign),
 };
 
 /**
- * A failed try stays visible. Voters that have been in its term already may have voted in it for somebody else, but the
- * next term can be won; whoever refuses the candidate's log refuses it in every term.
+ * Retries only if a voter had already reached the candidate's term, because that voter may have voted for another
+ * server. A vote denied because of the candidate's log would be denied in every term. Failed tries remain in the run.
  */
-function campaign(stage: VerbContext, server: ServerId, via: readonly ServerId[]): string {
+function campaign(context: VerbContext, server: ServerId, via: readonly ServerId[]): string {
   for (let tries = 1; ; tries++) {
-    const reached = Math.max(0, ...via.map((voter) => termOf(stage.world, voter)));
-    const term = termOf(stage.world, server) + 1;
-    const problem = requestVotes(stage, server, via);
-    if (problem !== '' || roleOf(stage.world, server) === 'leader') return problem;
-    if (term > reached || tries === MAX_TRIES) {
+    const highestVoterTerm = Math.max(0, ...via.map((voter) => termOf(context.world, voter)));
+    const term = termOf(context.world, server) + 1;
+    const problem = requestVotes(context, server, via);
+    if (problem !== '' || roleOf(context.world, server) === 'leader') return problem;
+    if (term > highestVoterTerm || tries === MAX_TRIES) {
       const votes =
-        via.length === 0 ? 'only its own vote. List its voters in “via”' : `the votes of ${listServerNames(via)}`;
-      return `S${server} does not win the election for term ${term} with ${votes}.${stickinessHint(stage.world, via)}`;
+        via.length === 0 ? 'with only its own vote. List its voters in “via”' : `after requesting votes from ${listServerNames(via)}`;
+      return `S${server} does not win the election for term ${term} ${votes}.${stickinessHint(context.world, via)}`;
     }
   }
 }
 
-/** What keeps voters from another leader, and how that ends. */
+/** Explains the failure if some voters recently heard from a leader. Otherwise returns ''. */
 function stickinessHint(world: World, via: readonly ServerId[]): string {
   const sticky = via.filter((voter) => hearsFromLeader(world, voter));
   if (sticky.length === 0) return '';

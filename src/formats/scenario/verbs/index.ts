@@ -1,4 +1,4 @@
-/** All verbs, in the order in which the README explains them. */
+/** The registry of all verbs. */
 import { campaign } from './campaign.ts';
 import { client, clientRead } from './client.ts';
 import type { ScenarioVerb } from './define.ts';

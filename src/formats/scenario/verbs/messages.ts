@@ -1,4 +1,7 @@
-/** What verbs have in common: messages are made to arrive, disks to finish, and it is said why that cannot be. */
+/**
+ * Helpers that verbs use to deliver messages and complete disk writes. They return '' on success, and otherwise a
+ * failure message.
+ */
 import { formatList } from '../../../sim/util/english.ts';
 import { notRunning } from '../../../sim/command-handlers/preconditions.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
@@ -10,7 +13,9 @@ type Body = Envelope['body'];
 type Type = Body['type'];
 export type InFlightMessage<T extends Type> = Envelope & { readonly body: Extract<Body, { type: T }> };
 
-/** What is on its way from one to the other, in the order of sending; `since`: the number of the first that counts. */
+/**
+ * Returns the matching messages in flight, in the order they were sent. Messages with an id below `since` are skipped.
+ */
 export function messagesBetween<T extends Type>(
   world: World,
   type: T,
@@ -24,36 +29,36 @@ export function messagesBetween<T extends Type>(
   );
 }
 
-/** Why a server cannot take part in anything; '' when it can. */
+/** Returns why the server is not running, or '' if it is. */
 export function whyUnavailable(world: World, server: ServerId): string {
-  const refusal = notRunning(world, server);
-  return refusal === null ? '' : commandRejectionText(refusal);
+  const rejection = notRunning(world, server);
+  return rejection === null ? '' : commandRejectionText(rejection);
 }
 
-/** A message arrives, and what its receiver writes because of it gets to the disk. */
-export function deliverMessage(stage: VerbContext, { id, to }: Envelope): string {
-  return stage.command('deliver', { message: id }) || finishWrites(stage, to);
+/** Delivers a message and completes the disk writes that it causes. */
+export function deliverMessage(context: VerbContext, { id, to }: Envelope): string {
+  return context.command('deliver', { message: id }) || finishWrites(context, to);
 }
 
-/** Everything that a server's disk has under way; nothing for a client. */
-export function finishWrites(stage: VerbContext, server: ServerId): string {
-  while (server > 0 && nodeOf(stage.world, server).writes.length > 0) {
-    const problem = stage.command('completeWrite', { server });
+/** Completes all of a server's pending disk writes. Does nothing for a client. */
+export function finishWrites(context: VerbContext, server: ServerId): string {
+  while (server > 0 && nodeOf(context.world, server).writes.length > 0) {
+    const problem = context.command('completeWrite', { server });
     if (problem !== '') return problem;
   }
   return '';
 }
 
-/** The first problem of several acts, which end there; '' when all are done. */
-export function firstProblem<T>(items: readonly T[], act: (item: T) => string): string {
+/** Calls `action` on each item until one fails, and returns that failure message, or '' if none fails. */
+export function firstProblem<T>(items: readonly T[], action: (item: T) => string): string {
   for (const item of items) {
-    const problem = act(item);
+    const problem = action(item);
     if (problem !== '') return problem;
   }
   return '';
 }
 
-/** "S2 and S3" */
+/** Returns text such as "S2 and S3". */
 export const listServerNames = (servers: readonly ServerId[]): string =>
   formatList(
     servers.map((server) => `S${server}`),

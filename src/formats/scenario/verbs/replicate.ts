@@ -5,10 +5,10 @@ import { termOf } from './candidacy.ts';
 import type { VerbContext, ScenarioVerb } from './define.ts';
 import { deliverMessage, type InFlightMessage, finishWrites, messagesBetween, whyUnavailable } from './messages.ts';
 
-/** Entries, or what the leader's snapshot has in place of them (SN-3). */
+/** A request that carries entries, or a snapshot if the leader has compacted them (SN-3). */
 type Request = InFlightMessage<'AppendEntriesRequest' | 'InstallSnapshotRequest'>;
 
-/** More refusals than a log may have entries: no script comes near. */
+/** A safeguard against endless loops. Real scenarios need far fewer round trips. */
 const MAX_EXCHANGES = 2000;
 
 export const replicate: ScenarioVerb = {
@@ -19,60 +19,65 @@ export const replicate: ScenarioVerb = {
     { name: 'upto', type: 'index', label: 'Last index' },
   ],
   help: 'The leader sends AppendEntries and receives the reply, retrying after each rejection until the follower is up to date.',
-  perform(stage, args) {
+  perform(context, args) {
     const [from, to, upto] = [args['from'], args['to'], args['upto']] as [ServerId, ServerId, Index];
-    return whyUnavailable(stage.world, from) || whyUnavailable(stage.world, to) || bringUpToDate(stage, from, to, upto);
+    return (
+      whyUnavailable(context.world, from) || whyUnavailable(context.world, to) || bringUpToDate(context, from, to, upto)
+    );
   },
 };
 
-/** What is on its way already goes first; it is not enough where it does not tell the commitIndex of now. */
-function bringUpToDate(stage: VerbContext, from: ServerId, to: ServerId, upto: Index): string {
-  const commitIndex = nodeOf(stage.world, from).server.volatile.commitIndex;
-  const term = termOf(stage.world, from);
-  let told = false;
+/**
+ * Exchanges messages until the follower has the target entry and the commitIndex that the leader had at the start.
+ * Requests that are already in flight are used first.
+ */
+function bringUpToDate(context: VerbContext, from: ServerId, to: ServerId, upto: Index): string {
+  const commitIndex = nodeOf(context.world, from).server.volatile.commitIndex;
+  const term = termOf(context.world, from);
+  let commitIndexDelivered = false;
   for (let exchanges = 0; exchanges < MAX_EXCHANGES; exchanges++) {
-    const leader = leadership(stage.world, from);
-    const goesOn = termOf(stage.world, from) === term;
-    // MC-9: a leader that has been removed steps down as soon as that is committed.
-    if (leader === null && goesOn && exchanges > 0) return '';
-    if (leader === null || !goesOn) return `S${from} is not a leader, so it cannot send entries.`;
-    const last = lastIndex(nodeOf(stage.world, from).server.persistent.log);
+    const leader = leaderRoleOf(context.world, from);
+    const isSameTerm = termOf(context.world, from) === term;
+    // A removed leader steps down as soon as its removal is committed (MC-9), which is not a failure.
+    if (leader === null && isSameTerm && exchanges > 0) return '';
+    if (leader === null || !isSameTerm) return `S${from} is not a leader, so it cannot send entries.`;
+    const last = lastIndex(nodeOf(context.world, from).server.persistent.log);
     const target = upto === 0 ? last : Math.min(upto, last);
-    const next = requests(stage.world, from, to, term).find((request) => lastOf(request) <= target);
-    if (next === undefined && told && leader.matchIndex[to]! >= target) return '';
-    const problem = next === undefined ? sendAgain(stage, from, to, target) : exchange(stage, next);
+    const next = requests(context.world, from, to, term).find((request) => lastIndexOf(request) <= target);
+    if (next === undefined && commitIndexDelivered && leader.matchIndex[to]! >= target) return '';
+    const problem = next === undefined ? sendAgain(context, from, to, target) : exchange(context, next);
     if (problem !== '') return problem;
-    told ||= next !== undefined && tells(next, commitIndex);
+    commitIndexDelivered ||= next !== undefined && carriesCommitIndex(next, commitIndex);
   }
   return `S${to} still rejects AppendEntries after ${MAX_EXCHANGES} messages.`;
 }
 
-/** The core sends to all at once, when its heartbeat timer runs out. */
-function sendAgain(stage: VerbContext, from: ServerId, to: ServerId, target: Index): string {
-  const problem = stage.command('heartbeat', { server: from }) || finishWrites(stage, from);
+/** Triggers a heartbeat, which makes the leader send a request to every follower. */
+function sendAgain(context: VerbContext, from: ServerId, to: ServerId, target: Index): string {
+  const problem = context.command('heartbeat', { server: from }) || finishWrites(context, from);
   if (problem !== '') return problem;
-  const sent = requests(stage.world, from, to, termOf(stage.world, from)).at(-1);
+  const sent = requests(context.world, from, to, termOf(context.world, from)).at(-1);
   if (sent === undefined) return `S${from}’s messages do not reach S${to}.`;
-  if (lastOf(sent) <= target) return '';
+  if (lastIndexOf(sent) <= target) return '';
   if (sent.body.type === 'InstallSnapshotRequest') {
-    return `S${from} has compacted its log through index ${lastOf(sent)}, so it cannot stop at index ${target}.`;
+    return `S${from} has compacted its log through index ${lastIndexOf(sent)}, so it cannot stop at index ${target}.`;
   }
-  return `S${from} sends all entries through index ${lastOf(sent)} in one request. Lower “maxEntries” to send fewer.`;
+  return `S${from} sends all entries through index ${lastIndexOf(sent)} in one request. Lower “maxEntries” to send fewer.`;
 }
 
-/** There and back. */
-function exchange(stage: VerbContext, request: Request): string {
+/** Delivers a request and then its reply. */
+function exchange(context: VerbContext, request: Request): string {
   const { from, to } = request;
-  const since = stage.world.nextMessage;
-  const problem = deliverMessage(stage, request);
+  const since = context.world.nextMessage;
+  const problem = deliverMessage(context, request);
   if (problem !== '') return problem;
-  const answer =
-    messagesBetween(stage.world, 'AppendEntriesResponse', to, from, since)[0] ??
-    messagesBetween(stage.world, 'InstallSnapshotResponse', to, from, since)[0];
-  return answer === undefined ? `No reply from S${to} reaches S${from}.` : deliverMessage(stage, answer);
+  const reply =
+    messagesBetween(context.world, 'AppendEntriesResponse', to, from, since)[0] ??
+    messagesBetween(context.world, 'InstallSnapshotResponse', to, from, since)[0];
+  return reply === undefined ? `No reply from S${to} reaches S${from}.` : deliverMessage(context, reply);
 }
 
-/** In the order of sending. */
+/** Returns the leader's requests in flight to the follower, in the order they were sent. */
 const requests = (world: World, from: ServerId, to: ServerId, term: Term): Request[] =>
   [
     ...messagesBetween(world, 'AppendEntriesRequest', from, to),
@@ -81,13 +86,13 @@ const requests = (world: World, from: ServerId, to: ServerId, term: Term): Reque
     .filter(({ body }) => body.term === term)
     .sort((a, b) => a.id - b.id);
 
-const lastOf = ({ body }: Request): Index =>
+const lastIndexOf = ({ body }: Request): Index =>
   body.type === 'InstallSnapshotRequest' ? body.lastIncludedIndex : body.prevLogIndex + body.entries.length;
 
-const tells = ({ body }: Request, commitIndex: Index): boolean =>
+const carriesCommitIndex = ({ body }: Request, commitIndex: Index): boolean =>
   body.type === 'AppendEntriesRequest' && body.leaderCommit >= commitIndex;
 
-function leadership(world: World, server: ServerId): Leader | null {
+function leaderRoleOf(world: World, server: ServerId): Leader | null {
   const { role } = nodeOf(world, server).server.volatile;
   return role.name === 'leader' ? role : null;
 }

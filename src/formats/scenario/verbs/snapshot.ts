@@ -9,8 +9,8 @@ export const snapshot: ScenarioVerb = {
     { name: 'upto', type: 'index', label: 'Last index' },
   ],
   help: 'The server takes a snapshot of the entries that it has applied and writes the snapshot to disk immediately.',
-  perform(stage, args) {
+  perform(context, args) {
     const [server, upTo] = [args['server'], args['upto']] as [ServerId, Index];
-    return stage.command('compact', { server, upTo }) || finishWrites(stage, server);
+    return context.command('compact', { server, upTo }) || finishWrites(context, server);
   },
 };

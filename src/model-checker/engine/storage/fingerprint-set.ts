@@ -1,19 +1,24 @@
-/** A set of fingerprints in one typed array, by open addressing: 11 to 21 bytes each, and no work for the collector. */
+/**
+ * A hash set of fingerprints that uses open addressing in one typed array. It takes 11 to 21 bytes per item, and
+ * creates no garbage.
+ */
 export class FingerprintSet {
   size = 0;
-  /** Two halves a slot. Both 0: empty. */
+  /** Each slot holds the two halves of a fingerprint. A slot is empty if both are 0. */
   private slots = new Int32Array(1024);
 
-  /** Shortly before it grows, with the larger array: both are there for a moment. */
+  /**
+   * The memory in use. Just before the set grows, this includes the new array, because both arrays exist while copying.
+   */
   get bytes(): number {
-    const isNearlyFull = this.size > (this.slots.length / 2) * FULLEST * 0.99;
+    const isNearlyFull = this.size > (this.slots.length / 2) * MAX_LOAD_FACTOR * 0.99;
     return this.slots.byteLength * (isNearlyFull ? 3 : 1);
   }
 
-  /** Whether it is new. */
+  /** Adds the fingerprint, and returns whether it was new. */
   add(low: number, high: number): boolean {
     if (!put(this.slots, low, low === 0 && high === 0 ? 1 : high)) return false;
-    if (++this.size > (this.slots.length / 2) * FULLEST) this.grow();
+    if (++this.size > (this.slots.length / 2) * MAX_LOAD_FACTOR) this.grow();
     return true;
   }
 
@@ -24,7 +29,7 @@ export class FingerprintSet {
   }
 }
 
-const FULLEST = 0.75;
+const MAX_LOAD_FACTOR = 0.75;
 
 function put(slots: Int32Array, low: number, high: number): boolean {
   const mask = slots.length - 1;

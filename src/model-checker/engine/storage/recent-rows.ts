@@ -1,6 +1,6 @@
 /**
- * The rows that came up lately. Steps at different servers can be taken in either order, so most states are soon reached
- * again, under the same names. To see that here is exact, and cheaper than a fingerprint and a look among millions.
+ * A small cache of recently seen state rows. Steps at different servers can happen in either order, so most states are
+ * soon reached again. An exact match here is cheaper than computing a fingerprint and looking it up among millions.
  */
 export class RecentRows {
   private readonly rows: Int32Array;
@@ -9,7 +9,7 @@ export class RecentRows {
     this.rows = new Int32Array(width << BITS);
   }
 
-  /** False only if it was added before. It takes the place of another row. No row may be all zeros. */
+  /** Adds the row, possibly evicting another. Returns false if it was already cached. A row must not be all zeros. */
   add(row: Int32Array): boolean {
     const { rows } = this;
     const width = row.length;
@@ -24,5 +24,5 @@ export class RecentRows {
   }
 }
 
-/** 8,192 rows stay in the processor's cache. */
+/** 2^13 = 8,192 rows fit in the CPU cache. */
 const BITS = 13;

@@ -1,6 +1,6 @@
 import { cases } from '../../../dev/testing/cases.ts';
 import type { ModelBounds } from '../types.ts';
 
-/** The usual bounds, or one more term when `RAFTARIUM_TIMES` is set. */
+/** Adds one term to the bounds when `RAFTARIUM_TIMES` asks for a longer test run. */
 export const extendedBounds = (bounds: ModelBounds): ModelBounds =>
   cases(1) === 1 ? bounds : { ...bounds, term: bounds.term + 1 };

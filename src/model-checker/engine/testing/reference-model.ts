@@ -1,7 +1,7 @@
 /**
- * Figure 2 for three servers, written a second time and as small as can be: a server is one integer, and so is a message. It
- * shares no rule with `raft`. The tests want the same states of both, and the benchmark sets their speeds side by side.
- * Up to 7 terms and 2 entries; no entry on election, and a refusal costs one entry.
+ * A minimal, independent implementation of Figure 2 for three servers, in which each server and each message is one
+ * integer. It shares no code with `raft`. Tests check that both reach the same states, and the benchmark compares their
+ * speeds. It supports up to 7 terms and 2 entries, without no-op entries or fast log backtracking.
  */
 import { FingerprintSet } from '../storage/fingerprint-set.ts';
 import { mixHigh, mixLow } from '../shape.ts';
@@ -12,55 +12,58 @@ export interface PackedBounds {
   readonly flights: number;
 }
 
-/** Three servers, then the messages in flight. */
+/** A state: the three servers, followed by the messages in flight. */
 export type Packed = readonly number[];
 
-/** Where a field begins, times 8, plus its width. */
+/** Describes a bit field as one number: its offset times 8, plus its width. */
 const field = (shift: number, width: number): number => shift * 8 + width;
-const maskOf = (at: number): number => (1 << (at & 7)) - 1;
-const get = (word: number, at: number): number => (word >> (at >> 3)) & maskOf(at);
-export const put = (at: number, value: number): number => value << (at >> 3);
-const set = (word: number, at: number, value: number): number => (word & ~put(at, maskOf(at))) | put(at, value);
+const maskOf = (bitField: number): number => (1 << (bitField & 7)) - 1;
+const get = (word: number, bitField: number): number => (word >> (bitField >> 3)) & maskOf(bitField);
+export const put = (bitField: number, value: number): number => value << (bitField >> 3);
+const set = (word: number, bitField: number, value: number): number =>
+  (word & ~put(bitField, maskOf(bitField))) | put(bitField, value);
 
-// Of both. A log has three bits for the term of each entry; a message carries its entries at their places.
+// Fields of both servers and messages. A log has three bits for the term of each entry. A message stores its entries at
+// their log positions.
 export const TERM = field(0, 3);
 export const LOG = field(3, 6);
 export const COMMIT = field(9, 2);
-// Of a server. It names others by how far they stand to its right: 1 or 2. A vote for itself is 3.
+// Fields of a server. It refers to a peer by the offset from its own index, modulo 3, which is 1 or 2. A vote for
+// itself is 3.
 export const VOTE = field(11, 2);
 export const ROLE = field(13, 2);
 export const nextOf = (peer: number): number => field(11 + 4 * peer, 2);
 export const matchOf = (peer: number): number => field(13 + 4 * peer, 2);
-// Of a message. INDEX and ITS_TERM: the last entry of a candidate, or the one before those that are sent.
+// Fields of a message. INDEX and INDEX_TERM hold lastLogIndex and lastLogTerm, or prevLogIndex and prevLogTerm.
 export const KIND = field(11, 3);
 export const FROM = field(14, 2);
 export const TO = field(16, 2);
 export const INDEX = field(18, 2);
-export const ITS_TERM = field(20, 3);
+export const INDEX_TERM = field(20, 3);
 export const MATCH = field(23, 2);
 
 export const Role = { follower: 0, candidate: 1, leader: 2 } as const;
-export const Kind = { ask: 1, yes: 2, no: 3, append: 4, stored: 5, mismatch: 6, oldTerm: 7 } as const;
+export const Kind = { requestVote: 1, voteGranted: 2, voteDenied: 3, appendEntries: 4, success: 5, mismatch: 6, oldTerm: 7 } as const;
 
 const termAt = (word: number, index: number): number => (index === 0 ? 0 : (word >> (3 * index)) & 7);
 const lengthOf = (word: number): number => (termAt(word, 2) ? 2 : termAt(word, 1) ? 1 : 0);
 const asFollower = (server: number): number => server & (put(ROLE, 1) - 1);
 
 function requestOf(server: number, from: number, peer: number): number {
-  const leads = get(server, ROLE) === Role.leader;
-  const index = leads ? get(server, nextOf(peer)) - 1 : lengthOf(server);
+  const isLeader = get(server, ROLE) === Role.leader;
+  const index = isLeader ? get(server, nextOf(peer)) - 1 : lengthOf(server);
   const head =
     get(server, TERM) |
     put(FROM, from) |
     put(TO, (from + peer) % 3) |
     put(INDEX, index) |
-    put(ITS_TERM, termAt(server, index));
-  if (!leads) return head | put(KIND, Kind.ask);
+    put(INDEX_TERM, termAt(server, index));
+  if (!isLeader) return head | put(KIND, Kind.requestVote);
   const entries = (get(server, LOG) >> (3 * index)) << (3 * index);
-  return head | put(KIND, Kind.append) | put(LOG, entries) | put(COMMIT, get(server, COMMIT));
+  return head | put(KIND, Kind.appendEntries) | put(LOG, entries) | put(COMMIT, get(server, COMMIT));
 }
 
-/** Changes the receiver in `state`, and returns its answer; 0 for none. */
+/** Updates the receiver in `state`, and returns its reply, or 0 if there is none. */
 function receive(state: number[], message: number): number {
   const [from, to, term, kind] = [get(message, FROM), get(message, TO), get(message, TERM), get(message, KIND)];
   const peer = (from - to + 3) % 3;
@@ -68,27 +71,29 @@ function receive(state: number[], message: number): number {
   if (term > get(state[to]!, TERM)) state[to] = set(set(asFollower(state[to]!), TERM, term), VOTE, 0);
   const server = state[to]!;
   const isOld = term < get(server, TERM);
-  const answer = get(server, TERM) | put(FROM, to) | put(TO, from);
-  if (kind === Kind.ask) {
-    const isBehind = get(message, ITS_TERM) * 4 + index < termAt(server, lengthOf(server)) * 4 + lengthOf(server);
-    if (isOld || isBehind || (get(server, VOTE) || peer) !== peer) return answer | put(KIND, Kind.no);
+  const reply = get(server, TERM) | put(FROM, to) | put(TO, from);
+  if (kind === Kind.requestVote) {
+    const isBehind = get(message, INDEX_TERM) * 4 + index < termAt(server, lengthOf(server)) * 4 + lengthOf(server);
+    if (isOld || isBehind || (get(server, VOTE) || peer) !== peer) return reply | put(KIND, Kind.voteDenied);
     state[to] = set(server, VOTE, peer);
-    return answer | put(KIND, Kind.yes);
+    return reply | put(KIND, Kind.voteGranted);
   }
-  if (kind === Kind.append) {
-    if (isOld) return answer | put(INDEX, index) | put(KIND, Kind.oldTerm);
-    const fits = termAt(server, index) === get(message, ITS_TERM);
+  if (kind === Kind.appendEntries) {
+    if (isOld) return reply | put(INDEX, index) | put(KIND, Kind.oldTerm);
+    const logMatches = termAt(server, index) === get(message, INDEX_TERM);
     const verified = Math.max(index, lengthOf(message));
-    state[to] = asFollower(fits ? appended(server, message, verified) : server);
+    state[to] = asFollower(logMatches ? appendEntries(server, message, verified) : server);
     return (
-      answer | put(INDEX, index) | (fits ? put(KIND, Kind.stored) | put(MATCH, verified) : put(KIND, Kind.mismatch))
+      reply |
+      put(INDEX, index) |
+      (logMatches ? put(KIND, Kind.success) | put(MATCH, verified) : put(KIND, Kind.mismatch))
     );
   }
-  if (!isOld) state[to] = answered(server, message, peer);
+  if (!isOld) state[to] = handleReply(server, message, peer);
   return 0;
 }
 
-function appended(server: number, message: number, verified: number): number {
+function appendEntries(server: number, message: number, verified: number): number {
   for (let index = get(message, INDEX) + 1; index <= verified; index++) {
     const term = termAt(message, index);
     if (termAt(server, index) !== term) server = set(server, LOG, index === 1 ? term : termAt(server, 1) | (term << 3));
@@ -96,17 +101,17 @@ function appended(server: number, message: number, verified: number): number {
   return set(server, COMMIT, Math.max(get(server, COMMIT), Math.min(get(message, COMMIT), verified)));
 }
 
-/** Of three servers, one other makes a majority. */
-function answered(server: number, message: number, peer: number): number {
+/** Handles a reply. With three servers, a single successful reply completes a majority. */
+function handleReply(server: number, message: number, peer: number): number {
   const kind = get(message, KIND);
-  if (kind === Kind.yes && get(server, ROLE) === Role.candidate) {
+  if (kind === Kind.voteGranted && get(server, ROLE) === Role.candidate) {
     return set(server, ROLE, Role.leader) | put(nextOf(1), lengthOf(server) + 1) | put(nextOf(2), lengthOf(server) + 1);
   }
-  if (kind < Kind.stored || get(server, ROLE) !== Role.leader) return server;
+  if (kind < Kind.success || get(server, ROLE) !== Role.leader) return server;
   const match = Math.max(get(server, matchOf(peer)), get(message, MATCH));
-  if (kind !== Kind.stored) {
-    const back = get(server, nextOf(peer)) - 1;
-    return get(message, INDEX) === back ? set(server, nextOf(peer), Math.max(match + 1, back)) : server;
+  if (kind !== Kind.success) {
+    const decremented = get(server, nextOf(peer)) - 1;
+    return get(message, INDEX) === decremented ? set(server, nextOf(peer), Math.max(match + 1, decremented)) : server;
   }
   const commits = match > get(server, COMMIT) && termAt(server, match) === get(server, TERM);
   return set(set(commits ? set(server, COMMIT, match) : server, matchOf(peer), match), nextOf(peer), match + 1);
@@ -117,11 +122,11 @@ function eachNext(state: Packed, bounds: PackedBounds, visit: (next: Packed) => 
     if (now.length < 3 + bounds.flights && !now.includes(message, 3)) visit([...now, message]);
   };
   const deliver = (next: number[], message: number) => {
-    const answer = receive(next, message);
+    const reply = receive(next, message);
     visit(next);
-    if (answer === 0) return;
-    delay(next, answer);
-    receive(next, answer);
+    if (reply === 0) return;
+    delay(next, reply);
+    receive(next, reply);
     visit(next);
   };
   for (let i = 0; i < 3; i++) {
@@ -136,31 +141,31 @@ function eachNext(state: Packed, bounds: PackedBounds, visit: (next: Packed) => 
       delay(state, requestOf(server, i, peer));
     }
   }
-  for (let place = 3; place < state.length; place++) {
-    visit(state.toSpliced(place, 1));
-    deliver(state.toSpliced(place, 1), state[place]!);
-    deliver(state.slice(), state[place]!);
+  for (let slot = 3; slot < state.length; slot++) {
+    visit(state.toSpliced(slot, 1));
+    deliver(state.toSpliced(slot, 1), state[slot]!);
+    deliver(state.slice(), state[slot]!);
   }
 }
 
-/** Of the six ways to name the servers, the one that gives the least numbers. */
+/** Returns the lexicographically smallest of the state's six server permutations. */
 export function canonical(state: Packed): Packed {
-  let least: Packed | null = null;
-  for (let naming = 0; naming < 6; naming++) {
-    const mirrors = naming >= 3;
-    const nameOf = (i: number) => (naming + (mirrors ? -i : i)) % 3;
+  let smallest: Packed | null = null;
+  for (let permutation = 0; permutation < 6; permutation++) {
+    const mirrors = permutation >= 3;
+    const nameOf = (i: number) => (permutation + (mirrors ? -i : i)) % 3;
     const renamed = [0, 0, 0];
     for (let i = 0; i < 3; i++) renamed[nameOf(i)] = mirrors ? mirrored(state[i]!) : state[i]!;
-    if (least !== null && renamed[0]! > least[0]!) continue;
+    if (smallest !== null && renamed[0]! > smallest[0]!) continue;
     if (state.length > 3) {
       const flights = state
         .slice(3)
-        .map((one) => set(set(one, FROM, nameOf(get(one, FROM))), TO, nameOf(get(one, TO))));
+        .map((message) => set(set(message, FROM, nameOf(get(message, FROM))), TO, nameOf(get(message, TO))));
       renamed.push(...flights.sort((a, b) => a - b));
     }
-    if (least === null || isLess(renamed, least)) least = renamed;
+    if (smallest === null || isLess(renamed, smallest)) smallest = renamed;
   }
-  return least!;
+  return smallest!;
 }
 
 function isLess(a: Packed, b: Packed): boolean {
@@ -168,15 +173,15 @@ function isLess(a: Packed, b: Packed): boolean {
   return false;
 }
 
-const [RIGHT, LEFT] = [field(15, 4), field(19, 4)];
+const [FIRST_PEER, SECOND_PEER] = [field(15, 4), field(19, 4)];
 
 function mirrored(server: number): number {
   const vote = get(server, VOTE);
-  const swapped = set(set(server, RIGHT, get(server, LEFT)), LEFT, get(server, RIGHT));
+  const swapped = set(set(server, FIRST_PEER, get(server, SECOND_PEER)), SECOND_PEER, get(server, FIRST_PEER));
   return vote === 1 || vote === 2 ? set(swapped, VOTE, 3 - vote) : swapped;
 }
 
-/** Every state that three new servers can come to, with any number of crashes. */
+/** Returns every state that three new servers can reach, with any number of crashes. */
 export function referenceStates(bounds: PackedBounds): readonly Packed[] {
   const states: Packed[] = [];
   const seen = new FingerprintSet();

@@ -1,10 +1,10 @@
 import type { ModelChoice } from '../choice.ts';
 
-/** A run in a line: 'timeout S1, request S1 S2, write S1'. */
+/** Formats a run on one line, such as 'timeout S1, request S1 S2, write S1'. */
 export const runText = (run: readonly { readonly choice: ModelChoice }[]): string =>
-  run.map(({ choice }) => sentence(choice)).join(', ');
+  run.map(({ choice }) => choiceText(choice)).join(', ');
 
-function sentence(choice: ModelChoice): string {
+function choiceText(choice: ModelChoice): string {
   if ('server' in choice) return `${choice.do} S${choice.server}`;
   const { from, to, message } = choice.flight;
   const answer = 'answer' in choice && choice.answer !== 'arrives' ? ` (answer ${choice.answer})` : '';
