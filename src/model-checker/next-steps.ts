@@ -38,20 +38,20 @@ function differencesAt({ server, down }: ModelNode, after: ModelNode): readonly 
 }
 
 /** Returns the most significant outcomes first. */
-export function listNextOutcomes(world: World): ParseResult<{ prospects: readonly NextOutcome[] }> {
+export function listNextOutcomes(world: World): ParseResult<{ outcomes: readonly NextOutcome[] }> {
   const problem = sizeProblem(world);
   if (problem !== null) return { ok: false, problem };
   const space = spaceOf(prepareWorld(world).world);
   const stepsFrom = (state: StateRow) => successors(space, state).filter(({ step }) => step.after !== step.before);
-  const prospects = new Map<string, NextOutcome>();
+  const outcomes = new Map<string, NextOutcome>();
 
   function count(...run: readonly ModelStep[]): void {
     for (const [i, node] of run.at(-1)!.after.nodes.entries()) {
       const { server } = node;
       for (const { about, description } of differencesAt(run[0]!.before.nodes[i]!, node)) {
         const change = `S${server.id} ${description}`;
-        const { runs = 0, steps = run.map((step) => describeStep(step, world.options)) } = prospects.get(change) ?? {};
-        prospects.set(change, { change, about, server: server.id, runs: runs + 1, steps });
+        const { runs = 0, steps = run.map((step) => describeStep(step, world.options)) } = outcomes.get(change) ?? {};
+        outcomes.set(change, { change, about, server: server.id, runs: runs + 1, steps });
       }
     }
   }
@@ -61,7 +61,7 @@ export function listNextOutcomes(world: World): ParseResult<{ prospects: readonl
   for (const first of firstSteps) for (const { step } of stepsFrom(first.state)) count(first.step, step);
   const order = (a: NextOutcome, b: NextOutcome) =>
     ORDER.indexOf(a.about) - ORDER.indexOf(b.about) || a.steps.length - b.steps.length || a.server - b.server;
-  return { ok: true, prospects: [...prospects.values()].sort(order) };
+  return { ok: true, outcomes: [...outcomes.values()].sort(order) };
 }
 
 /** Replays the steps of an outcome from `listNextOutcomes` in the simulator. */

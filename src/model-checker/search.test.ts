@@ -232,7 +232,7 @@ test('following the hints reaches the goal in the minimum number of steps', () =
 test('next outcomes are grouped by their effect, and can be replayed', () => {
   const world = withLogs('1', '1', '');
   const next = listNextOutcomes(world);
-  const leading = next.ok ? next.prospects.filter(({ about }) => about === 'leader') : [];
+  const leading = next.ok ? next.outcomes.filter(({ about }) => about === 'leader') : [];
   expect(leading.map(({ change, runs }) => `${change}: ${runs}`)).toEqual([
     'S1 becomes the leader of term 2: 2',
     'S2 becomes the leader of term 2: 2',
@@ -245,7 +245,7 @@ test('the next outcomes of a crashed leader include restarting, but not stepping
   const world = worldAfter(runFrom({ servers: 3 }, campaign(1, 2)));
   executeCommand(world, 'crash', { server: 1 });
   const next = listNextOutcomes(world);
-  const changesAtS1 = next.ok ? next.prospects.filter(({ server }) => server === 1).map(({ change }) => change) : [];
+  const changesAtS1 = next.ok ? next.outcomes.filter(({ server }) => server === 1).map(({ change }) => change) : [];
   expect(changesAtS1).toEqual(['S1 restarts', 'S1 becomes a candidate in term 2']);
 });
 

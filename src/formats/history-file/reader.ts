@@ -61,4 +61,7 @@ function readRecords(raw: string, warn: WarningHandler): Iterable<RecordFields> 
 }
 
 const tooLong = (unit: string): BadRecordError =>
-  new BadRecordError(null, `The file has more than ${MAX_LINES} ${unit}. Split it into several files by key, and check each file separately.`);
+  new BadRecordError(
+    null,
+    `The file has more than ${MAX_LINES} ${unit}. Split it into several files by key, and check each file separately.`,
+  );

@@ -93,7 +93,9 @@ function findDefect(hash: string, parsedLink: ParsedLink): string {
       const parsed = parseRun({ ...run, simulatorVersion: Math.min(simulatorVersion, SIMULATOR_VERSION) });
       if (!parsed.ok) return parsed.problem;
       if (isBefore(end, moment) || !(moment.now >= 0) || title.length > 160) return 'invalid moment or title';
-      return branches === null || branches.list.some(({ id }) => id === branches.shown) ? '' : 'the shown branch does not exist';
+      return branches === null || branches.list.some(({ id }) => id === branches.shown)
+        ? ''
+        : 'the shown branch does not exist';
     }
   }
 }

@@ -6,24 +6,24 @@ const CANNOT_OPEN = 'This link cannot be opened:';
 
 export const linkMessages = {
   /** `expected` is null if the link is too short to state its length. */
-  cutShort: (actual: number, expected: number | null) =>
+  truncated: (actual: number, expected: number | null) =>
     expected === null
       ? `This link is truncated after ${actual} characters. ${ASK_SENDER}`
       : `This link is truncated: expected ${expected} characters, got ${actual}. ${ASK_SENDER}`,
-  damaged: `This link is corrupted: its checksum does not match its contents. ${ASK_SENDER}`,
+  corrupted: `This link is corrupted: its checksum does not match its contents. ${ASK_SENDER}`,
   wrongLength: (length: number) =>
     `This link is corrupted: its header gives an impossible length of ${length} characters. Links are case-sensitive, so check that the capitalization has not changed. ${ASK_SENDER}`,
   tooLarge: 'This link cannot be opened, because its decompressed contents exceed the size limit.',
   tooLong: 'This link cannot be opened, because it exceeds the length limit.',
   newer: (what: string) =>
     `This link was created with a newer version of Raftarium and uses ${what}. Reload the page to update, or ask the sender for the scenario file.`,
-  newerForm: 'an unknown format',
+  unknownFormat: 'an unknown format',
   unknownCommand: 'an unknown action',
-  unknownWord: 'an unknown option',
-  unknownPart: 'unknown fields',
+  unknownOption: 'an unknown option',
+  unknownFields: 'unknown fields',
 
-  notARun: (what: string) => `This link cannot be opened. ${what}`,
-  listExpected: 'It does not contain a valid run.',
+  cannotOpen: (what: string) => `This link cannot be opened. ${what}`,
+  invalidRun: 'It does not contain a valid run.',
   commandsUnreadable: 'Its list of actions is malformed.',
   tooManyCommands: (max: number) => `It has more than ${max} actions.`,
   optionsUnreadable: 'Its options are malformed.',
@@ -31,19 +31,19 @@ export const linkMessages = {
   textExpected: 'One of its text fields is not text.',
   answersMissing: 'It contains a question with fewer than two answer choices.',
   endsTooEarly: 'It points to a time after the end of its run.',
-  noSuchMoment: 'It points to an invalid time.',
+  invalidTime: 'It points to an invalid time.',
   tooManyBranches: (max: number) => `It has more than ${max} branches.`,
 
-  unknownForm: (text: string) =>
+  unrecognized: (text: string) =>
     `${CANNOT_OPEN} “${text}” is not a run or a scenario name. Valid links look like #figure-8 or #cluster?seed=7&servers=5.`,
   badLesson: (text: string) =>
     `${CANNOT_OPEN} “${text}” is not a valid lesson link. Valid links look like #lesson/losing-a-leader or #lesson/losing-a-leader/start. To see all lessons, open #lessons.`,
-  unknownName: (part: string, allowed: readonly string[]) =>
+  unknownParameter: (part: string, allowed: readonly string[]) =>
     `${CANNOT_OPEN} “${part}” is not a valid parameter. The valid parameters are ${formatList(allowed, 'and')}.`,
-  twice: (name: string) => `${CANNOT_OPEN} the parameter “${name}” appears twice.`,
+  duplicateParameter: (name: string) => `${CANNOT_OPEN} the parameter “${name}” appears twice.`,
   badNumber: (name: string, low: number, high: number, value: string) =>
     `${CANNOT_OPEN} “${name}” must be a whole number from ${low} to ${high}, not “${value}”.`,
   badValue: (name: string, allowed: string, value: string) =>
     `${CANNOT_OPEN} “${name}” must be ${allowed}, not “${value}”.`,
-  aTime: 'a time in seconds, such as 1.288, optionally followed by an event count, such as 1.288.2',
+  timeFormat: 'a time in seconds, such as 1.288, optionally followed by an event count, such as 1.288.2',
 } as const;

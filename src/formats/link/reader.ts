@@ -22,7 +22,7 @@ async function parseHash(hash: string): Promise<ParsedLink | { problem: string }
   if (text === '') return { kind: 'none' };
   const version = text.charAt(0);
   if (version === LINK_VERSION) return readRun(text.slice(1));
-  return /[2-9]/.test(version) ? { problem: linkMessages.newer(linkMessages.newerForm) } : parseReadableLink(text);
+  return /[2-9]/.test(version) ? { problem: linkMessages.newer(linkMessages.unknownFormat) } : parseReadableLink(text);
 }
 
 async function readRun(envelope: string): Promise<ParsedLink | { problem: string }> {
@@ -32,7 +32,7 @@ async function readRun(envelope: string): Promise<ParsedLink | { problem: string
     return { kind: 'run', shared: decodePayload(payload.text) };
   } catch (error) {
     if (error instanceof NewerLinkError) return { problem: linkMessages.newer(error.message) };
-    if (error instanceof InvalidLinkError) return { problem: linkMessages.notARun(error.message) };
+    if (error instanceof InvalidLinkError) return { problem: linkMessages.cannotOpen(error.message) };
     throw error;
   }
 }

@@ -148,7 +148,8 @@ export const INVARIANT_CLAIMS = {
       }),
   },
   'only-leaders-change-logs': {
-    statement: 'Without snapshots, a follower’s log changes only when the follower receives an AppendEntries RPC that contains entries.',
+    statement:
+      'Without snapshots, a follower’s log changes only when the follower receives an AppendEntries RPC that contains entries.',
     isViolatedBy: (step) => {
       const { choice } = step;
       return someChangedServer(step, (previous, { id, persistent: { log } }) => {

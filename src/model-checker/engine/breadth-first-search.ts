@@ -82,7 +82,11 @@ export class BreadthFirstSearch<Ghost> {
     const { space, goal, origin } = this;
     const isNew = space.changes() && this.enqueueIfNew(space.next);
     const matchesEvent = goal.matchesEvent !== undefined && space.someEvent(goal.matchesEvent);
-    if (matchesEvent || goal.matchesStep?.(space.currentStep()) || (isNew && goal.matchesState?.(space.cluster(space.next))))
+    if (
+      matchesEvent ||
+      goal.matchesStep?.(space.currentStep()) ||
+      (isNew && goal.matchesState?.(space.cluster(space.next)))
+    )
       this.goalOrigin = origin.slice();
     origin[1]!++;
   };

@@ -70,7 +70,7 @@ test.each(Array.from({ length: cases(30) }, (_, i) => i + 1))(
       observer: safetyObserver(prepared.world, properties),
       goal: {},
       seesCrashes: random(1) === 0,
-      way: readMode,
+      readMode,
     };
     const run = randomWalk(new StateSpace(modelFromWorld(prepared.world, bounds, target)), random);
 

@@ -67,7 +67,7 @@ export function createModelCheckerService(wall: () => number): RpcCall<ModelChec
       const diagram = found && activeCheck.question.kind === 'logs' ? { ...found, decisive: null } : found;
       return { progress, took: activeCheck.took, found: diagram };
     },
-    getNextOutcomes: ({ start }) => unwrap(listNextOutcomes(startStateFor(start).searched)).prospects,
+    getNextOutcomes: ({ start }) => unwrap(listNextOutcomes(startStateFor(start).searched)).outcomes,
     playChoices({ start, choices }) {
       const { world, searched } = startStateFor(start);
       return buildRunDiagram(world, playSteps(searched, choices));

@@ -21,7 +21,7 @@ export interface CommandTextReader {
   /** Reads an optionally negative integer that ends with a comma. */
   number(): number;
   /** Reads a number written by `encodeSmallNumber`. */
-  small(): number;
+  smallNumber(): number;
   text(length: number): string;
 }
 
@@ -55,7 +55,7 @@ export function createCommandTextReader(source: string): CommandTextReader {
     skip,
     digits,
     number,
-    small() {
+    smallNumber() {
       const digit = character();
       const value = digit === '~' ? number() : DIGITS.indexOf(digit);
       if (digit !== '~' && value < 0) throw new InvalidLinkError(linkMessages.commandsUnreadable);

@@ -70,7 +70,7 @@ const formatCommandPosition = (position: number): string =>
 
 function readCommandPosition(reader: CommandTextReader): number {
   if (reader.skip('.')) return 1;
-  return reader.skip(':') ? reader.small() : 0;
+  return reader.skip(':') ? reader.smallNumber() : 0;
 }
 
 /** Returns the shortest layout that can represent all of the command's arguments. */
@@ -101,7 +101,8 @@ function codeOf(layout: CommandLayout, layouts: typeof COMMAND_LAYOUTS): string 
 
 function readLayout(reader: CommandTextReader, layouts: typeof COMMAND_LAYOUTS): CommandLayout {
   const code = reader.character();
-  const layout = code === BY_NAME ? layoutNamed(reader.text(reader.small())) : layouts[COMMAND_LETTERS.indexOf(code)];
+  const layout =
+    code === BY_NAME ? layoutNamed(reader.text(reader.smallNumber())) : layouts[COMMAND_LETTERS.indexOf(code)];
   if (layout === undefined) throw new NewerLinkError(linkMessages.unknownCommand);
   return layout;
 }
@@ -151,15 +152,15 @@ function readArgument(type: CommandParam['type'], reader: CommandTextReader): un
     case 'server':
     case 'target':
     case 'client':
-      return reader.small();
+      return reader.smallNumber();
     case 'message':
     case 'duration':
     case 'integer':
       return reader.number();
     case 'choice':
-      return reader.skip("'") ? reader.text(reader.small()) : keywordOf(reader.small());
+      return reader.skip("'") ? reader.text(reader.smallNumber()) : keywordOf(reader.smallNumber());
     case 'text':
-      return reader.text(reader.small());
+      return reader.text(reader.smallNumber());
     case 'servers':
       return readSides(reader).flat();
     case 'sides':
@@ -169,7 +170,7 @@ function readArgument(type: CommandParam['type'], reader: CommandTextReader): un
 
 function keywordOf(code: number): string {
   const word = KEYWORDS[code];
-  if (word === undefined) throw new NewerLinkError(linkMessages.unknownWord);
+  if (word === undefined) throw new NewerLinkError(linkMessages.unknownOption);
   return word;
 }
 
@@ -177,7 +178,7 @@ function readSides(reader: CommandTextReader): number[][] {
   const sides: number[][] = [[]];
   while (!reader.skip(',')) {
     if (reader.skip('/')) sides.push([]);
-    else sides.at(-1)!.push(reader.small());
+    else sides.at(-1)!.push(reader.smallNumber());
   }
   return sides;
 }

@@ -18,8 +18,8 @@ const FIELD_COUNT = 13;
 /** Throws `InvalidLinkError` or `NewerLinkError`. */
 export function decodePayload(text: string): SharedRun {
   const raw = parseJson(text);
-  if (!isList(raw)) throw new InvalidLinkError(linkMessages.listExpected);
-  if (raw.length > FIELD_COUNT) throw new NewerLinkError(linkMessages.unknownPart);
+  if (!isList(raw)) throw new InvalidLinkError(linkMessages.invalidRun);
+  if (raw.length > FIELD_COUNT) throw new NewerLinkError(linkMessages.unknownFields);
   const field = (position: number): unknown => raw[position] ?? 0;
   const version = requireInteger(field(0));
   const run = readRun(field);
@@ -60,7 +60,7 @@ function readRun(field: (position: number) => unknown): Run {
 }
 
 function readInitial(raw: unknown): unknown {
-  if (!isList(raw) || !raw.every(isList)) throw new InvalidLinkError(linkMessages.listExpected);
+  if (!isList(raw) || !raw.every(isList)) throw new InvalidLinkError(linkMessages.invalidRun);
   return raw.map(([id, currentTerm, votedFor, ...log]) => ({ id, currentTerm, votedFor, log }));
 }
 
@@ -70,12 +70,12 @@ function readBranches(raw: unknown, run: Run): StoredBranches {
   const [shown, next, ...list] = raw;
   const { kept, problems } = parseBranches({ shown, next, list: list.map(readBranch) }, run);
   const [problem] = problems;
-  if (kept === null || problem !== undefined) throw new InvalidLinkError(problem ?? linkMessages.listExpected);
+  if (kept === null || problem !== undefined) throw new InvalidLinkError(problem ?? linkMessages.invalidRun);
   return kept;
 }
 
 function readBranch(raw: unknown): unknown {
-  if (!isList(raw)) throw new InvalidLinkError(linkMessages.listExpected);
+  if (!isList(raw)) throw new InvalidLinkError(linkMessages.invalidRun);
   const [id, name, parent, events, now, acted, extraEvents, extraTime, shared, commands] = raw;
   const fork = requireMoment(requireInteger(events), requireInteger(now));
   const end = requireMoment(fork.events + requireInteger(extraEvents), fork.now + requireInteger(extraTime));
@@ -100,7 +100,7 @@ function commandsOfBranch({ list }: StoredBranches, id: number): readonly RunCom
 
 function requireMoment(events: number, now: number): Moment {
   const moment = parseMoment({ events, now });
-  if (moment === null) throw new InvalidLinkError(linkMessages.noSuchMoment);
+  if (moment === null) throw new InvalidLinkError(linkMessages.invalidTime);
   return moment;
 }
 
@@ -114,6 +114,6 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new InvalidLinkError(linkMessages.listExpected);
+    throw new InvalidLinkError(linkMessages.invalidRun);
   }
 }

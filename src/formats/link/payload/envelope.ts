@@ -38,7 +38,7 @@ export async function unwrapPayload(text: string): Promise<{ text: string } | { 
   const inflated = await inflate(fromBase64url(found.body));
   if (inflated === 'tooLarge') return { problem: linkMessages.tooLarge };
   // The checksum matched, so the payload was already invalid when the link was created.
-  return inflated === 'damaged' ? { problem: linkMessages.notARun(linkMessages.listExpected) } : inflated;
+  return inflated === 'damaged' ? { problem: linkMessages.cannotOpen(linkMessages.invalidRun) } : inflated;
 }
 
 /** Returns the text as received, followed by possible repairs of it. The checksum determines which one is right. */
@@ -62,14 +62,14 @@ function bodyOf(received: string): { body: string } | { problem: string } {
     return { problem: linkMessages.wrongLength(expectedLength + PREFIX_LENGTH) };
   if (received.length < HEADER_LENGTH || received.length < expectedLength)
     return {
-      problem: linkMessages.cutShort(
+      problem: linkMessages.truncated(
         received.length + PREFIX_LENGTH,
         received.length < HEADER_LENGTH ? null : expectedLength + PREFIX_LENGTH,
       ),
     };
   const body = received.slice(HEADER_LENGTH, expectedLength);
   return expectedLength < HEADER_LENGTH || checksum(length + body) !== received.slice(4, HEADER_LENGTH)
-    ? { problem: linkMessages.damaged }
+    ? { problem: linkMessages.corrupted }
     : { body };
 }
 

@@ -26,5 +26,5 @@ export function decodeDiff(raw: unknown, base: Readonly<Record<string, unknown>>
 
 /** Throws if `parseRun` dropped an unknown option, because the run would behave differently without that option. */
 export function requireKnownKeys(given: Record<string, unknown>, parsed: object): void {
-  if (Object.keys(given).some((name) => !(name in parsed))) throw new NewerLinkError(linkMessages.unknownWord);
+  if (Object.keys(given).some((name) => !(name in parsed))) throw new NewerLinkError(linkMessages.unknownOption);
 }

@@ -33,20 +33,20 @@ const encodeAnswer = ({ text, right, because }: ScenarioAnswer) =>
 /** Throws `InvalidLinkError`. */
 export function decodeStory(raw: unknown): Story {
   if (typeof raw === 'string') return raw;
-  if (!isList(raw)) throw new InvalidLinkError(linkMessages.listExpected);
+  if (!isList(raw)) throw new InvalidLinkError(linkMessages.invalidRun);
   const steps: SharedStep[] = [];
   for (const step of raw) steps.push(decodeStep(step, steps.at(-1)?.moment ?? START));
   return steps;
 }
 
 function decodeStep(raw: unknown, previous: Moment): SharedStep {
-  if (!isList(raw)) throw new InvalidLinkError(linkMessages.listExpected);
+  if (!isList(raw)) throw new InvalidLinkError(linkMessages.invalidRun);
   const [events, time, note, questionText, until, ...answers] = raw;
   const moment = parseMoment({
     events: previous.events + requireInteger(events),
     now: previous.now + requireInteger(time),
   });
-  if (moment === null) throw new InvalidLinkError(linkMessages.noSuchMoment);
+  if (moment === null) throw new InvalidLinkError(linkMessages.invalidTime);
   if (questionText === undefined) return { moment, note: requireText(note), question: null };
   if (answers.length < 2) throw new InvalidLinkError(linkMessages.answersMissing);
   const question = {

@@ -21,6 +21,6 @@ export function encodeKeyword(word: string): number | string {
 export function decodeKeyword(code: unknown): unknown {
   if (typeof code !== 'number') return code;
   const word = KEYWORDS[code];
-  if (word === undefined) throw new NewerLinkError(linkMessages.unknownWord);
+  if (word === undefined) throw new NewerLinkError(linkMessages.unknownOption);
   return word;
 }

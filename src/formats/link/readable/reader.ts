@@ -40,13 +40,13 @@ export function parseReadableLink(text: string): ParsedLink | { readonly problem
   const [, lesson, step = ''] = LESSON.exec(name) ?? [];
   if (lesson !== undefined && parts.length === 0) return { kind: 'lesson', lesson, step };
   if (/^lesson([^\w-]|$)/.test(name)) return { problem: linkMessages.badLesson(shorten(text)) };
-  if (!/^[a-z][a-z0-9-]{0,63}$/.test(name)) return { problem: linkMessages.unknownForm(shorten(text)) };
+  if (!/^[a-z][a-z0-9-]{0,63}$/.test(name)) return { problem: linkMessages.unrecognized(shorten(text)) };
   const allowed = name === CLUSTER_PATH ? CLUSTER_PARAMETERS : SCENARIO_PARAMETERS;
   const params = new Map<string, string>();
   for (const part of parts) {
     const [key, value] = split(part);
-    if (!allowed.includes(key)) return { problem: linkMessages.unknownName(shorten(part), allowed) };
-    if (params.has(key)) return { problem: linkMessages.twice(key) };
+    if (!allowed.includes(key)) return { problem: linkMessages.unknownParameter(shorten(part), allowed) };
+    if (params.has(key)) return { problem: linkMessages.duplicateParameter(key) };
     params.set(key, value);
   }
   return name === CLUSTER_PATH ? readCluster(params) : readScenario(name, params);
@@ -88,7 +88,7 @@ function readScenario(name: string, params: ReadonlyMap<string, string>): Parsed
   const at = params.get('at');
   const place = at === undefined ? null : parsePosition(at);
   if (at !== undefined && place === null)
-    return { problem: linkMessages.badValue('at', linkMessages.aTime, shorten(at)) };
+    return { problem: linkMessages.badValue('at', linkMessages.timeFormat, shorten(at)) };
   const look: Record<string, unknown> = {};
   for (const { key, name: parameter } of VIEW_STATE_FIELDS) {
     const { allowed, defaults = [], read } = VIEW_STATE_READERS[key];

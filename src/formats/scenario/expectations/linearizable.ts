@@ -14,7 +14,8 @@ export const linearizable = defineExpectation({
   check({ world }, wanted) {
     const { operations, recorded } = clientHistory(world);
     const verdict = checkHistory(recorded);
-    if (verdict.kind === 'undecided') return 'The checker reached its step limit before it could decide whether the client history is linearizable.';
+    if (verdict.kind === 'undecided')
+      return 'The checker reached its step limit before it could decide whether the client history is linearizable.';
     if (verdict.kind === 'linearizable')
       return wanted ? '' : 'Client history: expected not linearizable, got linearizable.';
     if (!wanted) return '';

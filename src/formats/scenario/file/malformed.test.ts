@@ -22,7 +22,10 @@ describe.each(Array.from({ length: BATCHES }, (_, batch) => batch))('randomly co
 test.each([
   ['deeply nested lists', '['.repeat(500_000)],
   ['deeply nested objects', '{"a":'.repeat(100_000)],
-  ['deeply nested lists in place of the steps', `{"raftarium":1,"title":"T","steps":${'['.repeat(1000)}${']'.repeat(1000)}}`],
+  [
+    'deeply nested lists in place of the steps',
+    `{"raftarium":1,"title":"T","steps":${'['.repeat(1000)}${']'.repeat(1000)}}`,
+  ],
   ['one long string', `"${'x'.repeat(900_000)}"`],
   ['an unterminated string', `{"raftarium":1,"title":"${'x'.repeat(900_000)}`],
   ['too many characters', ' '.repeat(1_000_001)],

@@ -183,7 +183,10 @@ describe('a leader that removes itself from two servers, with the etcd preset', 
 
   test.each([
     ['its last AppendEntries is still in flight', [...STEP_DOWN, { do: 'setClock', clock: 'auto' }]],
-    ['its log is not longer than the log of S2', [...STEP_DOWN.filter((step) => step.do !== 'client'), ...LOSE_AND_RUN]],
+    [
+      'its log is not longer than the log of S2',
+      [...STEP_DOWN.filter((step) => step.do !== 'client'), ...LOSE_AND_RUN],
+    ],
   ])('causes no deadlock if %s', (_, steps) => {
     const history = runWithoutFailures(ETCD, steps);
     expect(findElectionDeadlock(history.world)).toBeNull();

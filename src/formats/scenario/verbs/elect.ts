@@ -29,7 +29,9 @@ function campaign(context: VerbContext, server: ServerId, via: readonly ServerId
     if (problem !== '' || roleOf(context.world, server) === 'leader') return problem;
     if (term > highestVoterTerm || tries === MAX_TRIES) {
       const votes =
-        via.length === 0 ? 'with only its own vote. List its voters in “via”' : `after requesting votes from ${listServerNames(via)}`;
+        via.length === 0
+          ? 'with only its own vote. List its voters in “via”'
+          : `after requesting votes from ${listServerNames(via)}`;
       return `S${server} does not win the election for term ${term} ${votes}.${stickinessHint(context.world, via)}`;
     }
   }

@@ -54,7 +54,9 @@ describe('elect', () => {
   test('stops retrying when a voter has a more up-to-date log', () => {
     const initial = { S2: { currentTerm: 1, log: '1' } };
     const played = play({ ...MANUAL_CLUSTER, initial }, [ELECT]);
-    expect(problemsOf(played)).toEqual(['Step 1: S1 does not win the election for term 2 after requesting votes from S2.']);
+    expect(problemsOf(played)).toEqual([
+      'Step 1: S1 does not win the election for term 2 after requesting votes from S2.',
+    ]);
   });
 
   test.each([

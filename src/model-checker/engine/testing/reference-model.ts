@@ -43,7 +43,15 @@ export const INDEX_TERM = field(20, 3);
 export const MATCH = field(23, 2);
 
 export const Role = { follower: 0, candidate: 1, leader: 2 } as const;
-export const Kind = { requestVote: 1, voteGranted: 2, voteDenied: 3, appendEntries: 4, success: 5, mismatch: 6, oldTerm: 7 } as const;
+export const Kind = {
+  requestVote: 1,
+  voteGranted: 2,
+  voteDenied: 3,
+  appendEntries: 4,
+  success: 5,
+  mismatch: 6,
+  oldTerm: 7,
+} as const;
 
 const termAt = (word: number, index: number): number => (index === 0 ? 0 : (word >> (3 * index)) & 7);
 const lengthOf = (word: number): number => (termAt(word, 2) ? 2 : termAt(word, 1) ? 1 : 0);
