@@ -15,14 +15,14 @@ export const linkMessages = {
     `This link is corrupted: its header gives an impossible length of ${length} characters. Links are case-sensitive, so check that the capitalization has not changed. ${ASK_SENDER}`,
   tooLarge: 'This link cannot be opened, because its decompressed contents exceed the size limit.',
   tooLong: 'This link cannot be opened, because it exceeds the length limit.',
-  newer: (what: string) =>
-    `This link was created with a newer version of Raftarium and uses ${what}. Reload the page to update, or ask the sender for the scenario file.`,
+  newer: (feature: string) =>
+    `This link was created with a newer version of Raftarium and uses ${feature}. Reload the page to update, or ask the sender for the scenario file.`,
   unknownFormat: 'an unknown format',
   unknownCommand: 'an unknown action',
   unknownOption: 'an unknown option',
   unknownFields: 'unknown fields',
 
-  cannotOpen: (what: string) => `This link cannot be opened. ${what}`,
+  cannotOpen: (reason: string) => `This link cannot be opened. ${reason}`,
   invalidRun: 'It does not contain a valid run.',
   commandsUnreadable: 'Its list of actions is malformed.',
   tooManyCommands: (max: number) => `It has more than ${max} actions.`,

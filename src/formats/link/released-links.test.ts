@@ -392,10 +392,7 @@ test.each(RELEASED_LINKS.map(([hash, expected]) => [hash.slice(0, 40), hash, exp
 // New features get their own codes, so a run that doesn't use them must produce the same link as before. Older links
 // that end with `-` or `_` are the exception.
 const RUNS = RELEASED_LINKS.filter(([hash, { kind }]) => kind === 'run' && /[^-_]$/.test(hash)).map(([hash]) => hash);
-test.each(RUNS.map((hash) => [hash.slice(0, 40), hash]))(
-  'writes the released link %s again unchanged',
-  async (_, hash) => {
-    const parsed = await readLink(hash);
-    expect(parsed.kind === 'run' && (await writeRunLink(parsed.shared))).toBe(hash);
-  },
-);
+test.each(RUNS.map((hash) => [hash.slice(0, 40), hash]))('writes %s unchanged', async (_, hash) => {
+  const parsed = await readLink(hash);
+  expect(parsed.kind === 'run' && (await writeRunLink(parsed.shared))).toBe(hash);
+});

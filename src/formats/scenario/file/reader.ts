@@ -23,13 +23,13 @@ export type ReadScenarioResult =
 export function readScenario(text: string): ReadScenarioResult {
   const read = parseJson(text);
   if (!read.ok) return { ok: false, problems: read.problems.slice(0, MAX_PROBLEMS) };
-  const found: { path: JsonPath; problem: string; of: 'key' | 'value' }[] = [];
+  const found: { path: JsonPath; problem: string; target: 'key' | 'value' }[] = [];
   const report: ProblemReporter = (path, problem, target = 'value') => {
-    found.push({ path, problem, of: target });
+    found.push({ path, problem, target });
   };
   const scenario = readValue(read.value, report);
   if (scenario !== null && found.length === 0) return { ok: true, scenario };
-  const located = found.slice(0, MAX_PROBLEMS).map(({ path, problem, of: target }) => ({
+  const located = found.slice(0, MAX_PROBLEMS).map(({ path, problem, target }) => ({
     ...read.place(path, target),
     problem,
   }));
