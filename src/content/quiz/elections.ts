@@ -8,7 +8,7 @@ export const elections: readonly QuizItem[] = [
   {
     id: 'q01',
     proof: { run: { text: fourVotes }, at: 'third-vote' },
-    claims: ['majority-goes-on'],
+    claims: ['majority-stays-available'],
     variants: [
       {
         text: 'In a five-server cluster, a candidate has sent RequestVote to the other four servers. How many of them must grant their vote for the candidate to become leader?',
@@ -65,10 +65,10 @@ export const elections: readonly QuizItem[] = [
     proof: { run: { scenario: 'split-vote' }, at: 'nobody-wins' },
     claims: [
       'a-tie-has-no-leader',
-      'a-free-vote-ends-a-tie',
+      'fifth-vote-breaks-a-tie',
       'one-vote-per-term',
       'one-leader-per-term',
-      'half-decides-nothing',
+      'half-is-not-a-majority',
     ],
     variants: [
       {
@@ -183,7 +183,12 @@ export const elections: readonly QuizItem[] = [
   {
     id: 'q25',
     proof: { run: { text: farApart }, at: 'stays' },
-    claims: ['one-leader-per-term', 'one-vote-per-term', 'votes-for-no-log-behind', 'committed-stays'],
+    claims: [
+      'one-leader-per-term',
+      'one-vote-per-term',
+      'no-vote-for-outdated-log',
+      'committed-entries-never-conflict',
+    ],
     variants: [
       {
         text: 'A cluster with election timeouts of 150–300 ms moves from one data center to five continents. Each message now takes 200 ms to arrive. What must change, and why?',

@@ -6,7 +6,7 @@ export const loss: readonly QuizItem[] = [
     id: 'q09',
     hard: true,
     proof: { run: { scenario: 'forgotten-vote' }, at: 'two-leaders' },
-    claims: ['two-leaders-at-once'],
+    claims: ['two-leaders-in-different-terms'],
     variants: [
       {
         text: 'S3 restarts after a disk fault that erased votedFor but left currentTerm and the log intact. Is it safe for S3 to rejoin the cluster?',
@@ -98,9 +98,9 @@ export const loss: readonly QuizItem[] = [
     proof: { run: { scenario: 'whole-cluster-restart' }, at: 'committed-again' },
     claims: [
       'restarted-servers-wait-for-a-new-entry',
-      'later-leaders-hold-it',
+      'latest-leader-has-committed-entries',
       'followers-learn-of-commits',
-      'commits-older-entries-with-its-own',
+      'earlier-entries-commit-indirectly',
     ],
     variants: [
       {
@@ -159,7 +159,7 @@ export const loss: readonly QuizItem[] = [
   {
     id: 'q22',
     proof: { run: { scenario: 'four-servers' }, at: 'no-winner' },
-    claims: ['half-decides-nothing'],
+    claims: ['half-is-not-a-majority'],
     variants: [
       {
         text: 'Can a four-server cluster tolerate more server failures than a three-server cluster?',

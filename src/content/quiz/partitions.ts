@@ -9,10 +9,10 @@ export const partitions: readonly QuizItem[] = [
     proof: { run: { scenario: 'deposed-leader-commits' }, at: 's1-commits' },
     claims: [
       'a-deposed-leader-can-commit',
-      'nothing-new-in-the-old-term',
-      'later-leaders-hold-it',
+      'stale-leader-cannot-commit-new-entries',
+      'latest-leader-has-committed-entries',
       'leaders-only-append',
-      'old-leaders-are-refused',
+      'stale-requests-change-nothing',
     ],
     variants: [
       {
@@ -98,7 +98,7 @@ export const partitions: readonly QuizItem[] = [
   {
     id: 'q13',
     proof: { run: { scenario: 'minority-partition' }, at: 's3-commits' },
-    claims: ['two-leaders-at-once', 'one-leader-per-term', 'nothing-new-in-the-old-term'],
+    claims: ['two-leaders-in-different-terms', 'one-leader-per-term', 'stale-leader-cannot-commit-new-entries'],
     variants: [
       {
         text: 'Two servers in the same cluster are both in the leader state at the same time. Does that indicate a bug?',
@@ -160,7 +160,7 @@ export const partitions: readonly QuizItem[] = [
   {
     id: 'q24',
     proof: { run: { text: voteForTheLoser }, at: 's1-knows' },
-    claims: ['a-voter-of-the-loser-knows-more'],
+    claims: ['voter-can-commit-past-its-candidate'],
     variants: [
       {
         text: 'S1 voted for S2 in the current term, and S1 now knows that x=1 is committed. Must S2’s log contain x=1?',

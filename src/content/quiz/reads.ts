@@ -47,7 +47,7 @@ export const reads: readonly QuizItem[] = [
   },
   {
     id: 'q35',
-    claims: ['two-leaders-at-once', 'one-leader-per-term'],
+    claims: ['two-leaders-in-different-terms', 'one-leader-per-term'],
     proof: { run: { scenario: 'stale-read' }, at: 'stale' },
     variants: [
       {
@@ -137,7 +137,7 @@ export const reads: readonly QuizItem[] = [
   },
   {
     id: 'q15',
-    claims: ['later-leaders-hold-it', 'commits-older-entries-with-its-own'],
+    claims: ['latest-leader-has-committed-entries', 'earlier-entries-commit-indirectly'],
     proof: { run: { scenario: 'new-leader-reads-early' }, at: 'stale' },
     variants: [
       {

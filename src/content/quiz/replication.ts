@@ -8,9 +8,9 @@ export const replication: readonly QuizItem[] = [
     proof: { run: { scenario: 'log-replication' }, at: 'committed' },
     claims: [
       'commits-with-a-majority',
-      'a-minority-may-lack-it',
-      'commits-by-its-own-term',
-      'commits-older-entries-with-its-own',
+      'commit-needs-only-a-majority',
+      'commits-need-current-term-entry',
+      'earlier-entries-commit-indirectly',
     ],
     variants: [
       {
@@ -84,7 +84,7 @@ export const replication: readonly QuizItem[] = [
   {
     id: 'q14',
     proof: { run: { scenario: 'leader-crash-entry-survives' }, at: 'both-committed' },
-    claims: ['a-write-can-outlive-its-leader', 'a-write-can-die-with-its-leader'],
+    claims: ['a-write-can-outlive-its-leader', 'uncommitted-write-can-be-overwritten'],
     variants: [
       {
         text: 'A client sends the write x=1 to the leader. The leader crashes, and the client receives no response. Will the write take effect?',

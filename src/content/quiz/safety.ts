@@ -7,7 +7,11 @@ export const safety: readonly QuizItem[] = [
     id: 'q05',
     hard: true,
     proof: { run: { text: fourCopies }, at: 'overwritten' },
-    claims: ['four-of-five-can-be-lost', 'its-own-entry-protects-older-ones', 'a-voter-may-hold-more'],
+    claims: [
+      'entry-on-four-of-five-can-be-lost',
+      'current-term-entry-protects-earlier-ones',
+      'voter-can-have-extra-entries',
+    ],
     variants: [
       {
         text: 'An uncommitted entry from an earlier term is stored on four of five servers. Can the entry still be lost?',
@@ -83,10 +87,10 @@ export const safety: readonly QuizItem[] = [
     id: 'q06',
     proof: { run: { scenario: 'figure-7' }, at: 'elected' },
     claims: [
-      'votes-for-no-log-behind',
-      'a-voter-may-hold-more',
-      'a-shorter-voter-is-enough',
-      'the-last-log-cannot-win',
+      'no-vote-for-outdated-log',
+      'voter-can-have-extra-entries',
+      'one-voter-with-shorter-log-suffices',
+      'least-up-to-date-log-cannot-win',
     ],
     variants: [
       {
@@ -144,11 +148,11 @@ export const safety: readonly QuizItem[] = [
     id: 'q07',
     proof: { run: { scenario: 'figure-7' }, at: 'd-heartbeat' },
     claims: [
-      'followers-can-have-more',
-      'later-leaders-hold-it',
+      'follower-can-have-extra-entries',
+      'latest-leader-has-committed-entries',
       'only-leaders-change-logs',
       'removes-only-by-replacing',
-      'what-follows-a-conflict-goes-too',
+      'conflict-deletes-later-entries',
     ],
     variants: [
       {

@@ -34,18 +34,18 @@ describe('invariant claims', { tags: ['slow'] }, () => {
     'one-leader-per-term': 'votesTwice',
     'one-vote-per-term': 'forgetsVote',
     'terms-only-grow': 'forgetsTerm',
-    'votes-for-no-log-behind': 'comparesLength',
+    'no-vote-for-outdated-log': 'comparesLength',
     'commits-with-a-majority': 'halfIsEnough',
-    'commits-by-its-own-term': 'commitsByCount',
-    'later-leaders-hold-it': 'votesForAnyLog',
-    'committed-stays': 'skipsCheckOnHeartbeat',
+    'commits-need-current-term-entry': 'commitsByCount',
+    'latest-leader-has-committed-entries': 'votesForAnyLog',
+    'committed-entries-never-conflict': 'skipsCheckOnHeartbeat',
     'commit-index-grows': 'lowersCommitIndex',
-    'applies-what-is-committed': 'lowersCommitIndex',
+    'applies-only-committed-entries': 'lowersCommitIndex',
     'same-entry-same-log': 'appendsUnchecked',
     'terms-grow-along-a-log': 'forgetsTerm',
     'only-leaders-change-logs': 'truncatesAlways',
     'removes-only-by-replacing': 'truncatesAlways',
-    'old-leaders-are-refused': 'acceptsOldLeader',
+    'stale-requests-change-nothing': 'acceptsOldLeader',
   };
 
   test.each(Object.entries(VIOLATING_RULES))('%s is violated with the broken rule %s', (claim, rule) => {
@@ -69,7 +69,7 @@ describe('invariant claims', { tags: ['slow'] }, () => {
   const leader = { role: 'leader', currentTerm: 1, log: [1, 1] } as const;
 
   test.each([
-    ['leads-until-a-later-term', artificialStep(leader, { currentTerm: 1 })],
+    ['leader-stays-until-higher-term', artificialStep(leader, { currentTerm: 1 })],
     ['leaders-only-append', artificialStep(leader, { ...leader, log: [1] })],
     ['followers-learn-of-commits', artificialStep({ log: [1] }, { log: [1], commitIndex: 1 })],
   ] as const)('%s is violated by an artificial step that the protocol never takes', (claim, step) => {

@@ -37,7 +37,7 @@ const isLostAfter =
   };
 
 export const COMMIT_CLAIMS = {
-  'a-minority-may-lack-it': {
+  'commit-needs-only-a-majority': {
     statement: 'An entry can be committed even though a minority of the servers do not have it.',
     kind: 'can',
     start: { servers: 3 },
@@ -45,7 +45,7 @@ export const COMMIT_CLAIMS = {
     matchesState: (after) =>
       after.ghost.committed.length > 0 && after.servers.some(({ persistent }) => persistent.log.length === 0),
   },
-  'stored-after-its-commit': {
+  'entry-arrives-after-commit': {
     statement: 'A server can receive an entry after that entry has been committed.',
     kind: 'can',
     start: { servers: 3 },
@@ -54,7 +54,7 @@ export const COMMIT_CLAIMS = {
       before.ghost.committed.length > 0 &&
       after.servers.some(({ persistent }, i) => persistent.log.length > before.servers[i]!.persistent.log.length),
   },
-  'commits-older-entries-with-its-own': {
+  'earlier-entries-commit-indirectly': {
     statement:
       'When an entry from the leader’s current term is committed, the entries from earlier terms that precede it are committed too.',
     kind: 'can',
@@ -63,7 +63,7 @@ export const COMMIT_CLAIMS = {
     matchesState: (after) =>
       lastIndex(after.ghost.committed) === 2 && termAt(after.ghost.committed, 1) < termAt(after.ghost.committed, 2),
   },
-  'four-of-five-can-be-lost': {
+  'entry-on-four-of-five-can-be-lost': {
     statement: 'An entry from an earlier term can still be overwritten even if it is stored on four of five servers.',
     kind: 'can',
     start: { servers: 5 },
@@ -100,7 +100,7 @@ export const COMMIT_CLAIMS = {
     bounds: { term: 4, entries: 1 },
     matchesState: isLostAfter(3),
   },
-  'confirmed-by-all-stays': {
+  'entry-acknowledged-by-all-is-safe': {
     statement:
       'If every server acknowledges an entry to the same leader during that leader’s term, the entry is in the log of every later leader.',
     kind: 'never',
@@ -120,7 +120,7 @@ export const COMMIT_CLAIMS = {
     matchesState: (after) =>
       after.servers.some((server) => isLeading(server) && termAt(server.persistent.log, 1) !== 1),
   },
-  'held-by-all-can-be-lost': {
+  'entry-stored-by-all-can-be-lost': {
     statement:
       'An entry can be lost even if all servers store it at the same time, because a delayed AppendEntries from an earlier leader can still overwrite it.',
     kind: 'can',
@@ -144,7 +144,7 @@ export const COMMIT_CLAIMS = {
       return leader !== undefined && termAt(leader.persistent.log, 1) !== 1;
     },
   },
-  'its-own-entry-protects-older-ones': {
+  'current-term-entry-protects-earlier-ones': {
     statement:
       'Once a leader has replicated an entry from its own term on a majority, no server that is missing the preceding entries can win a later term.',
     kind: 'never',
@@ -164,7 +164,7 @@ export const COMMIT_CLAIMS = {
     matchesState: (after) => termAt(after.ghost.committed, 1) === 1 && isLeading(after.servers[1]!),
     named: true,
   },
-  'a-write-can-die-with-its-leader': {
+  'uncommitted-write-can-be-overwritten': {
     statement: 'If a leader crashes before one of its entries is committed, that entry can be overwritten.',
     kind: 'can',
     start: { servers: 3 },
@@ -182,7 +182,7 @@ export const COMMIT_CLAIMS = {
     matchesState: (after) =>
       after.servers.some(({ volatile }) => volatile.commitIndex > 0) && after.ghost.committed.length < 3,
   },
-  'followers-can-have-more': {
+  'follower-can-have-extra-entries': {
     statement: 'A follower can have entries that are not in its leader’s log.',
     kind: 'can',
     start: { servers: 3 },
@@ -196,7 +196,7 @@ export const COMMIT_CLAIMS = {
       );
     },
   },
-  'what-follows-a-conflict-goes-too': {
+  'conflict-deletes-later-entries': {
     statement:
       'When a follower deletes a conflicting entry, it also deletes all the entries after it, even those beyond the end of the leader’s log.',
     kind: 'can',

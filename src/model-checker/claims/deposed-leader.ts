@@ -32,7 +32,7 @@ export const DEPOSED_LEADER_CLAIMS = {
       after.servers[0]!.volatile.commitIndex > before.servers[0]!.volatile.commitIndex,
     named: true,
   },
-  'nothing-new-in-the-old-term': {
+  'stale-leader-cannot-commit-new-entries': {
     statement:
       'An entry that a leader appends after a majority has moved to a later term is never committed in that leader’s term.',
     kind: 'never',
@@ -46,7 +46,7 @@ export const DEPOSED_LEADER_CLAIMS = {
       ),
     named: true,
   },
-  'a-later-leader-can-commit-it': {
+  'later-leader-can-commit-stale-entry': {
     statement:
       'An entry that a stale leader appends can still be committed under a later leader that has the entry in its log.',
     kind: 'can',

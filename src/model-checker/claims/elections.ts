@@ -6,7 +6,7 @@ import { type Claim, campaign } from './claim.ts';
 const SPLIT_VOTE = [...campaign(1), ...campaign(3), ...campaign(1, 2).slice(1), ...campaign(3, 4).slice(1)];
 
 export const ELECTION_CLAIMS = {
-  'half-decides-nothing': {
+  'half-is-not-a-majority': {
     statement: 'Exactly half of the servers cannot elect a leader or commit a new entry by themselves.',
     kind: 'never',
     start: { servers: 4 },
@@ -14,7 +14,7 @@ export const ELECTION_CLAIMS = {
     bounds: { term: 3, entries: 2, among: [1, 2] },
     matchesStep: (step) => electedIn(step).length > 0 || step.after.ghost.committed.length > 0,
   },
-  'majority-goes-on': {
+  'majority-stays-available': {
     statement:
       'If two of five servers fail, including the leader, the other three can elect a new leader and commit entries.',
     kind: 'can',
@@ -39,7 +39,7 @@ export const ELECTION_CLAIMS = {
     bounds: { term: 2, entries: 0 },
     matchesState: (after) => after.ghost.leaders.length > 2,
   },
-  'a-free-vote-ends-a-tie': {
+  'fifth-vote-breaks-a-tie': {
     statement: 'If two candidates have two votes each, the fifth server’s vote can still elect one of them.',
     kind: 'can',
     start: { servers: 5 },
@@ -47,14 +47,14 @@ export const ELECTION_CLAIMS = {
     bounds: { term: 1, entries: 0 },
     matchesStep: (step) => electedIn(step).length > 0,
   },
-  'two-leaders-at-once': {
+  'two-leaders-in-different-terms': {
     statement: 'Two servers can be leaders at the same time, in different terms.',
     kind: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 0 },
     matchesState: (after) => after.servers.filter(isLeading).length > 1,
   },
-  'a-voter-may-hold-more': {
+  'voter-can-have-extra-entries': {
     statement: 'A server can vote for a candidate that is missing one of the voter’s entries.',
     kind: 'can',
     start: { servers: 3 },
@@ -66,7 +66,7 @@ export const ELECTION_CLAIMS = {
         return !sharePrefix(after.servers[votedFor - 1]!.persistent.log, log, log.length);
       }),
   },
-  'a-late-yes-elects-a-server-behind': {
+  'delayed-votes-elect-a-stale-leader': {
     statement:
       'Delayed votes can elect a leader for an old term, even though that leader is missing entries that were committed in a later term.',
     kind: 'can',
@@ -77,7 +77,7 @@ export const ELECTION_CLAIMS = {
         ({ persistent }) => !sharePrefix(persistent.log, step.after.ghost.committed, step.after.ghost.committed.length),
       ),
   },
-  'a-voter-of-the-loser-knows-more': {
+  'voter-can-commit-past-its-candidate': {
     statement: 'A server’s commitIndex can cover an entry that is missing from the log of the candidate it voted for.',
     kind: 'can',
     start: { servers: 5 },
@@ -93,7 +93,7 @@ export const ELECTION_CLAIMS = {
         );
       }),
   },
-  'a-shorter-voter-is-enough': {
+  'one-voter-with-shorter-log-suffices': {
     statement:
       'Given three servers with the logs [1 1 2], [1 1 1 1 1] and [1 1], the second server can win an election with the third server’s vote.',
     kind: 'can',
@@ -102,7 +102,7 @@ export const ELECTION_CLAIMS = {
     matchesStep: (step) => electedIn(step).some(({ id }) => id === 2),
     named: true,
   },
-  'the-last-log-cannot-win': {
+  'least-up-to-date-log-cannot-win': {
     statement:
       'Given three servers with the logs [1 1 2], [1 1 1 1 1] and [1 1], the third server cannot be the first to win an election.',
     kind: 'never',

@@ -40,7 +40,7 @@ export const INVARIANT_CLAIMS = {
     isViolatedBy: (step) =>
       someChangedServer(step, (before, after) => after.persistent.currentTerm < before.persistent.currentTerm),
   },
-  'votes-for-no-log-behind': {
+  'no-vote-for-outdated-log': {
     statement: 'A server never votes for a candidate whose log is less up-to-date than its own.',
     isViolatedBy: (step) =>
       someChangedServer(step, ({ persistent: before }, { id, persistent }) => {
@@ -50,7 +50,7 @@ export const INVARIANT_CLAIMS = {
         return !isUpToDate(step.after.servers[votedFor - 1]!.persistent.log, persistent.log);
       }),
   },
-  'leads-until-a-later-term': {
+  'leader-stays-until-higher-term': {
     statement: 'Under the rules in Figure 2, a leader remains leader until it crashes or discovers a higher term.',
     isViolatedBy: (step) =>
       someChangedServer(step, (before, after) => {
@@ -70,7 +70,7 @@ export const INVARIANT_CLAIMS = {
         );
       }),
   },
-  'commits-by-its-own-term': {
+  'commits-need-current-term-entry': {
     statement: 'A leader does not advance commitIndex until a majority has stored an entry of the leader’s own term.',
     isViolatedBy: (step) =>
       someChangedServer(step, (before, { persistent, volatile }) => {
@@ -78,7 +78,7 @@ export const INVARIANT_CLAIMS = {
         return termAt(persistent.log, volatile.commitIndex) !== persistent.currentTerm;
       }),
   },
-  'later-leaders-hold-it': {
+  'latest-leader-has-committed-entries': {
     statement: 'The leader of the latest term has every committed entry in its log.',
     isViolatedBy: ({ after }) => {
       const leader = newestLeader(after);
@@ -88,7 +88,7 @@ export const INVARIANT_CLAIMS = {
       );
     },
   },
-  'committed-stays': {
+  'committed-entries-never-conflict': {
     statement: 'No two servers ever advance commitIndex over different entries at the same index.',
     isViolatedBy: ({ after }) =>
       after.servers.some(
@@ -102,7 +102,7 @@ export const INVARIANT_CLAIMS = {
         return after.volatile.commitIndex < before.volatile.commitIndex && survivesStep(step, after.id);
       }),
   },
-  'applies-what-is-committed': {
+  'applies-only-committed-entries': {
     statement: 'A server never applies an entry beyond its commitIndex.',
     isViolatedBy: (step) => someChangedServer(step, (_, { volatile }) => volatile.lastApplied > volatile.commitIndex),
   },
@@ -171,7 +171,7 @@ export const INVARIANT_CLAIMS = {
         return lastIndex(log) < lastIndex(previous) && sharePrefix(log, previous, lastIndex(log));
       }),
   },
-  'old-leaders-are-refused': {
+  'stale-requests-change-nothing': {
     statement:
       'A request from a leader or candidate with a stale term never changes the state of the server that receives it.',
     isViolatedBy: ({ choice, before, after }) => {

@@ -131,7 +131,7 @@ export const backWithTerm17: Lesson = {
       },
       speakerNotes:
         'S5 cannot win an election, but it still deposed a healthy leader. Ask a student to explain why in one sentence.',
-      claims: ['votes-for-no-log-behind'],
+      claims: ['no-vote-for-outdated-log'],
     },
     {
       id: 'prevote',

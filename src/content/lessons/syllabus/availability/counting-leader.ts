@@ -66,7 +66,7 @@ export const countingLeader: Lesson = {
         because:
           'No follower had replied since the previous check, so S1 counted only itself. With CheckQuorum, a leader that does not hear from a majority steps down (dissertation §6.2, CQ-1).',
       },
-      claims: ['commits-with-a-majority', 'leads-until-a-later-term'],
+      claims: ['commits-with-a-majority', 'leader-stays-until-higher-term'],
     },
     {
       id: 'next-write',

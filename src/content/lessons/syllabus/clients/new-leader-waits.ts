@@ -33,7 +33,7 @@ export const newLeaderWaits: Lesson = {
         'new leader normally delays reads until an entry from its own term is committed (§8, RI-1). That rule is ' +
         'turned off in this run, so S2 chooses a readIndex as soon as a read arrives.',
       highlight: [{ kind: 'server', server: 2 }],
-      claims: ['later-leaders-hold-it'],
+      claims: ['latest-leader-has-committed-entries'],
       question: {
         text: 'C1 now reads x from S2. Click the entry in S2’s log whose index becomes the readIndex.',
         prompt: {
@@ -64,7 +64,7 @@ export const newLeaderWaits: Lesson = {
       jump: true,
       text: 'This is the same run with the rule for new leaders (RI-1) turned on. C1’s read has reached S2, and S2 is delaying it.',
       highlight: [{ kind: 'server', server: 2 }],
-      claims: ['commits-older-entries-with-its-own'],
+      claims: ['earlier-entries-commit-indirectly'],
       question: {
         text: 'Click the last entry in S2’s log that a majority must store before the read can proceed.',
         prompt: {

@@ -95,7 +95,7 @@ export const staleRead: Lesson = {
         { kind: 'server', server: 1 },
         { kind: 'server', server: 3 },
       ],
-      claims: ['two-leaders-at-once'],
+      claims: ['two-leaders-in-different-terms'],
       question: {
         text: 'C1 now reads x from S1. Which value will the read return?',
         prompt: {

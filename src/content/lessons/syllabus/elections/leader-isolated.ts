@@ -75,7 +75,7 @@ export const leaderIsolated: Lesson = {
       highlight: [{ kind: 'server', server: 2 }],
       speakerNotes:
         'Two servers are now labeled as leaders. Ask whether this is a bug. Raft allows two leaders as long as their terms differ.',
-      claims: ['two-leaders-at-once'],
+      claims: ['two-leaders-in-different-terms'],
     },
     {
       id: 'both-sides',
@@ -153,7 +153,7 @@ export const leaderIsolated: Lesson = {
     {
       id: 'summary',
       text: 'Raft does not merge logs after a partition. The committed entries survived, and the three entries that were stored only on S1 were deleted.',
-      claims: ['committed-stays'],
+      claims: ['committed-entries-never-conflict'],
     },
   ],
   quiz: ['q13'],

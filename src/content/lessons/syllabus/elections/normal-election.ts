@@ -107,7 +107,7 @@ export const normalElection: Lesson = {
           'S2’s vote gave S4 three of the five votes. A candidate becomes leader as soon as it has votes from a majority of the cluster (§5.2, rule EL-3).',
       },
       speakerNotes: 'Before anyone explains, ask for a show of hands for each of the four replies.',
-      claims: ['majority-goes-on'],
+      claims: ['majority-stays-available'],
     },
     {
       id: 'late-votes',

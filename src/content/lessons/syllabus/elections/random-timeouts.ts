@@ -124,7 +124,7 @@ export const randomTimeouts: Lesson = {
           'With equal timeouts and no variation in timing, no server ever gets a head start, so term 3 starts exactly as term 2 did.',
       },
       speakerNotes: 'Pause here, and ask students what they would change before the next step reveals the fix.',
-      claims: ['one-vote-per-term', 'majority-goes-on'],
+      claims: ['one-vote-per-term', 'majority-stays-available'],
     },
     {
       id: 'try',

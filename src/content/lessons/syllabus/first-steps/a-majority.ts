@@ -82,13 +82,13 @@ export const aMajority: Lesson = {
         because:
           'An entry is committed once the leader that created it has replicated it on a majority of the servers (§5.3), and S1, S2 and S3 are three out of five. A group of servers that is large enough to make a decision is called a quorum, and in Raft a quorum is any majority.',
       },
-      claims: ['commits-with-a-majority', 'a-minority-may-lack-it'],
+      claims: ['commits-with-a-majority', 'commit-needs-only-a-majority'],
     },
     {
       id: 'two-survived',
       text: 'S1 tells the client that the write succeeded. A five-server cluster keeps working with two servers down (§5.1).',
       at: 'done-2',
-      claims: ['majority-goes-on'],
+      claims: ['majority-stays-available'],
     },
     {
       id: 'three-down',
@@ -140,7 +140,7 @@ export const aMajority: Lesson = {
       },
       speakerNotes:
         'Expect most students to choose the first option. Ask what would happen if S3, S4 and S5 were still running but disconnected from S1 and S2.',
-      claims: ['commits-with-a-majority', 'leads-until-a-later-term'],
+      claims: ['commits-with-a-majority', 'leader-stays-until-higher-term'],
     },
     {
       id: 'third-copy',

@@ -141,7 +141,7 @@ export const anOrderedLog: Lesson = {
       text: 'The leader assigns an index to every write, and all servers apply the same log in the same order, so they all reach the same state. This design is called a replicated state machine (§2).',
       speakerNotes:
         'Make sure that students can explain the term “replicated state machine”. The next lesson shows how the leader is chosen.',
-      claims: ['committed-stays'],
+      claims: ['committed-entries-never-conflict'],
     },
   ],
   quiz: [],

@@ -131,8 +131,8 @@ export const losingALeaderLesson: Lesson = {
         'The cluster now has two leaders, but in different terms. Ask whether this is split brain. It would be split brain if the two leaders could get different entries committed at the same index.',
       claims: [
         'commits-with-a-majority',
-        'nothing-new-in-the-old-term',
-        'two-leaders-at-once',
+        'stale-leader-cannot-commit-new-entries',
+        'two-leaders-in-different-terms',
         'two-leaders-can-commit',
       ],
     },
@@ -191,13 +191,13 @@ export const losingALeaderLesson: Lesson = {
       },
       speakerNotes:
         'S1 tells the client that the outcome of x=8 is unknown. The client was never told that x=8 succeeded.',
-      claims: ['old-leaders-are-refused', 'committed-stays'],
+      claims: ['stale-requests-change-nothing', 'committed-entries-never-conflict'],
     },
     {
       id: 'at-most-one',
       text: 'A cluster can have two leaders at the same time, as long as they are in different terms. Only the newer leader can get new writes committed.',
       at: 'whole-again',
-      claims: ['two-leaders-at-once', 'nothing-new-in-the-old-term'],
+      claims: ['two-leaders-in-different-terms', 'stale-leader-cannot-commit-new-entries'],
     },
   ],
   quiz: ['q13'],

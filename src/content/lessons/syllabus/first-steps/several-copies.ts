@@ -154,7 +154,7 @@ export const severalCopies: Lesson = {
     {
       id: 'agree',
       text: 'Replicas are useful only if they agree with each other. Getting servers to agree despite failures is called consensus, and Raft is a consensus algorithm (§2 of the Raft paper).',
-      claims: ['committed-stays'],
+      claims: ['committed-entries-never-conflict'],
     },
   ],
   quiz: [],

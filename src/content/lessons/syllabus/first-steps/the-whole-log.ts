@@ -82,7 +82,7 @@ export const theWholeLog: Lesson = {
       },
       speakerNotes:
         'Expect most of the class to choose S2, S3 and S4, since votes are first come, first served. Explain that a voter also checks the candidate’s log.',
-      claims: ['votes-for-no-log-behind'],
+      claims: ['no-vote-for-outdated-log'],
     },
     {
       id: 'not-enough',
@@ -143,7 +143,7 @@ export const theWholeLog: Lesson = {
         because:
           'S3, S4 and S5 can all vote again in term 3, and S2’s log is at least as up-to-date as each of their logs.',
       },
-      claims: ['votes-for-no-log-behind', 'one-vote-per-term'],
+      claims: ['no-vote-for-outdated-log', 'one-vote-per-term'],
     },
     {
       id: 's2-leads',
@@ -155,14 +155,14 @@ export const theWholeLog: Lesson = {
       id: 'all-have-it',
       text: 'S2 replicates x=1 to S4 and S5. As long as the servers’ disks keep their data, a committed entry is never lost.',
       at: 'all-have-x',
-      claims: ['committed-stays', 'later-leaders-hold-it'],
+      claims: ['committed-entries-never-conflict', 'latest-leader-has-committed-entries'],
     },
     {
       id: 'two-majorities',
       text: 'The majority that stored x=1 overlaps with any majority that could elect a new leader. A server in that overlap denies its vote to any candidate whose log is less up-to-date than its own. As a result, the leaders of later terms have every committed entry, a guarantee called Leader Completeness (§5.4).',
       speakerNotes:
         'The lessons on safety show the one case in which an entry that is stored on a majority is not yet committed.',
-      claims: ['later-leaders-hold-it', 'votes-for-no-log-behind'],
+      claims: ['latest-leader-has-committed-entries', 'no-vote-for-outdated-log'],
     },
   ],
   quiz: [],

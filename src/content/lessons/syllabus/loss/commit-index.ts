@@ -141,8 +141,8 @@ export const commitIndex: Lesson = {
           'Entry 3 is from term 2 and is stored on two of the three servers, so it is committed. S2 therefore knows that entries 1 and 2, which come before it, are committed too (§5.4.2, rule CM-2).',
       },
       claims: [
-        'commits-by-its-own-term',
-        'commits-older-entries-with-its-own',
+        'commits-need-current-term-entry',
+        'earlier-entries-commit-indirectly',
         'restarted-servers-wait-for-a-new-entry',
       ],
     },

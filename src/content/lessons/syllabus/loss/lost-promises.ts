@@ -65,7 +65,7 @@ export const lostPromises: Lesson = {
       },
       speakerNotes:
         'In earlier lessons, having two leaders was not a bug because their terms differed. Point out that these two leaders share the same term.',
-      claims: ['leads-until-a-later-term'],
+      claims: ['leader-stays-until-higher-term'],
     },
     {
       id: 'two-values',
@@ -140,7 +140,7 @@ export const lostPromises: Lesson = {
       },
       speakerNotes:
         'Point out that S1 relied on S2 to keep the entry once S2 had acknowledged it. The faulty disk broke that guarantee.',
-      claims: ['two-leaders-at-once'],
+      claims: ['two-leaders-in-different-terms'],
     },
     {
       id: 'what-is-removed',

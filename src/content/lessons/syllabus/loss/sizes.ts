@@ -75,7 +75,7 @@ export const sizes: Lesson = {
         because:
           'S1 has stored x=2, but the entry cannot be committed until S2 stores it too (§5.3). A two-server cluster cannot tolerate any failures.',
       },
-      claims: ['half-decides-nothing', 'commits-with-a-majority', 'leads-until-a-later-term'],
+      claims: ['half-is-not-a-majority', 'commits-with-a-majority', 'leader-stays-until-higher-term'],
     },
     {
       id: 'two-stop',
@@ -131,7 +131,7 @@ export const sizes: Lesson = {
         because:
           'S2 timed out first and won with two of the three votes (§5.2). A three-server cluster tolerates one failure.',
       },
-      claims: ['majority-goes-on'],
+      claims: ['majority-stays-available'],
     },
     {
       id: 'three-write',
@@ -189,7 +189,7 @@ export const sizes: Lesson = {
         because:
           'A majority of four servers is three. Each half has only two servers, so neither half can elect a leader or get an entry committed.',
       },
-      claims: ['half-decides-nothing'],
+      claims: ['half-is-not-a-majority'],
     },
     {
       id: 'no-winner',
@@ -202,7 +202,7 @@ export const sizes: Lesson = {
       ],
       speakerNotes:
         'Point out that the fourth server makes the majority larger without letting the cluster tolerate more failures. With one server down, split votes are also more common in a four-server cluster than in a three-server cluster.',
-      claims: ['half-decides-nothing'],
+      claims: ['half-is-not-a-majority'],
     },
     {
       id: 'summary',

@@ -112,7 +112,7 @@ export const bugOf2015: Lesson = {
         because:
           'S1 overwrites both of S4’s entries. The write x=1 is lost, even though the client received a success response for it.',
       },
-      claims: ['later-leaders-hold-it'],
+      claims: ['latest-leader-has-committed-entries'],
     },
     {
       id: 'cure',

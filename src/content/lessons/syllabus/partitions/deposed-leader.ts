@@ -84,13 +84,13 @@ export const deposedLeader: Lesson = {
           'S2 acknowledged x=1 while it was still in term 1. The copies on S1, S2 and S3 make three out of five, so x=1 is committed (§5.3, rule CM-1).',
       },
       speakerNotes: 'Give students two minutes to discuss the question with a neighbor before you reveal the answer.',
-      claims: ['a-deposed-leader-can-commit', 'later-leaders-hold-it', 'leaders-only-append'],
+      claims: ['a-deposed-leader-can-commit', 'latest-leader-has-committed-entries', 'leaders-only-append'],
     },
     {
       id: 'why-safe',
       text: 'The majority that stored x=1 in term 1 must overlap with the majority that elected S2. In this run, the server in both majorities is S2 itself, so the new leader has x=1. The paper uses this overlap to prove Leader Completeness: a committed entry is in the log of every leader of a later term (§5.4.3).',
       highlight: [{ kind: 'entry', server: 2, index: 1 }],
-      claims: ['later-leaders-hold-it'],
+      claims: ['latest-leader-has-committed-entries'],
     },
     {
       id: 'takes-y',
@@ -147,7 +147,7 @@ export const deposedLeader: Lesson = {
         because:
           'S3 was the only follower still in term 1. S1 and S3 are just two of the five servers, so y=2 cannot be committed in term 1.',
       },
-      claims: ['nothing-new-in-the-old-term', 'old-leaders-are-refused'],
+      claims: ['stale-leader-cannot-commit-new-entries', 'stale-requests-change-nothing'],
     },
     {
       id: 's1-steps-down',
@@ -201,13 +201,13 @@ export const deposedLeader: Lesson = {
         because:
           'S3 deleted y=2 because it conflicted with z=3 at index 2. S3 kept x=1 because S2’s log has the same entry at index 1.',
       },
-      claims: ['committed-stays', 'removes-only-by-replacing'],
+      claims: ['committed-entries-never-conflict', 'removes-only-by-replacing'],
     },
     {
       id: 'summary',
       at: 'all-agree',
       text: 'A deposed leader’s entry is still committed in the old term if a majority acknowledges the entry in that term, and the new leader is then certain to have the entry. An entry that the deposed leader accepts after the new election cannot be committed in the old term.',
-      claims: ['a-deposed-leader-can-commit', 'nothing-new-in-the-old-term'],
+      claims: ['a-deposed-leader-can-commit', 'stale-leader-cannot-commit-new-entries'],
     },
   ],
   quiz: ['q12', 'q24'],

@@ -73,7 +73,7 @@ export const minorityPartition: Lesson = {
         proof: 's5-votes',
       },
       speakerNotes: 'Ask for a show of hands on whether S1 is still a leader. Expect most students to say no.',
-      claims: ['majority-goes-on'],
+      claims: ['majority-stays-available'],
     },
     {
       id: 'two-leaders',
@@ -82,7 +82,7 @@ export const minorityPartition: Lesson = {
         { kind: 'server', server: 1 },
         { kind: 'server', server: 3 },
       ],
-      claims: ['two-leaders-at-once', 'one-leader-per-term'],
+      claims: ['two-leaders-in-different-terms', 'one-leader-per-term'],
     },
     {
       id: 'who-commits',
@@ -126,7 +126,7 @@ export const minorityPartition: Lesson = {
         because:
           'S5 acknowledged the third copy of x=2, so S3 advanced commitIndex to 1 (§5.3, rule CM-1). S1 cannot replicate x=1 on a majority.',
       },
-      claims: ['nothing-new-in-the-old-term', 'commits-with-a-majority', 'followers-learn-of-commits'],
+      claims: ['stale-leader-cannot-commit-new-entries', 'commits-with-a-majority', 'followers-learn-of-commits'],
     },
     {
       id: 'healed',
@@ -158,7 +158,7 @@ export const minorityPartition: Lesson = {
       },
       speakerNotes:
         'Point out that this AppendEntries is the first message from term 2 to reach S1. Until now, S1 had no way of knowing that it had been replaced.',
-      claims: ['old-leaders-are-refused'],
+      claims: ['stale-requests-change-nothing'],
     },
     {
       id: 'clients',
@@ -168,7 +168,7 @@ export const minorityPartition: Lesson = {
     {
       id: 'summary',
       text: 'Each term has at most one leader, and each log index has at most one committed entry. A stale leader that cannot reach a majority cannot get any new entries committed.',
-      claims: ['one-leader-per-term', 'committed-stays', 'commits-with-a-majority'],
+      claims: ['one-leader-per-term', 'committed-entries-never-conflict', 'commits-with-a-majority'],
     },
   ],
   quiz: ['q13'],

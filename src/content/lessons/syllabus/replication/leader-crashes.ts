@@ -78,7 +78,7 @@ export const leaderCrashes: Lesson = {
         because:
           'x=1 and y=2 conflict because they have the same index but different terms, so S1 deleted x=1 and stored y=2 (§5.3, rule AE-3).',
       },
-      claims: ['a-write-can-die-with-its-leader'],
+      claims: ['uncommitted-write-can-be-overwritten'],
     },
     {
       id: 'second-ending',
@@ -129,13 +129,13 @@ export const leaderCrashes: Lesson = {
       },
       speakerNotes:
         'Collect guesses about the reason for this rule, but leave the explanation for the lesson on Figure 8.',
-      claims: ['commits-by-its-own-term', 'commits-older-entries-with-its-own'],
+      claims: ['commits-need-current-term-entry', 'earlier-entries-commit-indirectly'],
     },
     {
       id: 'both-committed',
       at: 'both-committed',
       text: 'S2 appends y=2 in term 2 and replicates it on a majority. The new entry is committed, and so is x=1, which comes before it in the log. The write x=1 has taken effect even though its client never got a response.',
-      claims: ['commits-older-entries-with-its-own', 'a-write-can-outlive-its-leader'],
+      claims: ['earlier-entries-commit-indirectly', 'a-write-can-outlive-its-leader'],
     },
     {
       id: 'third-ending',
@@ -200,7 +200,7 @@ export const leaderCrashes: Lesson = {
       id: 'told',
       at: 'answered',
       text: 'The write x=1 was deleted in the first and third cases and committed in the second. The client got no response in any of the three cases, so it cannot tell whether its write took effect (§8). The lesson “Retries and client sessions” shows how a client can retry safely.',
-      claims: ['a-write-can-outlive-its-leader', 'a-write-can-die-with-its-leader'],
+      claims: ['a-write-can-outlive-its-leader', 'uncommitted-write-can-be-overwritten'],
     },
   ],
   quiz: ['q14'],

@@ -78,7 +78,7 @@ export const logReplication: Lesson = {
       },
       speakerNotes:
         'Students who answer “two” have overlooked that S3, S4 and S5 form a majority without x=1. With only two copies, a crash of S1 is enough to put x=1 at risk.',
-      claims: ['commits-with-a-majority', 'a-minority-may-lack-it'],
+      claims: ['commits-with-a-majority', 'commit-needs-only-a-majority'],
     },
     {
       id: 'who-applied',
@@ -163,7 +163,7 @@ export const logReplication: Lesson = {
     {
       id: 'summary',
       text: 'Storing an entry, committing it, learning that it is committed and applying it are four separate events. A server applies an entry only after it has stored the entry and learned that the entry is committed.',
-      claims: ['committed-stays', 'followers-learn-of-commits'],
+      claims: ['committed-entries-never-conflict', 'followers-learn-of-commits'],
     },
   ],
   quiz: ['q04'],

@@ -55,7 +55,7 @@ export const slowFollower: Lesson = {
         because:
           'S1 sends AppendEntries to all the followers in parallel. S1 and its two fastest followers form a majority, so S1 does not wait for the other two followers (§5.3).',
       },
-      claims: ['commits-with-a-majority', 'a-minority-may-lack-it'],
+      claims: ['commits-with-a-majority', 'commit-needs-only-a-majority'],
     },
     {
       id: 'five-writes',
@@ -104,7 +104,7 @@ export const slowFollower: Lesson = {
     {
       id: 'summary',
       text: 'A write waits only until the leader and its fastest followers, which together form a majority, have stored it. Slow or crashed followers receive the entry later.',
-      claims: ['a-minority-may-lack-it'],
+      claims: ['commit-needs-only-a-majority'],
     },
   ],
   quiz: [],

@@ -76,7 +76,7 @@ export const figure7: Lesson = {
           'the seven votes.',
       },
       speakerNotes: 'Spend some time on S7: it has eleven entries, but its log is still less up-to-date than S1’s.',
-      claims: ['votes-for-no-log-behind', 'a-voter-may-hold-more'],
+      claims: ['no-vote-for-outdated-log', 'voter-can-have-extra-entries'],
     },
     {
       id: 'one-refusal',
@@ -180,7 +180,7 @@ export const figure7: Lesson = {
           'S4’s entry 10 matches the leader’s, so S4 replies with success. S4 keeps its extra entry until the ' +
           'leader sends a different entry for index 11.',
       },
-      claims: ['followers-can-have-more', 'removes-only-by-replacing'],
+      claims: ['follower-can-have-extra-entries', 'removes-only-by-replacing'],
     },
     {
       id: 'wrong-ones',
@@ -204,7 +204,7 @@ export const figure7: Lesson = {
       text:
         'S1 appends its first entry of term 8 at index 11. That entry conflicts with the extra entries of S4 and ' +
         'S5, so both servers finally delete them. All seven logs are now identical.',
-      claims: ['what-follows-a-conflict-goes-too'],
+      claims: ['conflict-deletes-later-entries'],
     },
   ],
   quiz: ['q06', 'q07', 'q08', 'q11'],

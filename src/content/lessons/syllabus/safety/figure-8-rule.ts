@@ -67,7 +67,7 @@ export const figure8Rule: Lesson = {
         because:
           'Entry 2 is from term 2 and S1’s current term is 4, so S1 cannot commit entry 2 by counting its replicas.',
       },
-      claims: ['commits-by-its-own-term', 'leaders-only-append'],
+      claims: ['commits-need-current-term-entry', 'leaders-only-append'],
     },
     {
       id: 'harmless',
@@ -140,7 +140,7 @@ export const figure8Rule: Lesson = {
           'Entry 3 is from term 4 and is stored on three of the five servers, so it is committed. Committing an ' +
           'entry also commits every earlier entry in the log, including entry 2 (§5.4.2).',
       },
-      claims: ['commits-older-entries-with-its-own'],
+      claims: ['earlier-entries-commit-indirectly'],
     },
     {
       id: 's5-tries',
@@ -185,7 +185,7 @@ export const figure8Rule: Lesson = {
           'S4 votes for S5, but two votes out of five are not a majority. The servers that store entry 3 form a ' +
           'majority, and none of them will vote for S5, so the committed entries are safe.',
       },
-      claims: ['votes-for-no-log-behind', 'its-own-entry-protects-older-ones'],
+      claims: ['no-vote-for-outdated-log', 'current-term-entry-protects-earlier-ones'],
     },
     {
       id: 'summary',
@@ -194,7 +194,7 @@ export const figure8Rule: Lesson = {
         'S2 is now the leader. To advance its commitIndex, S2 must replicate an entry from its own term to a ' +
         'majority. That is why the paper has every new leader immediately append a no-op entry, which contains ' +
         'no command (§8).',
-      claims: ['commits-older-entries-with-its-own'],
+      claims: ['earlier-entries-commit-indirectly'],
     },
   ],
   quiz: ['q04', 'q05'],

@@ -26,7 +26,7 @@ export const figure8: Lesson = {
         'This run follows Figure 8 of the paper with part of the commit rule turned off. Under that rule, a ' +
         'leader counts replicas only for entries from its current term (§5.4.2). Here, a leader treats any entry ' +
         'that is stored on a majority as committed. At the start, all five servers have entry 1.',
-      claims: ['commits-by-its-own-term'],
+      claims: ['commits-need-current-term-entry'],
     },
     {
       id: 'a',
@@ -96,7 +96,7 @@ export const figure8: Lesson = {
         because:
           'Without the current-term check, S1 treats any entry on a majority as committed. S1 advanced commitIndex to 2 and applied x=A.',
       },
-      claims: ['four-of-five-can-be-lost'],
+      claims: ['entry-on-four-of-five-can-be-lost'],
     },
     {
       id: 'who-can-overwrite',
@@ -154,7 +154,7 @@ export const figure8: Lesson = {
       speakerNotes:
         'This is the key step of the lesson. A voter compares the last entries of the two logs and does not ' +
         'consider which entries are committed.',
-      claims: ['leaders-only-append', 'votes-for-no-log-behind', 'a-voter-may-hold-more'],
+      claims: ['leaders-only-append', 'no-vote-for-outdated-log', 'voter-can-have-extra-entries'],
     },
     {
       id: 'd',
@@ -200,7 +200,7 @@ export const figure8: Lesson = {
       text:
         'When S1 restarts, it also deletes x=A from its log, even though it applied that entry earlier. An entry ' +
         'from an earlier term is not necessarily safe just because a majority of the servers store it (§5.4.2).',
-      claims: ['four-of-five-can-be-lost'],
+      claims: ['entry-on-four-of-five-can-be-lost'],
     },
   ],
   quiz: ['q04', 'q05'],

@@ -138,7 +138,7 @@ export const logRepair: Lesson = {
           'check then succeeded at index 3, and S7 replaced all of its later entries with the leader’s entries ' +
           '(AE-3).',
       },
-      claims: ['what-follows-a-conflict-goes-too'],
+      claims: ['conflict-deletes-later-entries'],
     },
     {
       id: 'who-removes',
@@ -186,7 +186,7 @@ export const logRepair: Lesson = {
           'S4 and S5 each had a conflicting entry at index 11. They deleted that entry and any entries after it, ' +
           'and then appended the leader’s entry.',
       },
-      claims: ['what-follows-a-conflict-goes-too', 'removes-only-by-replacing'],
+      claims: ['conflict-deletes-later-entries', 'removes-only-by-replacing'],
     },
     {
       id: 'summary',

@@ -81,7 +81,7 @@ export const threeServers: Lesson = {
         because:
           'S2’s log ends in term 3 and S3’s log ends in term 2, so the election restriction lets S3 vote for S2 (§5.4.1, RV-3).',
       },
-      claims: ['leaders-only-append', 'votes-for-no-log-behind', 'a-voter-may-hold-more'],
+      claims: ['leaders-only-append', 'no-vote-for-outdated-log', 'voter-can-have-extra-entries'],
     },
     {
       id: 'fourth-election',
@@ -184,7 +184,7 @@ export const threeServers: Lesson = {
         because:
           'S5’s log ends in the latest term, so S2, S3 and S4 all vote for S5. Having four replicas does not protect x=A.',
       },
-      claims: ['four-of-five-can-be-lost', 'a-voter-may-hold-more'],
+      claims: ['entry-on-four-of-five-can-be-lost', 'voter-can-have-extra-entries'],
     },
     {
       id: 'three-gone',
@@ -199,7 +199,7 @@ export const threeServers: Lesson = {
         'An entry from an earlier term can be overwritten even when four of the five servers store it. The ' +
         'commit rule prevents a leader from reporting such an entry as committed just because it has enough ' +
         'replicas (§5.4.2).',
-      claims: ['four-of-five-can-be-lost', 'commits-by-its-own-term'],
+      claims: ['entry-on-four-of-five-can-be-lost', 'commits-need-current-term-entry'],
     },
   ],
   quiz: ['q05'],
