@@ -1,6 +1,6 @@
 /**
- * Width of a line of text without asking the browser, a little too wide rather than too narrow: labels are placed and
- * shortened by it. Widths are shares of the font size, by kind of letter.
+ * Estimates the width of a line of text without the DOM, erring on the wide side. Each class of characters has a width
+ * that is a fraction of the font size.
  */
 export function textWidth(text: string, size: number, bold = false): number {
   let width = 0;
@@ -16,7 +16,7 @@ function letterWidth(letter: string): number {
   return 0.57;
 }
 
-/** The first of the texts, longest first, that fits; '' when none does. */
+/** Returns the first text that fits, or '' if none does. List the longest variant first. */
 export function firstThatFits(texts: readonly string[], width: number, size: number, bold = false): string {
   return texts.find((text) => textWidth(text, size, bold) <= width) ?? '';
 }

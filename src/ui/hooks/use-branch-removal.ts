@@ -4,7 +4,10 @@ import { actions, type BranchId, type State, useStore } from '../store/index.ts'
 
 const selectBranches = (state: State) => state.branches;
 
-/** Removes a branch; when it is gone, the focus that was at it goes to the shown one in `list`, else back to the page. */
+/**
+ * Returns a function that removes a branch. Afterward, the focus moves to the current branch in `list`, or back to the
+ * page if the list is gone.
+ */
 export function useBranchRemoval(list: RefObject<HTMLElement | null>): (branch: BranchId) => void {
   const branches = useStore(selectBranches);
   const removed = useRef(0);
@@ -13,7 +16,7 @@ export function useBranchRemoval(list: RefObject<HTMLElement | null>): (branch: 
     removed.current = 0;
     list.current?.querySelector<HTMLElement>('[data-shown] button')?.focus();
   }, [branches, list]);
-  // The last but one may take the list with it.
+  // Removing the second-to-last branch may unmount the list itself.
   useEffect(() => () => void (removed.current !== 0 && recoverFocus()), []);
   return (branch) => {
     removed.current = branch;

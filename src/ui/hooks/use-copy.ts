@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useState } from 'react';
 
-/** For so many wall milliseconds a button says that it has copied. */
+/** How long a button shows "Copied", in milliseconds. */
 const STATUS_DURATION = 2500;
 
 export type CopyStatus = 'no' | 'yes' | 'refused';
@@ -8,17 +8,17 @@ export type CopyStatus = 'no' | 'yes' | 'refused';
 type Field = HTMLInputElement | HTMLTextAreaElement;
 
 /**
- * Copies what stands in a field. On a plain http address, as in a class's network, there is no clipboard but that of a
- * selection. Where copying is refused the text stays selected in its field, ready for the keyboard or a finger.
+ * Copies text to the clipboard. The Clipboard API is missing over plain HTTP, as on a classroom network, so the
+ * fallback copies through a selection in `field`. If that fails too, the text stays selected for the user to copy.
  */
 export function useCopy(field: RefObject<Field | null>) {
-  const [{ copied, of }, say] = useState<{ readonly copied: CopyStatus; readonly of: string }>({
+  const [{ copied, of }, setStatus] = useState<{ readonly copied: CopyStatus; readonly of: string }>({
     copied: 'no',
     of: '',
   });
   useEffect(() => {
     if (copied !== 'yes') return;
-    const timer = setTimeout(() => say({ copied: 'no', of }), STATUS_DURATION);
+    const timer = setTimeout(() => setStatus({ copied: 'no', of }), STATUS_DURATION);
     return () => clearTimeout(timer);
   }, [copied, of]);
   const copy = async (text: string) => {
@@ -30,7 +30,7 @@ export function useCopy(field: RefObject<Field | null>) {
           )
         : copySelected(field.current!, text);
     if (!isCopied) select(field.current!);
-    say({ copied: isCopied ? 'yes' : 'refused', of: text });
+    setStatus({ copied: isCopied ? 'yes' : 'refused', of: text });
   };
   return { copied, of, copy };
 }
@@ -40,24 +40,27 @@ function select(field: Field): void {
   field.select();
 }
 
-/** The field may not show the text yet, so the text itself is handed over. The focus comes back to the button. */
+/**
+ * Copies with `execCommand`, and then restores the focus. The copy event supplies the text, because the field may not
+ * show it yet.
+ */
 function copySelected(field: Field, text: string): boolean {
-  const before = document.activeElement;
-  const hand = (event: ClipboardEvent) => {
+  const previouslyFocused = document.activeElement;
+  const supplyText = (event: ClipboardEvent) => {
     event.clipboardData?.setData('text/plain', text);
     event.preventDefault();
   };
-  field.addEventListener('copy', hand as EventListener);
+  field.addEventListener('copy', supplyText as EventListener);
   select(field);
   const isCopied = document.execCommand('copy');
-  field.removeEventListener('copy', hand as EventListener);
-  if (before instanceof HTMLElement) before.focus();
+  field.removeEventListener('copy', supplyText as EventListener);
+  if (previouslyFocused instanceof HTMLElement) previouslyFocused.focus();
   return isCopied;
 }
 
 export const isMac = (): boolean => /Mac|iPhone|iPad/.test(navigator.userAgent);
 
-/** What to do with the text that lies selected. */
+/** Returns instructions for copying the selected text manually. */
 export const manualCopyHint = (mac: boolean): string =>
   matchMedia('(pointer: coarse)').matches
     ? 'Touch and hold the text to copy it.'

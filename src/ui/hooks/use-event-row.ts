@@ -2,7 +2,10 @@ import { useEffect, useMemo, useState } from 'react';
 import type { EventRow } from '../../history/describe/types.ts';
 import { actions, useStore, type State } from '../store/index.ts';
 
-/** The row of an event: from the list if it is there, else asked for; null when it is not kept, undefined until known. */
+/**
+ * Returns an event's row from the event list, or fetches it from the worker. The result is undefined while loading, and
+ * null if the event isn't available.
+ */
 export function useEventRow(event: number): EventRow | null | undefined {
   const select = useMemo(() => (state: State) => state.eventList.rows.find((row) => row.id === event), [event]);
   const listed = useStore(select);
@@ -11,12 +14,12 @@ export function useEventRow(event: number): EventRow | null | undefined {
   const isListed = listed !== undefined;
   useEffect(() => {
     if (isListed) return undefined;
-    let wanted = true;
+    let isCurrent = true;
     void actions.fetchEvent(event).then((row) => {
-      if (wanted) setFetched({ event, epoch, row });
+      if (isCurrent) setFetched({ event, epoch, row });
     });
     return () => {
-      wanted = false;
+      isCurrent = false;
     };
   }, [event, epoch, isListed]);
   if (listed) return listed;

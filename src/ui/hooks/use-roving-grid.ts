@@ -1,4 +1,4 @@
-/** A grid with one tab stop: arrows move between its rows and cells (ARIA grid pattern). */
+/** A grid with a single tab stop, in which the arrow keys move the focus (the ARIA grid pattern). */
 import { type FocusEvent, type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
 
 export interface RovingCell {
@@ -7,38 +7,43 @@ export interface RovingCell {
 }
 export type RovingGrid = ReturnType<typeof useSparseRovingGrid>;
 
-/** Answers a key: with true when it took the key, or with the cell that shall have the focus next. */
+/**
+ * Handles a key. Returns true if it consumed the key, a cell to move the focus there, or false for the default
+ * behavior.
+ */
 type OnKey = (event: KeyboardEvent, at: RovingCell) => boolean | RovingCell;
 
-/** A grid whose cells are counted: `columns(row)` is the number of cells of a row. */
+/** A grid whose rows and columns are numbered from 0. `columns(row)` returns the number of cells in a row. */
 export const useRovingGrid = (rows: number, columns: (row: number) => number, onKey: OnKey = () => false): RovingGrid =>
   useSparseRovingGrid((wanted) => {
     const row = clamp(wanted.row, rows);
     return { row, column: clamp(wanted.column, columns(row)) };
   }, onKey);
 
-/** Before every row, whatever their names. */
+/** A position before every cell, so that the grid starts at its first cell. */
 const START: RovingCell = { row: -1, column: -1 };
 
-/** A grid whose rows and columns are named by any numbers; `nearest` is the cell that stands for one that is not there. */
+/**
+ * A grid whose rows and columns have arbitrary numbers. `nearest` maps any position to the closest cell that exists.
+ */
 export function useSparseRovingGrid(nearest: (wanted: RovingCell) => RovingCell, onKey: OnKey) {
   const ref = useRef<HTMLDivElement>(null);
   const [wanted, setWanted] = useState(START);
   const [focused, setFocused] = useState(false);
   const at = nearest(wanted);
 
-  // Cells come and go while time goes on: focus stays in the grid.
+  // Cells appear and disappear during playback, so restore the focus after every render.
   useLayoutEffect(() => {
     if (focused) ref.current?.querySelector<HTMLElement>(`[data-cell="${nameOf(at)}"]`)?.focus({ preventScroll: true });
   });
 
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
-    const taken = onKey(event, at);
-    const next = typeof taken === 'object' ? taken : taken ? at : arrow(event.key, at);
+    const result = onKey(event, at);
+    const next = typeof result === 'object' ? result : result ? at : cellAfterKey(event.key, at);
     if (!next) return;
     event.preventDefault();
-    // The page has its own use for the arrows.
+    // Keep the key from also triggering the page's arrow key shortcuts.
     event.stopPropagation();
     if (next !== at) setWanted(nearest(next));
   };
@@ -64,14 +69,14 @@ export function useSparseRovingGrid(nearest: (wanted: RovingCell) => RovingCell,
 
 const nameOf = ({ row, column }: RovingCell) => `${row}:${column}`;
 
-/** The cell that an element belongs to. */
+/** Returns the cell that contains an element, or null if there is none. */
 export function rovingCellOf(target: EventTarget): RovingCell | null {
   const name = target instanceof Element ? target.closest<HTMLElement>('[data-cell]')?.dataset['cell'] : undefined;
   const [row, column] = name?.split(':').map(Number) ?? [];
   return row === undefined || column === undefined ? null : { row, column };
 }
 
-function arrow(key: string, { row, column }: RovingCell): RovingCell | null {
+function cellAfterKey(key: string, { row, column }: RovingCell): RovingCell | null {
   switch (key) {
     case 'ArrowUp':
       return { row: row - 1, column };

@@ -16,16 +16,19 @@ const isReplayed = (state: State) => state.events > countEventsSharedWithScenari
 
 export interface ScenarioStoryPosition {
   readonly steps: readonly StoryStep[];
-  /** Position of the one that is told, -1 before the first. */
+  /** The index of the current step, or -1 before the first step. */
   readonly at: number;
   readonly step: StoryStep | null;
-  /** On a branch of the reader's own, beyond where the story is told. */
+  /** Whether the user is on their own branch, past the point where it diverged from the scenario. */
   readonly left: boolean;
-  /** The same acts under another rule: a note may tell what does not happen here. */
+  /**
+   * Whether this is a what-if replay of the scenario's commands, in which case a note may describe something that
+   * doesn't happen.
+   */
   readonly replayed: boolean;
 }
 
-/** What the scenario that is open tells step by step, and where the present stands in it. */
+/** Returns the narrated steps of the open scenario, and the playhead's position among them. */
 export function useScenarioStory(): ScenarioStoryPosition {
   const steps = useStore((state) => state.scenario?.story ?? NONE);
   const at = useStore(getCurrentStep);
@@ -34,21 +37,21 @@ export function useScenarioStory(): ScenarioStoryPosition {
   return { steps, at, step: steps[at] ?? null, left, replayed };
 }
 
-/** To the moment of a step; from another future back to that of the scenario where it is not told. */
+/** Seeks to a step. If the current branch doesn't contain the step, this first switches to the scenario's branch. */
 export function goToStoryStep(step: StoryStep): void {
   const state = useStore.getState();
   const { end } = state;
   const { events, now } = step.moment;
-  const elsewhere = !isStepOnBranch(state, step);
-  if (elsewhere) actions.showBranch(getScenarioBranch(state));
-  if (elsewhere || events <= Math.min(end.events, countEventsSharedWithScenario(state)))
+  const isOnOtherBranch = !isStepOnBranch(state, step);
+  if (isOnOtherBranch) actions.showBranch(getScenarioBranch(state));
+  if (isOnOtherBranch || events <= Math.min(end.events, countEventsSharedWithScenario(state)))
     actions.seekMoment(step.moment);
-  // The same acts with another rule: at the same times, but under other numbers.
+  // A what-if replay has the same command times but different event numbers, so seek by time.
   else if (now <= end.now) actions.seek(now);
   else actions.runTo(now);
 }
 
-/** To the branch that the scenario tells, where the reader left it, so that playing on tells the rest. */
+/** Returns to the given step on the scenario's branch, so that playback continues the story from there. */
 export function returnToStory({ moment }: StoryStep): void {
   actions.showBranch(getScenarioBranch(useStore.getState()));
   actions.seekMoment(moment);

@@ -2,51 +2,54 @@ import { useSyncExternalStore } from 'react';
 import { screenClassOf, type ScreenClass, availableTimelineHeight } from '../geometry/row-layout.ts';
 import { type State, useStore } from '../store/index.ts';
 
-/** Something that follows from the size of the window; it changes rarely, however often the window is dragged. */
-export const useWindowValue = <T extends string | number | boolean>(read: () => T, unknown: T): T =>
-  useSyncExternalStore(subscribe, read, () => unknown);
+/**
+ * Subscribes to a value that is derived from the window size. The component renders only when the value changes, not on
+ * every resize.
+ */
+export const useWindowValue = <T extends string | number | boolean>(read: () => T, serverValue: T): T =>
+  useSyncExternalStore(subscribe, read, () => serverValue);
 
-function subscribe(changed: () => void): () => void {
-  window.addEventListener('resize', changed);
-  return () => window.removeEventListener('resize', changed);
+function subscribe(onChange: () => void): () => void {
+  window.addEventListener('resize', onChange);
+  return () => window.removeEventListener('resize', onChange);
 }
 
 const isNarrow = (): boolean => window.innerWidth < 600;
 
 const selectUnfolded = (state: State): boolean => state.timelineUnfolded;
 
-/** True while there are rows that can be unfolded. */
+/** Whether the timeline is collapsed to a strip that the user can expand. */
 export const isTimelineFolded = (): boolean =>
   !useStore.getState().presenting &&
   screenClassOf(window.innerWidth, window.innerHeight, selectUnfolded(useStore.getState())) === 'low';
-/** True where the reader has unfolded rows for which the page is low. */
+/** Whether the user has expanded the timeline on a small laptop, and can therefore collapse it again. */
 export const useCanFoldTimeline = (): boolean => {
   const unfolded = useStore(selectUnfolded);
   return useWindowValue(() => unfolded && screenClassOf(window.innerWidth, window.innerHeight) === 'low', false);
 };
 
-/** The breakpoint of the window. */
+/** Returns the window's size class, ignoring presentation mode. */
 export function useBreakpoint(): ScreenClass {
   const unfolded = useStore(selectUnfolded);
   return useWindowValue(() => screenClassOf(window.innerWidth, window.innerHeight, unfolded), 'desktop');
 }
 
-/** Pixels that the cluster leaves to the rows of timeline and logs. */
+/** Returns the height that is available for the timeline and the logs, in pixels. */
 export const useTimelineHeight = (): number =>
   useWindowValue(() => availableTimelineHeight(window.innerHeight), Infinity);
 
-/** True where there is room for one thing at a time: cards, or the one that is opened. */
+/** Whether the window is so narrow that a page shows either its cards or the selected card's details, but not both. */
 export const useNarrow = (): boolean => useWindowValue(isNarrow, false);
 
-/** How large rows are drawn: as the window is, or for the back row of a class. */
+/** Returns the window's size class, or 'presentation' while presenting. */
 export function useScreen(): ScreenClass {
   const screen = useBreakpoint();
   return useStore((state) => state.presenting) ? 'presentation' : screen;
 }
 
 /**
- * Where no timeline stands beside the logs: a page of their own in a tablet's sheet, in a low window or on a phone; on a
- * laptop the foot of the side panel.
+ * Returns where the logs go if they can't be next to the timeline: on their own page on a small screen, or at the
+ * bottom of the side panel ('foot') on a small laptop. Otherwise returns null.
  */
 export function useLogsPlacement(): 'page' | 'foot' | null {
   const screen = useScreen();

@@ -1,46 +1,52 @@
-/** The link that is given to others, made anew when the moment or what is told in it changes. */
+/** Hooks for building a share link, which is rebuilt whenever the current time or the link's options change. */
 import { useEffect, useReducer, useState } from 'react';
 import { actions, type LinkStart, type ShareLink, type State, useStore } from '../store/index.ts';
 
-/** Names the moment once it stands still: until the last frame has come the clock may still run on a little. */
+/**
+ * Selects a key for the paused position, or '' during playback. The key can still change until the worker's last frame
+ * arrives.
+ */
 const selectMoment = ({ playing, epoch, clock, events, takenNow }: State) =>
   playing ? '' : `${epoch} ${clock} ${events} ${takenNow}`;
 
-/** "This moment" is one moment: time stands still while it is given to others. '' until it does. */
+/**
+ * Pauses playback, so that the shared position is fixed. Returns a key for that position, or '' until playback has
+ * stopped.
+ */
 export function usePausedMoment(): string {
   useEffect(() => actions.pause(), []);
   return useStore(selectMoment);
 }
 
 export interface ShareLinkState {
-  /** The link for what is chosen; null while it is made, and when there is no run. */
+  /** Null while the link is being built, or if there is no run. */
   readonly link: ShareLink | null;
   readonly waits: boolean;
-  /** Something that goes into it has changed. */
+  /** Rebuilds the link. Call this after changing something that the link includes. */
   readonly renew: () => void;
 }
 
-/** The link as whoever opens it shall begin. */
+/** Builds a link that opens the run at `opensAt`. */
 export function useShareLink(opensAt: LinkStart): ShareLinkState {
   const [version, renew] = useReducer((count: number) => count + 1, 0);
-  const [answer, setAnswer] = useState<{
-    readonly to: string;
-    readonly of: State['scenario'];
+  const [result, setResult] = useState<{
+    readonly requestKey: string;
+    readonly scenario: State['scenario'];
     readonly link: ShareLink | null;
   } | null>(null);
   const moment = usePausedMoment();
   const scenario = useStore((state) => state.scenario);
-  const question = `${opensAt} ${version} ${moment}`;
+  const requestKey = `${opensAt} ${version} ${moment}`;
   useEffect(() => {
     if (moment === '') return;
-    let wanted = true;
-    const answered = (link: ShareLink | null) => wanted && setAnswer({ to: question, of: scenario, link });
-    actions.fetchLink(opensAt).then(answered, () => answered(null));
+    let isCurrent = true;
+    const onResult = (link: ShareLink | null) => isCurrent && setResult({ requestKey, scenario, link });
+    actions.fetchLink(opensAt).then(onResult, () => onResult(null));
     return () => {
-      wanted = false;
+      isCurrent = false;
     };
-  }, [question, opensAt, moment, scenario]);
-  // The link of another choice is not shown: it would be copied.
-  const there = answer?.to === question && answer.of === scenario ? answer : null;
-  return { link: there?.link ?? null, waits: there === null, renew };
+  }, [requestKey, opensAt, moment, scenario]);
+  // Never return a link that was built for earlier options, because the user might copy it.
+  const current = result?.requestKey === requestKey && result.scenario === scenario ? result : null;
+  return { link: current?.link ?? null, waits: current === null, renew };
 }

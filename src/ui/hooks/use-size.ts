@@ -5,7 +5,7 @@ export interface ElementSize {
   readonly height: number;
 }
 
-/** How large an element is inside, in pixels, measured whenever that changes; `unmeasured` is drawn before it has a box. */
+/** Tracks an element's inner size in pixels. Returns `unmeasured` until the element has been laid out. */
 export function useSize(element: RefObject<HTMLElement | null>, unmeasured: ElementSize): ElementSize {
   const [size, setSize] = useState(unmeasured);
   useLayoutEffect(() => {
@@ -24,9 +24,9 @@ export function useSize(element: RefObject<HTMLElement | null>, unmeasured: Elem
   return size;
 }
 
-/** Width of an element's content in whole pixels; `first` until it is measured. */
-export function useWidth(element: RefObject<HTMLElement | null>, first: number): number {
-  const [width, setWidth] = useState(first);
+/** Tracks an element's content width in whole pixels. Returns `initialWidth` until the first measurement. */
+export function useWidth(element: RefObject<HTMLElement | null>, initialWidth: number): number {
+  const [width, setWidth] = useState(initialWidth);
   useLayoutEffect(() => {
     const observed = element.current;
     if (!observed) return;

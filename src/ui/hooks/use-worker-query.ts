@@ -1,71 +1,74 @@
-/** Asks the store's fetchers about the moment that is shown, and asks again when another moment is. */
+/**
+ * A hook that queries the worker about the current position in the run, and queries again when the position changes.
+ */
 import { useEffect, useState } from 'react';
 import { type State, useStore } from '../store/index.ts';
 
-/** While playing, an answer stands at least so many milliseconds: nobody reads faster. */
+/** During playback, a result stays on the screen for at least this many milliseconds, so that it can be read. */
 const MIN_DISPLAY_TIME = 1000;
 
-interface CachedResult<About, T> {
-  readonly about: About;
-  readonly answer: T | null;
+interface CachedResult<Query, T> {
+  readonly query: Query;
+  readonly result: T | null;
 }
 
 const momentOf = ({ epoch, branch, events, end }: State): string => `${epoch} ${branch} ${events} ${end.events}`;
 
 /**
- * The answer to a question: undefined until it is known, null when there is none. The last answer stands until the
- * next one is there, so a panel does not flicker from moment to moment. `about` null asks nothing; keep its identity
- * while the question is the same. `held`: the reader is at the answer, leave it as it is.
+ * Returns the result of a query: undefined while the first result loads, and null if there is no result. The previous
+ * result stays until the next arrives, so that panels don't flicker.
+ * @param query Pass null to query nothing. Keep its identity stable while the query is unchanged.
+ * @param held Freezes the result, for example while the user is reading it.
  */
-export function useWorkerQuery<About, T>(
-  fetch: (about: About) => Promise<T | null>,
-  about: About | null,
+export function useWorkerQuery<Query, T>(
+  fetch: (query: Query) => Promise<T | null>,
+  query: Query | null,
   held = false,
 ): T | null | undefined {
-  const [kept, setKept] = useState<CachedResult<About, T> | null>(null);
+  const [cached, setCached] = useState<CachedResult<Query, T> | null>(null);
   useEffect(() => {
-    if (about === null) return undefined;
-    let wanted = true;
-    let asking = false;
-    let answered = '';
-    let tells = false;
+    if (query === null) return undefined;
+    let isCurrent = true;
+    let isFetching = false;
+    let fetchedMoment = '';
+    let hasResult = false;
     let timer = 0;
-    const ask = async () => {
+    const refresh = async () => {
       timer = 0;
       const moment = momentOf(useStore.getState());
-      if (!wanted || asking || moment === answered) return;
-      asking = true;
-      const answer = await fetch(about).catch(() => null);
-      asking = false;
-      if (!wanted) return;
-      answered = moment;
-      tells = answer !== null;
-      // Answers to a moment that is over are none; the next one is on its way.
-      if (answer !== null || momentOf(useStore.getState()) === moment) setKept({ about, answer });
-      askAgain();
+      if (!isCurrent || isFetching || moment === fetchedMoment) return;
+      isFetching = true;
+      const result = await fetch(query).catch(() => null);
+      isFetching = false;
+      if (!isCurrent) return;
+      fetchedMoment = moment;
+      hasResult = result !== null;
+      // Ignore an empty result for an outdated position, because another request follows.
+      if (result !== null || momentOf(useStore.getState()) === moment) setCached({ query, result });
+      scheduleRefresh();
     };
-    // One question at a time; what changed meanwhile is asked for after its answer.
-    const askAgain = () => {
+    // Only one request runs at a time. Changes in the meantime trigger another request afterward.
+    const scheduleRefresh = () => {
       const state = useStore.getState();
-      if (asking || timer !== 0 || momentOf(state) === answered) return;
-      // That nothing has happened is soon untrue.
-      if (state.playing && tells) timer = window.setTimeout(() => void ask(), MIN_DISPLAY_TIME);
-      else void ask();
+      if (isFetching || timer !== 0 || momentOf(state) === fetchedMoment) return;
+      // Only a real result gets the minimum display time. An empty result is refreshed immediately.
+      if (state.playing && hasResult) timer = window.setTimeout(() => void refresh(), MIN_DISPLAY_TIME);
+      else void refresh();
     };
-    const changed = (state: State, before: State) => {
+    const onStateChange = (state: State, before: State) => {
       if (!state.playing && before.playing && timer !== 0) {
         clearTimeout(timer);
         timer = 0;
       }
-      askAgain();
+      scheduleRefresh();
     };
-    if (!held) askAgain();
-    const leave = held ? () => undefined : useStore.subscribe(changed);
+    if (!held) scheduleRefresh();
+    const unsubscribe = held ? () => undefined : useStore.subscribe(onStateChange);
     return () => {
-      wanted = false;
+      isCurrent = false;
       clearTimeout(timer);
-      leave();
+      unsubscribe();
     };
-  }, [fetch, about, held]);
-  return kept !== null && kept.about === about ? kept.answer : undefined;
+  }, [fetch, query, held]);
+  return cached !== null && cached.query === query ? cached.result : undefined;
 }

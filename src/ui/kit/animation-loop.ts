@@ -1,20 +1,24 @@
 /**
- * The one animation loop of the page. What moves at 60 Hz registers here and writes `transform` (or the dash offset
- * of a timer ring), nothing else, and reads no layout. The loop stops by itself when every callback says it rests.
+ * The page's single animation loop. Anything that moves on every frame registers a callback here. Callbacks may write
+ * only `transform` or a timer ring's dash offset, and must not read layout. The loop stops when every callback returns
+ * false.
  */
 type FrameCallback = (now: DOMHighResTimeStamp) => boolean;
 
 const callbacks = new Set<FrameCallback>();
 let scheduled = 0;
 
-/** Register a callback that returns true while it wants another frame; returns how to leave. It is called at once in the next frame. */
+/**
+ * Registers a callback, starting with the next frame. The callback returns true while it needs more frames. Returns a
+ * function that unregisters it.
+ */
 export function onAnimationFrame(callback: FrameCallback): () => void {
   callbacks.add(callback);
   wakeAnimationLoop();
   return () => void callbacks.delete(callback);
 }
 
-/** Something changed (a new frame of the simulation, play was pressed, a token was dragged): run the loop again. */
+/** Restarts the loop after a change, such as a new simulation frame or the start of playback. */
 export function wakeAnimationLoop(): void {
   if (scheduled === 0 && callbacks.size > 0) scheduled = requestAnimationFrame(tick);
 }

@@ -3,21 +3,21 @@ import { describe, expect, test } from 'vitest';
 
 const css = readFileSync(new URL('./tokens.css', import.meta.url), 'utf8').replace(/\/\*[\s\S]*?\*\//g, '');
 
-/** The colours as one theme has them; what is written without a theme is the same in both. */
-function colours(theme: 'light' | 'dark'): Map<string, string> {
+/** Returns the color tokens of one theme. A token with a single value is the same in both themes. */
+function colorsOf(theme: 'light' | 'dark'): Map<string, string> {
   const inTheme = new RegExp(`(--[\\w-]+):(?: | [^;]*--in-${theme}, )(#[0-9a-f]{6})`, 'gi');
   return new Map([...css.matchAll(inTheme)].map(([, name, value]) => [name!, value!]));
 }
-const light = colours('light');
-const dark = colours('dark');
+const light = colorsOf('light');
+const dark = colorsOf('dark');
 
-/** What the first rule with this selector says. */
+/** Returns the declarations of the first rule with this selector. */
 function ruleOf(selector: string): string {
   const start = css.indexOf('{', css.indexOf(`${selector} {`));
   return css.slice(start, css.indexOf('}', start)).replace(/\s+/g, ' ');
 }
 
-/** WCAG 2.2 relative luminance and contrast. */
+/** Computes relative luminance as defined in WCAG 2.2. */
 function luminance(hex: string): number {
   const [r, g, b] = [1, 3, 5]
     .map((at) => parseInt(hex.slice(at, at + 2), 16) / 255)
@@ -30,7 +30,7 @@ function contrast(theme: Map<string, string>, a: string, b: string): number {
   return (high! + 0.05) / (low! + 0.05);
 }
 
-const texts = [
+const textPairs = [
   ['ink', 'paper'],
   ['ink', 'surface'],
   ['ink', 'sunken'],
@@ -51,7 +51,7 @@ const texts = [
   ['headline-ink', 'headline-broken'],
   ['headline-broken-2', 'headline-broken'],
 ] as const;
-const meanings = [
+const graphicPairs = [
   ['line', 'surface'],
   ['line', 'paper'],
 ] as const;
@@ -61,24 +61,28 @@ describe.each([
   ['light', light],
   ['dark', dark],
 ] as const)('in the %s theme', (_, theme) => {
-  test.each(texts)('%s on %s is read', (a, b) => expect(contrast(theme, a, b)).toBeGreaterThanOrEqual(4.5));
-  test.each(meanings)('%s on %s is seen', (a, b) => expect(contrast(theme, a, b)).toBeGreaterThanOrEqual(3));
-  test.each(terms)('the number of term %i is read on its fill, and its line is seen on paper', (term) => {
+  test.each(textPairs)('%s text on %s has a contrast of at least 4.5:1', (a, b) =>
+    expect(contrast(theme, a, b)).toBeGreaterThanOrEqual(4.5),
+  );
+  test.each(graphicPairs)('%s graphics on %s have a contrast of at least 3:1', (a, b) =>
+    expect(contrast(theme, a, b)).toBeGreaterThanOrEqual(3),
+  );
+  test.each(terms)('term %i has enough contrast for its number and its lines', (term) => {
     expect(contrast(theme, `t${term}`, `t${term}-on`)).toBeGreaterThanOrEqual(4.4);
     expect(contrast(theme, `t${term}-line`, 'paper')).toBeGreaterThanOrEqual(4.5);
   });
-  test('a step from one term to the next changes its lightness', () => {
+  test('consecutive terms differ in lightness', () => {
     for (const term of terms) expect(contrast(theme, `t${term}`, `t${(term % 8) + 1}`)).toBeGreaterThanOrEqual(2);
   });
 });
 
-test('the dark theme is the same whether the system or the reader asks for it', () => {
+test('uses the same dark theme whether the system or the user selects it', () => {
   expect(ruleOf(":root:not([data-theme='light'])")).toBe(ruleOf(":root[data-theme='dark']"));
   expect(dark.size).toBeGreaterThan(40);
   expect([...dark.keys()]).toEqual([...light.keys()]);
 });
 
-test('every slot of a term has its colours and its pattern', () => {
+test('defines a fill color and a pattern for every term slot', () => {
   for (const term of terms) {
     expect(css).toContain(`--term-fill: var(--t${term});`);
     expect(css).toContain(`url(#term-pattern-${term})`);

@@ -2,7 +2,7 @@
 import { act } from '@testing-library/react';
 import { user } from './render-app.tsx';
 
-/** More than any path through the page needs. */
+/** This is more key presses than it takes to reach any control. */
 const MAX_PRESSES = 120;
 
 /** Presses each chord in turn, for example `'c'`, `'Enter'`, `'Shift+G'` or `'Control+z'`. */
@@ -16,7 +16,7 @@ export async function press(...chords: readonly string[]): Promise<void> {
   }
 }
 
-/** A key in the notation of user-event. */
+/** Converts a key name to the notation of `user-event`. */
 function descriptorOf(key: string): string {
   if (key === 'Space') return ' ';
   return key.length > 1 ? `{${key}}` : key.replace(/[[{]/, '$&$&');

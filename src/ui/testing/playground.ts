@@ -89,7 +89,10 @@ export async function runTo(seconds: number): Promise<void> {
   await waitUntil(() => expect(clock()).toBe(`${seconds.toFixed(3)} s`));
 }
 
-/** The stage finds what was clicked by position. Without layout, a server's inline style is its position in the window. */
+/**
+ * Clicks at a server's coordinates, because the cluster view hit-tests by position. Without layout, a server's inline
+ * style is its position in the window.
+ */
 async function pointAtServer(id: number, keys: string): Promise<void> {
   const target = server(id);
   const pixels = (property: 'left' | 'top' | 'width' | 'height') => Number.parseFloat(target.style[property]);

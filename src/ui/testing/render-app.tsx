@@ -25,7 +25,7 @@ const FRAME = 16;
 const POLL_INTERVAL = 250;
 const WAIT_LIMIT = 120_000;
 
-/** A page that needs more rounds than this to come to rest is in an endless loop. */
+/** A page that needs more rounds than this to become idle is in an endless loop. */
 const MAX_ROUNDS = 10_000;
 
 /** Unloads the current page. Null between tests. */
@@ -33,7 +33,7 @@ let closePage: (() => void) | null = null;
 /** Set whenever the page adds or removes an element or sends a request to a worker. */
 let active = false;
 
-/** Acts on the page that `renderApp` opened. */
+/** Simulates user input on the page that `renderApp` opened. */
 export let user: UserEvent;
 
 /**
@@ -91,7 +91,7 @@ async function advanceTime(duration: number): Promise<void> {
   await flush();
 }
 
-/** Sets up what outlives a page load, and removes it when the test ends. */
+/** Installs the fakes that persist across page loads, and removes them when the test ends. */
 function startBrowser(): void {
   const { asyncWrapper } = getConfig();
   const errors = vi.spyOn(console, 'error');
@@ -150,7 +150,7 @@ function trackWindowListeners(): () => void {
   };
 }
 
-/** A desktop with a mouse. */
+/** Answers media queries as a desktop with a mouse would. */
 function matchMedia(query: string, { reducedMotion = false }: AppOptions): Partial<MediaQueryList> {
   const matches = reducedMotion && query === '(prefers-reduced-motion: reduce)';
   return Object.assign(new EventTarget(), { matches, media: query });
@@ -162,11 +162,13 @@ async function settle(): Promise<void> {
   await advanceTime(FRAME);
 }
 
-/** Runs imports, worker messages, due timers and renders until none of them causes another. The clock stands still. */
+/**
+ * Runs imports, worker messages, due timers and renders until none of them causes another. The clock doesn't advance.
+ */
 async function flush(): Promise<void> {
   active = true;
   for (let round = 0; active; round++) {
-    if (round === MAX_ROUNDS) throw new Error('The page does not come to rest.');
+    if (round === MAX_ROUNDS) throw new Error('The page never becomes idle.');
     active = false;
     await act(async () => {
       await vi.dynamicImportSettled();

@@ -1,6 +1,6 @@
 /**
- * A moment to draw without a simulation: the leader S1 is cut off with S2, S4 runs in term 4 and S3's vote is on its
- * way to it. Tests and sketches start here and change what they are about.
+ * A handmade app state for testing views without a simulation. The leader S1 is partitioned together with S2, S4 is a
+ * candidate in term 4, and S3's vote for S4 is in flight. Tests override the fields that they care about.
  */
 import { DEFAULT_SETTINGS, type Settings } from '../../sim/settings/settings.ts';
 import { MS } from '../../sim/util/time.ts';
@@ -26,7 +26,7 @@ export const sceneSettings: Settings = {
   compactAfter: 0,
 };
 
-/** A server that is up and idle, with the given differences. */
+/** Creates a running, idle follower, with the given overrides. */
 export function makeServer(id: number, changes: Partial<ServerState> = {}): ServerState {
   const { currentTerm = 3, votedFor = 1, lastIndex = 5 } = changes;
   return {
@@ -59,7 +59,7 @@ export function makeServer(id: number, changes: Partial<ServerState> = {}): Serv
   };
 }
 
-/** A message on its way, with the given differences. */
+/** Creates a heartbeat in flight, with the given overrides. */
 export function makeMessage(id: number, changes: Partial<MessageInFlight> = {}): MessageInFlight {
   return {
     id,

@@ -2,19 +2,19 @@ import { onTestFinished } from 'vitest';
 import { type State, useStore } from '../store/index.ts';
 import { scene } from './scene.ts';
 
-const untouched: State = { ...useStore.getInitialState() };
+const originalState: State = { ...useStore.getInitialState() };
 
 /**
- * Puts the scene, with the given differences, into the store for as long as the test runs. Rendering to a string reads
- * a store's initial state, whatever was set since: so that is changed too.
+ * Puts the scene, with the given overrides, into the store until the test ends. This also changes the store's initial
+ * state, because that is what rendering to a string reads.
  */
 export function showScene(changes: Partial<State> = {}): void {
-  put({ ...scene, ...changes });
-  // Test files share their modules, and with them the store.
-  onTestFinished(() => put(untouched));
+  setState({ ...scene, ...changes });
+  // Restore the state, because test files share the store module.
+  onTestFinished(() => setState(originalState));
 }
 
-function put(state: State): void {
+function setState(state: State): void {
   Object.assign(useStore.getInitialState(), state);
   useStore.setState(state);
 }

@@ -1,4 +1,7 @@
-/** A picture for others: the headline as its caption, the views, and at the foot where it is from. */
+/**
+ * Composes an exported image from a caption with the headline, the chosen views, and a footer with the link and the
+ * time.
+ */
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { splitAtSubscripts, svgShiftOf } from '../text/SubscriptText.tsx';
 import { paintElement } from './dom-painter.ts';
@@ -16,38 +19,38 @@ import {
   UI_FONT_STACK,
 } from './svg.ts';
 
-/** What a picture says of itself in words: above it the headline, at its foot where and when it is from. */
+/** The text of an exported image. The headline goes above the views, and the link and the time go below them. */
 interface Caption {
   readonly term: number;
   readonly text: string;
   readonly support: string;
-  /** The whole address; '' where there is none that others could open. */
+  /** The full URL of the run, or '' if there is no URL that others could open. */
   readonly link: string;
   readonly time: string;
 }
 
 /** Heights, and the room at both sides. */
 const CAPTION = 76;
-const FOOT = 40;
+const FOOTER_HEIGHT = 40;
 const MARGIN = 20;
-const BULLET = 21;
+const BULLET_RADIUS = 21;
 const HEADLINE = [24, 19, 15];
 
 /**
- * Null when no view of the motif is on the screen. `patterns`: terms as patterns too, for paper without colours.
- * Without a caption it is the views alone.
+ * Draws the views of a subject, or returns null if none of them is on the screen. `patterns` fills terms with patterns,
+ * for printing without color. If `caption` is null, the image has only the views.
  */
 export function drawPicture(
-  motif: ExportSubject,
+  subject: ExportSubject,
   { patterns = false, caption }: { readonly patterns?: boolean; readonly caption: Caption | null },
 ): SVGSVGElement | null {
-  const blocks = arrangeRegions(boxesOf(motif));
+  const blocks = arrangeRegions(boxesOf(subject));
   if (blocks.length === 0) return null;
-  return asPrinted(patterns, () => {
+  return withPrintStyles(patterns, () => {
     const above = caption ? CAPTION : 0;
     const width = Math.max(...blocks.map((block) => block.x + block.width));
     const bottom = Math.max(...blocks.map((block) => block.y + block.height)) + above;
-    const height = bottom + (caption ? FOOT : 0);
+    const height = bottom + (caption ? FOOTER_HEIGHT : 0);
     const root = createSvgElement('svg', {
       xmlns: SVG_NAMESPACE,
       width,
@@ -60,7 +63,7 @@ export function drawPicture(
     root.append(sheet.defs, createSvgElement('rect', { width, height, fill: tokenColor('--surface') }));
     for (const { piece, element, x, y, height, alone } of blocks) {
       const { left, top } = element.getBoundingClientRect();
-      // A narrower view has its ground from edge to edge.
+      // Extend a narrower view's background to the full width of the image.
       const { backgroundColor } = getComputedStyle(element);
       if (alone)
         root.append(createSvgElement('rect', { y: y + above, width, height, fill: toHexColor(backgroundColor) }));
@@ -71,14 +74,14 @@ export function drawPicture(
     }
     if (caption) {
       drawCaption(caption, root, width);
-      drawFoot(caption, root, { x: MARGIN, y: bottom, width: width - 2 * MARGIN, height: FOOT });
+      drawFooter(caption, root, { x: MARGIN, y: bottom, width: width - 2 * MARGIN, height: FOOTER_HEIGHT });
     }
     return root;
   });
 }
 
-function boxesOf(motif: ExportSubject) {
-  return regionsOf(motif).map((piece) => {
+function boxesOf(subject: ExportSubject) {
+  return regionsOf(subject).map((piece) => {
     const element = findRegion(piece)!;
     const { left, top, width, height } = element.getBoundingClientRect();
     return { piece, element, left, top, width, height };
@@ -86,13 +89,13 @@ function boxesOf(motif: ExportSubject) {
 }
 
 /**
- * The page in its printed looks for as long as it is read off; nothing of it reaches the screen. Light theme, nothing
- * half-way between two states; with `patterns` terms are patterns as well as colours.
+ * Calls `read` while the page has the light theme and no transitions, and optionally term patterns. The styles are
+ * restored before the browser paints, so the user sees no change.
  */
-function asPrinted<Result>(patterns: boolean, read: () => Result): Result {
+function withPrintStyles<Result>(patterns: boolean, read: () => Result): Result {
   const { dataset } = document.documentElement;
   const { theme, motion } = dataset;
-  // Without motion the theme changes at once, and not over 200 ms.
+  // Turn off transitions, so that the theme changes immediately.
   dataset['motion'] = 'reduced';
   dataset['theme'] = 'light';
   const restore = patterns ? applyPatterns() : () => undefined;
@@ -102,7 +105,7 @@ function asPrinted<Result>(patterns: boolean, read: () => Result): Result {
     restore();
     if (theme === undefined) delete dataset['theme'];
     else dataset['theme'] = theme;
-    // The styles are settled before there is motion again.
+    // Force a style recalculation before turning transitions back on.
     void getComputedStyle(document.body).color;
     document.body.getBoundingClientRect();
     if (motion === undefined) delete dataset['motion'];
@@ -110,7 +113,10 @@ function asPrinted<Result>(patterns: boolean, read: () => Result): Result {
   }
 }
 
-/** The rules that the style sheets have for print and for forced colours alike are those of the patterns. */
+/**
+ * Activates the term patterns, which are in the media rules that apply to both print and forced colors. Returns a
+ * function that undoes this.
+ */
 function applyPatterns(): () => void {
   const rules = [...document.styleSheets]
     .flatMap((sheet) => [...sheet.cssRules])
@@ -123,7 +129,7 @@ function applyPatterns(): () => void {
 
 function drawCaption({ term, text, support }: Caption, into: SVGElement, width: number): void {
   const [ink, dim] = [tokenColor('--ink'), tokenColor('--ink-2')];
-  const left = MARGIN + 2 * BULLET + 14;
+  const left = MARGIN + 2 * BULLET_RADIUS + 14;
   const room = width - left - MARGIN;
   // A narrow picture sets it smaller before it cuts it off.
   const size = HEADLINE.find((step) => advance(text, step, 700) <= room) ?? HEADLINE.at(-1)!;
@@ -135,22 +141,27 @@ function drawCaption({ term, text, support }: Caption, into: SVGElement, width: 
   );
 }
 
-/** The number of the term in its colours. */
+/** Draws the term's number in a colored circle. */
 function bullet(term: number): SVGElement {
-  const group = createSvgElement('g', { transform: `translate(${MARGIN + BULLET} ${CAPTION / 2})` });
+  const group = createSvgElement('g', { transform: `translate(${MARGIN + BULLET_RADIUS} ${CAPTION / 2})` });
   const slot = termColorSlot(term);
   const [fill, on] = slot === 0 ? ['--surface', '--ink'] : [`--t${slot}`, `--t${slot}-on`];
   const size = term > 99 ? 18 : 26;
-  const looks = { y: 9, 'text-anchor': 'middle', 'font-size': size, 'font-weight': 700, fill: tokenColor(on!) };
-  const number = fitted(String(term), looks, 2 * BULLET);
+  const attributes = { y: 9, 'text-anchor': 'middle', 'font-size': size, 'font-weight': 700, fill: tokenColor(on!) };
+  const number = fitted(String(term), attributes, 2 * BULLET_RADIUS);
   group.append(
-    createSvgElement('circle', { r: BULLET, fill: tokenColor(fill!), stroke: tokenColor('--ink'), 'stroke-width': 2 }),
+    createSvgElement('circle', {
+      r: BULLET_RADIUS,
+      fill: tokenColor(fill!),
+      stroke: tokenColor('--ink'),
+      'stroke-width': 2,
+    }),
     number,
   );
   return group;
 }
 
-function drawFoot({ link, time }: Caption, into: SVGElement, { x, y, width, height }: SvgRect): void {
+function drawFooter({ link, time }: Caption, into: SVGElement, { x, y, width, height }: SvgRect): void {
   const dim = tokenColor('--ink-2');
   const base = y + height / 2 + 5;
   const when = fitted(time, { x: x + width, y: base, 'text-anchor': 'end', 'font-size': 13.5, fill: dim }, width);

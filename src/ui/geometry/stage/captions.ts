@@ -1,38 +1,41 @@
-/** Where the captions of the sides of a partition stand: each in the nearest free corner of its own side, if there is one. */
+/** Places the caption of each side of a partition in the nearest free corner on that side, if there is one. */
 import { least } from 'd3';
 import { boxesOverlap, distanceToBox, segmentMeetsBox, sideOfLine, type Box, type Point } from '../plane.ts';
 import type { PartitionBand } from './partition.ts';
 
 interface CaptionProblem {
-  /** Positions of the servers of each side. */
+  /** The positions of the servers on each side. */
   readonly sides: readonly (readonly Point[])[];
-  /** The same for groups of members. They overlap, and their captions name them: any corner will do. */
+  /**
+   * The positions of the servers in each configuration. Configurations overlap and their captions list the servers, so
+   * any corner will do.
+   */
   readonly groups?: readonly (readonly Point[])[];
   readonly tokens: readonly Point[];
   readonly reach: number;
   readonly frame: Box;
-  /** What stands in the corners already. */
+  /** Boxes that already occupy the corners. */
   readonly obstacles: readonly Box[];
   readonly band: PartitionBand | null;
   readonly width: number;
   readonly height: number;
-  /** A small stage: nothing else stands in its corners. */
+  /** Whether the cluster view is small, in which case its corners hold nothing else. */
   readonly compact?: boolean;
 }
 
-/** How far from the edges of the stage; the outermost free place of each corner counts. */
-const PLACES = { top: [20, 44, 76], bottom: [16, 62, 90], right: 16, left: 20 };
-const COMPACT_PLACES = { top: [6, 26], bottom: [4, 24], right: 8, left: 8 };
-/** In pixels: the left is where the tools and the run's own caption stand. */
-const CROWDED = 120;
-/** A caption that stands elsewhere names its servers, and a title has room for so many. */
-const MOST_NAMED = 5;
+/** Candidate distances from the view's edges, in pixels. Each corner uses its outermost free position. */
+const INSETS = { top: [20, 44, 76], bottom: [16, 62, 90], right: 16, left: 20 };
+const COMPACT_INSETS = { top: [6, 26], bottom: [4, 24], right: 8, left: 8 };
+/** The penalty for the left corners, in pixels. They already hold the tools and the run's title. */
+const LEFT_CORNER_COST = 120;
+/** A caption that isn't on its own side must list its servers, and has room for this many. */
+const MAX_LISTED_SERVERS = 5;
 
-/** One box per side and then per group, null where no corner is free for it. */
+/** Returns a box for each side and then for each group, or null where no corner is free. */
 export function placeCaptions(problem: CaptionProblem): (Box | null)[] {
   const { sides, groups = [], frame, width, height, compact = false } = problem;
   const taken: Box[] = [...problem.obstacles];
-  const places = compact ? COMPACT_PLACES : PLACES;
+  const places = compact ? COMPACT_INSETS : INSETS;
   const rows = [
     places.top.map((inwards) => frame.top + inwards),
     places.bottom.map((inwards) => frame.bottom - inwards - height),
@@ -50,27 +53,30 @@ export function placeCaptions(problem: CaptionProblem): (Box | null)[] {
       !taken.some((other) => boxesOverlap(corner, other)) &&
       !(problem.band && segmentMeetsBox(problem.band.a, problem.band.b, corner, 12)) &&
       problem.tokens.every((p) => distanceToBox(p, corner) > problem.reach);
-    // One caption a corner.
+    // Each corner holds at most one caption.
     const free = corners.flatMap((places) =>
       places.some((place) => taken.includes(place)) ? [] : (places.find(isFree) ?? []),
     );
-    // Nearer to its own servers than to the others, by as much as possible.
-    const crowded = (corner: Box) => (!compact && corner.right < frame.right / 2 ? CROWDED : 0);
+    // Prefer a corner that is close to this side's servers and far from the others.
+    const crowded = (corner: Box) => (!compact && corner.right < frame.right / 2 ? LEFT_CORNER_COST : 0);
     const score = (corner: Box) => nearest(side, corner) - 0.3 * nearest(others, corner) + crowded(corner);
     const best = least(free, score) ?? null;
     if (best) taken.push(best);
     return best;
   };
-  const atHome = sides.map((side) => placeFor(side, false));
-  const ofSides = sides.map(
-    (side, i) => atHome[i] ?? (!compact && side.length <= MOST_NAMED ? placeFor(side, true) : null),
+  const onOwnSide = sides.map((side) => placeFor(side, false));
+  const sideCaptions = sides.map(
+    (side, i) => onOwnSide[i] ?? (!compact && side.length <= MAX_LISTED_SERVERS ? placeFor(side, true) : null),
   );
-  return [...ofSides, ...groups.map((group) => placeFor(group, true))];
+  return [...sideCaptions, ...groups.map((group) => placeFor(group, true))];
 }
 
 const nearest = (points: readonly Point[], box: Box): number => Math.min(...points.map((p) => distanceToBox(p, box)));
 
-/** A caption is read as that of the side of the band on which it stands; where that is not plain, of the nearest server. */
+/**
+ * Whether a reader would associate the box with the servers `own`. That depends on the box's side of the band, or on
+ * the nearest server if the side is unclear.
+ */
 export function isOnSide(
   box: Box,
   own: readonly Point[],

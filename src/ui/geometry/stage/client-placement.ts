@@ -1,4 +1,7 @@
-/** Where a lone writer stands: outside the ring, on nothing that is there already, so that no server moves for it. */
+/**
+ * The position of a client in the cluster view. A single client goes in free space outside the ring, so that no server
+ * has to move.
+ */
 import { range } from 'd3';
 import type { PartitionBand } from './partition.ts';
 import { boxesOverlap, distanceToBox, distanceToSegment, segmentMeetsBox, type Box, type Point } from '../plane.ts';
@@ -7,21 +10,24 @@ import { TOKEN_CLEARANCE_RADII, type RingLayout } from './ring.ts';
 export interface ClientPlacement extends Box {
   readonly id: number;
   readonly token: Box;
-  /** So many lines have room for what it knows: below the token, or in a list beside it. */
+  /** How many lines of status text fit. They go below the token, or next to it in a list. */
   readonly lines: 0 | 1 | 2;
-  /** Only in a list: where its messages begin and end, so that none seems to be its neighbour's. */
+  /**
+   * Where the client's messages start and end. This is set only in a list, so that a message can't be mistaken for a
+   * neighbor's.
+   */
   readonly port?: Point;
 }
 
 interface ClientProblem {
   readonly ring: Pick<RingLayout, 'centre' | 'rx' | 'ry' | 'radius'>;
-  /** Of all servers. */
+  /** The positions of all servers. */
   readonly tokens: readonly Point[];
   readonly frame: Box;
-  /** Words, captions and tools. */
+  /** The boxes of labels, captions and tools. */
   readonly texts: readonly Box[];
   readonly band: PartitionBand | null;
-  /** Only the small token comes into question. */
+  /** Whether to use only the smallest size. */
   readonly compact: boolean;
 }
 
@@ -29,12 +35,12 @@ interface Size {
   readonly width: number;
   readonly height: number;
   readonly token: { readonly width: number; readonly height: number };
-  /** Between it and all else. */
+  /** The minimum distance from everything else. */
   readonly gap: number;
-  /** What it costs to show less, in pixels. */
+  /** The penalty for using this size, expressed as extra distance in pixels. */
   readonly cost: number;
 }
-/** From the most generous to the least. */
+/** The candidate sizes, from largest to smallest. */
 const SIZES: readonly Size[] = [
   { width: 124, height: 62, token: { width: 84, height: 38 }, gap: 12, cost: 0 },
   { width: 92, height: 47, token: { width: 60, height: 25 }, gap: 6, cost: 80 },
@@ -42,48 +48,53 @@ const SIZES: readonly Size[] = [
 ];
 
 const STEP = 12;
-/** Half a message, with its lane. */
-const MESSAGE = 17;
-/** What a server and what words in the way of its messages are worth in pixels. */
-const SERVER = 200;
-const LABEL = 60;
+/** The clearance from a link, which is half a message glyph plus its offset from the link. */
+const LINK_CLEARANCE = 17;
+/**
+ * The penalties for a server and for a label in the path of the client's messages, expressed as extra distance in
+ * pixels.
+ */
+const SERVER_COST = 200;
+const LABEL_COST = 60;
 
-/** Null where nothing is free. */
+/** Returns null if there is no free position. */
 export function placeClient(problem: ClientProblem): ClientPlacement | null {
-  let best: Found | null = null;
-  for (const size of problem.compact ? SIZES.slice(-1) : SIZES) best = cheaper(problem, size, best);
+  let best: Candidate | null = null;
+  for (const size of problem.compact ? SIZES.slice(-1) : SIZES) best = bestForSize(problem, size, best);
   return best?.place ?? null;
 }
 
-interface Found {
+interface Candidate {
   readonly place: ClientPlacement;
   readonly cost: number;
 }
 
-/** The best place of this size, unless the one that is known is better. */
-function cheaper(
+/** Returns the best position for this size, or `bestSoFar` if that is better. */
+function bestForSize(
   problem: ClientProblem,
   { width, height, token, gap, ...size }: Size,
-  known: Found | null,
-): Found | null {
+  bestSoFar: Candidate | null,
+): Candidate | null {
   const { ring, tokens, frame, texts } = problem;
   const { centre, rx, ry, radius } = ring;
-  // At the lower left, where no side of a partition has its caption first.
-  const home = { x: centre.x - rx * 1.15, y: centre.y + ry * 0.55 };
-  let best = known;
+  // Prefer the lower left, which partition captions use last.
+  const preferred = { x: centre.x - rx * 1.15, y: centre.y + ry * 0.55 };
+  let best = bestSoFar;
   for (const left of range(frame.left + gap, frame.right - gap - width + 1, STEP)) {
     for (const top of range(frame.top + gap, frame.bottom - gap - height + 1, STEP)) {
       const middle = { x: left + width / 2, y: top + token.height / 2 };
-      const away = size.cost + Math.hypot(middle.x - home.x, middle.y - home.y);
+      const baseCost = size.cost + Math.hypot(middle.x - preferred.x, middle.y - preferred.y);
       const inside = ((middle.x - centre.x) / rx) ** 2 + ((middle.y - centre.y) / ry) ** 2 < 1;
       const box = { left, top, right: left + width, bottom: top + height };
-      if (inside || (best && best.cost <= away) || !isFreeForClient(problem, box, gap)) continue;
-      let cost = away;
+      if (inside || (best && best.cost <= baseCost) || !isFreeForClient(problem, box, gap)) continue;
+      let cost = baseCost;
       for (const to of tokens) {
-        const met = tokens.filter(
+        const obstructing = tokens.filter(
           (other) => other !== to && distanceToSegment(other, middle, to) < radius * TOKEN_CLEARANCE_RADII,
         );
-        cost += SERVER * met.length + LABEL * texts.filter((text) => segmentMeetsBox(middle, to, text)).length;
+        cost +=
+          SERVER_COST * obstructing.length +
+          LABEL_COST * texts.filter((text) => segmentMeetsBox(middle, to, text)).length;
       }
       if (best && best.cost <= cost) continue;
       const edge = middle.x - token.width / 2;
@@ -99,8 +110,8 @@ export function isFreeForClient({ ring, tokens, texts, band }: ClientProblem, bo
   return (
     !texts.some((text) => boxesOverlap(text, around)) &&
     tokens.every((token) => distanceToBox(token, around) >= ring.radius * TOKEN_CLEARANCE_RADII) &&
-    // Messages fly on the links, of which none is farther out than those between neighbours.
-    !tokens.some((token, i) => segmentMeetsBox(token, tokens[(i + 1) % tokens.length]!, box, MESSAGE)) &&
+    // Keep clear of the links, where messages travel. The outermost links are those between neighbors.
+    !tokens.some((token, i) => segmentMeetsBox(token, tokens[(i + 1) % tokens.length]!, box, LINK_CLEARANCE)) &&
     !(band && segmentMeetsBox(band.a, band.b, around, 10))
   );
 }

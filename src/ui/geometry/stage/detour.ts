@@ -1,4 +1,7 @@
-/** The way from a client to a server bows around the other servers: through one of them, it would seem to end there. */
+/**
+ * Curves the route from a client to a server around the other servers, because a route through a server would seem to
+ * end there.
+ */
 import { range, sum } from 'd3';
 import { type Box, distance, distanceToBox, distanceToSegment, type Point } from '../plane.ts';
 import { TOKEN_CLEARANCE_RADII } from './ring.ts';
@@ -6,63 +9,68 @@ import { routeSegments, pointOnRoute, createRoute, type MessageRoute } from './r
 
 export interface DetourProblem {
   readonly from: Point;
-  /** The middle of the server, and how far from it the way ends. */
+  /** The center of the target server. The route ends `edge` pixels before it. */
   readonly to: Point;
   readonly edge: number;
-  /** The other servers. */
+  /** The positions of the other servers. */
   readonly tokens: readonly Point[];
   readonly radius: number;
-  /** Words, tools and other clients: rather not through them. */
+  /** Labels, tools and other clients, which the route should avoid if it can. */
   readonly boxes: readonly Box[];
   readonly frame: Box;
 }
 
-/** In radii: a straight way that is nearer to a server touches its timer ring. */
-const TOUCHES = 1.4;
-/** Heights of bows that are tried, as shares of the distance, the lowest first. */
-const BOWS = range(0.025, 0.41, 0.025).flatMap((share) => [share, -share]);
-/** In pixels of height: what each pixel too near a server costs, each piece that lies on a box, and leaving the stage. */
-const TOO_NEAR = 20;
-const CROSSED = 12;
-const OUTSIDE = 2000;
+/** A straight route within this many radii of a server would touch its timer ring. */
+const MIN_CLEARANCE_RADII = 1.4;
+/** The curve heights to try, as fractions of the distance, flattest first. */
+const CURVE_HEIGHTS = range(0.025, 0.41, 0.025).flatMap((fraction) => [fraction, -fraction]);
+/**
+ * Penalties, expressed as extra curve height: for each pixel too close to a server, for each segment on a box, and for
+ * leaving the view.
+ */
+const TOO_NEAR_COST = 20;
+const CROSSED_BOX_COST = 12;
+const OUTSIDE_COST = 2000;
 
-/** Null where the straight way is free. */
+/** Returns the best curved route, or null if the straight route is clear. */
 export function detour(problem: DetourProblem): MessageRoute | null {
   const { from, to, tokens, radius } = problem;
-  if (tokens.every((p) => distanceToSegment(p, from, to) >= radius * TOUCHES)) return null;
+  if (tokens.every((p) => distanceToSegment(p, from, to) >= radius * MIN_CLEARANCE_RADII)) return null;
   let best = { way: null as MessageRoute | null, cost: Infinity };
-  for (const share of BOWS) {
-    const way = bowed(problem, share);
-    // All that follow are higher still.
-    if (Math.abs(way.bow!.height) >= best.cost) break;
-    const cost = costOf(way, problem);
-    if (cost < best.cost) best = { way, cost };
+  for (const fraction of CURVE_HEIGHTS) {
+    const route = curvedRoute(problem, fraction);
+    // The remaining curves are even higher, so none of them can cost less.
+    if (Math.abs(route.bow!.height) >= best.cost) break;
+    const cost = costOf(route, problem);
+    if (cost < best.cost) best = { way: route, cost };
   }
   return best.way;
 }
 
-/** It ends where it heads for the middle of the server. */
-function bowed({ from, to, edge }: DetourProblem, share: number): MessageRoute {
-  const arriving = createRoute(from, to, 0).angle - Math.atan(4 * share);
+/** Builds a curved route that points at the server's center when it ends. */
+function curvedRoute({ from, to, edge }: DetourProblem, fraction: number): MessageRoute {
+  const arriving = createRoute(from, to, 0).angle - Math.atan(4 * fraction);
   const end = { x: to.x - Math.cos(arriving) * edge, y: to.y - Math.sin(arriving) * edge };
   const span = Math.max(1, distance(from, end));
-  return { ...createRoute(from, end, 0), bow: { height: share * span, span } };
+  return { ...createRoute(from, end, 0), bow: { height: fraction * span, span } };
 }
 
-function costOf(way: MessageRoute, { tokens, radius, boxes, frame }: DetourProblem): number {
+function costOf(route: MessageRoute, { tokens, radius, boxes, frame }: DetourProblem): number {
   const reach = radius * TOKEN_CLEARANCE_RADII;
-  const pieces = routeSegments(way);
+  const pieces = routeSegments(route);
   const tooNear = (p: Point) => reach - Math.min(reach, ...pieces.map(({ a, b }) => distanceToSegment(p, a, b)));
   const crossed = pieces.filter(({ b }) => boxes.some((box) => distanceToBox(b, box) === 0));
-  const outside = pieces.some(({ b }) => distanceToBox(b, frame) > 0) ? OUTSIDE : 0;
-  return Math.abs(way.bow!.height) + TOO_NEAR * sum(tokens, tooNear) + CROSSED * crossed.length + outside;
+  const outside = pieces.some(({ b }) => distanceToBox(b, frame) > 0) ? OUTSIDE_COST : 0;
+  return (
+    Math.abs(route.bow!.height) + TOO_NEAR_COST * sum(tokens, tooNear) + CROSSED_BOX_COST * crossed.length + outside
+  );
 }
 
-/** The same bow from its other end: the answer comes the way that the request went. */
-export function reverseDetour(way: MessageRoute): MessageRoute {
-  const { length, angle, bow } = way;
+/** Reverses a curved route, so that a response follows the same path as its request. */
+export function reverseDetour(route: MessageRoute): MessageRoute {
+  const { length, angle, bow } = route;
   return {
-    from: pointOnRoute(way, length),
+    from: pointOnRoute(route, length),
     length,
     angle: angle + Math.PI,
     ...(bow && { bow: { ...bow, height: -bow.height } }),

@@ -18,7 +18,7 @@ const targets: StageHitAreas = {
   slack: 24,
 };
 
-test('of overlapping messages the nearest to its arrival wins, and the next is next', () => {
+test('orders overlapping messages by arrival time, before the link beneath them', () => {
   expect(targetsAt(at(252, 100), targets)).toEqual([
     { kind: 'message', message: 8 },
     { kind: 'message', message: 7 },
@@ -26,21 +26,21 @@ test('of overlapping messages the nearest to its arrival wins, and the next is n
   ]);
 });
 
-test('a token under the pointer comes before a message near it', () => {
+test('prefers a server under the pointer to a nearby message', () => {
   expect(targetsAt(at(118, 100), targets)[0]).toEqual({ kind: 'server', server: 1 });
 });
 
-test('a token is hit 24 pixels beyond its drawing, and not farther', () => {
+test('hits a server up to 24 px beyond its outline', () => {
   expect(targetsAt(at(100, 166), targets)).toContainEqual({ kind: 'server', server: 1 });
   expect(targetsAt(at(100, 168), targets)).toEqual([]);
 });
 
-test('the client is hit where it is drawn', () => {
+test('hits a client within its box', () => {
   expect(targetsAt(at(80, 210), targets)).toEqual([{ kind: 'client', client: 2 }]);
   expect(targetsAt(at(110, 230), targets)).toEqual([]);
 });
 
-test('arrows go to the nearest thing ahead', () => {
+test('moves to the nearest item in the direction of an arrow key', () => {
   const points = [at(0, 0), at(100, 10), at(60, 90), at(-50, 0), at(20, -80)];
   expect(nextInDirection(at(0, 0), points, at(1, 0))).toBe(1);
   expect(nextInDirection(at(0, 0), points, at(0, 1))).toBe(2);

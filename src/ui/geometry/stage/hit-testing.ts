@@ -1,4 +1,6 @@
-/** What a pointer means: generous around small and moving things (design §5.1). */
+/**
+ * Hit testing for the cluster view. Hit areas are larger than the shapes, because many targets are small or moving.
+ */
 import { minIndex } from 'd3';
 import { distance, distanceToBox, distanceToSegment, type Box, type Point } from '../plane.ts';
 
@@ -14,15 +16,15 @@ export interface StageHitAreas {
   readonly clients: readonly (Box & { readonly id: number })[];
   readonly messages: readonly { readonly id: number; readonly at: Point; readonly deliverAt: number }[];
   readonly links: readonly { readonly from: number; readonly to: number; readonly a: Point; readonly b: Point }[];
-  /** How far beyond the drawing a hit counts: 24, by touch 46. */
+  /** How far a hit area extends beyond its shape, in pixels: 24 for a mouse and 46 for touch. */
   readonly slack: number;
 }
 
 const GLYPH_RADIUS = 14;
 
 /**
- * All things meant by a pointer at p, the most meant first: the glyph or token under it, then those near it, then a
- * link. Of overlapping messages the nearest to its arrival comes first.
+ * Returns all targets at `p`, most likely first: targets directly under the pointer, then nearby targets, and then
+ * links. Overlapping messages are ordered by arrival time.
  */
 export function targetsAt(
   p: Point,
@@ -48,8 +50,8 @@ export function targetsAt(
   const message = ({ message: { id } }: (typeof glyphs)[number]): StageTarget => ({ kind: 'message', message: id });
   const server = ({ server: { id } }: (typeof tokens)[number]): StageTarget => ({ kind: 'server', server: id });
   const client = ({ id }: (typeof boxes)[number]): StageTarget => ({ kind: 'client', client: id });
-  const under = <T extends { away: number }>(things: readonly T[]) => things.filter(({ away }) => away <= 0);
-  const near = <T extends { away: number }>(things: readonly T[]) => things.filter(({ away }) => away > 0);
+  const under = <T extends { away: number }>(hits: readonly T[]) => hits.filter(({ away }) => away <= 0);
+  const near = <T extends { away: number }>(hits: readonly T[]) => hits.filter(({ away }) => away > 0);
   return [
     ...under(glyphs).map(message),
     ...under(tokens).map(server),
@@ -63,7 +65,10 @@ export function targetsAt(
 
 const CONE = 1.2;
 
-/** The nearest point in the direction of an arrow key, -1 when there is none: ahead counts, sideways counts double. */
+/**
+ * Returns the index of the nearest point in the direction of an arrow key, or -1 if there is none. Sideways distance
+ * counts double.
+ */
 export function nextInDirection(from: Point, points: readonly Point[], direction: Point): number {
   return minIndex(points, (p) => {
     const [dx, dy] = [p.x - from.x, p.y - from.y];

@@ -8,7 +8,7 @@ const [reach, clearance] = [10, 5];
 const hull = (members: readonly Point[], strangers: readonly Point[], centre = { x: 50, y: 50 }) =>
   hullPath({ members, strangers, centre, reach, clearance });
 
-test('around two servers it is a band with round ends', () => {
+test('outlines two servers as a band with round ends', () => {
   const [a, b] = [
     { x: 20, y: 0 },
     { x: 80, y: 0 },
@@ -17,7 +17,7 @@ test('around two servers it is a band with round ends', () => {
   expect(hull([b, a], [])).toBe(hull([a, b], []));
 });
 
-test('it encloses no stranger', () => {
+test('draws no outline if it would touch a server outside the group', () => {
   const [a, b] = [
     { x: 0, y: 0 },
     { x: 100, y: 0 },
@@ -26,20 +26,20 @@ test('it encloses no stranger', () => {
   expect(hull([a, b], [{ x: 50, y: 16 }])).not.toBe('');
 });
 
-test('there is none around nobody, or around six', () => {
+test('draws no outline for an empty group or a group of six', () => {
   expect(hull([], [])).toBe('');
   expect(hull(layOutRing(6, { left: 0, top: 0, right: 900, bottom: 500 }).positions.slice(1), [])).toBe('');
 });
 
-/** Corners and ends of arcs. */
+/** Returns the end point of each command in a path. */
 const pointsOf = (path: string): readonly Point[] =>
   [...path.matchAll(/[MLA]([^MLAZ]+)/g)].map(([, numbers]) => {
     const [x, y] = numbers!.split(',').map(Number).slice(-2);
     return { x: x!, y: y! };
   });
 
-// On a ring every outline keeps its distance from every member, whichever servers belong to the group.
-test.each(range(3, 10))('on a ring of %i it goes around every group of neighbours', (size) => {
+// An outline must keep its distance from every member, whichever servers are in the group.
+test.each(range(3, 10))('outlines every group of adjacent servers in a ring of %i', (size) => {
   const ring = layOutRing(size, { left: 0, top: 0, right: 1020, bottom: 520 });
   const radius = ring.radius * 1.6;
   const servers = ring.positions.slice(1);

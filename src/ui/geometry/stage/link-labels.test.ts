@@ -23,7 +23,7 @@ const problemOf = (servers: number, from: number, to: number) => {
   };
 };
 
-test('words stand outside the ring, beside their own link, and on no token and no link', () => {
+test('places a label next to its link, clear of all servers and links', () => {
   for (const servers of [2, 3, 4, 5]) {
     const problem = problemOf(servers, 1, 2);
     const box = placeLinkLabel(problem)!;
@@ -36,7 +36,7 @@ test('words stand outside the ring, beside their own link, and on no token and n
   }
 });
 
-test('they give way to other words, and stay away where nothing is free', () => {
+test('avoids other labels, and returns null if there is no room', () => {
   const problem = problemOf(3, 1, 2);
   const first = placeLinkLabel(problem)!;
   const second = placeLinkLabel({ ...problem, texts: [first] })!;

@@ -1,4 +1,4 @@
-/** Words that belong to a link: beside it, off its messages, and on nothing that says something. */
+/** Places a label next to a link, clear of its messages and of everything else in the cluster view. */
 import { boxesOverlap, boxContains, distanceToBox, segmentMeetsBox, type Box, type Point } from '../plane.ts';
 
 interface LinkProblem {
@@ -7,32 +7,37 @@ interface LinkProblem {
   readonly width: number;
   readonly height: number;
   readonly frame: Box;
-  /** The ring's: beyond the link is better than within the ring, where the others fly. */
+  /**
+   * The center of the ring. The side of the link that faces away from it is preferred, because other messages cross the
+   * inside.
+   */
   readonly centre: Point;
   readonly tokens: readonly Point[];
-  /** How far a token extends. */
+  /** The distance to keep from a server's center. */
   readonly reach: number;
-  /** Where other words stand. */
+  /** The boxes of other labels. */
   readonly texts: readonly Box[];
-  /** All of them, this one too. */
+  /** All links, including this one. */
   readonly links: readonly { readonly a: Point; readonly b: Point }[];
 }
 
-/** From the link to the words: half a message on its lane. */
+/** The distance from the link to the label, which leaves room for passing messages. */
 const LANE = 24;
-/** To any other link, and to the edge of the stage. */
+/** The minimum distances from any other link and from the edge of the view. */
 const GAP = 6;
 const EDGE = 10;
-/** The middle first: the words shall be seen to belong to neither end. */
-const SHARES = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
+/**
+ * Positions along the link to try. The middle comes first, so that the label doesn't seem to belong to either server.
+ */
+const FRACTIONS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
 
-/** Null where nothing is free. */
+/** Returns null if there is no free position. */
 export function placeLinkLabel(problem: LinkProblem): Box | null {
   const { a, b, width, height, centre, frame, tokens, reach, texts, links } = problem;
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const [nx, ny] = [(b.y - a.y) / length, (a.x - b.x) / length];
   const outward = nx * (a.x - centre.x) + ny * (a.y - centre.y) < 0 ? -1 : 1;
-  // How far the box reaches from its middle towards the link.
+  // How far the box extends from its center toward the link.
   const half = (Math.abs(nx) * width + Math.abs(ny) * height) / 2;
   const inner = {
     left: frame.left + EDGE,
@@ -46,9 +51,9 @@ export function placeLinkLabel(problem: LinkProblem): Box | null {
     tokens.every((token) => distanceToBox(token, box) >= reach) &&
     links.every((link) => !segmentMeetsBox(link.a, link.b, box, GAP));
   for (const side of [outward, -outward]) {
-    for (const share of SHARES) {
-      const x = a.x + (b.x - a.x) * share + side * nx * (half + LANE);
-      const y = a.y + (b.y - a.y) * share + side * ny * (half + LANE);
+    for (const fraction of FRACTIONS) {
+      const x = a.x + (b.x - a.x) * fraction + side * nx * (half + LANE);
+      const y = a.y + (b.y - a.y) * fraction + side * ny * (half + LANE);
       const box = { left: x - width / 2, right: x + width / 2, top: y - height / 2, bottom: y + height / 2 };
       if (isFree(box)) return box;
     }

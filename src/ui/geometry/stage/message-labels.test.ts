@@ -4,14 +4,14 @@ import { placeMessageLabel } from './message-labels.ts';
 
 const at = (x: number, y: number) => ({ x, y });
 
-test('words stand above a level line', () => {
+test('places a label above a horizontal route', () => {
   expect(placeMessageLabel(createRoute(at(0, 200), at(400, 200), 50), 80, [], 40, [])).toMatchObject({
     y: -23,
     anchor: 'middle',
   });
 });
 
-test('words stand on the upper side of a slanted line, whichever way the message goes', () => {
+test('places a label on the upper side of a slanted route, in either direction', () => {
   for (const [a, b] of [
     [at(0, 0), at(300, 300)],
     [at(300, 300), at(0, 0)],
@@ -20,12 +20,12 @@ test('words stand on the upper side of a slanted line, whichever way the message
   expect(placeMessageLabel(createRoute(at(0, 300), at(300, 0), 50), 80, [], 40, []).anchor).toBe('end');
 });
 
-test('words go to the other side of the line where they would meet a label', () => {
+test('moves a label to the other side of the route to avoid another label', () => {
   const label = { left: 150, right: 250, top: 160, bottom: 190 };
   expect(placeMessageLabel(createRoute(at(0, 200), at(400, 200), 50), 80, [], 40, [label]).y).toBeGreaterThan(0);
 });
 
-test('words stay behind where their message comes to a token, and do not start on one', () => {
+test('limits a label’s travel, so that it covers neither the sender nor the receiver', () => {
   const [a, b] = [at(0, 0), at(400, 0)];
   const { first, last } = placeMessageLabel(createRoute(a, b, 50), 80, [a, b], 45, []);
   const length = createRoute(a, b, 50).length;
@@ -34,9 +34,9 @@ test('words stay behind where their message comes to a token, and do not start o
   expect(first).toBeLessThanOrEqual(last);
 });
 
-test('words say where other words leave them no side', () => {
+test('reports when both sides of the route are blocked', () => {
   const box = (top: number) => ({ left: 150, right: 250, top, bottom: top + 30 });
-  const way = createRoute(at(0, 200), at(400, 200), 50);
-  expect(placeMessageLabel(way, 80, [], 40, [box(160)]).isFree).toBe(true);
-  expect(placeMessageLabel(way, 80, [], 40, [box(160), box(215)]).isFree).toBe(false);
+  const route = createRoute(at(0, 200), at(400, 200), 50);
+  expect(placeMessageLabel(route, 80, [], 40, [box(160)]).isFree).toBe(true);
+  expect(placeMessageLabel(route, 80, [], 40, [box(160), box(215)]).isFree).toBe(false);
 });

@@ -1,27 +1,31 @@
-/** Where the words of a message stand beside its glyph, so that on its whole way they meet as little as possible. */
+/**
+ * Places the label of a moving message next to its glyph, so that it overlaps as little as possible along the route.
+ */
 import { least, range } from 'd3';
 import { boxesOverlap, distanceToBox, type Box, type Point } from '../plane.ts';
 import { pointOnRoute, type MessageRoute } from './routes.ts';
 
 interface Spot {
-  /** From the middle of the glyph to the anchor of the text on its baseline. */
+  /** The offset from the glyph's center to the text's anchor point on its baseline. */
   readonly x: number;
   readonly y: number;
   readonly anchor: 'start' | 'middle' | 'end';
 }
 export interface MessageLabelPlacement extends Spot {
-  /** The words go with the glyph along this part of its way; at its ends they would cover the tokens. */
+  /**
+   * The label follows the glyph only between these distances along the route. Beyond them, it would cover a server.
+   */
   readonly first: number;
   readonly last: number;
 }
-interface Moving extends MessageLabelPlacement {
-  /** On all of that part they meet neither tokens nor other words. */
+interface MovingLabelPlacement extends MessageLabelPlacement {
+  /** Whether the label avoids all servers and other labels between `first` and `last`. */
   readonly isFree: boolean;
 }
 
 const HEIGHT = 14;
 const STEEP = 0.34;
-/** Pixels between two looks along the way. */
+/** The distance between collision checks along the route, in pixels. */
 const STEP = 4;
 export const messageLabelCandidates = {
   above: { x: 0, y: -23, anchor: 'middle' },
@@ -32,46 +36,49 @@ export const messageLabelCandidates = {
   lowerLeft: { x: -20, y: 22, anchor: 'end' },
 } as const satisfies Record<string, Spot>;
 
-/** The line itself decides which spots are free of it; of those the one that meets the fewest tokens and labels. */
+/** Considers the two positions that the route itself doesn't cross, and picks the one with the fewest collisions. */
 export function placeMessageLabel(
-  way: MessageRoute,
+  route: MessageRoute,
   width: number,
   tokens: readonly Point[],
   reach: number,
   boxes: readonly Box[],
-): Moving {
-  const slope = Math.tan(way.angle);
+): MovingLabelPlacement {
+  const slope = Math.tan(route.angle);
   const free: readonly Spot[] =
     Math.abs(slope) < STEEP
       ? [messageLabelCandidates.above, messageLabelCandidates.below]
       : slope > 0
         ? [messageLabelCandidates.right, messageLabelCandidates.lowerLeft]
         : [messageLabelCandidates.left, messageLabelCandidates.lowerRight];
-  const met = (spot: Spot) => {
+  const countCollisions = (spot: Spot) => {
     let count = 0;
-    for (const share of [0.15, 0.35, 0.5, 0.65, 0.85]) {
-      const box = messageLabelBox(pointOnRoute(way, way.length * share), spot, width);
+    for (const fraction of [0.15, 0.35, 0.5, 0.65, 0.85]) {
+      const box = messageLabelBox(pointOnRoute(route, route.length * fraction), spot, width);
       count += boxes.filter((other) => boxesOverlap(box, other)).length;
       count += tokens.filter((token) => distanceToBox(token, box) < reach).length;
     }
     return count;
   };
-  const spot = least(free, met)!;
-  const clear = (along: number, of: readonly Box[] = []) => {
-    const box = messageLabelBox(pointOnRoute(way, along), spot, width);
-    return tokens.every((token) => distanceToBox(token, box) >= reach) && !of.some((other) => boxesOverlap(box, other));
+  const spot = least(free, countCollisions)!;
+  const clear = (along: number, obstacles: readonly Box[] = []) => {
+    const box = messageLabelBox(pointOnRoute(route, along), spot, width);
+    return (
+      tokens.every((token) => distanceToBox(token, box) >= reach) &&
+      !obstacles.some((other) => boxesOverlap(box, other))
+    );
   };
-  const half = way.length / 2;
+  const half = route.length / 2;
   let first = 0;
   while (first < half && !clear(first)) first += STEP;
-  let last = way.length;
+  let last = route.length;
   while (last > half && !clear(last)) last -= STEP;
   [first, last] = [Math.min(first, half), Math.max(last, half)];
   const isFree = range(first, last + STEP, STEP).every((along) => clear(Math.min(along, last), boxes));
   return { ...spot, first, last, isFree };
 }
 
-/** What words of this width cover beside a glyph at p. */
+/** Returns the box of a label of the given width next to a glyph at `p`. */
 export function messageLabelBox(p: Point, { x, y, anchor }: Spot, width: number): Box {
   const left = p.x + x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
   return { left, right: left + width, top: p.y + y - HEIGHT, bottom: p.y + y + 3 };

@@ -1,51 +1,54 @@
-/** Messages that wait on their way: in a row without lying on each other; where there are too many, some are folded. */
+/**
+ * Lines up held messages along their routes without overlap. If there are too many, some are collapsed into a count.
+ */
 import { group } from 'd3';
 
 export interface WaitingMessage {
   readonly id: number;
   readonly from: number;
   readonly to: number;
-  /** Of the way, in pixels. */
+  /** The length of the message's route, in pixels. */
   readonly length: number;
 }
 export interface MessageQueueLayout {
-  /** Where each stands, as a share of its way. */
+  /** Each message's position as a fraction of its route, by message id. */
   readonly stands: ReadonlyMap<number, number>;
-  /** How many stand behind the last glyph as a mere number, by the id of the first of them. */
+  /** The size of each collapsed group, by the id of its first message. The count is drawn behind the last glyph. */
   readonly counts: ReadonlyMap<number, number>;
-  /** All that have no glyph of their own. */
+  /** The ids of all collapsed messages. */
   readonly folded: ReadonlySet<number>;
 }
 
-/** From one glyph to the next, in pixels. */
+/** The distance from one glyph to the next, in pixels. */
 const PITCH = 27;
 
 /**
- * In the order they were sent, the first foremost. Where both ways of a link wait each keeps to the half before its
- * goal. The latest keep their glyphs: those before them are mostly of terms that are over. So does the one to `keep`.
+ * Queues the messages in sending order, with the oldest in front. If both directions of a link have messages, each uses
+ * the half that is closer to its receiver. The oldest messages are collapsed first, because they are mostly from past
+ * terms. The message with id `keep` is never collapsed.
  */
 export function layOutQueues(waiting: readonly WaitingMessage[], keep: number): MessageQueueLayout {
   const stands = new Map<number, number>();
   const counts = new Map<number, number>();
   const folded = new Set<number>();
-  const ways = group(waiting, ({ from, to }) => `${from} ${to}`);
-  for (const way of ways.values()) {
-    const { from, to, length } = way[0]!;
-    const begin = ways.has(`${to} ${from}`) ? 0.5 : 0;
+  const queues = group(waiting, ({ from, to }) => `${from} ${to}`);
+  for (const queue of queues.values()) {
+    const { from, to, length } = queue[0]!;
+    const begin = queues.has(`${to} ${from}`) ? 0.5 : 0;
     const slots = Math.max(2, Math.floor(((1 - begin) * length) / PITCH));
-    const spare = way.length <= slots ? 0 : way.length - slots + 1;
-    const hidden = new Set(way.slice(0, spare).map(({ id }) => id));
-    if (hidden.delete(keep)) hidden.add(way[spare]!.id);
-    const shown = way.filter(({ id }) => !hidden.has(id));
-    const places = shown.length + Math.sign(spare);
-    const shareOf = (place: number) => begin + ((1 - begin) * (place + 1)) / (places + 1);
-    shown.forEach(({ id }, i) => stands.set(id, shareOf(places - 1 - i)));
+    const overflow = queue.length <= slots ? 0 : queue.length - slots + 1;
+    const hidden = new Set(queue.slice(0, overflow).map(({ id }) => id));
+    if (hidden.delete(keep)) hidden.add(queue[overflow]!.id);
+    const shown = queue.filter(({ id }) => !hidden.has(id));
+    const slotCount = shown.length + Math.sign(overflow);
+    const fractionOf = (slot: number) => begin + ((1 - begin) * (slot + 1)) / (slotCount + 1);
+    shown.forEach(({ id }, i) => stands.set(id, fractionOf(slotCount - 1 - i)));
     for (const id of hidden) {
-      stands.set(id, shareOf(0));
+      stands.set(id, fractionOf(0));
       folded.add(id);
     }
     const [first] = hidden;
-    if (first !== undefined) counts.set(first, spare);
+    if (first !== undefined) counts.set(first, overflow);
   }
   return { stands, counts, folded };
 }

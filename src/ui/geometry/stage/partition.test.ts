@@ -10,33 +10,30 @@ const groups = (servers: number, inside: readonly number[]) => {
   const pick = (wanted: boolean) => ids.filter((id) => inside.includes(id) === wanted).map((id) => positions[id]!);
   return { one: pick(true), other: pick(false), radius };
 };
-/** Everything that a lasso could cut off. */
+/** Returns every subset of the servers, except for the empty and the full set. */
 const subsets = (servers: number) =>
   Array.from({ length: 2 ** servers - 2 }, (_, bits) =>
     Array.from({ length: servers }, (_, i) => i + 1).filter((id) => ((bits + 1) >> (id - 1)) & 1),
   );
 
-describe('the band', () => {
-  test.each([2, 3, 4, 5, 6, 7, 8, 9])(
-    'separates the sides of every partition of %i that it is drawn for',
-    (servers) => {
-      let drawn = 0;
-      for (const inside of subsets(servers)) {
-        const { one, other, radius } = groups(servers, inside);
-        const band = separatingBand(one, other, radius * 1.4 + BAND_WIDTH / 2, frame);
-        if (!band) continue;
-        drawn++;
-        const sign = Math.sign(sideOfLine(band.a, band.b, one[0]!));
-        for (const p of one) expect(Math.sign(sideOfLine(band.a, band.b, p))).toBe(sign);
-        for (const p of other) expect(Math.sign(sideOfLine(band.a, band.b, p))).toBe(-sign);
-        for (const p of [...one, ...other])
-          expect(distanceToSegment(p, band.a, band.b)).toBeGreaterThanOrEqual(radius * 1.4 + BAND_WIDTH / 2 - 1);
-      }
-      expect(drawn).toBeGreaterThan(0);
-    },
-  );
+describe('the partition band', () => {
+  test.each([2, 3, 4, 5, 6, 7, 8, 9])('separates the two sides whenever it is drawn for %i servers', (servers) => {
+    let drawn = 0;
+    for (const inside of subsets(servers)) {
+      const { one, other, radius } = groups(servers, inside);
+      const band = separatingBand(one, other, radius * 1.4 + BAND_WIDTH / 2, frame);
+      if (!band) continue;
+      drawn++;
+      const sign = Math.sign(sideOfLine(band.a, band.b, one[0]!));
+      for (const p of one) expect(Math.sign(sideOfLine(band.a, band.b, p))).toBe(sign);
+      for (const p of other) expect(Math.sign(sideOfLine(band.a, band.b, p))).toBe(-sign);
+      for (const p of [...one, ...other])
+        expect(distanceToSegment(p, band.a, band.b)).toBeGreaterThanOrEqual(radius * 1.4 + BAND_WIDTH / 2 - 1);
+    }
+    expect(drawn).toBeGreaterThan(0);
+  });
 
-  test('is there for neighbours that are cut off, and not for servers that sit crosswise', () => {
+  test('is drawn if each side’s servers are adjacent, but not if the sides are interleaved', () => {
     const band = (inside: number[]) => {
       const { one, other, radius } = groups(5, inside);
       return separatingBand(one, other, radius * 1.4 + BAND_WIDTH / 2, frame);
@@ -46,28 +43,28 @@ describe('the band', () => {
     expect(band([1, 3])).toBeNull();
   });
 
-  test('tells where a way meets it', () => {
+  test('reports where a route crosses it', () => {
     const band = { a: { x: 50, y: 0 }, b: { x: 50, y: 100 } };
     expect(bandCrossingFraction({ x: 0, y: 50 }, { x: 200, y: 50 }, band)).toBe(0.25);
     expect(bandCrossingFraction({ x: 60, y: 50 }, { x: 200, y: 50 }, band)).toBeNull();
   });
 });
 
-describe('stop discs', () => {
-  test('of a crosswise partition of nine keep clear of tokens and of each other', () => {
+describe('stop signs', () => {
+  test('avoid the servers and each other in an interleaved partition of nine servers', () => {
     const { positions, radius } = layOutRing(9, frame);
     const a = [1, 3, 5, 9];
     const tokens = positions.slice(1);
     const links = a.flatMap((from) => [2, 4, 6, 7, 8].map((to) => ({ from: positions[from]!, to: positions[to]! })));
-    const shares = placeStopSigns(links, tokens, [], radius * TOKEN_CLEARANCE_RADII);
-    const discs = links.map(({ from, to }, i) => pointBetween(from, to, shares[i]!));
+    const fractions = placeStopSigns(links, tokens, [], radius * TOKEN_CLEARANCE_RADII);
+    const discs = links.map(({ from, to }, i) => pointBetween(from, to, fractions[i]!));
     for (const disc of discs)
       for (const token of tokens) expect(distance(disc, token)).toBeGreaterThan(radius + STOP_RADIUS);
     for (const [i, p] of discs.entries())
       for (const q of discs.slice(i + 1)) expect(distance(p, q)).toBeGreaterThan(STOP_RADIUS);
   });
 
-  test('a lone disc stands in the middle', () => {
+  test('go in the middle of a link if nothing is in the way', () => {
     expect(placeStopSigns([{ from: { x: 0, y: 0 }, to: { x: 300, y: 0 } }], [], [], 40)[0]).toBeCloseTo(0.5);
   });
 });

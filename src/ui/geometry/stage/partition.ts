@@ -1,4 +1,7 @@
-/** How a partition is shown: a band where one straight line separates the two sides, else a stop disc on each cut link. */
+/**
+ * A partition is drawn as a band if a straight line separates its two sides, and otherwise as a stop sign on each cut
+ * link.
+ */
 import { cross, greatest, least, range } from 'd3';
 import { pointBetween, distance, distanceToBox, nearestFraction, sideOfLine, type Box, type Point } from '../plane.ts';
 
@@ -9,8 +12,8 @@ export interface PartitionBand {
 export const BAND_WIDTH = 15;
 
 /**
- * The line that stays farthest from both groups, clipped to the frame; null when none keeps `clearance` from every
- * token. For two separate convex hulls it is the perpendicular bisector of their shortest connection.
+ * Returns the line that is farthest from both groups, clipped to the frame, or null if no line keeps `clearance` from
+ * every server. For two disjoint convex hulls, this is the perpendicular bisector of their shortest connection.
  */
 export function separatingBand(
   one: readonly Point[],
@@ -41,7 +44,10 @@ export function separatingBand(
   );
 }
 
-/** Where the way from a to b comes within `before` pixels of the band, as a share of the way; null when it does not cross. */
+/**
+ * Returns the fraction of the way from `a` to `b` at which a route is `before` pixels from the band, or null if it
+ * doesn't cross the band.
+ */
 export function bandCrossingFraction(a: Point, b: Point, band: PartitionBand, before = 0): number | null {
   const length = distance(band.a, band.b);
   const [da, db] = [sideOfLine(band.a, band.b, a) / length, sideOfLine(band.a, band.b, b) / length];
@@ -53,13 +59,16 @@ function at(p: Point, along: Point, by: number): Point {
   return { x: p.x + along.x * by, y: p.y + along.y * by };
 }
 
-/** Hull edges are among the segments between all pairs of a group, and few points need no hull. */
+/**
+ * Tests the segments between all pairs in each group. Those include the hull's edges, and there are too few points to
+ * justify computing a hull.
+ */
 function shortestConnection(one: readonly Point[], other: readonly Point[]): LinkSegment | undefined {
-  const ways = [
+  const connections = [
     ...cross(one, cross(other, other), (p, [a, b]) => ({ from: p, to: pointBetween(a, b, nearestFraction(p, a, b)) })),
     ...cross(other, cross(one, one), (p, [a, b]) => ({ from: pointBetween(a, b, nearestFraction(p, a, b)), to: p })),
   ];
-  return least(ways, ({ from, to }) => distance(from, to));
+  return least(connections, ({ from, to }) => distance(from, to));
 }
 
 /** The part of the segment inside the box (Liang-Barsky). */
@@ -85,8 +94,8 @@ export interface LinkSegment {
 export const STOP_RADIUS = 9;
 
 /**
- * One disc on each link, each put where it is farthest from tokens, labels and the discs before it. The result is the
- * share of the way.
+ * Places one stop sign on each link, as far as possible from servers, labels and earlier signs. Returns each position
+ * as a fraction of its link.
  */
 export function placeStopSigns(
   links: readonly LinkSegment[],
@@ -98,17 +107,17 @@ export function placeStopSigns(
   return links.map(({ from, to }) => {
     const length = distance(from, to);
     const margin = Math.min(0.45, (reach + STOP_RADIUS + 4) / length);
-    const shares = range(21).map((step) => margin + ((1 - 2 * margin) * step) / 20);
-    const best = greatest(shares, (share) => {
-      const p = pointBetween(from, to, share);
+    const fractions = range(21).map((step) => margin + ((1 - 2 * margin) * step) / 20);
+    const best = greatest(fractions, (fraction) => {
+      const p = pointBetween(from, to, fraction);
       const room = Math.min(
         60,
         ...tokens.map((token) => distance(token, p) - reach),
         ...placed.map((disc) => distance(disc, p) - STOP_RADIUS),
         ...boxes.map((box) => distanceToBox(p, box)),
       );
-      // All else equal a disc stands in the middle.
-      return room - Math.abs(share - 0.5) * 6;
+      // Other things being equal, prefer the middle of the link.
+      return room - Math.abs(fraction - 0.5) * 6;
     })!;
     placed.push(pointBetween(from, to, best));
     return best;

@@ -3,26 +3,26 @@ import { quorumRingPaths } from './quorum-ring.ts';
 
 const starts = (path: string) =>
   [...path.matchAll(/M(-?[\d.]+),(-?[\d.]+)/g)].map(([, x, y]) => [Number(x), Number(y)]);
-/** Clockwise from twelve o'clock, as a share of the circle. */
+/** Returns a point's clockwise angle from twelve o'clock, as a fraction of the circle. */
 const turnOf = ([x, y]: number[]) => (Math.atan2(x!, -y!) / (2 * Math.PI) + 1) % 1;
 
-test('each server has an arc, those that answered first, from twelve o’clock on', () => {
+test('draws an arc per server clockwise from the top, starting with the servers that replied', () => {
   const { heard, silent } = quorumRingPaths(50, 3, 5, 3);
   expect([heard.arcs, silent.arcs]).toEqual([3, 2]);
   const turns = [...starts(heard.path), ...starts(silent.path)].map(turnOf);
   turns.forEach((turn, i) => expect(turn).toBeCloseTo(i / 5 + 3.5 / (50 * 2 * Math.PI), 2));
 });
 
-test('the bar stands between the arcs that are needed and the others', () => {
-  for (const [of, needed] of [
+test('puts the bar after the number of arcs that make a majority', () => {
+  for (const [total, needed] of [
     [2, 2],
     [5, 3],
     [9, 5],
   ] as const)
-    expect(turnOf(starts(quorumRingPaths(50, 1, of, needed).bar)[0]!)).toBeCloseTo((needed / of) % 1, 2);
+    expect(turnOf(starts(quorumRingPaths(50, 1, total, needed).bar)[0]!)).toBeCloseTo((needed / total) % 1, 2);
 });
 
-test('a single server has a whole ring, and many have one arc for all that are alike', () => {
+test('draws a full ring for one server, and merges arcs of the same kind in a large cluster', () => {
   expect(quorumRingPaths(50, 1, 1, 1)).toMatchObject({ heard: { arcs: 1 }, silent: { arcs: 0, path: '' } });
   expect(quorumRingPaths(20, 20, 51, 26)).toMatchObject({ heard: { arcs: 1 }, silent: { arcs: 1 } });
 });

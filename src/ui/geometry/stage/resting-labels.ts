@@ -1,52 +1,55 @@
-/** Words of messages that stand still: each beside its glyph where it meets nothing, else it stays silent (design §13). */
+/**
+ * Places the labels of messages that aren't moving. Each label goes in a free position next to its glyph, or is
+ * omitted.
+ */
 import { boxesOverlap, distanceToBox, segmentMeetsBox, type Box, type Point } from '../plane.ts';
 import { routeSegments, pointOnRoute, type MessageRoute } from './routes.ts';
 import { messageLabelBox, messageLabelCandidates, type MessageLabelPlacement } from './message-labels.ts';
 
-/** A message with its words, most telling first. */
+/** A message that needs a label. Messages are passed in order of priority. */
 export interface RestingMessage {
   readonly id: number;
-  /** Of messages of one group a single word says it for all. */
+  /** Only one message in each group gets a label. */
   readonly group: string;
   readonly way: MessageRoute;
-  /** Where on its way the glyph stands, in pixels. */
+  /** The glyph's distance along its route, in pixels. */
   readonly along: number;
   readonly width: number;
 }
-interface Around {
+interface Obstacles {
   readonly tokens: readonly Point[];
-  /** How far a token extends. */
+  /** The distance to keep from a server's center. */
   readonly reach: number;
   readonly boxes: readonly Box[];
 }
 
-const MOST = 6;
-/** Half a glyph with its rim. */
+const MAX_LABELS = 6;
+/** Half the size of a glyph, including its border. */
 const GLYPH = 15;
 
 export function placeRestingLabels(
   messages: readonly RestingMessage[],
-  around: Around,
+  obstacles: Obstacles,
 ): ReadonlyMap<number, MessageLabelPlacement> {
-  const { tokens, reach } = around;
+  const { tokens, reach } = obstacles;
   const at = messages.map(({ way, along }) => pointOnRoute(way, along));
   const glyphs = at.map(({ x, y }) => ({ left: x - GLYPH, right: x + GLYPH, top: y - GLYPH, bottom: y + GLYPH }));
-  const taken: Box[] = [...around.boxes, ...glyphs];
+  const taken: Box[] = [...obstacles.boxes, ...glyphs];
   const lines = messages.flatMap(({ way }) => routeSegments(way));
   const isFree = (box: Box) =>
     !taken.some((other) => boxesOverlap(box, other)) &&
     tokens.every((token) => distanceToBox(token, box) >= reach) &&
     !lines.some(({ a, b }) => segmentMeetsBox(a, b, box, 1));
 
-  const said = new Map<number, MessageLabelPlacement>();
+  const placements = new Map<number, MessageLabelPlacement>();
   const groups = new Set<string>();
   for (const [i, { id, group, along, width }] of messages.entries()) {
-    if (said.size >= MOST || groups.has(group)) continue;
+    if (placements.size >= MAX_LABELS || groups.has(group)) continue;
     const spot = Object.values(messageLabelCandidates).find((spot) => isFree(messageLabelBox(at[i]!, spot, width)));
     if (!spot) continue;
     groups.add(group);
     taken.push(messageLabelBox(at[i]!, spot, width));
-    said.set(id, { ...spot, first: along, last: along });
+    placements.set(id, { ...spot, first: along, last: along });
   }
-  return said;
+  return placements;
 }

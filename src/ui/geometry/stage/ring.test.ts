@@ -3,28 +3,31 @@ import { distance, type Box } from '../plane.ts';
 import { layOutRing, TOKEN_CLEARANCE_RADII, MAX_RING_ASPECT } from './ring.ts';
 
 const frames: Readonly<Record<string, Box>> = {
-  desk: { left: 0, top: 0, right: 1020, bottom: 462 },
+  desktop: { left: 0, top: 0, right: 1020, bottom: 462 },
   wide: { left: 0, top: 0, right: 1440, bottom: 630 },
   tablet: { left: 0, top: 0, right: 820, bottom: 400 },
   phone: { left: 0, top: 0, right: 390, bottom: 330 },
 };
 
-describe.each(Object.entries(frames))('on a %s stage', (_, frame) => {
-  test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 17, 25, 26, 51])('%i servers stand inside it and apart', (servers) => {
-    const ring = layOutRing(servers, frame);
-    const points = ring.positions.slice(1);
-    expect(points).toHaveLength(servers);
-    for (const p of points) {
-      expect(p.x - ring.radius).toBeGreaterThanOrEqual(frame.left);
-      expect(p.x + ring.radius).toBeLessThanOrEqual(frame.right);
-      expect(p.y - ring.radius).toBeGreaterThanOrEqual(frame.top);
-      expect(p.y + ring.radius).toBeLessThanOrEqual(frame.bottom);
-    }
-    for (const [i, a] of points.entries())
-      for (const b of points.slice(i + 1)) expect(distance(a, b)).toBeGreaterThan(2 * ring.radius);
-  });
+describe.each(Object.entries(frames))('at %s size', (_, frame) => {
+  test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 17, 25, 26, 51])(
+    'keeps %i servers inside the frame and apart from each other',
+    (servers) => {
+      const ring = layOutRing(servers, frame);
+      const points = ring.positions.slice(1);
+      expect(points).toHaveLength(servers);
+      for (const p of points) {
+        expect(p.x - ring.radius).toBeGreaterThanOrEqual(frame.left);
+        expect(p.x + ring.radius).toBeLessThanOrEqual(frame.right);
+        expect(p.y - ring.radius).toBeGreaterThanOrEqual(frame.top);
+        expect(p.y + ring.radius).toBeLessThanOrEqual(frame.bottom);
+      }
+      for (const [i, a] of points.entries())
+        for (const b of points.slice(i + 1)) expect(distance(a, b)).toBeGreaterThan(2 * ring.radius);
+    },
+  );
 
-  test.each([2, 3, 4, 5, 6, 7, 8, 9])('%i servers form a ring that is not too flat', (servers) => {
+  test.each([2, 3, 4, 5, 6, 7, 8, 9])('arranges %i servers in a ring that is not too flat', (servers) => {
     const { rx, ry, mode, positions, centre } = layOutRing(servers, frame);
     expect(mode).toBe('ring');
     expect(rx / ry).toBeLessThanOrEqual(MAX_RING_ASPECT + 1e-9);
@@ -34,17 +37,17 @@ describe.each(Object.entries(frames))('on a %s stage', (_, frame) => {
   });
 });
 
-test('the ring fills its stage from top to bottom, off the headline above it', () => {
+test('fills the height of the frame, with a gap below the headline', () => {
   for (const servers of [3, 4, 5, 8, 9]) {
-    const { positions, radius } = layOutRing(servers, frames.desk!);
+    const { positions, radius } = layOutRing(servers, frames.desktop!);
     const ys = positions.slice(1).map(({ y }) => y);
     expect(Math.min(...ys) - radius * TOKEN_CLEARANCE_RADII).toBeCloseTo(16, 0);
     expect(Math.max(...ys) + radius * TOKEN_CLEARANCE_RADII).toBeCloseTo(458, 0);
   }
 });
 
-test('from 26 servers on they stand in rows by id', () => {
-  const { mode, positions } = layOutRing(30, frames.desk!);
+test('arranges 26 or more servers in a grid, sorted by id', () => {
+  const { mode, positions } = layOutRing(30, frames.desktop!);
   expect(mode).toBe('grid');
   const rows = new Set(positions.slice(1).map(({ y }) => y));
   expect(rows.size).toBeGreaterThan(1);

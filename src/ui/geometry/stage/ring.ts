@@ -1,33 +1,35 @@
 /**
- * Where the servers stand: an ellipse at most 1.9 wide to 1 high (design §2). 1-9 servers with labels, 10-25 small
- * tokens at equal distances along it, from 26 on a grid sorted by id.
+ * Positions the servers in the cluster view. Up to 9 servers form an ellipse and have labels, 10 to 25 are small tokens
+ * spaced evenly along the ellipse, and 26 or more form a grid. A token is the shape that represents a server.
+ *
+ * This constant is the maximum ratio of the ellipse's width to its height.
  */
 import { bisectLeft, cumsum, range } from 'd3';
 import type { Box, Point } from '../plane.ts';
 
 export const MAX_RING_ASPECT = 1.9;
-/** What a token needs around its middle, in radii: a candidate's timer ring. */
+/** The space that a token needs around its center, in radii. This fits a candidate's timer ring. */
 export const TOKEN_CLEARANCE_RADII = 1.7;
 
-/** The grid begins below the caption of the run; a ring leaves the corner free anyway. */
+/** The grid starts below the run's title. A ring leaves that corner free anyway. */
 const CAPTION_HEIGHT = 62;
-/** Free above the uppermost token, whose ring would else touch the headline; less on a low stage. */
+/** The gap above the top token, which keeps its timer ring off the headline. The gap shrinks in a short view. */
 const ABOVE = 18;
-const ABOVE_SHARE = 0.035;
+const ABOVE_FRACTION = 0.035;
 const BELOW = 4;
 
 export interface RingLayout {
   readonly mode: 'ring' | 'tokens' | 'grid';
-  /** Of a token. */
+  /** The radius of a server's token. */
   readonly radius: number;
   readonly centre: Point;
   readonly rx: number;
   readonly ry: number;
-  /** By server id, slot 0 unused. */
+  /** The servers' positions, indexed by id. Index 0 is unused. */
   readonly positions: readonly Point[];
 }
 
-/** `frame` is the part of the stage that the tools leave free. */
+/** `frame` is the part of the cluster view that the tools leave free. */
 export function layOutRing(servers: number, frame: Box): RingLayout {
   const width = frame.right - frame.left;
   const height = frame.bottom - frame.top;
@@ -36,10 +38,10 @@ export function layOutRing(servers: number, frame: Box): RingLayout {
   const mode = servers > 9 ? 'tokens' : 'ring';
   const reach = radius * (mode === 'ring' ? TOKEN_CLEARANCE_RADII : 1.45);
 
-  // The ring touches the frame at the top and at its lowest server, which for odd numbers is not its lowest point.
+  // Fit the frame to the lowest server. With an odd number of servers, that server is above the bottom of the ellipse.
   const angles = range(servers).map((i) => (2 * Math.PI * i) / servers);
   const lowest = servers < 2 ? 1 : mode === 'tokens' ? 1 : Math.max(...angles.map((angle) => -Math.cos(angle)));
-  const above = Math.min(ABOVE, height * ABOVE_SHARE);
+  const above = Math.min(ABOVE, height * ABOVE_FRACTION);
   const usable = height - 2 * reach - above - BELOW;
   const labels = mode === 'tokens' ? 12 : Math.min(162, Math.max(6, (width - 372) / 4));
   const across = Math.max(radius, width / 2 - reach - labels);
@@ -64,19 +66,19 @@ function tokenRadius(servers: number, width: number, height: number): number {
   if (servers > 9) return Math.min(22, Math.max(11, (width + height) / (servers * 2.6)));
   const room = Math.min(1, Math.max(0.62, Math.min(width / 900, height / 420)));
   const full = servers <= 5 ? 33 : servers <= 7 ? 29 : 25;
-  // A narrow stage keeps its tokens big enough to tap; a very low one keeps them apart.
+  // Tokens stay large enough to tap in a narrow view, but shrink in a very short view so that they don't overlap.
   const wanted = Math.max(servers <= 5 ? 25 : 17, Math.round(full * room));
   return Math.min(wanted, Math.max(11, Math.round(4 + height / 12)));
 }
 
-/** Angles at which equal stretches of the ellipse end. */
+/** Returns the angles that divide the ellipse into arcs of equal length. */
 function equalSteps(count: number, rx: number, ry: number): number[] {
-  const fine = 720;
-  const lengths = cumsum(range(fine + 1), (i) => {
-    const angle = (2 * Math.PI * (i - 0.5)) / fine;
+  const samples = 720;
+  const lengths = cumsum(range(samples + 1), (i) => {
+    const angle = (2 * Math.PI * (i - 0.5)) / samples;
     return i === 0 ? 0 : Math.hypot(rx * Math.cos(angle), ry * Math.sin(angle));
   });
-  return range(count).map((i) => (2 * Math.PI * bisectLeft(lengths, (lengths[fine]! * i) / count)) / fine);
+  return range(count).map((i) => (2 * Math.PI * bisectLeft(lengths, (lengths[samples]! * i) / count)) / samples);
 }
 
 function grid(servers: number, frame: Box): RingLayout {

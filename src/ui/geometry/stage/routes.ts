@@ -1,17 +1,23 @@
-/** The way of a message: from the edge of one token to the edge of another, a little aside when it has a twin. */
+/** The path of a message, from the edge of the sender's token to the edge of the receiver's. */
 import { segmentsPath } from '../paths.ts';
 import { pointBetween, distance, type Point } from '../plane.ts';
 
 export interface MessageRoute {
   readonly from: Point;
   readonly length: number;
-  /** Radians, 0 = to the right. */
+  /** The direction in radians, where 0 points to the right. */
   readonly angle: number;
-  /** It is a parabola, which half-way along `span` lies `height` pixels to the right of the straight line. */
+  /**
+   * If set, the route is a parabola that is `height` pixels to the right of the straight line at the midpoint of
+   * `span`.
+   */
   readonly bow?: { readonly height: number; readonly span: number };
 }
 
-/** `reach` is how far a token extends around its middle; `aside` shifts the way to its right (duplicates: 8 px). */
+/**
+ * Creates a straight route that stays `reach` pixels from each center. `aside` shifts it to its right, which separates
+ * a duplicate from the original.
+ */
 export function createRoute(from: Point, to: Point, reach: number, aside = 0): MessageRoute {
   const whole = distance(from, to);
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
@@ -23,55 +29,60 @@ export function createRoute(from: Point, to: Point, reach: number, aside = 0): M
   };
 }
 
-/** A straight way without so much of its beginning and of its end. */
-export const shortenRoute = (way: MessageRoute, first: number, last: number): MessageRoute => ({
-  ...way,
-  from: pointOnRoute(way, first),
-  length: Math.max(0, way.length - first - last),
+/** Trims a straight route by `first` pixels at its start and `last` pixels at its end. */
+export const shortenRoute = (route: MessageRoute, first: number, last: number): MessageRoute => ({
+  ...route,
+  from: pointOnRoute(route, first),
+  length: Math.max(0, route.length - first - last),
 });
 
-/** So far to the right of the straight line a way lies there. */
+/** Returns how far a route is to the right of the straight line, at the given distance from its start. */
 export const routeOffsetAt = ({ bow }: MessageRoute, along: number): number =>
   bow ? 4 * bow.height * (along / bow.span) * (1 - along / bow.span) : 0;
 
-export function pointOnRoute(way: MessageRoute, along: number): Point {
-  const [cos, sin, aside] = [Math.cos(way.angle), Math.sin(way.angle), routeOffsetAt(way, along)];
-  return { x: way.from.x + cos * along - sin * aside, y: way.from.y + sin * along + cos * aside };
+export function pointOnRoute(route: MessageRoute, along: number): Point {
+  const [cos, sin, aside] = [Math.cos(route.angle), Math.sin(route.angle), routeOffsetAt(route, along)];
+  return { x: route.from.x + cos * along - sin * aside, y: route.from.y + sin * along + cos * aside };
 }
 
-/** As a path. Any part of a parabola is a quadratic curve. */
-export function routePath(way: MessageRoute): string {
-  const [a, middle, b] = [way.from, pointOnRoute(way, way.length / 2), pointOnRoute(way, way.length)];
-  if (!way.bow) return segmentsPath([{ a, b }]);
+/** Returns a route as SVG path data. Any part of a parabola is a quadratic Bézier curve. */
+export function routePath(route: MessageRoute): string {
+  const [a, middle, b] = [route.from, pointOnRoute(route, route.length / 2), pointOnRoute(route, route.length)];
+  if (!route.bow) return segmentsPath([{ a, b }]);
   const pull = pointBetween(pointBetween(a, b, 0.5), middle, 2);
   const [start, control, end] = [a, pull, b].map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`);
   return `M${start}Q${control} ${end}`;
 }
 
-/** The same seen from its beginning, along the straight line. */
-export const localRoutePath = (way: MessageRoute): string => routePath({ ...way, from: { x: 0, y: 0 }, angle: 0 });
+/** Returns the path in the route's own coordinates, where it starts at the origin and runs along the x axis. */
+export const localRoutePath = (route: MessageRoute): string => routePath({ ...route, from: { x: 0, y: 0 }, angle: 0 });
 
-/** Straight pieces that are as good as a bow to the eye. */
+/** The number of straight segments that approximate a curved route. */
 const PIECES = 24;
 
-/** A way as segments: one where it is straight. */
-export function routeSegments(way: MessageRoute): readonly { readonly a: Point; readonly b: Point }[] {
-  const count = way.bow ? PIECES : 1;
-  const at = (i: number) => pointOnRoute(way, (way.length * i) / count);
+/** Splits a route into straight segments. A straight route has just one. */
+export function routeSegments(route: MessageRoute): readonly { readonly a: Point; readonly b: Point }[] {
+  const count = route.bow ? PIECES : 1;
+  const at = (i: number) => pointOnRoute(route, (route.length * i) / count);
   return Array.from({ length: count }, (_, i) => ({ a: at(i), b: at(i + 1) }));
 }
 
-/** A held message stands here, a lost one ends here: half-way to the eye. */
+/** The fraction of its route at which a held message waits and a lost message ends. */
 export const ROUTE_MIDPOINT = 0.5;
 
-/** Share of the way at `now`: position is truth, so it is linear in simulated time. */
+/**
+ * Returns the fraction of its route that a message has covered at `now`. There is no easing, so the position shows the
+ * true progress in simulated time.
+ */
 export function flightProgress(sentAt: number, deliverAt: number, now: number): number {
   if (!Number.isFinite(deliverAt)) return ROUTE_MIDPOINT;
   if (deliverAt <= sentAt) return 1;
   return Math.min(1, Math.max(0, (now - sentAt) / (deliverAt - sentAt)));
 }
 
-/** What is left of a timer, 1 at reset, 0 when it runs out; NaN when none runs. */
+/**
+ * Returns the fraction of a timer that is left: 1 when it is reset, 0 when it expires, and NaN if it isn't running.
+ */
 export function timerFractionLeft(setAt: number, deadline: number, now: number): number {
   return Math.min(1, Math.max(0, (deadline - now) / (deadline - setAt)));
 }

@@ -15,13 +15,16 @@ import { layOutRing } from './ring.ts';
 
 const scenario: Box = { left: 20, top: 14, right: 220, bottom: 58 };
 const stages = {
-  desk: { frame: { left: 0, top: 0, right: 1020, bottom: 520 }, scale: 1 },
+  desktop: { frame: { left: 0, top: 0, right: 1020, bottom: 520 }, scale: 1 },
   wide: { frame: { left: 0, top: 0, right: 1440, bottom: 640 }, scale: 1 },
   tablet: { frame: { left: 0, top: 0, right: 820, bottom: 460 }, scale: 1 },
   phone: { frame: { left: 0, top: 0, right: 390, bottom: 336 }, scale: 0.82 },
 } as const;
 
-/** Nobody cut off, and every way to cut off neighbours on the ring, and one crosswise partition. */
+/**
+ * Returns one side of each partition to test: no partition, every group of adjacent servers, and one interleaved
+ * partition.
+ */
 function partitions(servers: number): number[][] {
   const arcs = Array.from({ length: servers }, (_, start) =>
     Array.from({ length: Math.floor(servers / 2) }, (_, length) =>
@@ -31,32 +34,32 @@ function partitions(servers: number): number[][] {
   return [[], ...arcs, [1, 3]].filter((inside) => inside.length < servers);
 }
 
-/** How far the next server is from a role's word, as a share of how far its own is. */
-function nearestShare(
+/** Returns a role label's distance to the nearest other server, divided by its distance to its own server. */
+function distanceRatio(
   positions: readonly Point[],
   id: number,
   { left, right, top, bottom, anchor }: LabelSlot,
 ): number {
   const middle = anchor === 'start' ? left + 30 : anchor === 'end' ? right - 30 : (left + right) / 2;
-  const word: Box = { left: middle - 30, right: middle + 30, top, bottom };
+  const label: Box = { left: middle - 30, right: middle + 30, top, bottom };
   const others = positions.filter((_, other) => other > 0 && other !== id);
-  return Math.min(...others.map((p) => distanceToBox(p, word))) / distanceToBox(positions[id]!, word);
+  return Math.min(...others.map((p) => distanceToBox(p, label))) / distanceToBox(positions[id]!, label);
 }
 
-describe.each(Object.entries(stages))('on a %s stage', { tags: ['slow'] }, (name, { frame, scale }) => {
-  test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('labels of %i servers meet nothing', (servers) => {
+describe.each(Object.entries(stages))('at %s size', { tags: ['slow'] }, (name, { frame, scale }) => {
+  test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('places the labels of %i servers without overlaps', (servers) => {
     const ids = Array.from({ length: servers }, (_, i) => i + 1);
-    const desk = name !== 'phone';
+    const isLarge = name !== 'phone';
     const tools: Box = { left: 20, top: frame.bottom - 52, right: 560, bottom: frame.bottom - 14 };
-    const fixed = desk ? [scenario, tools] : [];
-    const ring = layOutRing(servers, { ...frame, bottom: frame.bottom - (desk ? 58 : 26) });
+    const fixed = isLarge ? [scenario, tools] : [];
+    const ring = layOutRing(servers, { ...frame, bottom: frame.bottom - (isLarge ? 58 : 26) });
     const { positions, radius } = ring;
     for (const inside of partitions(servers)) {
       const one = ids.filter((id) => inside.includes(id)).map((id) => positions[id]!);
       const other = ids.filter((id) => !inside.includes(id)).map((id) => positions[id]!);
       const band = separatingBand(one, other, radius * 1.4 + BAND_WIDTH / 2, frame);
       const captions =
-        desk && inside.length > 0
+        isLarge && inside.length > 0
           ? placeCaptions({
               sides: [one, other],
               tokens: positions.slice(1),
@@ -69,17 +72,17 @@ describe.each(Object.entries(stages))('on a %s stage', { tags: ['slow'] }, (name
             }).filter((box) => box !== null)
           : [];
       const obstacles = [...fixed, ...captions];
-      const slots = placeServerLabels({ ...ring, ids, frame, obstacles, band, scale, offLinks: !desk });
+      const slots = placeServerLabels({ ...ring, ids, frame, obstacles, band, scale, offLinks: !isLarge });
       for (const id of ids) {
         const slot = slots[id]!;
-        // Everyone's role is a word, wherever there is room for one; a phone lets it go rather than have messages on it.
-        if (desk || (servers <= 5 && inside.length === 0))
+        // Every server gets at least a role label. A phone may omit a label that messages would otherwise cover.
+        if (isLarge || (servers <= 5 && inside.length === 0))
           expect([inside, id, slot.lines]).not.toEqual([inside, id, 0]);
         if (slot.lines === 0) continue;
         expect(boxContains(frame, slot)).toBe(true);
         for (const p of positions.slice(1)) expect(distanceToBox(p, slot)).toBeGreaterThan(radius * 1.6);
-        expect(nearestShare(positions, id, slot)).toBeGreaterThan(0.8);
-        if (!desk)
+        expect(distanceRatio(positions, id, slot)).toBeGreaterThan(0.8);
+        if (!isLarge)
           for (const p of positions.slice(1).filter((p) => p !== positions[id]))
             expect(segmentMeetsBox(pointBetween(positions[id]!, p, 0.1), p, slot, 11)).toBe(false);
         for (const box of obstacles) expect(boxesOverlap(slot, box)).toBe(false);
@@ -91,8 +94,8 @@ describe.each(Object.entries(stages))('on a %s stage', { tags: ['slow'] }, (name
   });
 });
 
-test('on a desk five servers have room for two lines and ballots', () => {
-  const { frame } = stages.desk;
+test('gives five servers room for all three label lines on a desktop', () => {
+  const { frame } = stages.desktop;
   const ring = layOutRing(5, { ...frame, bottom: 462 });
   const slots = placeServerLabels({
     ...ring,
@@ -105,13 +108,13 @@ test('on a desk five servers have room for two lines and ballots', () => {
   expect(slots.slice(1).map(({ lines }) => lines)).toEqual([3, 3, 3, 3, 3]);
 });
 
-test('among 25 servers no words stand at a neighbour', () => {
+test('keeps each label close to its own server in a cluster of 25', () => {
   const { frame } = stages.wide;
   const ring = layOutRing(25, { ...frame, bottom: 582 });
   for (let id = 1; id <= 23; id++) {
     const ids = [id, id + 1, id + 2];
     const slots = placeServerLabels({ ...ring, ids, frame, obstacles: [scenario], band: null, scale: 1 });
     for (const one of ids.filter((i) => slots[i]!.lines > 0))
-      expect(nearestShare(ring.positions, one, slots[one]!)).toBeGreaterThan(0.8);
+      expect(distanceRatio(ring.positions, one, slots[one]!)).toBeGreaterThan(0.8);
   }
 });

@@ -1,7 +1,6 @@
 /**
- * Where a server's words stand: outside the ring beside its token, so that no label meets a token, the band, a caption
- * or another label (design §13). Slots are planned without knowing the words, so they stay while roles change; the
- * words are then chosen to fit.
+ * The space for a server's label, next to its token and outside the ring. A slot overlaps no token, partition band,
+ * caption or other slot. Slots are assigned before the text is known, so labels don't move when roles change.
  */
 import {
   pointBetween,
@@ -17,32 +16,37 @@ import type { PartitionBand } from './partition.ts';
 import { TOKEN_CLEARANCE_RADII } from './ring.ts';
 
 export interface LabelSlot extends Box {
-  /** Where the text begins: at the left edge, at the right edge, or around the middle. */
+  /** The text's alignment within the slot. */
   readonly anchor: 'start' | 'end' | 'middle';
-  /** 3: role, line, ballots; 2: role and line (or ballots); 1: role alone; 0: no room for words. */
+  /**
+   * What fits: 3 for the role, a status line and the votes; 2 for the role and one of those; 1 for only the role; 0 for
+   * nothing.
+   */
   readonly lines: 0 | 1 | 2 | 3;
 }
 
 interface LabelProblem {
-  /** Of the servers that want a label, with their ids as index. */
+  /** The ids of the servers that need a label. */
   readonly ids: readonly number[];
-  /** Of all tokens by id, slot 0 unused. */
+  /** The positions of all servers, indexed by id. Index 0 is unused. */
   readonly positions: readonly Point[];
   readonly radius: number;
   readonly centre: Point;
   readonly rx: number;
   readonly ry: number;
-  /** The whole stage. */
+  /** The bounds of the cluster view. */
   readonly frame: Box;
-  /** Captions and tools. */
+  /** The boxes of captions and tools. */
   readonly obstacles: readonly Box[];
   readonly band: PartitionBand | null;
-  /** 1 on a desk, less where type is smaller. */
+  /** The font scale, which is 1 on a desktop and less on a small screen. */
   readonly scale: number;
-  /** Outlines run along these segments, so many pixels beside them: words that lie on one go elsewhere, if they can. */
+  /**
+   * Group outlines run `fenceReach` pixels from these segments. A label that overlaps an outline is moved if possible.
+   */
   readonly fences?: readonly { readonly a: Point; readonly b: Point }[];
   readonly fenceReach?: number;
-  /** No words on the links of their server: on a small stage its messages would cover them. */
+  /** Whether to keep labels off their server's links. In a small view, messages would cover them. */
   readonly offLinks?: boolean;
 }
 
@@ -51,7 +55,7 @@ interface Size {
   readonly height: number;
   readonly lines: 1 | 2 | 3;
 }
-/** From the most generous to the least. */
+/** The candidate sizes, from largest to smallest. */
 const sizes: readonly Size[] = [
   { width: 152, height: 64, lines: 3 },
   { width: 124, height: 64, lines: 3 },
@@ -64,31 +68,33 @@ const sizes: readonly Size[] = [
 ];
 const NO_SLOT: LabelSlot = { left: 0, top: 0, right: 0, bottom: 0, anchor: 'start', lines: 0 };
 const GAP = 6;
-/** From a link to words, so that a message passes. */
+/** The minimum distance from a link to a label, in pixels. */
 const LINE_GAP = 5;
-/** The same where the words are beside the way of each message. */
+/** The larger distance that applies with `offLinks`, which lets a message glyph pass. */
 const MESSAGE_GAP = 12;
-/** Pixels that the word of a role takes at least. */
+/** The width of the shortest role label, in pixels. */
 const SHORT_LABEL = 60;
-/** Beyond this share of the ring (squared) words are out of the way of messages. */
+/**
+ * A label is clear of messages if its squared distance from the center, relative to the ring's radius, exceeds this.
+ */
 const OUTSIDE = 0.8;
-/** Enough to find a way for nine servers, few enough never to be felt. */
-const MOST_TRIALS = 3000;
+/** The search budget. It is enough to solve nine servers, but too small to cause a noticeable delay. */
+const MAX_TRIALS = 3000;
 
-/** Slots by server id; servers that want none, or for which there is no room, have one with no lines. */
+/** Returns the slots, indexed by server id. A server that needs no label or has no room gets a slot with 0 lines. */
 export function placeServerLabels(problem: LabelProblem): LabelSlot[] {
   const slots = problem.positions.map(() => NO_SLOT);
-  const common = CLOSE.findIndex((attempt) => placeAll(problem, attempt, slots));
-  const astray = common < 0 ? placeLeast(problem, slots) : [];
-  // What fits all may be less than what fits one at its place.
+  const common = CLOSE_ATTEMPTS.findIndex((attempt) => placeAll(problem, attempt, slots));
+  const distant = common < 0 ? placeSmallest(problem, slots) : [];
+  // An individual server may have room for a larger slot than the size that fits all servers.
   for (const id of problem.ids) {
     const now = slots[id]!;
-    const better = common >= 0 ? CLOSE.slice(0, common) : astray.includes(id) ? TRIES : CLOSE;
+    const better = common >= 0 ? CLOSE_ATTEMPTS.slice(0, common) : distant.includes(id) ? ATTEMPTS : CLOSE_ATTEMPTS;
     slots[id] = firstFree(problem, id, better, slots, (slot) => boxesOverlap(slot, now)) ?? now;
   }
   const { fences = [], fenceReach = 0 } = problem;
   const isClear = (slot: LabelSlot) => fences.every(({ a, b }) => segmentDistanceToBox(a, b, slot) >= fenceReach);
-  const outside = TRIES.filter(({ where }) => where !== 'anywhere');
+  const outside = ATTEMPTS.filter(({ where }) => where !== 'anywhere');
   for (const id of problem.ids) {
     if (!isClear(slots[id]!)) slots[id] = firstFree(problem, id, outside, slots, isClear) ?? slots[id]!;
   }
@@ -98,43 +104,52 @@ export function placeServerLabels(problem: LabelProblem): LabelSlot[] {
 interface Attempt {
   readonly size: Size;
   /**
-   * beside: left or right of the token, and off its own links; outward: on the side of the token that looks away from the
-   * ring; outside: not within the ring; far: the same, and so far along that it only just belongs to the token.
+   * 'beside' is left or right of the token and off its links. 'outward' is on the side that faces away from the ring.
+   * 'outside' is on any side, but not inside the ring. 'far' is like 'outside', but allows a larger offset from the
+   * token.
    */
   readonly where: 'beside' | 'outward' | 'outside' | 'far' | 'anywhere';
 }
 
 const isClose = (where: Attempt['where']): boolean => where !== 'far' && where !== 'anywhere';
 
-/** Fewer words close to their token are better than more words that float, or that stand inside, where the messages fly. */
-const TRIES: readonly Attempt[] = (['beside', 'outward', 'outside', 'far', 'anywhere'] as const).flatMap((where) =>
+/**
+ * The attempts, best first. A small label near its token is better than a large one that is far away or among the
+ * messages inside the ring.
+ */
+const ATTEMPTS: readonly Attempt[] = (['beside', 'outward', 'outside', 'far', 'anywhere'] as const).flatMap((where) =>
   sizes.filter(({ lines }) => where !== 'beside' || lines === 3).map((size) => ({ size, where })),
 );
-const CLOSE = TRIES.filter(({ where }) => isClose(where));
+const CLOSE_ATTEMPTS = ATTEMPTS.filter(({ where }) => isClose(where));
 
-/** Where not all have room close by, each begins with the least, so that none crowds out its neighbour. Returns who has none. */
-function placeLeast(problem: LabelProblem, slots: LabelSlot[]): readonly number[] {
-  const least = TRIES.filter(({ size }) => size === sizes.at(-1));
+/**
+ * The fallback if not all labels fit near their tokens. It gives every server the smallest size, so that no label
+ * crowds out another, and returns the servers that still have no nearby slot.
+ */
+function placeSmallest(problem: LabelProblem, slots: LabelSlot[]): readonly number[] {
+  const least = ATTEMPTS.filter(({ size }) => size === sizes.at(-1));
   const close = least.filter(({ where }) => isClose(where));
   if (!least.some((attempt) => !close.includes(attempt) && placeAll(problem, attempt, slots)))
     for (const id of problem.ids) slots[id] = firstFree(problem, id, least, slots) ?? NO_SLOT;
-  const astray: number[] = [];
+  const distant: number[] = [];
   for (const id of problem.ids) {
     const slot = firstFree(problem, id, close, slots);
     if (slot) slots[id] = slot;
-    else astray.push(id);
+    else distant.push(id);
   }
-  return astray;
+  return distant;
 }
 
-/** Depth-first over the servers, preferred places first. */
+/**
+ * Tries to place all labels with the same attempt, using a depth-first search that tries preferred positions first.
+ */
 function placeAll(problem: LabelProblem, attempt: Attempt, slots: LabelSlot[]): boolean {
   let trials = 0;
   const place = (i: number): boolean => {
     const id = problem.ids[i];
     if (id === undefined) return true;
     for (const slot of candidates(problem, id, attempt)) {
-      if (++trials > MOST_TRIALS) break;
+      if (++trials > MAX_TRIALS) break;
       if (!isFree(problem, id, slot, slots)) continue;
       slots[id] = slot;
       if (place(i + 1)) return true;
@@ -165,20 +180,20 @@ function isFree(problem: LabelProblem, id: number, slot: LabelSlot, slots: reado
     !obstacles.some((box) => boxesOverlap(slot, box)) &&
     !(band && segmentMeetsBox(band.a, band.b, slot, 10)) &&
     positions.every((p, other) => other === 0 || distanceToBox(p, slot) >= radius * TOKEN_CLEARANCE_RADII) &&
-    belongs(positions, id, slot) &&
+    looksAttached(positions, id, slot) &&
     slots.every((taken, other) => other === id || taken.lines === 0 || !boxesOverlap(slot, taken))
   );
 }
 
-/** Words are read as those of the token that is nearest to them; a near tie is told apart by their side. */
-function belongs(positions: readonly Point[], id: number, slot: LabelSlot): boolean {
-  const words = surelyFilled(slot);
-  const own = distanceToBox(positions[id]!, words);
-  return positions.every((p, other) => other === 0 || other === id || distanceToBox(p, words) > own * 0.8);
+/** Whether a reader would associate the slot with this server, because no other server is clearly closer to it. */
+function looksAttached(positions: readonly Point[], id: number, slot: LabelSlot): boolean {
+  const filled = filledPart(slot);
+  const own = distanceToBox(positions[id]!, filled);
+  return positions.every((p, other) => other === 0 || other === id || distanceToBox(p, filled) > own * 0.8);
 }
 
-/** The part of a slot in which even short words stand. */
-function surelyFilled({ left, right, top, bottom, anchor }: LabelSlot): Box {
+/** Returns the part of a slot that even a short label fills. */
+function filledPart({ left, right, top, bottom, anchor }: LabelSlot): Box {
   const spare = Math.max(0, right - left - SHORT_LABEL);
   const before = anchor === 'start' ? 0 : anchor === 'end' ? spare : spare / 2;
   return { left: left + before, right: right - spare + before, top, bottom };
@@ -191,7 +206,7 @@ function candidates(problem: LabelProblem, id: number, { size, where }: Attempt)
   const reach = radius * TOKEN_CLEARANCE_RADII + GAP;
   const away = Math.hypot(p.x - centre.x, p.y - centre.y) || 1;
   const [ux, uy] = [(p.x - centre.x) / away, (p.y - centre.y) / away];
-  // Beside the token the first two lines are centred on its middle.
+  // Next to a token, the first two lines are centered vertically on the token.
   const level = p.y - 21 * scale;
   const steps = isClose(where) ? [0, 0.5, 1] : [0, 0.5, 1, 1.5, 2];
   const shifts = steps.flatMap((step) => (step === 0 ? [0] : uy < 0 ? [-step, step] : [step, -step]));
@@ -202,7 +217,8 @@ function candidates(problem: LabelProblem, id: number, { size, where }: Attempt)
       const left = right ? p.x + reach : p.x - reach - width;
       return slot(left, top, right ? 'start' : 'end');
     });
-  // Words fill a slot from its top: above the token, an empty third line would lie between them.
+  // Text fills a slot from the top. Above a token, an empty third line would leave a gap between the text and the
+  // token.
   const floats = (below: boolean, shift: number) =>
     Math.abs(shift * width) > reach * 0.7 || (!below && size.lines === 3);
   const over = (below: boolean): LabelSlot[] =>
@@ -225,7 +241,7 @@ function candidates(problem: LabelProblem, id: number, { size, where }: Attempt)
   const right = ux > -0.3;
   if (where === 'beside')
     return [...beside(right), ...(Math.abs(ux) <= 0.3 ? beside(!right) : [])].filter((slot) => isClear(slot));
-  // Close to a link is better than on it.
+  // Prefer positions that don't touch a link.
   const near = beside(right).filter((slot) => isClear(slot, 0));
   const outward = [...near, ...beside(right), ...(Math.abs(ux) <= 0.3 ? beside(!right) : []), ...over(uy > 0)];
   const around = where === 'outward' ? outward : [...outward, ...beside(!right), ...over(uy <= 0)];

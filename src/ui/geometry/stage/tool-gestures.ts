@@ -1,4 +1,4 @@
-/** What a stroke of a tool means: the servers that it cuts off, the links that it crosses. */
+/** Interprets a stroke that the user draws with a tool: which servers it partitions, or which links it crosses. */
 import { pairs, polygonContains, range } from 'd3';
 import { clipSegment } from './partition.ts';
 import {
@@ -13,24 +13,26 @@ import {
 } from '../plane.ts';
 
 interface Servers {
-  /** By id, slot 0 unused. */
+  /** The servers' positions, indexed by id. Index 0 is unused. */
   readonly positions: readonly Point[];
-  /** Of a token. */
+  /** The radius of a server's token. */
   readonly radius: number;
   readonly frame: Box;
 }
 
 export interface DrawnPartition {
-  /** What the stroke is taken for: a loop, the corners of a box, or the ends of a line. */
+  /** The recognized shape: a loop, the corners of a box, or the ends of a line. */
   readonly outline: readonly Point[];
-  /** Those that are cut off from all others; none where no side comes out of it. */
+  /** The servers to separate from all others. This is empty if the stroke doesn't split the cluster. */
   readonly servers: readonly number[];
 }
 
-/** A hand that draws a line strays from it by such a share of its length. */
-const BEND = 0.15;
+/** A stroke counts as straight if it deviates by no more than this fraction of its length. */
+const MAX_BEND = 0.15;
 
-/** Around one side people draw a loop, or drag a box from corner to corner; between two they draw a line. */
+/**
+ * Recognizes three gestures: a loop around some servers, a diagonal drag that spans a box, and a line between servers.
+ */
 export function partitionFromGesture(stroke: readonly Point[], { positions, radius, frame }: Servers): DrawnPartition {
   const ids = range(1, positions.length);
   const drawn = (outline: readonly Point[], inside: (p: Point) => boolean): DrawnPartition => {
@@ -38,7 +40,7 @@ export function partitionFromGesture(stroke: readonly Point[], { positions, radi
     return { outline, servers: servers.length < ids.length ? servers : [] };
   };
   const [a, b] = [stroke[0], stroke.at(-1)];
-  // So short a stroke is a slip.
+  // A stroke this short is probably accidental.
   if (!a || !b || stroke.every((p) => distance(a, p) < 2 * radius)) return { outline: stroke, servers: [] };
   if (!isStraight(stroke, a, b)) {
     const loop = stroke.map(pair);
@@ -49,13 +51,13 @@ export function partitionFromGesture(stroke: readonly Point[], { positions, radi
     const box = boxBetween(a, b);
     return drawn(cornersOf(box), (p) => isUnder(p) || distanceToBox(p, box) === 0);
   }
-  return drawn(carriedOn(a, b, frame), isOnSmallerSide(a, b, positions.slice(1)));
+  return drawn(extendToFrame(a, b, frame), isOnSmallerSide(a, b, positions.slice(1)));
 }
 
 const pair = ({ x, y }: Point): [number, number] => [x, y];
 
 const isStraight = (stroke: readonly Point[], a: Point, b: Point): boolean =>
-  stroke.every((p) => distanceToSegment(p, a, b) <= BEND * distance(a, b));
+  stroke.every((p) => distanceToSegment(p, a, b) <= MAX_BEND * distance(a, b));
 
 const boxBetween = (a: Point, b: Point): Box => ({
   left: Math.min(a.x, b.x),
@@ -72,22 +74,25 @@ const cornersOf = ({ left, right, top, bottom }: Box): Point[] => [
   { x: left, y: top },
 ];
 
-function carriedOn(a: Point, b: Point, frame: Box): Point[] {
+function extendToFrame(a: Point, b: Point, frame: Box): Point[] {
   const far = (frame.right - frame.left + frame.bottom - frame.top) / distance(a, b);
   const line = clipSegment(pointBetween(a, b, -far), pointBetween(a, b, 1 + far), frame);
   return [line.a, line.b];
 }
 
-/** Nobody where the line itself runs between none of them. */
+/**
+ * Returns a test for being on the smaller side of the line. No server passes if the segment itself doesn't run between
+ * any two servers.
+ */
 function isOnSmallerSide(a: Point, b: Point, tokens: readonly Point[]): (p: Point) => boolean {
   const one = tokens.filter((p) => sideOfLine(a, b, p) > 0);
   const other = tokens.filter((p) => !one.includes(p));
-  const parts = one.some((p) => other.some((q) => segmentsCross(a, b, p, q)));
+  const splitsCluster = one.some((p) => other.some((q) => segmentsCross(a, b, p, q)));
   const smaller = one.length <= other.length ? one : other;
-  return (p) => parts && smaller.includes(p);
+  return (p) => splitsCluster && smaller.includes(p);
 }
 
-/** Ids of the links that a stroke crosses. */
+/** Returns the ids of the links that a stroke crosses. */
 export function linksCrossed<Id>(
   stroke: readonly Point[],
   links: readonly { readonly id: Id; readonly from: Point; readonly to: Point }[],

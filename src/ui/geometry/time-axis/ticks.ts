@@ -17,11 +17,11 @@ export function timeTicks(from: Micros, to: Micros, scale: number): readonly Tim
   return range(Math.ceil(from / step) * step, to, step).map((at) => ({ at, text: seconds(at, step) }));
 }
 
-/** 1, 2 or 5 times a power of ten, the smallest that is at least `least` microseconds. */
-export const niceStep = (least: Micros): Micros => nice(0, least, 1)[1];
+/** Returns the smallest step of 1, 2 or 5 times a power of ten that is at least `minimum` microseconds. */
+export const niceStep = (minimum: Micros): Micros => nice(0, minimum, 1)[1];
 
 function seconds(at: Micros, step: Micros): string {
-  // Two decimals below a second, as on a station's clock, more where the step is finer.
+  // Steps below one second get at least two decimals, and finer steps get more.
   const decimals = step >= SECOND ? 0 : Math.max(2, -Math.floor(Math.log10(step / SECOND)));
   return (at / SECOND).toFixed(decimals);
 }

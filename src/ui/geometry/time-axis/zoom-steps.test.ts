@@ -3,7 +3,7 @@ import { DEFAULT_WINDOW_STEP, heartbeatWindowStep, WINDOW_STEPS, windowStep } fr
 
 const span = (step: number) => WINDOW_STEPS[step]! / 1_000_000;
 
-describe('the window', () => {
+describe('the visible time span', () => {
   test.each([
     [0.001, 0.35],
     [0.05, 0.35],
@@ -12,23 +12,23 @@ describe('the window', () => {
     [1, 3.5],
     [10, 35],
     [100, 350],
-  ])('at %fx it shows %f s', (speed, seconds) => expect(span(windowStep(speed, null))).toBe(seconds));
+  ])('at %fx speed is %f s', (speed, seconds) => expect(span(windowStep(speed, null))).toBe(seconds));
 
-  test('keeps its width while the speed swings by less than two', () => {
-    const one = windowStep(1, null);
-    expect(windowStep(0.5, one)).toBe(one);
-    expect(windowStep(2, one)).toBe(one);
-    expect(windowStep(5, one)).toBeGreaterThan(one);
-    expect(windowStep(0.05, one)).toBe(DEFAULT_WINDOW_STEP);
+  test('stays the same while the speed changes by a factor of two or less', () => {
+    const normalSpeedStep = windowStep(1, null);
+    expect(windowStep(0.5, normalSpeedStep)).toBe(normalSpeedStep);
+    expect(windowStep(2, normalSpeedStep)).toBe(normalSpeedStep);
+    expect(windowStep(5, normalSpeedStep)).toBeGreaterThan(normalSpeedStep);
+    expect(windowStep(0.05, normalSpeedStep)).toBe(DEFAULT_WINDOW_STEP);
   });
 
-  test('coming back to a speed comes back to its width', () => {
-    const far = windowStep(100, windowStep(0.1, null));
-    expect(span(windowStep(0.01, far))).toBe(0.35);
+  test('returns to the default when the speed slows down again', () => {
+    const fastStep = windowStep(100, windowStep(0.1, null));
+    expect(span(windowStep(0.01, fastStep))).toBe(0.35);
   });
 });
 
-test('a round fills at least a third of its window', () => {
+test('zooms so that one heartbeat interval fills at least a third of the window', () => {
   expect(span(heartbeatWindowStep(50_000))).toBe(0.14);
   expect(span(heartbeatWindowStep(1000))).toBe(0.007);
 });

@@ -7,31 +7,31 @@ export const WINDOW_STEPS: readonly Micros[] = [
   7_000, 14_000, 35_000, 70_000, 140_000, 350_000, 700_000, 1_400_000, 3_500_000, 7_000_000, 14_000_000, 35_000_000,
   70_000_000, 140_000_000, 350_000_000, 700_000_000,
 ];
-/** The step of Follow and of everything up to 0.1x; wider steps belong to faster speeds. */
+/** The step for Auto speed and for speeds up to 0.1x. Faster speeds use wider steps. */
 export const DEFAULT_WINDOW_STEP = 5;
-/** The step of a manual clock, on which one choice follows the other after a millisecond. */
+/** The step for the manual clock, where consecutive actions are one millisecond apart. */
 export const MANUAL_WINDOW_STEP = 1;
-/** A window is crossed in about so much wall time, in microseconds of simulated time at speed 1. */
-const CROSSING = 3_500_000;
+/** The playhead should cross the window in about this much wall-clock time, in microseconds. */
+const CROSSING_TIME = 3_500_000;
 
 /**
- * The step of WINDOW_STEPS for a speed. The present step is kept as long as it is right within a factor of about two,
- * so that a speed that swings does not make the timeline jump.
+ * Returns the index in `WINDOW_STEPS` for a speed. The current step is kept while it is within a factor of about two,
+ * so that small changes in speed don't make the timeline jump.
  */
-export function windowStep(speed: number, present: number | null): number {
-  const wanted = CROSSING * speed;
-  const now = present === null ? undefined : WINDOW_STEPS[present];
+export function windowStep(speed: number, currentStep: number | null): number {
+  const wanted = CROSSING_TIME * speed;
+  const currentWidth = currentStep === null ? undefined : WINDOW_STEPS[currentStep];
   if (
-    now !== undefined &&
-    present! >= DEFAULT_WINDOW_STEP &&
-    wanted <= now * 2.1 &&
-    (wanted >= now / 3 || present === DEFAULT_WINDOW_STEP)
+    currentWidth !== undefined &&
+    currentStep! >= DEFAULT_WINDOW_STEP &&
+    wanted <= currentWidth * 2.1 &&
+    (wanted >= currentWidth / 3 || currentStep === DEFAULT_WINDOW_STEP)
   )
-    return present!;
+    return currentStep!;
   return nearestStep(WINDOW_STEPS, Math.log(wanted), DEFAULT_WINDOW_STEP);
 }
 
-/** By ratio: twice as wide is as far as half as wide. */
+/** Compares widths on a logarithmic scale, so that double and half are equally far away. */
 const nearestStep = bisector((width: Micros) => Math.log(width)).center;
 
 export const clampStep = (step: number): number => Math.max(0, Math.min(WINDOW_STEPS.length - 1, step));

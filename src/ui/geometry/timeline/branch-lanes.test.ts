@@ -11,31 +11,31 @@ const branch = (id: number, parent: number, fork: number, end: number): BranchIn
   end: { events: end, now: end },
   leader: null,
 });
-const stretch = { base: 100, scale: 1, least: -2000, most: 2000 };
+const visibleRange = { base: 100, scale: 1, least: -2000, most: 2000 };
 const three = [branch(1, 0, 0, 1000), branch(2, 1, 400, 900), branch(3, 2, 600, 605)];
-const lanes = layOutBranchLanes(three, 28, stretch);
+const lanes = layOutBranchLanes(three, 28, visibleRange);
 
-test('the first is a line from the start of the run', () =>
+test('draws the first branch as a straight line from the start of the run', () =>
   expect(lanes[0]).toMatchObject({ y: 14, line: 'M-100,14L900,14', fork: null, actX: null, endX: 900 }));
 
-test('a branch parts at a diamond on its parent', () => {
+test('starts a branch at a fork point on its parent’s line', () => {
   expect(lanes[1]!.fork).toEqual({ x: 300, y: 14 });
   expect(lanes[2]!.fork).toEqual({ x: 500, y: 42 });
   expect(lanes[1]!.line).toMatch(/^M300,14C.*,42L800,42$/);
 });
 
-test('what made it is marked behind the bend, even where it ends at once', () => {
+test('marks the command that created a branch after the curve, even if the branch is very short', () => {
   expect(lanes[2]!.actX).toBeGreaterThan(500);
   expect(lanes[2]!.endX).toBe(lanes[2]!.actX);
 });
 
-test('one whose parent was removed is a line of its own', () =>
-  expect(layOutBranchLanes([branch(4, 9, 50, 100)], 28, stretch)[0]!.fork).toBeNull());
+test('draws a branch without a fork if its parent was removed', () =>
+  expect(layOutBranchLanes([branch(4, 9, 50, 100)], 28, visibleRange)[0]!.fork).toBeNull());
 
-test('of what lies outside the stretch nothing is drawn', () => {
-  const [first, second, third] = layOutBranchLanes(three, 28, { ...stretch, least: 350, most: 450 });
+test('clips the lines to the visible range', () => {
+  const [first, second, third] = layOutBranchLanes(three, 28, { ...visibleRange, least: 350, most: 450 });
   expect(first!.line).toBe('M350,14L450,14');
-  // Its fork has gone out to the left: it is a level line.
+  // The fork is out of view on the left, so the line is straight.
   expect(second).toMatchObject({ line: 'M350,42L450,42', fork: null, endX: null });
   expect(third).toMatchObject({ line: '', fork: null, actX: null });
 });

@@ -1,17 +1,19 @@
-/** The operations of one client as bars in its row: their lanes where they overlap, and where their words fit. */
+/**
+ * Lays out one client's operations as bars in a row, with lanes for overlapping bars and positions for their labels.
+ */
 import { range } from 'd3';
 import type { OperationBar } from '../../../history/client-verdict.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { firstThatFits, textWidth } from '../text-width.ts';
 
 export interface ClientBarArea {
-  /** Time at x = 0, the left edge of what is seen. */
+  /** The time at x = 0, which is the left edge of the visible area. */
   readonly base: Micros;
   /** Pixels per microsecond. */
   readonly scale: number;
   readonly width: number;
   readonly now: Micros;
-  /** Bars that wait reach beyond the present then, for the picture to uncover them, and no words stand there. */
+  /** During playback, pending bars extend past the playhead and the view clips them, so no labels are placed there. */
   readonly playing: boolean;
   readonly row: number;
 }
@@ -21,20 +23,20 @@ export type ClientBarSpan = Pick<OperationBar, 'id' | 'from' | 'to' | 'point' | 
 
 export interface LabeledClientBar<B extends ClientBarSpan = ClientBarSpan> {
   readonly bar: B;
-  /** The longest first. */
+  /** Variants of the label, longest first. */
   readonly texts: readonly string[];
-  /** Its place in the conflict; 0 for none. */
+  /** The bar's position in the conflict, starting at 1, or 0 if it isn't part of one. */
   readonly number: number;
 }
 
 export interface PlacedClientBar<B extends ClientBarSpan = ClientBarSpan> extends LabeledClientBar<B> {
   readonly left: number;
   readonly right: number;
-  /** Its middle, from the top of the row. */
+  /** The y of the bar's middle, measured from the top of the row. */
   readonly y: number;
   readonly height: number;
   readonly point: number | null;
-  /** The middle of its number. */
+  /** The x of the center of the badge that shows `number`. */
   readonly badge: number;
   readonly label: Label | null;
 }
@@ -43,67 +45,69 @@ interface Label {
   readonly text: string;
   readonly x: number;
   readonly anchor: 'start' | 'end';
-  /** It lies across the point, of which only the ends are drawn then. */
+  /** Whether the label crosses the linearization point, in which case only the ends of the point's line are drawn. */
   readonly across?: true;
 }
 
 export const BAR_FONT_SIZE = 13;
 export const BAR_BADGE_SIZE = 16;
-/** Behind a bar whose outcome is unknown. */
+/** The width of the arrow after a bar whose outcome is unknown. */
 export const BAR_ARROW_WIDTH = 10;
-const HIGHEST = 24;
-const NARROWEST = 3;
+const MAX_HEIGHT = 24;
+const MIN_WIDTH = 3;
 const GAP = 5;
-/** Words keep further from another bar than from their own. */
+/** The gap between a label and another bar. It is larger than the gap to the label's own bar. */
 const APART = 12;
-/** Bars are cut so far outside of what is seen: more than slides into view until they are placed again. */
+/**
+ * Bars are clipped this many pixels outside the view, which is more than can scroll into view before the next layout.
+ */
 const OUTSIDE = 2000;
 
-/** `bars`: in the order of their calls. No words stand on the first `covered` pixels. */
+/** Places the bars, which must be sorted by start time. No label goes in the first `covered` pixels. */
 export function placeClientBars<B extends ClientBarSpan>(
   bars: readonly LabeledClientBar<B>[],
-  room: ClientBarArea,
+  area: ClientBarArea,
   covered = 0,
 ): PlacedClientBar<B>[] {
-  const x = (at: Micros): number => Math.max(-OUTSIDE, Math.min(room.width + OUTSIDE, (at - room.base) * room.scale));
-  const placed = overlapping(bars).flatMap((lanes) => {
-    const pitch = (room.row - 2) / lanes.length;
-    const height = lanes.length === 1 ? Math.min(HIGHEST, pitch - 4) : Math.min(HIGHEST, 0.88 * pitch);
+  const x = (at: Micros): number => Math.max(-OUTSIDE, Math.min(area.width + OUTSIDE, (at - area.base) * area.scale));
+  const placed = groupOverlapping(bars).flatMap((lanes) => {
+    const pitch = (area.row - 2) / lanes.length;
+    const height = lanes.length === 1 ? Math.min(MAX_HEIGHT, pitch - 4) : Math.min(MAX_HEIGHT, 0.88 * pitch);
     return lanes.flatMap((lane, i) =>
-      lane.map((told): PlacedClientBar<B> => {
-        const { from, point } = told.bar;
-        const to = room.playing ? told.bar.to : Math.min(told.bar.to, room.now);
-        const [left, right] = [Math.min(x(from), x(to) - NARROWEST), x(to)];
+      lane.map((item): PlacedClientBar<B> => {
+        const { from, point } = item.bar;
+        const to = area.playing ? item.bar.to : Math.min(item.bar.to, area.now);
+        const [left, right] = [Math.min(x(from), x(to) - MIN_WIDTH), x(to)];
         const badge = Math.min(Math.max(right - BAR_BADGE_SIZE, (left + right) / 2), right - BAR_BADGE_SIZE / 2);
         const y = 1 + (i + 0.5) * pitch;
-        return { ...told, left, right, y, height, badge, point: point === undefined ? null : x(point), label: null };
+        return { ...item, left, right, y, height, badge, point: point === undefined ? null : x(point), label: null };
       }),
     );
   });
-  const nowLine = { left: x(room.now), right: x(room.now), y: room.row / 2, height: room.row };
-  const edge = room.playing ? Math.min(room.width, nowLine.left) : room.width;
+  const nowLine = { left: x(area.now), right: x(area.now), y: area.row / 2, height: area.row };
+  const edge = area.playing ? Math.min(area.width, nowLine.left) : area.width;
   const cover = covered > 0 ? [{ ...nowLine, left: -2 * OUTSIDE, right: covered }] : [];
-  return labelled(placed, [nowLine, ...cover], edge).sort((a, b) => a.bar.id - b.bar.id);
+  return withLabels(placed, [nowLine, ...cover], edge).sort((a, b) => a.bar.id - b.bar.id);
 }
 
-/** Groups of bars that overlap in time, each in as few lanes as it takes. */
-function overlapping<B extends ClientBarSpan>(bars: readonly LabeledClientBar<B>[]): LabeledClientBar<B>[][][] {
+/** Groups the bars that overlap in time, and splits each group into as few lanes as possible. */
+function groupOverlapping<B extends ClientBarSpan>(bars: readonly LabeledClientBar<B>[]): LabeledClientBar<B>[][][] {
   const groups: LabeledClientBar<B>[][][] = [];
-  for (const told of bars) {
-    const isFree = (lane: readonly LabeledClientBar[]): boolean => lane.at(-1)!.bar.to <= told.bar.from;
+  for (const item of bars) {
+    const isFree = (lane: readonly LabeledClientBar[]): boolean => lane.at(-1)!.bar.to <= item.bar.from;
     const lanes = groups.at(-1) ?? [];
     const free = lanes.find(isFree);
-    if (lanes.every(isFree)) groups.push([[told]]);
-    else if (free) free.push(told);
-    else lanes.push([told]);
+    if (lanes.every(isFree)) groups.push([[item]]);
+    else if (free) free.push(item);
+    else lanes.push([item]);
   }
   return groups;
 }
 
 type Span = Pick<PlacedClientBar, 'left' | 'right' | 'y' | 'height'>;
 
-/** Those of the conflict choose first. */
-function labelled<B extends ClientBarSpan>(
+/** Adds the labels. Bars that are part of the conflict get the first choice of position. */
+function withLabels<B extends ClientBarSpan>(
   bars: readonly PlacedClientBar<B>[],
   others: readonly Span[],
   edge: number,
@@ -129,15 +133,15 @@ const reachOf = ({ bar, number, badge, left, right, y, height }: PlacedClientBar
 });
 
 /**
- * Inside and clear of its point, else before it, where there is room already when it is called, else behind it.
- * A bar of the conflict goes where its whole text fits.
+ * Places a label inside its bar and clear of the linearization point, or otherwise before or after the bar. A bar that
+ * is part of the conflict prefers any position where its full text fits.
  */
 function labelOf(bar: PlacedClientBar, taken: readonly Span[], edge: number): Label | null {
   if (bar.height < BAR_FONT_SIZE - 3 || bar.right < 0 || bar.left > edge) return null;
   const own = reachOf(bar);
   const beside = taken.filter(({ y, height }) => Math.abs(y - bar.y) < (height + bar.height) / 2);
   const before = Math.max(0, ...beside.filter(({ left }) => left < own.left).map(({ right }) => right + APART));
-  const behind = Math.min(edge, ...beside.filter(({ right }) => right > own.right).map(({ left }) => left - APART));
+  const after = Math.min(edge, ...beside.filter(({ right }) => right > own.right).map(({ left }) => left - APART));
   const [first, last] = [Math.max(0, bar.left) + GAP, Math.min(edge, bar.right) - 2];
   const [mark, reach] = bar.number > 0 ? [bar.badge, BAR_BADGE_SIZE / 2 + 3] : [bar.point ?? Infinity, 4];
   const inside = [
@@ -146,11 +150,11 @@ function labelOf(bar: PlacedClientBar, taken: readonly Span[], edge: number): La
   ] as const;
   const outside = [
     [before, own.left - GAP, 'end'],
-    [own.right + GAP, behind, 'start'],
+    [own.right + GAP, after, 'start'],
   ] as const;
-  // Words are higher than a bar in a thin lane.
-  const places = bar.height > BAR_FONT_SIZE ? [...inside, ...outside] : [...outside, ...inside];
-  const labels = places.flatMap(([from, to, anchor]): Label | [] => {
+  // A label would overflow a bar in a thin lane, so try the outside positions first.
+  const positions = bar.height > BAR_FONT_SIZE ? [...inside, ...outside] : [...outside, ...inside];
+  const labels = positions.flatMap(([from, to, anchor]): Label | [] => {
     const text = firstThatFits(bar.texts, to - from, BAR_FONT_SIZE, true);
     return text === '' ? [] : { text, x: anchor === 'end' ? to : from, anchor };
   });
@@ -160,9 +164,16 @@ function labelOf(bar: PlacedClientBar, taken: readonly Span[], edge: number): La
 }
 
 /** Of `count` clients those that get one of the `rows`: the chosen one (0 for none), its rivals, then its neighbours. */
-export function chooseVisibleClients(count: number, rows: number, chosen: number, rivals: readonly number[]): number[] {
+export function chooseVisibleClients(
+  count: number,
+  rows: number,
+  chosen: number,
+  conflicting: readonly number[],
+): number[] {
   if (rows === 0) return [];
   const first = Math.min(count - rows, Math.floor(Math.max(0, chosen - 1) / rows) * rows) + 1;
-  const wanted = new Set([chosen, ...rivals, ...range(first, first + rows)].filter((id) => id >= 1 && id <= count));
+  const wanted = new Set(
+    [chosen, ...conflicting, ...range(first, first + rows)].filter((id) => id >= 1 && id <= count),
+  );
   return [...wanted].slice(0, rows).sort((a, b) => a - b);
 }

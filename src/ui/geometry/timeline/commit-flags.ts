@@ -1,4 +1,4 @@
-/** Flags where commitIndex grew: a tick each, and the index reached beside it while there is room. */
+/** A flag marks where a server advanced its commitIndex. It is labeled with the new index if there is room. */
 import type { ServerId } from '../../../raft/core/types.ts';
 
 interface Flagged {
@@ -7,16 +7,16 @@ interface Flagged {
 }
 
 /**
- * Which flags have room for words of `room` pixels to their right, one behind the other on each row. Decided from the
- * left, so that nothing that is told falls silent when more happens.
+ * Returns the indexes of the flags that get a label of `labelWidth` pixels. Flags are processed from left to right, so
+ * a label never disappears when later flags are added.
  */
-export function chooseLabeledFlags(flags: readonly Flagged[], room: number): ReadonlySet<number> {
+export function chooseLabeledFlags(flags: readonly Flagged[], labelWidth: number): ReadonlySet<number> {
   const free = new Map<ServerId, number>();
-  const told = new Set<number>();
+  const labeled = new Set<number>();
   flags.forEach(({ server, x }, i) => {
     if (x < (free.get(server) ?? -Infinity)) return;
-    free.set(server, x + room);
-    told.add(i);
+    free.set(server, x + labelWidth);
+    labeled.add(i);
   });
-  return told;
+  return labeled;
 }

@@ -11,19 +11,19 @@ import {
 
 const mark = (key: number, x: number, interest = 1, width = 60): HeaderMark => ({ key, x, width, interest });
 
-describe('words above the timeline', () => {
-  test('stand left of their mark where there is room', () => expect(headerSides([mark(1, 100)]).get(1)).toBe('left'));
+describe('labels in the timeline’s header', () => {
+  test('go to the left of their mark if there is room', () => expect(headerSides([mark(1, 100)]).get(1)).toBe('left'));
 
-  test('give way to the more telling one', () => {
+  test('yield to labels with a higher priority', () => {
     const sides = headerSides([mark(1, 120, 1), mark(2, 100, 5)]);
     expect(sides.get(2)).toBe('left');
     expect(sides.get(1)).toBe('right');
     expect(headerSides([mark(1, 118, 1), mark(2, 100, 5), mark(3, 136, 3)]).get(1)).toBe('none');
   });
 
-  test('are none where a mark has none', () => expect(headerSides([mark(1, 100, 1, 0)]).get(1)).toBe('none'));
+  test('are omitted for a mark without text', () => expect(headerSides([mark(1, 100, 1, 0)]).get(1)).toBe('none'));
 
-  test('never lie over each other or over a mark', () => {
+  test('never overlap each other or a mark', () => {
     const marks = fc.array(
       fc.record({ x: fc.integer({ min: 0, max: 900 }), width: fc.integer({ min: 20, max: 120 }), interest: fc.nat(5) }),
       { maxLength: 20 },
@@ -32,9 +32,9 @@ describe('words above the timeline', () => {
       fc.property(marks, (list) => {
         const all = list.map((item, key) => ({ key, ...item }));
         const sides = headerSides(all);
-        const texts = all.flatMap((one) => {
-          const side = sides.get(one.key)!;
-          return side === 'none' ? [] : [headerLabelSpan(one, side)];
+        const texts = all.flatMap((item) => {
+          const side = sides.get(item.key)!;
+          return side === 'none' ? [] : [headerLabelSpan(item, side)];
         });
         for (const [i, a] of texts.entries())
           for (const b of texts.slice(i + 1)) expect(a.to <= b.from || b.to <= a.from).toBe(true);
@@ -45,30 +45,30 @@ describe('words above the timeline', () => {
   });
 });
 
-test('no words run into the flag of the present', () => {
+test('keeps labels clear of the playhead’s flag', () => {
   const left = mark(1, 60, 4);
   expect(headerSides([left, mark(2, 100, 5)]).get(2)).toBe('right');
   expect(headerSides([left, mark(2, 100, 5)], { from: 130, to: 180 }).get(2)).toBe('none');
 });
 
-test('of marks that lie on each other the most telling is drawn', () =>
+test('draws only the highest-priority mark where marks overlap', () =>
   expect(chooseVisibleMarks([mark(1, 100, 1), mark(2, 104, 5), mark(3, 120, 1)]).map(({ key }) => key)).toEqual([
     2, 3,
   ]));
 
-test('longer words are wider', () => {
+test('estimates a greater width for longer text', () => {
   expect(headerTextWidth('S4 times out')).toBeGreaterThan(headerTextWidth('S4 leads'));
   expect(headerTextWidth('Partition')).toBeGreaterThan(45);
   expect(headerTextWidth('Partition')).toBeLessThan(75);
 });
 
-test('more than ten side by side are a crowd, whatever stands alone is none', () => {
+test('treats more than ten closely spaced marks as crowded, but not a distant mark', () => {
   const eleven = Array.from({ length: 11 }, (_, i) => 100 + 65 * i);
   expect([...findCrowdedMarks([...eleven, 5000])]).toEqual(eleven);
   expect(findCrowdedMarks(eleven.slice(1)).size).toBe(0);
 });
 
-test('words stand over marks of a crowd', () => {
+test('lets labels cover crowded marks', () => {
   const [crash, ...crowd] = [mark(1, 100, 6), mark(2, 80, 0, 0), mark(3, 120, 0, 0)];
   expect(headerSides([crash!, ...crowd]).get(1)).toBe('left');
   expect(headerLabelSpan(crash!, 'left').to).toBeLessThan(100);

@@ -1,28 +1,31 @@
-/** Words above the timeline: each beside its mark, none over another; where there is no room the less telling one stays silent. */
+/**
+ * A mark in the timeline's header. Each label goes next to its mark without overlaps, and lower-priority labels are
+ * omitted if there is no room.
+ */
 
 export interface HeaderMark {
   readonly key: number;
   readonly x: number;
-  /** Width of the text in pixels; 0 = a mark without words. */
+  /** The width of the label in pixels, or 0 if the mark has no label. */
   readonly width: number;
-  /** Higher is more telling; marks of 0 give way to words. */
+  /** A higher value wins. A mark with 0 may be covered by labels. */
   readonly interest: number;
 }
 export type HeaderLabelSide = 'left' | 'right' | 'none';
 
-/** Half a mark, and the gap between a mark and its text or the next thing. */
+/** Half the width of a mark, and the gap between a mark and its label or neighbor. */
 const MARK = 8;
 const GAP = 4;
 
-/** A stretch in which no words may stand: that of the flag of the present. */
+/** A horizontal range that labels must avoid, such as the playhead's flag. */
 export interface HeaderObstacle {
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * A side for every mark's text; marks themselves are obstacles for texts. The left comes first: that is the past, where
- * a new mark at the now-line has room at once, and nothing hops while time goes on.
+ * Chooses a side for each mark's label. The left is preferred, because a new mark at the playhead already has room
+ * there, so its label doesn't have to move later.
  */
 export function headerSides(
   marks: readonly HeaderMark[],
@@ -34,7 +37,7 @@ export function headerSides(
     taken.every((other) => other.key === key || other.to + GAP <= from || other.from >= to + GAP);
 
   const sides = new Map<number, HeaderLabelSide>();
-  for (const mark of byInterest(marks)) {
+  for (const mark of byPriority(marks)) {
     const order: readonly ('left' | 'right')[] = mark.width > 0 ? ['left', 'right'] : [];
     const side =
       order.find((side) => {
@@ -47,7 +50,7 @@ export function headerSides(
   return sides;
 }
 
-/** Where the words of a mark stand; the mark itself where it has none. */
+/** Returns the horizontal range of a mark's label, or an empty range at the mark if it has no label. */
 export function headerLabelSpan({ x, width }: HeaderMark, side: HeaderLabelSide): HeaderObstacle {
   if (side === 'none') return { from: x, to: x };
   return side === 'left'
@@ -55,35 +58,37 @@ export function headerLabelSpan({ x, width }: HeaderMark, side: HeaderLabelSide)
     : { from: x + MARK + GAP, to: x + MARK + GAP + width };
 }
 
-/** The marks that are drawn: of those that would lie on each other the most telling one. */
+/** Returns the marks to draw. Where marks overlap, only the one with the highest priority is kept. */
 export function chooseVisibleMarks<M extends HeaderMark>(marks: readonly M[]): readonly M[] {
   const shown: M[] = [];
-  for (const mark of byInterest(marks)) if (shown.every(({ x }) => Math.abs(x - mark.x) >= MARK)) shown.push(mark);
+  for (const mark of byPriority(marks)) if (shown.every(({ x }) => Math.abs(x - mark.x) >= MARK)) shown.push(mark);
   return shown;
 }
 
-const byInterest = <M extends HeaderMark>(marks: readonly M[]): readonly M[] =>
+const byPriority = <M extends HeaderMark>(marks: readonly M[]): readonly M[] =>
   [...marks].sort((a, b) => b.interest - a.interest || b.x - a.x);
 
-/** So many marks side by side, each so near to the next, are a crowd. */
-const MOST = 10;
-const SIDE_BY_SIDE = 80;
+/** More than `MAX_UNCROWDED` marks in a row count as crowded if each is within `CROWD_DISTANCE` pixels of the next. */
+const MAX_UNCROWDED = 10;
+const CROWD_DISTANCE = 80;
 
-/** Places of marks that stand in a crowd: drawn small, so that what stands among them is seen. `xs` ascend. */
+/**
+ * Returns the positions of crowded marks, which are drawn small so that other marks stand out. `xs` must be sorted.
+ */
 export function findCrowdedMarks(xs: readonly number[]): ReadonlySet<number> {
   const found = new Set<number>();
   let run: number[] = [];
   for (const x of [...xs, Infinity]) {
-    if (run.length > 0 && x - run.at(-1)! <= SIDE_BY_SIDE) run.push(x);
+    if (run.length > 0 && x - run.at(-1)! <= CROWD_DISTANCE) run.push(x);
     else {
-      if (run.length > MOST) for (const one of run) found.add(one);
+      if (run.length > MAX_UNCROWDED) for (const crowdedX of run) found.add(crowdedX);
       run = [x];
     }
   }
   return found;
 }
 
-/** Width of a text of 13 px in the page's typeface, near enough to keep words apart. */
+/** Estimates the width of a label in the UI font, closely enough to keep labels apart. */
 export function headerTextWidth(text: string, size = 13): number {
   let em = 0;
   for (const letter of text) em += /[ijltfr.,' ]/.test(letter) ? 0.33 : /[mwMW×]/.test(letter) ? 0.88 : 0.58;

@@ -17,7 +17,7 @@ const heartbeat = (sentAt: number, changes: Partial<TimelineMessage> = {}): Time
   endedBy: 1,
   ...changes,
 });
-/** A round to S2 and S3 at each time. */
+/** Creates a heartbeat round to S2 and S3 at each time. */
 const rounds = (...times: number[]) => times.flatMap((at) => [heartbeat(at), heartbeat(at, { to: 3 })]);
 const times = (count: number, apart: number, from = 0) => Array.from({ length: count }, (_, i) => from + i * apart);
 const fold = (heartbeats: readonly TimelineMessage[]) =>
@@ -30,38 +30,35 @@ const fold = (heartbeats: readonly TimelineMessage[]) =>
 const ticksOf = (heartbeats: readonly TimelineMessage[]) =>
   fold(heartbeats).ticks.flatMap(({ lines }) => lines.match(/M/g) ?? []).length;
 
-describe('a run of equal rounds', () => {
-  test('is a bracket from its first to its last, with their number', () => {
+describe('a series of identical heartbeat rounds', () => {
+  test('becomes a bracket from the first round to the last, with a count', () => {
     const { brackets, ticks } = fold(rounds(...times(14, 3)));
     expect(brackets).toEqual([{ from: 0, to: 39, y: 40, term: 3, count: 14 }]);
     expect(ticks).toEqual([]);
     expect([bracketPath(brackets[0]!, 30, 4), bracketText(14)]).toEqual(['M0.0,34v-4H39.0v4', '× 14']);
   });
 
-  test('is one in whatever order its messages are told', () =>
+  test('becomes one bracket regardless of the order of the messages', () =>
     expect(fold(rounds(...times(14, 3)).reverse()).brackets).toMatchObject([{ count: 14 }]));
 
-  test('is ticks where its number has no room, one for every four pixels', () => {
+  test('becomes one tick per four pixels if the count doesn’t fit', () => {
     expect(fold(rounds(...times(4, 3))).brackets).toEqual([]);
     expect(ticksOf(rounds(...times(4, 2)))).toBe(2);
   });
 
   test.each([
-    ['another term', times(14, 3, 42).flatMap((at) => [heartbeat(at, { term: 4 }), heartbeat(at, { to: 3, term: 4 })])],
-    [
-      'a message that was lost',
-      times(14, 3, 42).flatMap((at) => [heartbeat(at), heartbeat(at, { to: 3, end: 'loss' })]),
-    ],
-    ['a server that is not asked any more', times(14, 3, 42).map((at) => heartbeat(at))],
+    ['a new term', times(14, 3, 42).flatMap((at) => [heartbeat(at, { term: 4 }), heartbeat(at, { to: 3, term: 4 })])],
+    ['a lost message', times(14, 3, 42).flatMap((at) => [heartbeat(at), heartbeat(at, { to: 3, end: 'loss' })])],
+    ['a change of receivers', times(14, 3, 42).map((at) => heartbeat(at))],
     ['a pause', rounds(...times(14, 3, 48))],
-  ])('ends with %s', (_, others) =>
+  ])('is ended by %s', (_, others) =>
     expect(fold([...rounds(...times(14, 3)), ...others]).brackets.map(({ count }) => count)).toEqual([14, 14]),
   );
 
-  test('ends where a round is left out, though the next is near', () =>
+  test('is ended by a skipped round, even if the next round is close', () =>
     expect(fold(rounds(...times(50, 1), ...times(50, 1, 51))).brackets.map(({ count }) => count)).toEqual([50, 50]));
 
-  test('is each sender its own', () => {
+  test('is formed separately for each sender', () => {
     const both = [...rounds(...times(14, 3)), ...times(14, 3, 1).map((at) => heartbeat(at, { from: 5, term: 4 }))];
     expect(fold(both).brackets.map(({ y, count }) => [y, count])).toEqual([
       [40, 14],
@@ -70,12 +67,12 @@ describe('a run of equal rounds', () => {
   });
 });
 
-test('rounds that are far apart stay ticks', () => {
+test('draws rounds that are far apart as ticks', () => {
   expect(fold(rounds(...times(10, 20))).brackets).toEqual([]);
   expect(ticksOf(rounds(...times(10, 20)))).toBe(10);
 });
 
-test('a sender whose row is not seen has none', () =>
+test('draws nothing for a sender whose row is hidden', () =>
   expect(
     foldRounds(
       rounds(...times(14, 3)),

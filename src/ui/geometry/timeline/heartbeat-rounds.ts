@@ -1,6 +1,6 @@
 /**
- * Rounds of heartbeats that are too close to be told apart: a tick for each, and where equal ones follow each other at
- * equal distances a bracket that says how many (design §4.5).
+ * Collapses heartbeat rounds that are too close to tell apart. Each round becomes a tick, and a series of identical,
+ * evenly spaced rounds becomes a bracket with a count.
  */
 import { sort } from 'd3';
 import type { ServerId, Term } from '../../../raft/core/types.ts';
@@ -9,10 +9,10 @@ import type { Micros } from '../../../sim/index.ts';
 import { segmentsPath } from '../paths.ts';
 import { textWidth } from '../text-width.ts';
 
-/** y of a server's row, undefined when its row is not shown. */
+/** Returns the y of a server's row, or undefined if the row is hidden. */
 export type RowY = (server: ServerId) => number | undefined;
 
-/** From the first of so many rounds to the last, on the sender's row. */
+/** A bracket on the sender's row that spans `count` rounds. */
 interface Bracket {
   readonly from: number;
   readonly to: number;
@@ -25,17 +25,17 @@ export interface FoldedRounds {
   readonly brackets: readonly Bracket[];
 }
 
-/** Rounds closer than this many pixels are folded. */
+/** Rounds that are closer than this many pixels are collapsed. */
 const CLOSE_ROUNDS = 4;
-/** A gap so many times the one before it is a pause, not the next round. */
+/** A gap that exceeds the previous gap by this factor ends a series. */
 const PAUSE = 1.5;
-/** Fewer are as easily counted. */
-const LEAST_RUN = 3;
-/** Of a bracket's words, and the room on either side of them. */
+/** The minimum number of rounds in a bracket. Fewer are easy to count as ticks. */
+const MIN_BRACKET_ROUNDS = 3;
+/** The font size of a bracket's label, and the margin on each side of it. */
 const LABEL_SIZE = 13;
 const LABEL_MARGIN = 6;
 
-/** True when half of the heartbeat rounds follow the one before at less than four pixels. */
+/** Whether more than half of the heartbeat rounds are within `CLOSE_ROUNDS` pixels of the previous round. */
 export function roundsAreClose(strokes: readonly TimelineMessage[], scale: number): boolean {
   const last = new Map<ServerId, Micros>();
   const gaps: number[] = [];
@@ -48,7 +48,7 @@ export function roundsAreClose(strokes: readonly TimelineMessage[], scale: numbe
   return gaps.filter((gap) => gap < CLOSE_ROUNDS).length * 2 > gaps.length;
 }
 
-/** `x` maps times to pixels, `tick` is half the height of a tick. */
+/** Collapses heartbeats into ticks and brackets. `x` maps times to pixels, and `tick` is half the height of a tick. */
 export function foldRounds(
   heartbeats: readonly TimelineMessage[],
   x: (at: Micros) => number,
@@ -60,14 +60,14 @@ export function foldRounds(
   for (const [sender, rounds] of roundsBySender(heartbeats, x)) {
     const y = rowY(sender);
     if (y === undefined) continue;
-    for (const run of runsOf(rounds)) {
+    for (const run of splitIntoSeries(rounds)) {
       const [{ term, x: from }, to] = [run[0]!, run.at(-1)!.x];
-      if (run.length >= LEAST_RUN && to - from >= roomOf(run.length))
+      if (run.length >= MIN_BRACKET_ROUNDS && to - from >= labelWidthOf(run.length))
         brackets.push({ from, to, y, term, count: run.length });
-      // One tick for rounds that fall on the same few pixels.
+      // Rounds that fall on the same few pixels share one tick.
       else
         for (const round of run)
-          ofTerm(ticks, term).set(`${Math.floor(round.x / CLOSE_ROUNDS)} ${y}`, { x: round.x, y });
+          mapForTerm(ticks, term).set(`${Math.floor(round.x / CLOSE_ROUNDS)} ${y}`, { x: round.x, y });
     }
   }
   const line = ({ x, y }: { readonly x: number; readonly y: number }) => ({
@@ -75,23 +75,22 @@ export function foldRounds(
     b: { x, y: y + tick },
   });
   return {
-    ticks: [...ticks].map(([term, places]) => ({ term, lines: segmentsPath([...places.values()].map(line)) })),
+    ticks: [...ticks].map(([term, positions]) => ({ term, lines: segmentsPath([...positions.values()].map(line)) })),
     brackets,
   };
 }
 
-/** A bracket over its row, open below: as one path. */
-export const bracketPath = ({ from, to }: Bracket, y: number, foot: number): string =>
-  `M${from.toFixed(1)},${y + foot}v${-foot}H${to.toFixed(1)}v${foot}`;
+/** Returns the path of a bracket that opens downward, with legs that are `legLength` pixels long. */
+export const bracketPath = ({ from, to }: Bracket, y: number, legLength: number): string =>
+  `M${from.toFixed(1)},${y + legLength}v${-legLength}H${to.toFixed(1)}v${legLength}`;
 
-/** What a bracket says. */
 export const bracketText = (count: number): string => `× ${count}`;
-const roomOf = (count: number): number => textWidth(bracketText(count), LABEL_SIZE) + 2 * LABEL_MARGIN;
+const labelWidthOf = (count: number): number => textWidth(bracketText(count), LABEL_SIZE) + 2 * LABEL_MARGIN;
 
 interface Round {
   readonly x: number;
   readonly term: Term;
-  /** To whom it went, and whom it reached. */
+  /** A key that lists the round's receivers and marks the lost messages. Identical rounds have equal keys. */
   reached: string;
 }
 
@@ -111,23 +110,23 @@ function roundsBySender(heartbeats: readonly TimelineMessage[], x: (at: Micros) 
   return senders;
 }
 
-/** Equal rounds one after the other, at about equal distances. */
-function runsOf(rounds: readonly Round[]): readonly (readonly Round[])[] {
+/** Splits the rounds into series of identical rounds with about equal spacing. */
+function splitIntoSeries(rounds: readonly Round[]): readonly (readonly Round[])[] {
   const runs: Round[][] = [];
   let gapBefore = 0;
   for (const round of rounds) {
     const run = runs.at(-1);
     const last = run?.at(-1);
     const gap = last ? round.x - last.x : Infinity;
-    const goesOn = last?.term === round.term && last.reached === round.reached && gap < CLOSE_ROUNDS;
-    if (run && goesOn && (run.length === 1 || gap <= PAUSE * gapBefore)) run.push(round);
+    const continuesSeries = last?.term === round.term && last.reached === round.reached && gap < CLOSE_ROUNDS;
+    if (run && continuesSeries && (run.length === 1 || gap <= PAUSE * gapBefore)) run.push(round);
     else runs.push([round]);
     gapBefore = gap;
   }
   return runs;
 }
 
-function ofTerm<T>(terms: Map<Term, Map<string, T>>, term: Term): Map<string, T> {
+function mapForTerm<T>(terms: Map<Term, Map<string, T>>, term: Term): Map<string, T> {
   const known = terms.get(term) ?? new Map<string, T>();
   terms.set(term, known);
   return known;

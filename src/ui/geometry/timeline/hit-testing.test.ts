@@ -20,7 +20,7 @@ const rowY = (server: number) => (server <= 3 ? server * 40 : undefined);
 const at = (strokes: readonly TimelineMessage[], x: number, y: number, scale = 1) =>
   timelineStrokeAt(strokes, { x, y }, (time) => time * scale, rowY, scale);
 
-test('the nearest line within reach is meant, and where on its way', () => {
+test('finds the nearest message within reach, and the position along it', () => {
   const strokes = [stroke(1), stroke(2, { sentAt: 30, endAt: 130 })];
   expect(at(strokes, 10, 44)).toMatchObject({ stroke: { id: 1 } });
   expect(at(strokes, 121, 76)).toMatchObject({ stroke: { id: 2 } });
@@ -28,10 +28,10 @@ test('the nearest line within reach is meant, and where on its way', () => {
   expect(at(strokes, 200, 60)).toBeNull();
 });
 
-test('what has no row in sight or no end is not meant', () =>
+test('ignores held messages and messages to hidden rows', () =>
   expect(at([stroke(1, { to: 9 }), stroke(2, { endAt: Infinity })], 10, 44)).toBeNull());
 
-test('heartbeats that are folded into ticks have no line', () => {
+test('ignores heartbeats that are collapsed into ticks', () => {
   const rounds = [0, 100, 200, 300].map((sentAt, i) => stroke(i, { kind: 'heartbeat', sentAt, endAt: sentAt + 50 }));
   expect(at(rounds, 25, 60)).not.toBeNull();
   expect(at(rounds, 0.25, 60, 0.01)).toBeNull();

@@ -1,4 +1,4 @@
-/** Which message of the timeline a pointer means. */
+/** Finds the message under the pointer in the timeline. */
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { TimelineMessage } from '../../../history/index.ts';
 import type { Micros } from '../../../sim/index.ts';
@@ -6,16 +6,18 @@ import { distanceToSegment, nearestFraction, type Point } from '../plane.ts';
 import { roundsAreClose, type RowY } from './heartbeat-rounds.ts';
 import { isHeartbeatTraffic } from './strokes.ts';
 
-/** A line is meant within so many pixels. */
+/** The maximum distance from the pointer to a message's line, in pixels. */
 const REACH = 6;
 
 interface StrokeHit {
   readonly stroke: TimelineMessage;
-  /** How far along its way, 0 where it was sent to 1 where it ended. */
+  /** The position along the line, from 0 at the send to 1 at the end. */
   readonly share: number;
 }
 
-/** The message whose line lies nearest to a point of the rows, null when none is within reach. `x` maps times to pixels. */
+/**
+ * Returns the message whose line is nearest to the point, or null if none is within reach. `x` maps times to pixels.
+ */
 export function timelineStrokeAt(
   strokes: readonly TimelineMessage[],
   point: Point,
@@ -27,7 +29,7 @@ export function timelineStrokeAt(
   let best: StrokeHit | null = null;
   let least = REACH;
   for (const stroke of strokes) {
-    // What is drawn as a tick has no line.
+    // Collapsed heartbeats have no line to hit.
     if (folded && isHeartbeatTraffic(stroke.kind)) continue;
     const ends = endsOf(stroke, x, rowY);
     if (!ends) continue;

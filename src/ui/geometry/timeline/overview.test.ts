@@ -5,19 +5,20 @@ import type { RolePiece } from './role-bars.ts';
 
 const piece = (at: number, role: RolePiece['role'], term: number): RolePiece => ({ at, role, term, status: 'up' });
 
-describe('the span of the line', () => {
-  test('holds the run and leaves less than a fifth of the line empty', () =>
+describe('the overview’s time span', () => {
+  test('covers the run and leaves less than a fifth of the overview empty', () =>
     fc.assert(
       fc.property(fc.integer({ min: 400_000, max: 1e11 }), (end) => {
         expect(overviewSpan(end)).toBeGreaterThanOrEqual(end - 1);
         expect(end / overviewSpan(end)).toBeGreaterThan(0.8);
       }),
     ));
-  test('stays while the run grows a little', () => expect(overviewSpan(1_010_000)).toBe(overviewSpan(1_100_000)));
+  test('stays the same while the run grows a little', () =>
+    expect(overviewSpan(1_010_000)).toBe(overviewSpan(1_100_000)));
 });
 
-describe('bands', () => {
-  test('are stretches of one term and end with the run', () =>
+describe('the overview’s bands', () => {
+  test('each cover one term, and the last ends with the run', () =>
     expect(
       overviewBands([piece(0, 'follower', 0), piece(100, 'leader', 1), piece(300, 'follower', 2)], 400, 1),
     ).toEqual([
@@ -26,7 +27,7 @@ describe('bands', () => {
       { x: 300, width: 100, term: 2, leads: false },
     ]));
 
-  test('cover the line without a gap, however many there are', () =>
+  test('leave no gaps, however many there are', () =>
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 40 }), { maxLength: 200 }), (gaps) => {
         let at = 0;
@@ -44,7 +45,7 @@ describe('bands', () => {
     ));
 });
 
-test('marks of a kind that would lie on each other are one', () =>
+test('merges overlapping marks of the same kind', () =>
   expect(
     overviewMarks(
       [
@@ -61,7 +62,7 @@ test('marks of a kind that would lie on each other are one', () =>
     { x: 20, kind: 'write' },
   ]));
 
-test('acts leave room for what breaks something, and lie under it', () =>
+test('spaces ordinary commands more widely than faults, and draws them underneath', () =>
   expect(
     overviewMarks(
       [

@@ -1,13 +1,13 @@
-/** The whole run on one line: who led, and what happened, as much of it as the pixels can tell. */
+/** Lays out the overview, a single line that shows the terms and key events of the whole run. */
 import type { Term } from '../../../raft/core/types.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { RolePiece } from './role-bars.ts';
 
-/** Steps in which the line grows longer, so that it is not drawn anew with every event: four to the doubling. */
+/** The overview's span grows in this many steps per doubling, so that it isn't redrawn for every event. */
 const STEPS = 4;
 const SHORTEST_SPAN = 400_000;
 
-/** How much time the line shows: a little more than the run has taken, the same for a good while. */
+/** Returns the time that the overview shows, which is the run's length rounded up to the next step. */
 export function overviewSpan(end: Micros, shortest: Micros = SHORTEST_SPAN): Micros {
   const step = Math.ceil(STEPS * Math.log2(Math.max(1, end / shortest)));
   return Math.round(shortest * 2 ** (step / STEPS));
@@ -20,7 +20,10 @@ interface OverviewBand {
   readonly leads: boolean;
 }
 
-/** Stretches of one term, with a leader or without; what is narrower than a pixel goes with what comes before it. */
+/**
+ * Returns a band for each period with one term and with or without a leader. A band that is narrower than a pixel is
+ * merged into the previous band.
+ */
 export function overviewBands(pieces: readonly RolePiece[], end: Micros, scale: number): readonly OverviewBand[] {
   const bands: OverviewBand[] = [];
   pieces.forEach(({ at, role, term }, i) => {
@@ -36,7 +39,10 @@ export function overviewBands(pieces: readonly RolePiece[], end: Micros, scale: 
   return bands;
 }
 
-/** Kinds of marks on the line: each has its own height, so that few hide others. */
+/**
+ * The kinds of marks in the overview. Each has its own vertical position, so marks rarely overlap. 'act' is a command
+ * that isn't a fault.
+ */
 export type OverviewMarkKind = 'election' | 'fault' | 'act' | 'write' | 'commit' | 'violation';
 
 interface OverviewMark {
@@ -44,7 +50,10 @@ interface OverviewMark {
   readonly kind: OverviewMarkKind;
 }
 
-/** Marks of one kind stand at least so many pixels apart; acts that break nothing leave room for what does. */
+/**
+ * The minimum distance between marks of one kind, in pixels. Ordinary commands are spaced more widely, to leave room
+ * for faults.
+ */
 const APART = 3;
 const COMMANDS_APART = 7;
 
@@ -61,6 +70,6 @@ export function overviewMarks(
     last.set(kind, x);
     shown.push({ x, kind });
   }
-  // Drawn in this order: nothing lies under an act.
+  // Ordinary commands come first, so that all other marks are drawn on top of them.
   return [...shown.filter(({ kind }) => kind === 'act'), ...shown.filter(({ kind }) => kind !== 'act')];
 }

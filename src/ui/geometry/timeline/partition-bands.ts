@@ -1,4 +1,7 @@
-/** Where a partition is hatched between rows: only when every side is a run of neighbouring rows (design §4.4). */
+/**
+ * A time interval during which links are cut. It is drawn as a hatched band between rows, but only if each side's rows
+ * are adjacent.
+ */
 import { pairs } from 'd3';
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { Micros } from '../../../sim/state/types.ts';
@@ -7,23 +10,23 @@ import type { StopY } from './strokes.ts';
 
 export interface LinkCutInterval {
   readonly at: Micros;
-  /** Infinity while it lasts. */
+  /** The end time, or Infinity if the links are still cut. */
   readonly until: Micros;
   readonly sides: readonly (readonly ServerId[])[];
 }
 export interface TimelineBand {
   readonly at: Micros;
   readonly until: Micros;
-  /** Middle of the band: the line between two rows. */
+  /** The y of the band's middle, which is the boundary between two rows. */
   readonly y: number;
 }
 
-/** How far from the middle of its row a message is stopped when there is no band, in rows. */
+/** If there is no band, a blocked message ends this many rows from the middle of its sender's row. */
 const BEYOND = 0.64;
 
 export const bandHeight = (row: number): number => (row >= 33 ? 8 : 6);
 
-/** The bands between the shown rows; row i begins at i * row pixels. */
+/** Returns the bands between the visible rows. `row` is the row height in pixels. */
 export function partitionBandsOf(
   cuts: readonly LinkCutInterval[],
   rows: readonly ServerId[],
@@ -39,7 +42,9 @@ export function partitionBandsOf(
   });
 }
 
-/** The part of a band within a stretch, in pixels from its start; null when there is none. */
+/**
+ * Returns the part of a band within a time range, in pixels from the start of the range, or null if they don't overlap.
+ */
 export function bandSpan(
   band: TimelineBand,
   { from, to, scale }: ScaledTimeRange,
@@ -49,7 +54,10 @@ export function bandSpan(
   return end <= start ? null : { x: (start - from) * scale, width: (end - start) * scale };
 }
 
-/** What is cut ends at the edge of the first band that it meets; where none is drawn, just beyond its sender's row. */
+/**
+ * Returns a function that ends a blocked message at the edge of the first band in its path, or just past its sender's
+ * row if there is no band.
+ */
 export function stopAtBands(bands: readonly TimelineBand[], row: number): StopY {
   const edge = bandHeight(row) / 2 + 3;
   return (fromY, toY, at) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { previewPieces, previewLayout } from './preview.ts';
 
-test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i servers lie within the box, none on another', (servers) => {
+test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('fits %i rows inside the box without overlap', (servers) => {
   const { first, row, height, width, left, room } = previewLayout(servers);
   const last = first + (servers - 1) * row;
   expect(first).toBeGreaterThanOrEqual(20);
@@ -10,18 +10,18 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i servers lie within the box, none on a
   expect(left + room).toBeLessThan(width);
 });
 
-test('the box keeps its shape, so that every preview fills the same place', () => {
+test('keeps the same aspect ratio for any cluster size', () => {
   const shapes = [1, 5, 7, 9].map(previewLayout).map(({ width, height }) => (width / height).toFixed(6));
   expect(new Set(shapes).size).toBe(1);
 });
 
-test('of bullets that would lie on each other where a row begins, the last stands for all', () => {
+test('keeps only the last of several overlapping term bullets at the start of a row', () => {
   const piece = (at: number, term: number) => ({ at, term, role: 'follower', status: 'up' }) as const;
-  const stretch = { from: 0, to: 1000, scale: 1 };
+  const timeRange = { from: 0, to: 1000, scale: 1 };
   const terms = (...pieces: Parameters<typeof piece>[]) =>
     previewPieces(
-      pieces.map((one) => piece(...one)),
-      stretch,
+      pieces.map((args) => piece(...args)),
+      timeRange,
     ).map(({ at, term }) => `${term}@${at}`);
   expect(terms([0, 0], [8, 1], [500, 2])).toEqual(['1@0', '2@500']);
   expect(terms([0, 0], [8, 1], [15, 2], [30, 3])).toEqual(['2@0', '3@30']);

@@ -1,30 +1,32 @@
-/** A scenario's end as a small picture: rows of servers in a box, over them the timeline or the logs (design §7a). */
+/** The layout of a scenario's thumbnail, which has one row per server and shows either the timeline or the logs. */
 import type { Micros } from '../../../sim/state/types.ts';
 import type { RolePiece, ScaledTimeRange } from './role-bars.ts';
 
 export interface PreviewLayout {
-  /** Of the picture, in its own units; it is scaled to its place. */
+  /** The size of the SVG's `viewBox`. The thumbnail is scaled to fit its card. */
   readonly width: number;
   readonly height: number;
-  /** Where timeline and logs begin. */
+  /** The x at which the timeline or the logs start. */
   readonly left: number;
-  /** Pixels for timeline and logs. */
+  /** The width that is available for the timeline or the logs. */
   readonly room: number;
-  /** From one row to the next, and the middle of the first. */
+  /** The distance between rows. `first` is the y of the first row's middle. */
   readonly row: number;
   readonly first: number;
-  /** By how much it is made smaller: its texts are so much larger in its units. */
+  /** The factor by which the thumbnail is scaled down. Font sizes are multiplied by it to compensate. */
   readonly shrunk: number;
 }
 
 const WIDTH = 372;
 const HEIGHT = 137;
-/** Room of the servers' ids, and behind the end. */
+/** The left margin, which holds the server labels, and the right margin. */
 const LEFT = 42;
 const RIGHT = 12;
-/** Middle of the first row; the last is as far from the foot. */
+/** The distance from the top and bottom edges to the middle of the nearest row. */
 const EDGE = 20;
-/** Rows nearer than this would lay bullets on each other; further apart they would not be seen as one picture. */
+/**
+ * The limits of the row spacing. Closer rows would make bullets overlap, and rows farther apart would look unrelated.
+ */
 const CLOSEST = 21;
 const FURTHEST = 49;
 
@@ -32,7 +34,7 @@ export function previewLayout(servers: number): PreviewLayout {
   const steps = Math.max(1, servers) - 1;
   const row = Math.min(FURTHEST, Math.max(CLOSEST, steps === 0 ? 0 : (HEIGHT - 2 * EDGE) / steps));
   const height = Math.max(HEIGHT, steps * row + 2 * EDGE);
-  // A larger cluster is drawn in a larger box of the same shape.
+  // A larger cluster gets a larger box with the same aspect ratio.
   const width = (WIDTH * height) / HEIGHT;
   return {
     width,
@@ -45,16 +47,16 @@ export function previewLayout(servers: number): PreviewLayout {
   };
 }
 
-/** Half a bullet: of two that begin a row and would lie on each other the later one stands for both. */
+/** The radius of a term's bullet. */
 const BULLET = 10;
 
-/** The pieces of a row as its bullets tell them. */
+/** Merges the segments at the start of a row whose bullets would overlap, and keeps the last of them. */
 export function previewPieces(pieces: readonly RolePiece[], { from, scale }: ScaledTimeRange): readonly RolePiece[] {
   const first = pieces.findLastIndex(({ at }) => (at - from) * scale < 2 * BULLET);
   return first < 1 ? pieces : [{ ...pieces[first]!, at: pieces[0]!.at }, ...pieces.slice(first + 1)];
 }
 
-/** The stretch of a timeline that fills the room: from where it begins to the scenario's end. */
+/** Returns the time range from the timeline's start to the scenario's end, scaled to fill `room` pixels. */
 export function previewTimeRange(timeline: { readonly from: Micros }, end: Micros, room: number): ScaledTimeRange {
   const to = Math.max(end, timeline.from + 1);
   return { from: timeline.from, to, scale: room / (to - timeline.from) };

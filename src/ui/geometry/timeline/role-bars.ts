@@ -1,9 +1,11 @@
-/** What a server's row shows within a stretch of time: lines and bars by role, bullets at term changes, fault signs. */
+/**
+ * Lays out a server's row for a time range: bars for its roles, bullets for its term changes, and signs for its faults.
+ */
 import { bisector, sort } from 'd3';
 import type { RoleName, ServerId, Term } from '../../../raft/core/types.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 
-/** Holds from `at` to the next piece of the same row. */
+/** A segment of a server's history, which lasts from `at` until the server's next segment. */
 export interface RolePiece {
   readonly at: Micros;
   readonly role: RoleName;
@@ -21,7 +23,7 @@ export interface RoleBar {
   readonly width: number;
   readonly look: RoleName | 'down' | 'paused';
   readonly term: Term;
-  /** The role that a paused server keeps. */
+  /** The server's role, which matters when `look` is 'paused'. */
   readonly role: RolePiece['role'];
 }
 interface RowPicture {
@@ -30,7 +32,7 @@ interface RowPicture {
   readonly signs: readonly { readonly x: number; readonly kind: 'crash' | 'restart' | 'pause' | 'resume' }[];
 }
 
-/** The picture of one row within a stretch; pieces may begin before it and end after it. */
+/** Lays out one row. The segments may start before the time range and end after it. */
 export function layOutRow(pieces: readonly RolePiece[], { from, to, scale }: ScaledTimeRange): RowPicture {
   const bars: RoleBar[] = [];
   const bullets: { x: number; term: Term; role: RolePiece['role'] }[] = [];
@@ -48,7 +50,7 @@ export function layOutRow(pieces: readonly RolePiece[], { from, to, scale }: Sca
     const before = pieces[i - 1];
     const sign = before && signBetween(before.status, piece.status);
     if (sign) signs.push({ x, kind: sign });
-    // The first piece of all begins with the run, or with a server that came later.
+    // A server's first segment also gets a bullet, whether it starts with the run or when the server is added.
     if (piece.status !== 'down' && before?.term !== piece.term) bullets.push({ x, term: piece.term, role: piece.role });
   });
   return { bars, bullets, signs };
@@ -64,17 +66,17 @@ function signBetween(
   return before === 'down' ? 'restart' : 'resume';
 }
 
-/** The piece that holds at a time, undefined before the first. */
+/** Returns the segment that is in effect at a time, or undefined if the time is before the first segment. */
 export const pieceAt = <P extends RolePiece>(pieces: readonly P[], at: Micros): P | undefined =>
   pieces[byTime.right(pieces, at) - 1];
 
-/** The first piece that begins after a time, undefined after the last. */
+/** Returns the first segment that starts after a time, or undefined if there is none. */
 export const pieceAfter = <P extends RolePiece>(pieces: readonly P[], at: Micros): P | undefined =>
   pieces[byTime.right(pieces, at)];
 
 const byTime = bisector((piece: RolePiece) => piece.at);
 
-/** Pieces of stretches that follow each other become one row's pieces again: a piece that only repeats is left out. */
+/** Concatenates the segments of consecutive time ranges, and drops segments that repeat the previous one. */
 export function joinPieces(parts: readonly (readonly RolePiece[])[]): readonly RolePiece[] {
   const joined: RolePiece[] = [];
   for (const piece of parts.flat()) {
@@ -86,7 +88,10 @@ export function joinPieces(parts: readonly (readonly RolePiece[])[]): readonly R
   return joined;
 }
 
-/** Who led when, as one row: the leader of the highest term that is up, or a follower's piece of the highest term. */
+/**
+ * Merges all servers' rows into one that shows the running leader with the highest term. Periods without a leader have
+ * server 0 and the highest term.
+ */
 export function leaderPieces(
   tracks: readonly { readonly server: ServerId; readonly pieces: readonly RolePiece[] }[],
 ): readonly (RolePiece & { readonly server: ServerId })[] {

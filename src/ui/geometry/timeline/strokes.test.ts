@@ -3,7 +3,7 @@ import { partitionBandsOf, bandSpan, stopAtBands } from './partition-bands.ts';
 import type { TimelineMessage } from '../../../history/index.ts';
 import { layOutTileStrokes } from './strokes.ts';
 
-const stretch = { from: 0, to: 1000, scale: 1 };
+const timeRange = { from: 0, to: 1000, scale: 1 };
 const rowY = (server: number) => (server >= 1 && server <= 5 ? server * 40 - 20 : undefined);
 let id = 0;
 const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
@@ -20,15 +20,15 @@ const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
   endedBy: 1,
   ...changes,
 });
-const draw = (...strokes: TimelineMessage[]) => layOutTileStrokes(strokes, stretch, rowY);
+const draw = (...strokes: TimelineMessage[]) => layOutTileStrokes(strokes, timeRange, rowY);
 
-describe('strokes', () => {
-  test('run from row to row and end in a dot', () =>
+describe('message lines', () => {
+  test('run from the sender’s row to the receiver’s row, and end in a dot', () =>
     expect(draw(stroke({})).paths).toEqual([
       { key: 'heavy 3', look: 'heavy', term: 3, lines: 'M100,20L130,60', dots: 'M130,60L130,60' },
     ]));
 
-  test('of snapshots are thick, and those that ask for no vote yet have the term that goes on', () => {
+  test('are thick for snapshots, and use the sender’s current term for PreVote', () => {
     const { paths } = draw(
       stroke({ kind: 'snapshot' }),
       stroke({ kind: 'snapshotPart' }),
@@ -38,22 +38,22 @@ describe('strokes', () => {
     expect(paths.map(({ key }) => key)).toEqual(['thick 3', 'answer 3', 'asked 3']);
   });
 
-  test('that get no answer end in a hollow dot', () => {
+  test('end in a hollow dot if the request was ignored', () => {
     const { paths, ignored } = draw(stroke({ kind: 'voteRequest', ignored: true }));
     expect(paths[0]!.dots).toBe('');
     expect(ignored).toEqual([{ x: 130, y: 60 }]);
   });
 
-  test('who asks first is marked once a round, where there is room', () => {
-    const ask = (sentAt: number, to: number) => stroke({ kind: 'preVoteRequest', term: 4, sentAt, to });
-    const { asks } = draw(ask(100, 2), ask(100, 3), ask(110, 2), ask(400, 2), ask(1000, 2));
+  test('get one mark per PreVote round, if there is room', () => {
+    const preVote = (sentAt: number, to: number) => stroke({ kind: 'preVoteRequest', term: 4, sentAt, to });
+    const { asks } = draw(preVote(100, 2), preVote(100, 3), preVote(110, 2), preVote(400, 2), preVote(1000, 2));
     expect(asks.map(({ x, term }) => [x, term])).toEqual([
       [100, 3],
       [400, 3],
     ]);
   });
 
-  test('share a path by look and term', () => {
+  test('share one path per style and term', () => {
     const { paths } = draw(
       stroke({}),
       stroke({ to: 3 }),
@@ -64,53 +64,53 @@ describe('strokes', () => {
     expect(paths.map(({ key }) => key)).toEqual(['heavy 3', 'light 3', 'answer 3', 'heavy 4']);
   });
 
-  test('belong to the stretch in which they were sent', () =>
+  test('are drawn only by the tile in which they were sent', () =>
     expect(draw(stroke({ sentAt: -5 }), stroke({ sentAt: 1000 })).paths).toEqual([]));
 
-  test('without a row at either end are not drawn', () =>
+  test('are omitted if the sender or the receiver has no row', () =>
     expect(draw(stroke({ from: 0 }), stroke({ to: 9 })).paths).toEqual([]));
 
-  test('that are held leave their row without an end', () => {
+  test('are short and have no dot if the message is held', () => {
     const { paths } = draw(stroke({ endAt: Infinity, end: 'flying' }));
     expect(paths[0]?.lines).toBe('M100,20L112,60');
     expect(paths[0]?.dots).toBe('');
   });
 
-  test('that were lost end in a cross on the way', () => {
+  test('end in a cross partway if the message was lost', () => {
     const { paths, crosses } = draw(stroke({ to: 3, end: 'loss' }));
     expect(paths[0]).toMatchObject({ look: 'lost', lines: 'M100,20L130,68', dots: '' });
     expect(crosses).toBe('M126,64L134,72M134,64L126,72');
   });
 
-  test('to a server that is down reach its row', () =>
+  test('reach the receiver’s row if the receiver is down', () =>
     expect(draw(stroke({ end: 'down' })).paths[0]?.lines).toBe('M100,20L130,60'));
 
-  test('of one round and side share a cross', () => {
+  test('share one cross if a broadcast was blocked in the same direction', () => {
     const { crosses } = draw(
       stroke({ from: 3, to: 4, end: 'cut' }),
       stroke({ from: 3, to: 5, end: 'cut', endAt: 140 }),
       stroke({ from: 3, to: 1, end: 'cut' }),
     );
-    // Two arms each.
+    // Each cross consists of two lines.
     expect(crosses.match(/M/g)).toHaveLength(2 * 2);
   });
 
-  test('of answers are left out where they would lie on the request', () => {
+  test('are omitted for a successful reply that would overlap its request', () => {
     expect(draw(stroke({ kind: 'stored', endAt: 101 })).paths).toEqual([]);
     expect(draw(stroke({ kind: 'mismatch', endAt: 101 })).paths).toHaveLength(1);
   });
 
-  test('of heartbeats are folded where rounds are closer than four pixels', () => {
-    const beats = Array.from({ length: 20 }, (_, i) =>
+  test('are collapsed for heartbeat rounds that are less than four pixels apart', () => {
+    const heartbeats = Array.from({ length: 20 }, (_, i) =>
       [2, 3].map((to) => stroke({ to, kind: 'heartbeat', sentAt: i * 2, endAt: i * 2 + 1 })),
     ).flat();
-    const { paths, rounds } = draw(...beats, stroke({ kind: 'stored' }), stroke({ kind: 'voteRequest' }));
+    const { paths, rounds } = draw(...heartbeats, stroke({ kind: 'stored' }), stroke({ kind: 'voteRequest' }));
     expect(paths.map(({ look }) => look)).toEqual(['heavy']);
     expect(rounds.ticks.length + rounds.brackets.length).toBeGreaterThan(0);
   });
 });
 
-describe('hatching', () => {
+describe('a partition band', () => {
   const cut = {
     at: 200,
     until: Infinity,
@@ -120,10 +120,10 @@ describe('hatching', () => {
     ],
   };
 
-  test('stands between neighbouring sides', () =>
+  test('is drawn between two adjacent sides', () =>
     expect(partitionBandsOf([cut], [1, 2, 3, 4, 5], 40)).toEqual([{ at: 200, until: Infinity, y: 80 }]));
 
-  test('is left out when a side is not a run of rows', () =>
+  test('is omitted if a side’s rows are not adjacent', () =>
     expect(
       partitionBandsOf(
         [
@@ -140,24 +140,24 @@ describe('hatching', () => {
       ),
     ).toEqual([]));
 
-  test('stands twice between three sides', () =>
+  test('is drawn twice for three sides', () =>
     expect(partitionBandsOf([{ ...cut, sides: [[1, 2], [3], [4, 5]] }], [1, 2, 3, 4, 5], 40).map(({ y }) => y)).toEqual(
       [80, 120],
     ));
 
-  test('is clipped to its stretch', () => {
+  test('is clipped to the time range', () => {
     const band = { at: 200, until: 400, y: 80 };
     expect(bandSpan(band, { from: 100, to: 300, scale: 2 })).toEqual({ x: 200, width: 200 });
     expect(bandSpan(band, { from: 500, to: 600, scale: 2 })).toBeNull();
   });
 
-  test('stops what is cut at its nearer edge', () => {
+  test('stops a blocked message at its nearer edge', () => {
     const stop = stopAtBands([{ at: 50, until: 150, y: 80 }], 40);
     expect(stop(20, 180, 100)).toBe(73);
     expect(stop(180, 20, 100)).toBe(87);
     expect(stop(20, 60, 100)).toBeCloseTo(45.6);
     expect(stop(180, 60, 160)).toBeCloseTo(154.4);
-    const { paths } = layOutTileStrokes([stroke({ to: 5, end: 'cut' })], stretch, rowY, stop);
+    const { paths } = layOutTileStrokes([stroke({ to: 5, end: 'cut' })], timeRange, rowY, stop);
     expect(paths[0]?.lines).toBe('M100,20L130,73');
   });
 });

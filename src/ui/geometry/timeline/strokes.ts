@@ -1,4 +1,4 @@
-/** Messages as strokes between rows, gathered into as few paths as their looks allow. */
+/** Lays out messages as lines between rows, merged into one path per style and term. */
 import { type Path, sort } from 'd3';
 import { colorTermOfMessage } from '../../kit/term-colors.ts';
 import type { Term } from '../../../raft/core/types.ts';
@@ -10,8 +10,8 @@ import { type FoldedRounds, foldRounds, roundsAreClose, type RowY } from './hear
 import type { ScaledTimeRange } from './role-bars.ts';
 
 /**
- * heavy: votes and entries; thick: snapshots; asked: how somebody would vote; light: heartbeats; answer: what answers them;
- * lost: whatever did not get through.
+ * The line styles: 'thick' for snapshots, 'asked' for PreVote, 'light' for heartbeats, 'answer' for replies to
+ * AppendEntries and InstallSnapshot, 'lost' for undelivered messages, and 'heavy' for everything else.
  */
 export type StrokeStyle = 'heavy' | 'thick' | 'asked' | 'light' | 'answer' | 'lost';
 
@@ -20,29 +20,29 @@ export interface StrokePath {
   readonly look: StrokeStyle;
   readonly term: Term;
   readonly lines: string;
-  /** A dot where each arrived, as zero-length lines for round caps. */
+  /** A dot at each arrival, drawn as a zero-length line with round caps. */
   readonly dots: string;
 }
 interface StrokePicture {
   readonly paths: readonly StrokePath[];
-  /** Where requests arrived that get no answer (CQ-3). */
+  /** The arrival points of requests that the receiver ignored because of leader stickiness (CQ-3). */
   readonly ignored: readonly Point[];
-  /** Where somebody asked who would vote for it, on its row. */
+  /** The start of each PreVote round, on the sender's row. */
   readonly asks: readonly RowSign[];
-  /** A cross where messages ended, one for each round and direction. */
+  /** Path data with a cross where messages were lost. A blocked broadcast gets one cross per direction. */
   readonly crosses: string;
-  /** Heartbeat rounds that are too close to be told apart. */
+  /** The heartbeat rounds that are too close to tell apart. */
   readonly rounds: FoldedRounds;
 }
 
-/** y at which what is cut between two rows is stopped. */
+/** Returns the y at which a message over a cut link ends. */
 export type StopY = (fromY: number, toY: number, at: Micros) => number;
 
-/** An answer that is steeper than this many pixels would lie on the request that it answers. */
-const STEEP = 2;
-/** How far a message got that was lost for no place in particular. */
+/** A successful reply that spans fewer pixels than this is omitted, because it would overlap its request. */
+const MIN_REPLY_WIDTH = 2;
+/** The fraction of its path at which a randomly lost or dropped message ends. */
 const LOST_AT = 0.6;
-/** Half of the height of a cross and of a tick. */
+/** Half the height of a cross, and half the height of a tick. */
 const CROSS = 4;
 const TICK = 4;
 
@@ -71,14 +71,14 @@ export function layOutTileStrokes(
     if (y1 === undefined) continue;
     const lost = stroke.end !== 'arrived' && stroke.end !== 'flying';
     const stop = lost ? lostMessageEndY(stroke.end as LossReason, y0, y1, stopY(y0, y1, stroke.sentAt)) : y1;
-    // A held message has no end yet: it leaves its row and waits.
+    // A held message has no arrival time, so its line has a short, fixed width.
     const x1 = Number.isFinite(stroke.endAt) ? (stroke.endAt - from) * scale : x0 + 12;
-    if (stroke.kind === 'stored' && !lost && x1 - x0 < STEEP) continue;
+    if (stroke.kind === 'stored' && !lost && x1 - x0 < MIN_REPLY_WIDTH) continue;
     const look = lost ? 'lost' : strokeStyleOf(stroke.kind);
     paths.add(stroke, look, { x: x0, y: y0 }, { x: x1, y: stop }, !lost && Number.isFinite(stroke.endAt));
     if (stroke.ignored) ignored.push({ x: x1, y: y1 });
     if (lost) {
-      // One cross says it for a whole round: the last that was stopped on this side.
+      // The blocked messages of one broadcast share a cross in each direction, at the latest end time.
       const round = `${stroke.from} ${stroke.sentAt} ${Math.sign(y1 - y0)} ${stroke.end === 'cut' ? '' : stroke.id}`;
       const seen = crosses.get(round);
       if (!seen || seen.x < x1) crosses.set(round, { x: x1, y: stop });
@@ -97,16 +97,16 @@ export function layOutTileStrokes(
   };
 }
 
-/** Gathers strokes by look and term. */
+/** Groups message lines by style and term. */
 export class StrokeGroups {
   private readonly groups = new Map<string, { look: StrokeStyle; term: Term; lines: Path; dots: Path }>();
 
-  /** `arrived`: a dot tells where, unless it is ignored. */
+  /** Adds a message's line. A message that has arrived also gets a dot, unless it was ignored. */
   add({ kind, term, ignored }: TimelineMessage, look: StrokeStyle, a: Point, b: Point, arrived: boolean): void {
-    const drawn = colorTermOfMessage(kind, term);
-    const key = `${look} ${drawn}`;
+    const colorTerm = colorTermOfMessage(kind, term);
+    const key = `${look} ${colorTerm}`;
     let group = this.groups.get(key);
-    if (!group) this.groups.set(key, (group = { look, term: drawn, lines: newPath(), dots: newPath() }));
+    if (!group) this.groups.set(key, (group = { look, term: colorTerm, lines: newPath(), dots: newPath() }));
     addSegment(group.lines, a.x, a.y, b.x, b.y);
     if (arrived && !ignored) addSegment(group.dots, b.x, b.y, b.x, b.y);
   }
@@ -120,12 +120,12 @@ export class StrokeGroups {
   }
 }
 
-/** Something on a server's row that belongs to a term. */
+/** A mark on a server's row that has the color of a term. */
 export interface RowSign extends Point {
   readonly term: Term;
 }
 
-/** In the order of time: on one row closer ones would lie on each other. */
+/** Drops each mark that is within `apart` pixels of the previous mark in its row. `signs` must be sorted by time. */
 export function dropOverlappingSigns(signs: readonly RowSign[], apart: number): readonly RowSign[] {
   const last = new Map<number, number>();
   return signs.filter(({ x, y }) => {
@@ -135,35 +135,35 @@ export function dropOverlappingSigns(signs: readonly RowSign[], apart: number): 
   });
 }
 
-/** Bullets of those who ask first stand so many pixels apart. */
-const ASKS_APART = 26;
+/** The minimum distance between PreVote marks, in pixels. */
+const PRE_VOTE_MARK_SPACING = 26;
 
-/** Where somebody asks who would vote for it, once for all that it asks; `x` maps times to pixels. */
+/** Returns one mark per PreVote round, on the sender's row. `x` maps times to pixels. */
 export function preVoteSigns(
   strokes: readonly TimelineMessage[],
   x: (at: Micros) => number,
   rowY: RowY,
 ): readonly RowSign[] {
-  const asked = strokes.filter(({ kind }) => kind === 'preVoteRequest');
-  const signs = sort(asked, ({ sentAt }) => sentAt).flatMap(({ from, kind, term, sentAt }) => {
+  const requests = strokes.filter(({ kind }) => kind === 'preVoteRequest');
+  const signs = sort(requests, ({ sentAt }) => sentAt).flatMap(({ from, kind, term, sentAt }) => {
     const y = rowY(from);
     return y === undefined ? [] : [{ x: x(sentAt), y, term: colorTermOfMessage(kind, term) }];
   });
-  return dropOverlappingSigns(signs, ASKS_APART);
+  return dropOverlappingSigns(signs, PRE_VOTE_MARK_SPACING);
 }
 
-export function lostMessageEndY(why: LossReason, y0: number, y1: number, stop: number): number {
-  if (why === 'down') return y1;
-  if (why === 'cut') return stop;
+export function lostMessageEndY(reason: LossReason, y0: number, y1: number, stop: number): number {
+  if (reason === 'down') return y1;
+  if (reason === 'cut') return stop;
   return y0 + (y1 - y0) * LOST_AT;
 }
 
 export const isHeartbeatTraffic = (kind: MessageKind) => kind === 'heartbeat' || kind === 'stored';
 
 export function strokeStyleOf(kind: MessageKind): StrokeStyle {
-  return LOOKS[kind] ?? 'heavy';
+  return STYLE_BY_KIND[kind] ?? 'heavy';
 }
-const LOOKS: Partial<Record<MessageKind, StrokeStyle>> = {
+const STYLE_BY_KIND: Partial<Record<MessageKind, StrokeStyle>> = {
   heartbeat: 'light',
   stored: 'answer',
   mismatch: 'answer',

@@ -7,31 +7,31 @@ import { followedOrigin, timelineLimits, timelineScale, timelineTiling } from '.
 const time = timelineScale(DEFAULT_WINDOW_STEP, 904);
 const second = 1_000_000;
 
-describe('the window', () => {
-  test('is pushed ahead by the present', () => {
+describe('the timeline’s viewport', () => {
+  test('moves forward with the playhead', () => {
     expect(followedOrigin(5 * second, { now: 6 * second, end: 6 * second }, time)).toBe(6 * second);
     expect(xOfTime(6 * second, 6 * second, time)).toBe(time.nowX);
   });
 
-  test('stays while the present moves in it', () => {
+  test('stays in place while the playhead moves within it', () => {
     const now = 5 * second - 100_000;
     expect(followedOrigin(5 * second, { now, end: 5 * second }, time)).toBe(5 * second);
   });
 
-  test('comes to the present that has left it, with room on both sides', () => {
+  test('jumps to a playhead that has left it, with room on both sides', () => {
     const origin = followedOrigin(9 * second, { now: 2 * second, end: 9 * second }, time);
     const x = xOfTime(2 * second, origin, time);
     expect(x).toBeGreaterThan(200);
     expect(x).toBeLessThan(400);
   });
 
-  test('begins with the run when the present goes back to its start', () =>
+  test('shows the start of the run when the playhead returns there', () =>
     expect(xOfTime(0, followedOrigin(9 * second, { now: 0, end: 9 * second }, time), time)).toBeCloseTo(16, 6));
 
-  test('never stands beyond what is known: after an undo the present is at its usual place again', () =>
+  test('moves back when an undo shortens the run', () =>
     expect(followedOrigin(9 * second, { now: 8.9 * second, end: 8.9 * second }, time)).toBe(8.9 * second));
 
-  test('always shows the present when it follows', () => {
+  test('always contains the playhead while following it', () => {
     const times = fc.integer({ min: 0, max: 100 * second });
     fc.assert(
       fc.property(times, times, times, fc.integer({ min: 0, max: 15 }), (before, now, more, step) => {
@@ -48,21 +48,21 @@ describe('panning', () => {
   const pan = (origin: number, pixels: number, end: number) =>
     panOrigin(origin, pixels / time.scale, timelineLimits(end, time));
 
-  test('goes no further left than the start', () =>
+  test('stops at the start of the run', () =>
     expect(xOfTime(0, pan(2 * second, -1e6, 9 * second), time)).toBeCloseTo(16, 6));
-  test('goes no further right than the end', () => expect(pan(2 * second, 1e6, 9 * second)).toBe(9 * second));
-  test('of a run that is shorter than the window does nothing', () => expect(pan(100, -50, 100)).toBe(100));
+  test('stops at the end of the run', () => expect(pan(2 * second, 1e6, 9 * second)).toBe(9 * second));
+  test('does nothing if the run is shorter than the viewport', () => expect(pan(100, -50, 100)).toBe(100));
 });
 
 describe('tiles', () => {
-  test('begin at whole pixels and are a quarter of the width', () => {
+  test('start at whole pixels and are a quarter of the width', () => {
     expect(time.tilePx).toBe(226);
     expect(time.tile * time.scale).toBeCloseTo(time.tilePx, 9);
   });
 
-  test('now stands at 86 % of the width', () => expect(time.nowX).toBe(777));
+  test('put the playhead at 86% of the width', () => expect(time.nowX).toBe(777));
 
-  test('cover what is seen, and one more on the left', () => {
+  test('cover the visible range, plus one tile on the left', () => {
     const now = 10_000_000;
     const { first, last } = timelineTiling(now, time);
     const left = now - time.nowX / time.scale;
@@ -73,8 +73,8 @@ describe('tiles', () => {
     expect((last + 1) * time.tile).toBeGreaterThan(right);
   });
 
-  test('of a manual clock leave room for each choice', () =>
+  test('leave at least 50 px between actions with the manual clock', () =>
     expect(timelineScale(MANUAL_WINDOW_STEP, 904).scale * 1000).toBeGreaterThan(50));
 
-  test('begin with the run', () => expect(timelineTiling(0, time).first).toBe(0));
+  test('never start before the run', () => expect(timelineTiling(0, time).first).toBe(0));
 });

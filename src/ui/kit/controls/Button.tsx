@@ -4,11 +4,14 @@ import { useTooltip } from './use-tooltip.tsx';
 import styles from './Button.module.css';
 
 export interface ButtonProps extends Omit<ComponentProps<'button'>, 'disabled'> {
-  /** plain: outlined; primary: the one thing to do; danger: breaks something; quiet: no outline; headline: on the black headline. */
+  /**
+   * The style: 'plain' is outlined, 'primary' is the main action, 'danger' causes a fault, 'quiet' has no outline, and
+   * 'headline' is for the dark headline bar.
+   */
   readonly look?: 'plain' | 'primary' | 'danger' | 'quiet' | 'headline';
-  /** Stays in the focus order, does nothing; say why in its name or beside it. */
+  /** Disables the button but keeps it focusable. Give the reason in the button's name or next to it. */
   readonly unavailable?: boolean;
-  /** A tooltip for the eye: what the button is called when its face does not say it. */
+  /** The text of a tooltip. It is only visual, so the button still needs an accessible name. */
   readonly tip?: string;
 }
 
@@ -36,7 +39,7 @@ export function Button({
   );
 }
 
-/** A button that shows a picture only: `label` is its name and, unless `tip` says it shorter, its tooltip. */
+/** A button that shows only an icon. `label` is its accessible name, and also its tooltip unless `tip` is given. */
 export function IconButton({ label, tip = label, className, ...rest }: ButtonProps & { readonly label: string }) {
   return <Button {...rest} aria-label={label} tip={tip} className={cx(styles.icon, className)} />;
 }

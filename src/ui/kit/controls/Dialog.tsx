@@ -5,7 +5,10 @@ import { recoverFocus } from '../focus/focus-recovery.ts';
 import { Cross } from './icons.tsx';
 import styles from './Dialog.module.css';
 
-/** A modal dialog: holds the focus, closes on Esc and outside, gives the focus back. Mount it to open it. */
+/**
+ * A modal dialog that is open while it is mounted. It traps the focus, closes on Escape or an outside click, and then
+ * restores the focus.
+ */
 export function Dialog(props: {
   readonly title: string;
   readonly closeLabel: string;
@@ -20,7 +23,7 @@ export function Dialog(props: {
     if (element && !element.open) element.showModal();
     return () => {
       element?.close();
-      // What opened it, an item of a menu say, may be gone by now.
+      // The element that opened the dialog, such as a menu item, may no longer exist.
       recoverFocus();
     };
   }, []);
@@ -29,9 +32,9 @@ export function Dialog(props: {
       ref={dialog}
       className={cx(styles.dialog, props.className)}
       aria-labelledby={title}
-      // The event comes late: by then a strict React has opened it again.
+      // The close event is asynchronous, and React's strict mode may have reopened the dialog by the time it fires.
       onClose={(event) => !event.currentTarget.open && props.onClose()}
-      // A quick key can still come here after Esc has closed it: that one is for the page.
+      // A key pressed right after Escape can still reach the closed dialog. Let that key through to the page.
       onKeyDown={(event) => event.currentTarget.open && event.stopPropagation()}
       onClick={(event) => {
         if (event.target === event.currentTarget) props.onClose();

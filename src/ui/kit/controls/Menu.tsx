@@ -8,18 +8,18 @@ export interface MenuItem {
   readonly label: string;
   /** Drawn instead of the label when the label needs markup. */
   readonly content?: ReactNode;
-  /** The key that does the same, shown at the right. */
+  /** The item's keyboard shortcut, shown on the right. */
   readonly key?: string | undefined;
-  /** Why it cannot be done now; '' or absent = it can. */
+  /** The reason why the item is disabled. The item is enabled if this is empty or absent. */
   readonly unavailable?: string | undefined;
 }
 
 /**
- * A menu at a point: mount it to open it, unmount it when it asks to be closed. Arrows, first letters, Home, End, Enter;
- * Esc or a press outside closes, and the focus goes back. Load it lazily: the library is big.
+ * A context menu at a point. Mount it to open it, and unmount it in `onClose`. It supports the arrow keys, type-ahead,
+ * Home, End and Enter, and closes on Escape or an outside click. Use `LazyMenu`, because Base UI is large.
  */
 export function Menu(props: {
-  /** Its name, shown at its head. */
+  /** The menu's accessible name, which is also shown as its heading. */
   readonly label: string;
   readonly items: readonly MenuItem[];
   readonly at: ClientPoint;
@@ -29,7 +29,7 @@ export function Menu(props: {
   const { label, items, at, onChoose, onClose } = props;
   const first = useRef<HTMLDivElement>(null);
   const hadFocus = useRef(false);
-  // The library focuses the box; the arrows begin at its first item.
+  // Base UI focuses the container, so move the focus on to the first item.
   const onFocus = () => {
     if (!hadFocus.current) first.current?.focus();
     hadFocus.current = true;

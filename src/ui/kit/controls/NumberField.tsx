@@ -3,17 +3,17 @@ import styles from './NumberField.module.css';
 import { parseTypedNumber } from './number-parser.ts';
 
 /**
- * A figure to type. Enter or leaving the field commits it; `onCommit` answers with a sentence when the figure cannot
- * be taken, which then stands at the field, and '' when it was. Text that is no number is given to it as NaN.
+ * A number input that commits on Enter or blur. `onCommit` returns an error message to show next to the field, or '' on
+ * success. It receives NaN if the text isn't a number.
  */
 export function NumberField(props: {
   readonly label: string;
-  /** The label is there to be heard; what stands beside the field says it to the eye. */
+  /** Whether to hide the label visually, because nearby text already names the field. */
   readonly quiet?: boolean;
   readonly value: number;
   readonly unit?: string;
   readonly onCommit: (value: number) => string | Promise<string>;
-  /** Esc: the caller may want to close. */
+  /** Called on Escape, so that the caller can close its popup. */
   readonly onCancel?: () => void;
   readonly autoFocus?: boolean;
 }) {
@@ -23,9 +23,9 @@ export function NumberField(props: {
 
   const commit = async () => {
     if (draft === null) return;
-    const answer = await props.onCommit(parseTypedNumber(draft));
-    setProblem(answer);
-    if (answer === '') setDraft(null);
+    const error = await props.onCommit(parseTypedNumber(draft));
+    setProblem(error);
+    if (error === '') setDraft(null);
   };
   return (
     <div className={styles.field}>

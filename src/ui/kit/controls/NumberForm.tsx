@@ -3,7 +3,7 @@ import { Button } from './Button.tsx';
 import styles from './NumberField.module.css';
 import { parseTypedNumber } from './number-parser.ts';
 
-/** One figure that an act needs, and the button that acts. `onSubmit` answers why it was refused, '' when it was done. */
+/** A form with one number input and a submit button. `onSubmit` resolves with an error message, or '' on success. */
 export function NumberForm(props: {
   readonly label: string;
   readonly initial: number;

@@ -3,9 +3,12 @@ import { Popover } from '@base-ui/react/popover';
 import { usePointAnchor, portalContainerOf, type ClientPoint } from './use-point-anchor.ts';
 import styles from './floating.module.css';
 
-/** A small dialog at a point, for an act that asks for a figure first. Mounted, closed and loaded as a menu is. */
+/**
+ * A small dialog at a point, for an action that needs more input. Mount it to open it, and unmount it in `onClose`. Use
+ * `LazyPopup`, because Base UI is large.
+ */
 export function Popup(props: {
-  /** Its name, shown at its head. */
+  /** The popup's accessible name, which is also shown as its heading. */
   readonly label: string;
   readonly at: ClientPoint;
   readonly onClose: () => void;

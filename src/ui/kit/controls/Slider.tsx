@@ -1,17 +1,17 @@
 import { useId, type ReactNode } from 'react';
 import styles from './Slider.module.css';
 
-/** A range with its name and its value in words. */
+/** A range input with a label and a formatted value. */
 export function Slider(props: {
   readonly label: string;
   readonly value: number;
   readonly min: number;
   readonly max: number;
   readonly step: number;
-  /** The value as it is read: "12 ms". */
+  /** The formatted value, such as "12 ms". */
   readonly text: string;
   readonly onChange: (value: number) => void;
-  /** Stands where the value in words would: a field for the same value, say. */
+  /** Replaces the formatted value, for example with a field for typing the same value. */
   readonly beside?: ReactNode;
 }) {
   const id = useId();

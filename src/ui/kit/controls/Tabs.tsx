@@ -8,7 +8,7 @@ export interface TabItem<Id extends string> {
   readonly label: ReactNode;
 }
 
-/** A list of tabs; the panel is the caller's: `<div {...tabPanel(prefix, id)}>`. */
+/** A tab list. The caller renders the panel, as `<div {...tabPanelProps(prefix, id)}>`. */
 export function Tabs<Id extends string>(props: {
   readonly label: string;
   /** Makes the ids of tabs and panels unique on the page. */
@@ -47,7 +47,7 @@ export function Tabs<Id extends string>(props: {
   );
 }
 
-/** Attributes of the panel that belongs to the tab `id`. */
+/** Returns the ARIA attributes for the panel of the tab `id`. */
 export function tabPanelProps(prefix: string, id: string) {
   return { role: 'tabpanel', id: `${prefix}-panel-${id}`, 'aria-labelledby': `${prefix}-tab-${id}` } as const;
 }

@@ -5,11 +5,13 @@ import styles from './ToggleGroup.module.css';
 export interface ToggleOption<Value extends string> {
   readonly value: Value;
   readonly label: ReactNode;
-  /** When the label alone does not say it. */
+  /** An accessible name, for when the label isn't descriptive enough. */
   readonly name?: string;
 }
 
-/** One of a few, shown side by side: native radio buttons, whose arrows and single tab stop are the browser's. */
+/**
+ * A segmented control. It uses native radio buttons, so the browser provides the arrow keys and the single tab stop.
+ */
 export function ToggleGroup<Value extends string>(props: {
   readonly label: string;
   readonly choices: readonly ToggleOption<Value>[];
@@ -36,7 +38,7 @@ export function ToggleGroup<Value extends string>(props: {
   );
 }
 
-/** The frame of a toggle group around buttons of any kind: a toolbar. */
+/** A toolbar of ordinary buttons, styled like a `ToggleGroup`. */
 export function ButtonRow(props: {
   readonly label: string;
   readonly children: ReactNode;

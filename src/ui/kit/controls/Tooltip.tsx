@@ -2,7 +2,7 @@ import { Tooltip } from '@base-ui/react/tooltip';
 import { portalContainerOf } from './use-point-anchor.ts';
 import styles from './floating.module.css';
 
-/** Open as long as it is mounted; `useTooltip` says when that is. */
+/** A tooltip that is open while it is mounted. `useTooltip` decides when to mount it. */
 export function Tip(props: {
   readonly anchor: Element;
   readonly text: string;
@@ -15,7 +15,7 @@ export function Tip(props: {
     <Tooltip.Root
       open
       onOpenChange={(_, details) => {
-        // Esc is not used up by a hint: the dialog or the selection hears it too.
+        // Don't consume Escape, because it must also close a dialog or clear the selection.
         details.cancel();
         details.allowPropagation();
         onClose();

@@ -1,7 +1,10 @@
-/** Pictures of controls, 16 high, in the colour of the text. Each is decoration: the control has a name. */
+/**
+ * The wrapper for all icons, which are 16 px high and use the text color. Icons are hidden from screen readers, because
+ * their controls have names.
+ */
 import type { ReactNode } from 'react';
 
-function Picture({ width = 16, children }: { width?: number; children: ReactNode }) {
+function Icon({ width = 16, children }: { width?: number; children: ReactNode }) {
   return (
     <svg
       width={width}
@@ -18,78 +21,78 @@ function Picture({ width = 16, children }: { width?: number; children: ReactNode
 }
 
 export const Play = () => (
-  <Picture>
+  <Icon>
     <path d="M3 1.5v13l11-6.5z" fill="currentColor" stroke="none" />
-  </Picture>
+  </Icon>
 );
 export const Pause = () => (
-  <Picture>
+  <Icon>
     <path d="M5 2v12M11 2v12" strokeWidth="3.4" />
-  </Picture>
+  </Icon>
 );
 export const StepForward = () => (
-  <Picture width={18}>
+  <Icon width={18}>
     <path d="M15 2v12" />
     <path d="M3 2.5v11L12 8z" fill="currentColor" />
-  </Picture>
+  </Icon>
 );
 export const StepBack = () => (
-  <Picture width={18}>
+  <Icon width={18}>
     <path d="M3 2v12" />
     <path d="M15 2.5v11L6 8z" fill="currentColor" />
-  </Picture>
+  </Icon>
 );
-/** On to a key event: the diamond that marks one. */
+/** A play arrow followed by the diamond that marks a key event. */
 export const NextKeyEvent = () => (
-  <Picture width={22}>
+  <Icon width={22}>
     <path d="M1.5 3v10L9 8z" fill="currentColor" strokeWidth="1.4" />
     <path d="M15.5 2.5L21 8l-5.5 5.5L10 8z" />
-  </Picture>
+  </Icon>
 );
 export const Down = () => (
-  <Picture width={12}>
+  <Icon width={12}>
     <path d="M1.5 5.5L6 10.5l4.5-5" />
-  </Picture>
+  </Icon>
 );
 export const Undo = () => (
-  <Picture>
+  <Icon>
     <path d="M5 2L2 5.5 5 9M2.5 5.5H10a4 4 0 010 8H6" strokeWidth="1.8" />
-  </Picture>
+  </Icon>
 );
 export const Redo = () => (
-  <Picture>
+  <Icon>
     <path d="M11 2l3 3.5L11 9M13.5 5.5H6a4 4 0 000 8h4" strokeWidth="1.8" />
-  </Picture>
+  </Icon>
 );
 export const Cross = () => (
-  <Picture>
+  <Icon>
     <path d="M3 3l10 10M13 3L3 13" />
-  </Picture>
+  </Icon>
 );
-/** More of the same; the menu of the page has lines. */
+/** Three dots, for an overflow menu. The page's main menu uses the three lines of `More`. */
 export const Dots = () => (
-  <Picture width={20}>
+  <Icon width={20}>
     <path d="M3 8h.01M10 8h.01M17 8h.01" strokeWidth="4" strokeLinecap="round" />
-  </Picture>
+  </Icon>
 );
 export const More = () => (
-  <Picture width={20}>
+  <Icon width={20}>
     <path d="M1 2.5h18M1 8h18M1 13.5h18" />
-  </Picture>
+  </Icon>
 );
 export const Left = () => (
-  <Picture>
+  <Icon>
     <path d="M10 3L5 8l5 5" strokeWidth="2.2" />
-  </Picture>
+  </Icon>
 );
 export const Right = () => (
-  <Picture>
+  <Icon>
     <path d="M6 3l5 5-5 5" strokeWidth="2.2" />
-  </Picture>
+  </Icon>
 );
 export const Search = () => (
-  <Picture>
+  <Icon>
     <circle cx="6.5" cy="6.5" r="4.8" />
     <path d="M10.5 10.5l4.5 4.5" strokeWidth="2.4" />
-  </Picture>
+  </Icon>
 );

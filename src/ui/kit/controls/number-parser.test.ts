@@ -19,8 +19,8 @@ test.each([
   ['10 per second', 10],
   ['1 entry', 1],
   ['5,000 entries', 5000],
-])('%j is %d', (text, figure) => expect(parseTypedNumber(text)).toBe(figure));
+])('parses %j as %d', (text, expected) => expect(parseTypedNumber(text)).toBe(expected));
 
-test.each(['', ' ', 'ms', 'ten', '1 2', '1,5,0', '12 s'])('%j is no figure', (text) =>
+test.each(['', ' ', 'ms', 'ten', '1 2', '1,5,0', '12 s'])('returns NaN for %j', (text) =>
   expect(parseTypedNumber(text)).toBeNaN(),
 );

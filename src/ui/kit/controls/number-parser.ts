@@ -1,17 +1,18 @@
-/** So far apart stand the separators of a long number. */
+/** Matches an integer with thousands separators, and captures the separator. */
 const GROUPED = /^[1-9]\d{0,2}(?:([.,' ])\d{3})(?:\1\d{3})*$/;
 
 /**
- * Reads what people type as a figure: `12`, ` 12.5 ms`, `10 per second`, `12,5`, `1,500`; NaN for anything else. `1.500` is 1500, since
- * nobody writes a decimal nought behind two others; `7.125` is what the page itself writes.
+ * Parses a typed number such as `12`, `12.5 ms`, `10 per second`, `12,5` or `1,500`, and returns NaN for anything else.
+ * A period before three digits is a thousands separator only if the number ends in 0, so `1.500` is 1500. `7.125` stays
+ * a decimal, because the page itself displays such values.
  */
 export function parseTypedNumber(text: string): number {
-  const figure = text
+  const numeral = text
     .replaceAll(/[\s\u200b\ufeff]+/gu, ' ')
     .replace(/(ms|%|\/ ?s|(a|per) second|entr(y|ies))\s*$/i, '')
     .trim();
-  const separator = GROUPED.exec(figure)?.[1];
-  const isGrouped = separator !== undefined && (separator !== '.' || figure.endsWith('0'));
-  if (isGrouped) return Number(figure.replaceAll(separator, ''));
-  return figure === '' ? Number.NaN : Number(figure.replace(',', '.'));
+  const separator = GROUPED.exec(numeral)?.[1];
+  const isGrouped = separator !== undefined && (separator !== '.' || numeral.endsWith('0'));
+  if (isGrouped) return Number(numeral.replaceAll(separator, ''));
+  return numeral === '' ? Number.NaN : Number(numeral.replace(',', '.'));
 }

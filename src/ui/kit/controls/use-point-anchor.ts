@@ -1,14 +1,16 @@
-/** How a menu, a small dialog or a hint stands over the page. */
+/** Helpers for positioning menus, popups and tooltips above the page. */
 import { useMemo } from 'react';
 import styles from './floating.module.css';
 
-/** In client pixels. */
+/** A point in viewport coordinates. */
 export interface ClientPoint {
   readonly x: number;
   readonly y: number;
 }
 
-/** What a positioner needs to put its box with the top left corner at `at`, or as near as the window lets it. */
+/**
+ * Returns Base UI positioner props that put a popup's top left corner at the point, or as close as the window allows.
+ */
 export function usePointAnchor({ x, y }: ClientPoint) {
   return useMemo(
     () =>
@@ -19,14 +21,17 @@ export function usePointAnchor({ x, y }: ClientPoint) {
         side: 'bottom',
         align: 'start',
         collisionPadding: 8,
-        // A point cannot be covered: the box need not change sides.
+        // The anchor is only a point, so the popup can shift over it instead of flipping to the other side.
         collisionAvoidance: { side: 'shift', align: 'shift', fallbackAxisSide: 'none' },
       }) as const,
     [x, y],
   );
 }
 
-/** Where it lies in the document: in the open dialog it belongs to, else in a landmark, as all of a page should. */
+/**
+ * Returns the portal props for a popup. It renders in its owner's dialog if there is one, and otherwise in `main`,
+ * because all content should be inside a landmark.
+ */
 export const portalContainerOf = (owner?: Element) => ({
   container: owner?.closest('dialog') ?? document.querySelector('main'),
   className: styles.portal,

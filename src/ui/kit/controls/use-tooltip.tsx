@@ -3,37 +3,40 @@ import { lazyComponent } from '../lazy-component.tsx';
 
 const LazyTooltip = lazyComponent(async () => (await import('./Tooltip.tsx')).Tip);
 
-/** Milliseconds for which a pointer rests before it is told more, and in which it may cross from a control to its tip. */
+/**
+ * The delay before a tooltip opens, and the time that the pointer has to move from the control onto the tooltip. Both
+ * are in milliseconds.
+ */
 const HOVER_DELAY = 600;
-const CROSSING = 150;
+const LEAVE_DELAY = 150;
 
 /**
- * What a control is called, beside it while a pointer rests on it or after Tab has led to it; a press, Esc, or leaving
- * takes it away. For the eye alone: the control itself has the name. `''` = nothing to tell. Put `handlers` on the
- * control and `tip` beside it.
+ * Shows a tooltip on hover, or after Tab moves to the control. A click, Escape or leaving the control hides it. The
+ * tooltip is only visual, so the control needs its own accessible name. Spread `handlers` on the control and render
+ * `tip` next to it. An empty `text` disables the tooltip.
  */
 export function useTooltip(text: string): { readonly handlers: TooltipHandlers; readonly tip: ReactNode } {
   const [anchor, setAnchor] = useState<Element | null>(null);
   const timer = useRef(0);
   useEffect(() => () => clearTimeout(timer.current), []);
 
-  const turn = (to: Element | null, after: number) => {
+  const setAnchorAfter = (element: Element | null, delay: number) => {
     clearTimeout(timer.current);
-    timer.current = window.setTimeout(() => setAnchor(to), after);
+    timer.current = window.setTimeout(() => setAnchor(element), delay);
   };
-  const hide = () => turn(null, 0);
+  const hide = () => setAnchorAfter(null, 0);
   const handlers: TooltipHandlers = {
-    onPointerEnter: (event) => event.pointerType !== 'touch' && turn(event.currentTarget, HOVER_DELAY),
-    onPointerLeave: () => turn(null, CROSSING),
+    onPointerEnter: (event) => event.pointerType !== 'touch' && setAnchorAfter(event.currentTarget, HOVER_DELAY),
+    onPointerLeave: () => setAnchorAfter(null, LEAVE_DELAY),
     onPointerDown: hide,
-    onKeyUp: (event) => event.key === 'Tab' && turn(event.currentTarget, 0),
+    onKeyUp: (event) => event.key === 'Tab' && setAnchorAfter(event.currentTarget, 0),
     onBlur: hide,
   };
   const tip = anchor && text !== '' && (
     <LazyTooltip
       anchor={anchor}
       text={text}
-      onPointerEnter={() => turn(anchor, 0)}
+      onPointerEnter={() => setAnchorAfter(anchor, 0)}
       onPointerLeave={hide}
       onClose={hide}
     />

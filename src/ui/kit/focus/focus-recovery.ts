@@ -1,30 +1,33 @@
-/** Where the focus of the page was before something lay over it, so that it can go back there (WCAG 2.4.3). */
+/** Remembers where the focus was before an overlay opened, so that it can be restored (WCAG 2.4.3). */
 
-/** What lies over the page for a while, and the guards that a menu sets around itself. */
+/** Temporary overlays, and the focus guards that Base UI places around a menu. */
 const OVERLAYS = 'dialog, [role=dialog], [role=menu], [data-base-ui-focus-guard]';
 
 type Focusable = Element & HTMLOrSVGElement;
 let lastFocused: Focusable | null = null;
 let findFallback: () => HTMLElement | null = () => null;
 
-/** Begins to remember; `resort` is for what is gone. The answer ends it. */
-export function trackLastFocus(resort: () => HTMLElement | null): () => void {
-  findFallback = resort;
-  const note = ({ target }: FocusEvent) => {
+/**
+ * Starts tracking the focus, and returns a function that stops it. `fallback` finds the element to focus if the
+ * remembered one is gone.
+ */
+export function trackLastFocus(fallback: () => HTMLElement | null): () => void {
+  findFallback = fallback;
+  const remember = ({ target }: FocusEvent) => {
     if ((target instanceof HTMLElement || target instanceof SVGElement) && !target.closest(OVERLAYS))
       lastFocused = target;
   };
-  // A click beside it has given it up: the next dialog must not lead keys back to it.
-  const giveUp = ({ target }: MouseEvent) => {
+  // A click on the background clears the focus on purpose, so the next dialog must not restore it.
+  const forget = ({ target }: MouseEvent) => {
     if (isLost() && target instanceof Element && !target.closest(OVERLAYS)) lastFocused = null;
   };
   const controller = new AbortController();
-  document.addEventListener('focusin', note, { signal: controller.signal });
-  document.addEventListener('click', giveUp, { capture: true, signal: controller.signal });
+  document.addEventListener('focusin', remember, { signal: controller.signal });
+  document.addEventListener('click', forget, { capture: true, signal: controller.signal });
   return () => controller.abort();
 }
 
-/** Gives a focus that is nowhere back to where it was last, else to the last resort. */
+/** If no element has the focus, restores it to the last focused element, or otherwise to the fallback. */
 export function recoverFocus(): void {
   if (!isLost()) return;
   if (lastFocused?.isConnected) lastFocused.focus({ preventScroll: true });

@@ -1,4 +1,7 @@
-/** As a ref: a dialog that opens gives this element the focus. React's own `autoFocus` comes before the dialog is open. */
+/**
+ * A ref callback that makes an element receive the focus when its dialog opens. React's `autoFocus` runs too early,
+ * before the dialog is open.
+ */
 export function markInitialFocus(element: HTMLElement | null): void {
   if (element) element.autofocus = true;
 }

@@ -1,36 +1,36 @@
 /**
- * Where the focus merely rests: on what was clicked, or on what the page itself gave it to. Whoever led it somewhere by
- * keys means that control with the next key; after a click the next key means the page.
+ * The elements that got the focus from a click or from code, not from keyboard navigation. After keyboard navigation,
+ * the next key is meant for the focused control. After a click, it is meant as a shortcut for the page.
  */
 const passivelyFocused = new WeakSet<Element>();
 
 const NAVIGATION_KEYS = /^(Tab|Arrow.*|Home|End)$/;
 const FOCUSABLE = 'button, a, input, summary, [tabindex]';
 
-/** Begins to watch; the answer ends it. */
+/** Starts tracking how elements get the focus, and returns a function that stops it. */
 export function trackPassiveFocus(): () => void {
-  /** What moves the focus now, if anything of the reader's does. */
-  let by: 'pointer' | 'key' | 'nothing' = 'nothing';
-  const press = ({ target }: PointerEvent) => {
-    by = 'pointer';
-    // It may have the focus already.
+  /** The kind of user input that is currently moving the focus, if any. */
+  let source: 'pointer' | 'key' | 'nothing' = 'nothing';
+  const onPointerDown = ({ target }: PointerEvent) => {
+    source = 'pointer';
+    // The control may already have the focus, in which case no focus event follows.
     const control = target instanceof Element && target.closest(FOCUSABLE);
     if (control) passivelyFocused.add(control);
   };
-  // A label gives the focus on only after its click.
-  const release = () => void setTimeout(() => (by = 'nothing'));
-  const type = ({ key }: KeyboardEvent) => void (by = NAVIGATION_KEYS.test(key) ? 'key' : 'nothing');
-  const note = ({ target }: FocusEvent) => {
+  // Reset after a timeout, because a label passes the focus to its input only after the click event.
+  const onClick = () => void setTimeout(() => (source = 'nothing'));
+  const onKeyDown = ({ key }: KeyboardEvent) => void (source = NAVIGATION_KEYS.test(key) ? 'key' : 'nothing');
+  const onFocusIn = ({ target }: FocusEvent) => {
     if (!(target instanceof Element)) return;
-    if (by === 'pointer') passivelyFocused.add(target);
-    if (by === 'key') passivelyFocused.delete(target);
+    if (source === 'pointer') passivelyFocused.add(target);
+    if (source === 'key') passivelyFocused.delete(target);
   };
   const controller = new AbortController();
-  const early = { capture: true, signal: controller.signal };
-  window.addEventListener('pointerdown', press, early);
-  window.addEventListener('click', release, early);
-  window.addEventListener('keydown', type, early);
-  window.addEventListener('focusin', note, early);
+  const options = { capture: true, signal: controller.signal };
+  window.addEventListener('pointerdown', onPointerDown, options);
+  window.addEventListener('click', onClick, options);
+  window.addEventListener('keydown', onKeyDown, options);
+  window.addEventListener('focusin', onFocusIn, options);
   return () => controller.abort();
 }
 
@@ -39,7 +39,7 @@ export const hasPassiveFocus = (element: Element): boolean => {
   return control !== null && passivelyFocused.has(control);
 };
 
-/** Gives the focus to where the reader has not led it. */
+/** Focuses an element without treating it as the target of keyboard navigation. */
 export function focusPassively(element: HTMLElement | null): void {
   element?.focus();
   if (element) passivelyFocused.add(element);

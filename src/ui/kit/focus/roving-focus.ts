@@ -1,22 +1,28 @@
-/** Roving focus: one tab stop for a row or column of things, arrows between them (ARIA practices). */
+/**
+ * Roving focus, as in the ARIA Authoring Practices: a row or column of controls has one tab stop, and the arrow keys
+ * move within it.
+ */
 import type { KeyboardEvent } from 'react';
 
-/** On an arrow, Home or End moves focus among the elements that match `selector` inside the handler's element; true when it did. */
+/**
+ * Handles the arrow keys, Home and End by moving the focus among the descendants that match `selector`. Returns whether
+ * it handled the key.
+ */
 export function moveRovingFocus(
   event: KeyboardEvent<HTMLElement>,
   selector: string,
   axis: 'horizontal' | 'vertical',
 ): boolean {
-  // With a modifier they are keys of the page: Shift + Right moves time.
+  // With a modifier, these keys are page shortcuts. For example, Shift + Right moves through time.
   if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return false;
   const items = [...event.currentTarget.querySelectorAll<HTMLElement>(selector)];
-  const here = items.findIndex((item) => item === document.activeElement);
-  const [back, forth] = axis === 'horizontal' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
+  const current = items.findIndex((item) => item === document.activeElement);
+  const [previousKey, nextKey] = axis === 'horizontal' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
   const next =
-    event.key === back
-      ? here - 1
-      : event.key === forth
-        ? here + 1
+    event.key === previousKey
+      ? current - 1
+      : event.key === nextKey
+        ? current + 1
         : event.key === 'Home'
           ? 0
           : event.key === 'End'

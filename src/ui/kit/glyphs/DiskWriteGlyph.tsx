@@ -2,8 +2,11 @@ import { memo } from 'react';
 import { InlineGlyph } from './InlineGlyph.tsx';
 import styles from './glyphs.module.css';
 
-/** A disk write under way, around (0, 0): into the box and onto the plate; `unit` is half the height. */
-export const DiskWriteShape = memo(function WriteShape({ unit: u }: { readonly unit: number }) {
+/**
+ * The symbol for a disk write in progress: an arrow that points down at a line, inside a box. It is centered on (0, 0),
+ * and `unit` is half its height.
+ */
+export const DiskWriteShape = memo(function DiskWriteShape({ unit: u }: { readonly unit: number }) {
   return (
     <>
       <rect
@@ -24,8 +27,8 @@ export const DiskWriteShape = memo(function WriteShape({ unit: u }: { readonly u
   );
 });
 
-/** The same as an inline picture. */
-export const DiskWriteGlyph = memo(function WriteGlyph({ size = 22, label }: { size?: number; label?: string }) {
+/** `DiskWriteShape` as a standalone inline icon. */
+export const DiskWriteGlyph = memo(function DiskWriteGlyph({ size = 22, label }: { size?: number; label?: string }) {
   return (
     <InlineGlyph size={size} label={label} reach={12}>
       <DiskWriteShape unit={10.5} />

@@ -2,7 +2,10 @@ import { memo } from 'react';
 import { InlineGlyph } from './InlineGlyph.tsx';
 import styles from './glyphs.module.css';
 
-/** What a person or the network did: crash ×, restart ▲, pause ‖, resume ▶, cut ×, heal ✓, anything else a square on edge. */
+/**
+ * The symbols for faults and commands: × for a crash, cut, partition or loss, ▲ for restart, ‖ for pause, ▶ for resume
+ * and ✓ for heal. 'stop' is a circled ×, and 'act' is a diamond for any other command.
+ */
 export type FaultGlyphKind =
   | 'crash'
   | 'restart'
@@ -17,11 +20,11 @@ export type FaultGlyphKind =
 
 interface ShapeProps {
   readonly kind: FaultGlyphKind;
-  /** Half the height. */
+  /** Half the symbol's height. */
   readonly unit: number;
 }
 
-/** Mark of a fault, around (0, 0): on a row, in a list, on a link (`stop` is the disc of a cut link). */
+/** Draws the symbol for a fault, centered on (0, 0). */
 export const FaultShape = memo(function FaultShape({ kind, unit: u }: ShapeProps) {
   switch (kind) {
     case 'crash':
@@ -71,7 +74,7 @@ function Cross({ arm, width }: { arm: number; width: number }) {
   );
 }
 
-/** The same as an inline picture. */
+/** `FaultShape` as a standalone inline icon. */
 export const FaultGlyph = memo(function FaultGlyph(props: { kind: FaultGlyphKind; size?: number; label?: string }) {
   const { kind, size = 16, label } = props;
   return (

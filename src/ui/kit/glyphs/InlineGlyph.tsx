@@ -2,16 +2,16 @@ import type { ReactNode } from 'react';
 import styles from './glyphs.module.css';
 
 interface InlineGlyphProps {
-  /** Height and width in pixels. */
+  /** The width and height, in pixels. */
   readonly size: number;
-  /** A name for those who cannot see it; without one the picture is decoration. */
+  /** The accessible name. Without one, the icon is hidden from screen readers. */
   readonly label?: string | undefined;
-  /** Half the width of what is drawn around (0, 0), in the units of the drawing. */
+  /** Half the width of the drawing, in its own units. */
   readonly reach: number;
   readonly children: ReactNode;
 }
 
-/** A glyph, drawn around (0, 0), as an inline picture of its own. */
+/** Wraps a drawing that is centered on (0, 0) in its own inline `svg` element. */
 export function InlineGlyph({ size, label, reach, children }: InlineGlyphProps) {
   return (
     <svg

@@ -4,7 +4,7 @@ import { InlineGlyph } from './InlineGlyph.tsx';
 import { diamondDashes } from './outlines.ts';
 import styles from './glyphs.module.css';
 
-/** What a message is to the eye: the same names as `MessageKind` of the simulation. */
+/** The same names as the simulator's `MessageKind`, repeated here because `kit` imports no other layer. */
 export type MessageGlyphKind =
   | 'voteRequest'
   | 'voteGranted'
@@ -29,20 +29,28 @@ export type MessageGlyphKind =
 interface ShapeProps {
   readonly kind: MessageGlyphKind;
   readonly term: number;
-  /** Entries an append carries, shown as +n; 0 where it is not known how many, shown as +. */
+  /**
+   * The number of entries in an AppendEntries RPC, shown as +n. Pass 0 if the number is unknown, which shows only +.
+   */
   readonly count?: number;
-  /** Half the height of a box: 11 on the stage, 14 in a legend. */
+  /** Half the glyph's height, for example 11 in the cluster view and 14 in a legend. */
   readonly unit: number;
-  /** Direction of the nose in radians, 0 = to the right; without one there is no nose. */
+  /**
+   * The direction of the arrowhead ("nose") in radians, where 0 points to the right. If this is omitted, there is no
+   * arrowhead.
+   */
   readonly direction?: number;
 }
 
-/** Distance of the tip of the nose from the middle, in units. */
+/** Returns the distance from the glyph's center to the tip of its arrowhead, in multiples of `unit`. */
 export function messageTipOffset(kind: MessageGlyphKind): number {
   return isVote(kind) ? 1.95 : 1.75;
 }
 
-/** One message, one glyph (design §4.2): diamond = votes, box = log, disc = answer to a box; around (0, 0). */
+/**
+ * Draws a message's glyph, centered on (0, 0). Diamonds are election messages, boxes are replication requests, and
+ * circles are their replies.
+ */
 export const MessageShape = memo(function MessageShape({ kind, term, count = 0, unit, direction }: ShapeProps) {
   const tip = messageTipOffset(kind) * unit;
   return (
@@ -107,7 +115,7 @@ function Body({ kind, count, unit: u }: { kind: MessageGlyphKind; count: number;
           <Tick u={u} />
         </>
       );
-    // Refused is refused: why is for words to say, here as with votes.
+    // Both kinds of rejection share a glyph. The label gives the reason.
     case 'mismatch':
     case 'oldTerm':
       return (
@@ -116,7 +124,7 @@ function Body({ kind, count, unit: u }: { kind: MessageGlyphKind; count: number;
           <Cross u={u} />
         </>
       );
-    // A question about votes, and what it is answered: no votes yet, so their lines are dashed.
+    // PreVote messages are dashed, because they aren't real votes.
     case 'preVoteRequest':
     case 'preVoteGranted':
     case 'preVoteRefused':
@@ -133,7 +141,7 @@ function Body({ kind, count, unit: u }: { kind: MessageGlyphKind; count: number;
           {kind === 'preVoteRefused' && <Cross u={u} />}
         </>
       );
-    // What it offers: the crown of a leader, with the band that tells it from a server.
+    // A crown, because the receiver is about to become leader. The stripe distinguishes it from a leader's own symbol.
     case 'timeoutNow':
       return (
         <>
@@ -169,7 +177,7 @@ function Body({ kind, count, unit: u }: { kind: MessageGlyphKind; count: number;
           <InkTick u={u} />
         </>
       );
-    // Neither votes nor entries: a follower and its leader talk about a read.
+    // ReadIndex messages are hexagons, because they are about neither elections nor replication.
     case 'readIndexRequest':
     case 'readIndexGranted':
       return (
@@ -249,7 +257,7 @@ function isClient(kind: MessageGlyphKind): boolean {
   return kind === 'clientRequest' || kind === 'clientAnswer';
 }
 
-/** The same as an inline picture. */
+/** `MessageShape` as a standalone inline icon. */
 export const MessageGlyph = memo(function MessageGlyph(
   props: Omit<ShapeProps, 'unit' | 'direction'> & { size?: number; label?: string },
 ) {

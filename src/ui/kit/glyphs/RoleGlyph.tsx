@@ -19,11 +19,11 @@ interface ShapeProps {
   readonly status: GlyphStatus;
   readonly term: number;
   readonly radius: number;
-  /** A learner has a dotted ring, who is no member is pale. */
+  /** The server's membership. A learner gets a dotted ring, and a non-member ('none') is drawn pale. */
   readonly standing?: 'learner' | 'none' | 'outgoing' | undefined;
 }
 
-/** A server's role as the small token of a row, around (0, 0); the id stands beside it. */
+/** Draws the small symbol for a server's role, centered on (0, 0). The caller draws the server's id next to it. */
 export const RoleShape = memo(function RoleShape({ role, status, term, radius, standing }: ShapeProps) {
   const slot = termColorSlot(term);
   if (status === 'down') {
@@ -48,9 +48,9 @@ export const RoleShape = memo(function RoleShape({ role, status, term, radius, s
     );
   }
   const isPale = standing === 'none' && role === 'follower';
-  // Diamond and crown reach beyond the radius; in a row all three shall fill the same height.
+  // The diamond and the crown extend beyond the radius, so scale them down to match the circle.
   const scale = role === 'follower' ? 1 : role === 'leader' ? 0.94 : 0.86;
-  // Whoever only asks has no colour of a term yet.
+  // A pre-candidate is hollow like a follower, because it hasn't started a new term.
   const hollow = role === 'follower' || role === 'preCandidate';
   const fill = status === 'paused' ? styles.hatch : hollow ? styles.surface : styles.termFill;
   return (
@@ -67,7 +67,7 @@ export const RoleShape = memo(function RoleShape({ role, status, term, radius, s
   );
 });
 
-/** The same as an inline picture. */
+/** `RoleShape` as a standalone inline icon. */
 export const RoleGlyph = memo(function RoleGlyph(
   props: Omit<ShapeProps, 'radius'> & { size?: number; label?: string },
 ) {

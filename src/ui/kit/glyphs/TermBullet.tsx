@@ -4,29 +4,29 @@ import styles from './glyphs.module.css';
 
 interface ShapeProps {
   readonly term: number;
-  /** Radius of the fill; the rims of later rounds lie outside it. */
+  /** The radius of the filled part. Rims, which distinguish terms that share a color, are drawn outside it. */
   readonly radius: number;
   readonly x?: number;
   readonly y?: number;
   readonly rims?: number;
 }
 
-/** No number is smaller, however long it is: the bullet becomes a pill as wide as its number needs. */
-const LEAST = 13;
-const numberSize = (radius: number): number => Math.max(LEAST, radius * 1.22);
+/** The minimum font size. For a long number, the bullet widens into a pill instead of shrinking the text. */
+const MIN_FONT_SIZE = 13;
+const numberSize = (radius: number): number => Math.max(MIN_FONT_SIZE, radius * 1.22);
 
-/** Half the width of the fill. A digit is 0.62 em wide. */
+/** Returns half the width of the filled part. A digit is 0.62 em wide. */
 const fillHalf = (term: number, radius: number): number =>
   Math.max(radius, String(term).length * 0.31 * numberSize(radius) + 0.24 * radius);
 
-/** From one rim to the next. */
+/** The distance between rims. */
 const RIM = 3;
 
-/** From the middle of a bullet to its left or right end, rims included. */
+/** Returns half the width of a bullet, including its rims. */
 export const termBulletHalfWidth = (term: number, radius: number, rims = termRimCount(term)): number =>
   fillHalf(term, radius) + rims * RIM + 1;
 
-/** Numbered bullet of a term inside a drawing, around (x, y). */
+/** Draws a term's number in a colored bullet, centered on (x, y) inside an SVG. */
 export const TermBulletShape = memo(function TermBulletShape(props: ShapeProps) {
   const { term, radius, x = 0, y = 0, rims = termRimCount(term) } = props;
   const half = fillHalf(term, radius);
@@ -55,10 +55,10 @@ export const TermBulletShape = memo(function TermBulletShape(props: ShapeProps) 
   );
 });
 
-/** Smaller bullets, as in running text, have no room for rims beside their number. */
-const LEAST_WITH_RIMS = 34;
+/** Bullets smaller than this, such as those in running text, have no room for rims. */
+const MIN_SIZE_WITH_RIMS = 34;
 
-/** Numbered bullet of a term in running text or a row; `size` is the height of the whole picture in pixels. */
+/** A term's bullet as a standalone inline icon. `size` is its height in pixels. */
 export const TermBullet = memo(function TermBullet({
   term,
   size = 22,
@@ -68,7 +68,7 @@ export const TermBullet = memo(function TermBullet({
   size?: number;
   label?: string;
 }) {
-  const rims = size < LEAST_WITH_RIMS ? 0 : termRimCount(term);
+  const rims = size < MIN_SIZE_WITH_RIMS ? 0 : termRimCount(term);
   const radius = size / 2 - 1 - rims * RIM;
   const width = 2 * termBulletHalfWidth(term, radius, rims);
   return (

@@ -1,4 +1,7 @@
-/** The eight patterns of the terms and the two hatchings, for `url(#...)` fills anywhere on the page: mount once. */
+/**
+ * Defines the eight term patterns and two hatch patterns, which `url(#...)` fills use throughout the page. Mount
+ * `TermPatterns` once.
+ */
 const strokes = [
   '',
   'M-2,10 10,-2M2,14 14,2M-6,6 6,-6',

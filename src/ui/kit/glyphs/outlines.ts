@@ -1,6 +1,6 @@
 /**
- * The outline is the role (design §4.1). Each is a closed path of eight cubic pieces that starts at twelve o'clock and
- * runs clockwise: equal structure lets the browser morph one into another.
+ * The outlines that show a server's role. Each is a closed path of eight cubic curves that runs clockwise from the top.
+ * The shared structure lets the browser morph one outline into another.
  */
 export type RoleOutline = 'circle' | 'diamond' | 'crown';
 type Point = readonly [x: number, y: number];
@@ -28,23 +28,23 @@ const corners: Readonly<Record<'diamond' | 'crown', readonly Point[]>> = {
   ],
 };
 
-/** Path around (0, 0) for a token of the given radius. */
+/** Returns the path data for an outline of the given radius, centered on (0, 0). */
 export function outlinePath(outline: RoleOutline, radius: number): string {
   return outline === 'circle' ? circle(radius) : polygon(corners[outline], radius);
 }
 
 function polygon(points: readonly Point[], radius: number): string {
-  const at = (i: number, j: number, share: number): string => {
+  const at = (i: number, j: number, fraction: number): string => {
     const [ax, ay] = points[i % 8]!;
     const [bx, by] = points[j % 8]!;
-    return pair((ax + (bx - ax) * share) * radius, (ay + (by - ay) * share) * radius);
+    return pair((ax + (bx - ax) * fraction) * radius, (ay + (by - ay) * fraction) * radius);
   };
   const sides = points.map((_, i) => `C${at(i, i + 1, 1 / 3)} ${at(i, i + 1, 2 / 3)} ${at(i, i + 1, 1)}`);
   return `M${at(0, 1, 0)}${sides.join('')}Z`;
 }
 
 function circle(radius: number): string {
-  // Length of the handles of a Bézier arc of 45 degrees: 4/3 tan(45° / 4).
+  // The distance to the control points of a 45° Bézier arc is 4/3 · tan(45° / 4) times the radius.
   const handle = (4 / 3) * Math.tan(Math.PI / 16) * radius;
   const onArc = (i: number, along: number): string => {
     const angle = (i * Math.PI) / 4;
@@ -59,9 +59,9 @@ function pair(x: number, y: number): string {
   return `${Math.round(x * 100) / 100},${Math.round(y * 100) / 100}`;
 }
 
-/** The stroke of a dashed diamond: so many dashes a side, with one around each corner, whatever its size. */
-export const diamondDashes = (side: number) => ({
-  pathLength: 4 * side,
+/** Returns the stroke attributes for a dashed diamond of any size. One dash wraps around each corner. */
+export const diamondDashes = (dashesPerSide: number) => ({
+  pathLength: 4 * dashesPerSide,
   strokeDasharray: '0.66 0.34',
   strokeDashoffset: 0.33,
 });
