@@ -3,21 +3,19 @@
  * time.
  */
 import { termColorSlot } from '../../kit/term-colors.ts';
-import { splitAtSubscripts, svgShiftOf } from '../text/SubscriptText.tsx';
 import { paintElement } from './dom-painter.ts';
 import { arrangeRegions, type ExportSubject, findRegion, regionsOf } from './regions.ts';
 import {
   tokenColor,
-  fixTextWidth,
   toHexColor,
   createSvgElement,
-  measureText,
   MONO_FONT_STACK,
   type SvgRect,
   type SvgSheet,
   SVG_NAMESPACE,
   UI_FONT_STACK,
 } from './svg.ts';
+import { createTextLine, lineWidth, truncateText, wrapText } from './text.ts';
 
 /** The text of an exported image. The headline goes above the views, and the link and the time go below them. */
 interface Caption {
@@ -29,12 +27,19 @@ interface Caption {
   readonly time: string;
 }
 
-/** Heights, and the room at both sides. */
-const CAPTION = 76;
+/** All lengths are in pixels. The caption grows beyond its minimum height when its text wraps. */
+const MIN_CAPTION_HEIGHT = 76;
 const FOOTER_HEIGHT = 40;
 const MARGIN = 20;
 const BULLET_RADIUS = 21;
-const HEADLINE = [24, 19, 15];
+/** The headline uses the largest font size at which it takes at most two lines, or otherwise the smallest. */
+const HEADLINE_SIZES = [24, 19, 15];
+const SUPPORT_FONT = { size: 15 };
+const LINE_HEIGHT = 1.25;
+/** The baseline of the headline's first line, the step to the supporting sentence, and the space below the last line. */
+const FIRST_BASELINE = 34;
+const SUPPORT_OFFSET = 23;
+const CAPTION_PADDING = 19;
 
 /**
  * Draws the views of a subject, or returns null if none of them is on the screen. `patterns` fills terms with patterns,
@@ -47,8 +52,9 @@ export function drawPicture(
   const blocks = arrangeRegions(boxesOf(subject));
   if (blocks.length === 0) return null;
   return withPrintStyles(patterns, () => {
-    const above = caption ? CAPTION : 0;
     const width = Math.max(...blocks.map((block) => block.x + block.width));
+    const header = caption && drawCaption(caption, width);
+    const above = header?.height ?? 0;
     const bottom = Math.max(...blocks.map((block) => block.y + block.height)) + above;
     const height = bottom + (caption ? FOOTER_HEIGHT : 0);
     const root = createSvgElement('svg', {
@@ -72,8 +78,8 @@ export function drawPicture(
       paintElement(element, part, sheet);
       root.append(part);
     }
-    if (caption) {
-      drawCaption(caption, root, width);
+    if (caption && header) {
+      root.append(header.element);
       drawFooter(caption, root, { x: MARGIN, y: bottom, width: width - 2 * MARGIN, height: FOOTER_HEIGHT });
     }
     return root;
@@ -127,28 +133,34 @@ function applyPatterns(): () => void {
   return () => rules.forEach(({ media }, i) => (media.mediaText = texts[i]!));
 }
 
-function drawCaption({ term, text, support }: Caption, into: SVGElement, width: number): void {
-  const [ink, dim] = [tokenColor('--ink'), tokenColor('--ink-2')];
-  const left = MARGIN + 2 * BULLET_RADIUS + 14;
-  const room = width - left - MARGIN;
-  // A narrow picture sets it smaller before it cuts it off.
-  const size = HEADLINE.find((step) => advance(text, step, 700) <= room) ?? HEADLINE.at(-1)!;
-  into.append(
-    bullet(term),
-    fitted(text, { x: left, y: 34, 'font-size': size, 'font-weight': 700, fill: ink }, room),
-    fitted(support, { x: left, y: 57, 'font-size': Math.min(15, size), fill: dim }, room),
-    createSvgElement('path', { d: `M0,${CAPTION}H${width}`, stroke: tokenColor('--hair'), 'stroke-width': 1.5 }),
-  );
+/** Draws the term, the headline and its supporting sentence. The text wraps, so the height depends on the image's width. */
+function drawCaption({ term, text, support }: Caption, width: number): { element: SVGElement; height: number } {
+  const x = MARGIN + 2 * BULLET_RADIUS + 14;
+  const maxWidth = width - x - MARGIN;
+  const fonts = HEADLINE_SIZES.map((size) => ({ size, weight: 700 }));
+  const headlineFont = fonts.find((font) => wrapText(text, font, maxWidth).length <= 2) ?? fonts.at(-1)!;
+  const element = createSvgElement('g', { id: 'caption' });
+  element.append(drawTermBullet(term));
+  let y = FIRST_BASELINE;
+  for (const [i, line] of wrapText(text, headlineFont, maxWidth).entries()) {
+    if (i > 0) y += headlineFont.size * LINE_HEIGHT;
+    element.append(createTextLine(line, headlineFont, { x, y, fill: tokenColor('--ink') }));
+  }
+  for (const [i, line] of wrapText(support, SUPPORT_FONT, maxWidth).entries()) {
+    y += i === 0 ? SUPPORT_OFFSET : SUPPORT_FONT.size * LINE_HEIGHT;
+    element.append(createTextLine(line, SUPPORT_FONT, { x, y, fill: tokenColor('--ink-2') }));
+  }
+  const height = Math.max(MIN_CAPTION_HEIGHT, Math.ceil(y + CAPTION_PADDING));
+  element.append(drawDivider(0, width, height));
+  return { element, height };
 }
 
-/** Draws the term's number in a colored circle. */
-function bullet(term: number): SVGElement {
-  const group = createSvgElement('g', { transform: `translate(${MARGIN + BULLET_RADIUS} ${CAPTION / 2})` });
+function drawTermBullet(term: number): SVGElement {
+  const group = createSvgElement('g', { transform: `translate(${MARGIN + BULLET_RADIUS} ${MIN_CAPTION_HEIGHT / 2})` });
   const slot = termColorSlot(term);
-  const [fill, on] = slot === 0 ? ['--surface', '--ink'] : [`--t${slot}`, `--t${slot}-on`];
-  const size = term > 99 ? 18 : 26;
-  const attributes = { y: 9, 'text-anchor': 'middle', 'font-size': size, 'font-weight': 700, fill: tokenColor(on!) };
-  const number = fitted(String(term), attributes, 2 * BULLET_RADIUS);
+  const [fill, textColor] = slot === 0 ? ['--surface', '--ink'] : [`--t${slot}`, `--t${slot}-on`];
+  const font = { size: term > 99 ? 18 : 26, weight: 700 };
+  const number = truncateText(String(term), font, 2 * BULLET_RADIUS);
   group.append(
     createSvgElement('circle', {
       r: BULLET_RADIUS,
@@ -156,47 +168,28 @@ function bullet(term: number): SVGElement {
       stroke: tokenColor('--ink'),
       'stroke-width': 2,
     }),
-    number,
+    createTextLine(number, font, { y: 9, 'text-anchor': 'middle', fill: tokenColor(textColor!) }),
   );
   return group;
 }
 
+/** The footer is a single line. A long link is shortened, but its `href` keeps the full URL. */
 function drawFooter({ link, time }: Caption, into: SVGElement, { x, y, width, height }: SvgRect): void {
-  const dim = tokenColor('--ink-2');
-  const base = y + height / 2 + 5;
-  const when = fitted(time, { x: x + width, y: base, 'text-anchor': 'end', 'font-size': 13.5, fill: dim }, width);
+  const fill = tokenColor('--ink-2');
+  const baseline = y + height / 2 + 5;
+  const timeFont = { size: 13.5 };
+  const shownTime = truncateText(time, timeFont, width);
   into.append(
-    createSvgElement('path', { d: `M${x},${y + 1}H${x + width}`, stroke: tokenColor('--hair'), 'stroke-width': 1.5 }),
-    when,
+    drawDivider(x, x + width, y + 1),
+    createTextLine(shownTime, timeFont, { x: x + width, y: baseline, 'text-anchor': 'end', fill }),
   );
   if (link === '') return;
+  const linkFont = { size: 13, family: MONO_FONT_STACK };
+  const shownLink = truncateText(link, linkFont, width - lineWidth(shownTime, timeFont) - 24);
   const anchor = createSvgElement('a', { href: link });
-  const room = width - advance(time, 13.5, 400) - 24;
-  anchor.append(fitted(link, { x, y: base, 'font-size': 13, 'font-family': MONO_FONT_STACK, fill: dim }, room));
+  anchor.append(createTextLine(shownLink, linkFont, { x, y: baseline, fill }));
   into.append(anchor);
 }
 
-/** A line of text that ends with an ellipsis where it has no room. */
-function fitted(text: string, attributes: Readonly<Record<string, string | number>>, room: number): SVGElement {
-  const element = createSvgElement('text', attributes);
-  const size = Number(attributes['font-size'] ?? 15);
-  const weight = Number(attributes['font-weight'] ?? 400);
-  const family = String(attributes['font-family'] ?? '');
-  let shown = text;
-  while (shown.length > 1 && advance(shown, size, weight, family) > room) shown = `${shown.slice(0, -2)}…`;
-  const pieces = splitAtSubscripts(shown);
-  if (pieces.length === 1) {
-    element.textContent = shown;
-    fixTextWidth(element, advance(shown, size, weight, family));
-    return element;
-  }
-  for (const [i, piece] of pieces.entries())
-    element.appendChild(createSvgElement('tspan', { dy: svgShiftOf(i) })).textContent = piece;
-  return element;
-}
-
-/** How wide a text is set, in pixels. */
-function advance(text: string, size: number, weight: number, family = ''): number {
-  const font = `${weight} ${size}px ${family || getComputedStyle(document.body).fontFamily}`;
-  return measureText(text, font)?.width ?? text.length * size * 0.6;
-}
+const drawDivider = (left: number, right: number, y: number): SVGElement =>
+  createSvgElement('path', { d: `M${left},${y}H${right}`, stroke: tokenColor('--hair'), 'stroke-width': 1.5 });

@@ -17,8 +17,7 @@ export const splitAtSubscripts = (text: string): readonly string[] =>
   text.split(CONFIGURATION_SUBSCRIPT).map((piece, i, all) => (i % 2 === 0 && i < all.length - 1 ? `${piece}C` : piece));
 
 /** The `dy` of a piece in SVG text: down for a subscript, and back up after it. */
-export const svgShiftOf = (position: number): number =>
-  position === 0 ? 0 : position % 2 === 1 ? SVG_SHIFT : -SVG_SHIFT;
+const svgShiftOf = (position: number): number => (position === 0 ? 0 : position % 2 === 1 ? SVG_SHIFT : -SVG_SHIFT);
 
 /** Draws text, with real subscripts in the paper's configuration names C_old, C_old,new and C_new. */
 export function SubscriptText({ text, inSvg = false }: SubscriptTextProps): ReactNode {
