@@ -86,7 +86,7 @@ export function OverlayPage(props: {
  */
 export function useLoaded<Result>(
   load: () => Promise<Result>,
-): readonly [answer: Result | null | undefined, again: () => void] {
+): readonly [result: Result | null | undefined, retry: () => void] {
   const [result, setResult] = useState<Result | null | undefined>(undefined);
   const retry = useCallback(() => {
     load().then(setResult, () => setResult(null));

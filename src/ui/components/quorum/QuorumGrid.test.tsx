@@ -7,7 +7,7 @@ import { QuorumGrid } from './QuorumGrid.tsx';
 import { quorumGridRows } from './rows.ts';
 
 const draw = (configuration: Configuration, agreed: readonly number[]) =>
-  renderView(<QuorumGrid label="Who has agreed" rows={quorumGridRows(configuration, agreed, 2)} />);
+  renderView(<QuorumGrid label="Quorum" rows={quorumGridRows(configuration, agreed, 2)} />);
 
 test('draws a row each for C_old and C_new, with boxes for members and dots for other servers', () => {
   const view = draw({ voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [6] }, [1, 2, 3, 6]);

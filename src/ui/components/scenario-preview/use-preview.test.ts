@@ -4,10 +4,10 @@ import { createPreviewCache } from './use-preview.ts';
 
 /** Creates a fake fetch function whose requests the test resolves manually. */
 function manualFetch() {
-  const requests: { readonly name: string; answer(preview: ScenarioPreview | null): void }[] = [];
+  const requests: { readonly name: string; resolve(preview: ScenarioPreview | null): void }[] = [];
   const fetch = (name: string) =>
-    new Promise<ScenarioPreview | null>((answer) => {
-      requests.push({ name, answer });
+    new Promise<ScenarioPreview | null>((resolve) => {
+      requests.push({ name, resolve });
     });
   return { asked: requests, fetch, names: () => requests.map(({ name }) => name) };
 }
@@ -20,7 +20,7 @@ test('fetches two previews at a time, in the order of the requests', async () =>
   for (const name of ['a', 'b', 'c', 'd']) void previewOf(name);
   await settled();
   expect(names()).toEqual(['a', 'b']);
-  requests[1]!.answer(preview);
+  requests[1]!.resolve(preview);
   await settled();
   expect(names()).toEqual(['a', 'b', 'c']);
 });
@@ -31,11 +31,11 @@ test('fetches each preview once, but retries after a failure', async () => {
   const first = previewOf('a');
   expect(previewOf('a')).toBe(first);
   await settled();
-  requests[0]!.answer(null);
+  requests[0]!.resolve(null);
   expect(await first).toBeNull();
   const second = previewOf('a');
   await settled();
-  requests[1]!.answer(preview);
+  requests[1]!.resolve(preview);
   expect(await second).toBe(preview);
   expect(names()).toEqual(['a', 'a']);
 });

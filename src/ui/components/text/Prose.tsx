@@ -7,7 +7,7 @@ import { openRuleLabel, ruleLabel } from './rule-label.ts';
 import styles from './Prose.module.css';
 import { SubscriptText } from './SubscriptText.tsx';
 
-/** Text for the rule that a lesson step shows. */
+/** The accessible name of the panel in which a lesson step shows a rule. */
 export const proseText = { openRule: (id: string): string => `Rule: ${ruleLabel(id as RuleId)}` };
 
 const RULES = new Set<string>(rulesByBox().flatMap(({ rules }) => rules.map(({ id }) => id)));

@@ -77,8 +77,8 @@ export class TileCache {
   }
 
   private continued(before: TimelineTile): TimelineTile {
-    const known = this.continuations.get(before);
-    if (known) return known;
+    const cached = this.continuations.get(before);
+    if (cached) return cached;
     const from = before.to;
     const to = from + before.to - before.from;
     const tracks = before.timeline.tracks.map(({ server, pieces }) => ({ server, pieces: pieces.slice(-1) }));

@@ -163,7 +163,10 @@ function labelOf(bar: PlacedClientBar, taken: readonly Span[], edge: number): La
   return (bar.number > 0 && labels.find(({ text }) => text === bar.texts[0])) || (labels[0] ?? null);
 }
 
-/** Of `count` clients those that get one of the `rows`: the chosen one (0 for none), its rivals, then its neighbours. */
+/**
+ * Chooses which of `count` clients get one of the `rows`: first the selected client (0 for none), then the conflicting
+ * clients, and then the selected client's neighbors.
+ */
 export function chooseVisibleClients(
   count: number,
   rows: number,
