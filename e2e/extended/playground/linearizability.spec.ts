@@ -58,7 +58,7 @@ test('the six read modes are compared side by side, and each can be replayed', a
   await expect(rows).toHaveText([/C1 reads x at/, stale, stale, right, right, right, right]);
   await expect(rows.nth(2)).toContainText('This run');
   await expectAccessible(page);
-  await cluster.button('Replay with reads using a leader lease').press('Enter');
+  await cluster.button('Replay with read mode: Lease read').press('Enter');
   await expect(page.getByRole('heading', { name: 'The client history is linearizable' })).toBeInViewport();
   await cluster.button('Compare read modes').click();
   await expect(rows.nth(5)).toHaveText(/^Lease.*This run$/);

@@ -33,18 +33,21 @@ export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
   const size = useStore((state) => state.size);
   const window = useStore((state) => state.logs);
   const ids = useMemo(() => range(1, size + 1), [size]);
-  const room = Math.max(20, width - HEAD - BESIDE);
+  const availableWidth = Math.max(20, width - HEAD - BESIDE);
   const hasSnapshot = useStore(selectHasSnapshot);
   const layout = useMemo(
-    () => (termsOnly ? termColumns(room, window.entries) : logColumns(room, window, false, { hasSnapshot })),
-    [room, window, termsOnly, hasSnapshot],
+    () =>
+      termsOnly
+        ? termColumns(availableWidth, window.entries)
+        : logColumns(availableWidth, window, false, { hasSnapshot }),
+    [availableWidth, window, termsOnly, hasSnapshot],
   );
   const visible = useVisibleLogs(window, layout, undefined, termsOnly ? READABLE : undefined);
   const row = Math.max(ROW.least, Math.min(ROW.most, Math.floor((height - HEADER) / size)));
   return (
     <section ref={element} className={styles.logs} aria-label={embedText.logs}>
       <LogTable
-        {...{ visible, ids, layout, row, room, renderHead }}
+        {...{ visible, ids, layout, row, availableWidth, renderHead }}
         className={styles.rows}
         style={{ height: HEADER + size * row }}
         header={HEADER}
@@ -55,9 +58,15 @@ export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
 }
 
 /** As narrow as the digits of the highest term. */
-function termColumns(room: number, entries: LogWindow['entries']): LogColumns {
+function termColumns(availableWidth: number, entries: LogWindow['entries']): LogColumns {
   const digits = String(Math.max(0, ...entries.map(({ term }) => term))).length;
   const cell = digits * DIGIT + AROUND;
   const pitch = cell + CELL_GAP;
-  return { columns: Math.max(1, Math.floor((room + CELL_GAP) / pitch)), pitch, cell, termsOnly: true, whole: false };
+  return {
+    columns: Math.max(1, Math.floor((availableWidth + CELL_GAP) / pitch)),
+    pitch,
+    cell,
+    termsOnly: true,
+    whole: false,
+  };
 }

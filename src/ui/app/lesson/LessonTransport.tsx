@@ -25,7 +25,7 @@ export function LessonTransport() {
       <StepButtons />
       <ClockDisplay />
       {!manual && <SpeedControl />}
-      <span className={transport.acts}>
+      <span className={transport.actions}>
         <Button
           className={styles.spaceTime}
           onClick={() => actions.setDock(dock === 'timeline' ? 'spaceTime' : 'timeline')}

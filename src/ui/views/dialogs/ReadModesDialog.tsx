@@ -26,7 +26,7 @@ const labels = {
     `${formatCount(answered)} of ${formatCount(reads)} completed${stale > 0 ? `, ${formatCount(stale)} stale` : ''}`,
   wait: (wait: number) => `median latency ${formatSpan(wait)}`,
   replay: 'Replay',
-  replayHow: (how: string) => `Replay with reads ${how}`,
+  replayWith: (readMode: string) => `Replay with read mode: ${readMode}`,
   shown: 'This run',
   note: 'An unsafe read mode often returns the correct value by luck. Choosing lease reads also turns on leader stickiness and CheckQuorum.',
 } as const;
@@ -68,7 +68,7 @@ function Table({
         <tbody>
           {outcomes.map((outcome) => {
             const { way, verdict, isShown } = outcome;
-            const { label, how, description } = catalog.readModes.find(({ id }) => id === way)!;
+            const { label, description } = catalog.readModes.find(({ id }) => id === way)!;
             const replay = () => {
               onClose();
               actions.replayWith(way);
@@ -88,7 +88,7 @@ function Table({
                   {isShown ? (
                     labels.shown
                   ) : (
-                    <Button aria-label={labels.replayHow(how)} onClick={replay}>
+                    <Button aria-label={labels.replayWith(label)} onClick={replay}>
                       {labels.replay}
                     </Button>
                   )}

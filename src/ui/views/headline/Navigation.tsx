@@ -11,17 +11,17 @@ const PANEL_ID = 'settings-panel';
 
 /** The navigation items, in menu order. `menuClass` limits an item to the window sizes at which the menu shows it. */
 const navigationItems = {
-  search: { act: () => actions.openDialog('search'), only: styles.below },
-  scenarios: { act: () => actions.setPage('library'), only: '' },
-  lessons: { act: () => actions.setPage('lessons'), only: '' },
-  share: { act: () => actions.openDialog('share'), only: styles.below },
-  present: { act: actions.present, only: styles.below },
-  newRun: { act: () => actions.openDialog('newRun'), only: styles.narrow },
-  setLogs: { act: () => actions.setPage('logEditor'), only: styles.narrow },
-  ask: { act: () => actions.openModelChecker(), only: styles.narrow },
-  sameSeed: { act: actions.sameSeedAgain, only: styles.narrow },
-  newSeed: { act: actions.newSeed, only: styles.narrow },
-  keys: { act: () => actions.openDialog('keys'), only: '' },
+  search: { onSelect: () => actions.openDialog('search'), menuClass: styles.below },
+  scenarios: { onSelect: () => actions.setPage('library'), menuClass: '' },
+  lessons: { onSelect: () => actions.setPage('lessons'), menuClass: '' },
+  share: { onSelect: () => actions.openDialog('share'), menuClass: styles.below },
+  present: { onSelect: actions.present, menuClass: styles.below },
+  newRun: { onSelect: () => actions.openDialog('newRun'), menuClass: styles.narrow },
+  logEditor: { onSelect: () => actions.setPage('logEditor'), menuClass: styles.narrow },
+  modelChecker: { onSelect: () => actions.openModelChecker(), menuClass: styles.narrow },
+  sameSeed: { onSelect: actions.sameSeedAgain, menuClass: styles.narrow },
+  newSeed: { onSelect: actions.newSeed, menuClass: styles.narrow },
+  keys: { onSelect: () => actions.openDialog('keys'), menuClass: '' },
 };
 type ItemName = keyof typeof navigationItems;
 
@@ -32,7 +32,7 @@ export function Navigation() {
   const spaceTime = useStore((state) => state.dock === 'spaceTime');
   const choose = (name: ItemName) => {
     panel.current?.hidePopover();
-    navigationItems[name].act();
+    navigationItems[name].onSelect();
   };
   return (
     <nav className={styles.navigation} aria-label={headlineBarText.navigation}>
@@ -41,7 +41,7 @@ export function Navigation() {
         tip={headlineBarText.searchTip}
         look="headline"
         className={styles.beside}
-        onClick={navigationItems.search.act}
+        onClick={navigationItems.search.onSelect}
       >
         <icons.Search />
       </IconButton>
@@ -53,7 +53,7 @@ export function Navigation() {
             look="headline"
             className={styles.roomy}
             aria-label={headlineBarText.keys}
-            onClick={navigationItems.keys.act}
+            onClick={navigationItems.keys.onSelect}
           >
             {headlineBarText.keysShort}
           </Button>
@@ -86,7 +86,7 @@ export function Navigation() {
       >
         <div className={cx(settings.runs, styles.folded)}>
           {(Object.keys(navigationItems) as ItemName[]).map((name) => (
-            <Button key={name} className={navigationItems[name].only} onClick={() => choose(name)}>
+            <Button key={name} className={navigationItems[name].menuClass} onClick={() => choose(name)}>
               {headlineBarText[name]}
             </Button>
           ))}
@@ -99,7 +99,7 @@ export function Navigation() {
 
 function NavigationButton({ name, className }: { readonly name: ItemName; readonly className: string | undefined }) {
   return (
-    <Button look="headline" className={className} onClick={navigationItems[name].act}>
+    <Button look="headline" className={className} onClick={navigationItems[name].onSelect}>
       {headlineBarText[name]}
     </Button>
   );

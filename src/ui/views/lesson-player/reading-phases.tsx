@@ -47,7 +47,11 @@ function LatestExplanation() {
     <section className={styles.proof} aria-labelledby="why" data-story="">
       <h3 id="why">{lessonPlayerText.why}</h3>
       <p className={styles.note}>{lessonPlayerText.whyLater}</p>
-      <ExplanationView story={story} at={-1} onJump={(event) => actions.select({ kind: 'event', event })} />
+      <ExplanationView
+        explanation={story}
+        currentEvent={-1}
+        onJump={(event) => actions.select({ kind: 'event', event })}
+      />
     </section>
   );
 }
@@ -92,6 +96,11 @@ function TaskSettings({ ids }: { readonly ids: readonly SettingId[] }) {
   return catalog.settings
     .filter(({ id }) => ids.includes(id))
     .map((setting) => (
-      <SettingRow key={setting.id} dial={setting} value={settings[setting.id]} verdict={verdicts[setting.id] ?? ''} />
+      <SettingRow
+        key={setting.id}
+        setting={setting}
+        value={settings[setting.id]}
+        verdict={verdicts[setting.id] ?? ''}
+      />
     ));
 }

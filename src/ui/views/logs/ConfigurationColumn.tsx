@@ -27,7 +27,7 @@ export const ConfigurationColumn = memo(function ConfigurationColumn({ ids, head
     return known?.index === newest && known.configuration.voters.length > 0;
   };
   return (
-    <div className={styles.goesBy} style={{ width: CONFIGURATION_COLUMN_WIDTH }} aria-hidden="true">
+    <div className={styles.sideColumn} style={{ width: CONFIGURATION_COLUMN_WIDTH }} aria-hidden="true">
       <span style={{ height: header }}>{logsText.configurationColumn}</span>
       {ids.map((id) => (
         <span key={id} style={{ height: row }} data-newest={isNewest(id) || undefined}>

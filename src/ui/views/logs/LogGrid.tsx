@@ -19,7 +19,7 @@ export interface LogGridProps {
   readonly cell?: number;
   readonly header: number;
   readonly left: number;
-  readonly room: number;
+  readonly availableWidth: number;
   /** The leader whose nextIndex and matchIndex are shown, or 0 for none. */
   readonly leader?: number;
 }
@@ -36,7 +36,7 @@ const MARGIN = CELL_GAP;
 
 /** The grid of log entries. It has one tab stop, and slides left when the logs outgrow the available width. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
-  const { visible, ids, layout, row, header, left, room: availableWidth, leader = 0 } = props;
+  const { visible, ids, layout, row, header, left, availableWidth, leader = 0 } = props;
   const { window, first, last, folded, snapshots } = visible;
   const { columns, pitch, cell } = layout;
   /** All folded entries together count as one cell at the start of the row. */

@@ -41,10 +41,10 @@ const DEFAULT_SWATCH_WIDTH = 24;
 /** The font size, the gap between items and the number of lines. These must match the style sheet. */
 interface LegendMetrics {
   readonly size: number;
-  readonly between: number;
+  readonly gap: number;
   readonly lines: number;
 }
-const DESKTOP_LEGEND: LegendMetrics = { size: 12.5, between: 9, lines: 1 };
+const DESKTOP_LEGEND: LegendMetrics = { size: 12.5, gap: 9, lines: 1 };
 
 const POINTERS = ['match', 'next'] as const;
 
@@ -56,12 +56,12 @@ interface LegendProps {
   readonly width: number;
   readonly height: number;
   /** The projector view uses a larger font, and may use more than one line. */
-  readonly type?: LegendMetrics;
+  readonly metrics?: LegendMetrics;
 }
 
 /** The legend below the logs. It explains only the symbols that are currently visible. */
 export const LogLegend = memo(function LogLegend(props: LegendProps) {
-  const { ids, leader, width, height, type: metrics = DESKTOP_LEGEND } = props;
+  const { ids, leader, width, height, metrics = DESKTOP_LEGEND } = props;
   const showsVerdicts = useStore(selectShowsVerdicts);
   const hasCommitIndex = useStore(selectReachesVisible(props, 'commitIndex'));
   const applied = useStore(selectReachesVisible(props, 'lastApplied'));
@@ -139,7 +139,7 @@ function findLegendItems({ ids, visible }: LegendProps, showsVerdicts: boolean):
 export function legendItemsThatFit(
   items: readonly Item[],
   width: number,
-  { size, between: gap, lines }: LegendMetrics,
+  { size, gap, lines }: LegendMetrics,
 ): readonly Item[] {
   let [widthLeft, linesLeft] = [width + gap, lines - 1];
   return items.filter((item) => {

@@ -89,9 +89,9 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         tabIndex={tab(0)}
         style={{ left: left(first - folded) }}
       >
-        <RowName id={id} known={progress} snapshot={snapshot} durable={disk ? durable : ''} />
+        <RowName id={id} progress={progress} snapshot={snapshot} durable={disk ? durable : ''} />
       </span>
-      <LogPrefix {...{ id, visible, base, known: progress, snapshot }} place={`${place}:1`} tabIndex={tab(1)} />
+      <LogPrefix {...{ id, visible, base, progress, snapshot }} place={`${place}:1`} tabIndex={tab(1)} />
       {cells.map(({ index, state, entry }) => {
         const column = index - first + (folded > 0 ? 2 : 1);
         const common = {
@@ -160,13 +160,13 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
 
 interface RowNameProps {
   readonly id: number;
-  readonly known: LogProgress;
+  readonly progress: LogProgress;
   readonly snapshot: number;
   readonly durable: string;
 }
 
 /** The row header for screen readers, which summarizes the server's log. */
-function RowName({ id, known: progress, snapshot, durable }: RowNameProps) {
+function RowName({ id, progress, snapshot, durable }: RowNameProps) {
   const arriving = useIncomingSnapshot(id);
   const members = useStore((state) =>
     selectHasMembershipChanged(state) ? configurationText(configurationKnownTo(state, id).configuration) : '',
@@ -175,7 +175,7 @@ function RowName({ id, known: progress, snapshot, durable }: RowNameProps) {
   const sentences = [
     logsText.server(id, progress.commitIndex, progress.lastApplied, progress.status),
     members && logsText.usesConfiguration(members),
-    stored && logsText.holds(stored),
+    stored && logsText.stateMachineValue(stored),
     snapshot > 0 && logsText.inSnapshot(snapshot),
     arriving && logsText.arriving(arriving),
     durable && `${durable}.`,

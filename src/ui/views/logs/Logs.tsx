@@ -103,7 +103,7 @@ export const Logs = memo(function Logs() {
         longest={window.longest}
       />
       <LogTable
-        {...{ visible, ids, layout, row, header, left, room: availableWidth, leader, sideColumn }}
+        {...{ visible, ids, layout, row, header, left, availableWidth, leader, sideColumn }}
         className={styles.body}
         style={{ height }}
         backdrop={
@@ -151,8 +151,8 @@ const selectNote =
     if (selectHasMembershipChanged(state))
       return state.network.options.membersAtApply ? logsText.usesApplied : logsText.usesLatest;
     return servers.some((server) => server?.status === 'down')
-      ? logsText.hollow
-      : logsText[termsOnly ? 'whatIsNumber' : 'whatIsEntry'];
+      ? logsText.crashNote
+      : logsText[termsOnly ? 'termOnlyNote' : 'entryNote'];
   };
 
 /** The header: the current time, and either a note or the buttons that scroll through long logs. */
@@ -203,8 +203,8 @@ const IndexColumns = memo(function IndexColumns({
   window,
 }: LogSideColumnProps & { readonly window: LogWindow }) {
   return (
-    <div className={styles.facts} aria-hidden="true">
-      <div className={styles.factRow} data-head="" style={{ height: header }}>
+    <div className={styles.indexColumns} aria-hidden="true">
+      <div className={styles.indexColumnsRow} data-head="" style={{ height: header }}>
         <span>{logsText.commitIndex}</span>
         <span>{logsText.lastApplied}</span>
       </div>
@@ -220,7 +220,7 @@ function IndexColumnsRow({ id, height, window }: { id: number; height: number; w
   const down = status === 'down';
   return (
     <div
-      className={styles.factRow}
+      className={styles.indexColumnsRow}
       style={{ height }}
       data-hollow={down || undefined}
       data-danger={(danger && !down) || undefined}

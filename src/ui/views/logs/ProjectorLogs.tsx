@@ -18,7 +18,7 @@ const HEADER_HEIGHT = 26;
 const legendSize = (width: number) => (width >= 560 ? { lines: 1, height: 28 } : { lines: 2, height: 46 });
 /** The width of the row labels, in pixels. */
 const ROW_LABEL_WIDTH = 82;
-const LEGEND = { size: 14, between: 12, inset: 14 };
+const LEGEND = { size: 14, gap: 12, inset: 14 };
 const RIGHT_MARGIN = 14;
 
 const renderHead = (id: number) => <ServerHead id={id} glyphSize={24} className={styles.head} />;
@@ -49,7 +49,7 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
   return (
     <section ref={element} className={styles.logs} aria-label={logsText.logs}>
       <LogTable
-        {...{ visible, ids, layout, room: availableWidth, sideColumn, renderHead }}
+        {...{ visible, ids, layout, availableWidth, sideColumn, renderHead }}
         className={styles.rows}
         style={{ height: HEADER_HEIGHT + size * rows.row + legend.height, ...fontSizes } as CSSProperties}
         row={rows.row}
@@ -66,7 +66,7 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
             leader={0}
             width={width - LEGEND.inset}
             height={legend.height}
-            type={{ ...LEGEND, lines: legend.lines }}
+            metrics={{ ...LEGEND, lines: legend.lines }}
           />
         )}
       </LogTable>

@@ -43,7 +43,7 @@ export function storedValueText(state: State, id: number): string {
 export const StateMachineColumn = memo(function StateMachineColumn({ ids, header, row }: LogSideColumnProps) {
   const texts = useStore(useShallow((state) => ids.map((id) => storedValueText(state, id))));
   return (
-    <div className={styles.goesBy} style={{ width: STATE_MACHINE_COLUMN_WIDTH }} aria-hidden="true">
+    <div className={styles.sideColumn} style={{ width: STATE_MACHINE_COLUMN_WIDTH }} aria-hidden="true">
       <span style={{ height: header }}>{logsText.store}</span>
       {ids.map((id, i) => (
         <span key={id} style={{ height: row }}>

@@ -34,13 +34,13 @@ interface RowPosition {
 }
 
 interface LogPrefixProps extends RowPosition, Pick<GridCellProps, 'place' | 'tabIndex'> {
-  readonly known: LogProgress;
+  readonly progress: LogProgress;
   /** The last index in the server's snapshot, or 0 if it has none. */
   readonly snapshot: number;
 }
 
 /** Draws the start of a log as one block, if it is in a snapshot or has scrolled out of view. */
-export function LogPrefix({ id, visible, base, known: progress, snapshot, ...cell }: LogPrefixProps) {
+export function LogPrefix({ id, visible, base, progress, snapshot, ...cell }: LogPrefixProps) {
   const { first, folded } = visible;
   const { lastIndex, lastApplied, status } = progress;
   const block = snapshot > 0 ? placeLogPrefix(visible, snapshot, base) : null;

@@ -61,7 +61,7 @@ function LatestEventAndActions({ children }: { readonly children: ReactNode }) {
   return (
     <>
       <div className={styles.latest}>{row ? <LatestEvent row={row} /> : <h2>{phoneText.nothingYet}</h2>}</div>
-      <div className={styles.acts}>
+      <div className={styles.actions}>
         <Button onClick={() => actions.openDialog('write')}>{phoneText.write}</Button>
         <Button onClick={() => actions.openDialog('read')}>{phoneText.read}</Button>
         <Button

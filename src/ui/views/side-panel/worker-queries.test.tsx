@@ -33,20 +33,24 @@ const noop = () => undefined;
 
 describe('the Why? tab', () => {
   test('lists the causes in order, then the event, its rule and its effects', () => {
-    const shown = text(<ExplanationView story={voteExplanation} at={-1} onJump={noop} />);
+    const shown = text(<ExplanationView explanation={voteExplanation} currentEvent={-1} onJump={noop} />);
     expect(shown).toMatch(/S3 votes for S4 1\.283 s, event 141/);
     expect(shown).toMatch(
       /1\.104 .*1\.270 .*1\.283 .*Election restriction \(§5\.4\.1, diss\. §3\.6\.1\) · RV-3.*Effects 1\.298/,
     );
   });
   test('draws faults as red squares, causes hollow and the event solid', () => {
-    const view = renderView(<ExplanationView story={voteExplanation} at={-1} onJump={noop} />);
+    const view = renderView(<ExplanationView explanation={voteExplanation} currentEvent={-1} onJump={noop} />);
     const marks = [...view.querySelectorAll('[data-mark]')].map((mark) => mark.getAttribute('data-mark'));
     expect(marks.slice(0, 3)).toEqual(['fault', 'hollow', 'solid']);
   });
   test('shows the first cause and the last four steps, with a button for the rest', () => {
     const view = renderView(
-      <ExplanationView story={{ ...longExplanation, effects: [], inFlight: [] }} at={-1} onJump={noop} />,
+      <ExplanationView
+        explanation={{ ...longExplanation, effects: [], inFlight: [] }}
+        currentEvent={-1}
+        onJump={noop}
+      />,
     );
     expect(view.querySelectorAll('[data-mark]')).toHaveLength(5);
     expect(screen.getByRole('button', { name: 'Show 3 more' })).toBeVisible();
@@ -54,21 +58,21 @@ describe('the Why? tab', () => {
     expect(view).not.toHaveTextContent('0.520');
   });
   test('marks the step that the user has jumped to', () => {
-    renderView(<ExplanationView story={voteExplanation} at={133} onJump={noop} />);
+    renderView(<ExplanationView explanation={voteExplanation} currentEvent={133} onJump={noop} />);
     expect(screen.getByRole('button', { current: 'step' })).toHaveAccessibleName(/^1\.270 s/);
   });
   test('names every server whose acknowledgment is missing', () => {
-    const shown = text(<ExplanationView story={notCommittedExplanation} at={-1} onJump={noop} />);
+    const shown = text(<ExplanationView explanation={notCommittedExplanation} currentEvent={-1} onJump={noop} />);
     expect(shown).toMatch(/Entry 6 is not committed.*Why not\?.*S3 .*S4 .*S5 /);
     expect(shown).toMatch(/Origin 1\.010/);
   });
   test('explains why there is no leader, without referring to an event', () =>
-    expect(text(<ExplanationView story={noLeaderExplanation} at={-1} onJump={noop} />)).toMatch(
+    expect(text(<ExplanationView explanation={noLeaderExplanation} currentEvent={-1} onJump={noop} />)).toMatch(
       /The cluster has no leader.*Why not\?/,
     ));
   test('keeps the time of the diagnosis while the run continues', () => {
     expect(
-      text(<ExplanationView story={noLeaderExplanation} at={-1} onJump={noop} />, {
+      text(<ExplanationView explanation={noLeaderExplanation} currentEvent={-1} onJump={noop} />, {
         clock: scene.clock + 500_000,
         playing: true,
       }),
@@ -88,7 +92,7 @@ describe('the Why? tab', () => {
 
 describe('the Rules tab', () => {
   const boxes = (only = false, row = voteEvent as typeof voteEvent | null, unsafe: readonly MutantId[] = []) => (
-    <RuleBoxes counts={sampleRuleCounts} row={row} only={only} open="" unsafe={unsafe} />
+    <RuleBoxes counts={sampleRuleCounts} row={row} onlyFired={only} open="" unsafe={unsafe} />
   );
   test('shows the four boxes of Figure 2, with how often each rule fired', () => {
     const shown = text(boxes());
@@ -131,7 +135,7 @@ describe('the Rules tab', () => {
 
 describe('the Inspect tab', () => {
   test('shows the state before and after an event, and labels the changes', () => {
-    const shown = text(<EventCard row={voteEvent} detail={voteDetail} story={voteExplanation} />);
+    const shown = text(<EventCard row={voteEvent} detail={voteDetail} explanation={voteExplanation} />);
     expect(shown).toMatch(
       /S3 Before After currentTerm 3 4 changed votedFor none S4 changed Role Follower Follower Timer/,
     );
@@ -159,23 +163,25 @@ describe('the Inspect tab', () => {
   });
   test('lists the deleted and appended entries', () => {
     const after = [1, 1, 2, 4];
-    const shown = text(<EventCard row={voteEvent} detail={{ ...voteDetail, logAfter: after }} story={null} />);
+    const shown = text(<EventCard row={voteEvent} detail={{ ...voteDetail, logAfter: after }} explanation={null} />);
     expect(shown).toMatch(/Entries 4 to 5 deleted: 3 3 Entry 4 appended: 4/);
   });
   test('says that an action in the past starts a branch, and offers to go to an event that is not current', () => {
     expect(
-      text(<EventCard row={voteEvent} detail={null} story={voteExplanation} />, { end: { ...scene.end, events: 900 } }),
+      text(<EventCard row={voteEvent} detail={null} explanation={voteExplanation} />, {
+        end: { ...scene.end, events: 900 },
+      }),
     ).toContain('starts a new branch');
-    expect(text(<EventCard row={{ ...voteEvent, id: 20 }} detail={null} story={null} />)).toMatch(
+    expect(text(<EventCard row={{ ...voteEvent, id: 20 }} detail={null} explanation={null} />)).toMatch(
       /Go to this event to take an action.*Go to this point/,
     );
   });
   test('offers actions for the messages that the event sent', () =>
-    expect(text(<EventCard row={voteEvent} detail={null} story={voteExplanation} />)).toMatch(
+    expect(text(<EventCard row={voteEvent} detail={null} explanation={voteExplanation} />)).toMatch(
       /Vote granted from S3 to S4.*Drop Delay… Duplicate S3 Crash/,
     ));
   test('shows what a server knows about the other servers', () => {
-    const shown = text(<KnowledgeList known={sampleKnowledge} />);
+    const shown = text(<KnowledgeList knowledge={sampleKnowledge} />);
     expect(shown).toMatch(/What S3 knows .*S1.*S2.*S4/);
   });
 });

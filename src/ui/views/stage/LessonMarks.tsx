@@ -12,7 +12,7 @@ import styles from './Stage.module.css';
 type MarkKind = 'halo' | 'pick';
 
 /** Draws a lesson's highlights under the servers and messages. */
-export function LessonMarks({ arrangement, messages, movers }: StageContent) {
+export function LessonMarks({ arrangement, messages, animator }: StageContent) {
   const highlights = useStore(selectHighlights);
   const pick = useStore(selectPickedAnswer);
   const { positions, ring, wide } = arrangement;
@@ -24,7 +24,7 @@ export function LessonMarks({ arrangement, messages, movers }: StageContent) {
   };
   const messageMark = (look: MarkKind, ref: AnswerMessageRef) => {
     const id = findMessage(messages, ref)?.id;
-    return id !== undefined && <MovingMark key={`${look} ${id}`} id={id} look={look} movers={movers} />;
+    return id !== undefined && <MovingMark key={`${look} ${id}`} id={id} look={look} animator={animator} />;
   };
   return (
     <svg className={styles.layer} aria-hidden="true">
@@ -39,22 +39,22 @@ export function LessonMarks({ arrangement, messages, movers }: StageContent) {
 function MovingMark({
   id,
   look,
-  movers,
+  animator,
 }: {
   readonly id: number;
   readonly look: MarkKind;
-  readonly movers: StageAnimator;
+  readonly animator: StageAnimator;
 }) {
   const circle = useRef<SVGCircleElement>(null);
   useLayoutEffect(
     () =>
       onAnimationFrame(() => {
-        const place = movers.place(id);
+        const place = animator.place(id);
         const transform = place ? `translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})` : 'scale(0)';
         circle.current?.setAttribute('transform', transform);
         return useStore.getState().playing;
       }),
-    [id, movers],
+    [id, animator],
   );
   useLayoutEffect(wakeAnimationLoop);
   return <circle ref={circle} className={styles[look]} r={look === 'halo' ? 26 : 22} />;

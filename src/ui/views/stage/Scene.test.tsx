@@ -28,14 +28,14 @@ function draw({ state, ...changes }: Changes = {}): string {
     blocked: [],
     unanswered: [],
     snapshots: [],
-    flaws: [],
+    linkFaults: [],
     roles: (changes.cluster ?? scene).servers.map((item) => item?.role ?? 'follower'),
     selection: { kind: 'none' },
     glyphs: true,
     caught: [],
     crossed: [],
-    movers: createStageAnimator(),
-    eyes: { viewAs: 0, beliefs: new Map(), elsewhere: new Map() },
+    animator: createStageAnimator(),
+    perspective: { viewAs: 0, beliefs: new Map(), diffLabels: new Map() },
   };
   return renderToStaticMarkup(<Scene {...props} {...changes} />);
 }
@@ -80,7 +80,7 @@ describe('servers', () => {
     const voting = makeServer(4, { role: 'candidate', currentTerm: 4, votes: [0, 2, 1, 0, 1, 0] });
     const html = draw(withServer(voting));
     expect(count(html, 'rx="2"')).toBeGreaterThanOrEqual(5);
-    expect(html).toMatch(/class="[^"]*refused/);
+    expect(html).toMatch(/class="[^"]*ballotMark/);
     expect(html.match(/class="[^"]*granted/g)).toHaveLength(2);
     expect(html).toMatch(/class="[^"]*bar/);
   });
@@ -98,7 +98,7 @@ describe('protocol extensions', () => {
   test('draws pre-votes as dashed boxes, with a check mark if granted and a cross if denied', () => {
     const html = draw(withServer(makeServer(5, { role: 'preCandidate', votes: [0, 1, 2, 0, 0, 1] })));
     expect(html).toContain('>Pre-candidate<');
-    const ballots = /data-asked="true">(.*?)<\/g><path[^>]*bar/.exec(html)![1]!;
+    const ballots = /data-pre-vote="true">(.*?)<\/g><path[^>]*bar/.exec(html)![1]!;
     expect(count(ballots, '<rect')).toBe(5);
     expect(count(ballots, '<path')).toBe(3);
   });
@@ -178,8 +178,8 @@ describe('messages', () => {
   });
 
   test('from a client have no status line when viewing as a server', () => {
-    const eyes = { viewAs: 3, beliefs: new Map(), elsewhere: new Map() };
-    const html = draw({ eyes, input: { clients: 1 } });
+    const perspective = { viewAs: 3, beliefs: new Map(), diffLabels: new Map() };
+    const html = draw({ perspective, input: { clients: 1 } });
     expect(html).toContain('>Client<');
     expect(html).not.toContain('to S1');
   });
@@ -239,23 +239,23 @@ test('shows the double-click hint only when it is due, and not in a presentation
 });
 
 describe('viewing as S3', () => {
-  const eyes = {
+  const perspective = {
     viewAs: 3,
-    beliefs: new Map([[1, { role: ['leads term 3'], line: ['last heard 12 ms ago'] }]]),
-    elsewhere: new Map<number, string>(),
+    beliefs: new Map([[1, { role: ['Leader of term 3'], line: ['last heard 12 ms ago'] }]]),
+    diffLabels: new Map<number, string>(),
   };
 
   test('dims the other servers and labels them with what S3 believes', () => {
-    const html = draw({ eyes });
+    const html = draw({ perspective });
     expect(count(html, 'data-unknown="true" transform="translate')).toBe(8);
-    expect(html).toContain('>leads term 3<');
+    expect(html).toContain('>Leader of term 3<');
     expect(html).toContain('>last heard 12 ms ago<');
     expect(html).not.toContain('no new commits');
     expect(html).toContain('>voted for S4<');
   });
 
   test('dims every message that S3 did not send', () => {
-    const flights = draw({ eyes }).match(
+    const flights = draw({ perspective }).match(
       /<g[^>]*data-kind="voteRequest"[^>]*>|<g[^>]*flight[^>]*data-kind="voteGranted"[^>]*>/g,
     )!;
     for (const flight of flights.filter((item) => item.includes('flight')))
@@ -263,13 +263,13 @@ describe('viewing as S3', () => {
   });
 
   test('dims the network, because a server cannot know which links are cut', () =>
-    expect(draw({ eyes })).toMatch(/class="[^"]*network[^"]*" data-unknown="true"/));
+    expect(draw({ perspective })).toMatch(/class="[^"]*network[^"]*" data-unknown="true"/));
 });
 
 test('labels a server whose state differs in the compared branch', () => {
-  const eyes = { viewAs: 0, beliefs: new Map(), elsewhere: new Map([[4, 'In 1: leads term 4']]) };
-  const html = draw({ eyes });
-  expect(html).toContain('>In 1: leads term 4<');
+  const perspective = { viewAs: 0, beliefs: new Map(), diffLabels: new Map([[4, 'Branch 1: leader']]) };
+  const html = draw({ perspective });
+  expect(html).toContain('>Branch 1: leader<');
   expect(html.match(/class="[^"]*differs/g)).toHaveLength(1);
 });
 
@@ -278,9 +278,9 @@ test('keeps the compared branch’s label inside the server’s label slot on a 
   const { slots } = arrangeStage({ ...input, ...phone });
   for (const id of [1, 2, 3, 4, 5]) {
     const { top, bottom } = slots[id]!;
-    const elsewhere = new Map([[id, 'In 1: leads']]);
-    const html = draw({ input: phone, eyes: { viewAs: 0, beliefs: new Map(), elsewhere } });
-    const [, y] = /y="([\d.]+)"[^>]*>In 1: leads</.exec(html)!;
+    const diffLabels = new Map([[id, 'Branch 1: leader']]);
+    const html = draw({ input: phone, perspective: { viewAs: 0, beliefs: new Map(), diffLabels } });
+    const [, y] = /y="([\d.]+)"[^>]*>Branch 1: leader</.exec(html)!;
     expect(Number(y)).toBeGreaterThan(top);
     expect(Number(y)).toBeLessThanOrEqual(bottom);
   }

@@ -32,8 +32,8 @@ export interface StageContent {
   readonly roles: readonly RoleName[];
   readonly messages: readonly MessageInFlight[];
   readonly selection: Selection;
-  readonly eyes: ServerPerspective;
-  readonly movers: StageAnimator;
+  readonly perspective: ServerPerspective;
+  readonly animator: StageAnimator;
 }
 
 export interface SceneProps extends StageContent {
@@ -44,7 +44,7 @@ export interface SceneProps extends StageContent {
   /** Vote requests that were ignored because of leader stickiness. */
   readonly unanswered: readonly TimelineMessage[];
   readonly snapshots: readonly SnapshotNote[];
-  readonly flaws: readonly LinkFaultArrow[];
+  readonly linkFaults: readonly LinkFaultArrow[];
   /** Whether messages have glyphs. At high speeds, they are drawn as plain lines. */
   readonly glyphs: boolean;
   /** The servers inside the partition lasso. `crossed` has the links that the cutting stroke crosses. */
@@ -64,9 +64,9 @@ export const Scene = memo(function Scene(props: SceneProps) {
     glyphs,
     caught,
     crossed,
-    movers,
+    animator,
   } = props;
-  const { groups, blocked, unanswered, snapshots, flaws, eyes } = props;
+  const { groups, blocked, unanswered, snapshots, linkFaults, perspective } = props;
   const { playing, hint, lesson, presenting } = useStoreFields('playing', 'hint', 'lesson', 'presenting');
   const unansweredLayout = useMemo(() => placeUnanswered(unanswered, baseArrangement), [unanswered, baseArrangement]);
   const { arrangement } = unansweredLayout;
@@ -76,7 +76,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
   const showsHint = hint === 'crashLeader' && glyphs && lesson === null && !presenting;
   const hintedLeader = showsHint ? servers.find(({ role, status }) => role === 'leader' && status === 'up') : undefined;
   const heard = useQuorumResponses(cluster, playing);
-  const { viewAs, elsewhere } = eyes;
+  const { viewAs, diffLabels } = perspective;
   const unknown = (id: number) => viewAs !== 0 && viewAs !== id;
   const tokenProps = (server: ServerState) => ({
     id: server.id,
@@ -91,7 +91,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
   const ringOf = (id: number) => {
     if (selection.kind === 'server' && selection.server === id) return 'selected';
     if (caught.includes(id)) return 'caught';
-    return elsewhere.has(id) ? 'differs' : 'none';
+    return diffLabels.has(id) ? 'differs' : 'none';
   };
   return (
     <>
@@ -103,9 +103,9 @@ export const Scene = memo(function Scene(props: SceneProps) {
             selected={selection.kind === 'link' ? selection : null}
             crossed={crossed}
           />
-          <LinkFaults flaws={flaws} />
+          <LinkFaults linkFaults={linkFaults} />
           <BlockedMessages blocked={blocked} arrangement={arrangement} />
-          <UnansweredRequests notes={unansweredLayout.notes} said={unansweredLayout.said} />
+          <UnansweredRequests notes={unansweredLayout.notes} label={unansweredLayout.label} />
           <PendingRequestLines arrangement={arrangement} />
         </g>
         {servers.map((server) => (
@@ -116,7 +116,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
             term={server.currentTerm}
             inside={hulls.some((hull) => hull.servers.includes(server.id))}
             ring={ringOf(server.id)}
-            movers={movers}
+            animator={animator}
           />
         ))}
       </svg>
@@ -135,7 +135,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
         <ServerLabels
           arrangement={arrangement}
           cluster={cluster}
-          eyes={eyes}
+          perspective={perspective}
           heard={heard}
           snapshots={snapshots}
           unanswered={unansweredLayout.notes}
@@ -153,7 +153,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
           selected={selection.kind === 'message' ? selection.message : 0}
           viewAs={viewAs}
           glyphs={glyphs}
-          movers={movers}
+          animator={animator}
         />
         {/* Clients are drawn above the messages, so that a message's line never crosses a client's name. */}
         <Clients
@@ -174,10 +174,10 @@ export const Scene = memo(function Scene(props: SceneProps) {
 function quorumRingCounts(
   { role, transferee }: ServerState,
   heard: number | undefined,
-  { of, needed }: ReturnType<typeof quorumAt>,
+  { total, needed }: ReturnType<typeof quorumAt>,
 ) {
-  if (role === 'leader' && heard !== undefined) return { heard, of, needed };
+  if (role === 'leader' && heard !== undefined) return { heard, total, needed };
   return transferee === undefined ? NO_RING : TIMER_ONLY;
 }
-const NO_RING = { heard: 0, of: 1, needed: 1 };
-const TIMER_ONLY = { heard: 1, of: 1, needed: 1 };
+const NO_RING = { heard: 0, total: 1, needed: 1 };
+const TIMER_ONLY = { heard: 1, total: 1, needed: 1 };

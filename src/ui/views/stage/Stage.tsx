@@ -85,7 +85,7 @@ const selectLabelled = ({ servers, size, selection }: State): readonly number[] 
 export function StageWithScenario() {
   const hasNarration = useStore(selectHasNarratedScenario);
   return (
-    <div className={styles.whole}>
+    <div className={styles.container}>
       {hasNarration && <ScenarioStrip />}
       <Stage />
     </div>
@@ -112,16 +112,16 @@ export function Stage() {
   const flying = useVisibleMessages(pace);
   const blocked = useBlockedMessages();
   const unanswered = useUnansweredRequests();
-  const eyes = useServerPerspective();
-  const [movers] = useState(createStageAnimator);
-  useManualTimers(movers);
+  const perspective = useServerPerspective();
+  const [animator] = useState(createStageAnimator);
+  useManualTimers(animator);
   const { servers, size, network } = cluster;
   const [moved, setMoved] = useState({ size, places: NO_MOVED_SERVERS });
-  const [menu, setMenu] = useState<{ thing: StageTarget; at: Point; chosen?: StageAction | undefined } | null>(null);
+  const [menu, setMenu] = useState<{ target: StageTarget; at: Point; chosen?: StageAction | undefined } | null>(null);
   const [notice, setNotice] = useState({ sentence: '', tool });
   // Hide the error after a change of tool, because it would be confusing there.
   const error = notice.tool === tool ? notice.sentence : '';
-  const say = (sentence: string) => setNotice({ sentence, tool });
+  const showError = (sentence: string) => setNotice({ sentence, tool });
 
   const { cuts, sides } = network;
   const [wanted, setWanted] = useState<PlannedConfiguration | null>(null);
@@ -162,10 +162,10 @@ export function Stage() {
     );
   }, [flying, size, selection]);
   const roles = useThrottledRoles(servers, playing);
-  const { flaws, arrangement: withFaults } = useLinkFaults(network, useTimerRingLayout(arranged, servers, roles));
+  const { linkFaults, arrangement: withFaults } = useLinkFaults(network, useTimerRingLayout(arranged, servers, roles));
   const { snapshots, arrangement: withSnapshots } = useSnapshotNotes(withFaults, cluster, selection);
   const { messages, arrangement, piles, onOpen } = useMessagePiles(inFlight, withSnapshots, selection);
-  const world: StageActionContext = { ...cluster, messages };
+  const context: StageActionContext = { ...cluster, messages };
   const [actionsBox, setActionsBox] = useState<Box | null>(null);
   const withActions = useMemo(
     () => (actionsBox ? { ...arrangement, texts: [...arrangement.texts, actionsBox] } : arrangement),
@@ -173,10 +173,10 @@ export function Stage() {
   );
   const planned = useStore(selectPlanned);
   const shownPerspective = useMemo(
-    () => (wanted ? { ...eyes, elsewhere: plannedChangeLabels(planned, wanted, size) } : eyes),
-    [eyes, planned, wanted, size],
+    () => (wanted ? { ...perspective, diffLabels: plannedChangeLabels(planned, wanted, size) } : perspective),
+    [perspective, planned, wanted, size],
   );
-  const content = { arrangement, cluster, roles, messages, selection, eyes: shownPerspective, movers };
+  const content = { arrangement, cluster, roles, messages, selection, perspective: shownPerspective, animator };
 
   useEffect(() => {
     if (notice.sentence === '') return;
@@ -190,26 +190,27 @@ export function Stage() {
     () => (started ? whenIdle(() => Promise.all([LazyMenu.preload(), MembershipCard.preload()])) : undefined),
     [started],
   );
-  useEffect(() => onAnimationFrame(() => movers.write()), [movers]);
+  useEffect(() => onAnimationFrame(() => animator.write()), [animator]);
   useEffect(wakeAnimationLoop, [playing, pausedTime, servers, messages]);
 
   const gestures = useGestures({
     ...content,
     onMove: (server, to) => setMoved({ size, places: new Map(places).set(server, to) }),
-    onAct: (thing, at) => void runDefaultAction(thing, world, { at, arrangement, playing }).then(say),
-    onFit: () => setMoved({ size, places: NO_MOVED_SERVERS }),
-    onMenu: (thing, at) => setMenu({ thing, at }),
-    onTurn: (server) => setWanted(toggleVoter(wanted ?? planned, server)),
-    say,
+    onDefaultAction: (target, at) =>
+      void runDefaultAction(target, context, { at, arrangement, playing }).then(showError),
+    onResetPositions: () => setMoved({ size, places: NO_MOVED_SERVERS }),
+    onMenu: (target, at) => setMenu({ target, at }),
+    onToggleMember: (server) => setWanted(toggleVoter(wanted ?? planned, server)),
+    showError,
   });
-  const openMenu = (thing: StageTarget, element: HTMLElement, chosen?: StageAction) => {
+  const openMenu = (target: StageTarget, element: HTMLElement, chosen?: StageAction) => {
     const { left, top, width, height } = element.getBoundingClientRect();
-    actions.select(thing);
-    setMenu({ thing, at: { x: left + width * 0.8, y: top + height * 0.8 }, chosen });
+    actions.select(target);
+    setMenu({ target, at: { x: left + width * 0.8, y: top + height * 0.8 }, chosen });
   };
 
   const bare = arrangement.compact || presenting;
-  const instructions = stageText.how[tool];
+  const instructions = stageText.instructions[tool];
   const note =
     error || instructions || (size >= LARGE_CLUSTER && selection.kind !== 'server' ? stageText.selectionOnly : '');
   const isBesideTools = instructions !== '' && !bare;
@@ -229,40 +230,40 @@ export function Stage() {
         {...content}
         arrangement={withActions}
         inFlight={inFlight}
-        groups={eyes.viewAs === 0 ? groups : NO_GROUPS}
+        groups={perspective.viewAs === 0 ? groups : NO_GROUPS}
         blocked={blocked}
         unanswered={unanswered}
         snapshots={snapshots}
-        flaws={flaws}
+        linkFaults={linkFaults}
         glyphs={pace !== 'lines' && pace !== 'votes'}
         caught={gestures.caught}
         crossed={gestures.crossed}
       />
       {gestures.drawing && (
         <svg className={styles.layer} aria-hidden="true">
-          <polyline className={styles.meant} points={pointsOf(gestures.outline)} />
+          <polyline className={styles.gestureOutline} points={pointsOf(gestures.outline)} />
           <polyline className={styles.stroke} data-drawing={gestures.drawing} points={pointsOf(gestures.stroke)} />
         </svg>
       )}
-      <RunCaption note={isBesideTools ? '' : note} refuses={error !== ''} bare={bare} />
+      <RunCaption note={isBesideTools ? '' : note} isError={error !== ''} bare={bare} />
       {/* A single server can't know about partitions, so hide these captions when viewing as one. */}
-      {eyes.viewAs === 0 && <SideCaptions arrangement={arrangement} cluster={cluster} />}
-      {eyes.viewAs === 0 && <GroupCaptions arrangement={arrangement} cluster={cluster} />}
+      {perspective.viewAs === 0 && <SideCaptions arrangement={arrangement} cluster={cluster} />}
+      {perspective.viewAs === 0 && <GroupCaptions arrangement={arrangement} cluster={cluster} />}
       <KeyboardTargets
         {...content}
         pace={pace}
         onMenu={openMenu}
-        onEnter={(thing) =>
-          playing || thing.kind !== 'message' ? null : void runDefaultAction(thing, world).then(say)
+        onEnter={(target) =>
+          playing || target.kind !== 'message' ? null : void runDefaultAction(target, context).then(showError)
         }
       />
       <ContextActions
         arrangement={arrangement}
         selection={selection}
-        world={world}
-        flaws={flaws}
-        onAsk={openMenu}
-        say={say}
+        context={context}
+        linkFaults={linkFaults}
+        onPrompt={openMenu}
+        showError={showError}
         onPlace={setActionsBox}
       />
       <p className="visually-hidden">{stageText.inFlight(inFlight.length)}</p>
@@ -277,12 +278,12 @@ export function Stage() {
       {menu && (
         <ContextMenu
           key={`${menu.at.x} ${menu.at.y}`}
-          thing={menu.thing}
-          world={world}
+          target={menu.target}
+          context={context}
           at={menu.at}
           chosen={menu.chosen}
           onClose={() => setMenu(null)}
-          say={say}
+          showError={showError}
         />
       )}
     </section>

@@ -43,14 +43,14 @@ interface RunCaptionProps {
   /** The current tool's instructions or an error message. It replaces the subtitle. */
   readonly note: string;
   /** Whether `note` is an error message, which is highlighted. */
-  readonly refuses: boolean;
+  readonly isError: boolean;
   readonly bare: boolean;
 }
 
 /**
  * The title and details of the run, at the top left. `bare` hides everything but the note and the "Viewing as" box.
  */
-export const RunCaption = memo(function RunCaption({ note, refuses: isError, bare }: RunCaptionProps) {
+export const RunCaption = memo(function RunCaption({ note, isError, bare }: RunCaptionProps) {
   const { viewAs } = useStoreFields('viewAs');
   const title = useStore(selectTitle);
   const subtitle = useStore(selectSubtitle);
@@ -70,12 +70,12 @@ export const RunCaption = memo(function RunCaption({ note, refuses: isError, bar
       {!bare && unsafe && <DisabledRuleChip />}
       {!bare && <OptionsChip />}
       {viewAs !== 0 && (
-        <div className={styles.seen} data-control="">
+        <div className={styles.viewAs} data-control="">
           <b>{stageText.seenBy(viewAs)}</b>
           <Button onClick={() => actions.setViewAs(0)}>{stageText.seeAll}</Button>
         </div>
       )}
-      <p role="status" data-refuses={isError || undefined}>
+      <p role="status" data-error={isError || undefined}>
         <SubscriptText text={note} />
       </p>
     </div>
@@ -89,12 +89,12 @@ export const SideCaptions = memo(function SideCaptions(props: Pick<StageContent,
   return network.sides.map((side, i) => {
     const box = arrangement.captions[i];
     if (!box) return null;
-    const { agreed, needed, of } = quorumStatusForCluster({ size, members }, side);
+    const { agreed, needed, of: total } = quorumStatusForCluster({ size, members }, side);
     const isMajority = agreed >= needed;
     // Without a band between the sides, they are identified by letter.
     const { band, compact } = arrangement;
     const names = band ? stageText.side[isMajority ? 'majority' : 'minority'] : stageText.side.lettered(sideLetter(i));
-    const name = arrangement.astray[i] ? stageText.side.named(side) : names.at(compact ? -1 : 0)!;
+    const name = arrangement.captionIsOffSide[i] ? stageText.side.named(side) : names.at(compact ? -1 : 0)!;
     return (
       <div
         key={i}
@@ -103,7 +103,7 @@ export const SideCaptions = memo(function SideCaptions(props: Pick<StageContent,
         data-majority={isMajority}
         style={{ left: box.left, top: box.top, width: box.right - box.left }}
       >
-        <b>{stageText.side.title(name, agreed, of)}</b>
+        <b>{stageText.side.title(name, agreed, total)}</b>
         {!compact && <span data-judges="">{partitionSideLine(side, cluster)}</span>}
       </div>
     );

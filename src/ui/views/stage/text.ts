@@ -5,7 +5,7 @@ import type { RoleName } from '../../../raft/core/types.ts';
 
 export const stageText = {
   stage: 'Cluster',
-  things: 'Servers and messages',
+  targets: 'Servers and messages',
   client: 'Client',
   answeredBy: (server: number) => [`response from S${server}`, `from S${server}`],
   noAnswerYet: ['no response yet', 'waiting'],
@@ -16,7 +16,7 @@ export const stageText = {
   branch: (id: number, name: string) => `Branch ${id} · ${name}`,
   seenBy: (id: number) => `Viewing as S${id}`,
   seeAll: 'Show everything',
-  says: (believed: string, by: number) => `${believed}, according to S${by}`,
+  accordingTo: (believed: string, by: number) => `${believed}, according to S${by}`,
   unknownRole: 'Unknown',
   believedRole: (role: RoleName | 'supporter' | 'unknown', term: number) => {
     if (role === 'unknown') return [`In term ${term}?`];
@@ -114,7 +114,7 @@ export const stageText = {
   getsChunk: (chunk: number, total: number) => [`receiving chunk ${chunk} of ${total}`, `chunk ${chunk} of ${total}`],
   stillIn: (term: number) => [`still in term ${term}`, `term ${term}`],
   lost: (leader: number) => [`lost contact with S${leader}`, `lost S${leader}`],
-  waits: ['waiting for a leader', 'waiting'],
+  waitingForLeader: ['waiting for a leader', 'waiting'],
 
   snapshot: (last: number, chunk: number, total: number) =>
     `InstallSnapshot, ${total === 1 ? `up to entry ${last}` : `chunk ${chunk} of ${total}`}`,
@@ -144,10 +144,10 @@ export const stageText = {
   read: 'Read',
   readName: 'Client read',
   network: (delay: string, loss: string) => `Delay ${delay} · Loss ${loss}`,
-  lossIsYours: 'You choose what is lost',
+  manualLoss: 'You choose what is lost',
   networkName: (delay: string, loss: string) => `Network: delay ${delay}, loss ${loss}. Open the network settings.`,
   range: (from: number, to: number) => (from === to ? `${from} ms` : `${from}–${to} ms`),
-  how: {
+  instructions: {
     select: '',
     partition: 'Draw around the servers on one side, or draw a line between the two sides.',
     cut: 'Drag across the links that you want to cut.',
@@ -171,15 +171,15 @@ export const stageText = {
   hint: 'Double-click to crash it.',
   hintTouch: 'Double-tap to crash it.',
 
-  thing: (thing: StageTarget): string => {
-    if (thing.kind === 'client') return `C${thing.client}`;
-    if (thing.kind === 'server') return `S${thing.server}`;
-    return thing.kind === 'message' ? `Message m${thing.message}` : `Link between S${thing.from} and S${thing.to}`;
+  targetName: (target: StageTarget): string => {
+    if (target.kind === 'client') return `C${target.client}`;
+    if (target.kind === 'server') return `S${target.server}`;
+    return target.kind === 'message' ? `Message m${target.message}` : `Link between S${target.from} and S${target.to}`;
   },
   /** The short form of `targetName`. */
-  brief: (thing: StageTarget): string => {
-    if (thing.kind === 'link') return `S${thing.from}, S${thing.to}`;
-    return thing.kind === 'message' ? `m${thing.message}` : stageText.thing(thing);
+  shortTargetName: (target: StageTarget): string => {
+    if (target.kind === 'link') return `S${target.from}, S${target.to}`;
+    return target.kind === 'message' ? `m${target.message}` : stageText.targetName(target);
   },
   /** The heading of a list of target servers. */
   to: (label: string) => `${label} to`,
@@ -187,14 +187,14 @@ export const stageText = {
   isolate: 'Isolate',
   writeHere: 'Write here',
   readHere: 'Read here',
-  ofClient: {
+  clientActions: {
     add: 'Add a client',
     settings: 'Settings',
     cut: (server: number) => `Cut link to S${server}`,
     heal: (server: number) => `Heal link to S${server}`,
   },
   healClient: (client: number) => `Heal C${client}’s links`,
-  healWay: (from: number, to: number) => `Heal the link from S${from} to S${to}`,
+  healDirection: (from: number, to: number) => `Heal the link from S${from} to S${to}`,
   heal: 'Heal',
   healPartition: 'Heal the partition',
   healLink: (a: number, b: number) => `Heal the link between S${a} and S${b}`,

@@ -24,12 +24,12 @@ export function Transport() {
       data-manual={manual || undefined}
     >
       {(!manual || isReplaying) && <PlayButton />}
-      {manual && <ManualClockControls retold={isReplaying} />}
+      {manual && <ManualClockControls isReplaying={isReplaying} />}
       <StepButtons />
       {!manual && <NextKeyEventButton />}
       <ClockDisplay />
       {(!manual || isReplaying) && <SpeedControl />}
-      <span className={styles.acts}>
+      <span className={styles.actions}>
         {search !== '' ? (
           <Searching label={search} />
         ) : manual ? (
@@ -62,9 +62,9 @@ function UndoButton() {
   const label = useStore((state) => state.undoLabel);
   const name = label || transportText.nothingToUndo;
   return (
-    <Button className={styles.act} unavailable={label === ''} aria-label={name} tip={name} onClick={actions.undo}>
+    <Button className={styles.undo} unavailable={label === ''} aria-label={name} tip={name} onClick={actions.undo}>
       <icons.Undo />
-      <span className={styles.actName}>
+      <span className={styles.actionName}>
         <SubscriptText text={label || transportText.undo} />
       </span>
     </Button>
@@ -77,8 +77,8 @@ function RedoButton() {
   return (
     <Button className={styles.redo} unavailable={label === ''} aria-label={name} tip={name} onClick={actions.redo}>
       <icons.Redo />
-      <span className={styles.actName}>
-        <SubscriptText text={label || transportText.offers.redo} />
+      <span className={styles.actionName}>
+        <SubscriptText text={label || transportText.menuItems.redo} />
       </span>
     </Button>
   );

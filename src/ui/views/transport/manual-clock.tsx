@@ -8,7 +8,7 @@ import { transportText } from './text.ts';
 const QUERY_KEY = 'all';
 
 /** The controls for the manual clock. While `isReplaying`, recorded events follow, so Play is the primary button. */
-export function ManualClockControls({ retold: isReplaying }: { readonly retold: boolean }) {
+export function ManualClockControls({ isReplaying }: { readonly isReplaying: boolean }) {
   const undo = useStore((state) => state.undoLabel);
   const choice = useSelectedChoice();
   const command = choice?.acts[0];
@@ -26,7 +26,7 @@ export function ManualClockControls({ retold: isReplaying }: { readonly retold: 
             ? transportText.choose
             : choice === undefined || choice.what.kind === 'message'
               ? transportText.deliver
-              : transportText.act(label, choice.what.server)}
+              : transportText.commandAt(label, choice.what.server)}
         </Button>
       )}
       <Button
@@ -36,7 +36,7 @@ export function ManualClockControls({ retold: isReplaying }: { readonly retold: 
         onClick={actions.undo}
       >
         <icons.Undo />
-        <span className={styles.takeBack}>{transportText.undo}</span>
+        <span className={styles.undoLabel}>{transportText.undo}</span>
       </Button>
       {!isReplaying && (
         <Button className={styles.random} onClick={actions.takeRandomEvent}>

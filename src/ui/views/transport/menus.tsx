@@ -8,17 +8,17 @@ import styles from './Transport.module.css';
 import { transportText } from './text.ts';
 
 interface ActionItem extends MenuItem {
-  readonly act: () => void;
+  readonly onSelect: () => void;
 }
 
 /** A button that opens a menu below it. `getItems` is called each time the menu opens. */
 function MenuButton(props: {
   readonly label: string;
   readonly className?: string | undefined;
-  readonly offers: () => readonly ActionItem[];
+  readonly getItems: () => readonly ActionItem[];
   readonly children: ReactNode;
 }) {
-  const { label, className, offers: getItems, children } = props;
+  const { label, className, getItems, children } = props;
   const [open, setOpen] = useState<{ readonly items: readonly ActionItem[]; readonly x: number; readonly y: number }>();
   const close = () => setOpen(undefined);
   return (
@@ -43,7 +43,7 @@ function MenuButton(props: {
           at={open}
           onChoose={(id) => {
             close();
-            open.items.find((item) => item.id === id)?.act();
+            open.items.find((item) => item.id === id)?.onSelect();
           }}
           onClose={close}
         />
@@ -59,7 +59,7 @@ export const NextKeyEventButton = () => (
       <icons.NextKeyEvent />
       <span className={styles.nextKeyName}>{transportText.nextKey}</span>
     </Button>
-    <MenuButton label={transportText.otherMoves} className={styles.moves} offers={timeMenuItems}>
+    <MenuButton label={transportText.otherMoves} className={styles.navigationMenu} getItems={timeMenuItems}>
       <icons.Down />
     </MenuButton>
   </span>
@@ -74,7 +74,7 @@ function currentMoreItems() {
 }
 
 export const MoreButton = () => (
-  <MenuButton label={transportText.more} className={styles.more} offers={currentMoreItems}>
+  <MenuButton label={transportText.more} className={styles.more} getItems={currentMoreItems}>
     <icons.Dots />
   </MenuButton>
 );
@@ -97,7 +97,7 @@ export function moreMenuItems(state: State, narrow: boolean): readonly ActionIte
     ...(narrow && manual ? [menuItem('random', '', actions.takeRandomEvent)] : []),
     {
       ...menuItem('redo', 'Ctrl + Shift + Z', actions.redo),
-      label: redoLabel || transportText.offers.redo,
+      label: redoLabel || transportText.menuItems.redo,
       unavailable: redoLabel === '' ? transportText.nothingToRedo : '',
     },
     dock === 'timeline'
@@ -130,6 +130,6 @@ function switchToManualClock(): void {
   actions.setPanelTab('events');
 }
 
-function menuItem(id: keyof typeof transportText.offers, key: string, onSelect: () => void): ActionItem {
-  return { id, label: transportText.offers[id], key: key === '' ? undefined : key, act: onSelect };
+function menuItem(id: keyof typeof transportText.menuItems, key: string, onSelect: () => void): ActionItem {
+  return { id, label: transportText.menuItems[id], key: key === '' ? undefined : key, onSelect };
 }

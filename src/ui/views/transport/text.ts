@@ -22,7 +22,7 @@ export const transportText = {
   randomChoice: 'Random event',
   choose: 'Choose what happens next',
   deliver: 'Deliver selected message',
-  act: (label: string, server: number) => `${label}: S${server}`,
+  commandAt: (label: string, server: number) => `${label}: S${server}`,
   clock: 'Clock',
   running: 'Automatic clock',
   manual: 'Manual clock',
@@ -33,7 +33,7 @@ export const transportText = {
   cancel: 'Cancel',
   noBookmarks: 'You haven’t added any bookmarks yet.',
   noBranches: 'To create a branch, rewind and then take an action.',
-  offers: {
+  menuItems: {
     redo: 'Redo',
     previousKey: 'Previous key event',
     nextMessage: 'Next message',

@@ -9,11 +9,11 @@ import styles from './clients.module.css';
 import { settingNotes, leaseWarning } from './warnings.ts';
 
 const labels = {
-  work: 'Automatic workload',
-  whose: 'Apply settings to',
+  workload: 'Automatic workload',
+  scope: 'Apply settings to',
   all: 'All clients',
   only: (id: number) => `Only C${id}`,
-  promises: 'Client guarantees',
+  guarantees: 'Client guarantees',
 } as const;
 
 const PER_CLIENT_SETTINGS = catalog.settings.filter(({ of }) => of === 'eachClient');
@@ -32,7 +32,7 @@ export function ClientSettings({ client }: { readonly client: number }) {
   const row = (setting: SettingDefinition) => (
     <SettingRow
       key={setting.id}
-      dial={setting}
+      setting={setting}
       client={setting.of === 'eachClient' ? targetClient : 0}
       value={values[setting.id]}
       verdict={notes[setting.id] ?? ''}
@@ -44,12 +44,12 @@ export function ClientSettings({ client }: { readonly client: number }) {
   ] as const;
   return (
     <>
-      <PanelSection title={labels.work}>
+      <PanelSection title={labels.workload}>
         {row(CLIENT_COUNT_SETTING!)}
         {hasSeveralClients && (
           <ToggleGroup
             className={styles.below}
-            label={labels.whose}
+            label={labels.scope}
             choices={choices}
             value={scope}
             onChange={setScope}
@@ -57,7 +57,7 @@ export function ClientSettings({ client }: { readonly client: number }) {
         )}
         {PER_CLIENT_SETTINGS.map(row)}
       </PanelSection>
-      <PanelSection title={labels.promises}>
+      <PanelSection title={labels.guarantees}>
         <OptionSwitches options={OPTIONS} />
         <p role="status" className={styles.warning}>
           {leaseWarning(network, unsafe)}

@@ -53,11 +53,11 @@ export function OperationForm({ only, onSent }: Props) {
   const [op, setOp] = useState<Op>(only === 'read' ? 'get' : 'set');
   const [key, setKey] = useState('x');
   const [value, setValue] = useState('1');
-  const [overrides, setOverrides] = useState<{ client?: number; target?: number; way?: ReadModeId }>({});
+  const [overrides, setOverrides] = useState<{ client?: number; target?: number; readMode?: ReadModeId }>({});
   const [problem, setProblem] = useState('');
   const [problemId, whyId] = [useId(), useId()];
 
-  const { client = selection.kind === 'client' ? selection.client : 1, way: readMode = network.reads } = overrides;
+  const { client = selection.kind === 'client' ? selection.client : 1, readMode = network.reads } = overrides;
   const needsLeader = op !== 'get' || (readMode !== 'any' && readMode !== 'follower');
   const { target = selection.kind === 'server' ? selection.server : needsLeader ? leader : 0 } = overrides;
   const clientGuesses = target === 0 && op !== 'get';
@@ -68,7 +68,7 @@ export function OperationForm({ only, onSent }: Props) {
     const args = { key, target, client };
     const error =
       op === 'get'
-        ? (overrides.way && (await setReadMode(readMode))) || (await actions.command('read', args))
+        ? (overrides.readMode && (await setReadMode(readMode))) || (await actions.command('read', args))
         : await actions.command('write', { ...args, op, value: op === 'set' ? value : '' });
     setProblem(error);
     if (error === '') onSent?.();
@@ -82,7 +82,7 @@ export function OperationForm({ only, onSent }: Props) {
         <TextInput
           label={labels.key}
           value={key}
-          bad={invalidField === 'key'}
+          invalid={invalidField === 'key'}
           problemId={problemId}
           onChange={setKey}
         />
@@ -90,7 +90,7 @@ export function OperationForm({ only, onSent }: Props) {
           <TextInput
             label={labels.value}
             value={value}
-            bad={invalidField === 'value'}
+            invalid={invalidField === 'value'}
             problemId={problemId}
             onChange={setValue}
           />
@@ -121,7 +121,7 @@ export function OperationForm({ only, onSent }: Props) {
         <RejectionMessage text={problem} />
       </div>
       {only === 'read' && (
-        <ReadModePicker value={readMode} onChange={(id) => setOverrides({ ...overrides, way: id })} />
+        <ReadModePicker value={readMode} onChange={(id) => setOverrides({ ...overrides, readMode: id })} />
       )}
     </form>
   );

@@ -9,9 +9,9 @@ const labels = {
   none: 'No client has sent a request yet.',
   outcome: { pending: 'waiting', done: 'done', unknown: 'unknown', gaveUp: 'gave up' },
   remark: { noValue: 'no value', repeated: 'saved response', expired: 'session expired' },
-  asked: (target: number, attempts: number) =>
+  sentTo: (target: number, attempts: number) =>
     `${target === 0 ? 'looking for the leader' : `sent to S${target}`}${attempts > 1 ? `, attempt ${attempts}` : ''}`,
-  gets: (value: string) => `returned “${value}”`,
+  returned: (value: string) => `returned “${value}”`,
   took: (span: string) => `after ${span}`,
 } as const;
 
@@ -49,8 +49,8 @@ function describeProgress({
   result,
   remark,
 }: ClientOperationState): string {
-  if (outcome === 'pending') return labels.asked(target, attempts);
+  if (outcome === 'pending') return labels.sentTo(target, attempts);
   const took = labels.took(formatSpan(returnedAt - invokedAt));
   if (remark) return `${labels.remark[remark]} ${took}`;
-  return way && outcome === 'done' ? `${labels.gets(result)} ${took}` : took;
+  return way && outcome === 'done' ? `${labels.returned(result)} ${took}` : took;
 }

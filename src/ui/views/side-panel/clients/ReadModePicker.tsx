@@ -23,7 +23,7 @@ export function ReadModePicker({
 }) {
   const group = useId();
   return (
-    <fieldset className={styles.ways}>
+    <fieldset className={styles.readModes}>
       <legend>{labels.title}</legend>
       {catalog.readModes.map(({ id, label, description, isSafe }) => (
         <label key={id}>

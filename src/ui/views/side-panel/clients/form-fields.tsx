@@ -5,7 +5,7 @@ import styles from './clients.module.css';
 export function TextInput(props: {
   label: string;
   value: string;
-  bad: boolean;
+  invalid: boolean;
   problemId: string;
   onChange: (text: string) => void;
 }) {
@@ -18,8 +18,8 @@ export function TextInput(props: {
         value={props.value}
         autoComplete="off"
         spellCheck={false}
-        aria-invalid={props.bad}
-        aria-describedby={props.bad ? props.problemId : undefined}
+        aria-invalid={props.invalid}
+        aria-describedby={props.invalid ? props.problemId : undefined}
         onChange={(event) => props.onChange(event.currentTarget.value)}
       />
     </div>

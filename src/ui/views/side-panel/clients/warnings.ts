@@ -6,7 +6,7 @@ import { sidePanelText } from '../shared/text.ts';
 
 const labels = {
   twice: 'Client sessions are off, so a retried write can be executed twice.',
-  crowded: 'There are more clients than the session limit allows, so new sessions evict older ones.',
+  tooManyClients: 'There are more clients than the session limit allows, so new sessions evict older ones.',
   overridden: (clients: readonly string[]) => `This setting is overridden for ${clients.join(', ')}.`,
   noLeases: 'Leader leases are off, so lease reads fall back to ReadIndex.',
   noStickiness:
@@ -25,7 +25,7 @@ export function settingNotes({ dials, options, clients }: NetworkState): Partial
   }
   const retries = clients.some((client) => (client.dials?.retries ?? dials.retries) > 0);
   if (retries && !options.sessions) notes.retries = `${labels.twice} ${notes.retries ?? ''}`.trim();
-  if (options.sessions && dials.clients > dials.mostSessions) notes.mostSessions = labels.crowded;
+  if (options.sessions && dials.clients > dials.mostSessions) notes.mostSessions = labels.tooManyClients;
   return notes;
 }
 

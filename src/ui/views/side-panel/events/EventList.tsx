@@ -30,11 +30,11 @@ const LOAD_MORE_THRESHOLD = 240;
 interface ListProps {
   readonly feed: EventListState;
   /** The id of the selected event, or -1 for none. */
-  readonly chosen: number;
+  readonly selected: number;
 }
 
 /** The list of events, as a grid with one tab stop. Left and Right move between an event and its rule button. */
-export function EventList({ feed, chosen: selected }: ListProps) {
+export function EventList({ feed, selected }: ListProps) {
   const lines = useMemo(() => groupRepeatedEvents(feed.rows), [feed.rows]);
   const box = useRef<HTMLDivElement>(null);
   const [focused, setFocused] = useState<{ row: number; column: number }>({ row: -1, column: 0 });
@@ -77,7 +77,7 @@ export function EventList({ feed, chosen: selected }: ListProps) {
           <EventLine
             key={line.row.id}
             line={line}
-            chosen={line.events.includes(selected)}
+            selected={line.events.includes(selected)}
             tabStop={index === tabStopIndex}
             onFocus={setFocused}
           />
@@ -89,7 +89,7 @@ export function EventList({ feed, chosen: selected }: ListProps) {
 
 interface LineProps {
   readonly line: Line;
-  readonly chosen: boolean;
+  readonly selected: boolean;
   /** Whether this line is the list's tab stop. */
   readonly tabStop: boolean;
   readonly onFocus: (place: { row: number; column: number }) => void;
@@ -100,21 +100,21 @@ function areLinePropsEqual(a: LineProps, b: LineProps): boolean {
   return (
     a.line.row === b.line.row &&
     a.line.events.length === b.line.events.length &&
-    a.chosen === b.chosen &&
+    a.selected === b.selected &&
     a.tabStop === b.tabStop
   );
 }
 
-const EventLine = memo(function EventLine({ line, chosen: selected, tabStop, onFocus }: LineProps) {
+const EventLine = memo(function EventLine({ line, selected, tabStop, onFocus }: LineProps) {
   const { row, sentence, events } = line;
   const rule = ruleText(sentence.rule);
   return (
     <div role="row" aria-selected={selected} className={styles.line}>
-      <div role="gridcell" className={styles.what}>
+      <div role="gridcell" className={styles.eventCell}>
         <MomentButton
           clock={formatClock(row.at)}
           mark={sentence.mark}
-          className={styles.choose}
+          className={styles.eventButton}
           tabIndex={tabStop ? 0 : -1}
           aria-current={selected || undefined}
           onFocus={() => onFocus({ row: row.id, column: 0 })}

@@ -34,7 +34,7 @@ export function EventsTab() {
       <NextEvents />
       <Filters feed={feed} />
       <div
-        className={styles.holder}
+        className={styles.list}
         onPointerEnter={(event) => event.pointerType === 'mouse' && actions.freezeEventList(true)}
         onPointerLeave={(event) => actions.freezeEventList(event.currentTarget.contains(document.activeElement))}
         onFocus={() => actions.freezeEventList(true)}
@@ -47,7 +47,7 @@ export function EventsTab() {
             {labels.newer(formatCount(feed.waiting))}
           </Button>
         )}
-        {feed.rows.length === 0 ? <Empty feed={feed} /> : <EventList feed={feed} chosen={selected} />}
+        {feed.rows.length === 0 ? <Empty feed={feed} /> : <EventList feed={feed} selected={selected} />}
       </div>
     </>
   );

@@ -28,7 +28,7 @@ const labels = {
   number: (id: number) => `Branch ${id}`,
   shown: (id: number) => `Branch ${id}, current branch`,
   ended: (id: number, clock: string) => `Branch ${id} ends at ${clock} s, so the comparison uses its final state.`,
-  runOn: 'Continue this branch',
+  continueBranch: 'Continue this branch',
   show: (id: number) => `Switch to branch ${id}`,
   swap: 'Swap',
   stop: 'Stop comparing',
@@ -102,7 +102,7 @@ export function BranchDifferences({ comparison, branches, shown }: Props) {
                   actions.play();
                 }}
               >
-                {labels.runOn}
+                {labels.continueBranch}
               </Button>
             </div>
           ),
@@ -135,7 +135,7 @@ const sameList = (list: readonly BranchDifference[], other: readonly BranchDiffe
 
 function ComparisonActions({ other }: { other: number }) {
   return (
-    <div className={styles.acts}>
+    <div className={styles.actions}>
       <Button
         onClick={() => {
           actions.compareWith(0);

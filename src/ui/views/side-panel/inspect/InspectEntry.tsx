@@ -42,7 +42,7 @@ const labels = {
     unsafe: 'This entry is not safe: a future leader can still overwrite it.',
     undecided: 'This entry comes from the initial logs, which don’t record whether it was committed.',
   },
-  withOwn: (leader: number, term: number) =>
+  needsCurrentTermEntry: (leader: number, term: number) =>
     `This entry is from an earlier term, so S${leader} can advance commitIndex past it only by replicating an entry from term ${term} on a majority (§5.4.2).`,
   whyHere: (index: number) => `Why is entry ${index} here?`,
   whyNot: (index: number) => `Why is entry ${index} not committed?`,
@@ -126,10 +126,10 @@ function CommitQuorum({ index, term }: { index: number; term: number }) {
   const canCommitDirectly = term === leader.currentTerm || state.unsafe.includes('commitsByCount');
   return (
     <>
-      {!canCommitDirectly && <PanelNote>{labels.withOwn(leader.id, leader.currentTerm)}</PanelNote>}
+      {!canCommitDirectly && <PanelNote>{labels.needsCurrentTermEntry(leader.id, leader.currentTerm)}</PanelNote>}
       <QuorumSection
         decision={canCommitDirectly ? pendingCommit(state, leader, index) : nextPendingCommit(state, leader)}
-        isPart
+        isSubsection
       />
     </>
   );

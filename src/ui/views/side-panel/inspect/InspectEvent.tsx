@@ -21,11 +21,11 @@ const labels = {
   at: (clock: string, id: string) => `${clock} s, event ${id}`,
   ahead: 'This event happens later in the run.',
   also: 'Also in this event',
-  because: 'Causes',
-  actHere: 'Take an action here',
+  causes: 'Causes',
+  takeAction: 'Take an action here',
   branches: 'An action at this point starts a new branch. The current branch is kept.',
   continues: 'This is the latest event, so an action here continues the current branch.',
-  elsewhere: 'Go to this event to take an action. If the run has later events, your action starts a new branch.',
+  notCurrent: 'Go to this event to take an action. If the run has later events, your action starts a new branch.',
 } as const;
 const selectEvents = (state: State) => state.events;
 const selectClock = (state: State) => state.clock;
@@ -37,7 +37,7 @@ export function InspectEvent({ id }: { id: EventId }) {
   const question = useMemo(() => ({ about: 'event', event: id }) as const, [id]);
   const explanation = useWorkerQuery(actions.fetchExplanation, question);
   const isInFuture = id >= useStore(selectEvents);
-  if (row) return <EventCard row={row} detail={detail ?? null} story={explanation ?? null} />;
+  if (row) return <EventCard row={row} detail={detail ?? null} explanation={explanation ?? null} />;
   if (isInFuture) return <FutureEvent id={id} />;
   return row === null ? <MissingSelection kind="event" /> : null;
 }
@@ -45,10 +45,10 @@ export function InspectEvent({ id }: { id: EventId }) {
 interface CardProps {
   readonly row: EventRow;
   readonly detail: EventDetail | null;
-  readonly story: Explanation | null;
+  readonly explanation: Explanation | null;
 }
 
-export function EventCard({ row, detail, story: explanation }: CardProps) {
+export function EventCard({ row, detail, explanation }: CardProps) {
   const clock = useStore(selectClock);
   const [first, ...others] = sentencesOf(row);
   if (first === undefined) return <MissingSelection kind="event" />;
@@ -64,7 +64,7 @@ export function EventCard({ row, detail, story: explanation }: CardProps) {
           <NarrationText parts={first.reason} bullets />
         </p>
       )}
-      {explanation?.decision && <QuorumSection decision={explanation.decision} isPart isDone />}
+      {explanation?.decision && <QuorumSection decision={explanation.decision} isSubsection isDone />}
       {detail && <BeforeAfter detail={detail} />}
       {detail && <LogChange detail={detail} />}
       {others.length > 0 && (
@@ -81,10 +81,10 @@ export function EventCard({ row, detail, story: explanation }: CardProps) {
       <FiredRuleCards row={row} />
       {explanation && (
         <>
-          <PanelSection title={labels.because}>
+          <PanelSection title={labels.causes}>
             <ShortCausalChain causes={explanation.causes} onJump={actions.seekEvent} />
           </PanelSection>
-          <Consequences explanation={explanation} now={clock} at={row.id} onJump={actions.seekEvent} />
+          <Consequences explanation={explanation} now={clock} currentEvent={row.id} onJump={actions.seekEvent} />
         </>
       )}
       <ActionsAtEvent row={row} sent={explanation?.inFlight.map(({ message }) => message) ?? []} />
@@ -113,9 +113,9 @@ function ActionsAtEvent({ row, sent }: { row: EventRow; sent: readonly number[] 
   const isCurrent = useStore(selectEvents) === row.id + 1;
   const hasLaterEvents = useStore((state) => state.events < state.end.events);
   return (
-    <section className={styles.act} aria-label={labels.actHere}>
-      <h3>{labels.actHere}</h3>
-      <p>{isCurrent ? (hasLaterEvents ? labels.branches : labels.continues) : labels.elsewhere}</p>
+    <section className={styles.takeAction} aria-label={labels.takeAction}>
+      <h3>{labels.takeAction}</h3>
+      <p>{isCurrent ? (hasLaterEvents ? labels.branches : labels.continues) : labels.notCurrent}</p>
       {isCurrent ? (
         <AvailableActions server={row.server} sent={sent} />
       ) : (
@@ -148,7 +148,7 @@ function AvailableActions({ server: id, sent }: { server: number; sent: readonly
 
 /** Command buttons with a visible label that names their target. */
 const LabeledCommands = (props: ComponentProps<typeof CommandButtons>) => (
-  <div className={styles.acts}>
+  <div className={styles.labeledCommands}>
     <span>{props.label}</span>
     <CommandButtons {...props} />
   </div>

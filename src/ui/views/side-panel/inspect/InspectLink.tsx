@@ -16,10 +16,10 @@ import styles from './InspectTab.module.css';
 
 const labels = {
   title: (a: number, b: number) => `Link between S${a} and S${b}`,
-  way: (from: number, to: number) => `S${from} to S${to}`,
+  direction: (from: number, to: number) => `S${from} to S${to}`,
   open: 'working',
   cut: 'cut',
-  ways: 'Status by direction',
+  directions: 'Status by direction',
   delay: (min: number, max: number) =>
     min === max ? `Messages take ${min} ms.` : `Messages take ${min} to ${max} ms.`,
 } as const;
@@ -74,10 +74,10 @@ export function InspectLink({ from, to }: { from: number; to: number }) {
         </div>
       )}
       <RejectionMessage text={problem} />
-      <PanelSection title={labels.ways}>
+      <PanelSection title={labels.directions}>
         <FieldList>
           {directions.map(([source, target]) => (
-            <FieldRow key={source} name={labels.way(source, target)}>
+            <FieldRow key={source} name={labels.direction(source, target)}>
               {stateOf(source, target)}
             </FieldRow>
           ))}

@@ -11,7 +11,7 @@ import { sidePanelText } from '../shared/text.ts';
 
 const labels = {
   title: (id: number) => `Message m${id}`,
-  paper: {
+  rpcName: {
     voteRequest: 'RequestVote',
     voteGranted: 'RequestVote reply',
     voteRefused: 'RequestVote reply',
@@ -61,7 +61,7 @@ function Message({ message }: { message: MessageInFlight }) {
         lead={nameOfMessage(message, clock)}
       />
       <CommandButtons label={sidePanelText.actions} commands={commandsForMessage(message)} args={{ message: id }} />
-      <PanelSection title={labels.paper[kind]}>
+      <PanelSection title={labels.rpcName[kind]}>
         <FieldList>
           <FieldRow name={labels.from}>{endpointName(message.from, message)}</FieldRow>
           <FieldRow name={labels.to}>{endpointName(message.to, message)}</FieldRow>

@@ -149,20 +149,20 @@ function PendingQuorum({ server }: { server: ServerState }) {
   const state = useStoreFields('size', 'servers', 'members', 'network', 'logs', 'unsafe');
   if (server.status !== 'up' || (server.role !== 'leader' && server.role !== 'candidate')) return null;
   const decision = server.role === 'leader' ? nextPendingCommit(state, server) : pendingElection(state, server);
-  return <QuorumSection decision={decision} isPart />;
+  return <QuorumSection decision={decision} isSubsection />;
 }
 
 function Actions({ server }: { server: ServerState }) {
   const { id } = server;
   const { run, problem } = useCommand();
-  const others = [
-    { label: labels.isolate, help: labels.isolateHelp, act: () => void run('partition', { sides: [[id]] }) },
-    { label: labels.writeHere, help: labels.writeHereHelp, act: () => actions.openDialog('write') },
-    { label: labels.readHere, help: labels.readHereHelp, act: () => actions.openDialog('read') },
+  const extraActions = [
+    { label: labels.isolate, help: labels.isolateHelp, onClick: () => void run('partition', { sides: [[id]] }) },
+    { label: labels.writeHere, help: labels.writeHereHelp, onClick: () => actions.openDialog('write') },
+    { label: labels.readHere, help: labels.readHereHelp, onClick: () => actions.openDialog('read') },
     {
       label: labels.canWin,
       help: labels.canWinHelp,
-      act: () => actions.openModelChecker({ question: { kind: 'wins', server: id } }),
+      onClick: () => actions.openModelChecker({ question: { kind: 'wins', server: id } }),
     },
   ];
   return (
@@ -171,7 +171,7 @@ function Actions({ server }: { server: ServerState }) {
         label={sidePanelText.actions}
         commands={commandsForServer(server)}
         args={{ server: id }}
-        others={others}
+        extraActions={extraActions}
       />
       <RejectionMessage text={problem} />
     </div>
@@ -183,8 +183,8 @@ function Value({
   server,
   before,
   name,
-  of: getValue,
-}: ServerWithPrevious & { name: string; of: (server: ServerState) => string | number }) {
+  getValue,
+}: ServerWithPrevious & { name: string; getValue: (server: ServerState) => string | number }) {
   return (
     <FieldRow name={name} changed={getValue(server) !== getValue(before)}>
       {getValue(server)}
@@ -195,9 +195,9 @@ function Value({
 const Persistent = (states: ServerWithPrevious) => (
   <PanelSection title={labels.persistent} note={labels.persistentNote}>
     <FieldList>
-      <Value name="currentTerm" of={({ currentTerm }) => currentTerm} {...states} />
-      <Value name="votedFor" of={({ votedFor }) => sidePanelText.serverOrNone(votedFor)} {...states} />
-      <Value name="log[]" of={labels.log} {...states} />
+      <Value name="currentTerm" getValue={({ currentTerm }) => currentTerm} {...states} />
+      <Value name="votedFor" getValue={({ votedFor }) => sidePanelText.serverOrNone(votedFor)} {...states} />
+      <Value name="log[]" getValue={labels.log} {...states} />
     </FieldList>
   </PanelSection>
 );
@@ -222,25 +222,29 @@ function Volatile(states: ServerWithPrevious) {
     <PanelSection title={labels.volatile} note={isDown ? labels.volatileLost : labels.volatileNote}>
       <div className={isDown ? styles.lost : undefined}>
         <FieldList>
-          <Value name={labels.roleLabel} of={({ role }) => sidePanelText.role[role]} {...states} />
+          <Value name={labels.roleLabel} getValue={({ role }) => sidePanelText.role[role]} {...states} />
           {server.votes.length > 0 && (
             <Value
               name={labels[server.role === 'candidate' ? 'votesLabel' : 'preVotesLabel']}
-              of={votesOf}
+              getValue={votesOf}
               {...states}
             />
           )}
-          <Value name="commitIndex" of={({ commitIndex }) => commitIndex} {...states} />
-          <Value name="lastApplied" of={({ lastApplied }) => lastApplied} {...states} />
-          <Value name={labels.leaderLabel} of={({ leaderId }) => sidePanelText.serverOrNone(leaderId)} {...states} />
+          <Value name="commitIndex" getValue={({ commitIndex }) => commitIndex} {...states} />
+          <Value name="lastApplied" getValue={({ lastApplied }) => lastApplied} {...states} />
+          <Value
+            name={labels.leaderLabel}
+            getValue={({ leaderId }) => sidePanelText.serverOrNone(leaderId)}
+            {...states}
+          />
           {server.heard && (
-            <Value name={labels.heard} of={({ heard }) => labels.heardOf(heard ?? [], groups([]))} {...states} />
+            <Value name={labels.heard} getValue={({ heard }) => labels.heardOf(heard ?? [], groups([]))} {...states} />
           )}
           {server.transferee && <FieldRow name={labels.transferee}>{sidePanelText.server(server.transferee)}</FieldRow>}
           {hasStickiness && server.role === 'follower' && !isDown && (
             <Value
               name={labels.stickiness}
-              of={({ hearsLeader }) => labels.hearsLeader[hearsLeader ? 'yes' : 'no']}
+              getValue={({ hearsLeader }) => labels.hearsLeader[hearsLeader ? 'yes' : 'no']}
               {...states}
             />
           )}
@@ -259,7 +263,7 @@ function TimerField({ server }: { server: ServerState }) {
   return (
     <FieldRow name={labels.timer}>
       {timer !== null
-        ? [labels.timerLeft(formatSpan(timer.left), formatSpan(timer.of)), ...timerPurpose(server)].join(', ')
+        ? [labels.timerLeft(formatSpan(timer.left), formatSpan(timer.duration)), ...timerPurpose(server)].join(', ')
         : server.role === 'leader'
           ? labels.leaderHasNone
           : labels.noTimer}
@@ -276,18 +280,18 @@ function timerPurpose({ transferee, heard }: ServerState): readonly string[] {
  * Returns the remaining time and the duration of a server's timer in microseconds, or null if it isn't running. The
  * value updates with the displayed clock: a few times a second during playback, and immediately after a step.
  */
-function useTimer(server: number): { readonly left: number; readonly of: number } | null {
+function useTimer(server: number): { readonly left: number; readonly duration: number } | null {
   const clock = useStore((state) => state.clock);
   const servers = useStore((state) => state.servers);
-  const [timer, setTimer] = useState({ left: Number.NaN, of: Number.NaN });
+  const [timer, setTimer] = useState({ left: Number.NaN, duration: Number.NaN });
   useEffect(() => {
     const frame = requestAnimationFrame(() => {
       const [setAt = Number.NaN, deadline = Number.NaN] = live.timers.slice(2 * (server - 1), 2 * server);
-      setTimer({ left: Math.max(0, deadline - live.playhead), of: deadline - setAt });
+      setTimer({ left: Math.max(0, deadline - live.playhead), duration: deadline - setAt });
     });
     return () => cancelAnimationFrame(frame);
   }, [clock, servers, server]);
-  return Number.isNaN(timer.of) ? null : timer;
+  return Number.isNaN(timer.duration) ? null : timer;
 }
 
 /** Shows the state that the server would recover if it crashed now. */

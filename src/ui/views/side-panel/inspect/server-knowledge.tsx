@@ -30,11 +30,11 @@ export function ViewAsButton({ id }: { id: number }) {
 
 function LoadedKnowledgeList({ id }: { id: number }) {
   const knowledge = useWorkerQuery(actions.fetchServerKnowledge, id);
-  return knowledge ? <KnowledgeList known={knowledge} /> : null;
+  return knowledge ? <KnowledgeList knowledge={knowledge} /> : null;
 }
 
 /** Lists what a server last heard from each other server, which is all that it knows about them. */
-export function KnowledgeList({ known: knowledge }: { known: ServerKnowledge }) {
+export function KnowledgeList({ knowledge }: { knowledge: ServerKnowledge }) {
   const clock = useStore((state) => state.clock);
   return (
     <PanelSection title={labels.title(knowledge.server)}>

@@ -8,13 +8,14 @@ const labels = {
   title: 'Snapshot',
   note: 'The snapshot replaces the log entries that the server has discarded.',
   members: 'configuration',
-  holds: 'contents',
+  contents: 'contents',
   keys: (count: number) => (count === 1 ? '1 key-value pair' : `${count} key-value pairs`),
-  arrives: 'receiving',
-  parts: (last: number, from: number, parts: number, total: number) =>
+  receiving: 'receiving',
+  chunksReceived: (last: number, from: number, parts: number, total: number) =>
     `snapshot ${formatUpTo(last)} from ${sidePanelText.server(from)}, chunks received: ${parts} of ${total}`,
-  sends: (to: number) => `sending to ${sidePanelText.server(to)}`,
-  part: (last: number, part: number, total: number) => `snapshot ${formatUpTo(last)}, chunk ${part} of ${total}`,
+  sending: (to: number) => `sending to ${sidePanelText.server(to)}`,
+  currentChunk: (last: number, part: number, total: number) =>
+    `snapshot ${formatUpTo(last)}, chunk ${part} of ${total}`,
 } as const;
 
 interface Props {
@@ -30,7 +31,7 @@ export function StoredSnapshotSection({ server: { snapshotIndex, snapshot } }: P
           <FieldRow name="lastIncludedIndex">{snapshotIndex}</FieldRow>
           <FieldRow name="lastIncludedTerm">{snapshot.term}</FieldRow>
           <FieldRow name={labels.members}>{configurationText(snapshot.members)}</FieldRow>
-          <FieldRow name={labels.holds}>{labels.keys(snapshot.keys)}</FieldRow>
+          <FieldRow name={labels.contents}>{labels.keys(snapshot.keys)}</FieldRow>
         </FieldList>
       </PanelSection>
     )
@@ -43,7 +44,7 @@ export function IncomingSnapshotSection({ server: { id } }: Props) {
   const arriving = findIncomingSnapshot({ servers }, id);
   if (arriving === null) return null;
   const { last, from, parts, of: total } = arriving;
-  return <FieldRow name={labels.arrives}>{labels.parts(last, from, parts, total)}</FieldRow>;
+  return <FieldRow name={labels.receiving}>{labels.chunksReceived(last, from, parts, total)}</FieldRow>;
 }
 
 /** The snapshots that a leader is sending, each with its current chunk. */
@@ -51,8 +52,8 @@ export const OutgoingSnapshotsSection = ({ server: { sending } }: Props) =>
   sending && (
     <FieldList>
       {sending.map(({ to, last, part, of: total }) => (
-        <FieldRow key={to} name={labels.sends(to)}>
-          {labels.part(last, part, total)}
+        <FieldRow key={to} name={labels.sending(to)}>
+          {labels.currentChunk(last, part, total)}
         </FieldRow>
       ))}
     </FieldList>

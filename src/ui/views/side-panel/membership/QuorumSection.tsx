@@ -25,7 +25,7 @@ const labels = {
   needsEach: (done: string, each: readonly string[], verbPhrase: string) =>
     `${done} once ${each.join(' and ')} ${verbPhrase}.`,
   ofGroup: (needed: number, group: string) => `${pluralize(needed, 'server', 'servers')} in ${group}`,
-  hold: (index: number) => ({
+  acknowledge: (index: number) => ({
     they: `have acknowledged entry ${index}`,
     must: 'acknowledge it',
     done: `Entry ${index} is committed`,
@@ -40,13 +40,13 @@ const labels = {
 interface Props {
   readonly decision: PendingDecision;
   /** Whether to render as a subsection. Otherwise, the title is the heading of the whole panel. */
-  readonly isPart?: boolean;
+  readonly isSubsection?: boolean;
   /** Whether the quorum has already been reached. */
   readonly isDone?: boolean;
 }
 
 /** Shows the quorum that a commit or an election needs, and which servers have agreed. */
-export function QuorumSection({ decision, isPart: isSubsection = false, isDone = false }: Props) {
+export function QuorumSection({ decision, isSubsection = false, isDone = false }: Props) {
   const { kind, server, term, index, configuration, agreed } = decision;
   const titles = isDone ? labels.agreed : labels;
   const title = kind === 'commit' ? titles.entry(index) : titles.election(server, term);
@@ -80,7 +80,7 @@ function JointQuorumNote({ kind, server, index, configuration, agreed }: Pending
   if (lacking.length === 0) return null;
   const all = new Set(rows.flatMap(({ members }) => members));
   const have = [...all].filter((id) => agreed.includes(id)).length;
-  const { they, must, done } = kind === 'commit' ? labels.hold(index) : labels.vote(server);
+  const { they, must, done } = kind === 'commit' ? labels.acknowledge(index) : labels.vote(server);
   const [first] = lacking;
   return (
     <RuleCard rule="JC-1">

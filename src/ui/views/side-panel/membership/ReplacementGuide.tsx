@@ -27,9 +27,9 @@ const labels = {
   dropped:
     'The replacement has stopped, because the leader either aborted it or was replaced by a leader that never received the request.',
   resume: 'Continue',
-  otherwise: 'See what goes wrong:',
+  pitfalls: 'See what goes wrong:',
   removeFirst: 'if the old server is removed first',
-  oldName: 'if the old server rejoins with an empty disk',
+  reuseId: 'if the old server rejoins with an empty disk',
 } as const;
 
 const STEPS: readonly ReplacementStep[] = ['catchesUp', 'joins', 'leaves', 'done'];
@@ -59,9 +59,9 @@ export function ReplacementGuide({ server }: ReplacementGuideProps) {
           </Step>
         ))}
       </ol>
-      <PanelNote>{labels.otherwise}</PanelNote>
+      <PanelNote>{labels.pitfalls}</PanelNote>
       <ScenarioLink name="remove-before-add">{labels.removeFirst}</ScenarioLink>
-      <ScenarioLink name="old-name-empty-disk">{labels.oldName}</ScenarioLink>
+      <ScenarioLink name="old-name-empty-disk">{labels.reuseId}</ScenarioLink>
     </PanelSection>
   );
 }
@@ -83,7 +83,7 @@ function ContinueButton({ old, fresh, step }: ServerReplacement) {
     await run('removeServer', { server: old });
   };
   return (
-    <div className={styles.goOn}>
+    <div className={styles.resume}>
       <p>{hasLeader ? labels.dropped : labels.noLeader}</p>
       <Button unavailable={!hasLeader} onClick={() => void continueReplacement()}>
         {labels.resume}
@@ -95,7 +95,7 @@ function ContinueButton({ old, fresh, step }: ServerReplacement) {
 
 /** A button that opens a scenario. Undo restores the previous run. */
 const ScenarioLink = ({ name, children }: { readonly name: string; readonly children: string }) => (
-  <LineButton className={styles.story} onClick={() => void actions.openScenario(name, { playing: false })}>
+  <LineButton className={styles.scenarioLink} onClick={() => void actions.openScenario(name, { playing: false })}>
     {children}
   </LineButton>
 );

@@ -15,8 +15,8 @@ const labels = {
   since: (members: string, index: number) => (index === 0 ? members : `${members}, from entry ${index}`),
   others: 'other servers use',
   other: (ids: readonly number[], members: string) => `${sidePanelText.servers(ids)}: ${members}`,
-  place: 'membership',
-  places: {
+  status: 'membership',
+  statuses: {
     voter: 'voter',
     learner: 'learner, not counted toward a majority',
     outgoing: 'only in C_old, counted until C_new takes effect',
@@ -52,7 +52,7 @@ export function ServerConfiguration({ server }: { readonly server: ServerState }
             ))}
           </FieldRow>
         )}
-        <FieldRow name={labels.place}>{labels.places[membershipStatus(server, isNew)]}</FieldRow>
+        <FieldRow name={labels.status}>{labels.statuses[membershipStatus(server, isNew)]}</FieldRow>
       </FieldList>
       <div className={styles.commands}>
         {(server.standing === 'learner' || server.standing === 'none') && (
@@ -70,7 +70,7 @@ function WhyButton(question: Extract<ExplanationQuery, { about: 'voter' | 'membe
 }
 
 /** Returns the server's membership status in the newest leader's configuration. */
-function membershipStatus({ role, standing }: ServerState, isNew: boolean): keyof typeof labels.places {
+function membershipStatus({ role, standing }: ServerState, isNew: boolean): keyof typeof labels.statuses {
   if (standing !== 'none') return standing ?? 'voter';
   if (role === 'leader') return 'leads';
   return isNew ? 'new' : 'removed';

@@ -20,10 +20,10 @@ const labels = {
   healShort: 'Heal',
   healAll: 'Heal all',
   more: (count: number) => `${count} more ${plural(count, 'link is', 'links are')} faulty.`,
-  way: (from: number, to: number) => `S${from} to S${to}`,
+  direction: (from: number, to: number) => `S${from} to S${to}`,
   cutFrom: (servers: string) => `disconnected from ${servers}`,
-  one: 'First server',
-  other: 'Second server',
+  firstServer: 'First server',
+  secondServer: 'Second server',
   inspect: 'Edit link…',
 } as const;
 
@@ -33,7 +33,7 @@ type Cuts = NetworkState['cuts'];
 interface Fault {
   readonly name: string;
   readonly state: string;
-  readonly thing: Selection;
+  readonly selection: Selection;
   readonly heal: CommandCall;
 }
 
@@ -41,15 +41,15 @@ const faultsOf = ({ cuts, degradedLinks, clients }: NetworkState): readonly Faul
   ...cutLinks(cuts).map(([a, b]): Fault => ({
     name: labels.link(a, b),
     state: stateOf(cuts, a, b),
-    thing: { kind: 'link', from: a, to: b },
+    selection: { kind: 'link', from: a, to: b },
     heal: ['healLink', { a, b }],
   })),
   ...degradedLinks.map((link): Fault => {
     const { from, to } = link;
     return {
-      name: labels.way(from, to),
+      name: labels.direction(from, to),
       state: describeDegradation(link),
-      thing: { kind: 'link', from, to },
+      selection: { kind: 'link', from, to },
       heal: ['healOneWay', { from, to }],
     };
   }),
@@ -60,7 +60,7 @@ const faultsOf = ({ cuts, degradedLinks, clients }: NetworkState): readonly Faul
       {
         name: sidePanelText.client(client),
         state,
-        thing: { kind: 'client', client },
+        selection: { kind: 'client', client },
         heal: ['cutClient', { client, servers: [] }],
       },
     ];
@@ -76,7 +76,7 @@ export function FaultyLinks() {
     <>
       <Button onClick={() => void run('healAll', {})}>{labels.healAll}</Button>
       <ul className={styles.links}>
-        {faults.slice(0, MAX_LISTED).map(({ name, state, thing: selection, heal }) => (
+        {faults.slice(0, MAX_LISTED).map(({ name, state, selection, heal }) => (
           <li key={name}>
             <LineButton onClick={() => actions.select(selection)}>{name}</LineButton>
             <span>{state}</span>
@@ -115,13 +115,13 @@ export function LinkPicker({ size }: { readonly size: number }) {
   return (
     <div className={styles.choice}>
       <IdSelect
-        label={labels.one}
+        label={labels.firstServer}
         value={from}
         choices={servers}
         onChange={(id) => setEnds([id, id === to ? from : to])}
       />
       <IdSelect
-        label={labels.other}
+        label={labels.secondServer}
         value={to}
         choices={servers}
         onChange={(id) => setEnds([id === from ? to : from, id])}

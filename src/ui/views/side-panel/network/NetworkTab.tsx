@@ -42,7 +42,7 @@ export function NetworkTab() {
           .map((setting) => (
             <SettingRow
               key={setting.id}
-              dial={setting}
+              setting={setting}
               value={settings[setting.id]}
               verdict={verdicts[setting.id] ?? ''}
             />

@@ -22,14 +22,14 @@ interface Props {
   readonly choice: NextEventChoice;
   /** The message that the choice is about, if it is in the current frame. */
   readonly message: MessageInFlight | undefined;
-  readonly chosen: boolean;
+  readonly selected: boolean;
   /** Whether this row is the list's tab stop. */
   readonly tabStop: boolean;
-  readonly onAct: (action: NextEventChoice['acts'][number]) => void;
+  readonly onAction: (action: NextEventChoice['acts'][number]) => void;
 }
 
 /** One possible next event, with its outcome and its actions. Focusing the row also selects it in the cluster view. */
-export function ChoiceRow({ choice, message, chosen: selected, tabStop, onAct: onAction }: Props) {
+export function ChoiceRow({ choice, message, selected, tabStop, onAction }: Props) {
   const text = choiceText(choice, message);
   const [first] = choice.acts;
   const select = () => {
@@ -46,7 +46,7 @@ export function ChoiceRow({ choice, message, chosen: selected, tabStop, onAct: o
   return (
     <li className={styles.row} data-chosen={selected || undefined}>
       <LineButton
-        className={styles.what}
+        className={styles.summary}
         data-row
         tabIndex={tabStop ? 0 : -1}
         aria-current={selected || undefined}
@@ -60,7 +60,7 @@ export function ChoiceRow({ choice, message, chosen: selected, tabStop, onAct: o
           <b>
             <NarrationText parts={text.title} />
           </b>
-          <span className={styles.then}>
+          <span className={styles.outcome}>
             <NarrationText parts={text.then} />
           </span>
         </span>
@@ -90,18 +90,18 @@ function Glyph({ choice: { what }, message }: { choice: NextEventChoice; message
 }
 
 interface TimerChoiceRowProps {
-  readonly act: TimerCommandName;
+  readonly commandName: TimerCommandName;
   readonly choices: readonly NextEventChoice[];
   readonly selection: Selection;
-  readonly onAct: (choice: NextEventChoice, action: NextEventChoice['acts'][number]) => void;
+  readonly onAction: (choice: NextEventChoice, action: NextEventChoice['acts'][number]) => void;
 }
 
 /** A compact row of buttons for many timers of one kind. It shows the outcome for the selected timer. */
-export function TimerChoiceRow({ act: commandName, choices, selection, onAct: onAction }: TimerChoiceRowProps) {
+export function TimerChoiceRow({ commandName, choices, selection, onAction }: TimerChoiceRowProps) {
   const selected = choices.find((choice) => isChoiceSelected(choice, selection)) ?? choices[0]!;
   return (
-    <li className={styles.crowd}>
-      <span className={styles.then} aria-hidden="true">
+    <li className={styles.timerGroup}>
+      <span className={styles.outcome} aria-hidden="true">
         {labels.timers[commandName]}
       </span>
       <div role="group" aria-label={labels.timers[commandName]}>
@@ -124,7 +124,7 @@ export function TimerChoiceRow({ act: commandName, choices, selection, onAct: on
           );
         })}
       </div>
-      <span className={styles.then}>
+      <span className={styles.outcome}>
         <NarrationText parts={choiceText(selected).then} />
       </span>
     </li>

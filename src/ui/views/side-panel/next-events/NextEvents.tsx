@@ -90,7 +90,7 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
     activatedRow.current = rowsOf(box.current).findIndex((row) => row.closest('li') === focused?.closest('li'));
     void run(name, args);
   };
-  const { writes, timers, crowds: timerGroups, ...groups } = groupChoices(choices);
+  const { writes, timers, timerGroups, ...groups } = groupChoices(choices);
   const listedMessages = groups.messages.slice(0, messageLimit);
   const listed = [...listedMessages, ...writes, ...timers];
   const tabStopChoice = listed.find((choice) => isChoiceSelected(choice, selection)) ?? listed[0];
@@ -101,16 +101,16 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
         key={choiceKey(choice)}
         choice={choice}
         message={what.kind === 'message' ? messages.find(({ id }) => id === what.message) : undefined}
-        chosen={isChoiceSelected(choice, selection)}
+        selected={isChoiceSelected(choice, selection)}
         tabStop={choice === tabStopChoice}
-        onAct={(action) => perform(choice, action)}
+        onAction={(action) => perform(choice, action)}
       />
     );
   };
   return (
     <div ref={box} className={styles.list} onKeyDown={(event) => moveRovingFocus(event, '[data-row]', 'vertical')}>
       <RejectionMessage text={problem} />
-      <Group title={labels.groups.message} any={listedMessages.length > 0}>
+      <Group title={labels.groups.message} hasItems={listedMessages.length > 0}>
         {listedMessages.map(row)}
       </Group>
       {groups.messages.length > messageLimit && (
@@ -118,13 +118,13 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
           {labels.more(groups.messages.length - messageLimit)}
         </Button>
       )}
-      <Group title={labels.groups.write} any={writes.length > 0}>
+      <Group title={labels.groups.write} hasItems={writes.length > 0}>
         {writes.map(row)}
       </Group>
-      <Group title={labels.groups.timer} any={timers.length + timerGroups.length > 0}>
+      <Group title={labels.groups.timer} hasItems={timers.length + timerGroups.length > 0}>
         {timers.map(row)}
         {timerGroups.map((group) => (
-          <TimerChoiceRow key={group.act} {...group} selection={selection} onAct={perform} />
+          <TimerChoiceRow key={group.commandName} {...group} selection={selection} onAction={perform} />
         ))}
       </Group>
       <footer className={styles.foot}>
@@ -137,7 +137,7 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
 
 const rowsOf = (box: HTMLElement | null) => [...(box?.querySelectorAll<HTMLElement>('[data-row]') ?? [])];
 
-function Group({ title, any: hasItems, children }: { title: string; any: boolean; children: ReactNode }) {
+function Group({ title, hasItems, children }: { title: string; hasItems: boolean; children: ReactNode }) {
   return (
     hasItems && (
       <>

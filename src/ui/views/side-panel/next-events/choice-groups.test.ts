@@ -22,10 +22,10 @@ const write = choice({ kind: 'write', server: 2, lastIndex: 4 });
 
 test('groups four timers of one kind into a row of buttons, but lists three separately', () => {
   const three = groupChoices([timer(1), timer(3), timer(4), timer(2, 'heartbeat')]);
-  expect(three.crowds).toEqual([]);
+  expect(three.timerGroups).toEqual([]);
   expect(three.timers).toHaveLength(4);
   const four = groupChoices([timer(1), timer(3), timer(4), timer(5), timer(2, 'heartbeat')]);
-  expect(four.crowds.map(({ act: commandName, choices }) => [commandName, choices.length])).toEqual([['timeout', 4]]);
+  expect(four.timerGroups.map(({ commandName, choices }) => [commandName, choices.length])).toEqual([['timeout', 4]]);
   expect(four.timers).toEqual([timer(2, 'heartbeat')]);
 });
 

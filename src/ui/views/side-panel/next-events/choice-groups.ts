@@ -7,7 +7,10 @@ interface Groups {
   /** Timers that each get their own row. */
   readonly timers: readonly NextEventChoice[];
   /** Sets of timers that share a command and are numerous enough to share a row of buttons. */
-  readonly crowds: readonly { readonly act: TimerCommandName; readonly choices: readonly NextEventChoice[] }[];
+  readonly timerGroups: readonly {
+    readonly commandName: TimerCommandName;
+    readonly choices: readonly NextEventChoice[];
+  }[];
 }
 
 /** The number of timers of one kind at which they start to share a row. */
@@ -19,14 +22,14 @@ export type TimerCommandName = (typeof TIMER_COMMANDS)[number];
 export function groupChoices(choices: readonly NextEventChoice[]): Groups {
   const ofKind = (kind: NextEventChoice['what']['kind']) => choices.filter(({ what }) => what.kind === kind);
   const byCommand = TIMER_COMMANDS.map((commandName) => ({
-    act: commandName,
+    commandName,
     choices: choices.filter(({ what, acts }) => what.kind === 'timer' && acts[0]?.name === commandName),
   }));
   return {
     messages: ofKind('message'),
     writes: ofKind('write'),
     timers: byCommand.flatMap((group) => (group.choices.length < MIN_GROUPED_TIMERS ? group.choices : [])),
-    crowds: byCommand.filter((group) => group.choices.length >= MIN_GROUPED_TIMERS),
+    timerGroups: byCommand.filter((group) => group.choices.length >= MIN_GROUPED_TIMERS),
   };
 }
 

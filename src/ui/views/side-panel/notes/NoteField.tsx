@@ -5,13 +5,13 @@ import styles from './NotesTab.module.css';
 export function NoteField(props: {
   readonly label: string;
   readonly value: string;
-  readonly longest: number;
+  readonly maxLength: number;
   /** Whether the field takes the focus when it mounts. */
-  readonly first?: boolean;
+  readonly focusOnMount?: boolean;
   readonly children?: ReactNode;
   readonly onChange: (text: string) => void;
 }) {
-  const { label, value, longest: maxLength, first: focusOnMount = false, children, onChange } = props;
+  const { label, value, maxLength, focusOnMount = false, children, onChange } = props;
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
   useEffect(() => {

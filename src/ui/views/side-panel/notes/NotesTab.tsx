@@ -42,17 +42,17 @@ export function NotesTab() {
                 <b>{step.question ? notesText.question : notesText.note}</b>
                 {!isOpen && <span>{step.question?.text || step.note}</span>}
               </LineButton>
-              {isOpen && <StepForm step={step} at={i} />}
+              {isOpen && <StepForm step={step} stepIndex={i} />}
             </li>
           );
         })}
       </ol>
       {scenario !== null && steps.length > 0 && (
-        <PanelSection title={notesText.whole}>
+        <PanelSection title={notesText.thisRun}>
           <NoteField
             label={notesText.name}
             value={scenario.title}
-            longest={STORY_LIMITS.title}
+            maxLength={STORY_LIMITS.title}
             onChange={actions.setScenarioTitle}
           />
           <div className={styles.row}>

@@ -13,7 +13,7 @@ const step = {
 };
 
 test('limits each field to a length that a scenario file accepts', () => {
-  renderView(<StepForm step={step} at={0} />);
+  renderView(<StepForm step={step} stepIndex={0} />);
   const fields = screen.getAllByRole<HTMLTextAreaElement>('textbox');
   const [question, text, because, other, note] = fields.map(({ maxLength }) => 'a'.repeat(maxLength));
   const ask = { question, answers: [{ text, right: true, because }, { text: other }] };

@@ -11,7 +11,7 @@ import styles from './NotesTab.module.css';
 import { notesText } from './text.ts';
 
 /** Edits a step's note, or its question and answers. Every change is saved immediately. */
-export function StepForm({ step, at: stepIndex }: { readonly step: StoryStep; readonly at: number }) {
+export function StepForm({ step, stepIndex }: { readonly step: StoryStep; readonly stepIndex: number }) {
   const { note, question } = step;
   const updateQuestion = (changes: Partial<ScenarioQuestion>) =>
     question && actions.updateStoryStep(stepIndex, { question: { ...question, ...changes } });
@@ -24,10 +24,10 @@ export function StepForm({ step, at: stepIndex }: { readonly step: StoryStep; re
   const [isNew] = useState(note === '' && (question === null || question.text === ''));
   const noteField = (
     <NoteField
-      label={question ? notesText.sayFirst : notesText.say}
+      label={question ? notesText.introduction : notesText.noteLabel}
       value={note}
-      longest={STORY_LIMITS.note}
-      first={isNew && !question}
+      maxLength={STORY_LIMITS.note}
+      focusOnMount={isNew && !question}
       onChange={(text) => actions.updateStoryStep(stepIndex, { note: text })}
     />
   );
@@ -38,10 +38,10 @@ export function StepForm({ step, at: stepIndex }: { readonly step: StoryStep; re
       ) : (
         <>
           <NoteField
-            label={notesText.ask}
+            label={notesText.questionLabel}
             value={question.text}
-            longest={STORY_LIMITS.question}
-            first={isNew}
+            maxLength={STORY_LIMITS.question}
+            focusOnMount={isNew}
             onChange={(text) => updateQuestion({ text })}
           />
           {question.answers.map((answer, i) => (
@@ -49,7 +49,7 @@ export function StepForm({ step, at: stepIndex }: { readonly step: StoryStep; re
               <NoteField
                 label={notesText.answer(i)}
                 value={answer.text}
-                longest={STORY_LIMITS.answer}
+                maxLength={STORY_LIMITS.answer}
                 onChange={(text) => updateAnswer(i, { text })}
               >
                 <label className={styles.right}>
@@ -66,7 +66,7 @@ export function StepForm({ step, at: stepIndex }: { readonly step: StoryStep; re
                 <NoteField
                   label={notesText.because}
                   value={answer.because}
-                  longest={STORY_LIMITS.because}
+                  maxLength={STORY_LIMITS.because}
                   onChange={(because) => updateAnswer(i, { because })}
                 />
               )}

@@ -8,9 +8,9 @@ export const notesText = {
   note: 'Note',
   question: 'Question',
 
-  say: 'Your note',
-  ask: 'Your question',
-  sayFirst: 'Introduction (optional)',
+  noteLabel: 'Your note',
+  questionLabel: 'Your question',
+  introduction: 'Introduction (optional)',
   answer: (i: number) => `Answer ${i + 1}`,
   right: 'Correct',
   isRight: (i: number) => `Correct: answer ${i + 1}`,
@@ -27,7 +27,7 @@ export const notesText = {
   local: 'This link works only on your computer. In Share, set a URL that your students can reach.',
   tryIt: 'Preview as a student',
 
-  whole: 'This run',
+  thisRun: 'This run',
   name: 'Title',
   present: 'Present',
 } as const;

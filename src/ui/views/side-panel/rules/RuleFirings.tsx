@@ -16,7 +16,7 @@ const labels = {
   verdict: { both: 'All', acted: 'Allowed', refused: 'Rejected' },
   none: 'This rule hasn’t fired yet.',
   older: 'Show older',
-  walk: 'Press [ and ] to step through these events.',
+  stepHint: 'Press [ and ] to step through these events.',
 } as const;
 const PAGE = 8;
 type Verdict = FiringsQuery['verdict'];
@@ -47,10 +47,10 @@ function useRetainedFirings(
 /** Lists the events in which a rule fired, newest first. Clicking one seeks to it. */
 export function RuleFirings({
   rule: { id, section, byConstruction },
-  refusals: hasRejections,
+  hasRejections,
 }: {
   rule: RuleRow;
-  refusals: boolean;
+  hasRejections: boolean;
 }) {
   const list = useRef<HTMLUListElement>(null);
   const selectedEvent = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
@@ -111,7 +111,7 @@ export function RuleFirings({
       </ul>
       {rows?.length === 0 && !byConstruction && <PanelNote size="small">{labels.none}</PanelNote>}
       {fetched?.length === limit && <Button onClick={() => setLimit(limit + PAGE)}>{labels.older}</Button>}
-      {rows && rows.length > 1 && <PanelNote size="small">{labels.walk}</PanelNote>}
+      {rows && rows.length > 1 && <PanelNote size="small">{labels.stepHint}</PanelNote>}
     </div>
   );
 }

@@ -16,14 +16,14 @@ import { RuleFirings } from './RuleFirings.tsx';
 import styles from './RulesTab.module.css';
 
 const labels = {
-  count: (acted: number, refused: number) => (refused === 0 ? String(acted) : `${acted} of ${acted + refused}`),
-  countName: (acted: number, refused: number) =>
-    refused === 0
+  count: (acted: number, rejected: number) => (rejected === 0 ? String(acted) : `${acted} of ${acted + rejected}`),
+  countName: (acted: number, rejected: number) =>
+    rejected === 0
       ? `fired ${pluralize(acted, 'time', 'times')}`
-      : `allowed ${pluralize(acted, 'time', 'times')}, rejected ${pluralize(refused, 'time', 'times')}`,
+      : `allowed ${pluralize(acted, 'time', 'times')}, rejected ${pluralize(rejected, 'time', 'times')}`,
   byConstruction: 'not counted',
   dash: '–',
-  lit: { acted: 'fired in this event', refused: 'rejected something in this event', off: 'not enforced in this event' },
+  lit: { acted: 'fired in this event', refused: 'caused a rejection in this event', off: 'not enforced in this event' },
   litAt: (clock: string) => ` at ${clock}: `,
   off: 'off',
   offLine: (short: string) => `The ${short} is turned off. `,
@@ -52,7 +52,7 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
     : fired.length > 0
       ? 'acted'
       : undefined;
-  const { acted = 0, refused = 0 } = count ?? {};
+  const { acted = 0, refused: rejected = 0 } = count ?? {};
   const mutants = mutantsOfRule(id);
   const off = mutants.filter((mutant) => unsafe.includes(mutant.id));
   return (
@@ -72,13 +72,13 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
         </span>
         <span className={styles.count}>
           {off.length > 0 && <b className={styles.off}>{labels.off}</b>}
-          <span aria-hidden="true">{byConstruction ? labels.dash : labels.count(acted, refused)}</span>
+          <span aria-hidden="true">{byConstruction ? labels.dash : labels.count(acted, rejected)}</span>
           <span className="visually-hidden">
-            {byConstruction ? labels.byConstruction : labels.countName(acted, refused)}
+            {byConstruction ? labels.byConstruction : labels.countName(acted, rejected)}
           </span>
         </span>
       </LineButton>
-      {mutants.length > 0 && <RuleSwitch rule={id} ways={mutants} unsafe={unsafe} />}
+      {mutants.length > 0 && <RuleSwitch rule={id} mutants={mutants} unsafe={unsafe} />}
       {mutants.map(({ id: mutant, short }) => (
         <LineButton
           key={mutant}
@@ -105,20 +105,20 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
             <NarrationText parts={ruleSentence(firing, row)} bullets />
           </p>
         ))}
-      {open && <RuleFirings rule={rule} refusals={refused > 0} />}
+      {open && <RuleFirings rule={rule} hasRejections={rejected > 0} />}
     </li>
   );
 }
 
 interface SwitchProps {
   readonly rule: RuleRow['id'];
-  readonly ways: readonly BrokenRuleText[];
+  readonly mutants: readonly BrokenRuleText[];
   /** All rules that are turned off. */
   readonly unsafe: readonly MutantId[];
 }
 
 /** A menu that turns each of a rule's conditions off or on. */
-function RuleSwitch({ rule, ways: mutants, unsafe }: SwitchProps) {
+function RuleSwitch({ rule, mutants, unsafe }: SwitchProps) {
   const { run, problem } = useCommand();
   const [menuPosition, setMenuPosition] = useState<{ readonly x: number; readonly y: number } | null>(null);
   const isOff = (id: string) => unsafe.some((off) => off === id);

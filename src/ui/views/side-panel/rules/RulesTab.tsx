@@ -58,7 +58,7 @@ export function RulesTab() {
       </div>
       {options && <ProtocolOptions />}
       <p className={styles.fired}>{counts.length > 0 ? labels.fired : labels.none}</p>
-      <RuleBoxes counts={counts} row={row} only={onlyFired} open={open} unsafe={unsafe} />
+      <RuleBoxes counts={counts} row={row} onlyFired={onlyFired} open={open} unsafe={unsafe} />
     </TabScrollArea>
   );
 }
@@ -93,12 +93,12 @@ interface BoxesProps {
   /** The event whose rules are highlighted. */
   readonly row: EventRow | null;
   /** Whether to list only the rules that fired in that event. */
-  readonly only: boolean;
+  readonly onlyFired: boolean;
   readonly open: string;
   readonly unsafe: readonly MutantId[];
 }
 
-export function RuleBoxes({ counts, row, only: onlyFired, open, unsafe }: BoxesProps) {
+export function RuleBoxes({ counts, row, onlyFired, open, unsafe }: BoxesProps) {
   const countOf = new Map(counts.map((count) => [count.rule, count]));
   const firedOf = (rule: RuleRow) => row?.fired.filter((fired) => fired.rule === rule.id) ?? [];
   const boxes = BOXES.map(({ box, title, rules }) => ({

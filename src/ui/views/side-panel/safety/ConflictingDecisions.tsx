@@ -12,17 +12,17 @@ const labels = {
   group: (row: QuorumRow) => `in ${labels.groups[row.group]}{${serversText(row.members)}}`,
   count: ({ agreed, members }: QuorumRow) => `${agreed.length} of ${members.length}`,
   isMajority: 'majority',
-  isNone: 'no majority',
+  noMajority: 'no majority',
   row: (number: number, name: string, row: QuorumRow) =>
     `${number} ${name}: ${serversText(row.agreed)}, ${labels.count(row)} ${labels.group(row)}.`,
   inBoth: 'In both',
   none: 'none',
   disjoint: 'No server is in both quorums.',
-  elsewhere: 'The two quorums overlap, so the configurations did not cause this violation.',
+  overlapping: 'The two quorums overlap, so the configurations did not cause this violation.',
 } as const;
 
 /** Shows the quorums behind two conflicting decisions, and whether any server was in both (Figure 10). */
-export function ConflictingDecisions({ clash: conflict }: { readonly clash: QuorumConflict }) {
+export function ConflictingDecisions({ conflict }: { readonly conflict: QuorumConflict }) {
   const selectedEvent = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : -1));
   const { title, decisions, both } = disjointQuorumsText(conflict);
   const rows = decisions.flatMap(({ decision, name, rows: groups }, i) =>
@@ -35,7 +35,7 @@ export function ConflictingDecisions({ clash: conflict }: { readonly clash: Quor
         members: row.members,
         agreed: row.agreed,
         count: labels.count(row),
-        verdict: isMajority ? labels.isMajority : labels.isNone,
+        verdict: isMajority ? labels.isMajority : labels.noMajority,
         ...(!isMajority && { tone: 'danger' }),
         sentence: labels.row(i + 1, name, row),
         term: decision.term,
@@ -44,12 +44,12 @@ export function ConflictingDecisions({ clash: conflict }: { readonly clash: Quor
     }),
   );
   return (
-    <section className={styles.clash}>
+    <section className={styles.conflict}>
       <SelectionTitle title={title} lead={<NarrationText parts={violationHeadline(conflict.violation)} bullets />} />
       <QuorumGrid label={labels.grid} rows={rows} {...(decisions.length > 1 && { foot: overlapRow(conflict) })} />
       {both.length > 0 && (
         <PanelNote size="lead">
-          {both.map(({ server, text }) => `S${server}: ${text}.`).join(' ')} {labels.elsewhere}
+          {both.map(({ server, text }) => `S${server}: ${text}.`).join(' ')} {labels.overlapping}
         </PanelNote>
       )}
     </section>

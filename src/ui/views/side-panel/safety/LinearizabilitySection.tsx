@@ -16,9 +16,9 @@ const labels = {
   undecided: 'Linearizability is undecided',
   tooHard: (key: string) =>
     `The checker reached its step limit on key ${key} before finding either a valid order or a violation.`,
-  noAnswer: 'No client responses yet',
-  explained: 'The client history is linearizable',
-  asOneStore: 'A single server that executes one operation at a time could have returned the same responses.',
+  noResponses: 'No client responses yet',
+  linearizable: 'The client history is linearizable',
+  linearizableNote: 'A single server that executes one operation at a time could have returned the same responses.',
   order: 'Linearization order',
   waiting: 'Pending operations',
   ahead: 'Skip ahead to the violation',
@@ -66,9 +66,9 @@ function LinearizationOrder() {
   return (
     <section>
       {length === 0 ? (
-        <SelectionTitle title={labels.noAnswer} />
+        <SelectionTitle title={labels.noResponses} />
       ) : (
-        <SelectionTitle title={labels.explained} lead={labels.asOneStore} />
+        <SelectionTitle title={labels.linearizable} lead={labels.linearizableNote} />
       )}
       <ol className={styles.order} aria-label={labels.order}>
         {last.map((bar, i) => (
@@ -88,7 +88,7 @@ function LinearizationOrder() {
           </li>
         ))}
       </ul>
-      <div className={styles.acts}>
+      <div className={styles.actions}>
         {nextViolation !== null && <Button onClick={() => actions.seekEvent(nextViolation)}>{labels.ahead}</Button>}
         {[...last, ...waiting].some(({ op }) => op === 'get') && <CompareReadModesButton />}
       </div>

@@ -32,7 +32,7 @@ const labels = {
 export function LinearizabilityViolation({ conflict }: { readonly conflict: LinearizabilityConflict }) {
   const { operations, cause } = conflict;
   return (
-    <section className={styles.misled}>
+    <section className={styles.notLinearizable}>
       <SelectionTitle title={conflictTitle(conflict)} />
       <ol className={styles.pair} aria-label={labels.operations}>
         {operations.map((bar, i) => (
@@ -87,7 +87,7 @@ function CauseCard({ cause }: { readonly cause: AnomalyCause }) {
 function SuggestedFix({ reason }: { readonly reason: AnomalyReason }) {
   const fix = reason.kind === 'rule' ? reason.rule : reason.kind === 'noSession' ? 'sessions' : 'readIndex';
   return (
-    <div className={styles.acts}>
+    <div className={styles.actions}>
       <Button look="primary" onClick={() => actions.replayWith(fix)}>
         {labels.replay(fix)}
       </Button>

@@ -11,7 +11,7 @@ const labels = {
   broken: (name = 'Safety') => `${name} violated`,
   checkedAt: (events: number) => `${formatCount(events)} ${plural(events, 'event', 'events')} checked`,
   showMe: 'Show me',
-  sixth: (text: string) => `Linearizability ${text}`,
+  linearizability: (text: string) => `Linearizability ${text}`,
   notLinearizable: 'Not linearizable',
   undecided: 'linearizability undecided',
 } as const;
@@ -47,8 +47,8 @@ export function SafetyStrip() {
           </li>
         ))}
         {linearizability && (
-          <li className={styles.sixth} title={labels.sixth(linearizability.text)}>
-            <CheckMark holds={linearizability.holds} label={labels.sixth(linearizability.text)} />
+          <li className={styles.linearizability} title={labels.linearizability(linearizability.text)}>
+            <CheckMark holds={linearizability.holds} label={labels.linearizability(linearizability.text)} />
           </li>
         )}
       </ul>

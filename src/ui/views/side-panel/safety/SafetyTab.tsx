@@ -30,7 +30,7 @@ const labels = {
   times: (n: number) => `violated ${n} ${plural(n, 'time', 'times')}`,
   statement: (text: string, section: string) => `${text} (${section})`,
   nextPair: (n: number, total: number) => `Next violation (${n} of ${total})`,
-  never: (property: string) => `This violates ${property}.`,
+  violates: (property: string) => `This violates ${property}.`,
   early:
     'This check is not one of the five properties in Figure 3. The check can fail even when all five properties still hold.',
   pair: 'The two conflicting events',
@@ -40,7 +40,7 @@ const labels = {
   replay: 'Turn the rule on and replay',
   compareBoth: 'Compare both runs',
   linearizability: 'Linearizability',
-  promise:
+  linearizabilityStatement:
     'Each client operation appears to execute exactly once, at a single instant between its request and its response. (§8)',
 } as const;
 
@@ -98,7 +98,7 @@ function Linearizability() {
       <CheckMark holds={holds} />
       <div>
         <b>{labels.linearizability}</b> <span>{text}</span>
-        <p>{labels.promise}</p>
+        <p>{labels.linearizabilityStatement}</p>
       </div>
     </li>
   );
@@ -135,12 +135,12 @@ function Conflict({ violation }: { violation: Violation }) {
   );
   const property = catalog.checks.find(({ id }) => id === check)!;
   const events = [against, event].filter((id) => id >= 0);
-  if (conflict) return <ConflictingDecisions clash={conflict} />;
+  if (conflict) return <ConflictingDecisions conflict={conflict} />;
   return (
     <section>
       <SelectionTitle
         title={<NarrationText parts={violationHeadline(violation)} />}
-        lead={isEarlyCheck(check) ? namedViolationSentence(violation) : labels.never(property.label)}
+        lead={isEarlyCheck(check) ? namedViolationSentence(violation) : labels.violates(property.label)}
       />
       <ol className={styles.pair} aria-label={events.length === 2 ? labels.pair : labels.single}>
         {events.map((id, i) => (
@@ -166,7 +166,7 @@ function Card({ event, number }: { event: EventId; number: number }) {
     >
       <span className={styles.number}>{number}</span>
       <span className={styles.text}>
-        <b>{sentence ? <NarrationText parts={sentence.headline} /> : labels.event(formatCount(event))}</b>
+        <b>{sentence ? <NarrationText parts={sentence.headline} /> : labels.event(formatCount(event + 1))}</b>
         {sentence && sentence.reason.length > 0 && (
           <span>
             <NarrationText parts={sentence.reason} bullets />
@@ -207,7 +207,7 @@ function RuleOffCard({ id }: { id: MutantId }) {
         </b>{' '}
         <SubscriptText text={help} />
       </RuleCard>
-      <div className={styles.acts}>
+      <div className={styles.actions}>
         <Button look="primary" onClick={() => (replayed ? actions.showBranch(replayed.id) : actions.replayWith(id))}>
           {labels.replay}
         </Button>

@@ -19,18 +19,18 @@ interface Props {
   /** The arguments that come from the selection. */
   readonly args: CommandArgs;
   /** Additional buttons for the same row. */
-  readonly others?: readonly ExtraAction[];
+  readonly extraActions?: readonly ExtraAction[];
 }
 
 interface ExtraAction {
   readonly label: string;
   readonly help: string;
-  readonly act: () => void;
+  readonly onClick: () => void;
 }
 const NO_EXTRA_ACTIONS: readonly ExtraAction[] = [];
 
 /** A button for each command. If a command needs a number or a second server, its button opens a small form. */
-export function CommandButtons({ label, commands, args, others = NO_EXTRA_ACTIONS }: Props) {
+export function CommandButtons({ label, commands, args, extraActions = NO_EXTRA_ACTIONS }: Props) {
   const { run, problem } = useCommand();
   const size = useStore((state) => state.size);
   const [open, setOpen] = useState('');
@@ -39,9 +39,9 @@ export function CommandButtons({ label, commands, args, others = NO_EXTRA_ACTION
   const send = (command: CatalogCommand, more: CommandArgs) => run(command.id, { ...argsFor(command, args), ...more });
   return (
     <div className={styles.commands} role="group" aria-label={label}>
-      {sortByLabelLength([...commands, ...others]).map((item) =>
-        'act' in item ? (
-          <Button key={item.label} title={item.help} onClick={item.act}>
+      {sortByLabelLength([...commands, ...extraActions]).map((item) =>
+        'onClick' in item ? (
+          <Button key={item.label} title={item.help} onClick={item.onClick}>
             {item.label}
           </Button>
         ) : (
@@ -110,7 +110,7 @@ interface ServerChoiceProps {
 /** A row of buttons for choosing the server that a command applies to. */
 export function ServerChoice({ label, servers, onChoose }: ServerChoiceProps) {
   return (
-    <div ref={scrollFormIntoView} className={styles.asked} role="group" aria-label={label}>
+    <div ref={scrollFormIntoView} className={styles.inlineForm} role="group" aria-label={label}>
       <span aria-hidden="true">{label}</span>
       {servers.map((id) => (
         <Button key={id} onClick={() => onChoose(id)}>
@@ -131,7 +131,7 @@ export function FaultAmountForm({ command, args, onDone }: ComponentProps<typeof
     onDone();
   };
   return (
-    <div ref={focusField} className={styles.asked}>
+    <div ref={focusField} className={styles.inlineForm}>
       <AmountForm command={command} args={args} onDone={done} />
       <PanelNote size="small">{command.help}</PanelNote>
     </div>
@@ -146,7 +146,7 @@ function DurationForm(props: {
 }) {
   const [ms, setMs] = useState(props.initial);
   return (
-    <div className={styles.asked}>
+    <div className={styles.inlineForm}>
       <NumberField
         label={props.label}
         unit="ms"

@@ -9,7 +9,7 @@ import { RejectionMessage, PanelNote } from './parts.tsx';
 import styles from './SettingRow.module.css';
 
 const labels = {
-  figure: (name: string) => `${name}, exact value`,
+  exactValue: (name: string) => `${name}, exact value`,
   outOfRange: (name: string, min: number, max: number, unit: string) =>
     `${name} must be between ${[min, max].map((end) => `${end} ${unit}`.trim()).join(' and ')}.`,
   notWhole: (name: string, min: number, max: number) => `${name} must be a whole number from ${min} to ${max}.`,
@@ -29,7 +29,7 @@ const labels = {
 } as const;
 
 interface Props {
-  readonly dial: SettingDefinition;
+  readonly setting: SettingDefinition;
   /** The value in stored units, such as microseconds. */
   readonly value: number;
   /** A note on how the current settings affect the run, or '' for none. */
@@ -39,7 +39,7 @@ interface Props {
 }
 
 /** A setting as a slider and a number field. Dragging the slider issues a single command on release. */
-export const SettingRow = memo(function SettingRow({ dial: setting, value, verdict, client = 0 }: Props) {
+export const SettingRow = memo(function SettingRow({ setting, value, verdict, client = 0 }: Props) {
   const [dragged, setDragged] = useState<number | null>(null);
   const [problem, setProblem] = useState('');
   const shown = (dragged ?? value) / storedPerDisplayed(setting);
@@ -96,7 +96,7 @@ export const SettingRow = memo(function SettingRow({ dial: setting, value, verdi
         onChange={(position) => setDragged(valueAfterSliderMove(setting, dragged ?? value, position))}
         beside={
           <NumberField
-            label={labels.figure(setting.label)}
+            label={labels.exactValue(setting.label)}
             quiet
             value={shown}
             unit={unitOf(setting)}

@@ -42,7 +42,7 @@ const buttonsOf = (suggestions: readonly Suggestion[]) => (
 );
 
 /** Buttons that open the model checker with a question about the selection or the current explanation. */
-export function ModelCheckerButton({ story: explanation }: { readonly story?: Explanation }) {
+export function ModelCheckerButton({ explanation }: { readonly explanation?: Explanation }) {
   const suggestions = suggestionsFor(
     useStore((state) => state.selection),
     explanation,
@@ -56,6 +56,6 @@ export const ModelCheckerSection = () => (
     title="Can this happen?"
     note="The model checker explores the possible orders of events, starting from the current state."
   >
-    <div className={styles.allRuns}>{buttonsOf(GENERAL_SUGGESTIONS)}</div>
+    <div className={styles.suggestions}>{buttonsOf(GENERAL_SUGGESTIONS)}</div>
   </PanelSection>
 );

@@ -28,12 +28,12 @@ interface ChainProps {
   /** A heading for when the panel's title doesn't describe the chain, or '' for none. */
   readonly title?: string;
   /** The event in the chain that the user has jumped to, or -1 for none. */
-  readonly at: EventId;
+  readonly currentEvent: EventId;
   readonly onJump: (event: EventId) => void;
 }
 
 /** Lists the causes of an event in order, ending with the event itself. */
-export function CausalChain({ causes, title = '', at: currentEvent, onJump }: ChainProps) {
+export function CausalChain({ causes, title = '', currentEvent, onJump }: ChainProps) {
   const [open, setOpen] = useState(false);
   // Never collapse a client's chain, because its key step, such as a partition or a lost response, is in the middle.
   const hidden = open || causes.some(({ by }) => by === 'client') ? 0 : Math.max(0, causes.length - INITIAL_STEPS);
@@ -54,8 +54,8 @@ export function CausalChain({ causes, title = '', at: currentEvent, onJump }: Ch
             key={link.row.id}
             clock={formatClock(link.row.at)}
             mark={mark}
-            here={link.row.id === currentEvent}
-            itself={i === last}
+            isCurrent={link.row.id === currentEvent}
+            isExplained={i === last}
             name={plainText(text)}
             onJump={() => onJump(link.row.id)}
           >
@@ -77,7 +77,7 @@ export function ShortCausalChain({ causes, onJump }: Pick<ChainProps, 'causes' |
   return (
     <ol aria-label={labels.chain}>
       {causes.slice(-SHORT_CHAIN_STEPS).map((link) => (
-        <EventStep key={link.row.id} row={link.row} itself={link === last} onJump={onJump} />
+        <EventStep key={link.row.id} row={link.row} isExplained={link === last} onJump={onJump} />
       ))}
     </ol>
   );
@@ -86,12 +86,12 @@ export function ShortCausalChain({ causes, onJump }: Pick<ChainProps, 'causes' |
 interface ConsequencesProps {
   readonly explanation: Explanation;
   readonly now: Micros;
-  readonly at: EventId;
+  readonly currentEvent: EventId;
   readonly onJump: (event: EventId) => void;
 }
 
 /** Lists an event's effects so far, and the messages from it that are still in flight. */
-export function Consequences({ explanation: { effects, inFlight }, now, at: currentEvent, onJump }: ConsequencesProps) {
+export function Consequences({ explanation: { effects, inFlight }, now, currentEvent, onJump }: ConsequencesProps) {
   // After seeking back, a message can be in flight and also have a known effect. List only the effect then.
   const unresolved = inFlight.filter(({ message }) => effects.every((row) => row.message !== message));
   if (effects.length + unresolved.length === 0) return null;
@@ -99,7 +99,7 @@ export function Consequences({ explanation: { effects, inFlight }, now, at: curr
     <PanelSection title={labels.leadsTo}>
       <ol aria-label={labels.leadsTo}>
         {effects.map((row) => (
-          <EventStep key={row.id} row={row} here={row.id === currentEvent} onJump={onJump} />
+          <EventStep key={row.id} row={row} isCurrent={row.id === currentEvent} onJump={onJump} />
         ))}
         {unresolved.map((message) => (
           <Step
@@ -117,7 +117,7 @@ export function Consequences({ explanation: { effects, inFlight }, now, at: curr
   );
 }
 
-interface EventStepProps extends Pick<StepProps, 'here' | 'itself'> {
+interface EventStepProps extends Pick<StepProps, 'isCurrent' | 'isExplained'> {
   readonly row: EventRow;
   readonly onJump: (event: EventId) => void;
 }
@@ -136,24 +136,16 @@ interface StepProps {
   readonly clock: string;
   readonly mark: SentenceMark;
   /** Whether the user has jumped to this step. */
-  readonly here?: boolean;
+  readonly isCurrent?: boolean;
   /** Whether this step is the event being explained. */
-  readonly itself?: boolean;
+  readonly isExplained?: boolean;
   readonly name: string;
   readonly onJump: () => void;
   readonly children: ReactNode;
 }
 
 /** One step of a chain, as a button that jumps to it. */
-function Step({
-  clock,
-  mark,
-  here: isCurrent = false,
-  itself: isExplained = false,
-  name,
-  onJump,
-  children,
-}: StepProps) {
+function Step({ clock, mark, isCurrent = false, isExplained = false, name, onJump, children }: StepProps) {
   return (
     <li className={styles.step} data-itself={isExplained || undefined}>
       <MomentButton

@@ -50,11 +50,11 @@ interface Props {
   /** The question that is already being answered. */
   readonly asked: ExplanationQuery | null;
   /** The diagnosis that is already shown, so that no question repeats it. */
-  readonly absence: Explanation['diagnosis'];
+  readonly diagnosis: Explanation['diagnosis'];
 }
 
 /** Buttons for the questions that users commonly have about the current state. */
-export function SuggestedQuestions({ asked, absence: diagnosis }: Props) {
+export function SuggestedQuestions({ asked, diagnosis }: Props) {
   const isLeaderless = useStore(selectIsLeaderless);
   const unsent = useStore(selectUnsent);
   const isChanging = useStore(selectIsChanging);

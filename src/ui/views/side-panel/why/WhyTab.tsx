@@ -59,36 +59,38 @@ export function WhyTab() {
     useWorkerQuery(loadExplanation, about, isBeingRead && playing && about === LATEST_KEY_EVENT),
   );
   // Clicking a step selects its event. Pin the explanation, so that it doesn't change while the user steps through it.
-  const [pin, setPin] = useState<{ story: Explanation; step: EventId } | null>(null);
+  const [pin, setPin] = useState<{ explanation: Explanation; step: EventId } | null>(null);
   const activePin = pin !== null && selection.kind === 'event' && selection.event === pin.step ? pin : null;
-  const isOnOtherStep = activePin !== null && activePin.step !== activePin.story.event?.id;
-  const explanation = activePin?.story ?? answer;
+  const isOnOtherStep = activePin !== null && activePin.step !== activePin.explanation.event?.id;
+  const explanation = activePin?.explanation ?? answer;
   const hasMembershipChanged = useStore(selectHasMembershipChanged);
   return (
     <TabScrollArea className={styles.panel} {...handlers}>
       {isOnOtherStep ? (
-        <Aside text={labels.pinned} action={labels.unpin} onAct={() => setPin(null)} />
+        <Aside text={labels.pinned} action={labels.unpin} onAction={() => setPin(null)} />
       ) : asked !== null ? (
-        <Aside text={labels.asked} question={asked} action={labels.back} onAct={() => actions.askWhy(null)} />
+        <Aside text={labels.asked} question={asked} action={labels.back} onAction={() => actions.askWhy(null)} />
       ) : (
         about === LATEST_KEY_EVENT &&
         explanation && <PanelNote size="lead">{selection.kind === 'link' ? labels.link : labels.latest}</PanelNote>
       )}
       {explanation ? (
         <ExplanationView
-          story={explanation}
-          asks
-          at={isOnOtherStep ? activePin.step : -1}
+          explanation={explanation}
+          offersModelChecker
+          currentEvent={isOnOtherStep ? activePin.step : -1}
           onJump={(step) => {
-            setPin({ story: explanation, step });
+            setPin({ explanation, step });
             actions.seekEvent(step);
           }}
         />
       ) : (
         explanation === null && <PanelNote size="lead">{emptyText(selection, about)}</PanelNote>
       )}
-      {hasMembershipChanged && explanation?.decision && <QuorumSection decision={explanation.decision} isPart isDone />}
-      <SuggestedQuestions asked={asked} absence={explanation?.diagnosis ?? null} />
+      {hasMembershipChanged && explanation?.decision && (
+        <QuorumSection decision={explanation.decision} isSubsection isDone />
+      )}
+      <SuggestedQuestions asked={asked} diagnosis={explanation?.diagnosis ?? null} />
       <ModelCheckerSection />
     </TabScrollArea>
   );
@@ -96,36 +98,36 @@ export function WhyTab() {
 
 interface ExplanationViewProps {
   /** Whether to offer a related model checker question. */
-  readonly asks?: boolean;
-  readonly story: Explanation;
-  readonly at: EventId;
+  readonly offersModelChecker?: boolean;
+  readonly explanation: Explanation;
+  readonly currentEvent: EventId;
   readonly onJump: (event: EventId) => void;
 }
 export function ExplanationView({
-  story: explanation,
-  asks: offersModelChecker = false,
-  at: currentEvent,
+  explanation,
+  offersModelChecker = false,
+  currentEvent,
   onJump,
 }: ExplanationViewProps) {
   const { now, event, causes, diagnosis } = explanation;
   return (
-    <div className={styles.story} key={event?.id}>
+    <div className={styles.explanation} key={event?.id}>
       <SelectionTitle
         title={<NarrationText parts={explanationTitle(explanation)} />}
         lead={diagnosis === null && event && labels.when(formatClock(event.at), formatCount(event.id + 1))}
       />
-      {offersModelChecker && <ModelCheckerButton story={explanation} />}
-      {diagnosis && <Diagnosis absence={diagnosis} now={now} />}
+      {offersModelChecker && <ModelCheckerButton explanation={explanation} />}
+      {diagnosis && <Diagnosis diagnosis={diagnosis} now={now} />}
       {event && (
         <>
           <CausalChain
             causes={causes}
             title={diagnosis ? chainTitle(explanation) : ''}
-            at={currentEvent}
+            currentEvent={currentEvent}
             onJump={onJump}
           />
           <FiredRuleCards row={event} />
-          <Consequences explanation={explanation} now={now} at={currentEvent} onJump={onJump} />
+          <Consequences explanation={explanation} now={now} currentEvent={currentEvent} onJump={onJump} />
         </>
       )}
     </div>
@@ -133,13 +135,13 @@ export function ExplanationView({
 }
 
 interface DiagnosisProps {
-  readonly absence: NonNullable<Explanation['diagnosis']>;
+  readonly diagnosis: NonNullable<Explanation['diagnosis']>;
   /** The time at which the diagnosis was made. */
   readonly now: Micros;
 }
 
 /** Explains why something hasn't happened, and which servers it is waiting for. */
-function Diagnosis({ absence: diagnosis, now }: DiagnosisProps) {
+function Diagnosis({ diagnosis, now }: DiagnosisProps) {
   const { sentences, lines } = absenceText(diagnosis, now);
   const title = diagnosis.kind === 'noAnswer' ? labels.noAnswer : 'safety' in diagnosis ? labels.at : labels.whyNot;
   return (
@@ -178,10 +180,10 @@ interface AsideProps {
   readonly text: string;
   readonly question?: ExplanationQuery;
   readonly action: string;
-  readonly onAct: () => void;
+  readonly onAction: () => void;
 }
 
-const Aside = ({ text, question, action, onAct: onAction }: AsideProps) => (
+const Aside = ({ text, question, action, onAction }: AsideProps) => (
   <div className={styles.aside}>
     <span>
       {text} {question && <b>{<NarrationText parts={whyQuestionText(question)} />}</b>}

@@ -16,12 +16,12 @@ function draw(selection: Selection, state: Partial<State> = {}, width = 1020): H
   const props = {
     arrangement,
     selection,
-    world: shown,
-    onAsk: () => undefined,
-    say: () => undefined,
+    context: shown,
+    onPrompt: () => undefined,
+    showError: () => undefined,
     onPlace: () => undefined,
   };
-  return renderView(<ContextActions {...props} flaws={[]} />, shown);
+  return renderView(<ContextActions {...props} linkFaults={[]} />, shown);
 }
 /** The text of each button, without the shortcut key after it. */
 const labels = (view: HTMLElement) =>

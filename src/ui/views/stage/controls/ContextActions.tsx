@@ -17,23 +17,23 @@ const TOUCH_HEAL_BUTTON = { width: 56, height: 46 };
 
 /** The buttons inside the cluster view: actions for the selection, and a Heal button for each network fault. */
 export function ContextActions({
-  flaws,
+  linkFaults,
   ...props
-}: Omit<SelectionActionsProps, 'barriers'> & { readonly flaws: readonly LinkFaultArrow[] }) {
-  const { arrangement, world } = props;
+}: Omit<SelectionActionsProps, 'barriers'> & { readonly linkFaults: readonly LinkFaultArrow[] }) {
+  const { arrangement, context } = props;
   const canAct = useStore(selectCanAct);
   const embedded = useStore((state) => state.embedded);
   const isTouch = useWindowValue(hasTouchPointer, false);
-  const { network } = world;
+  const { network } = context;
   const barriers = useMemo(
-    () => barriersOf(network, arrangement, isTouch ? TOUCH_HEAL_BUTTON : HEAL_BUTTON, flaws),
-    [network, arrangement, isTouch, flaws],
+    () => barriersOf(network, arrangement, isTouch ? TOUCH_HEAL_BUTTON : HEAL_BUTTON, linkFaults),
+    [network, arrangement, isTouch, linkFaults],
   );
   if (!canAct || (embedded && arrangement.frame.right < MIN_EMBED_WIDTH)) return null;
   return (
     <>
       <SelectionActions {...props} barriers={barriers} />
-      <HealButtons barriers={barriers} say={props.say} />
+      <HealButtons barriers={barriers} showError={props.showError} />
     </>
   );
 }

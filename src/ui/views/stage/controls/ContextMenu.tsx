@@ -11,34 +11,34 @@ import type { StageTarget, StageActionContext } from './targets.ts';
 import { stageText } from '../text.ts';
 
 interface ContextMenuProps {
-  readonly thing: StageTarget;
-  readonly world: StageActionContext;
+  readonly target: StageTarget;
+  readonly context: StageActionContext;
   readonly at: { readonly x: number; readonly y: number };
   /** An action that was already chosen. If set, the menu opens directly at the prompt for its missing argument. */
   readonly chosen?: StageAction | undefined;
   readonly onClose: () => void;
   /** Receives the error message if a command is rejected. */
-  readonly say: (sentence: string) => void;
+  readonly showError: (sentence: string) => void;
 }
 
 /** The context menu of a server, client, message or link. The side panel has a button for each of its actions too. */
-export function ContextMenu({ thing, world, at, chosen, onClose, say }: ContextMenuProps) {
-  const [prompt, setPrompt] = useState(chosen?.act.kind === 'ask' ? chosen.act : null);
+export function ContextMenu({ target, context, at, chosen, onClose, showError }: ContextMenuProps) {
+  const [prompt, setPrompt] = useState(chosen?.effect.kind === 'ask' ? chosen.effect : null);
   const hasPages = useStore(selectCanOpenPages);
-  const entries = [...menuActionsFor(thing, world), ...(hasPages ? modelCheckQueriesFor(thing) : [])];
-  const name = stageText.thing(thing);
+  const entries = [...menuActionsFor(target, context), ...(hasPages ? modelCheckQueriesFor(target) : [])];
+  const name = stageText.targetName(target);
 
-  const choose = ({ act: effect }: StageAction) => {
+  const choose = ({ effect }: StageAction) => {
     if (effect.kind === 'ask') return setPrompt(effect);
     onClose();
-    runStageAction(thing, effect, say);
+    runStageAction(target, effect, showError);
   };
   if (prompt && extraParameterOf(prompt.command, prompt.args)?.type === 'server') {
-    return <OtherServers {...prompt} at={at} size={world.size} onClose={onClose} say={say} />;
+    return <OtherServers {...prompt} at={at} size={context.size} onClose={onClose} showError={showError} />;
   }
   return prompt ? (
     <LazyPopup label={name} at={at} onClose={onClose}>
-      <div className={styles.figure}>
+      <div className={styles.amountForm}>
         <AmountForm {...prompt} onDone={onClose} />
       </div>
     </LazyPopup>
@@ -53,24 +53,24 @@ export function ContextMenu({ thing, world, at, chosen, onClose, say }: ContextM
   );
 }
 
-interface OtherServersProps extends Pick<ContextMenuProps, 'at' | 'onClose' | 'say'> {
+interface OtherServersProps extends Pick<ContextMenuProps, 'at' | 'onClose' | 'showError'> {
   readonly command: CatalogCommand;
   readonly args: CommandArgs;
   readonly size: number;
 }
 
 /** A menu for choosing the second server of a command that involves two. */
-function OtherServers({ command, args, size, at, onClose, say }: OtherServersProps) {
+function OtherServers({ command, args, size, at, onClose, showError }: OtherServersProps) {
   const { name } = extraParameterOf(command, args)!;
   const others = range(1, size + 1).filter((id) => !Object.values(args).includes(id));
   return (
     <LazyMenu
       label={stageText.to(command.label)}
-      items={others.map((id) => ({ id: String(id), label: stageText.thing({ kind: 'server', server: id }) }))}
+      items={others.map((id) => ({ id: String(id), label: stageText.targetName({ kind: 'server', server: id }) }))}
       at={at}
       onChoose={(id) => {
         onClose();
-        void actions.command(command.id, { ...args, [name]: Number(id) }).then(say);
+        void actions.command(command.id, { ...args, [name]: Number(id) }).then(showError);
       }}
       onClose={onClose}
     />
@@ -79,13 +79,13 @@ function OtherServers({ command, args, size, at, onClose, say }: OtherServersPro
 
 /** Runs an action that needs no further input. */
 export function runStageAction(
-  thing: StageTarget,
-  effect: Exclude<StageAction['act'], { kind: 'ask' }>,
-  say: (sentence: string) => void,
+  target: StageTarget,
+  effect: Exclude<StageAction['effect'], { kind: 'ask' }>,
+  showError: (sentence: string) => void,
 ) {
-  if (effect.kind === 'command') return void actions.command(effect.name, effect.args).then(say);
+  if (effect.kind === 'command') return void actions.command(effect.name, effect.args).then(showError);
   if (effect.kind === 'search') return actions.openModelChecker(effect.ask);
-  actions.select(thing);
+  actions.select(target);
   if (effect.kind === 'inspect') actions.openPanel('inspect');
   else actions.openDialog(effect.kind);
 }

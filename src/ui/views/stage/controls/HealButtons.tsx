@@ -8,24 +8,24 @@ import { stageText } from '../text.ts';
 interface Props {
   readonly barriers: readonly Barrier[];
   /** Receives the error message if a command is rejected. */
-  readonly say: (sentence: string) => void;
+  readonly showError: (sentence: string) => void;
 }
 
 /** A Heal button for each network fault. */
-export const HealButtons = ({ barriers, say }: Props) =>
+export const HealButtons = ({ barriers, showError }: Props) =>
   barriers.map((barrier) => (
-    <HealButton key={`${barrier.kind} ${barrier.cuts.join(' ')}`} barrier={barrier} say={say} />
+    <HealButton key={`${barrier.kind} ${barrier.cuts.join(' ')}`} barrier={barrier} showError={showError} />
   ));
 
 const NAMES: Readonly<Record<Barrier['kind'], (a: number, b: number) => string>> = {
   partition: () => stageText.healPartition,
   link: stageText.healLink,
-  poor: stageText.healWay,
+  degraded: stageText.healDirection,
   client: stageText.healClient,
 };
 
-function HealButton({ barrier, say }: { readonly barrier: Barrier; readonly say: Props['say'] }) {
-  const { kind, only: isOnlyFault, cuts, box } = barrier;
+function HealButton({ barrier, showError }: { readonly barrier: Barrier; readonly showError: Props['showError'] }) {
+  const { kind, isOnlyFault, cuts, box } = barrier;
   const pressed = useRef(false);
   // Healing removes this button, so move the focus somewhere useful.
   useEffect(() => () => void (pressed.current && recoverFocus()), []);
@@ -39,7 +39,7 @@ function HealButton({ barrier, say }: { readonly barrier: Barrier; readonly say:
       aria-keyshortcuts={isOnlyFault ? 'H' : undefined}
       onClick={() => {
         pressed.current = true;
-        void heal(barrier).then(say);
+        void heal(barrier).then(showError);
       }}
     >
       {stageText.heal}
@@ -48,10 +48,10 @@ function HealButton({ barrier, say }: { readonly barrier: Barrier; readonly say:
 }
 
 /** Heals only this fault. Resolves to the last error message, or to '' on success. */
-async function heal({ kind, only: isOnlyFault, cuts }: Barrier): Promise<string> {
+async function heal({ kind, isOnlyFault, cuts }: Barrier): Promise<string> {
   if (isOnlyFault) return actions.command('healAll', {});
   const [from, to] = cuts[0]!;
-  if (kind === 'poor') return actions.command('healOneWay', { from, to });
+  if (kind === 'degraded') return actions.command('healOneWay', { from, to });
   if (kind === 'client') return actions.command('cutClient', { client: from, servers: [] });
   let error = '';
   for (const [a, b] of cuts) error = (await actions.command('healLink', { a, b })) || error;

@@ -24,9 +24,9 @@ const arrows: Readonly<Record<string, Point>> = {
 
 interface KeyboardTargetsProps extends StageContent {
   readonly pace: StagePace;
-  readonly onMenu: (thing: StageTarget, element: HTMLElement) => void;
+  readonly onMenu: (target: StageTarget, element: HTMLElement) => void;
   /** Called when Enter is pressed on a message that is already selected. */
-  readonly onEnter: (thing: StageTarget) => void;
+  readonly onEnter: (target: StageTarget) => void;
 }
 
 /**
@@ -34,10 +34,10 @@ interface KeyboardTargetsProps extends StageContent {
  * and an invisible button for each server and client, and for each message if playback is slow enough.
  */
 export function KeyboardTargets(props: KeyboardTargetsProps) {
-  const { selection, movers, onMenu, onEnter } = props;
-  const things = useNamedTargets(props);
+  const { selection, animator, onMenu, onEnter } = props;
+  const targets = useNamedTargets(props);
   const [focusedKey, setFocusedKey] = useState('');
-  const keys = things.map(({ thing }) => targetKey(thing));
+  const keys = targets.map(({ target }) => targetKey(target));
   const tabStop = keys.includes(focusedKey) ? focusedKey : keys[0];
   const group = useRef<HTMLDivElement>(null);
   // When a number key selects another server, move the focus to it, so that the next key applies to that server.
@@ -49,15 +49,15 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     const focused = event.target as HTMLElement;
-    const thing = targetFromKey(focused.dataset['thing']);
-    if (!thing || event.ctrlKey || event.metaKey || event.altKey) return;
+    const target = targetFromKey(focused.dataset['thing']);
+    if (!target || event.ctrlKey || event.metaKey || event.altKey) return;
     const direction = arrows[event.key];
     // In a presentation, the period key blanks the screen, because presentation remotes send that key.
     const isDot = event.key === '.' && !useStore.getState().presenting;
     if (isDot || event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) {
-      onMenu(thing, focused);
-    } else if (event.key === 'Enter' && thing.kind === 'message' && focused.dataset['selected'] !== undefined) {
-      onEnter(thing);
+      onMenu(target, focused);
+    } else if (event.key === 'Enter' && target.kind === 'message' && focused.dataset['selected'] !== undefined) {
+      onEnter(target);
     } else if (direction && !event.shiftKey) {
       const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>('button')];
       const middle = (element: HTMLElement): Point => {
@@ -71,15 +71,15 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
   };
 
   return (
-    <div ref={group} role="group" aria-label={stageText.things} className={styles.things} onKeyDown={onKeyDown}>
-      {things.map(({ thing, name, at, width, height }, i) => {
-        const selected = isSelected(thing, selection);
+    <div ref={group} role="group" aria-label={stageText.targets} className={styles.targets} onKeyDown={onKeyDown}>
+      {targets.map(({ target, name, at, width, height }, i) => {
+        const selected = isSelected(target, selection);
         return (
           <button
             key={keys[i]}
-            ref={thing.kind === 'message' ? (element) => movers.follower(thing.message, element) : undefined}
+            ref={target.kind === 'message' ? (element) => animator.follower(target.message, element) : undefined}
             type="button"
-            className={styles.thing}
+            className={styles.target}
             data-thing={keys[i]}
             data-selected={selected || undefined}
             aria-label={name}
@@ -95,7 +95,7 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
 }
 
 interface NamedTarget {
-  readonly thing: StageTarget;
+  readonly target: StageTarget;
   readonly name: string;
   /** The center of the button. */
   readonly at: Point;
@@ -110,15 +110,15 @@ const ORIGIN: Point = { x: 0, y: 0 };
 
 /** Returns the buttons in order, with their accessible names: servers, clients, and then messages by arrival time. */
 function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
-  const { arrangement, cluster, messages, selection, pace, eyes } = props;
+  const { arrangement, cluster, messages, selection, pace, perspective } = props;
   const pausedTime = useStore(selectPausedTime);
   const timers = useTimerShares(pausedTime, cluster.servers);
   const clientNames = useStore(useShallow((state) => arrangement.clients.map(({ id }) => selectClientName(state, id))));
   return useMemo(() => {
     const { positions, ring, clients } = arrangement;
     // When viewing as one server, the names reveal only what that server knows.
-    const { viewAs, beliefs } = eyes;
-    const things = cluster.servers.slice(1).map((server): NamedTarget => {
+    const { viewAs, beliefs } = perspective;
+    const targets = cluster.servers.slice(1).map((server): NamedTarget => {
       const { id } = server;
       const { role = [], line = [] } = beliefs.get(id) ?? {};
       const name =
@@ -126,13 +126,13 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
           ? nameOfServer(server, quorumAt(cluster, id).needed, timers[id - 1] ?? null)
           : stageText.believedName(id, role[0], line[0]);
       const size = Math.max(MESSAGE_BUTTON.width, ring.radius * 2.7);
-      const thing: StageTarget = { kind: 'server', server: id };
-      return { thing, name, at: positions[id] ?? ORIGIN, width: size, height: size };
+      const target: StageTarget = { kind: 'server', server: id };
+      return { target, name, at: positions[id] ?? ORIGIN, width: size, height: size };
     });
     for (const [i, client] of clients.entries()) {
       const { id, port, left, right, top, bottom } = client;
-      things.push({
-        thing: { kind: 'client', client: id },
+      targets.push({
+        target: { kind: 'client', client: id },
         name: clientNames[i]!,
         at: boxCenter(client),
         width: right - left,
@@ -141,22 +141,22 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
     }
     const seen = viewAs === 0 ? messages : messages.filter(({ from }) => from === viewAs);
     for (const message of sort(seen, ({ deliverAt }) => deliverAt)) {
-      const thing: StageTarget = { kind: 'message', message: message.id };
-      if (pace === 'reachable' || isSelected(thing, selection))
-        things.push({ thing, name: nameOfMessage(message, pausedTime || 0), at: ORIGIN, ...MESSAGE_BUTTON });
+      const target: StageTarget = { kind: 'message', message: message.id };
+      if (pace === 'reachable' || isSelected(target, selection))
+        targets.push({ target, name: nameOfMessage(message, pausedTime || 0), at: ORIGIN, ...MESSAGE_BUTTON });
     }
     // A selected link has a button too, so that its menu can be reached.
     const [a, b] = selection.kind === 'link' ? [positions[selection.from], positions[selection.to]] : [];
     if (selection.kind === 'link' && a && b) {
-      things.push({
-        thing: selection,
-        name: stageText.thing(selection),
+      targets.push({
+        target: selection,
+        name: stageText.targetName(selection),
         at: pointBetween(a, b, 0.5),
         ...MESSAGE_BUTTON,
       });
     }
-    return things;
-  }, [arrangement, cluster, messages, selection, pace, pausedTime, eyes, timers, clientNames]);
+    return targets;
+  }, [arrangement, cluster, messages, selection, pace, pausedTime, perspective, timers, clientNames]);
 }
 
 const NONE: readonly (number | null)[] = [];

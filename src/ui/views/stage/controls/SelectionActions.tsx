@@ -15,13 +15,13 @@ import { selectStagePace, selectPausedTime } from '../network/use-messages.ts';
 import { stageText } from '../text.ts';
 
 export interface SelectionActionsProps extends Pick<StageContent, 'arrangement' | 'selection'> {
-  readonly world: StageActionContext;
+  readonly context: StageActionContext;
   /** The network faults, whose Heal buttons have already been placed. */
   readonly barriers: readonly Barrier[];
   /** Called for an action that needs another argument. The prompt opens next to `button`. */
-  readonly onAsk: (thing: StageTarget, button: HTMLElement, item: StageAction) => void;
+  readonly onPrompt: (target: StageTarget, button: HTMLElement, item: StageAction) => void;
   /** Receives the error message if a command is rejected. */
-  readonly say: (sentence: string) => void;
+  readonly showError: (sentence: string) => void;
   /** Reports the toolbar's position, so that message labels can avoid it. */
   readonly onPlace: (box: Box | null) => void;
 }
@@ -40,7 +40,7 @@ const selectIsReachable = (state: State): boolean =>
  * Inspect tab.
  */
 export function SelectionActions(props: SelectionActionsProps) {
-  const { selection, world } = props;
+  const { selection, context } = props;
   const wide = useWindowValue(isWide, true);
   // An embed has no Inspect tab, so it shows the buttons at any width.
   const embedded = useStore((state) => state.embedded);
@@ -50,14 +50,16 @@ export function SelectionActions(props: SelectionActionsProps) {
   if (kind === 'none' || kind === 'entry' || kind === 'event' || !(wide || embedded) || !reachable || !isSelectTool)
     return null;
   // Commands without a keyboard shortcut are rarely needed, so leave them to the menu and the Inspect tab.
-  const items = sortByLabelLength(availableActionsFor(selection, world)).filter(
-    ({ id, key, act: effect }) => (effect.kind === 'ask' ? key : findCommand(id)?.key) !== '',
+  const items = sortByLabelLength(availableActionsFor(selection, context)).filter(
+    ({ id, key, effect }) => (effect.kind === 'ask' ? key : findCommand(id)?.key) !== '',
   );
   // The last buttons are dropped when space is short. Put Read last, because the main toolbar has it too.
   if (kind === 'server') items.sort((a, b) => Number(a.id === 'read') - Number(b.id === 'read'));
   if (!embedded) items.push(...modelCheckQueriesFor(selection));
   return (
-    items.length > 0 && <ActionButtons key={stageText.thing(selection)} {...props} thing={selection} offers={items} />
+    items.length > 0 && (
+      <ActionButtons key={stageText.targetName(selection)} {...props} target={selection} items={items} />
+    )
   );
 }
 
@@ -69,23 +71,23 @@ const NO_BUTTONS: readonly ActionButtonSize[] = [];
 const SHORTCUT_WIDTH = 24;
 
 function ActionButtons(
-  props: SelectionActionsProps & { readonly thing: StageTarget; readonly offers: readonly StageAction[] },
+  props: SelectionActionsProps & { readonly target: StageTarget; readonly items: readonly StageAction[] },
 ) {
-  const { arrangement, barriers, world, thing, offers: items, onAsk: onPrompt, say, onPlace } = props;
+  const { arrangement, barriers, context, target, items, onPrompt, showError, onPlace } = props;
   const toolbar = useRef<HTMLDivElement>(null);
   const [buttons, setButtons] = useState(NO_BUTTONS);
-  const { messages } = world;
+  const { messages } = context;
   const resting = Number.isNaN(useStore(selectPausedTime)) ? null : messages;
   const [focusedId, setFocusedId] = useState('');
   /** The index of the last button pressed, and the ids of all buttons at that time. */
   const pressed = useRef<{ readonly at: number; readonly among: readonly string[] } | null>(null);
   const ids = items.map(({ id }) => id);
   const names = ids.join();
-  const message = messages.find(({ id }) => thing.kind === 'message' && id === thing.message);
+  const message = messages.find(({ id }) => target.kind === 'message' && id === target.message);
   const place = useMemo(() => {
     if (buttons.length === 0) return null;
-    return placeActions(thing, buttons, { arrangement, message, resting, taken: barriers.map(({ box }) => box) });
-  }, [thing, buttons, arrangement, barriers, message, resting]);
+    return placeActions(target, buttons, { arrangement, message, resting, taken: barriers.map(({ box }) => box) });
+  }, [target, buttons, arrangement, barriers, message, resting]);
   useEffect(() => {
     onPlace(place);
     return () => onPlace(null);
@@ -122,30 +124,30 @@ function ActionButtons(
     <div
       ref={toolbar}
       role="toolbar"
-      aria-label={stageText.thing(thing)}
+      aria-label={stageText.targetName(target)}
       data-control=""
-      className={styles.acts}
+      className={styles.actions}
       data-anchor={place?.anchor}
       data-caps={place?.caps ? '' : undefined}
       style={place ? { left: place.left, top: place.top, width: place.right - place.left + 1 } : undefined}
       onKeyDown={onKeyDown}
     >
-      {place?.anchor === 'foot' && <b>{stageText.brief(thing)}</b>}
+      {place?.anchor === 'foot' && <b>{stageText.shortTargetName(target)}</b>}
       {items.map((item, i) => {
-        const { id, label, key, act: effect } = item;
+        const { id, label, key, effect } = item;
         return (
           <Button
             key={id}
             data-spare={place && i >= place.count ? '' : undefined}
             // Name the target, to distinguish this Pause button from the playback control.
-            aria-label={`${label}, ${stageText.thing(thing)}`}
+            aria-label={`${label}, ${stageText.targetName(target)}`}
             aria-keyshortcuts={key || undefined}
             tabIndex={id === (ids.includes(focusedId) ? focusedId : ids[0]) ? 0 : -1}
             onFocus={() => setFocusedId(id)}
             onClick={({ currentTarget }) => {
               pressed.current = { at: i, among: ids };
-              if (effect.kind === 'ask') onPrompt(thing, currentTarget, item);
-              else runStageAction(thing, effect, say);
+              if (effect.kind === 'ask') onPrompt(target, currentTarget, item);
+              else runStageAction(target, effect, showError);
             }}
           >
             {label}

@@ -43,15 +43,15 @@ export function StageToolbar({ note }: StageToolbarProps) {
         {note === '' && (
           <button
             type="button"
-            className={styles.figures}
+            className={styles.networkSummary}
             aria-label={stageText.networkName(delay, lost)}
             onClick={() => actions.setPanelTab('network')}
           >
-            {manual ? stageText.lossIsYours : stageText.network(delay, lost)}
+            {manual ? stageText.manualLoss : stageText.network(delay, lost)}
           </button>
         )}
       </ButtonRow>
-      <p role="status" className={styles.how}>
+      <p role="status" className={styles.instructions}>
         {note}
       </p>
     </>

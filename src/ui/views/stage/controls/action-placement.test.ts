@@ -53,13 +53,13 @@ describe('the selection’s action buttons', () => {
   test('are placed next to a message’s route without covering it', () => {
     const arrangement = arranged();
     const flying = makeMessage(7, { from: 3, to: 4 });
-    const thing: StageTarget = { kind: 'message', message: 7 };
-    const place = placeActions(thing, buttons, { arrangement, ...noObstacles, message: flying })!;
+    const target: StageTarget = { kind: 'message', message: 7 };
+    const place = placeActions(target, buttons, { arrangement, ...noObstacles, message: flying })!;
     const { positions } = arrangement;
     expect(place.anchor).toBe('middle');
     expect(segmentMeetsBox(positions[3]!, positions[4]!, place, 20)).toBe(false);
     // During playback, every link must stay clear, so only the toolbar row is left.
-    expect(placeActions(thing, buttons, { arrangement, taken: [], message: flying, resting: null })?.anchor).toBe(
+    expect(placeActions(target, buttons, { arrangement, taken: [], message: flying, resting: null })?.anchor).toBe(
       'foot',
     );
   });

@@ -64,7 +64,7 @@ const MIN_BUTTONS = 3;
 
 /** Returns null if there is no free space. */
 export function placeActions(
-  thing: StageTarget,
+  target: StageTarget,
   buttons: readonly ActionButtonSize[],
   placement: PlacementContext,
 ): ActionsPlacement | null {
@@ -75,16 +75,16 @@ export function placeActions(
     if (count < MIN_BUTTONS) return null;
     const first = buttons.slice(0, count);
     return (
-      shown(false, count, placeAtTarget(thing, first, placement) ?? placeAtFoot(thing, first, placement)) ??
+      shown(false, count, placeAtTarget(target, first, placement) ?? placeAtFoot(target, first, placement)) ??
       fewer(count - 1)
     );
   };
   // Drop the shortcut hints first, and then the last buttons. The Inspect tab still has every action.
   return (
-    shown(true, all, placeAtTarget(thing, withHints, placement)) ??
-    shown(false, all, placeAtTarget(thing, buttons, placement)) ??
-    shown(true, all, placeAtFoot(thing, withHints, placement)) ??
-    shown(false, all, placeAtFoot(thing, buttons, placement)) ??
+    shown(true, all, placeAtTarget(target, withHints, placement)) ??
+    shown(false, all, placeAtTarget(target, buttons, placement)) ??
+    shown(true, all, placeAtFoot(target, withHints, placement)) ??
+    shown(false, all, placeAtFoot(target, buttons, placement)) ??
     fewer(all - 1)
   );
 }
@@ -92,13 +92,13 @@ export function placeActions(
 type Place = Omit<ActionsPlacement, 'caps' | 'count'>;
 type Size = Omit<ActionButtonSize, 'cap'>;
 
-function placeAtTarget(thing: StageTarget, buttons: readonly Size[], placement: PlacementContext): Place | null {
+function placeAtTarget(target: StageTarget, buttons: readonly Size[], placement: PlacementContext): Place | null {
   const { arrangement, taken } = placement;
   const { frame, positions, ring, texts, band, links, clients } = arrangement;
   const tokens = positions.slice(1);
-  const own = thing.kind === 'server' ? positions[thing.server] : undefined;
-  const line = own ? null : lineOf(thing, placement);
-  const homes = own ? homesOf(thing, arrangement) : line ? [pointOf(line)] : [];
+  const own = target.kind === 'server' ? positions[target.server] : undefined;
+  const line = own ? null : lineOf(target, placement);
+  const homes = own ? homesOf(target, arrangement) : line ? [pointOf(line)] : [];
   const bounds: Box = { left: GAP, top: GAP, right: frame.right - GAP, bottom: frame.bottom - GAP };
   const boxes = [...texts, ...taken];
   // A server's buttons avoid all possible routes, so that they don't move whenever a message is sent.
@@ -107,7 +107,7 @@ function placeAtTarget(thing: StageTarget, buttons: readonly Size[], placement: 
       ? placement.resting.flatMap((message) => lineOfMessage(message, arrangement) ?? [])
       : [...links, ...clients.flatMap(({ token }) => tokens.map((b) => ({ a: boxCenter(token), b })))];
   const stops = links.flatMap(({ stop }) => stop ?? []);
-  const others = own ? homesOfOthers(thing, arrangement) : [];
+  const others = own ? homesOfOthers(target, arrangement) : [];
   const problemOf = (home: Box) => ({
     buttons,
     gap: GAP,
@@ -136,12 +136,12 @@ function placeAtTarget(thing: StageTarget, buttons: readonly Size[], placement: 
  * Places the buttons in one row next to the main toolbar, after the selection's name. Returns null if they don't fit.
  */
 function placeAtFoot(
-  thing: StageTarget,
+  target: StageTarget,
   buttons: readonly Size[],
   { arrangement: { foot, band }, taken }: PlacementContext,
 ): Place | null {
   if (!foot) return null;
-  const width = NAME_WIDTH[thing.kind] + sum(buttons, (button) => button.width + GAP);
+  const width = NAME_WIDTH[target.kind] + sum(buttons, (button) => button.width + GAP);
   const box = { ...foot, right: foot.left + width };
   const isFree =
     box.right <= foot.right &&
@@ -156,19 +156,19 @@ interface Home {
 }
 
 /** Returns the label and token boxes of all other servers. */
-const homesOfOthers = (thing: StageTarget, arrangement: Arrangement): Box[] =>
+const homesOfOthers = (target: StageTarget, arrangement: Arrangement): Box[] =>
   arrangement.positions.flatMap((_, server) =>
-    server === 0 || (thing.kind === 'server' && server === thing.server)
+    server === 0 || (target.kind === 'server' && server === target.server)
       ? []
       : homesOf({ kind: 'server', server }, arrangement).map(({ home }) => home),
   );
 
 /** Returns the boxes to place a server's buttons next to, best first: its label, and then its token. */
-function homesOf(thing: StageTarget, { positions, slots, ring }: Arrangement): Home[] {
+function homesOf(target: StageTarget, { positions, slots, ring }: Arrangement): Home[] {
   // In a large cluster, messages can cross any part of the view.
-  if (thing.kind !== 'server' || ring.mode !== 'ring') return [];
-  const slot = slots[thing.server];
-  const { x, y } = positions[thing.server]!;
+  if (target.kind !== 'server' || ring.mode !== 'ring') return [];
+  const slot = slots[target.server];
+  const { x, y } = positions[target.server]!;
   const reach = ring.radius * TOKEN_CLEARANCE_RADII;
   const token: Home = {
     home: { left: x - reach, right: x + reach, top: y - reach, bottom: y + reach },
@@ -177,9 +177,9 @@ function homesOf(thing: StageTarget, { positions, slots, ring }: Arrangement): H
   return slot && slot.lines > 0 ? [{ home: slot, anchor: slot.anchor }, token] : [token];
 }
 
-function lineOf(thing: StageTarget, { arrangement, message }: PlacementContext): [Point, Point] | null {
-  if (thing.kind === 'link') {
-    const [a, b] = [arrangement.positions[thing.from], arrangement.positions[thing.to]];
+function lineOf(target: StageTarget, { arrangement, message }: PlacementContext): [Point, Point] | null {
+  if (target.kind === 'link') {
+    const [a, b] = [arrangement.positions[target.from], arrangement.positions[target.to]];
     return a && b ? [a, b] : null;
   }
   const route = message && lineOfMessage(message, arrangement);

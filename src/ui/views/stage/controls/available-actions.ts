@@ -27,46 +27,49 @@ export interface StageAction {
   readonly label: string;
   readonly key: string;
   /** What the action does: run a command, prompt for a command's missing argument, or open a page, dialog or tab. */
-  readonly act:
+  readonly effect:
     | ({ readonly kind: 'command' } & NamedCommand)
     | { readonly kind: 'ask'; readonly command: CatalogCommand; readonly args: CommandArgs }
     | { readonly kind: 'search'; readonly ask: ModelCheckPreset }
     | { readonly kind: 'write' | 'read' | 'inspect' };
 }
 
-const commandAction: CommandFunction<StageAction['act']> = (name, args) => ({ kind: 'command', name, args });
+const commandAction: CommandFunction<StageAction['effect']> = (name, args) => ({ kind: 'command', name, args });
 
 /** Returns the context menu's actions, including variants that break Raft's assumptions, such as losing disk state. */
-export const menuActionsFor = (thing: StageTarget, world: StageActionContext): StageAction[] =>
-  availableActionsFor(thing, world)
+export const menuActionsFor = (target: StageTarget, context: StageActionContext): StageAction[] =>
+  availableActionsFor(target, context)
     .flatMap((action) => {
       const command = findCommand(action.id);
-      return thing.kind === 'server' && command
-        ? [action, ...unsafeActions(command.id, { server: thing.server })]
+      return target.kind === 'server' && command
+        ? [action, ...unsafeActions(command.id, { server: target.server })]
         : [action];
     })
-    .concat(thing.kind === 'client' ? clientLinkActions(thing.client, world) : []);
+    .concat(target.kind === 'client' ? clientLinkActions(target.client, context) : []);
 
 /** Returns the actions that apply to a target in its current state, in the order of the command catalog. */
-export function availableActionsFor(thing: StageTarget, world: StageActionContext): StageAction[] {
-  const { servers, messages, network } = world;
-  const commands = catalog.commands.filter(({ subject }) => subject === thing.kind);
-  switch (thing.kind) {
+export function availableActionsFor(target: StageTarget, context: StageActionContext): StageAction[] {
+  const { servers, messages, network } = context;
+  const commands = catalog.commands.filter(({ subject }) => subject === target.kind);
+  switch (target.kind) {
     case 'server': {
-      const args = { server: thing.server };
-      const server = servers[thing.server];
+      const args = { server: target.server };
+      const server = servers[target.server];
       const available = server ? commands.filter(({ id }) => isOfferedForServer(id, server)) : [];
-      return [...available.map((command) => toStageAction(command, args)), ...extraServerActions(thing.server, world)];
+      return [
+        ...available.map((command) => toStageAction(command, args)),
+        ...extraServerActions(target.server, context),
+      ];
     }
     case 'message': {
-      const message = messages.find(({ id }) => id === thing.message);
+      const message = messages.find(({ id }) => id === target.message);
       const available = message ? commands.filter(({ id }) => isOfferedForMessage(id, message)) : commands;
-      return available.map((command) => toStageAction(command, { message: thing.message }));
+      return available.map((command) => toStageAction(command, { message: target.message }));
     }
     case 'client':
-      return clientActions(world);
+      return clientActions(context);
     case 'link':
-      return commandsForLink(network, thing.from, thing.to).map(({ command: name, args, label }) => ({
+      return commandsForLink(network, target.from, target.to).map(({ command: name, args, label }) => ({
         ...toStageAction({ ...findCommand(name)!, label }, args),
         id: `${name} ${Object.values(args).join(' ')}`,
       }));
@@ -77,18 +80,18 @@ export function availableActionsFor(thing: StageTarget, world: StageActionContex
 export const selectCanOpenPages = ({ embedded, presenting }: State): boolean => !embedded && !presenting;
 
 /** Returns actions that open the model checker with a question about the target. */
-export function modelCheckQueriesFor(thing: StageTarget): StageAction[] {
-  if (thing.kind !== 'server') return [];
-  const ask = { question: { kind: 'wins', server: thing.server } } as const;
-  return [{ id: 'wins', label: stageText.canWin, key: '', act: { kind: 'search', ask } }];
+export function modelCheckQueriesFor(target: StageTarget): StageAction[] {
+  if (target.kind !== 'server') return [];
+  const ask = { question: { kind: 'wins', server: target.server } } as const;
+  return [{ id: 'wins', label: stageText.canWin, key: '', effect: { kind: 'search', ask } }];
 }
 
 /** Wraps a command as an action, which prompts first if `args` doesn't cover all of the command's parameters. */
 function toStageAction(command: CatalogCommand, args: CommandArgs): StageAction {
   const { id, label, key } = command;
   return extraParameterOf(command, args)
-    ? { id, label: `${label}…`, key, act: { kind: 'ask', command, args } }
-    : { id, label, key, act: commandAction(id, args) };
+    ? { id, label: `${label}…`, key, effect: { kind: 'ask', command, args } }
+    : { id, label, key, effect: commandAction(id, args) };
 }
 
 const unsafeActions = (name: CommandName, baseArgs: CommandArgs): StageAction[] =>
@@ -96,28 +99,28 @@ const unsafeActions = (name: CommandName, baseArgs: CommandArgs): StageAction[] 
     id: label,
     label,
     key: '',
-    act: commandAction(name, args),
+    effect: commandAction(name, args),
   }));
 
 function extraServerActions(server: number, { size }: StageActionContext): StageAction[] {
   const others = range(1, size + 1).filter((id) => id !== server);
-  const write: StageAction = { id: 'write', label: stageText.writeHere, key: 'W', act: { kind: 'write' } };
-  const read: StageAction = { id: 'read', label: stageText.readHere, key: 'R', act: { kind: 'read' } };
+  const write: StageAction = { id: 'write', label: stageText.writeHere, key: 'W', effect: { kind: 'write' } };
+  const read: StageAction = { id: 'read', label: stageText.readHere, key: 'R', effect: { kind: 'read' } };
   if (others.length === 0) return [write, read];
   const args = { sides: [[server], others] };
-  return [write, read, { id: 'cutOff', label: stageText.isolate, key: '', act: commandAction('partition', args) }];
+  return [write, read, { id: 'isolate', label: stageText.isolate, key: '', effect: commandAction('partition', args) }];
 }
 
 function clientActions({ network }: StageActionContext): StageAction[] {
-  const { add, settings } = stageText.ofClient;
+  const { add, settings } = stageText.clientActions;
   const args = { dial: 'clients', value: network.dials.clients + 1 } as const;
   const items: StageAction[] = [
-    { id: 'write', label: stageText.write, key: 'W', act: { kind: 'write' } },
-    { id: 'read', label: stageText.read, key: 'R', act: { kind: 'read' } },
+    { id: 'write', label: stageText.write, key: 'W', effect: { kind: 'write' } },
+    { id: 'read', label: stageText.read, key: 'R', effect: { kind: 'read' } },
   ];
-  if (args.value <= MAX_CLIENTS) items.push({ id: 'add', label: add, key: '', act: commandAction('setDial', args) });
+  if (args.value <= MAX_CLIENTS) items.push({ id: 'add', label: add, key: '', effect: commandAction('setDial', args) });
   if (selectHasSidePanel(useStore.getState()))
-    items.push({ id: 'inspect', label: settings, key: '', act: { kind: 'inspect' } });
+    items.push({ id: 'inspect', label: settings, key: '', effect: { kind: 'inspect' } });
   return items;
 }
 
@@ -127,6 +130,6 @@ const MAX_MENU_LINKS = 9;
 const clientLinkActions = (client: number, { network, size }: StageActionContext): StageAction[] =>
   range(1, size > MAX_MENU_LINKS ? 1 : size + 1).map((server) => {
     const args = toggleClientLinkArgs(network, client, server);
-    const label = stageText.ofClient[args.servers.includes(server) ? 'cut' : 'heal'](server);
-    return { id: `cutClient ${server}`, label, key: '', act: commandAction('cutClient', args) };
+    const label = stageText.clientActions[args.servers.includes(server) ? 'cut' : 'heal'](server);
+    return { id: `cutClient ${server}`, label, key: '', effect: commandAction('cutClient', args) };
   });

@@ -32,7 +32,7 @@ test('treats a partition as one fault, with its button on the band and clear of 
 
 test('treats a cut link within one side as separate from the partition', () => {
   const { found } = barriers([...partitionCuts, ...bothWays([3, 4])], sides);
-  expect(found.map(({ kind, only: isOnlyFault, cuts }) => [kind, isOnlyFault, cuts.length])).toEqual([
+  expect(found.map(({ kind, isOnlyFault, cuts }) => [kind, isOnlyFault, cuts.length])).toEqual([
     ['partition', false, 6],
     ['link', false, 1],
   ]);

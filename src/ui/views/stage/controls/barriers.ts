@@ -24,9 +24,9 @@ type Pair = readonly [number, number];
 export interface Barrier {
   /** The affected links. For a client, each pair is the client id and a server id. */
   readonly cuts: readonly Pair[];
-  readonly kind: 'partition' | 'link' | 'poor' | 'client';
+  readonly kind: 'partition' | 'link' | 'degraded' | 'client';
   /** Whether this is the only fault in the network. */
-  readonly only: boolean;
+  readonly isOnlyFault: boolean;
   /** The position of the Heal button. */
   readonly box: Box;
 }
@@ -45,7 +45,7 @@ export function barriersOf(
   network: Pick<NetworkState, 'cuts' | 'sides'>,
   arrangement: Arrangement,
   size: Size,
-  flaws: readonly LinkFaultArrow[] = [],
+  linkFaults: readonly LinkFaultArrow[] = [],
 ): Barrier[] {
   const { cuts, sides } = network;
   const pairs = cuts.filter(([a, b]) => a < b || !cuts.some(([c, d]) => c === b && d === a));
@@ -56,16 +56,16 @@ export function barriersOf(
   const add = (kind: Barrier['kind'], cut: readonly Pair[], places: readonly Point[]) => {
     const taken = barriers.map(({ box }) => box);
     const box = bestPosition(places, size, arrangement, taken);
-    if (box) barriers.push({ cuts: cut, kind, only: cut.length === pairs.length + flaws.length, box });
+    if (box) barriers.push({ cuts: cut, kind, isOnlyFault: cut.length === pairs.length + linkFaults.length, box });
   };
   if (dividing.length > 0) add('partition', dividing, placesOnPartition(dividing, arrangement, size));
   if (single.length <= MAX_LINK_BUTTONS)
     for (const pair of single) add('link', [pair], placesAtLink(pair, arrangement, size));
-  const degraded = flaws.filter(({ client }) => client === 0);
+  const degraded = linkFaults.filter(({ client }) => client === 0);
   for (const { from, to, box } of degraded.slice(0, MAX_LINK_BUTTONS))
-    add('poor', [[from, to]], placesAround(box, size));
+    add('degraded', [[from, to]], placesAround(box, size));
   const cutsByClient = groups(
-    flaws.filter(({ client }) => client !== 0),
+    linkFaults.filter(({ client }) => client !== 0),
     ({ client }) => client,
   );
   for (const [client, links] of cutsByClient.slice(0, MAX_LINK_BUTTONS)) {

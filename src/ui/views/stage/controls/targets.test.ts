@@ -11,14 +11,14 @@ import {
   type StageActionContext,
 } from './targets.ts';
 
-const world: StageActionContext = {
+const context: StageActionContext = {
   servers: sceneServers,
   messages: scene.messages,
   network: { ...scene.network, cuts: [], sides: [] },
   size: 5,
 };
-const idsOf = (thing: StageTarget, changes: Partial<StageActionContext> = {}) =>
-  menuActionsFor(thing, { ...world, ...changes }).map(({ id }) => id);
+const idsOf = (target: StageTarget, changes: Partial<StageActionContext> = {}) =>
+  menuActionsFor(target, { ...context, ...changes }).map(({ id }) => id);
 const withServer = (changed: ReturnType<typeof makeServer>) => ({
   servers: sceneServers.map((server, id) => (id === changed.id ? changed : server)),
 });
@@ -26,7 +26,7 @@ const withServer = (changed: ReturnType<typeof makeServer>) => ({
 describe('the menu of a server', () => {
   test('offers the actions for a running server', () => {
     const ids = idsOf({ kind: 'server', server: 2 });
-    expect(ids).toEqual(expect.arrayContaining(['crash', 'pause', 'timeout', 'write', 'cutOff']));
+    expect(ids).toEqual(expect.arrayContaining(['crash', 'pause', 'timeout', 'write', 'isolate']));
     expect(ids).not.toContain('restart');
     expect(ids).not.toContain('resume');
   });
@@ -40,10 +40,10 @@ describe('the menu of a server', () => {
 
   test('offers restarts that lose disk state, only for a crashed server', () => {
     const down = withServer(makeServer(2, { status: 'down' }));
-    const entries = menuActionsFor({ kind: 'server', server: 2 }, { ...world, ...down });
+    const entries = menuActionsFor({ kind: 'server', server: 2 }, { ...context, ...down });
     const restartArgs = entries
       .filter(({ label }) => label.startsWith('Restart'))
-      .map(({ act: effect }) => 'args' in effect && effect.args);
+      .map(({ effect }) => 'args' in effect && effect.args);
     expect(restartArgs).toEqual([
       { server: 2 },
       ...['vote', 'term', 'logtail', 'all'].map((lose) => ({ server: 2, lose })),
@@ -52,19 +52,19 @@ describe('the menu of a server', () => {
   });
 
   test('isolates the server by partitioning it from all others', () => {
-    const entry = menuActionsFor({ kind: 'server', server: 2 }, world).find(({ id }) => id === 'cutOff');
-    expect(entry?.act).toEqual({ kind: 'command', name: 'partition', args: { sides: [[2], [1, 3, 4, 5]] } });
+    const entry = menuActionsFor({ kind: 'server', server: 2 }, context).find(({ id }) => id === 'isolate');
+    expect(entry?.effect).toEqual({ kind: 'command', name: 'partition', args: { sides: [[2], [1, 3, 4, 5]] } });
   });
 });
 
 describe('the menu of a message', () => {
   test('offers deliver, drop, delay, duplicate and hold, and prompts for the delay', () => {
-    const entries = menuActionsFor({ kind: 'message', message: 71 }, world);
+    const entries = menuActionsFor({ kind: 'message', message: 71 }, context);
     expect(entries.map(({ id }) => id)).toEqual(
       expect.arrayContaining(['deliver', 'drop', 'delay', 'duplicate', 'hold']),
     );
-    expect(entries.find(({ id }) => id === 'delay')?.act.kind).toBe('ask');
-    expect(entries.find(({ id }) => id === 'drop')?.act).toEqual({
+    expect(entries.find(({ id }) => id === 'delay')?.effect.kind).toBe('ask');
+    expect(entries.find(({ id }) => id === 'drop')?.effect).toEqual({
       kind: 'command',
       name: 'drop',
       args: { message: 71 },
@@ -83,7 +83,7 @@ describe('the menu of a link', () => {
   const link: StageTarget = { kind: 'link', from: 1, to: 2 };
 
   test('offers to cut a working link in one or both directions', () => {
-    expect(menuActionsFor(link, world).map(({ label }) => label)).toEqual(
+    expect(menuActionsFor(link, context).map(({ label }) => label)).toEqual(
       expect.arrayContaining(['Cut both directions', 'Cut S1 to S2', 'Cut S2 to S1']),
     );
     expect(idsOf(link)).not.toContain('healLink 1 2');
@@ -94,12 +94,12 @@ describe('the menu of a link', () => {
       [1, 2],
       [2, 1],
     ] as const;
-    expect(idsOf(link, { network: { ...world.network, cuts } })).toEqual([
+    expect(idsOf(link, { network: { ...context.network, cuts } })).toEqual([
       'healLink 1 2',
       'healOneWay 1 2',
       'healOneWay 2 1',
     ]);
-    expect(idsOf(link, { network: { ...world.network, cuts: [[1, 2]] } })).toEqual([
+    expect(idsOf(link, { network: { ...context.network, cuts: [[1, 2]] } })).toEqual([
       'cut 1 2',
       'cutOneWay 2 1',
       'flakyLink 2 1',
@@ -110,12 +110,12 @@ describe('the menu of a link', () => {
 });
 
 test('a target round-trips through its key', () => {
-  for (const thing of [
+  for (const target of [
     { kind: 'server', server: 3 },
     { kind: 'message', message: 71 },
     { kind: 'link', from: 2, to: 5 },
   ] as const)
-    expect(targetFromKey(targetKey(thing))).toEqual(thing);
+    expect(targetFromKey(targetKey(target))).toEqual(target);
   expect(targetFromKey(undefined)).toBeNull();
 });
 
@@ -129,7 +129,7 @@ describe('a double click', () => {
   const positions = sceneServers.map((_, id) => ({ x: 100 * id, y: 100 }));
   const arrangement = { positions, ring: { radius: 40 } as never };
   const click = (id: number, offset: number, playing = false) =>
-    runDefaultAction({ kind: 'server', server: id }, world, {
+    runDefaultAction({ kind: 'server', server: id }, context, {
       at: { x: 100 * id + offset, y: 100 },
       arrangement,
       playing,
@@ -153,14 +153,14 @@ describe('a double click', () => {
   });
 
   test('on a leader’s CheckQuorum ring triggers the quorum check', async () => {
-    const counting = { ...world, servers: sceneServers.with(1, makeServer(1, { role: 'leader', heard: [1] })) };
+    const counting = { ...context, servers: sceneServers.with(1, makeServer(1, { role: 'leader', heard: [1] })) };
     const clicked = { at: { x: 152, y: 100 }, arrangement, playing: false };
     await runDefaultAction({ kind: 'server', server: 1 }, counting, clicked);
     expect(actions.command).toHaveBeenLastCalledWith('checkQuorum', { server: 1 });
   });
 
   test('on a message delivers it', async () => {
-    await runDefaultAction({ kind: 'message', message: 77 }, world);
+    await runDefaultAction({ kind: 'message', message: 77 }, context);
     expect(actions.command).toHaveBeenLastCalledWith('deliver', { message: 77 });
   });
 });

@@ -8,16 +8,16 @@ import type { Arrangement } from '../layout/arrangement.ts';
 export type { StageTarget };
 
 /** Serializes a target for use in a data attribute. */
-export function targetKey(thing: StageTarget): string {
-  switch (thing.kind) {
+export function targetKey(target: StageTarget): string {
+  switch (target.kind) {
     case 'client':
-      return `client ${thing.client}`;
+      return `client ${target.client}`;
     case 'server':
-      return `server ${thing.server}`;
+      return `server ${target.server}`;
     case 'message':
-      return `message ${thing.message}`;
+      return `message ${target.message}`;
     case 'link':
-      return `link ${thing.from} ${thing.to}`;
+      return `link ${target.from} ${target.to}`;
   }
 }
 
@@ -29,11 +29,11 @@ export function targetFromKey(key: string | undefined): StageTarget | null {
   return kind === 'link' ? { kind, from: Number(first), to: Number(second) } : null;
 }
 
-export const isSelected = (thing: StageTarget, selection: Selection): boolean =>
+export const isSelected = (target: StageTarget, selection: Selection): boolean =>
   selection.kind !== 'none' &&
   selection.kind !== 'entry' &&
   selection.kind !== 'event' &&
-  targetKey(selection) === targetKey(thing);
+  targetKey(selection) === targetKey(target);
 
 export type StageActionContext = Pick<State, 'servers' | 'messages' | 'network' | 'size'>;
 
@@ -48,14 +48,14 @@ const TIMER_RING = 1.1;
 
 /** Runs a target's double-click action. Resolves to an error message, or to '' if the command wasn't rejected. */
 export function runDefaultAction(
-  thing: StageTarget,
+  target: StageTarget,
   { servers }: StageActionContext,
   clicked: DoubleClick | null = null,
 ): Promise<string> {
-  if (thing.kind === 'message') return actions.command('deliver', { message: thing.message });
-  if (thing.kind === 'client') actions.openDialog('write');
-  if (thing.kind === 'link' || thing.kind === 'client') return Promise.resolve('');
-  const { server } = thing;
+  if (target.kind === 'message') return actions.command('deliver', { message: target.message });
+  if (target.kind === 'client') actions.openDialog('write');
+  if (target.kind === 'link' || target.kind === 'client') return Promise.resolve('');
+  const { server } = target;
   const timerCommand = clicked ? timerRingCommand(server, servers, clicked) : undefined;
   return actions.command(timerCommand ?? (servers[server]?.status === 'down' ? 'restart' : 'crash'), { server });
 }

@@ -16,14 +16,14 @@ import { stageText } from '../text.ts';
 
 interface GestureInput extends StageContent {
   readonly onMove: (server: number, to: Point) => void;
-  readonly onAct: (thing: StageTarget, at: Point) => void;
+  readonly onDefaultAction: (target: StageTarget, at: Point) => void;
   /** Called on a double click on the background, which resets the positions of dragged servers. */
-  readonly onFit: () => void;
-  readonly onMenu: (thing: StageTarget, at: Point) => void;
+  readonly onResetPositions: () => void;
+  readonly onMenu: (target: StageTarget, at: Point) => void;
   /** Called when a server is clicked with the Membership tool. */
-  readonly onTurn: (server: number) => void;
+  readonly onToggleMember: (server: number) => void;
   /** Receives a command's error message, or '' if the command succeeded. */
-  readonly say: (sentence: string) => void;
+  readonly showError: (sentence: string) => void;
 }
 
 /** A press that moves less than this many pixels counts as a click. */
@@ -51,8 +51,8 @@ export function useGestures(input: GestureInput) {
   const press = useRef<Press | null>(null);
   /** Whether to ignore the click event that follows a drag or a long press. */
   const ignoreClick = useRef(false);
-  const lastClick = useRef<{ at: Point; thing: StageTarget | null }>({ at: { x: -99, y: -99 }, thing: null });
-  const { arrangement, messages, selection, movers } = input;
+  const lastClick = useRef<{ at: Point; target: StageTarget | null }>({ at: { x: -99, y: -99 }, target: null });
+  const { arrangement, messages, selection, animator } = input;
   const { tool } = useStoreFields('tool');
   const { positions, ring, links } = arrangement;
 
@@ -64,17 +64,17 @@ export function useGestures(input: GestureInput) {
       clients: arrangement.clients,
       // Only the animator knows the current positions of messages.
       messages: messages.flatMap(({ id, deliverAt }) => {
-        const place = movers.place(id);
+        const place = animator.place(id);
         return place ? [{ id, at: place, deliverAt }] : [];
       }),
       links,
       slack: Math.min(slack, Math.max(8, ring.radius)),
     });
   };
-  const choose = (thing: StageTarget | null) => {
+  const choose = (target: StageTarget | null) => {
     actions.dismissHint();
-    if (tool === 'members' && thing?.kind === 'server') input.onTurn(thing.server);
-    else actions.select(thing ?? { kind: 'none' });
+    if (tool === 'members' && target?.kind === 'server') input.onToggleMember(target.server);
+    else actions.select(target ?? { kind: 'none' });
   };
   const buttonTarget = (event: MouseEvent): StageTarget | null =>
     event.target instanceof HTMLElement ? targetFromKey(event.target.dataset['thing']) : null;
@@ -139,15 +139,15 @@ export function useGestures(input: GestureInput) {
       if (held?.id !== event.pointerId) return;
       if (held.moved) {
         ignoreClick.current = true;
-        if (held.drawing && caught.length + crossed.length === 0) input.say(stageText.nothingDrawn[held.drawing]);
+        if (held.drawing && caught.length + crossed.length === 0) input.showError(stageText.nothingDrawn[held.drawing]);
         else if (held.drawing === 'partition') {
           const outside = positions.map((_, id) => id).filter((id) => id > 0 && !caught.includes(id));
           void actions.command('partition', { sides: [caught, outside] }).then((error) => {
             // Switch back to Select, because another stroke would replace the partition that was just drawn.
             if (error === '') actions.setTool('select');
-            input.say(error);
+            input.showError(error);
           });
-        } else if (held.drawing === 'cut') void cutAll(crossed).then(input.say);
+        } else if (held.drawing === 'cut') void cutAll(crossed).then(input.showError);
       }
       end();
     },
@@ -160,28 +160,28 @@ export function useGestures(input: GestureInput) {
     onClick(event: MouseEvent<HTMLElement>) {
       if (ignoreClick.current || isControl(event)) return void (ignoreClick.current = false);
       const at = pointerPositionIn(event);
-      const things = targetsUnder(at, event);
+      const targets = targetsUnder(at, event);
       // A click from a keyboard or assistive technology has no useful position, so use the button that received it.
       const own = buttonTarget(event);
       if (event.detail === 0 && own) return choose(own);
       if (event.detail > 1) return;
       const again = distance(at, lastClick.current.at) < CLICK_TOLERANCE;
-      const chosen = things.findIndex((thing) => isSelected(thing, selection));
-      const overlapping = things.filter(({ kind }) => kind === 'message');
+      const chosen = targets.findIndex((target) => isSelected(target, selection));
+      const overlapping = targets.filter(({ kind }) => kind === 'message');
       const next =
-        again && chosen >= 0 && things[chosen]!.kind === 'message'
+        again && chosen >= 0 && targets[chosen]!.kind === 'message'
           ? overlapping[(chosen + 1) % overlapping.length]
-          : things[0];
-      lastClick.current = { at, thing: next ?? null };
+          : targets[0];
+      lastClick.current = { at, target: next ?? null };
       choose(next ?? null);
     },
     onDoubleClick(event: MouseEvent<HTMLElement>) {
       // With the Membership tool, two quick clicks toggle a server and must not crash it.
       if (isControl(event) || tool === 'members') return;
-      const { thing } = lastClick.current;
-      const hit = thing ?? targetsUnder(pointerPositionIn(event), event)[0];
-      if (hit) input.onAct(hit, pointerPositionIn(event));
-      else input.onFit();
+      const { target } = lastClick.current;
+      const hit = target ?? targetsUnder(pointerPositionIn(event), event)[0];
+      if (hit) input.onDefaultAction(hit, pointerPositionIn(event));
+      else input.onResetPositions();
     },
     onContextMenu(event: MouseEvent<HTMLElement>) {
       if (isControl(event)) return;

@@ -8,24 +8,24 @@ function element() {
   const written: Record<string, string> = {};
   return { written, setAttribute: (name: string, value: string) => void (written[name] = value) };
 }
-const elements = () => ({ whole: element(), behind: element(), glyph: element(), words: element() });
+const elements = () => ({ root: element(), trail: element(), glyph: element(), label: element() });
 type Elements = Parameters<ReturnType<typeof createStageAnimator>['fly']>[2];
 
 test('moves the glyph along a curved route, with the trail ending at the glyph', () => {
-  const movers = createStageAnimator();
+  const animator = createStageAnimator();
   const route = { ...createRoute({ x: 0, y: 0 }, { x: 400, y: 0 }, 0), bow: { height: 40, span: 400 } };
   const drawn = elements();
   const { playhead } = live;
   live.playhead = 50;
-  movers.fly(
+  animator.fly(
     1,
-    { route, sentAt: 0, deliverAt: 100, stands: null, aside: null, width: 0 },
+    { route, sentAt: 0, deliverAt: 100, parkedAt: null, labelPlacement: null, width: 0 },
     drawn as unknown as Elements,
   );
-  expect(movers.place(1)).toEqual({ x: 200, y: 40 });
+  expect(animator.place(1)).toEqual({ x: 200, y: 40 });
   expect(drawn.glyph.written['transform']).toBe('translate(200.0 40.0)');
   // The matrix maps the end of the unit curve, (1, 1), to the glyph at (200, 80 - 40).
-  expect(drawn.behind.written['transform']).toBe('matrix(200.0 80.00 0 -40.0000 0 0)');
+  expect(drawn.trail.written['transform']).toBe('matrix(200.0 80.00 0 -40.0000 0 0)');
   live.playhead = playhead;
 });
 
@@ -39,35 +39,35 @@ test.each([
     route,
     sentAt: live.playhead,
     deliverAt: live.playhead + 100,
-    stands: null,
-    aside: null,
+    parkedAt: null,
+    labelPlacement: null,
     width: 0,
   };
   createStageAnimator().fly(1, flight, drawn as unknown as Elements);
-  const numbers = drawn.behind.written['transform']!.split(/[() ]/).slice(1, -1).map(Number);
+  const numbers = drawn.trail.written['transform']!.split(/[() ]/).slice(1, -1).map(Number);
   const scales = bow ? [numbers[0]!, numbers[3]!] : numbers;
   expect(scales.map((scale) => Math.abs(scale) > 0)).toEqual([true, true]);
 });
 
 test('hides a label while another message passes over it', () => {
-  const movers = createStageAnimator();
+  const animator = createStageAnimator();
   const at = (x: number, y: number) => ({ x, y });
-  const common = { sentAt: 0, deliverAt: 100, stands: null, width: 60 };
+  const common = { sentAt: 0, deliverAt: 100, parkedAt: null, width: 60 };
   const labeled: AnimatedFlight = {
     ...common,
     route: createRoute(at(0, 100), at(400, 100), 0),
-    aside: { x: 0, y: -23, anchor: 'middle', first: 0, last: 400 },
+    labelPlacement: { x: 0, y: -23, anchor: 'middle', first: 0, last: 400 },
   };
   // Crosses the label when both messages are halfway.
-  const other: AnimatedFlight = { ...common, route: createRoute(at(200, -60), at(200, 220), 0), aside: null };
+  const other: AnimatedFlight = { ...common, route: createRoute(at(200, -60), at(200, 220), 0), labelPlacement: null };
   const drawn = elements();
-  movers.fly(1, labeled, drawn as unknown as Elements);
-  movers.fly(2, other, elements() as unknown as Elements);
+  animator.fly(1, labeled, drawn as unknown as Elements);
+  animator.fly(2, other, elements() as unknown as Elements);
   const before = { playhead: live.playhead, playing: live.playing };
   const labelTransformAt = (playhead: number, playing = true) => {
     Object.assign(live, { playhead, playing });
-    movers.write();
-    return drawn.words.written['transform'];
+    animator.write();
+    return drawn.label.written['transform'];
   };
   expect(labelTransformAt(20)).toBe('translate(80.0 0)');
   expect(labelTransformAt(50)).toBe('scale(0)');

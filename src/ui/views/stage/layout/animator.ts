@@ -24,18 +24,18 @@ export interface AnimatedFlight {
    * The fraction of the route at which the message is parked, or null if it moves. A message is parked with reduced
    * motion, or if its arrival time is unknown.
    */
-  readonly stands: number | null;
+  readonly parkedAt: number | null;
   /** The placement of the label, or null if it has none. `width` is the label's width. */
-  readonly aside: MessageLabelPlacement | null;
+  readonly labelPlacement: MessageLabelPlacement | null;
   readonly width: number;
 }
 interface FlyingElements {
   /** The whole message, which is hidden before it is sent and after it arrives. */
-  readonly whole: SVGGElement;
-  readonly behind: SVGGElement;
+  readonly root: SVGGElement;
+  readonly trail: SVGGElement;
   readonly glyph: SVGGElement;
   /** The label, which follows the glyph but stops short of covering a server. */
-  readonly words: SVGGElement | null;
+  readonly label: SVGGElement | null;
 }
 /** A timer ring has two arcs: the remaining time, and a thicker arc for the last fifth. */
 type Arc = 'rest' | 'last';
@@ -60,7 +60,7 @@ export interface StageAnimator {
   follower(id: number, element: HTMLElement | null): void;
   timer(server: number, arc: Arc, element: SVGGeometryElement | null): void;
   /** Fixes each server's timer ring at a fraction from 0 to 1, for the manual clock. Null restores the animation. */
-  order(shares: ReadonlyMap<number, number> | null): void;
+  setFixedTimers(shares: ReadonlyMap<number, number> | null): void;
   /** Updates all elements for the current playhead. Returns whether another frame is needed. */
   write(): boolean;
   /** Returns the position of a message's glyph, or null if it isn't visible. */
@@ -84,7 +84,7 @@ export function createStageAnimator(): StageAnimator {
   const timers = new Map<number, TimerEntry>();
   let shares: ReadonlyMap<number, number> | null = null;
 
-  const lengthAlong = ({ route, sentAt, deliverAt, stands: parkedAt }: AnimatedFlight, now: number): number =>
+  const lengthAlong = ({ route, sentAt, deliverAt, parkedAt }: AnimatedFlight, now: number): number =>
     route.length * (parkedAt ?? flightProgress(sentAt, deliverAt, now));
 
   function writeFlight(id: number, entry: FlightEntry): void {
@@ -94,14 +94,14 @@ export function createStageAnimator(): StageAnimator {
     const isHidden = now < sentAt || now >= deliverAt;
     const along = isHidden ? -1 : lengthAlong(flight, now);
     if (Math.abs(along - entry.written) < MIN_CHANGE) return;
-    if (isHidden !== entry.written < 0 || Number.isNaN(entry.written)) orient(elements.whole, route, isHidden);
+    if (isHidden !== entry.written < 0 || Number.isNaN(entry.written)) orient(elements.root, route, isHidden);
     entry.written = along;
     if (isHidden) return;
-    elements.behind.setAttribute('transform', stretchedTo(route, along));
+    elements.trail.setAttribute('transform', stretchedTo(route, along));
     elements.glyph.setAttribute('transform', movedTo(route, along));
     const labelTransform =
-      flight.aside && !entry.covered ? movedTo(route, labelAlong(flight.aside, along)) : 'scale(0)';
-    elements.words?.setAttribute('transform', labelTransform);
+      flight.labelPlacement && !entry.covered ? movedTo(route, labelAlong(flight.labelPlacement, along)) : 'scale(0)';
+    elements.label?.setAttribute('transform', labelTransform);
     const follower = followers.get(id);
     if (follower) follower.style.transform = positionOn(route, along);
   }
@@ -114,12 +114,15 @@ export function createStageAnimator(): StageAnimator {
   /** Hides labels that another message is passing over. While paused, labels are already placed clear of messages. */
   function hideCoveredLabels(): void {
     const entries = [...flights.values()];
-    const labeled = entries.filter(({ flight }) => flight.aside);
+    const labeled = entries.filter(({ flight }) => flight.labelPlacement);
     const places = labeled.length === 0 ? [] : entries.map((entry) => ({ entry, at: placeOf(entry.flight) }));
     for (const entry of labeled) {
       const { flight } = entry;
-      const labelPoint = pointOnRoute(flight.route, labelAlong(flight.aside!, lengthAlong(flight, live.playhead)));
-      const box = messageLabelBox(labelPoint, flight.aside!, flight.width);
+      const labelPoint = pointOnRoute(
+        flight.route,
+        labelAlong(flight.labelPlacement!, lengthAlong(flight, live.playhead)),
+      );
+      const box = messageLabelBox(labelPoint, flight.labelPlacement!, flight.width);
       const isOver = (at: Point | null) => at !== null && distanceToBox(at, box) < GLYPH_RADIUS;
       const covered = live.playing && places.some((other) => other.entry !== entry && isOver(other.at));
       if (covered === entry.covered) continue;
@@ -165,7 +168,7 @@ export function createStageAnimator(): StageAnimator {
       timers.set(server, entry);
       writeTimer(server, entry);
     },
-    order(next) {
+    setFixedTimers(next) {
       shares = next;
       for (const [server, entry] of timers) writeTimer(server, entry);
     },
@@ -219,8 +222,8 @@ const fetchShares = async (): Promise<ReadonlyMap<number, number> | null> => {
 };
 
 /** With the manual clock, freezes the timer rings so that they show the order in which the timers would expire. */
-export function useManualTimers(movers: StageAnimator): void {
+export function useManualTimers(animator: StageAnimator): void {
   const { manual } = useStoreFields('manual');
   const shares = useWorkerQuery(fetchShares, manual ? NO_ARGUMENTS : null);
-  useEffect(() => movers.order(manual ? (shares ?? null) : null), [manual, shares, movers]);
+  useEffect(() => animator.setFixedTimers(manual ? (shares ?? null) : null), [manual, shares, animator]);
 }

@@ -14,8 +14,8 @@ import {
 import { arrangeStage, type ArrangementInput } from './arrangement.ts';
 
 const stages = {
-  'a low laptop': { width: 940, height: 458 },
-  'a desk': { width: 1020, height: 520 },
+  'a small laptop': { width: 940, height: 458 },
+  'a desktop': { width: 1020, height: 520 },
   'a phone': { width: 390, height: 336 },
 };
 const HEALTHY = { cuts: [], sides: [], moved: new Map(), labelled: [] };
@@ -55,11 +55,13 @@ describe.each(Object.entries(stages))('the client on %s', (name, stage) => {
 
 test('the client keeps its position when the network is partitioned or a server is dragged', () => {
   const [size, clients] = [5, 1];
-  const { clients: places } = arrangeStage({ ...stages['a desk'], size, ...HEALTHY, clients });
+  const { clients: places } = arrangeStage({ ...stages['a desktop'], size, ...HEALTHY, clients });
   expect(places[0]?.lines).toBe(1);
-  expect(arrangeStage({ ...stages['a desk'], size, ...HEALTHY, ...partition(size), clients }).clients).toEqual(places);
+  expect(arrangeStage({ ...stages['a desktop'], size, ...HEALTHY, ...partition(size), clients }).clients).toEqual(
+    places,
+  );
   const moved = new Map([[2, { x: 700, y: 200 }]]);
-  expect(arrangeStage({ ...stages['a desk'], size, ...HEALTHY, moved, clients }).clients).toEqual(places);
+  expect(arrangeStage({ ...stages['a desktop'], size, ...HEALTHY, moved, clients }).clients).toEqual(places);
 });
 
 test('server labels do not cover their own links in a short presentation view', () => {
@@ -71,7 +73,7 @@ test('server labels do not cover their own links in a short presentation view', 
   expect(covered).toEqual([]);
 });
 
-describe.each(Object.entries({ ...stages, 'a wall': { width: 1010, height: 330, presentation: true } }))(
+describe.each(Object.entries({ ...stages, 'a projector': { width: 1010, height: 330, presentation: true } }))(
   'numbered clients on %s',
   (_, stage) => {
     test.each([1, 2, 3, 8, 20])(
@@ -104,8 +106,8 @@ describe.each(Object.entries({ ...stages, 'a wall': { width: 1010, height: 330, 
 
 /** Views whose height is reduced by the client bars, by a lesson question, or by a phone's bottom sheet. */
 const shortStages = {
-  'a wall': { width: 960, height: 240, presentation: true },
-  'a wall with a question': { width: 601, height: 246, presentation: true },
+  'a projector': { width: 960, height: 240, presentation: true },
+  'a projector with a question': { width: 601, height: 246, presentation: true },
   'a phone': { width: 390, height: 280 },
 };
 const CLIENTS = { size: 5, clients: 2, numbered: true };
@@ -116,12 +118,7 @@ describe.each(Object.entries({ ...stages, ...shortStages }))('the caption of a p
     (first) => {
       const minority = [first + 1, ((first + 1) % 5) + 1];
       const sides = [minority, range(1, 6).filter((id) => !minority.includes(id))];
-      const {
-        captions,
-        astray: captionIsOffSide,
-        band,
-        positions,
-      } = arrangeStage({ ...stage, ...HEALTHY, ...CLIENTS, sides });
+      const { captions, captionIsOffSide, band, positions } = arrangeStage({ ...stage, ...HEALTHY, ...CLIENTS, sides });
       for (const [i, box] of captions.entries()) {
         if (!box || captionIsOffSide[i]) continue;
         const distanceTo = (ids: readonly number[]) => Math.min(...ids.map((id) => distanceToBox(positions[id]!, box)));
@@ -137,9 +134,9 @@ describe.each(Object.entries({ ...stages, ...shortStages }))('the caption of a p
 
 test('on a laptop, both sides get a caption, and a caption that is not on its own side is flagged', () => {
   const cuts = range(1, 6).map((id) => [[id], range(1, 6).filter((other) => other !== id)]);
-  const all = cuts.map((sides) => arrangeStage({ ...stages['a low laptop'], ...HEALTHY, size: 5, sides }));
+  const all = cuts.map((sides) => arrangeStage({ ...stages['a small laptop'], ...HEALTHY, size: 5, sides }));
   expect(all.flatMap(({ captions }) => captions)).not.toContain(null);
-  expect(all.flatMap(({ astray: captionIsOffSide }) => captionIsOffSide)).toContain(true);
+  expect(all.flatMap(({ captionIsOffSide }) => captionIsOffSide)).toContain(true);
 });
 
 describe.each(Object.entries(shortStages))('five servers and two clients on %s', (_, stage) => {

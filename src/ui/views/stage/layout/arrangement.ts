@@ -74,7 +74,7 @@ export interface Arrangement {
   /** The caption of each outlined group, or null if it has no room. */
   readonly groupCaptions: readonly (Box | null)[];
   /** For each partition side, whether its caption had to be placed away from that side. */
-  readonly astray: readonly boolean[];
+  readonly captionIsOffSide: readonly boolean[];
   readonly links: readonly LinkShape[];
   /**
    * The letter of each server's partition side, indexed by id. It is '' without a partition, or if there is a band.
@@ -247,7 +247,7 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
     band,
     captions: captions.slice(0, sides.length),
     groupCaptions: captions.slice(sides.length),
-    astray: captionIsOffSide,
+    captionIsOffSide,
     links,
     letters,
     scale,
@@ -256,8 +256,8 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
 
 function spineOf(positions: readonly Point[], ids: readonly number[], centre: Point) {
   const members = ids.flatMap((id) => positions[id] ?? []);
-  const strangers = positions.slice(1).filter((p) => !members.includes(p));
-  return hullSpine({ members, strangers, centre });
+  const outsiders = positions.slice(1).filter((p) => !members.includes(p));
+  return hullSpine({ members, strangers: outsiders, centre });
 }
 
 /**

@@ -8,9 +8,9 @@ import { routeBetween } from './message-routes.ts';
 const QUIET = { size: 5, cuts: [], sides: [], moved: new Map(), labelled: [], numbered: true };
 const ARRIVES = { fate: 'arrive', duplicate: false } as const;
 const stages = {
-  'a desk': { width: 1020, height: 454 },
-  'a low laptop': { width: 946, height: 473 },
-  'a wall': { width: 960, height: 270, presentation: true },
+  'a desktop': { width: 1020, height: 454 },
+  'a small laptop': { width: 946, height: 473 },
+  'a projector': { width: 960, height: 270, presentation: true },
   'a phone': { width: 390, height: 336 },
 };
 
@@ -33,7 +33,7 @@ describe.each(Object.entries(stages))('on %s', (_, stage) => {
 });
 
 test('an unobstructed route is straight, and a response or a lost message follows the same curve as the request', () => {
-  const arrangement = arrangeStage({ ...QUIET, ...stages['a desk'], clients: 5 });
+  const arrangement = arrangeStage({ ...QUIET, ...stages['a desktop'], clients: 5 });
   const request = { ...ARRIVES, from: 0, to: 5, client: 2 };
   expect(routeBetween({ ...request, to: 2 }, arrangement)!.bow).toBeUndefined();
   const outbound = routeBetween(request, arrangement)!;
@@ -45,7 +45,7 @@ test('an unobstructed route is straight, and a response or a lost message follow
 });
 
 test('the routes from the second column of clients pass between the clients in the first', () => {
-  const { clients } = arrangeStage({ ...QUIET, ...stages['a low laptop'], clients: 20 });
+  const { clients } = arrangeStage({ ...QUIET, ...stages['a small laptop'], clients: 20 });
   const secondColumn = clients.filter(({ port, token }) => port!.x < token.left);
   expect(secondColumn).toHaveLength(10);
   for (const { id, port, token } of secondColumn) {

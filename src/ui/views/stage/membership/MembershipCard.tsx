@@ -106,7 +106,7 @@ export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
       {/* The key makes React replace the buttons, so that a focused button never turns into a different one. */}
       {wanted && verdict ? (
         <Fragment key="chosen">
-          <b>{membershipCardText.from(serversText(planned.voters), serversText(wanted.voters))}</b>
+          <b>{membershipCardText.transition(serversText(planned.voters), serversText(wanted.voters))}</b>
           <Button look="primary" unavailable={!verdict.isPossible} onClick={() => void run('changeMembers', wanted)}>
             {membershipCardText.change}
           </Button>
@@ -116,7 +116,7 @@ export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
             </Button>
           ) : (
             <Button onClick={() => onWant(withMemberKind(wanted, next, 'voter'))}>
-              {membershipCardText.oneMore(next)}
+              {membershipCardText.alsoAdd(next)}
             </Button>
           )}
           <Button look="quiet" onClick={() => onWant(null)}>
@@ -141,7 +141,7 @@ export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
       )}
       <p
         role="status"
-        data-refuses={error !== '' || undefined}
+        data-error={error !== '' || undefined}
         data-waits={(error === '' && verdict?.isPossible !== false) || undefined}
       >
         <SubscriptText text={error || verdict?.text || status || membershipCardText.orClick} />

@@ -7,9 +7,9 @@ export const membershipCardText = {
   addLearner: 'Add a learner',
   addTwo: 'Add two servers',
   orClick: 'You can also click servers to add or remove them.',
-  from: (before: string, after: string) => `{${before}} → {${after}}`,
+  transition: (before: string, after: string) => `{${before}} → {${after}}`,
   change: 'Apply change',
-  oneMore: (id: number) => `Also add S${id}`,
+  alsoAdd: (id: number) => `Also add S${id}`,
   cancel: 'Cancel',
   replace: (old: number, fresh: number) => `Replace S${old} with S${fresh}`,
   unaware: (id: number, isProtected: boolean) =>

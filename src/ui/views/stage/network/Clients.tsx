@@ -63,7 +63,7 @@ export const Clients = memo(function Clients({ arrangement, selected, unknown }:
         <rect className={styles.token} {...rectOf(token, 0)} />
         {selected === id && <rect className={styles.selected} {...rectOf(token, 4)} />}
         <text className={styles.name} x={x} y={y + size * 0.35} fontSize={size}>
-          {isAlone ? stageText.client : stageText.thing({ kind: 'client', client: id })}
+          {isAlone ? stageText.client : stageText.targetName({ kind: 'client', client: id })}
         </text>
         {isWrong && (
           <g className={styles.alarm} transform={`translate(${token.right - 1} ${token.top + 1})`}>

@@ -11,16 +11,16 @@ import styles from './network.module.css';
 export function useLinkFaults(
   network: NetworkState,
   base: Arrangement,
-): { flaws: readonly LinkFaultArrow[]; arrangement: Arrangement } {
+): { linkFaults: readonly LinkFaultArrow[]; arrangement: Arrangement } {
   return useMemo(() => {
-    const flaws = linkFaultArrows(network, base);
-    return { flaws, arrangement: { ...base, texts: [...base.texts, ...flaws.map(({ box }) => box)] } };
+    const linkFaults = linkFaultArrows(network, base);
+    return { linkFaults, arrangement: { ...base, texts: [...base.texts, ...linkFaults.map(({ box }) => box)] } };
   }, [network, base]);
 }
 
 /** Draws each flaky or slow direction as a labeled arrow, and each cut client link with a stop sign. */
-export const LinkFaults = memo(function LinkFaults({ flaws }: { readonly flaws: readonly LinkFaultArrow[] }) {
-  return flaws.map(({ from, to, client, way: route, text, box }) => {
+export const LinkFaults = memo(function LinkFaults({ linkFaults }: { readonly linkFaults: readonly LinkFaultArrow[] }) {
+  return linkFaults.map(({ from, to, client, route, text, box }) => {
     const { x, y } = boxCenter(box);
     return (
       <g key={`${client} ${from} ${to}`}>
@@ -28,7 +28,7 @@ export const LinkFaults = memo(function LinkFaults({ flaws }: { readonly flaws: 
           fill="none"
           transform={`translate(${route.from.x} ${route.from.y}) rotate(${(route.angle * 180) / Math.PI})`}
         >
-          <path className={text ? styles.poor : styles.manyCut} d={localRoutePath(route)} />
+          <path className={text ? styles.degraded : styles.manyCut} d={localRoutePath(route)} />
           {text && <path className={styles.keyline} d={`M${route.length - 9},-5l9,5 -9,5`} />}
         </g>
         <g transform={`translate(${x} ${y})`}>

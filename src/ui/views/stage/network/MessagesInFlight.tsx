@@ -36,12 +36,12 @@ interface MessagesInFlightProps {
   readonly viewAs: number;
   /** Whether messages have glyphs. At high speeds, they are drawn as plain lines. */
   readonly glyphs: boolean;
-  readonly movers: StageAnimator;
+  readonly animator: StageAnimator;
 }
 
 /** Draws each message in flight as a glyph, with a solid trail behind it and a dotted line ahead. */
 export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesInFlightProps) {
-  const { arrangement, messages, snapshots, selected, viewAs, glyphs, movers } = props;
+  const { arrangement, messages, snapshots, selected, viewAs, glyphs, animator } = props;
   // Phones and large clusters have no room for message labels.
   const hasRoomForLabels = !arrangement.compact && arrangement.ring.mode === 'ring';
   // With the manual clock, every message waits, so none is marked as held.
@@ -91,18 +91,18 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
         key={id}
         {...common}
         folded={folded.has(id) ? (counts.get(id) ?? 0) : null}
-        named={
+        isLabeled={
           !folded.has(id) &&
           !hasSnapshotNote(message, snapshots) &&
           ((pausedLabels ? pausedLabels.has(id) : hasRoomForLabels && labeledIds.has(id)) ||
             (id === selected && !arrangement.compact))
         }
-        rested={pausedLabels?.get(id) ?? null}
+        pausedLabel={pausedLabels?.get(id) ?? null}
         selected={id === selected}
         manual={manual}
-        still={reducedMotion}
-        stands={stands.get(id) ?? null}
-        movers={movers}
+        reducedMotion={reducedMotion}
+        parkedAt={stands.get(id) ?? null}
+        animator={animator}
       />
     );
   });
@@ -146,15 +146,15 @@ const LineView = memo(function LineView(props: RouteProps) {
 interface FlightProps extends RouteProps {
   /** Null if the message has a glyph. Otherwise, the count to show, or 0 if another message shows the count. */
   readonly folded: number | null;
-  readonly named: boolean;
+  readonly isLabeled: boolean;
   /** The label's placement while paused. */
-  readonly rested: MessageLabelPlacement | null;
+  readonly pausedLabel: MessageLabelPlacement | null;
   readonly selected: boolean;
   readonly manual: boolean;
-  readonly still: boolean;
+  readonly reducedMotion: boolean;
   /** The fraction of the route at which the message is parked, or null if it moves. */
-  readonly stands: number | null;
-  readonly movers: StageAnimator;
+  readonly parkedAt: number | null;
+  readonly animator: StageAnimator;
 }
 
 const FlightView = memo(function FlightView(props: FlightProps) {
@@ -163,13 +163,13 @@ const FlightView = memo(function FlightView(props: FlightProps) {
     message,
     unknown,
     folded,
-    named: isLabeled,
-    rested: pausedLabel,
+    isLabeled,
+    pausedLabel,
     selected,
     manual,
-    still: reducedMotion,
-    stands: parkedAt,
-    movers,
+    reducedMotion,
+    parkedAt,
+    animator,
   } = props;
   const { id, kind, term, sentAt, deliverAt, count, fate } = message;
   const isFolded = folded !== null;
@@ -190,13 +190,13 @@ const FlightView = memo(function FlightView(props: FlightProps) {
   const glyph = useRef<SVGGElement>(null);
   const label = useRef<SVGGElement>(null);
   useLayoutEffect(() => {
-    movers.fly(
+    animator.fly(
       id,
-      { route, sentAt, deliverAt, stands: parkedAt, aside: labelPlacement, width },
-      { whole: whole.current!, behind: behind.current!, glyph: glyph.current!, words: label.current },
+      { route, sentAt, deliverAt, parkedAt, labelPlacement, width },
+      { root: whole.current!, trail: behind.current!, glyph: glyph.current!, label: label.current },
     );
-    return () => movers.land(id);
-  }, [movers, id, route, sentAt, deliverAt, parkedAt, labelPlacement, width]);
+    return () => animator.land(id);
+  }, [animator, id, route, sentAt, deliverAt, parkedAt, labelPlacement, width]);
 
   // The unit shape that the animator stretches into the trail. Any part of a curved route is an affine image of y = x².
   const unit = route.bow ? 'M0,0Q0.5,0 1,1' : 'M0,0H1';
@@ -227,14 +227,14 @@ const FlightView = memo(function FlightView(props: FlightProps) {
               direction={route.angle}
             />
           )}
-          {isFolded && folded > 0 && <CountBadge of={folded} />}
+          {isFolded && folded > 0 && <CountBadge count={folded} />}
           {!isFolded && fate === 'held' && !manual && <HeldIcon />}
         </g>
       </g>
       {labelPlacement && (
         <g ref={label}>
           <text
-            className={styles.words}
+            className={styles.label}
             transform={upright}
             x={labelPlacement.x}
             y={labelPlacement.y}
@@ -265,7 +265,7 @@ function HeldIcon() {
 }
 
 /** A badge with the number of additional messages that are waiting. */
-function CountBadge({ of: count }: { readonly of: number }) {
+function CountBadge({ count }: { readonly count: number }) {
   return (
     <>
       <rect

@@ -13,7 +13,7 @@ export interface LinkFaultArrow {
   readonly to: number;
   /** The client whose link is cut, or 0 for a link between servers. */
   readonly client: number;
-  readonly way: MessageRoute;
+  readonly route: MessageRoute;
   /** The description of the fault, or '' for a cut, which gets a stop sign instead. */
   readonly text: string;
   /** The position of the label or the stop sign. */
@@ -36,9 +36,9 @@ export function linkFaultArrows(
       .map((link) => ({ from: link.from, to: link.to, client: 0, text: describeDegradation(link) })),
     ...clients.flatMap(({ cutFrom = [] }, i) => cutFrom.map((to) => ({ from: 0, to, client: i + 1, text: '' }))),
   ];
-  const flaws: LinkFaultArrow[] = [];
+  const linkFaults: LinkFaultArrow[] = [];
   const isFree = (box: Box) =>
-    ![...texts, ...flaws.map((flaw) => flaw.box)].some((other) => boxesOverlap(box, other)) &&
+    ![...texts, ...linkFaults.map((fault) => fault.box)].some((other) => boxesOverlap(box, other)) &&
     positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_CLEARANCE_RADII);
   for (const link of faulty) {
     const route = routeBetween({ ...link, fate: 'arrive', duplicate: false }, arrangement);
@@ -52,7 +52,7 @@ export function linkFaultArrows(
       const [x, y] = [point.x + dx * offset, point.y + dy * offset];
       return { left: x - halfWidth, right: x + halfWidth, top: y - HALF_HEIGHT, bottom: y + HALF_HEIGHT };
     });
-    flaws.push({ ...link, way: route, box: boxes.find(isFree) ?? boxes[0]! });
+    linkFaults.push({ ...link, route, box: boxes.find(isFree) ?? boxes[0]! });
   }
-  return flaws;
+  return linkFaults;
 }

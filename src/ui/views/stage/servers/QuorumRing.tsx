@@ -12,15 +12,15 @@ interface Props {
   readonly width: number;
   /** The number of servers that have replied since the last check. 1 of 1 draws a plain timer ring. */
   readonly heard: number;
-  readonly of: number;
+  readonly total: number;
   readonly needed: number;
-  readonly movers: StageAnimator;
+  readonly animator: StageAnimator;
 }
 
 /**
  * Draws an arc for each server, solid if it has replied, and a bar at the majority. The arcs shrink with the timer.
  */
-export const QuorumRing = memo(function QuorumRing({ id, radius, width, heard, of: total, needed, movers }: Props) {
+export const QuorumRing = memo(function QuorumRing({ id, radius, width, heard, total, needed, animator }: Props) {
   const ring = useMemo(() => quorumRingPaths(radius, heard, total, needed), [radius, heard, total, needed]);
   return (
     <>
@@ -28,7 +28,7 @@ export const QuorumRing = memo(function QuorumRing({ id, radius, width, heard, o
       <path className={styles.silent} d={ring.silent.path} />
       {/* The dash pattern restarts on each arc, so one offset animates all of them. */}
       <path
-        ref={(element) => movers.timer(id, 'rest', element)}
+        ref={(element) => animator.timer(id, 'rest', element)}
         className={styles.timer}
         d={ring.heard.path}
         strokeWidth={width}

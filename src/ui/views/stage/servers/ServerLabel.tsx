@@ -20,25 +20,25 @@ interface LabelProps {
   /** A second status line, shown unless the vote boxes or `diffLabel` need its space. */
   readonly more?: string;
   /** Whether to hide the status lines during a lesson question, because they could give away the answer. */
-  readonly judges: boolean;
+  readonly hideInQuestion: boolean;
   readonly term: number;
   /** One character per voter: '0' for no reply, '1' for granted and '2' for denied. It is '' outside an election. */
   readonly ballots?: string;
   /** Whether the ballots are pre-votes. */
-  readonly areAsked?: boolean;
+  readonly isPreVote?: boolean;
   /** The number of snapshot chunks received, out of `totalChunks`. If that is 0, no progress is shown. */
   readonly arrived?: number | undefined;
-  readonly of?: number | undefined;
+  readonly totalChunks?: number | undefined;
   /** The number of votes needed to win. */
   readonly needed: number;
   /** How the server differs in the compared branch or the planned configuration, or '' if it doesn't. */
-  readonly elsewhere: string;
+  readonly diffLabel: string;
 }
 
 /** Draws a server's role, status lines and votes in its label slot. */
 export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
-  const { slot, scale, role, line, judges: hideInQuestion, term, needed, elsewhere: diffLabel } = props;
-  const { more = '', ballots = '', areAsked: isPreVote = false, arrived = 0, of: totalChunks = 0 } = props;
+  const { slot, scale, role, line, hideInQuestion, term, needed, diffLabel } = props;
+  const { more = '', ballots = '', isPreVote = false, arrived = 0, totalChunks = 0 } = props;
   if (slot.lines === 0) return null;
   const width = slot.right - slot.left;
   const x = startIn(slot, 0);
@@ -74,7 +74,7 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
           data-term={termColorSlot(term)}
           transform={`translate(${startIn(slot, chunksWidth(totalChunks))} ${rowTop})`}
         >
-          <SnapshotChunks arrived={arrived} of={totalChunks} />
+          <SnapshotChunks arrived={arrived} totalChunks={totalChunks} />
         </g>
       )}
       {second !== '' && hasSecondLine(slot, ballots, diffLabel) && (
@@ -90,7 +90,7 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
       )}
       {diffLabel !== '' && (
         <text
-          className={styles.elsewhere}
+          className={styles.diffLabel}
           x={x}
           y={slot.top + roleSize * 0.98 + lineSize * 1.3 * (lastLine - 1)}
           fontSize={lineSize}
@@ -99,7 +99,7 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
         </text>
       )}
       {ballots !== '' && slot.lines > 1 && !(boxesInstead && isTaken(2)) && (
-        <Ballots slot={slot} top={rowTop} term={term} ballots={ballots} areAsked={isPreVote} needed={needed} />
+        <Ballots slot={slot} top={rowTop} term={term} ballots={ballots} isPreVote={isPreVote} needed={needed} />
       )}
     </g>
   );
@@ -114,14 +114,14 @@ const startIn = ({ left, right, anchor }: LabelSlot, width: number): number =>
 
 interface BallotsProps extends Pick<LabelProps, 'slot' | 'term' | 'needed'> {
   readonly ballots: string;
-  readonly areAsked: boolean;
+  readonly isPreVote: boolean;
   readonly top: number;
 }
 
 /**
  * Draws a box for each voter, and a bar after the number needed. Granted votes come first, so they fill toward the bar.
  */
-function Ballots({ slot, top, term, ballots, areAsked: isPreVote, needed }: BallotsProps) {
+function Ballots({ slot, top, term, ballots, isPreVote, needed }: BallotsProps) {
   const width = slot.right - slot.left;
   const gap = 3.6;
   const barGap = 10;
@@ -130,7 +130,7 @@ function Ballots({ slot, top, term, ballots, areAsked: isPreVote, needed }: Ball
   const left = startIn(slot, totalWidth);
   const ordered = [...ballots].sort((a, b) => rank(a) - rank(b));
   return (
-    <g data-term={termColorSlot(term)} data-asked={(isPreVote && box > MIN_DASHED_BOX) || undefined}>
+    <g data-term={termColorSlot(term)} data-pre-vote={(isPreVote && box > MIN_DASHED_BOX) || undefined}>
       {ordered.map((vote, i) => {
         const x = left + i * (box + gap) + (i >= needed ? barGap : 0);
         return (
@@ -138,12 +138,12 @@ function Ballots({ slot, top, term, ballots, areAsked: isPreVote, needed }: Ball
             <rect className={vote === '1' ? styles.granted : styles.open} width={box} height={box} rx="2" />
             {vote === '1' && isPreVote && (
               <path
-                className={styles.refused}
+                className={styles.ballotMark}
                 d={`M3,${box / 2}l${box * 0.22},${box * 0.22}L${box - 3},${box * 0.28}`}
               />
             )}
             {vote === '2' && (
-              <path className={styles.refused} d={`M3,3L${box - 3},${box - 3}M${box - 3},3L3,${box - 3}`} />
+              <path className={styles.ballotMark} d={`M3,3L${box - 3},${box - 3}M${box - 3},3L3,${box - 3}`} />
             )}
           </g>
         );

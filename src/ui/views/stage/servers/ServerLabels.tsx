@@ -12,7 +12,7 @@ import type { ServerPerspective } from './use-server-perspective.ts';
 interface Props {
   readonly arrangement: Arrangement;
   readonly cluster: StageCluster;
-  readonly eyes: ServerPerspective;
+  readonly perspective: ServerPerspective;
   /** How many servers have recently replied to each leader, indexed by id. */
   readonly heard: readonly (number | undefined)[];
   /** The snapshot transfers that already have a label on their link. */
@@ -22,17 +22,17 @@ interface Props {
   readonly hinted: number;
 }
 
-export function ServerLabels({ arrangement, cluster, eyes, heard, snapshots, unanswered, hinted }: Props) {
+export function ServerLabels({ arrangement, cluster, perspective, heard, snapshots, unanswered, hinted }: Props) {
   const { slots, scale } = arrangement;
-  const { viewAs, beliefs, elsewhere } = eyes;
+  const { viewAs, beliefs, diffLabels } = perspective;
   const now = useStore(({ clock, network }) => (network.options.leases ? clock : 0));
 
   return cluster.servers.slice(1).map((server) => {
     const { id, role, currentTerm } = server;
     const slot = slots[id]!;
-    const diffLabel = elsewhere.get(id) ?? '';
+    const diffLabel = diffLabels.get(id) ?? '';
     const { voters, needed } = quorumAt(cluster, id);
-    const common = { slot, scale, needed, term: currentTerm, judges: role === 'leader', elsewhere: diffLabel };
+    const common = { slot, scale, needed, term: currentTerm, hideInQuestion: role === 'leader', diffLabel };
     if (viewAs !== 0 && viewAs !== id) {
       const { role = [''], line = [] } = beliefs.get(id) ?? {};
       return <ServerLabel key={id} {...common} role={role.join('\n')} line={line.join('\n')} />;
@@ -51,9 +51,9 @@ export function ServerLabels({ arrangement, cluster, eyes, heard, snapshots, una
         line={line.join('\n')}
         more={incoming || id === hinted ? '' : more.join('\n')}
         ballots={ballots}
-        areAsked={role === 'preCandidate'}
+        isPreVote={role === 'preCandidate'}
         arrived={incoming?.arrived}
-        of={incoming?.of}
+        totalChunks={incoming?.of}
       />
     );
   });

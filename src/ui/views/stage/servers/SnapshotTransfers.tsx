@@ -42,7 +42,7 @@ interface SnapshotTransfersProps {
 
 export function SnapshotTransfers({ snapshots, cluster, viewAs }: SnapshotTransfersProps) {
   return snapshots.map((note) => {
-    const { from, to, of: totalChunks } = note;
+    const { from, to, totalChunks } = note;
     const { part = totalChunks, arrived = totalChunks } = snapshotInFlightTo(cluster.servers[to]!, cluster) ?? {};
     const { currentTerm } = cluster.servers[from]!;
     const unknown = viewAs !== 0 && viewAs !== from;
@@ -60,8 +60,8 @@ interface NoteProps extends Pick<SnapshotChunksProps, 'arrived'> {
 
 /** Draws a transfer's title, its chunks, and the log entries that will be sent after it. */
 const Snapshot = memo(function Snapshot({ note, part, arrived, term, unknown }: NoteProps) {
-  const { box, last, of: totalChunks, isBrief } = note;
-  const { then, behind: laterEntries } = isBrief ? NO_LATER_ENTRIES : snapshotNoteRow(note);
+  const { box, last, totalChunks, isBrief } = note;
+  const { then, laterEntries } = isBrief ? NO_LATER_ENTRIES : snapshotNoteRow(note);
   const { height } = NOTE_CHUNK_BOX;
   const base = height - 4;
   return (
@@ -76,7 +76,7 @@ const Snapshot = memo(function Snapshot({ note, part, arrived, term, unknown }: 
         {isBrief ? stageText.part(part, totalChunks) : stageText.snapshot(last, part, totalChunks)}
       </text>
       <g transform="translate(0 25)">
-        <SnapshotChunks arrived={arrived} of={totalChunks} />
+        <SnapshotChunks arrived={arrived} totalChunks={totalChunks} />
         {laterEntries.length > 0 && (
           <text className={styles.then} x={then} y={base} fontSize={NOTE_ENTRY_FONT_SIZE}>
             {stageText.then}
@@ -95,15 +95,15 @@ const Snapshot = memo(function Snapshot({ note, part, arrived, term, unknown }: 
   );
 });
 
-const NO_LATER_ENTRIES = { then: 0, behind: [] };
+const NO_LATER_ENTRIES = { then: 0, laterEntries: [] };
 
 interface SnapshotChunksProps {
   readonly arrived: number;
-  readonly of: number;
+  readonly totalChunks: number;
 }
 
 /** Draws a box for each chunk, or one progress bar if there are many. Received chunks have a check mark. */
-export function SnapshotChunks({ arrived, of: totalChunks }: SnapshotChunksProps) {
+export function SnapshotChunks({ arrived, totalChunks }: SnapshotChunksProps) {
   const { width, height, gap } = NOTE_CHUNK_BOX;
   if (totalChunks <= MAX_DRAWN_CHUNKS)
     return range(totalChunks).map((i) => <Chunk key={i} x={i * (width + gap)} state={Math.sign(arrived - i)} />);

@@ -75,7 +75,7 @@ export interface UnansweredNote {
 }
 interface UnansweredLayout {
   readonly notes: readonly UnansweredNote[];
-  readonly said: NoReplyLabel | null;
+  readonly label: NoReplyLabel | null;
   readonly arrangement: Arrangement;
 }
 interface NoReplyLabel {
@@ -89,7 +89,7 @@ const FONT_SIZE = 13.5;
 
 /** Places a dot for each ignored request and one shared label. The returned arrangement reserves their space. */
 export function placeUnanswered(requests: readonly TimelineMessage[], arrangement: Arrangement): UnansweredLayout {
-  if (requests.length === 0 || arrangement.ring.mode === 'grid') return { notes: NO_NOTES, said: null, arrangement };
+  if (requests.length === 0 || arrangement.ring.mode === 'grid') return { notes: NO_NOTES, label: null, arrangement };
   const notes = requests.flatMap(({ from, to, kind, term }): UnansweredNote[] => {
     const route = routeBetween({ from, to, fate: 'arrive', duplicate: false }, arrangement);
     const dot = route && pointOnRoute(route, route.length - DOT_RADIUS);
@@ -113,7 +113,7 @@ export function placeUnanswered(requests: readonly TimelineMessage[], arrangemen
     bottom: y + DOT_RADIUS,
   }));
   const texts = [...arrangement.texts, ...taken, ...(label ? [label.box] : [])];
-  return { notes, said: label, arrangement: { ...arrangement, texts } };
+  return { notes, label, arrangement: { ...arrangement, texts } };
 }
 const NO_NOTES: readonly UnansweredNote[] = [];
 
@@ -148,7 +148,7 @@ function placeLabel({ x, y }: Point, notes: readonly UnansweredNote[], arrangeme
 /** Drawn in the network layer, because a candidate can't know that its request was ignored. */
 export const UnansweredRequests = memo(function UnansweredRequests({
   notes,
-  said: label,
+  label,
 }: Omit<UnansweredLayout, 'arrangement'>) {
   return (
     <>

@@ -25,7 +25,7 @@ export function beliefsOf(knowledge: ServerKnowledge, now: number): ReadonlyMap<
         heard.server,
         {
           role: [
-            stageText.says(believed, knowledge.server),
+            stageText.accordingTo(believed, knowledge.server),
             believed,
             ...stageText.believedRole(heard.role, heard.term),
           ],

@@ -12,10 +12,10 @@ import { stageText } from '../text.ts';
 type Membership = Pick<State, 'members'>;
 
 /** A learner's token has a dotted ring, and a non-member's token is pale. */
-export type TokenStyle = 'learner' | 'stranger' | undefined;
+export type TokenStyle = 'learner' | 'nonMember' | undefined;
 
 export function tokenStyleOf({ standing }: ServerState): TokenStyle {
-  return standing === 'none' ? 'stranger' : standing === 'learner' ? 'learner' : undefined;
+  return standing === 'none' ? 'nonMember' : standing === 'learner' ? 'learner' : undefined;
 }
 
 /** Returns the label that replaces "Follower" for a learner or a non-member, or '' to use the role. */
@@ -44,7 +44,7 @@ export function membershipLine({ id, role, standing }: ServerState, { members }:
  */
 export function quorumAt(cluster: Membership & Pick<State, 'unsafe' | 'size'>, id: number) {
   const { voters } = configurationKnownTo(cluster, id).configuration;
-  return { voters, of: voters.length, needed: quorumOf({ size: voters.length, unsafe: cluster.unsafe }) };
+  return { voters, total: voters.length, needed: quorumOf({ size: voters.length, unsafe: cluster.unsafe }) };
 }
 
 /** Returns a label for each server that the chosen membership change would affect. */

@@ -14,7 +14,7 @@ export interface StageSnapshotTransfer {
   readonly to: number;
   /** The last index that the snapshot covers. */
   readonly last: number;
-  readonly of: number;
+  readonly totalChunks: number;
   /** The leader's last log index. The entries after the snapshot are sent once it is installed. */
   readonly lastIndex: number;
 }
@@ -49,7 +49,7 @@ const readSnapshot = (line: string): StageSnapshotTransfer => {
     number,
     number,
   ];
-  return { from, to, last, of: totalChunks, lastIndex };
+  return { from, to, last, totalChunks, lastIndex };
 };
 
 /** Places the transfers in a key from `snapshotTransfersKey`, omitting those that don't fit. */
@@ -91,7 +91,7 @@ export const MAX_DRAWN_CHUNKS = 8;
 const MAX_DRAWN_ENTRIES = 3;
 
 function widthOf(snapshot: StageSnapshotTransfer, isBrief: boolean): number {
-  const { last, of: totalChunks } = snapshot;
+  const { last, totalChunks } = snapshot;
   const title = isBrief ? stageText.part(totalChunks, totalChunks) : stageText.snapshot(last, totalChunks, totalChunks);
   return Math.max(
     textWidth(title, NOTE_TITLE_FONT_SIZE, true),
@@ -109,7 +109,7 @@ interface EntryBox {
 }
 
 /** Lays out the row below the title: the chunks, the word "then", and the entries after the snapshot. */
-export function snapshotNoteRow({ last, of: totalChunks, lastIndex }: StageSnapshotTransfer) {
+export function snapshotNoteRow({ last, totalChunks, lastIndex }: StageSnapshotTransfer) {
   const chunksEnd = chunksWidth(totalChunks);
   const count = Math.max(0, lastIndex - last);
   const texts =
@@ -124,5 +124,5 @@ export function snapshotNoteRow({ last, of: totalChunks, lastIndex }: StageSnaps
     end += width + NOTE_CHUNK_BOX.gap;
     return { x, width, text };
   });
-  return { then, behind: laterEntries, width: count === 0 ? end : end - NOTE_CHUNK_BOX.gap };
+  return { then, laterEntries, width: count === 0 ? end : end - NOTE_CHUNK_BOX.gap };
 }

@@ -66,7 +66,7 @@ function roleLines(server: ServerState, cluster: StageCluster, context: ServerSt
   if (status === 'paused') return [stageText.pausedSince(`${formatClock(since)} s`, inbox), []];
   if (role === 'preCandidate') return [stageText.preVoteFor(server.currentTerm + 1), []];
   const standing = membershipLine(server, cluster);
-  const { of, needed } = quorumAt(cluster, server.id);
+  const { total, needed } = quorumAt(cluster, server.id);
   if (role === 'candidate') return [votesLine(server, cluster), standing];
   const logStart = snapshotIndex === 0 ? [] : stageText.logBegins(snapshotIndex + 1);
   const { ignores = [], heard } = context;
@@ -85,11 +85,11 @@ function roleLines(server: ServerState, cluster: StageCluster, context: ServerSt
   }
   // Each check restarts the count (CQ-2), so a low count is no problem if a majority can still reply.
   const isStillCounting = heard < needed && whyLeaderIsIsolated(cluster, server) === '';
-  const counted = isStillCounting ? stageText.newCount(heard, of) : stageText.quorumCount(heard, of, needed);
+  const counted = isStillCounting ? stageText.newCount(heard, total) : stageText.quorumCount(heard, total, needed);
   if (transferee !== 0) return [stageText.transferring(transferee), counted];
   if (isCommitting(server, cluster)) return [leaderLine(server, cluster), counted];
   if (context.lines !== 2) return [counted, []];
-  return isStillCounting ? stageText.newCountLines(heard, of) : stageText.quorumCountLines(heard, of, needed);
+  return isStillCounting ? stageText.newCountLines(heard, total) : stageText.quorumCountLines(heard, total, needed);
 }
 
 /** Returns a candidate's vote count, separately for C_old and C_new during joint consensus. */
@@ -132,9 +132,9 @@ export function snapshotInFlightTo(server: ServerState, cluster: Pick<StageClust
   const leader = cluster.servers.find((other) => other?.sending && other.currentTerm >= currentTerm);
   const sent = leader?.sending?.find(({ to }) => to === id);
   if (!leader || !sent || server.status === 'down' || isCut(cluster, leader.id, id)) return undefined;
-  const { last, part, of, size } = sent;
+  const { last, part, of: total, size } = sent;
   const received = receiving?.last === last ? Math.ceil(receiving.size / size) : 0;
-  return { from: leader.id, last, part, of, arrived: snapshotIndex >= last ? of : received };
+  return { from: leader.id, last, part, of: total, arrived: snapshotIndex >= last ? total : received };
 }
 
 function followerLine(server: ServerState, cluster: StageCluster, { note, lines }: ServerStatusContext): Line {
@@ -142,10 +142,10 @@ function followerLine(server: ServerState, cluster: StageCluster, { note, lines 
   const leader = cluster.servers[leaderId];
   const snapshot = snapshotInFlightTo(server, cluster);
   if (snapshot) {
-    const { last, part, of } = snapshot;
+    const { last, part, of: total } = snapshot;
     if (note?.isBrief === false) return stageText.logEnds(server.lastIndex);
     // The chunks are already drawn next to the link, or on the second line.
-    return note || lines === 2 ? stageText.getsSnapshot(last) : stageText.getsChunk(part, of);
+    return note || lines === 2 ? stageText.getsSnapshot(last) : stageText.getsChunk(part, total);
   }
   const hears =
     leader?.role === 'leader' &&
@@ -155,7 +155,7 @@ function followerLine(server: ServerState, cluster: StageCluster, { note, lines 
   if (hears) return stageText.following(leaderId);
   if (currentTerm < highestTerm(cluster)) return stageText.stillIn(currentTerm);
   if (leaderId !== 0) return stageText.lost(leaderId);
-  return votedFor !== 0 && votedFor !== id ? stageText.votedFor(votedFor) : stageText.waits;
+  return votedFor !== 0 && votedFor !== id ? stageText.votedFor(votedFor) : stageText.waitingForLeader;
 }
 
 /**

@@ -104,9 +104,9 @@ interface TokenBackdropProps extends PlaceProps {
   readonly ring: 'none' | 'selected' | 'caught' | 'differs';
   /** How many of the `total` voters have recently replied to this leader. 0 means that the leader has no timer. */
   readonly heard: number;
-  readonly of: number;
+  readonly total: number;
   readonly needed: number;
-  readonly movers: StageAnimator;
+  readonly animator: StageAnimator;
 }
 
 /**
@@ -128,12 +128,12 @@ export const TokenBackdrop = memo(function TokenBackdrop(props: TokenBackdropPro
     look,
     unknown,
     heard,
-    of: total,
+    total,
     needed,
-    movers,
+    animator,
   } = props;
   const reach = timerRingRadius(isWide);
-  const timer = { id, radius: r * reach, width: r * 0.13, movers };
+  const timer = { id, radius: r * reach, width: r * 0.13, animator };
   return (
     <g
       className={styles.ground}
@@ -148,7 +148,7 @@ export const TokenBackdrop = memo(function TokenBackdrop(props: TokenBackdropPro
       {status !== 'down' && role === 'leader' && heard > 0 && (
         // Center the ring on the crown.
         <g transform={`translate(0 ${-0.13 * r})`}>
-          <QuorumRing {...timer} heard={heard} of={total} needed={needed} />
+          <QuorumRing {...timer} heard={heard} total={total} needed={needed} />
         </g>
       )}
     </g>
@@ -163,14 +163,24 @@ const ARCS = [
 /**
  * A ring that is full after a reset and drains clockwise. The last 20% is twice as thick. The animator moves both arcs.
  */
-function Timer({ id, radius, width, movers }: { id: number; radius: number; width: number; movers: StageAnimator }) {
+function Timer({
+  id,
+  radius,
+  width,
+  animator,
+}: {
+  id: number;
+  radius: number;
+  width: number;
+  animator: StageAnimator;
+}) {
   return (
     <g transform="rotate(-90)">
       <circle className={styles.track} r={radius} strokeWidth={width} />
       {ARCS.map(({ arc, length, thickness }) => (
         <circle
           key={arc}
-          ref={(element) => movers.timer(id, arc, element)}
+          ref={(element) => animator.timer(id, arc, element)}
           className={styles.timer}
           r={radius}
           strokeWidth={width * thickness}

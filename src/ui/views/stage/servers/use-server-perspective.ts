@@ -11,22 +11,22 @@ export interface ServerPerspective {
   /** What that server believes about each other server, by id. */
   readonly beliefs: ReadonlyMap<number, ServerBelief>;
   /** A label for each server that differs in the compared branch, by id. */
-  readonly elsewhere: ReadonlyMap<number, string>;
+  readonly diffLabels: ReadonlyMap<number, string>;
 }
 
 export function useServerPerspective(): ServerPerspective {
   const { viewAs, comparedBranch, clock } = useStoreFields('viewAs', 'comparedBranch', 'clock');
   const beliefs = useWorkerQuery(fetchBeliefs, viewAs === 0 ? null : viewAs);
-  const elsewhere = useWorkerQuery(fetchDiffLabels, comparedBranch === 0 ? null : comparedBranch);
+  const diffLabels = useWorkerQuery(fetchDiffLabels, comparedBranch === 0 ? null : comparedBranch);
   const at = viewAs === 0 ? 0 : clock;
   return useMemo(
-    () => ({ viewAs, beliefs: beliefs?.(at) ?? NO_BELIEFS, elsewhere: elsewhere ?? NO_DIFF_LABELS }),
-    [viewAs, beliefs, elsewhere, at],
+    () => ({ viewAs, beliefs: beliefs?.(at) ?? NO_BELIEFS, diffLabels: diffLabels ?? NO_DIFF_LABELS }),
+    [viewAs, beliefs, diffLabels, at],
   );
 }
 
 const NO_BELIEFS: ServerPerspective['beliefs'] = new Map();
-const NO_DIFF_LABELS: ServerPerspective['elsewhere'] = new Map();
+const NO_DIFF_LABELS: ServerPerspective['diffLabels'] = new Map();
 
 /**
  * Loads the label text lazily. Resolves to a function of the time, because "last heard" changes as the clock advances.
@@ -36,7 +36,7 @@ async function fetchBeliefs(server: number): Promise<((now: number) => ServerPer
   return knowledge && ((now) => beliefsOf(knowledge, now));
 }
 
-async function fetchDiffLabels(branch: number): Promise<ServerPerspective['elsewhere'] | null> {
+async function fetchDiffLabels(branch: number): Promise<ServerPerspective['diffLabels'] | null> {
   const [{ firstDifferencesOf: firstDifferences }, comparison] = await Promise.all([
     import('./beliefs.ts'),
     actions.fetchBranchComparison(branch),
