@@ -98,7 +98,7 @@ test('a question in the presentation gives nothing away; votes can be typed, and
   // The usual headline and replica counts would reveal the answer, so they are hidden.
   const headline = presentation.root.getByRole('heading', { level: 1 });
   await expect(headline).toHaveText('Replicating and committing an entry');
-  for (const spoiler of await presentation.root.locator('[data-judges]').all()) await expect(spoiler).toBeHidden();
+  for (const spoiler of await presentation.root.locator('[data-spoiler]').all()) await expect(spoiler).toBeHidden();
   const placeholder = await presentation.root
     .locator('[data-beyond]')
     .evaluate((element) => getComputedStyle(element, '::after').content);

@@ -43,7 +43,7 @@ export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
         <g key={event} transform={`translate(${x} 0)`}>
           <circle r="5" data-state={client.state} />
           {!bare && viewAs === 0 && (
-            <text x="9" y="18" fontSize={FONT_SIZE} data-judges="">
+            <text x="9" y="18" fontSize={FONT_SIZE} data-spoiler="">
               {firstThatFits(clientStatusLine(client), (clientEvents[i + 1]?.x ?? Infinity) - x - GAP, FONT_SIZE)}
             </text>
           )}

@@ -104,7 +104,7 @@ export const SideCaptions = memo(function SideCaptions(props: Pick<StageContent,
         style={{ left: box.left, top: box.top, width: box.right - box.left }}
       >
         <b>{stageText.side.title(name, agreed, total)}</b>
-        {!compact && <span data-judges="">{partitionSideLine(side, cluster)}</span>}
+        {!compact && <span data-spoiler="">{partitionSideLine(side, cluster)}</span>}
       </div>
     );
   });

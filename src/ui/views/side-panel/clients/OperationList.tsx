@@ -45,12 +45,12 @@ function describeProgress({
   attempts,
   invokedAt,
   returnedAt,
-  way,
+  way: readMode,
   result,
   remark,
 }: ClientOperationState): string {
   if (outcome === 'pending') return labels.sentTo(target, attempts);
   const took = labels.took(formatSpan(returnedAt - invokedAt));
   if (remark) return `${labels.remark[remark]} ${took}`;
-  return way && outcome === 'done' ? `${labels.returned(result)} ${took}` : took;
+  return readMode && outcome === 'done' ? `${labels.returned(result)} ${took}` : took;
 }

@@ -30,14 +30,14 @@ function useRetainedFirings(
   fetched: readonly EventRow[] | null | undefined,
   listKey: string,
 ): readonly EventRow[] | null | undefined {
-  const [kept, setKept] = useState({ of: listKey, told: fetched, rows: fetched });
-  if (kept.of === listKey && kept.told === fetched) return kept.rows;
-  const previousRows = kept.of === listKey ? (kept.rows ?? []) : [];
+  const [kept, setKept] = useState({ listKey, fetched, rows: fetched });
+  if (kept.listKey === listKey && kept.fetched === fetched) return kept.rows;
+  const previousRows = kept.listKey === listKey ? (kept.rows ?? []) : [];
   const newest = fetched?.[0]?.id ?? -1;
   const later = previousRows.filter((row) => row.id > newest);
   const next = {
-    of: listKey,
-    told: fetched,
+    listKey,
+    fetched,
     rows: fetched ? [...later, ...fetched] : previousRows.length > 0 ? previousRows : fetched,
   };
   setKept(next);

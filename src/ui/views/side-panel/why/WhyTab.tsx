@@ -53,7 +53,7 @@ export function WhyTab() {
   const selection = useStore((state) => state.selection);
   const asked = useStore((state) => state.explanationQuery);
   const playing = useStore((state) => state.playing);
-  const { held: isBeingRead, handlers } = useIsBeingRead();
+  const { isBeingRead, handlers } = useIsBeingRead();
   const about = useMemo(() => asked ?? whyQueryFor(selection) ?? LATEST_KEY_EVENT, [asked, selection]);
   const answer = useLastLoaded(
     useWorkerQuery(loadExplanation, about, isBeingRead && playing && about === LATEST_KEY_EVENT),
@@ -215,5 +215,5 @@ function useIsBeingRead() {
     onBlur: ({ currentTarget, relatedTarget }: FocusEvent<HTMLElement>) =>
       setFocused(currentTarget.contains(relatedTarget)),
   };
-  return { held: pointed || focused, handlers };
+  return { isBeingRead: pointed || focused, handlers };
 }

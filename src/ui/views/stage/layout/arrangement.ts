@@ -153,11 +153,11 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
   } = input;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
   const compact = width < COMPACT_BELOW;
-  const { places: listed = [], rest = frame } = list ?? {};
+  const { places: listed = [], rest: ringArea = frame } = list ?? {};
   const isBare = compact || presentation;
   const cardHeight = compact && !presentation ? TOUCH_CARD_HEIGHT : CARD_HEIGHT;
   const toolsHeight = (isBare ? 0 : TOOLS_HEIGHT) + (hasCard ? cardHeight : 0);
-  const ring = layOutRing(size, { ...rest, bottom: rest.bottom - toolsHeight - (compact ? LABELS_BELOW : 0) });
+  const ring = layOutRing(size, { ...ringArea, bottom: ringArea.bottom - toolsHeight - (compact ? LABELS_BELOW : 0) });
   const positions = ring.positions.map((p, id) => moved.get(id) ?? p);
   const tokens = positions.slice(1);
   const { radius } = ring;
@@ -165,10 +165,10 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
 
   const band =
     sides.length === 2 && ring.mode === 'ring'
-      ? separatingBand(pointsOf(sides[0]!), pointsOf(sides[1]!), radius * 1.4 + BAND_WIDTH / 2, rest)
+      ? separatingBand(pointsOf(sides[0]!), pointsOf(sides[1]!), radius * 1.4 + BAND_WIDTH / 2, ringArea)
       : null;
 
-  const button = compact && hasButton && !hasCard ? placeButton(ring, tokens, rest) : null;
+  const button = compact && hasButton && !hasCard ? placeButton(ring, tokens, ringArea) : null;
   const tools = { left: 20, top: height - toolsHeight, right: hasCard ? CARD_WIDTH : 600, bottom: height - MARGIN };
   const fixed: Box[] = [
     ...listed,
@@ -185,7 +185,7 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
       tokens,
       reach: radius * TOKEN_CLEARANCE_RADII,
       // If the client list reaches the corners, move the captions inward.
-      frame: compact || listed.some(({ top }) => top < MARGIN + CAPTION.height) ? rest : frame,
+      frame: compact || listed.some(({ top }) => top < MARGIN + CAPTION.height) ? ringArea : frame,
       obstacles,
       band,
       compact,

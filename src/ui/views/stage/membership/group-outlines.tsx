@@ -97,7 +97,7 @@ export function GroupCaptions({ arrangement, cluster }: { arrangement: Arrangeme
       <div
         key={group}
         className={styles.caption}
-        data-judges=""
+        data-spoiler=""
         data-enough={isEnough || undefined}
         data-right={box.left > frame.right / 2 || undefined}
         style={{ left: box.left, top: box.top, width: box.right - box.left }}

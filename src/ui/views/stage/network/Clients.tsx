@@ -114,9 +114,9 @@ function StatusLines({
       y={top + (i + 1) * LINE_HEIGHT - 5}
       fontSize={size}
       textAnchor={beside ? 'start' : undefined}
-      // `data-judges` hides text during a lesson question. A numbered client's status stays, because questions rely on
+      // `data-spoiler` hides text during a lesson question. A numbered client's status stays, because questions rely on
       // it.
-      data-judges={beside ? undefined : ''}
+      data-spoiler={beside ? undefined : ''}
     >
       {firstThatFits(texts, right - left, size)}
     </text>

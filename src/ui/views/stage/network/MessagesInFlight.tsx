@@ -62,15 +62,15 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
     if (Number.isNaN(pausedTime) || !glyphs || !hasRoomForLabels) return null;
     const list = byLabelPriority(messages).flatMap((message) => {
       const { id, from, kind, sentAt, deliverAt } = message;
-      const way = routeBetween(message, arrangement);
+      const route = routeBetween(message, arrangement);
       // Of the messages that are collapsed into a count, only the one that shows the count takes up space.
-      if (!way || (folded.has(id) && !counts.has(id))) return [];
-      const along = way.length * (stands.get(id) ?? flightProgress(sentAt, deliverAt, pausedTime));
+      if (!route || (folded.has(id) && !counts.has(id))) return [];
+      const along = route.length * (stands.get(id) ?? flightProgress(sentAt, deliverAt, pausedTime));
       const width =
         folded.has(id) || hasSnapshotNote(message, snapshots)
           ? 0
           : textWidth(inFlightMessageLabel(message), LABEL_SIZE, true);
-      return [{ id, group: `${from} ${kind}`, way, along, width }];
+      return [{ id, group: `${from} ${kind}`, way: route, along, width }];
     });
     const { positions, ring, texts } = arrangement;
     return placeRestingLabels(list, {
@@ -130,7 +130,7 @@ function useRoute({ arrangement, message: { from, to, fate, duplicate, client } 
 /** Draws only a message's route. At high speeds, a moving glyph would be gone before anyone could see it. */
 const LineView = memo(function LineView(props: RouteProps) {
   const { message, unknown } = props;
-  const way = useRoute(props);
+  const route = useRoute(props);
   return (
     <g
       className={styles.flight}
@@ -138,7 +138,7 @@ const LineView = memo(function LineView(props: RouteProps) {
       data-term={slotOf(message)}
       data-unknown={unknown || undefined}
     >
-      <path className={styles.behind} d={routePath(way)} />
+      <path className={styles.behind} d={routePath(route)} />
     </g>
   );
 });

@@ -18,7 +18,7 @@ export function LeaseBar({ ends, lasts, term, at, radius }: LeaseProps) {
     <g
       className={styles.lease}
       data-term={termColorSlot(term)}
-      data-judges=""
+      data-spoiler=""
       transform={`translate(${at.x - 0.72 * radius} ${at.y + 0.56 * radius})`}
     >
       <rect {...size} fill="none" />

@@ -64,7 +64,7 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
           x={x}
           y={slot.top + roleSize * 0.98 + lineSize * 1.3}
           fontSize={lineSize}
-          data-judges={hideInQuestion || undefined}
+          data-spoiler={hideInQuestion || undefined}
         >
           <SubscriptText text={text!} inSvg />
         </text>
@@ -83,7 +83,7 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
           x={x}
           y={slot.top + roleSize * 0.98 + lineSize * 2.6}
           fontSize={lineSize}
-          data-judges={hideInQuestion || undefined}
+          data-spoiler={hideInQuestion || undefined}
         >
           <SubscriptText text={second!} inSvg />
         </text>
