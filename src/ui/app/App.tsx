@@ -17,13 +17,13 @@ const Dialogs = lazyComponent(async () => (await import('./Dialogs.tsx')).Dialog
 
 const LessonLayout = lazyComponent(async () => (await import('./lesson/LessonLayout.tsx')).LessonLayout);
 
-/** Within somebody else's page: another layout of the same run. */
+/** The compact layout for a run that is embedded in another page. */
 const EmbedLayout = lazyComponent(async () => (await import('./embed/EmbedLayout.tsx')).EmbedLayout);
 
-/** In front of a class. */
+/** The full-screen layout for presenting to a class. */
 const ProjectorLayout = lazyComponent(async () => (await import('./projector/ProjectorLayout.tsx')).ProjectorLayout);
 
-/** Pages that lie over the run. */
+/** Pages that cover the run. */
 const pages = {
   library: lazyComponent(async () => (await import('../views/library/ScenarioLibrary.tsx')).ScenarioLibrary),
   lessons: lazyComponent(async () => (await import('../views/lesson-catalog/LessonCatalog.tsx')).LessonCatalog),
@@ -37,7 +37,7 @@ const pages = {
   editor: lazyComponent(async () => (await import('../views/editor/ScenarioEditor.tsx')).ScenarioEditor),
 };
 
-/** What a scenario tells a class is told in the presentation alone. */
+/** During a presentation, a lesson that was built from a scenario appears only in the projector view. */
 const selectShowsLesson = ({ lesson, presenting }: State) => lesson !== null && !(presenting && lesson.fromScenario);
 
 export function App() {
@@ -59,7 +59,7 @@ function Page() {
   return (
     <>
       {presenting && <ProjectorLayout />}
-      {/* Behind the presentation it rests, and stays as it was left. */}
+      {/* The workspace keeps its state while a presentation hides it. */}
       <Activity mode={presenting ? 'hidden' : 'visible'}>
         <Workspace />
       </Activity>
@@ -71,14 +71,14 @@ function Page() {
 function Workspace() {
   useFirstFocus();
   const page = useStore((state) => state.page);
-  const Over = page === 'run' ? null : pages[page];
+  const OpenPage = page === 'run' ? null : pages[page];
   return (
     <>
       <a href="#transport" className={styles.skip} onClick={skipToTransport}>
         {appText.skip}
       </a>
       {useStore(selectShowsLesson) ? (
-        // Not the page meanwhile: its headline and its panel may tell what the lesson is about to ask.
+        // Don't fall back to the normal layout, because its headline and panel could reveal the answer to a question.
         <LessonLayout
           fallback={
             <Frame headline={null} main={{}}>
@@ -89,36 +89,36 @@ function Workspace() {
       ) : (
         <RunLayout />
       )}
-      {Over && <Over />}
+      {OpenPage && <OpenPage />}
     </>
   );
 }
 
-/** The address says which run to open: a jump must not change it. */
+/** The URL's hash identifies the run, so the skip link must not change it. */
 function skipToTransport(event: { preventDefault(): void }): void {
   event.preventDefault();
   focusPlay();
 }
 
-/** With reduced motion the page opens paused, and Play has the focus, unless the reader has put it somewhere already. */
+/** With reduced motion the page opens paused, so Play gets the focus unless the user has already moved it. */
 function useFirstFocus(): void {
   useEffect(() => trackLastFocus(findFirstControl), []);
-  const waiting = useStore((state) => state.phase === 'ready' && state.reducedMotion && state.clock === 0);
+  const isPausedAtStart = useStore((state) => state.phase === 'ready' && state.reducedMotion && state.clock === 0);
   useEffect(() => {
-    if (waiting && document.activeElement === document.body) focusPlay();
-  }, [waiting]);
-  // Whoever has started a run goes on with Space, not with the button that led to it.
-  const visits = useStore((state) => state.runsOpened);
-  const isFree = useStore((state) => state.page === 'run' && state.dialog === 'none');
-  const visited = useRef(0);
+    if (isPausedAtStart && document.activeElement === document.body) focusPlay();
+  }, [isPausedAtStart]);
+  // After a run opens, focus Play so that Space controls playback instead of the button that opened the run.
+  const runsOpened = useStore((state) => state.runsOpened);
+  const isRunVisible = useStore((state) => state.page === 'run' && state.dialog === 'none');
+  const lastRunsOpened = useRef(0);
   useEffect(() => {
-    if (!isFree || visited.current === visits) return;
-    visited.current = visits;
+    if (!isRunVisible || lastRunsOpened.current === runsOpened) return;
+    lastRunsOpened.current = runsOpened;
     focusPlay();
-  }, [visits, isFree]);
+  }, [runsOpened, isRunVisible]);
 }
 
-/** A mistake in a view is no reason for an empty page: the run lives in the store and in storage. */
+/** Shows a Reload button instead of a blank page when a view throws. The run is safe in the store and in storage. */
 export class ErrorBoundary extends Component<{ readonly children: ReactNode }, { readonly broken: boolean }> {
   override state = { broken: false };
 

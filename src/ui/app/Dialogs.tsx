@@ -42,14 +42,13 @@ const dialogs = {
 const mac = /Mac|iPhone|iPad/.test(navigator.userAgent);
 const rows = { page: shortcutRows(mac), presentation: projectorShortcutRows(mac) };
 
-/** The dialog that is open. */
 export function Dialogs({ dialog }: { readonly dialog: Exclude<State['dialog'], 'none'> }) {
   const presenting = useStore((state) => state.presenting);
-  // The browser tells late that a dialog is closed: by then a quick hand may have opened the next one.
+  // The browser fires a dialog's close event late, and by then the user may have opened another dialog.
   const close = () => {
     if (useStore.getState().dialog === dialog) actions.openDialog('none');
   };
   if (dialog === 'keys') return <ShortcutsDialog rows={presenting ? rows.presentation : rows.page} onClose={close} />;
-  const Open = dialogs[dialog];
-  return <Open onClose={close} />;
+  const DialogComponent = dialogs[dialog];
+  return <DialogComponent onClose={close} />;
 }

@@ -1,4 +1,7 @@
-/** What the page does before all else of it is run. The lecturer's own window needs no simulation. */
+/**
+ * Runs before the rest of the app: checks that the browser is supported, and starts the simulation worker early. The
+ * speaker notes window needs no worker.
+ */
 import './early.css';
 import { prestartSimulationWorker } from '../store/prestarted-worker.ts';
 

@@ -19,13 +19,14 @@ if (presentation === undefined) {
     show(connectNotesWindow(presentation)),
   );
 
-// The browser's own print command leaves no time to load anything.
+// Load the print code in advance, because the browser's Print command doesn't wait for an import.
 void afterFirstPaint()
   .then(() => import('../views/print/print-job.tsx'))
   .then(({ prepareBrowserPrint }) => prepareBrowserPrint())
   .catch(() => undefined);
 
-// While developing files change under the page; a page that is one file has all of them.
+// Skip the service worker in development, where files keep changing, and in the single-file build, which needs no
+// cache.
 if (import.meta.env.PROD && !import.meta.env['VITE_SINGLE'])
   void afterFirstPaint()
     .then(() => import('./offline.ts'))

@@ -1,4 +1,4 @@
-/** After the first visit the page needs no server: starts the service worker, and offers a newer version of itself. */
+/** Registers the service worker, which makes the page work offline, and offers updates to the user. */
 import { actions, useStore } from '../store/index.ts';
 import { SKIP_WAITING_MESSAGE } from '../../workers/service-worker/messages.ts';
 
@@ -8,7 +8,7 @@ const labels = {
   checkFailed: 'Couldn’t check for updates. Everything else works offline.',
 } as const;
 
-/** Never rejects. Where there can be no service worker the page is what it was. */
+/** Never rejects. Without a service worker, the page still works online. */
 export async function registerServiceWorker(): Promise<void> {
   const { embedded } = useStore.getState();
   if (embedded || !('serviceWorker' in navigator)) return;
@@ -20,7 +20,7 @@ export async function registerServiceWorker(): Promise<void> {
 
 async function watch(registration: ServiceWorkerRegistration): Promise<void> {
   const { controller } = navigator.serviceWorker;
-  // Without one this is the first visit: what is installed now is the version that is shown.
+  // No controller means that this is the first visit, so the version being installed is not an update.
   if (controller === null) return;
   if (registration.waiting) offer(registration.waiting);
   registration.addEventListener('updatefound', () => {
@@ -34,12 +34,13 @@ function offer(newer: ServiceWorker): void {
   actions.showNotice(labels.newer, { label: labels.reload, run: () => void activateUpdate(newer) });
 }
 
-/** The page comes back at the moment that it showed. */
+/** Activates the new version, and reloads the page at the current time of the run. */
 async function activateUpdate(newer: ServiceWorker): Promise<void> {
   actions.pause();
   const link = await actions.fetchLink('moment');
   const reload = () => {
-    // Not sooner: with a new address Chromium fetches the icon. That wakes the older worker, and the newer one waits on.
+    // Change the URL only now. A new URL makes Chromium fetch the icon, which wakes the old worker and keeps the new
+    // one waiting.
     if (link) window.history.replaceState(null, '', link.hash);
     window.location.reload();
   };

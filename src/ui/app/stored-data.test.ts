@@ -112,13 +112,16 @@ describe.each([
 ])('data stored by release %s', (_, copy) => {
   const release = JSON.parse(copy) as Release;
 
-  test.each(Object.entries({ ...release.localStorage, ...release.sessionStorage }))('%s opens', async (key, text) => {
-    const local = storageOf(release.localStorage);
-    vi.stubGlobal('localStorage', local);
-    const scene = await startTestStore((environment) => (environment.store = local));
-    // After the start, because resuming a presentation needs a real window.
-    vi.stubGlobal('sessionStorage', storageOf(release.sessionStorage));
-    await CHECKS[key.replace('raftarium.', '')]!(scene, text, release);
-    expect(scene.state().notices.filter(({ tone }) => tone === 'problem')).toEqual([]);
-  });
+  test.each(Object.entries({ ...release.localStorage, ...release.sessionStorage }))(
+    '%s can still be read',
+    async (key, text) => {
+      const local = storageOf(release.localStorage);
+      vi.stubGlobal('localStorage', local);
+      const scene = await startTestStore((environment) => (environment.store = local));
+      // After the start, because resuming a presentation needs a real window.
+      vi.stubGlobal('sessionStorage', storageOf(release.sessionStorage));
+      await CHECKS[key.replace('raftarium.', '')]!(scene, text, release);
+      expect(scene.state().notices.filter(({ tone }) => tone === 'problem')).toEqual([]);
+    },
+  );
 });

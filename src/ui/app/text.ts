@@ -9,12 +9,12 @@ export const appText = {
   stopped: (at: number) => `The simulation stopped at ${formatClock(at)} s. Your run has been saved.`,
   restart: 'Restart from here',
   continueRegion: 'Your last run',
-  continueOffer: (at: number, acts: number, notes: number) => {
-    const yours = [
-      ...(acts > 0 || notes === 0 ? [pluralize(acts, 'action', 'actions')] : []),
+  continueOffer: (at: number, actionCount: number, notes: number) => {
+    const contents = [
+      ...(actionCount > 0 || notes === 0 ? [pluralize(actionCount, 'action', 'actions')] : []),
       ...(notes > 0 ? [pluralize(notes, 'note or question', 'notes and questions')] : []),
     ];
-    return `You left your last run at ${formatClock(at)} s. It has ${yours.join(' and ')}.`;
+    return `You left your last run at ${formatClock(at)} s. It has ${contents.join(' and ')}.`;
   },
   continueRun: 'Continue where you left off',
   startNew: 'Not now',
@@ -69,7 +69,7 @@ export const appText = {
   /** Shown when a shortcut needs a selection and there is none. */
   missing: {
     server: 'First select a server by pressing its number.',
-    holder: 'First select a server by pressing its number, or select the last entry to include in the snapshot.',
+    serverOrEntry: 'First select a server by pressing its number, or select the last entry to include in the snapshot.',
     message: 'First select a message by pressing M.',
     selection: 'First select a server (press its number) or a message (press M).',
   },

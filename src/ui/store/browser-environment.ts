@@ -1,4 +1,4 @@
-/** The environment of a page. */
+/** The real browser's implementation of `StoreEnvironment`. */
 import { takeSimulationWorker } from './prestarted-worker.ts';
 import type { StoreEnvironment } from './environment.ts';
 
@@ -25,7 +25,8 @@ export const browserEnvironment: StoreEnvironment = {
       if (entry === 'push') window.history.pushState(null, '', to);
       else window.history.replaceState(null, '', to);
     } catch {
-      // A file, a frame, or too often: the address stays as it is, and the link in Share is right.
+      // The browser may reject this for a local file, in an iframe, or if it happens too often. Share still has the
+      // right link.
     }
   },
   getPageUrl: () => window.location.href.replace(/[?#].*$/s, ''),
@@ -35,7 +36,7 @@ export const browserEnvironment: StoreEnvironment = {
   copy,
 };
 
-/** Puts a text on the clipboard; false where the browser refuses. */
+/** Copies text to the clipboard. Returns false if the browser blocks that. */
 async function copy(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
@@ -45,7 +46,7 @@ async function copy(text: string): Promise<boolean> {
   }
 }
 
-/** Without a secure address, as on a class's network, there is no clipboard but that of a selection. */
+/** The fallback for plain HTTP, as on a classroom network, where the Clipboard API is unavailable. */
 function copySelected(text: string): boolean {
   const field = document.createElement('textarea');
   field.value = text;

@@ -1,4 +1,4 @@
-/** What there is to do, to turn and to watch: the registries of the simulator, for menus, forms and panels. */
+/** The simulator's registries of commands, settings, options and safety checks, for menus, forms and panels. */
 import {
   type CheckId,
   CHECKS,
@@ -15,10 +15,9 @@ import {
   SETTINGS,
 } from '../../sim/index.ts';
 
-/** A command as the views need it. */
 export type CatalogCommand = CommandDefinition<CommandName>;
 
-/** A safety property or an early check: its name and what must hold. */
+/** The name and statement of a safety property, or of an early check, which is stricter than those properties. */
 export interface CatalogSafetyCheck {
   readonly id: CheckId;
   readonly label: string;
@@ -29,12 +28,11 @@ export interface CatalogSafetyCheck {
 export interface Catalog {
   readonly commands: readonly CatalogCommand[];
   readonly settings: readonly SettingDefinition[];
-  /** What servers do beyond Figure 2, and what is known together. */
+  /** The protocol options beyond Figure 2 of the paper. `presets` are named combinations of them. */
   readonly options: readonly OptionDefinition[];
   readonly presets: readonly OptionPreset[];
-  /** How clients can read. */
   readonly readModes: readonly ReadModeDefinition[];
-  /** In the order of the safety strip. */
+  /** In the order in which the UI lists them. */
   readonly checks: readonly CatalogSafetyCheck[];
 }
 

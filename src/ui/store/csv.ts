@@ -1,7 +1,7 @@
-/** Cells and lines of a table for spreadsheets (RFC 4180). */
+/** Helpers for writing CSV (RFC 4180). */
 export const CSV_LINE_END = '\r\n';
 
-/** A spreadsheet takes for a formula what begins like one; an apostrophe before it keeps it text. */
+/** Quotes a cell if needed. A leading apostrophe stops spreadsheets from evaluating text that looks like a formula. */
 export function formatCsvCell(value: string | number): string {
   const text = String(value);
   const safe = /^[=+\-@\t\r]/.test(text) ? `'${text}` : text;

@@ -1,10 +1,10 @@
-/** Whether two values of plain data are equal, in whatever order their names stand. */
+/** Whether two plain data values are equal, regardless of the order of their keys. */
 export function deepEqual(a: unknown, b: unknown): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
-  const [names, others] = [Object.keys(a), Object.keys(b)];
+  const [keysOfA, keysOfB] = [Object.keys(a), Object.keys(b)];
   return (
-    names.length === others.length &&
-    names.every((name) => Object.hasOwn(b, name) && deepEqual((a as Fields)[name], (b as Fields)[name]))
+    keysOfA.length === keysOfB.length &&
+    keysOfA.every((name) => Object.hasOwn(b, name) && deepEqual((a as Fields)[name], (b as Fields)[name]))
   );
 }
 

@@ -1,4 +1,4 @@
-/** All that the store takes from the browser, in one place, so that tests bring their own. */
+/** Everything that the store needs from the browser, so that tests can replace it. */
 import type { WorkerLike } from '../../workers/rpc/port.ts';
 
 export interface StorageLike {
@@ -9,34 +9,33 @@ export interface StorageLike {
 
 export interface StoreEnvironment {
   startWorker(): WorkerLike;
-  /** Throws where storage is forbidden, as the browser does. */
+  /** Throws if storage is blocked, as the browser does. */
   storage(): StorageLike;
-  /** Calls back before the next picture; wall milliseconds. */
-  onAnimationFrame(callback: (wall: number) => void): void;
-  /** Calls back after so many wall milliseconds; the answer cancels it. */
+  /** Calls back before the next paint, with the real time in milliseconds. */
+  onAnimationFrame(callback: (realTime: number) => void): void;
+  /** Calls back after a delay in real time. Returns a function that cancels the timer. */
   after(milliseconds: number, callback: () => void): () => void;
-  /** Wall milliseconds since some moment. */
+  /** The real time, as opposed to simulated time, in milliseconds since an arbitrary origin. */
   wall(): number;
   hidden(): boolean;
   onVisibilityChange(callback: () => void): void;
   onLeave(callback: () => void): void;
   prefersReducedMotion(): boolean;
-  /** 32 bits unsigned, different each time. */
+  /** Returns a random unsigned 32-bit integer. */
   randomSeed(): number;
-  /** The part of the address after `#`, without it. */
+  /** Returns the URL's hash without the `#`. */
   getHash(): string;
-  /** Somebody has put another text there while the page is open, or went back or forward to one. */
+  /** Fires when the user edits the hash, or goes back or forward to another one. */
   onHashChange(callback: () => void): void;
-  /** Puts another text there, in the place of the present entry or as one more. Where that is forbidden nothing happens. */
+  /** Replaces the current history entry or adds a new one. Does nothing if the browser doesn't allow it. */
   setHash(hash: string, entry: 'replace' | 'push'): void;
-  /** The whole address without the part from `#` on, and without what asks for a part of the page. */
+  /** Returns the URL without its query string and hash. */
   getPageUrl(): string;
-  /** The whole address as it stands there. */
   getFullUrl(): string;
-  /** Where others find the page, as whoever built it has said; '' where nobody has. */
+  /** Returns the public URL of the site that was set at build time, or '' if none was set. */
   getDefaultBaseUrl(): string;
-  /** Shown within somebody else's page. */
+  /** Whether the app is embedded in another page. */
   embedded(): boolean;
-  /** False where the browser refuses. */
+  /** Copies text to the clipboard. Resolves with false if the browser blocks that. */
   copy(text: string): Promise<boolean>;
 }

@@ -79,10 +79,10 @@ export type {
   TimelineConfiguration,
 } from '../../history/index.ts';
 
-/** Subscribe with a selector that returns the least. */
+/** Subscribe with the narrowest selector possible, to avoid needless renders. */
 export const useStore = appStore.store;
 /** Read by the animation loop only, never by a component while rendering. */
 export const live = appStore.live;
 export const actions = appStore.actions;
-/** Once, by the app: reads what is stored and starts the worker with its run. */
+/** Call once, at startup: reads the stored data, starts the worker and opens the run. */
 export const start = appStore.start;

@@ -1,4 +1,4 @@
-/** What a reader set for this device; it outlives the run. */
+/** The user's preferences, which are stored on this device independently of any run. */
 import { KEY_EVENT_KINDS } from './playback/state.ts';
 import type { SliceStore } from './slice.ts';
 import type { State } from './state.ts';
@@ -8,19 +8,19 @@ type Preferences = Pick<State, 'theme' | 'reducedMotion' | 'singleKeys' | 'verbo
 const KEY = 'preferences';
 
 /**
- * Puts the stored preferences into the state and stores every later change. Motion is stored only where it differs from
- * what the system asks for, so that a later change there is followed.
+ * Loads the stored preferences into the state, and saves every later change. Reduced motion is saved only if it differs
+ * from the system setting, so that the app otherwise keeps following the system.
  */
 export function persistPreferences(store: SliceStore<Preferences>, storage: DeviceStorage): void {
-  const { reducedMotion: asTheSystem } = store.getState();
+  const { reducedMotion: systemReducedMotion } = store.getState();
   store.setState(storage.load(KEY, read) ?? {});
   let stored = pick(store.getState());
   store.subscribe((state) => {
-    const now = pick(state);
-    if (keys.every((key) => now[key] === stored[key])) return;
-    stored = now;
-    const { reducedMotion, ...others } = now;
-    storage.save(KEY, reducedMotion === asTheSystem ? others : now);
+    const current = pick(state);
+    if (keys.every((key) => current[key] === stored[key])) return;
+    stored = current;
+    const { reducedMotion, ...others } = current;
+    storage.save(KEY, reducedMotion === systemReducedMotion ? others : current);
   });
 }
 
@@ -30,7 +30,7 @@ const valid: { readonly [K in keyof Preferences]: (value: unknown) => boolean } 
   singleKeys: (value) => typeof value === 'boolean',
   verbosity: (value) => value === 'all' || value === 'key' || value === 'off',
   interests: (value) =>
-    Array.isArray(value) && value.every((one) => (KEY_EVENT_KINDS as readonly unknown[]).includes(one)),
+    Array.isArray(value) && value.every((kind) => (KEY_EVENT_KINDS as readonly unknown[]).includes(kind)),
   dock: (value) => value === 'timeline' || value === 'spaceTime',
 };
 const keys = Object.keys(valid) as (keyof Preferences)[];
@@ -46,7 +46,7 @@ function pick(state: Preferences): Preferences {
   };
 }
 
-/** Fields that are missing or unknown fall back to the defaults; only something that is no object at all is broken. */
+/** Missing or invalid fields keep their defaults. Returns null only if the value is not an object. */
 function read(value: unknown): Partial<Preferences> | null {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return null;
   const fields = value as Record<string, unknown>;

@@ -1,17 +1,17 @@
-/** The simulation's first worker may be started before the page itself is run, so that both get ready side by side. */
+/** Starts the first simulation worker before the app's code runs, so that both load in parallel. */
 import type { WorkerLike } from '../../workers/rpc/port.ts';
 import { startSimulationWorker } from './workers.ts';
 
-let ready: WorkerLike | null = null;
+let prestarted: WorkerLike | null = null;
 
 export function prestartSimulationWorker(): void {
-  ready = startSimulationWorker();
-  // Whoever asks for it then starts another one, and hears what is wrong with that.
-  ready.addEventListener('error', () => (ready = null));
+  prestarted = startSimulationWorker();
+  // Discard a worker that fails early. The store then starts another one and handles its error.
+  prestarted.addEventListener('error', () => (prestarted = null));
 }
 
 export function takeSimulationWorker(): WorkerLike {
-  const worker = ready ?? startSimulationWorker();
-  ready = null;
+  const worker = prestarted ?? startSimulationWorker();
+  prestarted = null;
   return worker;
 }

@@ -2,21 +2,21 @@ import { describe, expect, test, vi } from 'vitest';
 import { findLeader, startTestStore } from './testing/test-store.ts';
 import { FakeStorage, flushPromises } from './testing/environment.ts';
 
-// The store as the page has it, with the real handler behind it, on a clock that the test drives.
+// Tests the whole store with the real simulation service and a fake clock.
 
 describe('the first ten seconds', () => {
-  test('it runs at once under Follow, asks for votes after about two seconds and has a leader after about four', async () => {
+  test('the run plays at Auto speed, with a candidate after about two seconds and a leader after about four', async () => {
     const { state, until } = await startTestStore();
     expect(state()).toMatchObject({ phase: 'ready', playing: true, speedMode: { kind: 'auto' }, size: 5 });
-    const asks = await until(({ servers }) => servers.some((server) => server?.role === 'candidate'));
-    const leads = asks + (await until((now) => findLeader(now) !== null));
-    expect(asks).toBeGreaterThan(1000);
-    expect(asks).toBeLessThan(3000);
-    expect(leads).toBeGreaterThan(2500);
-    expect(leads).toBeLessThan(5500);
+    const candidateAt = await until(({ servers }) => servers.some((server) => server?.role === 'candidate'));
+    const leaderAt = candidateAt + (await until((now) => findLeader(now) !== null));
+    expect(candidateAt).toBeGreaterThan(1000);
+    expect(candidateAt).toBeLessThan(3000);
+    expect(leaderAt).toBeGreaterThan(2500);
+    expect(leaderAt).toBeLessThan(5500);
   });
 
-  test('the only hint comes some seconds later, and never again once anything was clicked', async () => {
+  test('the hint appears after eight seconds, and never again once it is dismissed', async () => {
     const storage = new FakeStorage();
     const { state, until, environment, actions } = await startTestStore((s) => (s.store = storage));
     await until(({ hint }) => hint === 'crashLeader');
@@ -42,7 +42,7 @@ describe('the first ten seconds', () => {
   });
 });
 
-describe('pace', () => {
+describe('playback speed', () => {
   test('at 100x no slice of the state changes more than about twelve times a second', async () => {
     const { store, actions, environment, until } = await startTestStore();
     await until((now) => findLeader(now) !== null);
@@ -57,7 +57,7 @@ describe('pace', () => {
     expect(changes.clock).toBeGreaterThan(10);
   });
 
-  test('a chosen number is the speed; + and - walk the named steps; Follow comes back', async () => {
+  test('a fixed speed is honored, faster and slower move between the steps, and Auto can be restored', async () => {
     const { state, actions, environment } = await startTestStore();
     actions.setSpeed(1);
     const before = state().clock;
@@ -76,14 +76,14 @@ describe('pace', () => {
     expect(state().speedMode).toEqual({ kind: 'auto' });
   });
 
-  test('a machine that is too slow tells the speed it reaches', async () => {
+  test('a machine that is too slow reports the speed that it achieves', async () => {
     const { state, actions, environment } = await startTestStore();
     actions.setSpeed(100);
-    const answer = environment.worker.serve!;
+    const serve = environment.worker.serve!;
     environment.worker.serve = (request) => {
       // The worker reaches a tenth of what it is asked for.
       const { clock } = state();
-      return answer(
+      return serve(
         request.type === 'advance' ? { ...request, to: Math.floor(clock + (request.to - clock) / 10) } : request,
       );
     };
@@ -93,14 +93,14 @@ describe('pace', () => {
     actions.slower();
     expect(state().speedMode).toEqual({ kind: 'fixed', speed: 50 });
     actions.faster();
-    environment.worker.serve = answer;
+    environment.worker.serve = serve;
     await environment.pass(3000);
     expect(state()).toMatchObject({ tooSlow: false, speed: 100 });
   });
 });
 
-describe('acting', () => {
-  test('a command is carried out, and undone with its name on the button', async () => {
+describe('commands', () => {
+  test('a command can be undone and redone, and the button labels name it', async () => {
     const { state, actions, until } = await startTestStore();
     await until((now) => findLeader(now) !== null);
     const { id } = findLeader(state())!;
@@ -121,9 +121,9 @@ describe('acting', () => {
     expect(state()).toMatchObject({ redoLabel: '', clock: at });
   });
 
-  test('of the selected server all is told, also while time stands still', async () => {
+  test('selecting a server fetches its snapshot details, even while paused', async () => {
     const { state, until, actions } = await startTestStore();
-    // The no-op of a new leader is all that there is to pack.
+    // The new leader's no-op is the only entry to compact.
     await until(({ servers }) => servers.some((server) => (server?.lastApplied ?? 0) > 0));
     const { id } = findLeader(state())!;
     expect(await actions.command('compact', { server: id, upTo: 1 })).toBe('');
@@ -136,7 +136,7 @@ describe('acting', () => {
     expect(state().servers[id]!.snapshot).toMatchObject({ members: { voters: [1, 2, 3, 4, 5] }, keys: 0 });
   });
 
-  test('what cannot be done is answered with a sentence, and the run goes on as it was', async () => {
+  test('an invalid command returns an error message and leaves the run unchanged', async () => {
     const { state, actions } = await startTestStore();
     for (const sentence of [
       await actions.command('restart', { server: 1 }),
@@ -151,7 +151,7 @@ describe('acting', () => {
     expect(state().run!.commands).toHaveLength(0);
   });
 
-  test('a dial that is let go where it stands has done nothing', async () => {
+  test('changing a setting to its current value adds no command', async () => {
     const { state, actions } = await startTestStore();
     expect(await actions.changeSetting('latency', state().network.dials.latency)).toBe('');
     expect(state().run!.commands).toHaveLength(0);
@@ -160,7 +160,7 @@ describe('acting', () => {
     expect(state().network.dials.latency).toBe(20_000);
   });
 
-  test('a step takes one event and says it whole', async () => {
+  test('a step advances by one event and announces it', async () => {
     const { state, actions } = await startTestStore((s) => (s.reducedMotion = true));
     const { events } = state();
     actions.step();
@@ -171,7 +171,7 @@ describe('acting', () => {
 });
 
 describe('runs', () => {
-  test('another size starts a new run, says why, and can be undone', async () => {
+  test('changing the size starts a new run with a notice, and can be undone', async () => {
     const { state, actions, environment } = await startTestStore();
     await environment.pass(3000);
     const { seed } = state().run!;
@@ -193,7 +193,7 @@ describe('runs', () => {
     expect(state().run!.seed).toBe(seed);
   });
 
-  test.each([0, 10, 2.5, NaN])('a size of %d is refused with a sentence and the run goes on', async (servers) => {
+  test.each([0, 10, 2.5, NaN])('a size of %d is rejected with a notice, and the run continues', async (servers) => {
     const { state, actions } = await startTestStore();
     actions.newRun({ servers });
     await flushPromises();
@@ -201,7 +201,7 @@ describe('runs', () => {
     expect(state().notices.at(-1)).toMatchObject({ tone: 'problem', place: 'newRun' });
   });
 
-  test('the same seed again begins as it began, a new seed keeps dials and options', async () => {
+  test('a new seed keeps the settings and options, and restarting keeps the seed', async () => {
     const { state, actions, environment } = await startTestStore();
     const { seed, options } = state().run!;
     await actions.changeSetting('latency', 20_000);
@@ -214,7 +214,7 @@ describe('runs', () => {
       dials: { latency: 20_000 },
       options: { preVote: true, stickiness: false },
     });
-    // What is off leaves no trace, so links say no more than they must.
+    // Options that are off are omitted, which keeps links short.
     expect(state().run!.options).not.toHaveProperty('stickiness');
     actions.sameSeedAgain();
     await flushPromises();
@@ -225,7 +225,7 @@ describe('runs', () => {
   });
 
   test.each(['#nonsense', '#cluster?servers=99', '#1broken'])(
-    'the address %s is explained while the default run is shown',
+    'the invalid link %s shows an error and opens the default run',
     async (hash) => {
       const { state } = await startTestStore((s) => (s.hash = hash.slice(1)));
       expect(state().notices[0]).toMatchObject({ tone: 'problem' });
@@ -233,7 +233,7 @@ describe('runs', () => {
     },
   );
 
-  test('an address that is typed while the page is open is followed, or explained', async () => {
+  test('a link that is entered while the page is open either opens or shows an error', async () => {
     const { state, actions, environment } = await startTestStore();
     const { seed } = state().run!;
     environment.visit('servers=none');
@@ -249,7 +249,7 @@ describe('runs', () => {
     expect(state()).toMatchObject({ size: 5, run: { seed } });
   });
 
-  test('an address may ask for a seed and a size', async () => {
+  test('a link can specify the seed and the cluster size', async () => {
     const { state } = await startTestStore((s) => (s.hash = 'cluster?seed=7&servers=9'));
     expect(state()).toMatchObject({ size: 9, run: { seed: 7 }, notices: [] });
   });

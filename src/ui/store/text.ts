@@ -27,12 +27,12 @@ export const storeText = {
   noChecker: 'The linearizability check failed to run. Reload the page to try again.',
   noAddress: 'The URL must start with http:// or https://, as in https://example.org/raft/.',
   workerGone: 'The simulation has stopped. Restart it to continue.',
-  restarted: (time: string, isWhole: boolean) =>
-    `The simulation stopped unexpectedly and was restarted at ${time} s. ${isWhole ? 'Your run was restored.' : 'Only the current branch of your run was restored.'}`,
+  restarted: (time: string, hasAllBranches: boolean) =>
+    `The simulation stopped unexpectedly and was restarted at ${time} s. ${hasAllBranches ? 'Your run was restored.' : 'Only the current branch of your run was restored.'}`,
   branchesLost: (problems: readonly string[]) => `Some saved branches could not be restored. ${problems.join(' ')}`,
   openedEarlier: (now: string, at: string) =>
     `Replaying this run up to ${at} s would take too long, so it was opened at ${now} s. Press Play to continue from there.`,
-  redirected: (asked: number, now: number, what: 'read' | 'write') =>
-    `S${asked} did not accept the ${what}, so the client is trying S${now}.`,
+  redirected: (original: number, target: number, operation: 'read' | 'write') =>
+    `S${original} did not accept the ${operation}, so the client is trying S${target}.`,
   undoNewRun: 'Undo new run',
 };

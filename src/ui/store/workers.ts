@@ -1,10 +1,10 @@
-/** The workers of the page, each out of a file of its own beside it. */
+/** Starts the app's Web Workers, each from its own file. */
 import type { WorkerLike } from '../../workers/rpc/port.ts';
 
 export const startSimulationWorker = (): WorkerLike =>
   new Worker(new URL('../../workers/simulation/entry.ts', import.meta.url), { type: 'module' });
 
-/** It is stopped by ending it, and the run's own is not disturbed. */
+/** The experiment has its own worker, so that terminating it doesn't affect the simulation. */
 export const startExperimentWorker = (): WorkerLike =>
   new Worker(new URL('../../workers/experiment/entry.ts', import.meta.url), { type: 'module' });
 

@@ -15,7 +15,7 @@ import { embedText } from './text.ts';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
 import { OperationDialog } from '../../views/dialogs/OperationDialog.tsx';
 
-const selectLinked = ({ dock, phoneView }: State): View =>
+const selectViewFromLink = ({ dock, phoneView }: State): View =>
   dock === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : 'cluster';
 
 type View = NonNullable<EmbedAttributes['view']>;
@@ -33,26 +33,26 @@ const visibleViews: Readonly<Record<View, FrameRegions>> = {
 
 const closeDialog = () => actions.openDialog('none');
 
-/** A compact picture within somebody else's page: it plays, it can be broken, and it opens as the whole page. */
+/** The compact layout for embedding in another page. Users can play the run, inject faults and open the full app. */
 export function EmbedLayout() {
   const [{ attributes, problems }] = useState(() => readEmbedAttributes(window.location.search));
   const [play] = useState(() => () => toggleEmbedPlayback(attributes));
   const [keys] = useState(() => embedKeys(play));
   const loading = useStore((state) => state.phase === 'loading');
-  const linked = useStore(selectLinked);
-  const asking = useStore(({ dialog }) => dialog === 'write' || dialog === 'read');
-  const [asked, setAsked] = useState(attributes.view);
-  const view = asked ?? linked;
+  const viewFromLink = useStore(selectViewFromLink);
+  const hasOperationDialog = useStore(({ dialog }) => dialog === 'write' || dialog === 'read');
+  const [requestedView, setRequestedView] = useState(attributes.view);
+  const view = requestedView ?? viewFromLink;
 
   useLayoutEffect(() => {
     if (attributes.theme !== null) actions.setTheme(attributes.theme);
   }, [attributes]);
   useEffect(() => startEmbedPlayback(attributes), [attributes]);
   useEffect(() => {
-    // What the link says comes first; from then on it is the reader's to change.
+    // Apply the `view` parameter after the link has set its own view. From then on, the user can change the view.
     void afterFirstPaint().then(() => {
       if (attributes.view !== null) show(attributes.view);
-      setAsked(null);
+      setRequestedView(null);
     });
   }, [attributes]);
   useEffect(() => problems.forEach((problem) => actions.showNotice(problem)), [problems]);
@@ -66,16 +66,16 @@ export function EmbedLayout() {
         main={loading ? {} : visibleViews[view]}
         beside={{ transport: <EmbedTransport onPlay={play} /> }}
         keys={keys}
-        passing
+        autoDismiss
         data-view={view}
       />
-      {/* What a client writes or reads is the one thing that an act must ask for. */}
-      {asking && <OperationDialog onClose={closeDialog} />}
+      {/* Client writes and reads are the only actions in an embed that need a dialog. */}
+      {hasOperationDialog && <OperationDialog onClose={closeDialog} />}
     </>
   );
 }
 
-/** The one sentence that is always true, and what the picture is called. */
+/** The headline that describes the current state, and the run's title. */
 function EmbedHeadline() {
   const { term, text, broken } = useStore((state) => state.headline);
   const title = useStore(({ scenario }) => scenario?.title ?? '');
@@ -91,19 +91,19 @@ function EmbedHeadline() {
   );
 }
 
-/** Keys of an embed: those of time, of what is selected and of faults. It has no panel, and no pages to open. */
-const others = shortcutsExcept(
-  ['togglePlay', 'goTo', 'runUntil', 'bookmark', 'bookmarks', 'card'],
-  ['spaceTime', 'say', 'escape'],
+/** The playback, selection and fault shortcuts. An embed has no side panel and no other pages to open. */
+const sharedShortcuts = shortcutsExcept(
+  ['togglePlay', 'goTo', 'runUntil', 'bookmark', 'bookmarks', 'inspectSelection'],
+  ['spaceTime', 'announce', 'escape'],
 ).map(
-  // Nobody chooses here what happens next, so beyond the end of a run by hand there is nothing.
-  overrideShortcut(['step', 'nextKey', 'nextArrival', 'forth'], (pressed, goOn) =>
-    isPlaybackOver(pressed.state) ? pressed.enter({ kind: 'said', text: embedText.over }) : goOn(pressed),
+  // An embed offers no choice of the next event, so a run with the manual clock can't go past its last event.
+  overrideShortcut(['step', 'nextKey', 'nextArrival', 'nudgeForward'], (pressed, runOriginal) =>
+    isPlaybackOver(pressed.state) ? pressed.enter({ kind: 'status', text: embedText.over }) : runOriginal(pressed),
   ),
 );
 
-/** `play` is the embed's own: it plays a span. */
+/** An embed has its own `play`, which respects the `from` and `to` parameters. */
 const embedKeys = (play: () => void): readonly Shortcut[] => [
   { chords: ['Space'], group: 'time', does: 'togglePlay', run: play },
-  ...others,
+  ...sharedShortcuts,
 ];

@@ -10,30 +10,30 @@ import { ServerHead } from '../../views/logs/ServerHead.tsx';
 import styles from './EmbedLayout.module.css';
 import { embedText } from './text.ts';
 
-/** What is drawn before the box has been measured. */
+/** The size to use until the element has been measured. */
 const UNMEASURED = { width: 220, height: 292 };
 
 const ROW = { most: 46, least: 26 };
-/** Room for the indices above the cells, and for a server's outline and id before them. */
-const HEADER = 22;
-const HEAD = 64;
-/** Pixels of a cell around the digits of its term. */
-const AROUND = 10;
-const DIGIT = 8;
-const BESIDE = 18;
-/** Beside the stage the range of a snapshot has no more room. */
-const READABLE = 44;
+/** Pixels for the index row above the cells, and for the server icon and id to their left. */
+const HEADER_HEIGHT = 22;
+const ROW_HEAD_WIDTH = 64;
+/** Horizontal padding around the term in a cell, in pixels. */
+const CELL_PADDING = 10;
+const DIGIT_WIDTH = 8;
+const SIDE_MARGINS = 18;
+/** The minimum width, in pixels, for a snapshot's index range when the logs are next to the cluster. */
+const SNAPSHOT_WIDTH = 44;
 
 const renderHead = (id: number) => <ServerHead id={id} glyphSize={26} className={styles.head} />;
 
-/** The logs of all servers; beside the stage as terms: what was agreed on is seen, what it was is not. */
+/** The logs of all servers. Next to the cluster, entries show only their terms and not their commands. */
 export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
   const element = useRef<HTMLElement>(null);
   const { width, height } = useSize(element, UNMEASURED);
   const size = useStore((state) => state.size);
   const window = useStore((state) => state.logs);
   const ids = useMemo(() => range(1, size + 1), [size]);
-  const availableWidth = Math.max(20, width - HEAD - BESIDE);
+  const availableWidth = Math.max(20, width - ROW_HEAD_WIDTH - SIDE_MARGINS);
   const hasSnapshot = useStore(selectHasSnapshot);
   const layout = useMemo(
     () =>
@@ -42,25 +42,25 @@ export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
         : logColumns(availableWidth, window, false, { hasSnapshot }),
     [availableWidth, window, termsOnly, hasSnapshot],
   );
-  const visible = useVisibleLogs(window, layout, undefined, termsOnly ? READABLE : undefined);
-  const row = Math.max(ROW.least, Math.min(ROW.most, Math.floor((height - HEADER) / size)));
+  const visible = useVisibleLogs(window, layout, undefined, termsOnly ? SNAPSHOT_WIDTH : undefined);
+  const row = Math.max(ROW.least, Math.min(ROW.most, Math.floor((height - HEADER_HEIGHT) / size)));
   return (
     <section ref={element} className={styles.logs} aria-label={embedText.logs}>
       <LogTable
         {...{ visible, ids, layout, row, availableWidth, renderHead }}
         className={styles.rows}
-        style={{ height: HEADER + size * row }}
-        header={HEADER}
-        left={HEAD}
+        style={{ height: HEADER_HEIGHT + size * row }}
+        header={HEADER_HEIGHT}
+        left={ROW_HEAD_WIDTH}
       />
     </section>
   );
 }
 
-/** As narrow as the digits of the highest term. */
+/** Returns columns that are just wide enough for the digits of the highest term. */
 function termColumns(availableWidth: number, entries: LogWindow['entries']): LogColumns {
   const digits = String(Math.max(0, ...entries.map(({ term }) => term))).length;
-  const cell = digits * DIGIT + AROUND;
+  const cell = digits * DIGIT_WIDTH + CELL_PADDING;
   const pitch = cell + CELL_GAP;
   return {
     columns: Math.max(1, Math.floor((availableWidth + CELL_GAP) / pitch)),

@@ -12,11 +12,11 @@ import styles from './EmbedLayout.module.css';
 import { isRunEmpty, isPlaybackOver } from './playback.ts';
 import { embedText } from './text.ts';
 
-/** Time as a strip, and the way into the whole page. */
+/** The embed's playback controls, its timeline, and a link to the full app. */
 export function EmbedTransport({ onPlay }: { readonly onPlay: () => void }) {
   const playing = useStore((state) => state.playing);
   const clock = `${formatClock(useStore((state) => state.clock))} s`;
-  const over = useStore(isPlaybackOver);
+  const isOver = useStore(isPlaybackOver);
   const empty = useStore(isRunEmpty);
   const name = playing ? embedText.pause : embedText.play;
   return (
@@ -36,7 +36,7 @@ export function EmbedTransport({ onPlay }: { readonly onPlay: () => void }) {
       <IconButton label={embedText.stepBack} onClick={actions.stepBack}>
         <icons.StepBack />
       </IconButton>
-      <IconButton label={over ? embedText.noStep : embedText.step} unavailable={over} onClick={actions.step}>
+      <IconButton label={isOver ? embedText.noStep : embedText.step} unavailable={isOver} onClick={actions.step}>
         <icons.StepForward />
       </IconButton>
       <EmbedTimeline />
@@ -46,13 +46,14 @@ export function EmbedTransport({ onPlay }: { readonly onPlay: () => void }) {
   );
 }
 
-/** The whole page at this very moment. */
+/** Opens the full app in a new tab, at the current time. */
 function OpenLink({ clock }: { readonly clock: string }) {
   const [page] = useState(() => window.location.href.replace(/[?#].*$/s, ''));
   const open = (event: MouseEvent) => {
     actions.pause();
-    // The link takes a moment to make, and a browser opens a tab only while it is clicked. Where it opens none, or
-    // another was asked for, the browser follows the link as it stands: to the run, from where it was embedded.
+    // Building the link is asynchronous, but browsers allow a new tab only during the click, so open an empty tab
+    // first. If that is blocked or a modifier key is held, the browser follows `href`, which is the embed's original
+    // link.
     const tab = event.metaKey || event.ctrlKey || event.shiftKey ? null : window.open('', '_blank');
     if (tab === null) return;
     event.preventDefault();
@@ -73,19 +74,19 @@ function OpenLink({ clock }: { readonly clock: string }) {
   );
 }
 
-/** What is drawn before the box has been measured. */
+/** The size to use until the element has been measured. */
 const UNMEASURED = { width: 220, height: 292 };
 
-/** Room above the first row and below the last. */
+/** Pixels above the first row and below the last. */
 const EDGE = 3;
 const MAX_ROW_HEIGHT = 11;
-/** By hand a run takes a millisecond for each choice. */
-const BY_HAND = 12_000;
+/** The shortest span, in microseconds, with the manual clock, where each chosen event takes one millisecond. */
+const MANUAL_CLOCK_SPAN = 12_000;
 
 const selectSpan = ({ end, clock, manual }: State) =>
-  overviewSpan(Math.max(end.now, clock), manual ? BY_HAND : undefined);
+  overviewSpan(Math.max(end.now, clock), manual ? MANUAL_CLOCK_SPAN : undefined);
 
-/** The whole run in small rows; it is the slider through time. */
+/** A thumbnail of the whole run that also serves as the time slider. */
 function EmbedTimeline() {
   const element = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(element, UNMEASURED);
@@ -96,7 +97,7 @@ function EmbedTimeline() {
   const ids = useMemo(() => range(1, size + 1), [size]);
   const row = Math.min(MAX_ROW_HEIGHT, (height - 2 * EDGE) / Math.max(1, size));
   const scale = width / span;
-  const now = useNow(scale);
+  const now = usePlayhead(scale);
   const place = embedText.place(formatClock(clock), formatClock(end));
   return (
     <div
@@ -111,8 +112,8 @@ function EmbedTimeline() {
   );
 }
 
-/** The present, and over what lies ahead of it a veil: both move by a transform alone. */
-function useNow(scale: number) {
+/** Moves the playhead, and the overlay that dims the future, with a transform instead of a render. */
+function usePlayhead(scale: number) {
   const now = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     const move = () => {
@@ -120,13 +121,13 @@ function useNow(scale: number) {
       return live.playing;
     };
     move();
-    const leave = [onAnimationFrame(move), useStore.subscribe(wakeAnimationLoop)];
-    return () => leave.forEach((one) => one());
+    const unsubscribers = [onAnimationFrame(move), useStore.subscribe(wakeAnimationLoop)];
+    return () => unsubscribers.forEach((unsubscribe) => unsubscribe());
   }, [scale]);
   return now;
 }
 
-/** Time follows the pointer, as far as it is known. */
+/** Seeks to the time under the pointer, up to the end of the recorded run. */
 function useDrag(scale: number) {
   const seek = ({ clientX, currentTarget }: PointerEvent) =>
     actions.seek(Math.min((clientX - currentTarget.getBoundingClientRect().left) / scale, useStore.getState().end.now));

@@ -6,42 +6,42 @@ const VIEWS = ['cluster', 'logs', 'space-time'] as const;
 const THEMES = ['light', 'dark'] as const;
 
 export interface EmbedAttributes {
-  /** Plays by itself as soon as it is there. */
+  /** Whether playback starts as soon as the embed has loaded. */
   readonly autoplay: boolean;
-  /** Null: as the link says. */
+  /** Null to use the view from the link. */
   readonly view: (typeof VIEWS)[number] | null;
-  /** The span that is played; null: from where the link leads, or without an end. */
+  /** The time range to play. A null `from` starts at the link's time, and a null `to` plays without an end. */
   readonly from: Micros | null;
   readonly to: Micros | null;
-  /** Null: the reader's system. */
+  /** Null to follow the system theme. */
   readonly theme: (typeof THEMES)[number] | null;
 }
 
-interface Read {
+interface ParsedAttributes {
   readonly attributes: EmbedAttributes;
-  /** What was asked for and cannot be had, in sentences. What is not known at all belongs to somebody else. */
+  /** An error message for each invalid value. Unknown parameters are ignored, because other software may add them. */
   readonly problems: readonly string[];
 }
 
-/** A day of simulated time: whoever asks for more has mistaken the unit. */
+/** One day of simulated time. A larger value is probably in the wrong unit. */
 const MAX_SECONDS = 86_400;
 
-/** @param search the address from `?` up to `#` */
-export function readEmbedAttributes(search: string): Read {
-  const given = new URLSearchParams(search);
+/** @param search the URL's query string, including the `?` */
+export function readEmbedAttributes(search: string): ParsedAttributes {
+  const params = new URLSearchParams(search);
   // `stage` is the former name of `cluster`.
-  if (given.get('view') === 'stage') given.set('view', 'cluster');
+  if (params.get('view') === 'stage') params.set('view', 'cluster');
   const problems: string[] = [];
 
   function oneOf<T extends string>(name: string, known: readonly T[]): T | null {
-    const text = given.get(name);
+    const text = params.get(name);
     if (text === null) return null;
-    const found = known.find((one) => one === text) ?? null;
+    const found = known.find((value) => value === text) ?? null;
     if (found === null) problems.push(embedText.unknown(name, text, known));
     return found;
   }
   function seconds(name: string): Micros | null {
-    const text = given.get(name);
+    const text = params.get(name);
     if (text === null) return null;
     const value = /^\d+(\.\d+)?$/.test(text) ? Number(text) : Infinity;
     if (value <= MAX_SECONDS) return Math.round(value * 1e6);
@@ -53,7 +53,7 @@ export function readEmbedAttributes(search: string): Read {
   const isEmpty = span.to !== null && span.to <= (span.from ?? 0);
   if (isEmpty) problems.push(embedText.emptySpan);
   const attributes: EmbedAttributes = {
-    autoplay: !['0', 'false'].includes(given.get('autoplay') ?? 'false'),
+    autoplay: !['0', 'false'].includes(params.get('autoplay') ?? 'false'),
     view: oneOf('view', VIEWS),
     theme: oneOf('theme', THEMES),
     from: span.from,

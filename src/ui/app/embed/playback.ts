@@ -1,4 +1,4 @@
-/** Plays what the attributes ask for: from a moment, up to another, by itself or when the reader wants it. */
+/** Plays the time range that an embed's parameters specify, either automatically or when the user presses Play. */
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
@@ -7,31 +7,33 @@ import { isManualClockIdle } from '../../store/run/position.ts';
 
 type Span = Pick<EmbedAttributes, 'from' | 'to'>;
 
-/** Begins as asked; the answer ends it. With reduced motion nothing moves unasked. */
+/** Seeks to `from`, and autoplays unless motion is reduced. Returns a cleanup function. */
 export function startEmbedPlayback({ from, to, autoplay }: EmbedAttributes): () => void {
-  let over = false;
+  let cancelled = false;
   void afterFirstPaint().then(async () => {
-    if (over) return;
+    if (cancelled) return;
     if (from !== null) await goTo(from);
     if (autoplay && !useStore.getState().reducedMotion) toggleEmbedPlayback({ from, to });
   });
-  const leave = useStore.subscribe(({ playing, clock }) => {
-    // The page hears of time a dozen times a second: what was played beyond the end is taken back.
+  const unsubscribe = useStore.subscribe(({ playing, clock }) => {
+    // The clock updates only about twelve times a second, so playback overshoots `to` and has to seek back.
     if (to !== null && playing && clock >= to) actions.seek(to);
   });
   return () => {
-    over = true;
-    leave();
+    cancelled = true;
+    unsubscribe();
   };
 }
 
-/** Under the manual clock a run goes no further than it is known: here nobody chooses what happens next. */
+/**
+ * With the manual clock, playback ends at the last recorded event, because an embed offers no choice of the next one.
+ */
 export const isPlaybackOver = isManualClockIdle;
 
-/** It is over, and nothing has happened in it. */
+/** Whether playback is over and the run has no events to play. */
 export const isRunEmpty = (state: State): boolean => isPlaybackOver(state) && state.end.now === 0;
 
-/** At its end a span begins anew, and so does a run that is over. */
+/** Plays or pauses. At the end of the time range or the run, playback restarts from the beginning. */
 export function toggleEmbedPlayback({ from, to }: Span): void {
   const state = useStore.getState();
   const { playing, clock, end } = state;
@@ -40,18 +42,18 @@ export function toggleEmbedPlayback({ from, to }: Span): void {
   void goTo(from !== null && from < end.now ? from : 0).then(actions.play);
 }
 
-/** Resolves when the picture stands there; beyond what is known the run goes on to it, if it can. */
+/** Resolves when the run reaches `at`. If `at` is past the recorded end, the run is simulated that far if possible. */
 function goTo(at: Micros): Promise<void> {
   const { end, manual } = useStore.getState();
-  const aim = manual ? Math.min(at, end.now) : at;
-  const isThere = ({ clock, search }: State) => search === null && clock === aim;
-  if (aim <= end.now) actions.seek(aim);
-  else actions.runTo(aim);
-  if (isThere(useStore.getState())) return Promise.resolve();
+  const target = manual ? Math.min(at, end.now) : at;
+  const hasArrived = ({ clock, search }: State) => search === null && clock === target;
+  if (target <= end.now) actions.seek(target);
+  else actions.runTo(target);
+  if (hasArrived(useStore.getState())) return Promise.resolve();
   return new Promise((resolve) => {
-    const leave = useStore.subscribe((state) => {
-      if (!isThere(state)) return;
-      leave();
+    const unsubscribe = useStore.subscribe((state) => {
+      if (!hasArrived(state)) return;
+      unsubscribe();
       resolve();
     });
   });

@@ -1,7 +1,7 @@
 /** The text of an embed. */
 import { formatList } from '../../../narration/index.ts';
 
-const cut = (text: string) => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
+const truncate = (text: string) => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
 
 export const embedText = {
   region: 'Playback controls',
@@ -19,8 +19,8 @@ export const embedText = {
   logs: 'Logs',
   untitled: 'Raft',
   unknown: (name: string, text: string, known: readonly string[]) =>
-    `Invalid embed parameter “${name}=${cut(text)}”: expected ${formatList(known, 'or')}.`,
+    `Invalid embed parameter “${name}=${truncate(text)}”: expected ${formatList(known, 'or')}.`,
   noTime: (name: string, text: string) =>
-    `Invalid embed parameter “${name}=${cut(text)}”: expected a time in seconds, such as 1.25.`,
+    `Invalid embed parameter “${name}=${truncate(text)}”: expected a time in seconds, such as 1.25.`,
   emptySpan: 'Invalid embed parameters: “to” must be later than “from”.',
 } as const;

@@ -9,28 +9,28 @@ import type { Shortcut } from '../keyboard/shortcuts.ts';
 import { NoticeBars, KeyboardModeLine, Notices } from './Notices.tsx';
 import { appText } from '../text.ts';
 
-/** Where each lies is the style sheet's business. `whole`: in the place of the stage and of what belongs to it. */
+/** The stylesheet positions each region. `stage` is the cluster view, and `whole` replaces it and its neighbors. */
 type Region = 'caption' | 'stage' | 'whole' | 'panel' | 'transport' | 'timeline' | 'logs' | 'sheet' | 'tabs';
 
-/** What stands in which region, in the order of the focus. */
+/** The content of each region. The order of the keys is the tab order. */
 export type FrameRegions = Readonly<Partial<Record<Region, ReactNode>>>;
 
 interface Props extends Omit<HTMLAttributes<HTMLDivElement>, 'children'> {
-  /** A layout whose grid is not that of the page. */
+  /** Selects a special grid. The default is the grid of the normal layout. */
   readonly kind?: 'lesson' | 'presentation' | 'embed';
   readonly headline: ReactNode;
   readonly main: FrameRegions;
-  /** Landmarks do not nest: what is one of its own stands beside `main`. */
+  /** Regions that are landmarks themselves. They go outside `main`, because landmarks shouldn't nest. */
   readonly beside?: FrameRegions;
-  /** Also in `main`, and in no region. */
+  /** Extra content for `main` that belongs to no region. */
   readonly children?: ReactNode;
-  /** Without them: those of the page. */
+  /** Defaults to the shortcuts of the normal layout. */
   readonly keys?: readonly Shortcut[];
-  /** There is no room for notices that stay. */
-  readonly passing?: boolean;
+  /** Dismisses all notices automatically, for layouts that have no room to keep them. */
+  readonly autoDismiss?: boolean;
 }
 
-/** What every layout of the run has: a headline, the regions, and the sentences that belong to none of them. */
+/** The parts that every layout of the run shares: the headline, the regions, notices and keyboard shortcuts. */
 export function Frame({
   kind,
   headline,
@@ -38,28 +38,28 @@ export function Frame({
   beside = {},
   children,
   keys,
-  passing = false,
+  autoDismiss = false,
   className,
-  ...others
+  ...rest
 }: Props) {
   useAppearance();
   const mode = useKeyboard(keys);
   return (
-    <div className={cx(styles.frame, kind && styles[kind], className)} {...others}>
+    <div className={cx(styles.frame, kind && styles[kind], className)} {...rest}>
       {headline}
       <main>
         <NoticeBars />
-        {placed(main)}
+        {renderRegions(main)}
         {children}
         <KeyboardModeLine mode={mode} />
       </main>
-      {placed(beside)}
-      <Notices passing={passing} />
+      {renderRegions(beside)}
+      <Notices autoDismiss={autoDismiss} />
     </div>
   );
 }
 
-/** Puts theme and motion on the root element, where the tokens look for them. */
+/** Sets the theme and motion attributes on the root element, where the design tokens read them. */
 function useAppearance(): void {
   const theme = useStore((state) => state.theme);
   const reducedMotion = useStore((state) => state.reducedMotion);
@@ -72,7 +72,7 @@ function useAppearance(): void {
   }, [theme, reducedMotion]);
 }
 
-const placed = (regions: FrameRegions) =>
+const renderRegions = (regions: FrameRegions) =>
   Object.entries(regions).map(
     ([region, content]) =>
       content && (
@@ -82,17 +82,22 @@ const placed = (regions: FrameRegions) =>
       ),
   );
 
-/** wide: one fixed frame; tablet: the side panel is a sheet at the foot; phone: one view at a time (design §2). */
+/** `wide` has a side panel, `tablet` turns the panel into a bottom sheet, and `phone` shows one view at a time. */
 type Layout = 'wide' | 'tablet' | 'phone';
 
-/** How page and lesson are laid out. A low window has no room for a sheet: from 600 px on it gets the wide frame, folded. */
+/**
+ * Chooses the layout. A short window has no room for a sheet, so from a width of 600 px it gets a compact `wide`
+ * layout.
+ */
 export function useLayout(): { readonly layout: Layout; readonly screen: ScreenClass } {
   const screen = useBreakpoint();
   const narrow = useNarrow();
   return { screen, layout: screen === 'tablet' ? 'tablet' : narrow ? 'phone' : 'wide' };
 }
 
-/** As high as the rows of this cluster and the futures above them: logs and timeline share their rows. */
+/**
+ * Returns the CSS variables that size the timeline and the logs, which have a row per server below the branch rows.
+ */
 export function useRegionHeights(screen: ScreenClass): CSSProperties {
   const size = useStore((state) => state.size || 5);
   const branches = useStore((state) => state.branches.length);
@@ -107,7 +112,7 @@ export function useRegionHeights(screen: ScreenClass): CSSProperties {
   } as CSSProperties;
 }
 
-/** The picture before the first frame: the ring and the rows in hair. */
+/** Faint outlines of the cluster and the timeline rows, shown until the first frame arrives. */
 export function LoadingPlaceholder() {
   return (
     <div className={styles.loading}>

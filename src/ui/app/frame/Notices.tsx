@@ -1,4 +1,4 @@
-/** Sentences of the page itself, beside what its views say. */
+/** Notices, status bars and live regions: the messages that don't belong to any one view. */
 import { useEffect, useState } from 'react';
 import { Button, IconButton, icons } from '../../kit/controls/index.ts';
 import { actions, useStore, type Notice } from '../../store/index.ts';
@@ -6,16 +6,16 @@ import { modeLineText, type KeyboardMode } from '../keyboard/modes.ts';
 import styles from './Notices.module.css';
 import { appText } from '../text.ts';
 
-/** What concerns the whole run stands under the headline until it is answered; it stops nothing. */
+/** A non-modal bar under the headline that offers to continue the previous run or to restart a crashed simulation. */
 export function NoticeBars() {
-  const continuable = useStore((state) => state.previousRun);
+  const previousRun = useStore((state) => state.previousRun);
   const stopped = useStore((state) => state.phase === 'stopped');
   const presenting = useStore((state) => state.presenting);
   if (stopped) return <Stopped />;
-  if (!continuable || presenting) return null;
+  if (!previousRun || presenting) return null;
   return (
     <section className={styles.bar} data-bar="" aria-label={appText.continueRegion}>
-      <p>{appText.continueOffer(continuable.at, continuable.commands, continuable.notes ?? 0)}</p>
+      <p>{appText.continueOffer(previousRun.at, previousRun.commands, previousRun.notes ?? 0)}</p>
       <Button look="primary" onClick={actions.continuePreviousRun}>
         {appText.continueRun}
       </Button>
@@ -35,7 +35,7 @@ function Stopped() {
   );
 }
 
-/** Says what a key waits for, or why it did nothing. */
+/** Shows which key a multi-key shortcut is waiting for, or why a shortcut did nothing. */
 export function KeyboardModeLine({ mode }: { readonly mode: KeyboardMode }) {
   return (
     <p role="status" className={styles.line}>
@@ -44,19 +44,19 @@ export function KeyboardModeLine({ mode }: { readonly mode: KeyboardMode }) {
   );
 }
 
-/** Milliseconds for which a sentence that asks for nothing stands, unless the reader is at it. */
-const READING = 8000;
+/** How long an informational notice stays, unless it has the pointer or the focus. */
+const DISMISS_AFTER_MS = 8000;
 
 /**
- * Sentences that belong to no place on the page: over the foot of the stage, and problems under the headline like a bar.
- * `passing`: where there is no room for them, all of them go by themselves.
+ * Shows notices at the bottom of the cluster view, and problems as a bar under the headline. Problems and notices with
+ * a button stay until they are dismissed, unless `autoDismiss` is set.
  */
-export function Notices({ passing = false }: { readonly passing?: boolean }) {
+export function Notices({ autoDismiss = false }: { readonly autoDismiss?: boolean }) {
   const notices = useStore((state) => state.notices);
   return (
     <ul className={styles.notices} aria-label={appText.notices} aria-live="polite">
       {notices.map((notice) => (
-        <NoticeItem key={notice.id} notice={notice} passing={passing} />
+        <NoticeItem key={notice.id} notice={notice} autoDismiss={autoDismiss} />
       ))}
     </ul>
   );
@@ -64,21 +64,21 @@ export function Notices({ passing = false }: { readonly passing?: boolean }) {
 
 function NoticeItem({
   notice: { id, tone, text, button },
-  passing,
+  autoDismiss,
 }: {
   readonly notice: Notice;
-  readonly passing: boolean;
+  readonly autoDismiss: boolean;
 }) {
   const [held, setHeld] = useState(false);
   useEffect(() => {
-    if (((tone === 'problem' || button) && !passing) || held) return undefined;
-    const timer = window.setTimeout(() => actions.dismissNotice(id), READING);
+    if (((tone === 'problem' || button) && !autoDismiss) || held) return undefined;
+    const timer = window.setTimeout(() => actions.dismissNotice(id), DISMISS_AFTER_MS);
     return () => clearTimeout(timer);
-  }, [id, tone, button, held, passing]);
+  }, [id, tone, button, held, autoDismiss]);
   return (
     <li
       data-tone={tone}
-      data-act={button ? '' : undefined}
+      data-has-button={button ? '' : undefined}
       onPointerEnter={() => setHeld(true)}
       onPointerLeave={() => setHeld(false)}
       onFocus={() => setHeld(true)}
@@ -98,10 +98,10 @@ function NoticeItem({
   );
 }
 
-/** What is said aloud: the run politely, a broken property or lost work at once (design §5.4). */
+/** The screen reader announcements: a polite region for events, and an alert region for violations. */
 export function LiveRegions() {
   return (
-    <div className={styles.spoken}>
+    <div className={styles.liveRegions}>
       <p role="status" className="visually-hidden">
         {useStore((state) => state.announcements.polite)}
       </p>

@@ -27,7 +27,7 @@ test('a run that the model checker found is presented step by step, and its deci
   }
 });
 
-describe('opens with a query that is already filled in', () => {
+describe('the model checker opens with a prefilled query', () => {
   const click = (name: string | RegExp, scope?: HTMLElement) => user.click(button(name, scope));
   async function expectAnswerAndLeave(text: RegExp): Promise<void> {
     await waitUntil(() => expect(within(region('Result')).getByRole('heading', { level: 2 })).toHaveTextContent(text));

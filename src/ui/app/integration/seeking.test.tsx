@@ -15,31 +15,31 @@ import {
 } from '../../testing/playground.ts';
 import { waitUntil } from '../../testing/render-app.tsx';
 
-const picture = () => [clock(), eventCount(), serverLabels()];
+const visibleState = () => [clock(), eventCount(), serverLabels()];
 
 test('stepping and jumping in either direction always shows the same state for the same event', async () => {
   await openCluster();
-  const seen = [picture()];
+  const seen = [visibleState()];
   for (let event = 1; event <= 12; event++) {
     await stepEvents();
-    seen.push(picture());
+    seen.push(visibleState());
   }
   for (let event = 11; event >= 6; event--) {
     await press('ArrowLeft');
-    expect(picture()).toEqual(seen[event]);
+    expect(visibleState()).toEqual(seen[event]);
   }
   await press('End');
-  expect(picture()).toEqual(seen[12]);
+  expect(visibleState()).toEqual(seen[12]);
   await press('Home');
   expect(clock()).toBe('0.000 s');
 
   await press('Shift+ArrowRight');
   expect(headline()).toMatch(/is requesting votes$/);
-  const candidate = picture();
+  const candidate = visibleState();
   await press('Shift+ArrowRight');
-  expect(picture()).not.toEqual(candidate);
+  expect(visibleState()).not.toEqual(candidate);
   await press('Shift+ArrowLeft');
-  expect(picture()).toEqual(candidate);
+  expect(visibleState()).toEqual(candidate);
 });
 
 test('"Go to time" explains an invalid time, keeps the input, and goes to a valid time', async () => {
@@ -58,7 +58,7 @@ test('"Go to time" explains an invalid time, keeps the input, and goes to a vali
   expect(clock()).toBe('0.170 s');
 });
 
-test('the whole run is a slider that responds to keys', async () => {
+test('the overview of the whole run is a slider that responds to keys', async () => {
   await openCluster();
   await seekHeadline(/^S\d is the leader of term 1/);
   const end = clock();

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { chordOf, isCharacterKey, type KeyPress } from './chord.ts';
 
-const press = (key: string, held: Partial<KeyPress> = {}): KeyPress => ({
+const press = (key: string, modifiers: Partial<KeyPress> = {}): KeyPress => ({
   key,
   shiftKey: false,
   ctrlKey: false,
   metaKey: false,
   altKey: false,
-  ...held,
+  ...modifiers,
 });
 
 test.each([
@@ -22,9 +22,9 @@ test.each([
   ['Esc', press('Escape')],
   ['[', press('[', { ctrlKey: true, altKey: true })],
   ['Alt+ArrowRight', press('ArrowRight', { altKey: true })],
-])('%s', (chord, pressed) => expect(chordOf(pressed)).toBe(chord));
+])('formats a key press as %s', (chord, pressed) => expect(chordOf(pressed)).toBe(chord));
 
-test('single keys are those that type text', () => {
+test('only keys that type a character count as character keys', () => {
   expect(['Space', 'K', 'Shift+K', '+', '?', '\\', '7'].filter(isCharacterKey)).toHaveLength(7);
   expect(['Mod+Z', 'ArrowRight', 'Esc', 'Enter', 'Shift+F10', 'Alt+K'].filter(isCharacterKey)).toEqual([]);
 });

@@ -3,12 +3,11 @@ export type KeyChord = string;
 
 const NAMES: Readonly<Record<string, string>> = { ' ': 'Space', Escape: 'Esc', Spacebar: 'Space' };
 
-/** What of a KeyboardEvent says which keys are down. */
 export type KeyPress = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>;
 
 /**
- * Shift is told for letters and named keys only: in `?` or `+` the layout has used it up already. So are Ctrl with Alt,
- * which is how many keyboards say AltGr, in `[` or `\\`.
+ * Shift is included only for letters and named keys, because a symbol such as `?` or `+` already implies it. Likewise,
+ * Ctrl+Alt is left out for symbols such as `[`, because many keyboards report AltGr that way.
  */
 export function chordOf({ key, shiftKey, ctrlKey, metaKey, altKey }: KeyPress): KeyChord {
   const name = NAMES[key] ?? (key.length === 1 ? key.toUpperCase() : key);
@@ -24,7 +23,7 @@ export function chordOf({ key, shiftKey, ctrlKey, metaKey, altKey }: KeyPress): 
     .join('+');
 }
 
-/** A key that also types text: off in fields, and off as a whole when the reader wants it so (WCAG 2.1.4). */
+/** Whether the key also types a character. Users must be able to turn such shortcuts off (WCAG 2.1.4). */
 export function isCharacterKey(chord: KeyChord): boolean {
   return /^(Shift\+)?(Space|[^+]|\+)$/.test(chord);
 }

@@ -1,4 +1,4 @@
-/** Keys that need more keys: what they wait for, and what the next key makes of it. Pure. */
+/** A pure state machine for shortcuts that take several keys, such as K followed by two server numbers. */
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { TypedCommand } from '../../../sim/index.ts';
 import type { MessageId } from '../../../sim/state/types.ts';
@@ -9,20 +9,20 @@ import { appText } from '../text.ts';
 
 export type KeyboardMode =
   | { readonly kind: 'none' }
-  /** A sentence that the next key takes away. */
-  | { readonly kind: 'said'; readonly text: string }
+  /** A status message, which the next shortcut clears. */
+  | { readonly kind: 'status'; readonly text: string }
   | { readonly kind: 'cut'; readonly oneWay: boolean; readonly from: ServerId }
   | { readonly kind: 'partition'; readonly side: readonly ServerId[] }
-  /** Who leads, and hands over to the next number. */
+  /** `server` is the leader. The next number chooses the transfer target. */
   | { readonly kind: 'transfer'; readonly server: ServerId }
   | { readonly kind: 'delay'; readonly message: MessageId; readonly digits: string };
 
-/** What the mode line says; '' = no line. */
+/** Returns the prompt or status message for the mode, or '' if there is none. */
 export function modeLineText(mode: KeyboardMode): string {
   switch (mode.kind) {
     case 'none':
       return '';
-    case 'said':
+    case 'status':
       return mode.text;
     case 'cut':
       return appText.modes.cut(mode.oneWay, mode.from);
@@ -37,16 +37,16 @@ export function modeLineText(mode: KeyboardMode): string {
 
 interface KeyResult {
   readonly mode: KeyboardMode;
-  readonly act?: TypedCommand;
+  readonly command?: TypedCommand;
 }
 
-/** The next mode and what is to be done; null when the key means nothing to the mode and keeps its own meaning. */
+/** Returns the next mode and any command to run, or null if the mode doesn't handle the key. */
 export function pressInMode(
   mode: KeyboardMode,
   chord: KeyChord,
   cluster: { readonly size: number; readonly network: NetworkState },
 ): KeyResult | null {
-  if (mode.kind === 'none' || mode.kind === 'said') return null;
+  if (mode.kind === 'none' || mode.kind === 'status') return null;
   if (chord === 'Esc') return { mode: { kind: 'none' } };
   const digit = /^\d$/.test(chord) ? Number(chord) : -1;
   if (mode.kind === 'delay') return pressInDelay(mode, chord, digit);
@@ -59,33 +59,33 @@ export function pressInMode(
   return { mode: { ...mode, side } };
 }
 
-/** The second number cuts the link; a link that is cut both ways already heals. */
+/** The second number cuts the link, or heals it if it is already cut in both directions. */
 function pressInCut(mode: Extract<KeyboardMode, { kind: 'cut' }>, server: ServerId, { cuts }: NetworkState): KeyResult {
   const { from, oneWay } = mode;
   if (from === 0) return { mode: { ...mode, from: server } };
   if (server === from) return { mode: { ...mode, from: 0 } };
-  const both = { a: from, b: server };
-  const act: TypedCommand = oneWay
+  const endpoints = { a: from, b: server };
+  const command: TypedCommand = oneWay
     ? { name: 'cutOneWay', args: { from, to: server } }
     : {
         name: isDirectionCut(cuts, from, server) && isDirectionCut(cuts, server, from) ? 'healLink' : 'cut',
-        args: both,
+        args: endpoints,
       };
-  return { mode: { kind: 'none' } as const, act };
+  return { mode: { kind: 'none' } as const, command: command };
 }
 
-/** Its own number changes nothing. */
+/** The leader's own number is ignored. */
 function pressInTransfer(mode: Extract<KeyboardMode, { kind: 'transfer' }>, to: ServerId): KeyResult {
   const { server } = mode;
   if (to === server) return { mode };
-  return { mode: { kind: 'none' } as const, act: { name: 'transfer', args: { server, to } } };
+  return { mode: { kind: 'none' } as const, command: { name: 'transfer', args: { server, to } } };
 }
 
 function finishPartition(side: readonly ServerId[], size: number): KeyResult {
   const rest = Array.from({ length: size }, (_, i) => i + 1).filter((id) => !side.includes(id));
   if (side.length === 0 || rest.length === 0)
-    return { mode: { kind: 'said', text: appText.modes.needsTwoSides } as const };
-  return { mode: { kind: 'none' } as const, act: { name: 'partition', args: { sides: [side, rest] } } };
+    return { mode: { kind: 'status', text: appText.modes.needsTwoSides } as const };
+  return { mode: { kind: 'none' } as const, command: { name: 'partition', args: { sides: [side, rest] } } };
 }
 
 function pressInDelay(
@@ -100,6 +100,6 @@ function pressInDelay(
   if (digits === '') return { mode: { kind: 'none' } as const };
   return {
     mode: { kind: 'none' } as const,
-    act: { name: 'delay', args: { message, by: Number(digits) * 1000 } },
+    command: { name: 'delay', args: { message, by: Number(digits) * 1000 } },
   };
 }

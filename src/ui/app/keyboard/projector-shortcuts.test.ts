@@ -17,38 +17,38 @@ const press = (chord: string) =>
     .find(({ chords }) => chords.includes(chord))
     ?.run({ state: useStore.getState(), chord, enter: () => {}, command: () => {} });
 
-describe('keys in front of a class', () => {
-  test('have one meaning each', () => {
+describe('presentation shortcuts', () => {
+  test('bind each key only once', () => {
     const chords = projectorShortcuts.flatMap((key) => key.chords);
     expect(chords.filter((chord, i) => chords.indexOf(chord) !== i)).toEqual([]);
   });
 
-  test('have those of every clicker', () => {
+  test('include the keys that presentation clickers send', () => {
     const chords = projectorOnlyShortcuts.flatMap((key) => key.chords);
     expect(chords).toEqual(expect.arrayContaining(['PageDown', 'PageUp', '.', 'B']));
   });
 
-  test('open nothing that is not in the presentation', () => {
+  test('do not open pages or panels that the projector view lacks', () => {
     const does = projectorShortcuts.map((key) => key.does);
     for (const page of ['share', 'scenarios', 'panel', 'rules', 'inspect', 'bookmark', 'present'])
       expect(does).not.toContain(page);
   });
 
-  test('keep those that act on the picture', () => {
+  test('keep the playback, selection and fault shortcuts', () => {
     const does = projectorShortcuts.map((key) => key.does);
-    for (const act of ['togglePlay', 'step', 'undo', 'server', 'crash', 'partition', 'keys'])
-      expect(does).toContain(act);
+    for (const action of ['togglePlay', 'step', 'undo', 'server', 'crash', 'partition', 'keys'])
+      expect(does).toContain(action);
   });
 });
 
-describe('hands', () => {
-  test('are counted by digits while a question is open, and taken back by U', () => {
+describe('counting a show of hands', () => {
+  test('while a question is open, a digit counts a hand and U undoes the last one', () => {
     const undo = vi.spyOn(actions, 'undo').mockImplementation(() => {});
     show({ lesson: asking as unknown as State['lesson'] });
     press('2');
     press('2');
     press('1');
-    // There are two answers.
+    // The question has only two answers, so 3 is ignored.
     press('3');
     expect(useStore.getState().lesson?.handCounts).toEqual([1, 2]);
     press('U');
@@ -56,7 +56,7 @@ describe('hands', () => {
     expect(undo).not.toHaveBeenCalled();
   });
 
-  test('are not meant where nothing is asked: a digit selects, U undoes', () => {
+  test('without a question, a digit selects a server and U undoes the last action', () => {
     const select = vi.spyOn(actions, 'select').mockImplementation(() => {});
     const undo = vi.spyOn(actions, 'undo').mockImplementation(() => {});
     show({});
@@ -67,35 +67,35 @@ describe('hands', () => {
   });
 });
 
-test('to the start is no way without return while a question is open', () => {
+test('going to the start during a question shows how to return to the question', () => {
   vi.spyOn(actions, 'goToStart').mockImplementation(() => {});
-  const say = vi.spyOn(actions, 'showNotice').mockImplementation(() => {});
+  const showNotice = vi.spyOn(actions, 'showNotice').mockImplementation(() => {});
   show({});
   press('Home');
-  expect(say).not.toHaveBeenCalled();
+  expect(showNotice).not.toHaveBeenCalled();
   show({ lesson: asking as unknown as State['lesson'] });
   press('Home');
-  expect(say).toHaveBeenCalledWith('Press End to return to the question.');
+  expect(showNotice).toHaveBeenCalledWith('Press End to return to the question.');
 });
 
-describe('the logs in front of a class', () => {
+describe('the logs in the projector view', () => {
   const shown = () => selectProjectorShowsLogs(useStore.getState());
   const empty = { ...scene.logs, longest: 0 };
-  const asks = (shows: 'logs' | 'timeline') =>
+  const lessonWithQuestion = (shows: 'logs' | 'timeline') =>
     ({ ...asking, lesson: { steps: [{ question, shows }] } }) as unknown as State['lesson'];
 
-  test('are seen as soon as there are entries, and beside a question if it is about them', () => {
+  test('appear once they have entries, and during a question only if it is about the logs', () => {
     show({ logs: empty });
     expect(shown()).toBe(false);
     show({});
     expect(shown()).toBe(true);
-    show({ lesson: asks('timeline') });
+    show({ lesson: lessonWithQuestion('timeline') });
     expect(shown()).toBe(false);
-    show({ lesson: asks('logs') });
+    show({ lesson: lessonWithQuestion('logs') });
     expect(shown()).toBe(true);
   });
 
-  test('are turned off and on by one key, also out of space-time', () => {
+  test('are toggled with G, which also closes the space-time diagram', () => {
     const setDock = vi.spyOn(actions, 'setDock').mockImplementation((dock) => useStore.setState({ dock }));
     show({});
     press('G');
@@ -110,18 +110,18 @@ describe('the logs in front of a class', () => {
   });
 });
 
-test('Esc takes away one thing at a time, the presentation last', () => {
-  const did: string[] = [];
-  const note = (name: string, changes: Partial<State>) => () => {
-    did.push(name);
+test('Esc closes one layer at a time, and exits the presentation last', () => {
+  const closed: string[] = [];
+  const recordClose = (name: string, changes: Partial<State>) => () => {
+    closed.push(name);
     useStore.setState(changes);
   };
-  vi.spyOn(actions, 'setBlank').mockImplementation(note('blank', { blank: false }));
-  vi.spyOn(actions, 'openDialog').mockImplementation(note('dialog', { dialog: 'none' }));
-  vi.spyOn(actions, 'setPointer').mockImplementation(note('pointer', { pointer: null }));
-  vi.spyOn(actions, 'setSpotlight').mockImplementation(note('spotlight', { spotlight: false }));
-  vi.spyOn(actions, 'select').mockImplementation(note('selection', { selection: { kind: 'none' } }));
-  vi.spyOn(actions, 'leavePresentation').mockImplementation(note('presentation', { presenting: false }));
+  vi.spyOn(actions, 'setBlank').mockImplementation(recordClose('blank', { blank: false }));
+  vi.spyOn(actions, 'openDialog').mockImplementation(recordClose('dialog', { dialog: 'none' }));
+  vi.spyOn(actions, 'setPointer').mockImplementation(recordClose('pointer', { pointer: null }));
+  vi.spyOn(actions, 'setSpotlight').mockImplementation(recordClose('spotlight', { spotlight: false }));
+  vi.spyOn(actions, 'select').mockImplementation(recordClose('selection', { selection: { kind: 'none' } }));
+  vi.spyOn(actions, 'leavePresentation').mockImplementation(recordClose('presentation', { presenting: false }));
   show({
     blank: true,
     dialog: 'qrCode',
@@ -131,5 +131,5 @@ test('Esc takes away one thing at a time, the presentation last', () => {
   });
   useStore.setState({ projectorWhy: true });
   for (let i = 0; i < 7; i++) closeTopLayer();
-  expect(did).toEqual(['blank', 'dialog', 'pointer', 'spotlight', 'selection', 'presentation']);
+  expect(closed).toEqual(['blank', 'dialog', 'pointer', 'spotlight', 'selection', 'presentation']);
 });

@@ -4,20 +4,20 @@ import { type ShortcutGroup, type Shortcut, shortcuts } from './shortcuts.ts';
 import { shortcutText } from './shortcut-text.ts';
 import { projectorOnlyShortcuts, projectorShortcuts } from './projector-shortcuts.ts';
 
-/** They act in `views/lesson-player/use-lesson-keys.ts`, before the page's. */
+/** Listed for the dialog only. `views/lesson-player/use-lesson-keys.ts` handles them before the normal shortcuts. */
 export const lessonShortcuts: readonly Omit<Shortcut, 'run'>[] = [
   { chords: ['1', '2', '3', '4', '5'], group: 'lesson', does: 'answer' },
-  { chords: ['Enter'], group: 'lesson', does: 'goOn' },
+  { chords: ['Enter'], group: 'lesson', does: 'continue' },
   { chords: ['Backspace'], group: 'lesson', does: 'goBack' },
 ];
 
 const groups = Object.keys(shortcutText.groups) as ShortcutGroup[];
 
-/** All keys in words, group by group. On a Mac, Mod is the command key. */
+/** Returns the rows of the keyboard shortcuts dialog, by group. On a Mac, Mod is the Command key. */
 export const shortcutRows = (mac: boolean) =>
   rowsOf(groups, [...shortcuts, ...lessonShortcuts, ...projectorOnlyShortcuts], mac);
 
-/** In front of a class: only those that do something there, and what a lecturer needs first. */
+/** Returns only the rows that apply during a presentation, with the presenter's shortcuts first. */
 export const projectorShortcutRows = (mac: boolean) =>
   rowsOf(['presentation', ...groups.filter((group) => group !== 'presentation')], projectorShortcuts, mac);
 
@@ -40,12 +40,12 @@ function rowsOf(
 
 const NAMES: Readonly<Record<string, string>> = { ArrowRight: '→', ArrowLeft: '←', ContextMenu: 'Menu' };
 
-/** Nine digits are one line. */
+/** Abbreviates a long list of keys, such as the digits, to a range. */
 function shorten(chords: readonly KeyChord[]): readonly KeyChord[] {
   return chords.length > 4 ? [`${chords[0]} – ${chords.at(-1)}`] : chords;
 }
 
-/** As it stands on a keyboard: `Shift + K`. */
+/** Formats a chord for display, as in `Shift + K`. */
 export function formatChord(chord: KeyChord, mac: boolean): string {
   if (chord === '+') return chord;
   return chord

@@ -7,9 +7,9 @@ import { shortcuts, type ShortcutContext } from './shortcuts.ts';
 import type { KeyboardMode } from './modes.ts';
 import { projectorOnlyShortcuts } from './projector-shortcuts.ts';
 
-/** What a key does to the scene of the main picture. */
-function pressed(chord: string, selection: ShortcutContext['state']['selection'] = { kind: 'none' }) {
-  const acts: NamedCommand[] = [];
+/** Presses a key in the shared test scene. Returns the commands that it ran and the modes that it entered. */
+function press(chord: string, selection: ShortcutContext['state']['selection'] = { kind: 'none' }) {
+  const commands: NamedCommand[] = [];
   const modes: KeyboardMode[] = [];
   shortcuts
     .find((key) => key.chords.includes(chord))
@@ -17,18 +17,18 @@ function pressed(chord: string, selection: ShortcutContext['state']['selection']
       state: { ...scene, selection },
       chord,
       enter: (mode) => modes.push(mode),
-      command: (name, args) => acts.push({ name, args }),
+      command: (name, args) => commands.push({ name, args }),
     });
-  return { acts, modes };
+  return { commands: commands, modes };
 }
 
-describe('the table of keys', () => {
-  test('gives each key one meaning', () => {
+describe('the shortcut table', () => {
+  test('binds each key only once', () => {
     const chords = shortcuts.flatMap((key) => key.chords);
     expect(chords.filter((chord, i) => chords.indexOf(chord) !== i)).toEqual([]);
   });
 
-  test('has every command that the registry gives a key, under that key', () => {
+  test('binds every command that declares a key to that key', () => {
     const missing = catalog.commands.filter(
       ({ id, key }) =>
         key !== '' && !shortcuts.some(({ chords, commands }) => chords.includes(key) && commands?.includes(id)),
@@ -36,12 +36,12 @@ describe('the table of keys', () => {
     expect(missing.map(({ id }) => id)).toEqual([]);
   });
 
-  test('names only commands that the registry has', () => {
+  test('refers only to commands that exist', () => {
     const ids = new Set<string>(catalog.commands.map(({ id }) => id));
     expect(shortcuts.flatMap(({ commands }) => commands ?? []).filter((id) => !ids.has(id))).toEqual([]);
   });
 
-  test('is the list that the dialog shows, each line once', () => {
+  test('appears in the shortcuts dialog with one row per shortcut', () => {
     const rows = shortcutRows(false);
     expect(rows).toHaveLength(shortcuts.length + lessonShortcuts.length + projectorOnlyShortcuts.length);
     expect(new Set(rows.map(({ does }) => does)).size).toBe(rows.length);
@@ -50,7 +50,7 @@ describe('the table of keys', () => {
   });
 });
 
-test('in front of a class the list begins with what is for it, and has nothing that the presentation has not', () => {
+test('during a presentation, the dialog lists presenter shortcuts first and omits unavailable ones', () => {
   const rows = projectorShortcutRows(false);
   expect(rows[0]).toMatchObject({ group: 'Presentation', keys: ['PageDown'] });
   const does = rows.map((row) => row.does);
@@ -59,28 +59,28 @@ test('in front of a class the list begins with what is for it, and has nothing t
   expect(new Set(does).size).toBe(rows.length);
 });
 
-describe('keys of the selection', () => {
+describe('shortcuts that apply to the selection', () => {
   const S2 = { kind: 'server', server: 2 } as const;
 
-  test('C crashes a server that runs', () =>
-    expect(pressed('C', S2).acts).toEqual([{ name: 'crash', args: { server: 2 } }]));
-  test('T comes from the registry', () =>
-    expect(pressed('T', S2).acts).toEqual([{ name: 'timeout', args: { server: 2 } }]));
-  test('Shift + C lets a server take a snapshot of all it has applied', () =>
-    expect(pressed('Shift+C', S2).acts).toEqual([{ name: 'compact', args: { server: 2 } }]));
-  test('Shift + C with an entry selected packs all up to there', () => {
+  test('C crashes a running server', () =>
+    expect(press('C', S2).commands).toEqual([{ name: 'crash', args: { server: 2 } }]));
+  test('T, which the command registry declares, times out the server', () =>
+    expect(press('T', S2).commands).toEqual([{ name: 'timeout', args: { server: 2 } }]));
+  test('Shift + C takes a snapshot of everything that the server has applied', () =>
+    expect(press('Shift+C', S2).commands).toEqual([{ name: 'compact', args: { server: 2 } }]));
+  test('Shift + C takes a snapshot up to the selected entry', () => {
     const selection = { kind: 'entry', server: 2, index: 8, term: 1 } as const;
-    expect(pressed('Shift+C', selection).acts).toEqual([{ name: 'compact', args: { server: 2, upTo: 8 } }]);
+    expect(press('Shift+C', selection).commands).toEqual([{ name: 'compact', args: { server: 2, upTo: 8 } }]);
   });
-  test('Shift + T asks a leader for its successor, and says who is none', () => {
-    expect(pressed('Shift+T', { kind: 'server', server: 1 }).modes).toEqual([{ kind: 'transfer', server: 1 }]);
-    expect(pressed('Shift+T', S2).modes).toEqual([
-      { kind: 'said', text: 'S2 is not the leader. Select the leader first.' },
+  test('Shift + T asks for a transfer target, or reports that the server is not the leader', () => {
+    expect(press('Shift+T', { kind: 'server', server: 1 }).modes).toEqual([{ kind: 'transfer', server: 1 }]);
+    expect(press('Shift+T', S2).modes).toEqual([
+      { kind: 'status', text: 'S2 is not the leader. Select the leader first.' },
     ]);
   });
   test('X drops a message', () =>
-    expect(pressed('X', { kind: 'message', message: 76 }).acts).toEqual([{ name: 'drop', args: { message: 76 } }]));
-  test('C without a server does nothing', () => expect(pressed('C').acts).toEqual([]));
-  test('a number beyond the cluster is answered with a sentence', () =>
-    expect(pressed('7').modes).toEqual([{ kind: 'said', text: 'There is no S7. This cluster has S1 to S5.' }]));
+    expect(press('X', { kind: 'message', message: 76 }).commands).toEqual([{ name: 'drop', args: { message: 76 } }]));
+  test('C without a server does nothing', () => expect(press('C').commands).toEqual([]));
+  test('the number of a server that does not exist shows a message', () =>
+    expect(press('7').modes).toEqual([{ kind: 'status', text: 'There is no S7. This cluster has S1 to S5.' }]));
 });

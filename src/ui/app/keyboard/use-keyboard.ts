@@ -9,40 +9,46 @@ import { appText } from '../text.ts';
 
 const NONE: KeyboardMode = { kind: 'none' };
 
-/** What a key does and what it needs, whatever led to it. */
+/** The part of a shortcut that is needed to run it, with or without a key press. */
 type ShortcutAction = Pick<Shortcut, 'needs' | 'run'>;
-const TRIGGER_EVENT = 'raftarium-act';
+const TRIGGER_EVENT = 'raftarium-shortcut';
 
-/** Does it for whoever found it by a word; the layout that is shown carries it out, and says what is missing. */
-export const triggerShortcut = (doing: ShortcutAction): boolean =>
-  window.dispatchEvent(new CustomEvent(TRIGGER_EVENT, { detail: doing }));
+/**
+ * Runs a shortcut that the user chose in the search dialog. The active layout handles it and reports a missing
+ * selection.
+ */
+export const triggerShortcut = (action: ShortcutAction): boolean =>
+  window.dispatchEvent(new CustomEvent(TRIGGER_EVENT, { detail: action }));
 
-/** Listens to the keys of a layout; answers with the mode they are in. */
-export function useKeyboard(own: readonly Shortcut[] = shortcuts): KeyboardMode {
+/** Handles a layout's keyboard shortcuts, and returns the current keyboard mode. */
+export function useKeyboard(layoutShortcuts: readonly Shortcut[] = shortcuts): KeyboardMode {
   const [mode, setMode] = useState<KeyboardMode>(NONE);
-  const table = useMemo(() => new Map(own.flatMap((key) => key.chords.map((chord) => [chord, key] as const))), [own]);
+  const table = useMemo(
+    () => new Map(layoutShortcuts.flatMap((key) => key.chords.map((chord) => [chord, key] as const))),
+    [layoutShortcuts],
+  );
   useEffect(() => {
-    const command: CommandFunction<void> = (name, args) => void say(actions.command(name, args));
-    const say = async (answer: Promise<string>) => {
-      const text = await answer;
-      if (text !== '') setMode({ kind: 'said', text });
+    const command: CommandFunction<void> = (name, args) => void showRejection(actions.command(name, args));
+    const showRejection = async (rejection: Promise<string>) => {
+      const text = await rejection;
+      if (text !== '') setMode({ kind: 'status', text });
     };
     const listen = (event: KeyboardEvent) => {
       const state = useStore.getState();
       const chord = chordOf(event);
-      if (!isForThePage(event, chord, state)) return;
+      if (!areShortcutsActive(event, chord, state)) return;
       const next = pressInMode(mode, chord, state);
       if (next) {
         setMode(next.mode);
-        if (next.act) command(next.act.name, next.act.args);
+        if (next.command) command(next.command.name, next.command.args);
         return event.preventDefault();
       }
       const key = table.get(chord);
-      if (!key || (event.repeat && !key.repeats) || isForTheControl(event, chord)) return;
+      if (!key || (event.repeat && !key.repeats) || isHandledByControl(event, chord)) return;
       setMode(NONE);
       if (press(key, { state, chord, enter: setMode, command })) event.preventDefault();
     };
-    const act = (event: Event) => {
+    const onTrigger = (event: Event) => {
       setMode(NONE);
       press((event as CustomEvent<ShortcutAction>).detail, {
         state: useStore.getState(),
@@ -51,36 +57,36 @@ export function useKeyboard(own: readonly Shortcut[] = shortcuts): KeyboardMode 
         command,
       });
     };
-    // Before the control hears it: it would take the key for its own.
-    const listenFirst = (event: KeyboardEvent) => {
+    // This listener runs in the capture phase, because otherwise the focused control would consume the key.
+    const listenInCapture = (event: KeyboardEvent) => {
       if (!bypassesControl(event, chordOf(event))) return;
       listen(event);
       if (event.defaultPrevented) event.stopPropagation();
     };
-    window.addEventListener('keydown', listenFirst, { capture: true });
+    window.addEventListener('keydown', listenInCapture, { capture: true });
     window.addEventListener('keydown', listen);
-    window.addEventListener(TRIGGER_EVENT, act);
+    window.addEventListener(TRIGGER_EVENT, onTrigger);
     return () => {
-      window.removeEventListener('keydown', listenFirst, { capture: true });
+      window.removeEventListener('keydown', listenInCapture, { capture: true });
       window.removeEventListener('keydown', listen);
-      window.removeEventListener(TRIGGER_EVENT, act);
+      window.removeEventListener(TRIGGER_EVENT, onTrigger);
     };
   }, [mode, table]);
   return mode;
 }
 
-/** False when the browser may do with the key what it does. */
+/** Runs the shortcut. Returns false if the browser should keep its default behavior for the key. */
 function press(key: ShortcutAction, pressed: ShortcutContext): boolean {
   if (key.needs && !isSelected(key, pressed.state)) {
-    // Enter and the menu keys mean other things elsewhere: no complaint about them.
+    // Enter and the menu keys have other uses, so don't report a missing selection for them.
     if (key.needs === 'selection') return false;
-    pressed.enter({ kind: 'said', text: appText.missing[key.needs] });
+    pressed.enter({ kind: 'status', text: appText.missing[key.needs] });
   } else key.run(pressed);
   return true;
 }
 
 function isSelected({ needs }: ShortcutAction, { selection }: State): boolean {
-  if (needs === 'holder') return selection.kind === 'server' || selection.kind === 'entry';
+  if (needs === 'serverOrEntry') return selection.kind === 'server' || selection.kind === 'entry';
   return needs === 'selection' ? selection.kind !== 'none' : selection.kind === needs;
 }
 
@@ -93,41 +99,43 @@ const OPEN_PANEL = '[popover=auto]:popover-open';
 const BUTTONS = 'button, a, summary, [role=button], [role=gridcell], [role=row], [role=slider], [role=separator]';
 const CLOSED = 'dialog:not([open])';
 
-/** The browser leaves the focus in a dialog for a moment after it has closed it: that is nowhere. */
+/** The browser leaves the focus in a dialog briefly after closing it. Treat that as a key press on the body. */
 const targetOf = ({ target }: KeyboardEvent) =>
   target instanceof Element && !target.closest(CLOSED) ? target : document.body;
 
-/** A key belongs to the field or the dialog that has the focus before it belongs to the page. */
-function isForThePage(event: KeyboardEvent, chord: string, state: State): boolean {
-  // What the page sends itself has found its place already.
+/** Whether shortcuts may handle the key. A focused field or dialog takes precedence. */
+function areShortcutsActive(event: KeyboardEvent, chord: string, state: State): boolean {
+  // Untrusted events come from the app itself, and are meant only for their target element.
   if (event.defaultPrevented || event.isComposing || !event.isTrusted) return false;
   if (isCharacterKey(chord) && !state.singleKeys) return false;
-  // The run below a page of its own hears nothing.
+  // Shortcuts are off while another page covers the run.
   if (state.page !== 'run') return false;
-  // Nor below a dialog that is still being loaded.
+  // They are also off while a dialog is still loading.
   if (state.dialog !== 'none' && !document.querySelector(CLOSED)) return false;
-  // Nor below a modal dialog, even when the focus is nowhere: the browser's own Esc closes that.
+  // An open modal dialog gets the keys even if nothing has the focus, so that Esc closes it.
   if (document.querySelector(MODAL)) return false;
-  // The browser closes an open panel wherever the focus is, but not by a key that the page has taken.
+  // The browser closes an open popover on Esc, but only if no shortcut handles the key.
   if (chord === 'Esc' && document.querySelector(OPEN_PANEL)) return false;
   return !targetOf(event).closest(`${FIELDS}, ${HANDLES_OWN_KEYS}`);
 }
 
-/** Where arrows go on with what a click has begun: along a line, through a table, among choices. */
+/** Controls that keep the arrow keys after a click, because users expect to continue there with the keyboard. */
 const ARROW_CONTROLS = '[role=slider], [role=separator], [role=grid], input';
 
-/** Space and arrows mean the page as long as the focus has only come to a control by a click. */
+/**
+ * Whether a playback key should skip the focused control, because that control got the focus passively, as by a click.
+ */
 function bypassesControl(event: KeyboardEvent, chord: string): boolean {
   const target = targetOf(event);
   if (!hasPassiveFocus(target)) return false;
   if (chord === 'Space') return true;
-  // A clicker sends arrows, too, whatever was clicked before.
-  const goesOn = !useStore.getState().presenting && target.closest(ARROW_CONTROLS) !== null;
-  return /^(Arrow(Left|Right)|Home|End)$/.test(chord) && !goesOn;
+  // Clickers send arrow keys too, so during a presentation no control keeps them.
+  const keepsArrows = !useStore.getState().presenting && target.closest(ARROW_CONTROLS) !== null;
+  return /^(Arrow(Left|Right)|Home|End)$/.test(chord) && !keepsArrows;
 }
 
-/** On a focused button Space and Enter press it, arrows choose among radio buttons; only a mode comes before them. */
-function isForTheControl(event: KeyboardEvent, chord: string): boolean {
+/** Whether the focused control handles the key: Space and Enter press a button, and arrows choose a radio button. */
+function isHandledByControl(event: KeyboardEvent, chord: string): boolean {
   if (bypassesControl(event, chord)) return false;
   const target = targetOf(event);
   if (chord === 'Space' || chord === 'Enter') return target.closest(`${BUTTONS}, ${RADIOS}, ${SWITCHES}`) !== null;

@@ -17,10 +17,10 @@ import { Frame, LoadingPlaceholder, useRegionHeights, useLayout } from '../frame
 import styles from './LessonLayout.module.css';
 import { LessonTransport, PhoneLessonTransport } from './LessonTransport.tsx';
 
-/** The page while a lesson is open: its panel in the place of the side panel, its headline in that of the headline. */
+/** The layout while a lesson is open. The lesson's panel and headline replace the normal ones. */
 export function LessonLayout() {
   useLessonKeys();
-  // It takes the place of the page, and with it of what had the focus.
+  // This layout replaces the previous one, including the element that had the focus.
   useEffect(() => {
     if (useStore.getState().runsOpened > 0 && document.activeElement === document.body) focusPlay();
   }, []);
@@ -28,23 +28,23 @@ export function LessonLayout() {
   const dock = useStore((state) => state.dock);
   const loading = useStore((state) => state.phase === 'loading');
   const phase = useStore(selectLessonPhase);
-  const isSent = useStore(({ lesson }) => lesson?.link !== undefined);
-  const picture = dock === 'spaceTime' ? <SpaceTime /> : <StageWithScenario />;
+  const isSharedQuestion = useStore(({ lesson }) => lesson?.link !== undefined);
+  const mainView = dock === 'spaceTime' ? <SpaceTime /> : <StageWithScenario />;
   const view = useStore((state) => state.phoneView);
   const hasBars = useStore((state) => state.verdict.clients > 0);
   const regions = {
     desk: {
-      main: { stage: picture },
+      main: { stage: mainView },
       beside: {
         transport: phase === 'doing' ? <Transport /> : <LessonTransport />,
         timeline: dock === 'timeline' && <Timeline />,
         logs: dock === 'timeline' && <Logs />,
       },
     },
-    // One picture at a time above the panel; of the timeline a thin strip: who led, and when. While a question stands
-    // there is none, unless it holds the bars of clients.
+    // A phone shows one view above the panel, and a thin strip of leaders instead of the timeline. The strip is hidden
+    // during a question, unless it also shows client operations.
     phone: {
-      main: { stage: view === 'logs' ? <Logs /> : picture },
+      main: { stage: view === 'logs' ? <Logs /> : mainView },
       beside: { transport: <PhoneLessonTransport />, timeline: (phase !== 'asking' || hasBars) && <LeaderStrip /> },
     },
   };
@@ -52,7 +52,7 @@ export function LessonLayout() {
   return (
     <Frame
       kind="lesson"
-      className={cx(styles.lesson, styles.untold)}
+      className={cx(styles.lesson, styles.spoilerFree)}
       headline={<LessonHeadline />}
       main={main}
       beside={{ panel: <LessonPanel />, ...beside }}
@@ -60,52 +60,58 @@ export function LessonLayout() {
       data-screen={screen}
       data-dock={dock}
       data-shows={useStore(({ lesson }) => (lesson ? preferredViewOf(lesson) : 'timeline'))}
-      // Whoever has answered a question that was sent goes on looking.
-      data-lesson={phase === 'ended' && isSent ? 'reading' : phase}
+      // After answering a shared question, the user keeps the normal layout to explore the run.
+      data-lesson={phase === 'ended' && isSharedQuestion ? 'reading' : phase}
       data-undecided={!useStore(selectShowsVerdicts) || undefined}
       style={{ ...useRegionHeights(screen), '--predict-first': `'${lessonPlayerText.predictFirst}'` } as CSSProperties}
     >
       {loading && <LoadingPlaceholder />}
-      <Happened />
+      <OutcomeAnnouncement />
     </Frame>
   );
 }
 
-/** Of more events the newest are told. */
-const MOST = 60;
+/** If more events have happened, only the newest ones are announced. */
+const MAX_ANNOUNCED_EVENTS = 60;
 
 /**
- * What could be watched since the answer was locked in, for whoever cannot see the picture: without it "What did you
- * see?" has no answer. Said once, and there to be read.
+ * Lists the events since the answer was submitted, for screen reader users, who otherwise couldn't answer the question
+ * about what happened. The list is announced once and can be reread.
  */
-function Happened() {
+function OutcomeAnnouncement() {
   const phase = useStore(selectLessonPhase);
-  // Told before it is asked for; whoever was right is not asked.
-  const tells = useStore(({ lesson }) => phase === 'observing' || (phase === 'explaining' && hasJustSeen(lesson)));
+  // Announce the events before asking about them. After a correct answer that question is skipped, so announce them
+  // then.
+  const shouldAnnounce = useStore(
+    ({ lesson }) => phase === 'observing' || (phase === 'explaining' && skippedObservation(lesson)),
+  );
   const from = useRef(0);
-  const [told, setTold] = useState<readonly string[]>([]);
+  const [announced, setAnnounced] = useState<readonly string[]>([]);
   useEffect(() => {
     const { events } = useStore.getState();
     if (phase === 'asking') from.current = events;
-    if (!tells) return undefined;
-    let isWanted = true;
-    const first = Math.max(from.current, events - MOST);
+    if (!shouldAnnounce) return undefined;
+    let isCurrent = true;
+    const first = Math.max(from.current, events - MAX_ANNOUNCED_EVENTS);
     const ids = Array.from({ length: Math.max(0, events - first) }, (_, i) => first + i);
     void Promise.all(ids.map(actions.fetchEvent)).then((rows) => {
-      if (isWanted) setTold(folded(rows.flatMap((row) => (row === null ? [] : [plainText(sentenceOf(row).headline)]))));
+      if (isCurrent)
+        setAnnounced(
+          withoutRepeats(rows.flatMap((row) => (row === null ? [] : [plainText(sentenceOf(row).headline)]))),
+        );
     });
     return () => {
-      isWanted = false;
-      setTold([]);
+      isCurrent = false;
+      setAnnounced([]);
     };
-  }, [phase, tells]);
+  }, [phase, shouldAnnounce]);
   return (
     <div role="status" className="visually-hidden">
-      {told.length > 0 && (
+      {announced.length > 0 && (
         <>
           <h2>{lessonPlayerText.happenedSince}</h2>
           <ol>
-            {told.map((sentence, i) => (
+            {announced.map((sentence, i) => (
               <li key={i}>{sentence}.</li>
             ))}
           </ol>
@@ -115,8 +121,8 @@ function Happened() {
   );
 }
 
-const hasJustSeen = (lesson: OpenLesson | null): boolean => lesson?.position.observed.length === 0;
+const skippedObservation = (lesson: OpenLesson | null): boolean => lesson?.position.observed.length === 0;
 
-/** What is the same twice in a row is said once. */
-const folded = (sentences: readonly string[]): readonly string[] =>
+/** Removes consecutive duplicates. */
+const withoutRepeats = (sentences: readonly string[]): readonly string[] =>
   sentences.filter((sentence, i) => sentence !== sentences[i - 1]);

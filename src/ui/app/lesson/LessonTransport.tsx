@@ -12,10 +12,10 @@ const VIEWS = [
   { value: 'stage', label: lessonPlayerText.stage },
   { value: 'logs', label: lessonPlayerText.logs },
 ] as const;
-/** As far as may be looked at. */
+/** Whether the run has reached the point where the lesson holds it. */
 const selectHeld = ({ hold, events }: State) => hold !== null && events >= hold.events;
 
-/** What of the transport a lesson leaves to the reader: to look again, and to wait. Acts are for tasks. */
+/** The reduced playback controls of a lesson. The full controls, with actions, appear only during tasks. */
 export function LessonTransport() {
   const manual = useStore((state) => state.manual);
   const dock = useStore((state) => state.dock);
@@ -37,12 +37,12 @@ export function LessonTransport() {
   );
 }
 
-/** The same on a phone, and which picture stands above the panel: at first what the step shows best. */
+/** The phone version, which also switches the view above the panel. Each step starts with its preferred view. */
 export function PhoneLessonTransport() {
-  const wanted = useStore(({ lesson }) => (lesson && preferredViewOf(lesson) === 'logs' ? 'logs' : 'stage'));
+  const preferredView = useStore(({ lesson }) => (lesson && preferredViewOf(lesson) === 'logs' ? 'logs' : 'stage'));
   useEffect(() => {
-    actions.setPhoneView(wanted);
-  }, [wanted]);
+    actions.setPhoneView(preferredView);
+  }, [preferredView]);
   return (
     <section id="transport" aria-label={transportText.transport} tabIndex={-1} className={styles.phoneTransport}>
       <PlayButton phone />

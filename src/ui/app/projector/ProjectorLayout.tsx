@@ -28,14 +28,14 @@ const timeline = (
     <ProjectorClock />
   </>
 );
-/** Its axis is as small as on a desk: enlarged once more. */
+/** The diagram's axis labels are sized for a desktop, so the diagram is scaled up a little more. */
 const spaceTime = (
   <div className={styles.larger}>
     <SpaceTime bare />
   </div>
 );
 
-/** The whole window is the picture, for a class: headline, stage and timeline, enlarged; and the keys of a clicker. */
+/** The full-screen layout for a class: an enlarged headline, cluster and timeline, controlled with a clicker. */
 export function ProjectorLayout() {
   const idle = useIdlePointer();
   useFullScreen(closeTopLayer);
@@ -46,13 +46,13 @@ export function ProjectorLayout() {
     return () => {
       delete document.documentElement.dataset['presenting'];
       actions.setProjectorWhy(false);
-      // The page is there again by then.
+      // Wait until the normal layout is visible again.
       setTimeout(recoverFocus);
     };
   }, []);
-  const asks = useStore(selectShowsQuestion);
+  const showsQuestion = useStore(selectShowsQuestion);
   const phase = useStore(selectLessonPhase);
-  const judges = useStore(selectShowsVerdicts);
+  const showsVerdicts = useStore(selectShowsVerdicts);
   const hasClients = useStore((state) => state.verdict.clients > 0);
   const dock = useStore((state) => state.dock);
   const logs = useStore(selectProjectorShowsLogs);
@@ -60,10 +60,10 @@ export function ProjectorLayout() {
   const heights = useRegionHeights('presentation');
   return (
     <ProjectorWindow
-      className={lesson.untold}
-      data-presentation={asks ? 'asks' : 'shows'}
+      className={lesson.spoilerFree}
+      data-presentation={showsQuestion ? 'asks' : 'shows'}
       data-lesson={phase ?? undefined}
-      data-undecided={!judges || undefined}
+      data-undecided={!showsVerdicts || undefined}
       data-idle={idle || undefined}
       data-spotlight={spotlight || undefined}
       style={
@@ -72,7 +72,7 @@ export function ProjectorLayout() {
           '--predict-first': `'${lessonPlayerText.predictFirst}'`,
         } as CSSProperties
       }
-      onClickCapture={keepLinks}
+      onClickCapture={blockLinks}
     >
       <Frame
         kind="presentation"
@@ -85,9 +85,9 @@ export function ProjectorLayout() {
           panel: <QuestionAside />,
         }}
         keys={projectorShortcuts}
-        passing
+        autoDismiss
         data-shows={logs ? 'logs' : dock}
-        data-asks={asks || undefined}
+        data-has-question={showsQuestion || undefined}
         data-clients={hasClients || undefined}
       >
         <ProjectorEnding />
@@ -97,7 +97,7 @@ export function ProjectorLayout() {
   );
 }
 
-/** In front of a class nothing leads away. */
-function keepLinks(event: MouseEvent): void {
+/** Prevents a click on a link from navigating away during a presentation. */
+function blockLinks(event: MouseEvent): void {
   if (event.target instanceof Element && event.target.closest('a[href]')) event.preventDefault();
 }

@@ -11,22 +11,24 @@ import { Logs, Timeline } from './deferred-views.ts';
 import { Frame, LoadingPlaceholder, useRegionHeights, useLayout, type FrameRegions } from '../frame/Frame.tsx';
 import { Sheet } from './Sheet.tsx';
 
-/** Not of the first picture. */
+/** Loaded on demand, because the first screen doesn't show it. */
 const SpaceTime = lazyComponent(async () => (await import('../../views/spacetime/SpaceTime.tsx')).SpaceTime);
 
-/** The page as one works with it. Space-time takes the place of stage, timeline and logs. */
+/**
+ * The normal layout of the app. The space-time diagram, when open, replaces the cluster, the timeline and the logs.
+ */
 export function RunLayout() {
   const { layout, screen } = useLayout();
   const dock = useStore((state) => state.dock);
   const view = useStore((state) => state.phoneView);
   const loading = useStore((state) => state.phase === 'loading');
   const short = screen === 'short';
-  const picture: FrameRegions = dock === 'spaceTime' ? { whole: <SpaceTime /> } : { stage: <StageWithScenario /> };
+  const mainView: FrameRegions = dock === 'spaceTime' ? { whole: <SpaceTime /> } : { stage: <StageWithScenario /> };
   const timeline = dock === 'timeline' && <Timeline />;
   const transport = <Transport />;
   const regions = {
     wide: {
-      main: picture,
+      main: mainView,
       beside: {
         panel: <Deferred>{short ? <Sheet /> : <SidePanel />}</Deferred>,
         transport,
@@ -34,12 +36,12 @@ export function RunLayout() {
         logs: timeline && !short && <Logs />,
       },
     },
-    // The side panel is a sheet at the foot, and the logs one of its pages.
-    tablet: { main: picture, beside: { transport, timeline, sheet: <Sheet /> } },
-    // One view at a time between the headline and the transport; events and more are pages of the side panel.
+    // The side panel becomes a bottom sheet, with the logs as one of its pages.
+    tablet: { main: mainView, beside: { transport, timeline, sheet: <Sheet /> } },
+    // A phone shows one view at a time. The `events` and `more` views are pages of the side panel.
     phone: {
       main: {
-        stage: { ...picture, timeline, sheet: timeline && <SelectionSheet /> },
+        stage: { ...mainView, timeline, sheet: timeline && <SelectionSheet /> },
         logs: { whole: <Logs /> },
         events: {},
         more: {},

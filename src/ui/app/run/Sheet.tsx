@@ -13,12 +13,12 @@ const PAGES = (Object.keys(appText.sheet.pages) as Page[]).map((value) => ({
   value,
   label: appText.sheet.pages[value],
 }));
-/** A drag of so many pixels is one size more or less. */
-const DRAG = 60;
+/** Dragging this many pixels changes the sheet by one size. */
+const PIXELS_PER_SIZE = 60;
 
 /**
- * Details and logs take turns: on a tablet in a sheet at the foot that covers the timeline when it is full, never the transport;
- * in a low window at the side.
+ * Switches between the side panel and the logs. On a tablet this is a bottom sheet, which can cover the timeline but
+ * never the playback controls. In a short window it is at the side.
  */
 export function Sheet() {
   const [size, setSize] = useState<Size>('half');
@@ -35,7 +35,7 @@ export function Sheet() {
   );
 }
 
-/** Drag it, tap it, or use the arrows. */
+/** Resizes the sheet on a drag, a tap or an arrow key. */
 function Handle({ size, onSize }: { readonly size: Size; readonly onSize: (size: Size) => void }) {
   const from = useRef<number | null>(null);
   const move = (by: number) => onSize(SIZES[Math.max(0, Math.min(2, SIZES.indexOf(size) + by))]!);
@@ -50,7 +50,7 @@ function Handle({ size, onSize }: { readonly size: Size; readonly onSize: (size:
   const onPointerUp = (event: PointerEvent) => {
     const dragged = (from.current ?? event.clientY) - event.clientY;
     from.current = null;
-    if (Math.abs(dragged) >= 8) move(Math.round(dragged / DRAG) || Math.sign(dragged));
+    if (Math.abs(dragged) >= 8) move(Math.round(dragged / PIXELS_PER_SIZE) || Math.sign(dragged));
     else next();
   };
   return (

@@ -1,4 +1,6 @@
-/** What stands beside the cluster comes right after it; together, so that the logs are there when a phone turns to them. */
+/**
+ * The timeline and the logs load together after the first paint, so the logs are ready when a phone switches to them.
+ */
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 

@@ -3,8 +3,8 @@ import { isMac } from '../../hooks/use-copy.ts';
 import { SearchDialog } from '../../views/search/SearchDialog.tsx';
 import { searchableActions } from './searchable-actions.ts';
 
-/** The search, and what the page as it stands has to do. */
+/** The search dialog, with the actions that are currently available. */
 export function SearchWithActions({ onClose }: { readonly onClose: () => void }) {
-  const [here] = useState(() => searchableActions(isMac()));
-  return <SearchDialog acts={here} onClose={onClose} />;
+  const [availableActions] = useState(() => searchableActions(isMac()));
+  return <SearchDialog acts={availableActions} onClose={onClose} />;
 }

@@ -23,7 +23,7 @@ beforeAll(async () => {
   find = createSearch(entries, GLOSSARY);
 });
 
-/** The first of each kind, as ids. */
+/** Returns the id of the top result in each group. */
 const firstOf = (typed: string) => find(typed).groups.map(({ hits }) => hits[0]!.entry.id);
 
 test('citations are spelled out', () => {
@@ -101,7 +101,7 @@ describe('glossary terms', () => {
 
   test('every link has a target', () => {
     const ids = new Set(entries.map(({ id }) => id));
-    expect(TOPICS.flatMap(({ links }) => links).filter((lead) => !ids.has(lead))).toEqual([]);
+    expect(TOPICS.flatMap(({ links }) => links).filter((link) => !ids.has(link))).toEqual([]);
   });
 });
 
@@ -115,10 +115,10 @@ test.each([
   ['bizantine', 'byzantine'],
   ['snapshots', 'snapshot'],
   ['prevote', 'pre-vote'],
-])('%s finds what %s finds', (typed, meant) => {
-  expect(find(typed).topic).toBe(find(meant).topic);
+])('%s has the same results as %s', (typed, intended) => {
+  expect(find(typed).topic).toBe(find(intended).topic);
   expect(find(typed).topic).not.toBeNull();
-  expect(firstOf(typed)).toEqual(firstOf(meant));
+  expect(firstOf(typed)).toEqual(firstOf(intended));
 });
 
 test('rules, scenarios, questions and actions are found by their own words', () => {
@@ -149,9 +149,9 @@ test.each([
   ['learner', 'act/addServer'],
   ['demote', 'act/demote'],
   ['promote S4', 'act/promote'],
-])('%s finds the action %s', (typed, act) => {
+])('%s finds the action %s', (typed, actionId) => {
   const found = find(typed).groups.flatMap(({ hits }) => hits.map(({ entry }) => entry.id));
-  expect(found).toContain(act);
+  expect(found).toContain(actionId);
 });
 
 test('an action can be searched for together with its server', () => {
@@ -178,7 +178,7 @@ test('later steps of the open lesson are not searchable', () => {
   const lesson = { lesson: LESSONS[1]!, position: { step: 2 } } as unknown as Parameters<
     typeof buildSearchEntries
   >[0]['lesson'];
-  const told = buildSearchEntries({ syllabus, library: { packs: [], cards: [] }, acts: [], lesson });
-  const steps = told.filter(({ id }) => id.startsWith(`lesson/${LESSONS[1]!.id}/`));
+  const searchable = buildSearchEntries({ syllabus, library: { packs: [], cards: [] }, acts: [], lesson });
+  const steps = searchable.filter(({ id }) => id.startsWith(`lesson/${LESSONS[1]!.id}/`));
   expect(steps).toHaveLength(3);
 });

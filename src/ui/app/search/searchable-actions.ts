@@ -1,4 +1,4 @@
-/** What there is to do, for whoever looks for it by a word: it is done, or the place opens where it is done. */
+/** The actions that the search dialog offers. Choosing one runs it, or opens the panel or dialog that contains it. */
 import { actions, catalog, type CatalogCommand, type State, useStore } from '../../store/index.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
 import { dialogText } from '../../views/dialogs/text.ts';
@@ -12,10 +12,10 @@ import { shortcutText } from '../keyboard/shortcut-text.ts';
 import { type Shortcut, shortcuts, onSelectedMessage, onSelectedServer } from '../keyboard/shortcuts.ts';
 import { appText } from '../text.ts';
 
-/** Keys that need another key or a selection to mean anything, and what the reader is doing already. */
-const NOT_SEARCHABLE: readonly Shortcut['does'][] = ['server', 'card', 'menu', 'escape', 'search'];
-/** They open or fold the side panel, which a lesson does not have. */
-const OF_THE_PANEL: readonly Shortcut['does'][] = [
+/** Shortcuts that make sense only as key presses, and the search itself. */
+const NOT_SEARCHABLE: readonly Shortcut['does'][] = ['server', 'inspectSelection', 'menu', 'escape', 'search'];
+/** Shortcuts for the side panel, which is not available during a lesson. */
+const PANEL_SHORTCUTS: readonly Shortcut['does'][] = [
   'why',
   'rules',
   'inspect',
@@ -26,34 +26,36 @@ const OF_THE_PANEL: readonly Shortcut['does'][] = [
   'events',
   'panel',
 ];
-/** Commands that others stand for: each dial and option has its own line, and a link heals both ways where it is listed. */
-const STOOD_FOR: readonly CatalogCommand['id'][] = ['setDial', 'setOption', 'healOneWay'];
+/**
+ * Commands that other results cover: each setting and option has its own result, and healing a link heals both ways.
+ */
+const COVERED_ELSEWHERE: readonly CatalogCommand['id'][] = ['setDial', 'setOption', 'healOneWay'];
 
 const openDialog = (dialog: State['dialog']) => () => actions.openDialog(dialog);
-const ask = (what: State['modelCheckPreset']) => () => actions.openModelChecker(what);
+const openModelChecker = (preset: State['modelCheckPreset']) => () => actions.openModelChecker(preset);
 const openPage = (page: State['page']) => () => actions.setPage(page);
 
-/** Every one under one name. On a Mac, Mod is the command key. */
+/** Returns each available action once. On a Mac, Mod is the Command key. */
 export function searchableActions(mac: boolean): readonly SearchableAction[] {
   const hasPanel = useStore.getState().lesson === null;
-  const ofKeys = shortcuts.flatMap((key): readonly SearchableAction[] => {
+  const shortcutActions = shortcuts.flatMap((key): readonly SearchableAction[] => {
     const { does, chords, group, commands } = key;
     if (typeof does !== 'string' || commands || NOT_SEARCHABLE.includes(does)) return [];
-    if (!hasPanel && OF_THE_PANEL.includes(does)) return [];
-    const about = {
+    if (!hasPanel && PANEL_SHORTCUTS.includes(does)) return [];
+    const details = {
       title: shortcutText.does[does],
       help: shortcutText.groups[group],
       key: formatChord(chords[0]!, mac),
     };
-    return [{ id: does, ...about, run: () => triggerShortcut(key) }];
+    return [{ id: does, ...details, run: () => triggerShortcut(key) }];
   });
-  const ofRegistry = catalog.commands.flatMap((command): readonly SearchableAction[] => {
+  const commandActions = catalog.commands.flatMap((command): readonly SearchableAction[] => {
     const { id, label, help, key } = command;
-    const run = runOf(command, hasPanel);
-    if (run === null || STOOD_FOR.includes(id)) return [];
+    const run = handlerFor(command, hasPanel);
+    if (run === null || COVERED_ELSEWHERE.includes(id)) return [];
     return [{ id, title: label, help, key: key && formatChord(key, mac), run }];
   });
-  const dials = catalog.settings.map(({ id, label, description: help }): SearchableAction => ({
+  const settings = catalog.settings.map(({ id, label, description: help }): SearchableAction => ({
     id,
     title: label,
     help,
@@ -61,25 +63,31 @@ export function searchableActions(mac: boolean): readonly SearchableAction[] {
     run: () => actions.openSetting(id),
   }));
   const options = catalog.options.map(({ id, group, label, help }): SearchableAction => ({
-    // A command may have the same name.
+    // The prefix avoids a clash with a command of the same id.
     id: `option/${id}`,
     title: label,
     help,
     key: '',
     run: group === 'clients' ? actions.openClientSettings : actions.openOptions,
   }));
-  const ways = catalog.readModes.map(({ id, label, description }): SearchableAction => ({
+  const readModes = catalog.readModes.map(({ id, label, description }): SearchableAction => ({
     id: `way/${id}`,
     title: `Read mode: ${label}`,
     help: asSentence(description),
     key: '',
     run: () => triggerShortcut({ run: ({ command }) => command('setReads', { way: id }) }),
   }));
-  return [...ofRegistry, ...ofKeys, ...ways, ...(hasPanel ? [...dials, ...options] : []), ...withoutKeys];
+  return [
+    ...commandActions,
+    ...shortcutActions,
+    ...readModes,
+    ...(hasPanel ? [...settings, ...options] : []),
+    ...otherActions,
+  ];
 }
 
-/** What has neither a key nor a command. */
-const withoutKeys: readonly SearchableAction[] = [
+/** Actions that have neither a shortcut nor a simulator command. */
+const otherActions: readonly SearchableAction[] = [
   { id: 'newRun', title: dialogText.newRun.title, help: dialogText.newRun.serversNote, run: openDialog('newRun') },
   { id: 'stops', title: dialogText.stops.title, help: appText.acts.stops, run: openDialog('keyEvents') },
   { id: 'branches', title: dialogText.branches.title, help: appText.acts.branches, run: openDialog('branches') },
@@ -95,26 +103,26 @@ const withoutKeys: readonly SearchableAction[] = [
     id: 'lost',
     title: 'Can a committed entry be lost?',
     help: 'Use the model checker to search the runs that can follow from the current state.',
-    run: ask({ question: { kind: 'committedLost' } }),
+    run: openModelChecker({ question: { kind: 'committedLost' } }),
   },
   {
     id: 'ahead',
     title: 'What could happen next?',
     help: 'List what can happen in the next two steps, grouped by outcome.',
-    run: ask({ question: 'next' }),
+    run: openModelChecker({ question: 'next' }),
   },
   {
     id: 'small',
     title: 'Check all runs of three servers',
     help: 'Use the model checker to search exhaustively for a counterexample.',
-    run: ask({ start: { kind: 'small' } }),
+    run: openModelChecker({ start: { kind: 'small' } }),
   },
   { id: 'editor', title: editorText.title, help: appText.acts.editor, run: openPage('editor') },
-].map((act) => ({ ...act, key: '' }));
+].map((action) => ({ ...action, key: '' }));
 
-/** Null where the place of it is in a panel that is not there. */
-function runOf({ id, subject, params }: CatalogCommand, hasPanel: boolean): (() => void) | null {
-  // Its key may do something else to a server that is down or paused: here it is this very command.
+/** Returns the handler for a command, or null if the command needs the side panel and there is none. */
+function handlerFor({ id, subject, params }: CatalogCommand, hasPanel: boolean): (() => void) | null {
+  // Run the command directly, because its shortcut is a toggle that could restart or resume the server instead.
   if (subject === 'server') {
     const run = onSelectedServer((server, { command }) => command(id, { server }));
     return () => triggerShortcut({ needs: 'server', run });
@@ -126,7 +134,7 @@ function runOf({ id, subject, params }: CatalogCommand, hasPanel: boolean): (() 
   if (subject === 'clock')
     return () =>
       triggerShortcut({ run: ({ state, command }) => command(id, { clock: state.manual ? 'auto' : 'manual' }) });
-  // A key for two commands begins with its own. Where the members are chosen, servers are added, too.
+  // Match only a shortcut's primary command. All membership commands open the membership tool.
   const key = shortcuts.find(({ commands }) => commands?.[0] === (subject === 'members' ? 'changeMembers' : id));
   if (key) return () => triggerShortcut(key);
   if (!hasPanel) return null;

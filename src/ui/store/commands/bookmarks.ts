@@ -1,4 +1,4 @@
-/** Moments that the reader has marked. They belong to a branch and are kept with the run. */
+/** Bookmarks mark a moment on one branch, and are saved with the run. */
 import type { SeekActions } from '../playback/seek.ts';
 import type { Bookmark, RunState } from '../run/state.ts';
 import { MAX_BOOKMARKS, trimBookmarkNote } from '../run/stored-run.ts';
@@ -34,15 +34,15 @@ export function createBookmarks({ store, seek, branchActions }: Dependencies): B
       setState({ bookmarks: [...bookmarks, added].slice(-MAX_BOOKMARKS) });
     },
     renameBookmark(id, note) {
-      const bookmarks = getState().bookmarks.map((one) =>
-        one.id === id ? { ...one, note: trimBookmarkNote(note) } : one,
+      const bookmarks = getState().bookmarks.map((existing) =>
+        existing.id === id ? { ...existing, note: trimBookmarkNote(note) } : existing,
       );
       setState({ bookmarks });
     },
-    removeBookmark: (id) => setState({ bookmarks: getState().bookmarks.filter((one) => one.id !== id) }),
+    removeBookmark: (id) => setState({ bookmarks: getState().bookmarks.filter((existing) => existing.id !== id) }),
     goToBookmark(id) {
       const { bookmarks, branch } = getState();
-      const bookmark = bookmarks.find((one) => one.id === id);
+      const bookmark = bookmarks.find((existing) => existing.id === id);
       if (bookmark === undefined) return;
       if (bookmark.branch !== branch) branchActions.showBranch(bookmark.branch);
       seek.seekMoment(bookmark.moment);

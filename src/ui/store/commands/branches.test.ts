@@ -4,14 +4,14 @@ import { SECOND } from '../../../sim/util/time.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
-// Several futures of one run on the page: none is lost, and what belongs to one does not show in another.
+// Tests that no branch is ever lost, and that one branch's state doesn't show up in another.
 
-/** Branches are made again by code that is loaded first. */
-const made = ({ state }: TestStore, branches: number) =>
+/** Restoring branches is asynchronous, because its code is loaded on demand. */
+const waitForBranches = ({ state }: TestStore, branches: number) =>
   vi.waitFor(() => expect(state().branches).toHaveLength(branches));
 
-/** Three seconds are known; at one second S2 crashes in another future, branch 2. */
-async function forked(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
+/** Plays three seconds, then goes back and crashes S2 at one second, which creates branch 2. */
+async function startWithTwoBranches(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
   const scene = await startTestStore(prepare);
   const { actions, environment } = scene;
   actions.setSpeed(1);
@@ -24,8 +24,8 @@ async function forked(prepare: Parameters<typeof startTestStore>[0] = () => {}):
 }
 
 describe('branches', () => {
-  test('acting in the past opens one and says so; the old future can be shown again', async () => {
-    const { state, actions } = await forked();
+  test('a command in the past creates and announces a branch, and the old branch can be shown again', async () => {
+    const { state, actions } = await startWithTwoBranches();
     expect(state()).toMatchObject({ branch: 2, clock: SECOND, undoLabel: 'Undo crash S2' });
     await vi.waitFor(
       () => expect(state().announcements.polite).toMatch(/Started a new branch at 1\.000 s\..*crash/),
@@ -41,8 +41,8 @@ describe('branches', () => {
     expect(state().end.now).toBeGreaterThan(2 * SECOND);
   });
 
-  test('undo returns to the old future, redo to the new one', async () => {
-    const { state, actions } = await forked();
+  test('undo returns to the old branch, and redo to the new one', async () => {
+    const { state, actions } = await startWithTwoBranches();
     actions.undo();
     await flushPromises();
     expect(state()).toMatchObject({ branch: 1, clock: SECOND, redoLabel: 'Redo crash S2' });
@@ -51,8 +51,8 @@ describe('branches', () => {
     expect(state()).toMatchObject({ branch: 2, clock: SECOND, redoLabel: '' });
   });
 
-  test('one is named, removed, and brought back', async () => {
-    const { state, actions } = await forked();
+  test('a branch can be renamed, removed, and restored with undo', async () => {
+    const { state, actions } = await startWithTwoBranches();
     actions.renameBranch(2, ' Without S2 ');
     await flushPromises();
     expect(state().branches[1]!.name).toBe('Without S2');
@@ -68,8 +68,8 @@ describe('branches', () => {
     expect(state().notices.at(-1)).toMatchObject({ tone: 'problem' });
   });
 
-  test('two are compared until one of them is gone; looking at the other one keeps the comparison', async () => {
-    const { state, actions } = await forked();
+  test('a comparison survives switching to the other branch, and ends when a branch is removed', async () => {
+    const { state, actions } = await startWithTwoBranches();
     actions.compareWith(1);
     const comparison = await actions.fetchBranchComparison(1);
     expect(comparison).toMatchObject({ a: 2, b: 1, at: SECOND });
@@ -81,8 +81,8 @@ describe('branches', () => {
     expect(state().comparedBranch).toBe(0);
   });
 
-  test('an answer about another line of events is none', async () => {
-    const { actions } = await forked();
+  test('a query resolves with null if the branch changes before the reply', async () => {
+    const { actions } = await startWithTwoBranches();
     const choices = actions.fetchNextEventChoices();
     const rules = actions.fetchRuleCounts();
     actions.showBranch(1);
@@ -91,8 +91,8 @@ describe('branches', () => {
     expect(await actions.fetchNextEventChoices()).not.toBeNull();
   });
 
-  test('an event of another future does not stay selected, one that both share does', async () => {
-    const { state, actions } = await forked();
+  test('switching branches deselects an event unless both branches share it', async () => {
+    const { state, actions } = await startWithTwoBranches();
     actions.goToEnd();
     actions.select({ kind: 'event', event: state().events - 1 });
     actions.undo();
@@ -106,8 +106,8 @@ describe('branches', () => {
 });
 
 describe('bookmarks', () => {
-  test('belong to a branch, are gone to, named and removed', async () => {
-    const { state, actions } = await forked();
+  test('belong to a branch, and can be visited, renamed and removed', async () => {
+    const { state, actions } = await startWithTwoBranches();
     actions.addBookmark('  the crash ');
     actions.showBranch(1);
     await flushPromises();
@@ -131,9 +131,9 @@ describe('bookmarks', () => {
     expect(state().bookmarks).toEqual([]);
   });
 
-  test('are kept with the run and its branches: all of it is there again after a reload', async () => {
+  test('are restored after a reload, together with the run and its branches', async () => {
     const storage = new FakeStorage();
-    const first = await forked((s) => (s.store = storage));
+    const first = await startWithTwoBranches((s) => (s.store = storage));
     first.actions.renameBranch(2, 'Without S2');
     first.actions.showBranch(1);
     await flushPromises();
@@ -150,20 +150,20 @@ describe('bookmarks', () => {
     const scene = await startTestStore((s) => (s.store = storage));
     const { state, actions } = scene;
     actions.continuePreviousRun();
-    await made(scene, 2);
-    const at = branches.find(({ id }) => id === 2)!;
+    await waitForBranches(scene, 2);
+    const current = branches.find(({ id }) => id === 2)!;
     expect(state()).toMatchObject({ clock, events, takenNow, end, branch: 2, bookmarks, undoLabel });
-    expect(state().branches).toEqual(branches.map((one) => (one === at ? { ...one, end } : one)));
+    expect(state().branches).toEqual(branches.map((info) => (info === current ? { ...info, end } : info)));
     expect(state().notices).toEqual([]);
     actions.newSeed();
     await flushPromises();
     expect(state()).toMatchObject({ bookmarks: [], branches: [{ id: 1 }] });
     actions.undo();
-    await made(scene, 2);
+    await waitForBranches(scene, 2);
     expect(state()).toMatchObject({ clock, branch: 2, bookmarks });
   });
 
-  test('of a run that was kept in the former form stand on the only branch there is', async () => {
+  test('from the old storage format, which had no branches, are moved to the first branch', async () => {
     const storage = new FakeStorage();
     const bookmarks = [{ id: 4, branch: 3, moment: { events: 10, now: 5 }, note: 'old' }];
     const run = { ...defaultRun(1), commands: [{ at: SECOND, after: 0, name: 'crash', args: { server: 2 } }] };
@@ -175,14 +175,14 @@ describe('bookmarks', () => {
     expect(state().bookmarks).toMatchObject([{ id: 1, branch: 1, note: 'old' }]);
   });
 
-  test('branches that cannot be read cost no more than themselves, and that is said', async () => {
+  test('survive unreadable stored branches, along with the current run, and a notice reports the loss', async () => {
     const storage = new FakeStorage();
-    const first = await forked((s) => (s.store = storage));
+    const first = await startWithTwoBranches((s) => (s.store = storage));
     first.actions.addBookmark('here');
     first.environment.leave();
-    const kept = JSON.parse(storage.getItem('raftarium.run')!) as { branches: { list: object[] } };
-    const list = kept.branches.list.slice(1);
-    storage.setItem('raftarium.run', JSON.stringify({ ...kept, branches: { ...kept.branches, list } }));
+    const stored = JSON.parse(storage.getItem('raftarium.run')!) as { branches: { list: object[] } };
+    const list = stored.branches.list.slice(1);
+    storage.setItem('raftarium.run', JSON.stringify({ ...stored, branches: { ...stored.branches, list } }));
     const { state, actions } = await startTestStore((s) => (s.store = storage));
     actions.continuePreviousRun();
     await vi.waitFor(() => expect(state().clock).toBe(SECOND));
@@ -192,13 +192,13 @@ describe('bookmarks', () => {
     expect(state().notices[0]!.text).toMatch(/Only the current run was restored, without its other branches\.$/);
   });
 
-  test('what is stored instead of bookmarks is left out', async () => {
+  test('are skipped if their stored data is invalid', async () => {
     const storage = new FakeStorage();
-    const first = await forked((s) => (s.store = storage));
+    const first = await startWithTwoBranches((s) => (s.store = storage));
     first.environment.leave();
-    const kept = JSON.parse(storage.getItem('raftarium.run')!) as object;
+    const stored = JSON.parse(storage.getItem('raftarium.run')!) as object;
     const bookmarks = [null, 7, { note: 'x' }, { moment: { events: -1, now: 0 }, note: '' }, { moment: {}, note: 1 }];
-    storage.setItem('raftarium.run', JSON.stringify({ ...kept, bookmarks }));
+    storage.setItem('raftarium.run', JSON.stringify({ ...stored, bookmarks }));
     const { state, actions } = await startTestStore((s) => (s.store = storage));
     actions.continuePreviousRun();
     await vi.waitFor(() => expect(state().clock).toBe(SECOND));
@@ -206,8 +206,8 @@ describe('bookmarks', () => {
   });
 });
 
-test('when the worker dies, every branch is kept, with its bookmarks and the place', async () => {
-  const scene = await forked();
+test('a worker crash preserves all branches, the bookmarks and the current position', async () => {
+  const scene = await startWithTwoBranches();
   const { state, actions, environment } = scene;
   actions.play();
   await environment.pass(1000);

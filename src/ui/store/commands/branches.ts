@@ -1,4 +1,4 @@
-/** Moves between the futures of the run, undo and redo among them. */
+/** Creates, switches and compares the branches of the run. Undo and redo also switch branches. */
 import type { BranchId, WhatIfSwitch } from '../../../history/index.ts';
 import { branchesRemovedText } from '../../../narration/index.ts';
 import type { BranchChange, MoveRequest } from '../../../workers/simulation/protocol.ts';
@@ -17,11 +17,13 @@ export interface BranchActions {
   showBranch(branch: BranchId): void;
   renameBranch(branch: BranchId, name: string): void;
   removeBranch(branch: BranchId): void;
-  /** A branch from the same start with this rule, option or way of reading, all else the same; `compare`: beside the one left. */
+  /**
+   * Replays the run on a new branch with one rule, option or read mode changed. `compare` compares the two branches.
+   */
   replayWith(on: WhatIfSwitch, compare?: boolean): void;
   /** 0 ends the comparison. */
   compareWith(branch: BranchId): void;
-  /** The manual clock's dice. */
+  /** With the manual clock, chooses the next event at random. */
   takeRandomEvent(): void;
 }
 
@@ -39,7 +41,7 @@ export function createBranches({ store, notices, player, search, runs, policy }:
 
   subscribe(({ branches, branch, comparedBranch }, before) => {
     if (comparedBranch === 0 || (branches === before.branches && branch === before.branch)) return;
-    // Who returns to the other one, by undo, has it before him.
+    // End the comparison if the other branch was removed, or if undo made it the current branch.
     if (branch === comparedBranch || branches.every(({ id }) => id !== comparedBranch)) setState({ comparedBranch: 0 });
   });
 
@@ -52,35 +54,35 @@ export function createBranches({ store, notices, player, search, runs, policy }:
   }
   const change = (change: BranchChange) => move({ type: 'changeBranch', change });
 
-  /** Those that come from it go with it, so what went is said. */
+  /** Removing a branch also removes its descendants, so a notice lists all removed branches. */
   async function remove(branch: BranchId): Promise<void> {
     const before = getState().branches;
     if (!(await change({ op: 'remove', branch }))) return;
-    const left = new Set(getState().branches.map(({ id }) => id));
-    const gone = before.map(({ id }) => id).filter((id) => !left.has(id));
-    if (gone.length > 0) notices.show('info', branchesRemovedText(gone), 'branches');
+    const remaining = new Set(getState().branches.map(({ id }) => id));
+    const removed = before.map(({ id }) => id).filter((id) => !remaining.has(id));
+    if (removed.length > 0) notices.show('info', branchesRemovedText(removed), 'branches');
   }
 
   function compareWith(branch: BranchId): void {
     const comparedBranch = branch === getState().branch ? 0 : branch;
-    // What differs is told there.
+    // The Inspect panel shows the differences.
     setState(comparedBranch === 0 ? { comparedBranch } : { comparedBranch, panelTab: 'inspect', panelOpen: true });
   }
 
-  /** Says what is refused. */
-  function isRefused(refused: string): boolean {
-    if (refused !== '') notices.show('info', refused, 'transport');
-    return refused !== '';
+  /** Shows the rejection, if there is one, and returns whether there was. */
+  function showIfRejected(rejection: string): boolean {
+    if (rejection !== '') notices.show('info', rejection, 'transport');
+    return rejection !== '';
   }
 
   return {
     undo() {
-      if (!isRefused(policy.whyNoUndo()) && !runs.undoNewRun()) void move({ type: 'undo' });
+      if (!showIfRejected(policy.whyNoUndo()) && !runs.undoNewRun()) void move({ type: 'undo' });
     },
     redo: () => void move({ type: 'redo' }),
     showBranch(branch) {
       const { branch: before, comparedBranch } = getState();
-      // Who looks at the other one of two that are compared still compares them.
+      // Switching to the other branch of a comparison swaps the two, so the comparison continues.
       if (branch === comparedBranch) setState({ comparedBranch: before });
       void change({ op: 'show', branch });
     },
@@ -89,9 +91,9 @@ export function createBranches({ store, notices, player, search, runs, policy }:
     compareWith,
     async replayWith(on, compare = false) {
       const { branch } = getState();
-      if (isRefused(policy.whyNoCommand())) return;
+      if (showIfRejected(policy.whyNoCommand())) return;
       if ((await move({ type: 'replayWith', on })) && compare) compareWith(branch);
     },
-    takeRandomEvent: () => void (isRefused(policy.whyNoCommand()) || move({ type: 'takeRandomChoice' })),
+    takeRandomEvent: () => void (showIfRejected(policy.whyNoCommand()) || move({ type: 'takeRandomChoice' })),
   };
 }

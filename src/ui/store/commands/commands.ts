@@ -1,4 +1,4 @@
-/** Does something to the run: every act is a command of the registry. */
+/** Sends the user's commands, such as "crash S3", to the simulator. */
 import type { CommandArgs } from '../../../sim/commands/params.ts';
 import { type CommandFunction, type CommandName, commandRejectionText } from '../../../sim/index.ts';
 import type { SettingId } from '../../../sim/settings/settings.ts';
@@ -17,13 +17,15 @@ import type { ViewSlice } from '../view/view.ts';
 import { reportRedirect } from './redirects.ts';
 
 export interface CommandActions {
-  /** Carry out a command of the registry now; the answer is a sentence when it is refused, '' when done. */
+  /**
+   * Runs a command at the current time. Resolves with '' on success, and otherwise with the reason for the rejection.
+   */
   readonly command: CommandFunction<Promise<string>>;
-  changeSetting(dial: SettingId, value: number): Promise<string>;
+  changeSetting(setting: SettingId, value: number): Promise<string>;
 }
 
-/** Whoever does one of these has more to do, or to wait for. */
-const TAKES_STEPS: ReadonlySet<CommandName> = new Set(['replaceServer', 'removeServer']);
+/** These commands start a membership change that takes several steps. */
+const MULTI_STEP_COMMANDS: ReadonlySet<CommandName> = new Set(['replaceServer', 'removeServer']);
 
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LifecycleState>;
@@ -49,10 +51,10 @@ export function createCommands({
   const { getState, setState } = store;
 
   async function command(name: CommandName, args: CommandArgs): Promise<string> {
-    const refused = policy.whyNoCommand();
-    if (refused !== '') return refused;
+    const rejection = policy.whyNoCommand();
+    if (rejection !== '') return rejection;
     const { selection, events, size } = getState();
-    const movesAlong = selection.kind === 'event' && selection.event === events - 1;
+    const isLatestEventSelected = selection.kind === 'event' && selection.event === events - 1;
     const reply = await session.request({ type: 'runCommand', name, args, view: view.getViewport(size) });
     if (!reply?.ok) return reply?.error.message ?? storeText.workerGone;
     if (reply.value.rejection !== null) return commandRejectionText(reply.value.rejection);
@@ -60,14 +62,14 @@ export function createCommands({
     search.cancelSearch();
     hint.dismissHint();
     eventList.refresh();
-    // An event that moved along with the present makes way: what is told next is the act.
-    if (movesAlong) setState({ selection: { kind: 'none' } });
-    if (TAKES_STEPS.has(name) && typeof args.server === 'number') lookAt(args.server);
+    // Deselect the previously latest event, so that Why? explains the command instead.
+    if (isLatestEventSelected) setState({ selection: { kind: 'none' } });
+    if (MULTI_STEP_COMMANDS.has(name) && typeof args.server === 'number') inspectServer(args.server);
     return '';
   }
 
-  /** Inspect tells how far it is and what comes next. */
-  function lookAt(server: number): void {
+  /** Opens the Inspect panel, which shows the progress of the membership change. */
+  function inspectServer(server: number): void {
     if (getState().panelTab === 'inspect') return;
     view.actions.select({ kind: 'server', server });
     view.actions.setPanelTab('inspect');
@@ -75,8 +77,8 @@ export function createCommands({
 
   return {
     command,
-    // A slider that is let go where it was has done nothing.
-    changeSetting: async (dial, value) =>
-      getState().network.dials[dial] === value ? '' : command('setDial', { dial, value }),
+    // Releasing a slider at its old value must not add a command.
+    changeSetting: async (setting, value) =>
+      getState().network.dials[setting] === value ? '' : command('setDial', { dial: setting, value }),
   };
 }

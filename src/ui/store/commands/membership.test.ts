@@ -3,10 +3,10 @@ import { SECOND } from '../../../sim/util/time.ts';
 import { findLeader, type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
-// A cluster that grows while it runs: before a server was added there is nothing of it, whatever one looked at.
+// Tests that an added server doesn't appear in the state at any time before it was added.
 
-/** Five servers; S6 is added after a second, and selected when it has become a member. */
-async function grown(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
+/** Starts five servers, adds S6 after a second, and selects S6 once it is a voter. */
+async function startWithAddedServer(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
   const scene = await startTestStore(prepare);
   const { actions, environment, until, state } = scene;
   actions.setSpeed(1);
@@ -23,9 +23,9 @@ async function grown(prepare: Parameters<typeof startTestStore>[0] = () => {}): 
   return scene;
 }
 
-describe('a server that was added', () => {
-  test('is not there before, nor selected, nor looked through; forward again it is there', async () => {
-    const { state, actions } = await grown();
+describe('an added server', () => {
+  test('disappears, along with its selection and "View as", when seeking to before it was added', async () => {
+    const { state, actions } = await startWithAddedServer();
     actions.setViewAs(6);
     actions.goToStart();
     await flushPromises();
@@ -40,16 +40,16 @@ describe('a server that was added', () => {
   test.each([
     { kind: 'entry', server: 6, index: 1, term: 1 },
     { kind: 'link', from: 1, to: 6 },
-  ] as const)('nor is anything of it: %j', async (selection) => {
-    const { state, actions } = await grown();
+  ] as const)('has its entry or link deselected when seeking to before it was added: %j', async (selection) => {
+    const { state, actions } = await startWithAddedServer();
     actions.select(selection);
     actions.goToStart();
     await flushPromises();
     expect(state().selection).toEqual({ kind: 'none' });
   });
 
-  test('goes with undo, and comes back with redo', async () => {
-    const { state, actions } = await grown();
+  test('is removed by undo and restored by redo', async () => {
+    const { state, actions } = await startWithAddedServer();
     actions.undo();
     await flushPromises();
     expect(state()).toMatchObject({ size: 5, selection: { kind: 'none' } });
@@ -58,8 +58,8 @@ describe('a server that was added', () => {
     expect(state().size).toBe(6);
   });
 
-  test('stands in one of two futures that are compared', async () => {
-    const { state, actions, environment } = await grown();
+  test('appears as a difference when it exists on only one of two compared branches', async () => {
+    const { state, actions, environment } = await startWithAddedServer();
     actions.seek(SECOND / 2);
     await flushPromises();
     await actions.command('crash', { server: 1 });
@@ -79,9 +79,9 @@ describe('a server that was added', () => {
     expect(await actions.fetchBranchComparison(2)).toMatchObject({ a: 1, b: 2 });
   });
 
-  test('is there again where one left off; another run begins as small as this one did', async () => {
+  test('is restored after a reload, but a new run starts with the original size', async () => {
     const storage = new FakeStorage();
-    const first = await grown((environment) => (environment.store = storage));
+    const first = await startWithAddedServer((environment) => (environment.store = storage));
     first.environment.leave();
     const { state, actions, until } = await startTestStore((environment) => (environment.store = storage));
     actions.continuePreviousRun();

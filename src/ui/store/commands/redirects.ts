@@ -1,4 +1,4 @@
-/** Tells where a write or a read by hand goes when the chosen server does not take it. */
+/** Shows a notice when the server that the user chose for a write or read redirects the client. */
 import type { ClientOperationState } from '../../../workers/simulation/frame/types.ts';
 import type { LifecycleState } from '../lifecycle/state.ts';
 import type { Notices } from '../notices/notices.ts';
@@ -6,7 +6,7 @@ import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 
-/** `operations`: as they are right after it was sent, so it is the newest. */
+/** `operations` must be from right after the command, so that the last one is the operation to watch. */
 export function reportRedirect(
   store: SliceStore<RunState & LifecycleState>,
   notices: Notices,
@@ -14,18 +14,18 @@ export function reportRedirect(
 ): void {
   const sent = operations.at(-1);
   if (!sent) return;
-  const { request, target: asked } = sent;
+  const { request, target: originalTarget } = sent;
   let seen = false;
-  const stop = store.subscribe(({ clients, runsOpened }, before) => {
-    const now =
+  const unsubscribe = store.subscribe(({ clients, runsOpened }, before) => {
+    const current =
       runsOpened === before.runsOpened ? clients.find((operation) => operation.request === request) : undefined;
-    // While the run plays the page hears of it a little later; when it is gone again it was undone.
-    if (!now && !seen && runsOpened === before.runsOpened) return;
+    // During playback the operation reaches the state a little later. If it disappears after that, it was undone.
+    if (!current && !seen && runsOpened === before.runsOpened) return;
     seen = true;
-    if (now?.outcome === 'pending' && now.target === asked) return;
-    stop();
-    // One that is sent again after a silence may well have been taken.
-    if (!now || now.target === asked || now.state === 'repeats') return;
-    notices.show('info', storeText.redirected(asked, now.target, now.way ? 'read' : 'write'));
+    if (current?.outcome === 'pending' && current.target === originalTarget) return;
+    unsubscribe();
+    // A retry after a timeout is not a redirect, because the first server may have accepted the request.
+    if (!current || current.target === originalTarget || current.state === 'repeats') return;
+    notices.show('info', storeText.redirected(originalTarget, current.target, current.way ? 'read' : 'write'));
   });
 }

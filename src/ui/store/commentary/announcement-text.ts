@@ -1,4 +1,6 @@
-/** The texts of the polite live region. They need the words of every event, which the first picture does without. */
+/**
+ * The text of the polite live region. It loads on demand, which keeps the event narration out of the first download.
+ */
 import { seekAnnouncement, newBranchText, announcementOf } from '../../../narration/index.ts';
 import { speakState } from '../../../narration/state/spoken-state.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
@@ -9,11 +11,11 @@ export { announcementOf };
 
 export const stateText = (state: RunState): string => speakState(toClusterView(state));
 
-/** What is said of a moment that was gone to, or of an act that opened a branch there. */
+/** Returns the announcement for a seek, or for a command that started a new branch. */
 export function arrivalText(
   { epoch, events }: Pick<RunState, 'epoch' | 'events'>,
-  { epoch: now, news, events: at, now: time }: Frame,
+  { epoch: newEpoch, news, events: newEvents, now: time }: Frame,
 ): string {
-  if (now !== epoch) return `${newBranchText(time)} ${announcementOf(news, 0)}`;
-  return seekAnnouncement(at < events ? 'back' : 'forward', time, news[0] ?? null);
+  if (newEpoch !== epoch) return `${newBranchText(time)} ${announcementOf(news, 0)}`;
+  return seekAnnouncement(newEvents < events ? 'back' : 'forward', time, news[0] ?? null);
 }

@@ -1,4 +1,4 @@
-/** What the live regions say: politely and not too often while playing, each event whole when stepping. */
+/** Writes screen reader announcements: rate-limited during playback, and one for each event when stepping. */
 import type { EventRow } from '../../../history/describe/types.ts';
 import { violationAlert } from '../../../narration/index.ts';
 import { conflictAlert } from '../../../narration/linearizability/conflict-headline.ts';
@@ -17,10 +17,10 @@ export interface AnnouncerActions {
   announceState(): void;
 }
 
-/** Wall milliseconds between two polite messages while playing. */
+/** The minimum real time between two polite announcements during playback. */
 const MIN_INTERVAL_MS = 2500;
-/** News that waits for its turn, newest first; the oldest of more is only counted. */
-const MOST_NEWS = 32;
+/** The maximum number of events that wait to be announced. Older ones are only counted. */
+const MAX_PENDING_EVENTS = 32;
 
 type State = ViewState & RunState & CommentaryState;
 
@@ -34,24 +34,24 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
   const { getState, setState } = store;
   let waiting: EventRow[] = [];
   let skipped = 0;
-  /** Events taken when the last words were said. */
-  let spokenTo = 0;
-  let spokeAt = -Infinity;
+  /** The number of events at the time of the last announcement. */
+  let announcedEvents = 0;
+  let announcedAt = -Infinity;
   let announcementText: typeof AnnouncementText | undefined;
 
-  /** `say` is given the state as it is now, even if the words have yet to load. */
-  async function polite(say: (words: typeof AnnouncementText, state: State) => string): Promise<void> {
+  /** `getText` receives the state from the time of this call, even if the text module still has to load. */
+  async function announcePolitely(getText: (texts: typeof AnnouncementText, state: State) => string): Promise<void> {
     const state = getState();
     announcementText ??= await import('./announcement-text.ts');
-    const text = say(announcementText, state);
+    const text = getText(announcementText, state);
     const { announcements } = getState();
-    // A live region stays silent when its text does not change, even where the same is asked for twice.
+    // A live region stays silent if its text doesn't change, so add a no-break space to repeat an announcement.
     setState({ announcements: { ...announcements, polite: text === announcements.polite ? `${text}\u00a0` : text } });
   }
-  function forget(frame: Frame): void {
+  function clearPending(frame: Frame): void {
     waiting = [];
     skipped = 0;
-    spokenTo = frame.events;
+    announcedEvents = frame.events;
   }
   function announceVerdict(verdict: Frame['verdict']): void {
     const { announcements, verdict: before } = getState();
@@ -61,7 +61,7 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
 
   frames.onVerdict(announceVerdict);
   frames.onBeforeFrame((frame) => {
-    const wall = environment.wall();
+    const realTime = environment.wall();
     const { verbosity, playing, violations } = getState();
     if (frame.keyframe) setState({ announcements: { polite: '', alert: '' } });
     announceVerdict(frame.verdict);
@@ -70,19 +70,20 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
       setState({ announcements: { ...getState().announcements, alert: violationAlert(first) } });
     }
     if (frame.keyframe) {
-      if (verbosity !== 'off' && frame.news.length > 0) void polite((words, state) => words.arrivalText(state, frame));
-      return forget(frame);
+      if (verbosity !== 'off' && frame.news.length > 0)
+        void announcePolitely((texts, state) => texts.arrivalText(state, frame));
+      return clearPending(frame);
     }
     waiting.unshift(...frame.news);
-    skipped += frame.skipped + waiting.splice(MOST_NEWS).length;
-    if (waiting.length === 0 || verbosity === 'off') return forget(frame);
-    if (playing && wall - spokeAt < MIN_INTERVAL_MS) return;
-    const others = verbosity === 'all' ? frame.events - spokenTo - waiting.length : skipped;
+    skipped += frame.skipped + waiting.splice(MAX_PENDING_EVENTS).length;
+    if (waiting.length === 0 || verbosity === 'off') return clearPending(frame);
+    if (playing && realTime - announcedAt < MIN_INTERVAL_MS) return;
+    const others = verbosity === 'all' ? frame.events - announcedEvents - waiting.length : skipped;
     const rows = waiting;
-    void polite((words) => words.announcementOf(rows, Math.max(0, others)));
-    spokeAt = wall;
-    forget(frame);
+    void announcePolitely((texts) => texts.announcementOf(rows, Math.max(0, others)));
+    announcedAt = realTime;
+    clearPending(frame);
   });
 
-  return { announceState: () => void polite((words, state) => words.stateText(state)) };
+  return { announceState: () => void announcePolitely((texts, state) => texts.stateText(state)) };
 }

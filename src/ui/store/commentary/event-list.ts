@@ -1,6 +1,7 @@
 /**
- * The list of events, newest first. The worker keeps the events; this asks for the rows that are shown. While playing
- * it grows by at most four rows a second, and it never moves under a pointer or a focus: what is newer waits on top.
+ * The event list, newest first. The worker stores the events, and this slice fetches the visible rows. During playback
+ * the list grows by at most four rows a second. It is frozen while it has the pointer or the focus, and newer rows
+ * wait.
  */
 import type { EventPage } from '../../../history/queries/event-list.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
@@ -18,20 +19,20 @@ export interface EventListActions {
   setEventFilter(filter: EventListState['filter'], server: ServerId): void;
   showOlderEvents(): void;
   showWaitingEvents(): void;
-  freezeEventList(held: boolean): void;
+  freezeEventList(frozen: boolean): void;
 }
 
 export interface EventList {
   readonly actions: EventListActions;
-  /** Something was done or shown: up to date at once, unless the reader is at the list. */
+  /** Updates the list immediately after a command or a seek, unless the list is frozen. */
   refresh(): void;
 }
 
-/** Rows of one query: an answer stays below the size of a frame. */
-const PAGE = 24;
-const MOST_ROWS = 480;
-/** Wall milliseconds for one row. */
-const PER_ROW = 250;
+/** The number of rows per query, which keeps a reply smaller than a frame. */
+const PAGE_SIZE = 24;
+const MAX_ROWS = 480;
+/** The real time between two new rows during playback. */
+const ROW_INTERVAL_MS = 250;
 
 type State = ViewState & RunState & CommentaryState;
 
@@ -45,66 +46,68 @@ interface Dependencies {
 
 export function createEventList({ store, live, session, frames, player }: Dependencies): EventList {
   const { getState, setState, subscribe } = store;
-  let held = false;
+  let frozen = false;
   let lastRowAt = -Infinity;
-  /** Questions for the newest rows: the last one asked, and the last one answered. Only the last one counts. */
-  let asked = 0;
-  let answered = 0;
-  /** Events taken when the newest rows were last seen, and how many matched when the top row was the newest. */
-  let seen = -1;
+  /**
+   * The ids of the latest request for the newest rows and of the latest reply. Replies to older requests are ignored.
+   */
+  let lastRequestId = 0;
+  let lastReplyId = 0;
+  /** The total number of events in the last reply, and how many events matched the filter up to the top row. */
+  let lastTotal = -1;
   let shownMatching = 0;
   let epoch = -1;
 
   const update = (changes: Partial<EventListState>) => setState({ eventList: { ...getState().eventList, ...changes } });
 
   async function query(before: EventsQuery['before']) {
-    const { eventList, epoch: askedIn } = getState();
+    const { eventList, epoch: requestEpoch } = getState();
     const { filter, server } = eventList;
-    const reply = await session.request({ type: 'getEvents', query: { filter, server, before, limit: PAGE } });
+    const reply = await session.request({ type: 'getEvents', query: { filter, server, before, limit: PAGE_SIZE } });
     const { eventList: now, epoch: current } = getState();
-    if (!reply?.ok || askedIn !== current) return null;
+    if (!reply?.ok || requestEpoch !== current) return null;
     return now.filter === filter && now.server === server ? reply.value : null;
   }
 
-  /** `most`: how many rows may be added on top; the others wait. */
-  async function askNewest(most: number): Promise<void> {
-    const turn = ++asked;
-    const answer = await query(Infinity);
-    if (turn !== asked) return;
-    answered = turn;
-    if (answer !== null) showNewest(answer, most);
+  /** Adds at most `maxAdded` rows at the top. The others count as waiting. */
+  async function fetchNewest(maxAdded: number): Promise<void> {
+    const requestId = ++lastRequestId;
+    const page = await query(Infinity);
+    if (requestId !== lastRequestId) return;
+    lastReplyId = requestId;
+    if (page !== null) showNewest(page, maxAdded);
   }
 
-  function showNewest({ rows: newest, matching, total }: EventPage, most: number): void {
+  function showNewest({ rows: newest, matching, total }: EventPage, maxAdded: number): void {
     const { eventList, epoch: current } = getState();
     const { rows: before } = eventList;
     const top = before[0]?.id ?? -1;
     const wentBack = top >= total;
-    const anew = current !== epoch || before.length === 0;
+    const isReset = current !== epoch || before.length === 0;
     epoch = current;
-    seen = total;
+    lastTotal = total;
     const fresh = newest.filter((row) => row.id > top);
-    const whole = fresh.length < newest.length || fresh.length === matching;
-    // What lies ahead of the present is not listed. Whoever is at the list keeps the other rows under his hand.
-    const past = held && wentBack && !anew ? before.filter(({ id }) => id < total) : [];
+    const isContiguous = fresh.length < newest.length || fresh.length === matching;
+    // After a seek backward, a frozen list drops only the rows that are now in the future.
+    const past = frozen && wentBack && !isReset ? before.filter(({ id }) => id < total) : [];
     if (past.length > 0) {
       shownMatching = matching;
       return update({ rows: past, matching, total, waiting: 0 });
     }
-    if (anew || wentBack || (most >= fresh.length && !whole)) {
+    if (isReset || wentBack || (maxAdded >= fresh.length && !isContiguous)) {
       shownMatching = matching;
       return update({ rows: newest, matching, total, waiting: 0 });
     }
-    // Rows follow each other without a gap, so what can be added is the oldest of what is newer.
-    const added = whole ? fresh.slice(Math.max(0, fresh.length - most)) : [];
+    // The list must have no gaps, so add the oldest of the new rows first.
+    const added = isContiguous ? fresh.slice(Math.max(0, fresh.length - maxAdded)) : [];
     shownMatching += added.length;
-    const rows = added.length === 0 ? before : [...added, ...before].slice(0, MOST_ROWS);
+    const rows = added.length === 0 ? before : [...added, ...before].slice(0, MAX_ROWS);
     update({ rows, matching, total, waiting: Math.max(0, matching - shownMatching) });
   }
 
   const isShown = ({ panelOpen, panelTab, phoneView }: State) =>
     (panelOpen && panelTab === 'events') || phoneView === 'events';
-  const refresh = () => void askNewest(held ? 0 : Infinity);
+  const refresh = () => void fetchNewest(frozen ? 0 : Infinity);
   subscribe((state, before) => {
     const stopped = before.playing && !state.playing;
     if (stopped || (isShown(state) && !isShown(before))) refresh();
@@ -113,12 +116,12 @@ export function createEventList({ store, live, session, frames, player }: Depend
   frames.onAfterFrame(() => {
     if (!live.playing && isShown(getState())) refresh();
   });
-  player.onTick((wall) => {
+  player.onTick((realTime) => {
     const state = getState();
-    if (wall - lastRowAt < PER_ROW || asked !== answered || !isShown(state)) return;
-    if (state.events <= seen && state.eventList.waiting === 0) return;
-    lastRowAt = wall;
-    void askNewest(held ? 0 : 1);
+    if (realTime - lastRowAt < ROW_INTERVAL_MS || lastRequestId !== lastReplyId || !isShown(state)) return;
+    if (state.events <= lastTotal && state.eventList.waiting === 0) return;
+    lastRowAt = realTime;
+    void fetchNewest(frozen ? 0 : 1);
   });
 
   const actions: EventListActions = {
@@ -130,13 +133,13 @@ export function createEventList({ store, live, session, frames, player }: Depend
       const { rows } = getState().eventList;
       const oldest = rows.at(-1);
       if (!oldest) return;
-      const answer = await query(oldest.id);
+      const page = await query(oldest.id);
       const { rows: now } = getState().eventList;
-      if (answer !== null && now.at(-1) === oldest) update({ rows: [...now, ...answer.rows].slice(0, 2 * MOST_ROWS) });
+      if (page !== null && now.at(-1) === oldest) update({ rows: [...now, ...page.rows].slice(0, 2 * MAX_ROWS) });
     },
-    showWaitingEvents: () => void askNewest(Infinity),
+    showWaitingEvents: () => void fetchNewest(Infinity),
     freezeEventList(on) {
-      held = on;
+      frozen = on;
     },
   };
 

@@ -1,4 +1,4 @@
-/** The only hint of the page: some seconds after the first leader, once, until anything was clicked. */
+/** The first-visit hint, which suggests crashing the leader. Once dismissed, it never appears again. */
 import type { Player } from '../playback/player.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
@@ -10,8 +10,8 @@ export interface HintActions {
 }
 
 const KEY = 'hintSeen';
-/** Wall milliseconds of play. */
-const AFTER = 8000;
+/** The real time from the start of playback until the hint can appear. */
+const DELAY_MS = 8000;
 
 interface Dependencies {
   readonly store: SliceStore<RunState & CommentaryState>;
@@ -21,24 +21,25 @@ interface Dependencies {
 
 export function createHint({ store, storage, player }: Dependencies): HintActions {
   const { getState, setState } = store;
-  /** Null until it is looked up. */
-  let gone: boolean | null = null;
-  let from: number | null = null;
-  const isGone = () => (gone ??= storage.load(KEY, (value) => (typeof value === 'boolean' ? value : null)) === true);
+  /** Null until it has been read from storage. */
+  let dismissed: boolean | null = null;
+  let startedAt: number | null = null;
+  const isDismissed = () =>
+    (dismissed ??= storage.load(KEY, (value) => (typeof value === 'boolean' ? value : null)) === true);
 
-  player.onTick((wall) => {
+  player.onTick((realTime) => {
     const { hint, scenario, servers } = getState();
-    // A scenario says itself what to look at.
-    if (isGone() || hint !== 'none' || scenario !== null) return;
-    from ??= wall;
-    const led = servers.some((server) => server?.role === 'leader' && server.status === 'up');
-    if (led && wall - from >= AFTER) setState({ hint: 'crashLeader' });
+    // A scenario has its own notes to guide the user.
+    if (isDismissed() || hint !== 'none' || scenario !== null) return;
+    startedAt ??= realTime;
+    const hasLeader = servers.some((server) => server?.role === 'leader' && server.status === 'up');
+    if (hasLeader && realTime - startedAt >= DELAY_MS) setState({ hint: 'crashLeader' });
   });
 
   return {
     dismissHint() {
-      if (isGone()) return;
-      gone = true;
+      if (isDismissed()) return;
+      dismissed = true;
       storage.save(KEY, true);
       setState({ hint: 'none' });
     },

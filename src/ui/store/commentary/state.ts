@@ -1,4 +1,4 @@
-/** What the page says about the run while it plays. */
+/** The event list, the screen reader announcements and the first-visit hint. */
 import type { EventRow } from '../../../history/describe/types.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 
@@ -9,7 +9,6 @@ export interface CommentaryState {
   readonly hint: 'crashLeader' | 'none';
 }
 
-/** The list of events. */
 export interface EventListState {
   readonly filter: 'key' | 'all' | 'faults' | 'refused';
   readonly server: ServerId;
@@ -17,7 +16,7 @@ export interface EventListState {
   readonly rows: readonly EventRow[];
   readonly matching: number;
   readonly total: number;
-  /** Rows that wait on top while the reader is at the list. */
+  /** The number of newer rows that are not shown yet, because the list is frozen or rate-limited. */
   readonly waiting: number;
 }
 

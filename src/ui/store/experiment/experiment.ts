@@ -1,4 +1,4 @@
-/** An experiment as the page follows it: predicted, started, stopped, gone on with; trials come in slices. */
+/** The store of the experiment page. The user makes a prediction, and then a worker runs the trials in batches. */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
 import type { Experiment, TrialScenario } from '../../../content/experiment/index.ts';
 import type { ExperimentApi } from '../../../workers/experiment/protocol.ts';
@@ -7,27 +7,27 @@ import type { WorkerLike } from '../../../workers/rpc/port.ts';
 import { type TrialSeries, createTrialSeries, withTrials } from './results.ts';
 
 export interface ExperimentState {
-  /** asking: nothing is shown before the reader has said what he expects. */
+  /** In the `asking` phase, no results are shown until the user has made a prediction. */
   readonly phase: 'asking' | 'running' | 'stopped' | 'done' | 'failed';
-  /** Settings by their ids; '' where nothing has been said. */
+  /** The user's predictions, as setting ids; '' if not chosen yet. */
   readonly expected: { readonly fastest: string; readonly longestTail: string };
-  /** How often each setting is to be tried, as far as it may be tried so often. */
+  /** The requested number of trials per setting. A setting's own limit may be lower. */
   readonly wanted: number;
-  /** In the order of the settings. */
+  /** The results, one series per setting, in the order of the settings. */
   readonly lines: readonly TrialSeries[];
 }
 
 export interface ExperimentActions {
   setPrediction(changes: Partial<ExperimentState['expected']>): void;
   setTrialCount(trials: number): void;
-  /** Locks in what is expected, and tries whatever is missing. */
+  /** Submits the prediction and runs the missing trials. */
   start(): void;
   stop(): void;
-  /** Forgets what was expected and what came. */
+  /** Discards the prediction and the results. */
   reset(): void;
-  /** Stopped, with what has come; the worker ends. */
+  /** Stops the experiment and its worker, and keeps the results. */
   leave(): void;
-  /** A trial as a scenario; null when the worker died. */
+  /** Returns one trial as a scenario, or null if the worker crashed. */
   fetchTrial(setting: string, seed: number): Promise<TrialScenario | null>;
 }
 
@@ -36,22 +36,22 @@ export interface ExperimentStore {
   readonly experimentActions: ExperimentActions;
 }
 
-/** `trials`: how often each setting is tried at first. */
+/** `trials` is the initial number of trials per setting. */
 export function createExperimentStore(
   { id, settings }: Experiment,
   startWorker: () => WorkerLike,
   trials: number,
 ): ExperimentStore {
-  const linesFor = (wanted: number, before: readonly TrialSeries[]): readonly TrialSeries[] =>
+  const resizeSeries = (wanted: number, before: readonly TrialSeries[]): readonly TrialSeries[] =>
     settings.map((setting, i) => {
-      const line = before[i] ?? createTrialSeries(setting, 0);
-      return { ...line, wanted: Math.max(line.trials.length, Math.min(wanted, setting.trials)) };
+      const series = before[i] ?? createTrialSeries(setting, 0);
+      return { ...series, wanted: Math.max(series.trials.length, Math.min(wanted, setting.trials)) };
     });
-  const NOTHING = { phase: 'asking', expected: { fastest: '', longestTail: '' } } as const;
+  const NO_PREDICTION = { phase: 'asking', expected: { fastest: '', longestTail: '' } } as const;
   const useExperiment = create<ExperimentState>()(() => ({
-    ...NOTHING,
+    ...NO_PREDICTION,
     wanted: trials,
-    lines: linesFor(trials, []),
+    lines: resizeSeries(trials, []),
   }));
   const { getState, setState } = useExperiment;
   const client = connectWorkerOnDemand<ExperimentApi>(startWorker, fail);
@@ -61,17 +61,17 @@ export function createExperimentStore(
     if (getState().phase === 'running') setState({ phase: 'failed' });
   }
 
-  /** The quick settings come last in the figure, and first here: their lines are there at once. */
-  async function work(): Promise<void> {
+  /** Runs the last settings first, because they are the fastest and their curves appear almost immediately. */
+  async function runTrials(): Promise<void> {
     while (getState().phase === 'running') {
-      const line = getState().lines.findLast(({ trials, wanted }) => trials.length < wanted);
-      if (line === undefined) return setState({ phase: 'done' });
-      const done = line.trials.length;
-      const count = line.wanted - done;
+      const series = getState().lines.findLast(({ trials, wanted }) => trials.length < wanted);
+      if (series === undefined) return setState({ phase: 'done' });
+      const done = series.trials.length;
+      const count = series.wanted - done;
       const reply = await client.request({
         type: 'runTrials',
         experiment: id,
-        setting: line.setting.id,
+        setting: series.setting.id,
         firstSeed: done + 1,
         count,
       });
@@ -79,7 +79,7 @@ export function createExperimentStore(
       if (reply === null) return;
       if (!reply.ok) return fail();
       setState(({ lines }) => ({
-        lines: lines.map((one) => (one.setting === line.setting ? withTrials(one, reply.value) : one)),
+        lines: lines.map((other) => (other.setting === series.setting ? withTrials(other, reply.value) : other)),
       }));
     }
   }
@@ -93,15 +93,15 @@ export function createExperimentStore(
       setTrialCount(wanted) {
         const { phase, lines } = getState();
         if (phase === 'running') return;
-        const next = linesFor(wanted, lines);
-        const isMore = phase === 'done' && next.some((line) => line.trials.length < line.wanted);
-        setState({ wanted, lines: next, phase: isMore ? 'stopped' : phase });
+        const next = resizeSeries(wanted, lines);
+        const needsMoreTrials = phase === 'done' && next.some((series) => series.trials.length < series.wanted);
+        setState({ wanted, lines: next, phase: needsMoreTrials ? 'stopped' : phase });
       },
       start() {
         const { phase, expected } = getState();
         if (phase === 'running' || expected.fastest === '' || expected.longestTail === '') return;
         setState({ phase: 'running' });
-        void work();
+        void runTrials();
       },
       stop() {
         if (getState().phase !== 'running') return;
@@ -110,7 +110,7 @@ export function createExperimentStore(
       },
       reset() {
         client.close();
-        setState(({ wanted }) => ({ ...NOTHING, lines: linesFor(wanted, []) }));
+        setState(({ wanted }) => ({ ...NO_PREDICTION, lines: resizeSeries(wanted, []) }));
       },
       leave() {
         if (getState().phase === 'running') setState({ phase: 'stopped' });

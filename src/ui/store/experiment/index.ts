@@ -1,4 +1,4 @@
-/** The experiment of this page. Only its view imports it, so that the first picture has nothing of it. */
+/** The experiment's store. Only the experiment page imports it, which keeps it out of the first download. */
 import { randomTimeouts } from '../../../content/experiment/index.ts';
 import { createExperimentStore } from './experiment.ts';
 import { startExperimentWorker } from '../workers.ts';
@@ -6,7 +6,7 @@ import { startExperimentWorker } from '../workers.ts';
 export type * from './experiment.ts';
 export * from './results.ts';
 
-/** How often each setting may be tried. */
+/** The choices for the number of trials per setting. */
 export const TRIAL_COUNTS = [100, 1000] as const;
 
 export const { useExperiment, experimentActions } = createExperimentStore(

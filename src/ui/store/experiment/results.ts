@@ -1,18 +1,18 @@
-/** What came of the trials of a setting, in the figures that the literature gives. */
+/** The trials of one setting, and the statistics that can be compared with published results. */
 import type { PublishedPoint, ExperimentSetting, Trial } from '../../../content/experiment/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 
 export interface TrialSeries {
   readonly setting: ExperimentSetting;
-  /** How many are wanted. */
+  /** The number of trials to run. */
   readonly wanted: number;
-  /** Shortest first; those that were given up at the cap come last. */
+  /** Shortest first. Trials that were stopped at the setting's time limit come last. */
   readonly trials: readonly Trial[];
-  /** So many were given up. */
+  /** The number of trials that were stopped at the time limit. */
   readonly capped: number;
 }
 
-/** A time; `atLeast`: the trial was given up then. */
+/** A duration. If `atLeast` is true, it is only a lower bound, because a trial was stopped at the time limit. */
 export interface TrialTime {
   readonly time: Micros;
   readonly atLeast: boolean;
@@ -25,20 +25,20 @@ export const createTrialSeries = (setting: ExperimentSetting, wanted: number): T
   capped: 0,
 });
 
-export function withTrials(line: TrialSeries, more: readonly Trial[]): TrialSeries {
-  const trials = [...line.trials, ...more].sort((a, b) => lengthOf(a) - lengthOf(b) || a.seed - b.seed);
-  return { ...line, trials, capped: trials.filter(({ elapsed }) => elapsed === null).length };
+export function withTrials(series: TrialSeries, more: readonly Trial[]): TrialSeries {
+  const trials = [...series.trials, ...more].sort((a, b) => lengthOf(a) - lengthOf(b) || a.seed - b.seed);
+  return { ...series, trials, capped: trials.filter(({ elapsed }) => elapsed === null).length };
 }
 const lengthOf = ({ elapsed }: Trial): number => elapsed ?? Infinity;
 
-/** The trial that so large a share was no longer than; null without trials. */
-export function getTrialAtQuantile({ trials }: TrialSeries, share: number): Trial | null {
-  return trials[Math.max(0, Math.ceil(share * trials.length) - 1)] ?? null;
+/** Returns the trial at a quantile from 0 to 1, or null if there are no trials. */
+export function getTrialAtQuantile({ trials }: TrialSeries, quantile: number): Trial | null {
+  return trials[Math.max(0, Math.ceil(quantile * trials.length) - 1)] ?? null;
 }
 
-export function getTimeAtQuantile(line: TrialSeries, share: number): TrialTime | null {
-  const trial = getTrialAtQuantile(line, share);
-  return trial && getTrialTime(trial, line.setting);
+export function getTimeAtQuantile(series: TrialSeries, quantile: number): TrialTime | null {
+  const trial = getTrialAtQuantile(series, quantile);
+  return trial && getTrialTime(trial, series.setting);
 }
 
 export const getTrialTime = ({ elapsed }: Trial, { timeLimit }: ExperimentSetting): TrialTime => ({
@@ -46,31 +46,31 @@ export const getTrialTime = ({ elapsed }: Trial, { timeLimit }: ExperimentSettin
   atLeast: elapsed === null,
 });
 
-/** What was given up counts as if it had ended then, so the true mean is higher. */
+/** A capped trial counts with the limit as its time, so the true mean is then higher. */
 export function getMeanTime({ trials, setting, capped }: TrialSeries): TrialTime | null {
   if (trials.length === 0) return null;
   const sum = trials.reduce((sum, { elapsed }) => sum + (elapsed ?? setting.timeLimit), 0);
   return { time: sum / trials.length, atLeast: capped > 0 };
 }
 
-/** Null where the literature does not say it. */
-export function getPublishedTime(points: readonly PublishedPoint[], share: number): Micros | null {
-  return points.find((point) => point.share === share)?.at ?? null;
+/** Returns null if no time was published for this quantile. */
+export function getPublishedTime(points: readonly PublishedPoint[], quantile: number): Micros | null {
+  return points.find((point) => point.share === quantile)?.at ?? null;
 }
 
-/** The setting whose median is shortest; '' as long as one has no trials. */
-export function findFastestSetting(lines: readonly TrialSeries[]): string {
-  return leastBy(lines, (line) => timeOf(getTrialAtQuantile(line, 0.5)));
+/** Returns the id of the setting with the shortest median, or '' if any setting has no trials yet. */
+export function findFastestSetting(allSeries: readonly TrialSeries[]): string {
+  return settingWithLowest(allSeries, (series) => timeOf(getTrialAtQuantile(series, 0.5)));
 }
 
-/** The setting whose slowest hundredth is longest. */
-export function findLongestTailSetting(lines: readonly TrialSeries[]): string {
-  return leastBy(lines, (line) => -timeOf(getTrialAtQuantile(line, 0.99)));
+/** Returns the id of the setting with the longest 99th percentile, or '' if any setting has no trials yet. */
+export function findLongestTailSetting(allSeries: readonly TrialSeries[]): string {
+  return settingWithLowest(allSeries, (series) => -timeOf(getTrialAtQuantile(series, 0.99)));
 }
 
 const timeOf = (trial: Trial | null): number => (trial === null ? NaN : lengthOf(trial));
 
-function leastBy(lines: readonly TrialSeries[], value: (line: TrialSeries) => number): string {
-  if (lines.length === 0 || lines.some(({ trials }) => trials.length === 0)) return '';
-  return lines.reduce((least, line) => (value(line) < value(least) ? line : least)).setting.id;
+function settingWithLowest(allSeries: readonly TrialSeries[], value: (series: TrialSeries) => number): string {
+  if (allSeries.length === 0 || allSeries.some(({ trials }) => trials.length === 0)) return '';
+  return allSeries.reduce((least, series) => (value(series) < value(least) ? series : least)).setting.id;
 }

@@ -28,7 +28,7 @@ export interface HistoryCheckStore {
 const MAX_MEGABYTES = 200;
 const CLOSED: HistoryCheckState = { file: null, initial: null, result: { type: 'checking' } };
 
-const words = {
+const errorText = {
   tooLarge: `The file is larger than ${MAX_MEGABYTES} MB. Check it with the “raftarium history” command instead.`,
   unreadable: 'The browser could not read the file. If it was changed or moved, open it again.',
   crashed: 'The check stopped unexpectedly. Try again, or use the “raftarium history” command.',
@@ -52,21 +52,21 @@ export function createHistoryCheckStore(startWorker: () => WorkerLike): HistoryC
   async function check(file: File, initial: string | null = null): Promise<void> {
     stopWorker();
     setState({ file, initial, result: { type: 'checking' } });
-    if (file.size > MAX_MEGABYTES * 1_000_000) return fail(words.tooLarge);
-    const started = (client = connectWorker<HistoryCheckApi>(startWorker(), () => fail(words.crashed)));
+    if (file.size > MAX_MEGABYTES * 1_000_000) return fail(errorText.tooLarge);
+    const started = (client = connectWorker<HistoryCheckApi>(startWorker(), () => fail(errorText.crashed)));
     const buffer = await file.arrayBuffer().catch(() => null);
     if (client !== started) return;
-    if (buffer === null) return fail(words.unreadable);
+    if (buffer === null) return fail(errorText.unreadable);
     void started.request({ type: 'checkHistory', bytes: new Uint8Array(buffer), initial }).then((reply) => {
       if (reply?.ok) setState({ result: reply.value });
-      else if (reply) fail(words.crashed);
+      else if (reply) fail(errorText.crashed);
     });
   }
 
   async function showExcerpt(query: ExcerptQuery): Promise<void> {
     const reply = await client?.request({ type: 'getExcerpt', query });
     const { result } = getState();
-    if (reply?.error) fail(words.crashed);
+    if (reply?.error) fail(errorText.crashed);
     else if (reply && result.type === 'checked') setState({ result: { ...result, excerpt: reply.value } });
   }
 

@@ -1,4 +1,4 @@
-/** Answers before they are locked in, one reader's or a whole class's. */
+/** Drafts and submits the answer to a lesson question, from one user or from a show of hands. */
 import { isCompleteAnswer, normalizeLogAnswer } from '../../../content/lessons/grading.ts';
 import type { LessonEvent } from '../../../content/lessons/player.ts';
 import { pollChoicesFor, chosenText } from '../../../content/lessons/poll-choices.ts';
@@ -8,64 +8,63 @@ import type { ProgressTracker } from './progress.ts';
 import type { LessonState, OpenLesson } from './state.ts';
 
 export interface AnswerActions {
-  /** Not yet locked in. */
+  /** Sets the answer without submitting it. */
   draftAnswer(answer: LessonAnswer | null): void;
   submitAnswer(): void;
-  /** Of an option of the question, from 0 on. */
+  /** `option` is the zero-based index of an answer option. */
   setHandCount(option: number, count: number): void;
-  /** Locks the count in and lets the run go on. */
+  /** Submits the hand counts and lets the run continue. */
   revealAnswer(): void;
 }
 
-/** No room holds more people. */
-const MOST_HANDS = 999;
+const MAX_HANDS = 999;
 
 export function createAnswerActions(
   { getState, setState }: SliceStore<LessonState>,
   progress: ProgressTracker,
-  tell: (happening: LessonEvent) => void,
+  dispatch: (event: LessonEvent) => void,
 ): AnswerActions {
-  const asking = (): OpenLesson | null => {
+  const getLessonIfAsking = (): OpenLesson | null => {
     const { lesson } = getState();
     return lesson?.position.phase === 'asking' ? lesson : null;
   };
 
   return {
     draftAnswer(draft) {
-      const open = asking();
+      const open = getLessonIfAsking();
       if (open !== null) setState({ lesson: { ...open, draft } });
     },
     submitAnswer() {
-      const open = asking();
+      const open = getLessonIfAsking();
       const step = open?.lesson.steps[open.position.step];
       if (!open || !step?.question || !isCompleteAnswer(step.question.prompt, open.draft)) return;
       const answer = open.draft;
-      tell({ kind: 'lock', answer });
-      const verdict = getState().lesson?.grade;
-      if (open.fromScenario || !verdict) return;
+      dispatch({ kind: 'lock', answer });
+      const grade = getState().lesson?.grade;
+      if (open.fromScenario || !grade) return;
       progress.recordAnswer({
         question: `${open.lesson.id}/${step.id}`,
-        right: verdict.right,
+        right: grade.right,
         given: answerText(step.question.prompt, answer),
-        misconception: verdict.wrong?.misconception ?? '',
+        misconception: grade.wrong?.misconception ?? '',
       });
     },
     setHandCount(option, count) {
-      const open = asking();
+      const open = getLessonIfAsking();
       if (open?.handCounts[option] === undefined || !Number.isFinite(count)) return;
-      const counted = Math.min(MOST_HANDS, Math.max(0, Math.round(count)));
+      const counted = Math.min(MAX_HANDS, Math.max(0, Math.round(count)));
       setState({
         lesson: { ...open, handCounts: open.handCounts.map((before, i) => (i === option ? counted : before)) },
       });
     },
     revealAnswer() {
-      const open = asking();
-      if (open !== null) tell({ kind: 'lock', answer: { kind: 'hands', hands: open.handCounts } });
+      const open = getLessonIfAsking();
+      if (open !== null) dispatch({ kind: 'lock', answer: { kind: 'hands', hands: open.handCounts } });
     },
   };
 }
 
-/** As words, as it is kept: "S3", "1 1 4", the option's text. */
+/** Formats an answer for the stored results, such as "S3", "1 1 4" or the text of the chosen option. */
 function answerText(prompt: AnswerPrompt, answer: LessonAnswer): string {
   switch (answer.kind) {
     case 'choice':
@@ -77,7 +76,7 @@ function answerText(prompt: AnswerPrompt, answer: LessonAnswer): string {
         .join(', ');
     case 'message': {
       const { type, from, to } = answer.message;
-      return `${type}, ${end(from)} to ${end(to)}`;
+      return `${type}, ${endpointName(from)} to ${endpointName(to)}`;
     }
     case 'entry':
       return `S${answer.server}, index ${answer.index}`;
@@ -90,8 +89,8 @@ function answerText(prompt: AnswerPrompt, answer: LessonAnswer): string {
   }
 }
 
-const end = (id: number): string => (id === 0 ? 'client' : `S${id}`);
+const endpointName = (id: number): string => (id === 0 ? 'client' : `S${id}`);
 
-/** As many counts as there is to choose from; else right and wrong. */
+/** Returns a zero for each option. A question without options gets two counts, for right and wrong. */
 export const createEmptyHandCounts = (prompt: AnswerPrompt | undefined, servers: number): readonly number[] =>
   Array.from({ length: prompt === undefined ? 0 : pollChoicesFor(prompt, servers).length || 2 }, () => 0);

@@ -1,4 +1,4 @@
-/** Has the run stand where a lesson wants it, on the lesson's own line, whatever the reader has done meanwhile. */
+/** Moves the run to the position that a lesson needs, on the lesson's own branch, whatever the user has done since. */
 import type { PlaybackTarget } from '../../../content/lessons/player.ts';
 import type { RunMarker } from '../../../content/lessons/types.ts';
 import { isBefore, type Moment } from '../../../history/record/moment.ts';
@@ -12,17 +12,17 @@ import type { RunControl } from './run-control.ts';
 
 export interface LessonDriver {
   /**
-   * Leads the run to where it has to stand; `arrived` is called once it does. Gives up what was wanted before. The answer
-   * is '' or why its run cannot be opened, which `open` does where it is another one than before.
+   * Moves the run to `target` and then calls `onArrived`. Cancels any earlier call. If the target is in a different
+   * run, `open` opens that run. Resolves with '', or with the reason why the run can't be opened.
    */
-  driveTo(stand: PlaybackTarget, line: LoadedLessonRun, open?: Open): Promise<string>;
-  /** Where this place lies, once the lesson's own line is shown again; null where there is none. */
-  locateMarker(place: RunMarker): Promise<Moment | null>;
-  /** What is looked at is no longer ours, or nobody's. */
+  driveTo(target: PlaybackTarget, lessonRun: LoadedLessonRun, open?: RunOpener): Promise<string>;
+  /** Returns to the lesson's branch, and resolves with the marker's moment, or null if there is no such marker. */
+  locateMarker(marker: RunMarker): Promise<Moment | null>;
+  /** Stops controlling the run. */
   stop(): void;
 }
 
-type Open = (line: LoadedLessonRun) => Promise<string>;
+type RunOpener = (lessonRun: LoadedLessonRun) => Promise<string>;
 
 interface Dependencies {
   readonly store: SliceStore<RunState>;
@@ -31,90 +31,94 @@ interface Dependencies {
   readonly control: RunControl;
 }
 
-/** `arrived`: the run stands where it was led; `left`: another run has been opened by somebody else. */
+/** `onArrived` is called when the run reaches the target, and `onLeft` when other code opens a different run. */
 export function createLessonDriver(
   { store, player, runs, control }: Dependencies,
-  arrived: () => void,
-  left: () => void,
+  onArrived: () => void,
+  onLeft: () => void,
 ): LessonDriver {
   const { getState, subscribe } = store;
   let run = '';
-  let line: LoadedLessonRun | null = null;
+  let activeRun: LoadedLessonRun | null = null;
   let held: Moment | null = null;
-  let turn = 0;
+  let lastDriveId = 0;
   let opening = 0;
 
   subscribe((state, before) => {
-    if (line === null || opening > 0) return;
-    if (state.scenario !== line.stored.scenario) return void (stop(), left());
-    // Another worker knows nothing of it.
-    const isLost = held !== null && state.hold === null && before.hold !== null;
-    if (isLost && isOnLine() && containsLessonRun(line, state)) void control.hold(held);
+    if (activeRun === null || opening > 0) return;
+    if (state.scenario !== activeRun.stored.scenario) return void (stop(), onLeft());
+    // A worker that was restarted after a crash has lost the hold, so set it again.
+    const wasHoldLost = held !== null && state.hold === null && before.hold !== null;
+    if (wasHoldLost && isOnLessonBranch() && containsLessonRun(activeRun, state)) void control.hold(held);
   });
 
-  function isOnLine(): boolean {
+  function isOnLessonBranch(): boolean {
     const { branches, branch } = getState();
     return branches.length < 2 || branch === getRootBranch(branches, branch);
   }
 
-  const again: Open = ({ stored }) => runs.load(stored, false);
+  const reload: RunOpener = ({ stored }) => runs.load(stored, false);
 
-  async function opened(its: LoadedLessonRun, open: Open): Promise<string> {
+  async function openRun(lessonRun: LoadedLessonRun, open: RunOpener): Promise<string> {
     opening++;
-    const problem = await open(its);
+    const problem = await open(lessonRun);
     opening--;
     return problem;
   }
 
-  /** On the lesson's own line, whatever the reader has done to it. */
-  async function returnTo(its: LoadedLessonRun): Promise<string> {
+  /** Shows the lesson's own branch, and reloads the run if the user has changed its commands. */
+  async function returnTo(lessonRun: LoadedLessonRun): Promise<string> {
     const { branches, branch } = getState();
     const first = getRootBranch(branches, branch);
-    if (!isOnLine()) await player.move({ type: 'changeBranch', change: { op: 'show', branch: first } });
-    return containsLessonRun(its, getState()) ? '' : opened(its, again);
+    if (!isOnLessonBranch()) await player.move({ type: 'changeBranch', change: { op: 'show', branch: first } });
+    return containsLessonRun(lessonRun, getState()) ? '' : openRun(lessonRun, reload);
   }
 
-  async function driveTo(stand: PlaybackTarget, its: LoadedLessonRun, open: Open = again): Promise<string> {
-    const mine = ++turn;
-    const isWanted = () => mine === turn;
-    const moment = momentIn(its, stand.to);
-    const isOther = stand.run !== run;
-    [run, line] = [stand.run, its];
-    const problem = isOther ? await opened(its, open) : moment !== null ? await returnTo(its) : '';
-    if (problem !== '' || !isWanted()) return problem;
-    held = momentIn(its, stand.limit);
-    if (isOnLine()) await control.hold(held);
-    const from = momentIn(its, stand.from);
-    if (isWanted() && from !== null && !isAtMoment(getState(), from)) await control.jumpTo(from);
-    if (!isWanted() || (moment !== null && !(await stands(moment, stand.mode, isWanted)))) return '';
-    if (isWanted()) arrived();
+  async function driveTo(
+    target: PlaybackTarget,
+    lessonRun: LoadedLessonRun,
+    open: RunOpener = reload,
+  ): Promise<string> {
+    const driveId = ++lastDriveId;
+    const isCurrent = () => driveId === lastDriveId;
+    const moment = momentIn(lessonRun, target.to);
+    const isDifferentRun = target.run !== run;
+    [run, activeRun] = [target.run, lessonRun];
+    const problem = isDifferentRun ? await openRun(lessonRun, open) : moment !== null ? await returnTo(lessonRun) : '';
+    if (problem !== '' || !isCurrent()) return problem;
+    held = momentIn(lessonRun, target.limit);
+    if (isOnLessonBranch()) await control.hold(held);
+    const from = momentIn(lessonRun, target.from);
+    if (isCurrent() && from !== null && !isAtMoment(getState(), from)) await control.jumpTo(from);
+    if (!isCurrent() || (moment !== null && !(await moveTo(moment, target.mode, isCurrent)))) return '';
+    if (isCurrent()) onArrived();
     return '';
   }
 
-  /** False where the reader has left the line on the way: then he says when to go on. */
-  async function stands(moment: Moment, how: PlaybackTarget['mode'], isWanted: () => boolean): Promise<boolean> {
+  /** Plays or jumps to the moment. Resolves with false if the user switches branches on the way. */
+  async function moveTo(moment: Moment, mode: PlaybackTarget['mode'], isCurrent: () => boolean): Promise<boolean> {
     const { events, clock } = getState();
     if (isAtMoment({ events, clock }, moment)) return true;
     const isAhead = isBefore({ events, now: clock }, moment);
-    if (how !== 'jump' && isAhead && (await control.playTo(moment, how))) return true;
-    // Another worker has taken its place meanwhile, or the run stands beyond.
-    return isWanted() && isOnLine() && control.jumpTo(moment);
+    if (mode !== 'jump' && isAhead && (await control.playTo(moment, mode))) return true;
+    // Jump if that was requested, if the run is already past the moment, or if a worker restart interrupted playback.
+    return isCurrent() && isOnLessonBranch() && control.jumpTo(moment);
   }
 
   function stop(): void {
-    turn++;
+    lastDriveId++;
     run = '';
-    line = held = null;
+    activeRun = held = null;
   }
 
-  async function locateMarker(place: RunMarker): Promise<Moment | null> {
-    const its = line;
-    if (its === null || (await returnTo(its)) !== '') return null;
-    return momentIn(its, place);
+  async function locateMarker(marker: RunMarker): Promise<Moment | null> {
+    const lessonRun = activeRun;
+    if (lessonRun === null || (await returnTo(lessonRun)) !== '') return null;
+    return momentIn(lessonRun, marker);
   }
 
   return { driveTo, locateMarker, stop };
 }
 
-const momentIn = (line: LoadedLessonRun, place: RunMarker | null): Moment | null =>
-  place === null ? null : (line.momentOf(place) ?? null);
+const momentIn = (lessonRun: LoadedLessonRun, marker: RunMarker | null): Moment | null =>
+  marker === null ? null : (lessonRun.momentOf(marker) ?? null);

@@ -8,29 +8,29 @@ import { DWELL_MARKS } from '../playback/dwell.ts';
 import { isFrame } from '../run/connection.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 
-// Nobody sees what lasts a tenth of a second: every lesson is gone through, and what matters in it has its time.
+// Plays every lesson, and checks that each important event stays on screen long enough to be seen.
 
-interface Seen {
+interface ShownEvent {
   readonly at: number;
   readonly marks: number;
 }
-/** From one press of a button to where the lesson speaks again. */
-interface Way {
+/** The playback from one button press until the lesson waits for the user again. */
+interface Segment {
   readonly name: string;
   readonly decides: boolean;
   readonly from: number;
   readonly to: number;
-  readonly seen: readonly Seen[];
+  readonly seen: readonly ShownEvent[];
 }
 
-const PICTURE = 50;
-const WAITS = new Set(['reading', 'asking', 'observing', 'explaining', 'doing', 'ended']);
+const FRAME_MS = 50;
+const WAITING_PHASES = new Set(['reading', 'asking', 'observing', 'explaining', 'doing', 'ended']);
 
-async function waysOf(lesson: Lesson, reducedMotion: boolean): Promise<readonly Way[]> {
+async function playLesson(lesson: Lesson, reducedMotion: boolean): Promise<readonly Segment[]> {
   const scene = await startTestStore((environment) => (environment.reducedMotion = reducedMotion));
   const { actions, state, environment } = scene;
   await actions.openLesson(lesson.id);
-  let seen: Seen[] = [];
+  let seen: ShownEvent[] = [];
   let events = Infinity;
   environment.worker.addEventListener(
     'message',
@@ -41,11 +41,11 @@ async function waysOf(lesson: Lesson, reducedMotion: boolean): Promise<readonly 
       ({ events } = frame);
     },
   );
-  const ways: Way[] = [];
-  await comeToWords(scene);
+  const segments: Segment[] = [];
+  await playUntilWaiting(scene);
   for (;;) {
     const { step, phase } = state().lesson!.position;
-    if (phase === 'ended') return ways;
+    if (phase === 'ended') return segments;
     seen = [];
     const from = environment.now;
     if (phase === 'asking') {
@@ -54,24 +54,26 @@ async function waysOf(lesson: Lesson, reducedMotion: boolean): Promise<readonly 
     } else if (phase === 'observing') await actions.submitObservation(rightObservation(lesson.steps[step]!.question!));
     else if (phase === 'doing') await actions.skipTask();
     else await actions.continueLesson();
-    await comeToWords(scene);
+    await playUntilWaiting(scene);
     const name = `${lesson.id}/${lesson.steps[step]!.id}`;
-    if (seen.length > 0) ways.push({ name, decides: phase === 'asking', from, to: environment.now, seen });
+    if (seen.length > 0) segments.push({ name, decides: phase === 'asking', from, to: environment.now, seen });
   }
 }
 
-async function comeToWords({ state, environment }: TestStore): Promise<void> {
-  for (let pictures = 0; pictures < 2000; pictures++) {
-    if (WAITS.has(state().lesson?.position.phase ?? '')) return;
-    await environment.picture(PICTURE);
-    // What is loaded late comes by itself.
-    if (pictures % 10 === 0) await new Promise((resolve) => setTimeout(resolve, 0));
+async function playUntilWaiting({ state, environment }: TestStore): Promise<void> {
+  for (let frames = 0; frames < 2000; frames++) {
+    if (WAITING_PHASES.has(state().lesson?.position.phase ?? '')) return;
+    await environment.picture(FRAME_MS);
+    // Let dynamic imports finish.
+    if (frames % 10 === 0) await new Promise((resolve) => setTimeout(resolve, 0));
   }
-  throw new Error(`It stands in ${JSON.stringify(state().lesson?.position)}.`);
+  throw new Error(`The lesson is stuck at ${JSON.stringify(state().lesson?.position)}.`);
 }
 
-/** How long each event that matters was to be seen; of what comes again and again the first two, and the decisive one. */
-function looksOf({ seen, to, decides }: Way): readonly number[] {
+/**
+ * Returns how long each important event was on screen: the first two of each kind, and the one that decides a question.
+ */
+function dwellTimesOf({ seen, to, decides }: Segment): readonly number[] {
   const times = new Map<number, number>();
   return seen.flatMap(({ at, marks }, i) => {
     const kind = marks & DWELL_MARKS;
@@ -82,15 +84,21 @@ function looksOf({ seen, to, decides }: Way): readonly number[] {
 }
 
 describe.each([false, true])('reduced motion: %s', (reducedMotion) => {
-  // It skims one lesson like the other.
-  const some = LESSONS.filter((_, i) => !reducedMotion || i % 4 === 0);
-  test.each(some.map((lesson) => [lesson.id, lesson] as const))('%s', async (_, lesson) => {
-    const ways = await waysOf(lesson, reducedMotion);
-    expect(ways.some(({ decides }) => decides)).toBe(true);
-    for (const way of ways) {
-      expect(way.seen[0]!.at - way.from, `${way.name} begins before one has looked up`).toBeGreaterThanOrEqual(450);
-      for (const look of looksOf(way)) expect(look, way.name).toBeGreaterThanOrEqual(900);
-      expect(way.to - way.from, `${way.name} is no longer skimmed`).toBeLessThan(30_000);
-    }
-  });
+  // With reduced motion all lessons are paced alike, so a sample is enough.
+  const lessons = LESSONS.filter((_, i) => !reducedMotion || i % 4 === 0);
+  test.each(lessons.map((lesson) => [lesson.id, lesson] as const))(
+    '%s shows each important event long enough',
+    async (_, lesson) => {
+      const segments = await playLesson(lesson, reducedMotion);
+      expect(segments.some(({ decides }) => decides)).toBe(true);
+      for (const segment of segments) {
+        expect(
+          segment.seen[0]!.at - segment.from,
+          `${segment.name} starts too soon after the button press`,
+        ).toBeGreaterThanOrEqual(450);
+        for (const dwellTime of dwellTimesOf(segment)) expect(dwellTime, segment.name).toBeGreaterThanOrEqual(900);
+        expect(segment.to - segment.from, `${segment.name} takes too long`).toBeLessThan(30_000);
+      }
+    },
+  );
 });

@@ -1,4 +1,4 @@
-/** The lesson that is open: what happens in it, what is kept of it, and the run that follows. */
+/** Opens lessons, advances through their steps, records the progress, and keeps the run in step with the lesson. */
 import {
   type LinkedQuestion,
   lessonFromQuestion,
@@ -39,46 +39,48 @@ import { createRunControl } from './run-control.ts';
 import type { LessonState, OpenLesson } from './state.ts';
 import { lessonText } from './text.ts';
 
-/** How another run takes its place: the page begins with it; with an entry in the history; or there is one already. */
+/**
+ * How a lesson's run is opened: `first` as the page's first run, `entry` with a new browser history entry, or `there`
+ * in the current entry.
+ */
 export type LessonOpenMode = 'first' | 'entry' | 'there';
 
 export interface LessonActions extends AnswerActions {
   /**
-   * At a step by its id; '' where the reader stopped, or at the start. `plan`: the id of the one that is followed from
-   * now on; without it the one that is followed, if the lesson belongs to it.
+   * Opens a lesson at the step with this id. If `step` is '', the lesson resumes where the user stopped. `plan` is the
+   * id of the lesson plan to follow. By default, the current plan continues if it contains the lesson.
    */
   openLesson(id: string, step?: string, plan?: string): Promise<void>;
-  /** The scenario that is open, as a lesson of its own notes and questions. */
+  /** Opens the current scenario as a lesson that consists of its notes and questions. */
   openScenarioAsLesson(): Promise<void>;
-  /** The run stays as it is, and is the reader's. */
+  /** Closes the lesson, and leaves its run open for the user to explore. */
   leaveLesson(): void;
   continueLesson(): void;
-  /** To the step before. */
+  /** Goes to the previous step. */
   backInLesson(): void;
   goToLessonStep(step: number): void;
   submitObservation(option: number): void;
-  /** The task is passed over. */
   skipTask(): void;
-  /** Selects the event that proves the answer, or disproves the one that was given, and goes there. */
+  /** Goes to and selects the event that proves the right answer, or that disproves the user's wrong answer. */
   showProof(which: 'right' | 'wrong'): void;
 }
 
 export interface LessonPlayer {
   readonly actions: LessonActions;
-  /** `step` '': where the reader stopped. The answer is '' or a sentence that says why not. */
+  /** If `step` is '', resumes where the user stopped. Resolves with '', or with an error message. */
   openAt(id: string, step: string, how: LessonOpenMode): Promise<string>;
-  /** A question that somebody has sent; `link`: the address that asks it. Answers as `openAt`. */
-  openLinkedQuestion(asked: LinkedQuestion, link: string, how: LessonOpenMode): Promise<string>;
+  /** Opens a question that was shared through the URL hash `link`. Resolves like `openAt`. */
+  openLinkedQuestion(initialHandCounts: LinkedQuestion, link: string, how: LessonOpenMode): Promise<string>;
 }
 
 type Origin = Pick<OpenLesson, 'fromScenario' | 'sourceScenario' | 'link'>;
 const SYLLABUS: Origin = { fromScenario: false };
 
-/** What keeps a question from being asked; '' for nothing. */
-const missingIn = (scenario: OpenScenario | null): string =>
+/** Returns why one of the scenario's questions is incomplete, or '' if all are complete. */
+const findIncompleteQuestion = (scenario: OpenScenario | null): string =>
   scenario?.story.map(({ question }) => (question === null ? '' : whyQuestionIncomplete(question))).find(Boolean) ?? '';
 
-const nameOf = ({ lesson, position }: Pick<OpenLesson, 'lesson' | 'position'>) => `${lesson.id}/${position.step}`;
+const stepKeyOf = ({ lesson, position }: Pick<OpenLesson, 'lesson' | 'position'>) => `${lesson.id}/${position.step}`;
 
 type State = ViewState & RunState & LessonState;
 
@@ -107,36 +109,38 @@ export function createLessonPlayer({
 }: Dependencies): LessonPlayer {
   const { getState, setState, subscribe } = store;
   const control = createRunControl({ store, player });
-  let lineNamed: ((run: string) => Promise<LoadedLessonRun | null>) | null = null;
-  /** By step, as "lesson/position": a step back by mistake costs no count. */
-  const counted = new Map<string, readonly number[]>();
-  /** As the reader had it before. */
+  let loadRunByName: ((run: string) => Promise<LoadedLessonRun | null>) | null = null;
+  /** The hand counts by "lesson/step index", so that stepping back by mistake doesn't lose them. */
+  const handCountsByStep = new Map<string, readonly number[]>();
+  /** The user's choice of timeline or space-time diagram, which is restored when the lesson closes. */
   let dockBefore: State['dock'] | null = null;
-  /** The run with its other futures, of which a lesson has none. */
+  /**
+   * The scenario's run with all of its branches, which is restored on leaving, because a lesson has only one branch.
+   */
   let runBefore: StoredRun | null = null;
 
-  const driver = createLessonDriver({ store, player, runs, control }, () => tell({ kind: 'arrived' }), free);
+  const driver = createLessonDriver({ store, player, runs, control }, () => dispatch({ kind: 'arrived' }), releaseRun);
 
-  // Whoever has acted wants to see what comes of it.
+  // During a task, resume playback after the user's command to show its effect.
   subscribe((state, before) => {
     if (state.lesson?.position.phase !== 'doing' || state.run === before.run || state.playing) return;
-    const acted = state.run?.commands.at(-1);
-    if (acted?.at === state.clock && !isManualClockIdle(state) && !state.reducedMotion) player.play();
+    const lastCommand = state.run?.commands.at(-1);
+    if (lastCommand?.at === state.clock && !isManualClockIdle(state) && !state.reducedMotion) player.play();
   });
 
-  function tell(happening: LessonEvent): void {
+  function dispatch(event: LessonEvent): void {
     const { lesson: open } = getState();
     if (open === null) return;
     const { step, phase } = open.position;
-    const position = reduceLesson(open.lesson, open.position, happening);
-    if (position.step === step && position.phase === phase && happening.kind !== 'goTo') return;
-    become(open, position);
-    // What is passed over is not waited for.
+    const position = reduceLesson(open.lesson, open.position, event);
+    if (position.step === step && position.phase === phase && event.kind !== 'goTo') return;
+    setPosition(open, position);
+    // Stop waiting for the condition of a skipped task.
     if (phase === 'doing' && !getState().conditionMet) void control.watch(null);
-    void follow(happening.kind === 'arrived');
+    void syncRun(event.kind === 'arrived');
   }
 
-  function become(
+  function setPosition(
     { lesson, fromScenario, sourceScenario, link, handCounts }: OpenLesson,
     position: LessonPosition,
   ): void {
@@ -144,8 +148,9 @@ export function createLessonPlayer({
     const { phase } = position;
     const { prompt } = step.question ?? {};
     const { lesson: before, size } = getState();
-    if (before && before.handCounts.length > 0) counted.set(nameOf(before), before.handCounts);
-    const asked = () => counted.get(nameOf({ lesson, position })) ?? createEmptyHandCounts(prompt, size);
+    if (before && before.handCounts.length > 0) handCountsByStep.set(stepKeyOf(before), before.handCounts);
+    const initialHandCounts = () =>
+      handCountsByStep.get(stepKeyOf({ lesson, position })) ?? createEmptyHandCounts(prompt, size);
     const last = sourceScenario?.story.find((_, i) => stepMarker(i) === lesson.steps[position.step - 1]?.id);
     setState({
       lesson: {
@@ -157,20 +162,20 @@ export function createLessonPlayer({
         position,
         draft: null,
         grade: gradeAnswer(step, position.answer),
-        handCounts: phase === 'going' ? [] : phase === 'asking' ? asked() : handCounts,
+        handCounts: phase === 'going' ? [] : phase === 'asking' ? initialHandCounts() : handCounts,
       },
     });
-    if (phase === 'going') look(lesson, position.step);
+    if (phase === 'going') applyStepView(lesson, position.step);
     if (fromScenario) return;
-    const ends = phase === 'ended';
-    progress.recordStep(lesson.id, (ends ? lesson.steps[0]! : step).id, ends);
+    const hasEnded = phase === 'ended';
+    progress.recordStep(lesson.id, (hasEnded ? lesson.steps[0]! : step).id, hasEnded);
   }
 
-  /** How the step is best seen. */
-  function look({ steps }: Lesson, step: number): void {
+  /** Switches to the view that the step prefers, and ends any branch comparison. */
+  function applyStepView({ steps }: Lesson, step: number): void {
     const { dock, comparedBranch } = getState();
     dockBefore ??= dock;
-    const shows = steps.slice(0, step + 1).findLast((one) => one.shows !== undefined)?.shows;
+    const shows = steps.slice(0, step + 1).findLast((earlier) => earlier.shows !== undefined)?.shows;
     setState({ dock: shows === 'spaceTime' ? 'spaceTime' : 'timeline' });
     if (comparedBranch !== 0) branchActions.compareWith(0);
   }
@@ -184,13 +189,13 @@ export function createLessonPlayer({
   }
 
   async function awaitTask({ until: { condition: name, args } }: LessonTask, position: LessonPosition): Promise<void> {
-    if ((await control.watch({ name, args })) && getState().lesson?.position === position) tell({ kind: 'done' });
+    if ((await control.watch({ name, args })) && getState().lesson?.position === position) dispatch({ kind: 'done' });
   }
 
-  /** `arrived`: the run stands where the step wants it, and what the step does there is begun. */
-  async function follow(arrived: boolean): Promise<void> {
+  /** Moves the run to match the lesson. If `arrived` is true, also starts the step's task or comparison. */
+  async function syncRun(arrived: boolean): Promise<void> {
     const { lesson } = getState();
-    const problem = await lead((stand) => stand);
+    const problem = await driveRun((target) => target);
     if (problem !== '') {
       close();
       notices.show('problem', lessonText.refused(problem));
@@ -199,52 +204,53 @@ export function createLessonPlayer({
     }
   }
 
-  /** Leads the run where the lesson wants it. The answer is '' or why the run of the step cannot be opened. */
-  async function lead(
-    how: (stand: PlaybackTarget) => PlaybackTarget,
-    open?: (line: LoadedLessonRun) => Promise<string>,
+  /** Moves the run to the step's target. Resolves with '', or with the reason why the step's run can't be opened. */
+  async function driveRun(
+    mode: (target: PlaybackTarget) => PlaybackTarget,
+    open?: (lessonRun: LoadedLessonRun) => Promise<string>,
   ): Promise<string> {
     const { lesson } = getState();
-    if (lesson === null || lineNamed === null) return '';
-    const stand = playbackTargetFor(lesson.lesson, lesson.position);
-    const line = await lineNamed(stand.run);
-    // Meanwhile something else may have happened in it, which has led the run itself.
+    if (lesson === null || loadRunByName === null) return '';
+    const target = playbackTargetFor(lesson.lesson, lesson.position);
+    const lessonRun = await loadRunByName(target.run);
+    // If the position changed while the run was loading, that change has already moved the run.
     if (getState().lesson?.position !== lesson.position) return '';
-    return line === null ? lessonText.notThere : driver.driveTo(how(stand), line, open);
+    return lessonRun === null ? lessonText.notThere : driver.driveTo(mode(target), lessonRun, open);
   }
 
   function close(): void {
     driver.stop();
-    lineNamed = null;
+    loadRunByName = null;
     runBefore = null;
-    counted.clear();
+    handCountsByStep.clear();
     setState({ lesson: null, ...(dockBefore && { dock: dockBefore }) });
     dockBefore = null;
   }
 
-  function free(): void {
+  function releaseRun(): void {
     close();
     void control.watch(null);
     void control.hold(null);
   }
 
   async function start(lesson: Lesson, step: number, origin: Origin, how: LessonOpenMode): Promise<string> {
-    const named = createLessonRunLoader(lesson, scenarios);
+    const loader = createLessonRunLoader(lesson, scenarios);
     const position = startLesson(lesson, step);
-    const stand = playbackTargetFor(lesson, position);
-    const line = await named(stand.run);
-    // Nothing changes where its run cannot be had.
-    if (line === null) return lessonText.notThere;
+    const target = playbackTargetFor(lesson, position);
+    const lessonRun = await loader(target.run);
+    // Leave the state unchanged if the lesson's run can't be loaded.
+    if (lessonRun === null) return lessonText.notThere;
     driver.stop();
     runBefore = null;
-    lineNamed = named;
-    const problem = await driver.driveTo(stand, line, ({ stored }) => {
+    loadRunByName = loader;
+    const problem = await driver.driveTo(target, lessonRun, ({ stored }) => {
       const opening =
         how === 'first'
           ? runs.load(stored, false)
           : runs.switchTo(stored, { playing: false, addHistoryEntry: how === 'entry' });
-      // What was left is remembered as it was; what comes has the address of the lesson.
-      become({ lesson, ...origin, position, draft: null, grade: null, handCounts: [] }, position);
+      // Set the lesson only now, so that the old history entry keeps the old run and the new entry gets the lesson's
+      // URL.
+      setPosition({ lesson, ...origin, position, draft: null, grade: null, handCounts: [] }, position);
       setState({ page: 'run' });
       return opening;
     });
@@ -263,7 +269,7 @@ export function createLessonPlayer({
     return start(lesson, at, SYLLABUS, how);
   }
 
-  /** What came by a link, or was told by the reader himself, has no text yet. */
+  /** A scenario that came from a link or the notes editor has no source text, so it is exported first. */
   const textOf = async ({ text, title }: OpenScenario): Promise<string> =>
     text || scenarios.actions.fetchScenarioText(title);
 
@@ -272,13 +278,13 @@ export function createLessonPlayer({
     const before = branches.length > 1 ? capture.getCurrent() : null;
     const played = scenario && (await scenarios.load({ text: await textOf(scenario) }));
     const lesson = played && lessonFromScenario(played, played.text, played.result);
-    if (lesson === null) return notices.show('info', lessonText.noNotes(missingIn(scenario)));
-    const told = Array.from({ length: getCurrentStep(getState()) + 1 }, (_, step) => stepMarker(step));
-    // A step that the class watches past is no step.
-    const here = lesson.steps.findLastIndex(({ id }) => told.includes(id));
+    if (lesson === null) return notices.show('info', lessonText.noNotes(findIncompleteQuestion(scenario)));
+    const reachedMarkers = Array.from({ length: getCurrentStep(getState()) + 1 }, (_, step) => stepMarker(step));
+    // Not every scenario step becomes a lesson step, so start at the last one that did.
+    const currentStep = lesson.steps.findLastIndex(({ id }) => reachedMarkers.includes(id));
     const problem = await start(
       lesson,
-      Math.max(here, 0),
+      Math.max(currentStep, 0),
       { fromScenario: true, ...(scenario && { sourceScenario: scenario }) },
       'there',
     );
@@ -286,8 +292,8 @@ export function createLessonPlayer({
     else runBefore = before;
   }
 
-  /** To the moment that the class has come to, where it has seen this very future. */
-  function goBackTo(before: StoredRun): void {
+  /** Restores the run from before the lesson, at the lesson's current moment if both runs have the same commands. */
+  function restoreRun(before: StoredRun): void {
     const { run, clock, events } = getState();
     const { known } = before;
     const seen = events <= known.events ? { at: clock, events } : { at: known.now, events: known.events };
@@ -295,18 +301,18 @@ export function createLessonPlayer({
     void runs.switchTo(stored, { playing: false, addHistoryEntry: false });
   }
 
-  function openLinkedQuestion(asked: LinkedQuestion, link: string, how: LessonOpenMode): Promise<string> {
-    const lesson = lessonFromQuestion(asked);
+  function openLinkedQuestion(initialHandCounts: LinkedQuestion, link: string, how: LessonOpenMode): Promise<string> {
+    const lesson = lessonFromQuestion(initialHandCounts);
     return start(lesson, lesson.steps.length - 1, { fromScenario: true, link }, how);
   }
 
   function continueLesson(): void {
     const { lesson } = getState();
     const phase = lesson?.position.phase;
-    // Who does not want to wait is put there at once; who has stopped it to look goes on.
-    if (phase === 'going') void lead((stand) => ({ ...stand, mode: 'jump' }));
-    else if (phase === 'watching' || phase === 'replaying') void lead((stand) => ({ ...stand, from: null }));
-    else tell({ kind: 'continue' });
+    // On the way to a step, Continue skips ahead. While an outcome is playing, Continue resumes after a pause.
+    if (phase === 'going') void driveRun((target) => ({ ...target, mode: 'jump' }));
+    else if (phase === 'watching' || phase === 'replaying') void driveRun((target) => ({ ...target, from: null }));
+    else dispatch({ kind: 'continue' });
   }
 
   function showProof(which: 'right' | 'wrong'): void {
@@ -314,24 +320,24 @@ export function createLessonPlayer({
     const step = lesson?.lesson.steps[lesson.position.step];
     if (!lesson || !step?.question || lesson.position.phase !== 'explaining') return;
     const { proof, until } = step.question;
-    const place = (which === 'wrong' ? lesson.grade?.wrong?.proof : proof) ?? until;
-    void driver.locateMarker(place).then((moment) => {
+    const marker = (which === 'wrong' ? lesson.grade?.wrong?.proof : proof) ?? until;
+    void driver.locateMarker(marker).then((moment) => {
       if (moment !== null && moment.events > 0) seek.seekEvent(moment.events - 1);
     });
   }
 
-  /** The plan that goes on with this lesson; '' for none. */
-  async function planWith(id: string): Promise<string> {
+  /** Returns the id of the current lesson plan if it is unfinished and contains this lesson, and otherwise ''. */
+  async function getContinuingPlan(id: string): Promise<string> {
     const { PLAYLISTS } = await import('../../../content/index.ts');
     const { lesson, progress: before } = getState();
-    const plan = PLAYLISTS.find((one) => one.id === before.plan);
+    const plan = PLAYLISTS.find((earlier) => earlier.id === before.plan);
     const isOver = lesson?.position.phase === 'ended' && lesson.lesson.id === plan?.lessons.at(-1);
     return plan?.lessons.includes(id) && !isOver ? plan.id : '';
   }
 
   const actions: LessonActions = {
-    async openLesson(id, step = '', given) {
-      const plan = given ?? (await planWith(id));
+    async openLesson(id, step = '', requestedPlan) {
+      const plan = requestedPlan ?? (await getContinuingPlan(id));
       const problem = await openAt(id, step, 'entry');
       if (problem !== '') notices.show('problem', problem);
       else progress.setPlan(plan);
@@ -341,27 +347,27 @@ export function createLessonPlayer({
       const { lesson } = getState();
       if (lesson === null) return;
       const before = runBefore;
-      free();
-      // Nothing waits any more.
+      releaseRun();
+      // Dismiss any notice that says the run is waiting for the lesson.
       notices.dismissAll(({ place }) => place === 'transport');
-      // Its run is what it was, and tells its notes again.
+      // Restore the scenario, so that its notes are shown again.
       if (lesson.sourceScenario) setState({ scenario: lesson.sourceScenario });
-      if (before) goBackTo(before);
+      if (before) restoreRun(before);
     },
     continueLesson,
     backInLesson() {
       const { lesson } = getState();
       if (lesson === null) return;
       const { step, phase } = lesson.position;
-      // From the end it leads to the last step again.
-      tell({ kind: 'goTo', step: phase === 'ended' ? step : step - 1 });
+      // From the end screen, Back returns to the last step.
+      dispatch({ kind: 'goTo', step: phase === 'ended' ? step : step - 1 });
     },
-    goToLessonStep: (step) => tell({ kind: 'goTo', step }),
-    ...createAnswerActions(store, progress, tell),
-    submitObservation: (option) => tell({ kind: 'observe', option }),
+    goToLessonStep: (step) => dispatch({ kind: 'goTo', step }),
+    ...createAnswerActions(store, progress, dispatch),
+    submitObservation: (option) => dispatch({ kind: 'observe', option }),
     skipTask() {
-      tell({ kind: 'done' });
-      tell({ kind: 'continue' });
+      dispatch({ kind: 'done' });
+      dispatch({ kind: 'continue' });
     },
     showProof,
   };

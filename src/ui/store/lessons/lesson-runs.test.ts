@@ -6,113 +6,119 @@ import { FakeStorage } from '../testing/environment.ts';
 import type { DueQuizItem } from '../../../content/quiz/review-schedule.ts';
 import type { LessonProgress } from './state.ts';
 
-// What lessons do with their runs, and the runs that prove a question.
+// Tests how lessons control their runs, and the runs that prove quiz answers.
 
-/** And what it waits for is watched. */
-async function comeToTask(scene: TestStore): Promise<void> {
+/** Advances to the next task, and gives the lesson time to start watching the task's condition. */
+async function advanceToTask(scene: TestStore): Promise<void> {
   await advanceToPhase(scene, 'doing');
   await scene.environment.pass(200);
 }
 
-test('tasks are done by the reader’s own hands, one after the other', async () => {
+test('the user completes or skips the tasks of a lesson in order', async () => {
   const scene = await startTestStore();
   const { actions, state } = scene;
   await actions.openLesson('tour');
-  await comeToTask(scene);
+  await advanceToTask(scene);
   expect(state()).toMatchObject({ hold: null, playing: false });
   await actions.continueLesson();
-  expect(currentLessonPosition(scene), 'nothing was done yet').toMatchObject({ step: 0, phase: 'doing' });
+  expect(currentLessonPosition(scene), 'the task is not done yet').toMatchObject({ step: 0, phase: 'doing' });
   actions.play();
   await advanceToPhase(scene, 'reading');
   expect(state().playing).toBe(false);
   const leader = findLeader(state())!;
   await actions.continueLesson();
-  await comeToTask(scene);
+  await advanceToTask(scene);
   expect(await actions.command('crash', { server: leader.id })).toBe('');
   await advanceToPhase(scene, 'reading');
   await actions.continueLesson();
-  await comeToTask(scene);
+  await advanceToTask(scene);
   actions.play();
   await advanceToPhase(scene, 'reading');
   expect(findLeader(state())!.id).not.toBe(leader.id);
   await actions.continueLesson();
-  await comeToTask(scene);
+  await advanceToTask(scene);
   expect(currentLessonPosition(scene).step).toBe(3);
   await actions.skipTask();
-  await comeToTask(scene);
+  await advanceToTask(scene);
   expect(currentLessonPosition(scene).step).toBe(4);
 
-  // What was done cannot be had again, so it begins again.
+  // The user's own actions aren't saved, so the lesson restarts from its first step.
   await actions.leaveLesson();
   await actions.openLesson('tour');
-  await comeToTask(scene);
+  await advanceToTask(scene);
   expect(currentLessonPosition(scene).step).toBe(0);
 });
 
-test('what happens after an act of the reader is played', async () => {
+test('playback resumes after the user runs a command during a task', async () => {
   const scene = await startTestStore();
   const { actions, state } = scene;
   await actions.openLesson('tour');
-  await comeToTask(scene);
+  await advanceToTask(scene);
   actions.play();
   await advanceToPhase(scene, 'reading');
   await actions.continueLesson();
-  await comeToTask(scene);
-  // A crash is waited for.
+  await advanceToTask(scene);
+  // The task asks for a crash, so a write doesn't complete it.
   expect(await actions.command('write', { target: 0, op: 'set', key: 'x', value: '1' })).toBe('');
   await scene.environment.pass(100);
   expect(state().playing).toBe(true);
   expect(currentLessonPosition(scene).phase).toBe('doing');
 });
 
-test('a lesson of several runs changes between them, and none of them is an act to undo', async () => {
-  const several = LESSONS.find(({ runs }) => Object.keys(runs).length > 1)!;
+test('a lesson with several runs switches between them without adding browser history entries', async () => {
+  const multiRunLesson = LESSONS.find(({ runs }) => Object.keys(runs).length > 1)!;
   const scene = await startTestStore();
   const { actions, state, environment } = scene;
-  await actions.openLesson(several.id);
+  await actions.openLesson(multiRunLesson.id);
   await advanceToPhase(scene, 'reading', 'asking', 'doing');
   const first = state().run;
-  const other = several.steps.findIndex(({ run }, i) => i > 0 && run !== undefined && run !== several.steps[0]!.run);
+  const other = multiRunLesson.steps.findIndex(
+    ({ run }, i) => i > 0 && run !== undefined && run !== multiRunLesson.steps[0]!.run,
+  );
   await actions.goToLessonStep(other);
   await advanceToPhase(scene, 'reading', 'asking', 'doing');
   expect(state().run).not.toEqual(first);
   await environment.pass(1000);
-  await until(() => expect(environment.hash).toBe(`lesson/${several.id}/${several.steps[other]!.id}`));
+  await until(() => expect(environment.hash).toBe(`lesson/${multiRunLesson.id}/${multiRunLesson.steps[other]!.id}`));
   expect(environment.entries).toHaveLength(1);
   await actions.backInLesson();
   await advanceToPhase(scene, 'reading', 'asking', 'doing', 'explaining');
   expect(currentLessonPosition(scene).step).toBe(other - 1);
 });
 
-test('every step of every lesson can be come to by its link', { tags: ['slow'] }, async () => {
-  const scene = await startTestStore();
-  const { actions, state } = scene;
-  for (const { id, steps } of LESSONS) {
-    await actions.openLesson(id);
-    for (const [i, step] of steps.entries()) {
-      await actions.goToLessonStep(i);
-      await advanceToPhase(scene, 'reading', 'asking', 'doing');
-      const { events, hold, end, lesson } = state();
-      const name = `${id}/${step.id}`;
-      expect(lesson!.position, name).toMatchObject({ step: i });
-      if (hold === null) continue;
-      expect(events, name).toBeLessThanOrEqual(hold.events);
-      expect(end.events, name).toBeLessThanOrEqual(hold.events);
-      if (step.question !== undefined) expect(events, name).toBe(hold.events);
+test(
+  'every step of every lesson can be opened directly, and the run stays within its hold',
+  { tags: ['slow'] },
+  async () => {
+    const scene = await startTestStore();
+    const { actions, state } = scene;
+    for (const { id, steps } of LESSONS) {
+      await actions.openLesson(id);
+      for (const [i, step] of steps.entries()) {
+        await actions.goToLessonStep(i);
+        await advanceToPhase(scene, 'reading', 'asking', 'doing');
+        const { events, hold, end, lesson } = state();
+        const name = `${id}/${step.id}`;
+        expect(lesson!.position, name).toMatchObject({ step: i });
+        if (hold === null) continue;
+        expect(events, name).toBeLessThanOrEqual(hold.events);
+        expect(end.events, name).toBeLessThanOrEqual(hold.events);
+        if (step.question !== undefined) expect(events, name).toBe(hold.events);
+      }
     }
-  }
-});
+  },
+);
 
-test('two futures side by side: the run, and the same with its rule', async () => {
+test('a comparison step shows a run with a broken rule next to the same run with the correct rule', async () => {
   const steps = [
     { id: 'broken', text: 'It is lost.', at: 'end' },
     { id: 'both', text: 'With the rule it is not.', compare: 'rule' as const },
   ];
-  (LESSONS as Lesson[]).push({ ...LESSON, id: 'two-futures', runs: { one: { scenario: 'figure-8' } }, steps });
+  (LESSONS as Lesson[]).push({ ...LESSON, id: 'two-branches', runs: { one: { scenario: 'figure-8' } }, steps });
   onTestFinished(() => void (LESSONS as Lesson[]).pop());
   const scene = await startTestStore();
   const { actions, state } = scene;
-  await actions.openLesson('two-futures', 'both');
+  await actions.openLesson('two-branches', 'both');
   await advanceToPhase(scene, 'reading');
   await until(() => expect(state()).toMatchObject({ comparedBranch: 1, unsafe: [] }));
   expect(state().branches).toHaveLength(2);
@@ -121,7 +127,7 @@ test('two futures side by side: the run, and the same with its rule', async () =
   expect(state()).toMatchObject({ comparedBranch: 0, branch: 1 });
 });
 
-test('two futures side by side: what PreVote spares the others when a server comes back', async () => {
+test('a comparison step shows that with PreVote, a rejoining server does not raise the term', async () => {
   const scene = await startTestStore();
   const { actions, state } = scene;
   await actions.openLesson('back-with-term-17', 'side-by-side');
@@ -134,8 +140,8 @@ test('two futures side by side: what PreVote spares the others when a server com
   ).toEqual([1, 1, 1, 1, 1]);
 });
 
-describe('questions apart from lessons', () => {
-  test('are due with the lesson that they belong to, and answered once for now', async () => {
+describe('quiz questions', () => {
+  test('become due once their lesson is complete, and only a valid answer is recorded', async () => {
     const { actions, state } = await startTestStore();
     expect(await actions.fetchDueQuizItems()).toEqual([]);
     const lesson = LESSONS.find(({ quiz }) => quiz.length > 0)!;
@@ -149,7 +155,7 @@ describe('questions apart from lessons', () => {
     expect(state().progress.answers).toHaveLength(1);
   });
 
-  test('are proven by a run, at the moment that proves it', async () => {
+  test('open an example run at the event that proves the answer', async () => {
     const { actions, state } = await startTestStore();
     await actions.openQuizProof('q01');
     await until(() => expect(state().selection.kind).toBe('event'));
@@ -161,7 +167,7 @@ describe('questions apart from lessons', () => {
   });
 });
 
-/** What is due for somebody of whom this is kept. */
+/** Returns the quiz items that are due for a user with this stored progress. */
 async function dueAfter(progress: LessonProgress): Promise<readonly DueQuizItem[]> {
   const store = new FakeStorage();
   store.setItem('raftarium.progress', JSON.stringify(progress));

@@ -18,9 +18,9 @@ import {
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage } from '../testing/environment.ts';
 
-// Lessons as the page opens them, with the real handler behind the store.
+// Tests lessons through the whole store, with the real simulation service.
 
-test('a lesson opens at its start, held before its first question, in an entry of its own', async () => {
+test('a lesson opens at its first step in a new history entry, with the run held before the first question', async () => {
   const scene = await openTestLesson();
   const { state, environment } = scene;
   expect(state()).toMatchObject({ page: 'run', playing: false, scenario: { story: [] } });
@@ -41,7 +41,7 @@ test('the recorded answer and the exported results have both lines of the chosen
   expect(await actions.fetchResultsCsv()).toContain(given);
 });
 
-test('a question holds the run until it is answered, and a wrong look brings a slow replay', async () => {
+test('a question holds the run until it is answered, and a wrong observation causes a slow replay', async () => {
   const scene = await openTestLesson('s3-is-asked-twice');
   const { actions, state } = scene;
   const asked = questionAt('s3-is-asked-twice');
@@ -55,7 +55,7 @@ test('a question holds the run until it is answered, and a wrong look brings a s
 
   actions.submitAnswer();
   await scene.environment.pass(100);
-  expect(currentLessonPosition(scene).phase, 'nothing was chosen').toBe('asking');
+  expect(currentLessonPosition(scene).phase, 'no answer was chosen').toBe('asking');
   const wrong = wrongAnswers(asked.prompt, 5).at(-1)!;
   await actions.draftAnswer(wrong);
   expect(state().lesson!.draft).toEqual(wrong);
@@ -82,8 +82,8 @@ test('a question holds the run until it is answered, and a wrong look brings a s
   expect(state().progress.answers).toMatchObject([{ question: `${LESSON_ID}/s3-is-asked-twice`, right: false }]);
 });
 
-/** To the end, with right answers. */
-async function goThrough(scene: TestStore): Promise<void> {
+/** Plays the lesson to its end with correct answers. */
+async function completeLesson(scene: TestStore): Promise<void> {
   for (;;) {
     await advanceToPhase(scene, 'reading', 'asking', 'observing', 'explaining', 'ended', 'doing');
     const { lesson } = scene.state();
@@ -107,10 +107,10 @@ async function goThrough(scene: TestStore): Promise<void> {
   }
 }
 
-test('is gone through to its end, and the next time begins at its start', async () => {
+test('finishing a lesson records the answers, and resets the resume point to the first step', async () => {
   const store = new FakeStorage();
   const scene = await openTestLesson('', (environment) => (environment.store = store));
-  await goThrough(scene);
+  await completeLesson(scene);
   const { progress } = scene.state();
   expect(progress.lessons[LESSON_ID]).toEqual({ step: LESSON.steps[0]!.id, done: true });
   const questions = LESSON.steps.filter(({ question }) => question !== undefined);
@@ -124,7 +124,7 @@ test('is gone through to its end, and the next time begins at its start', async 
   expect([...store.kept.keys()]).not.toContain('raftarium.progress');
 });
 
-test('goes on where the reader stopped, also after a reload', async () => {
+test('a lesson resumes where the user stopped, even after a reload', async () => {
   const store = new FakeStorage();
   const first = await openTestLesson('candidates', (environment) => (environment.store = store));
   await first.environment.pass(1000);
@@ -143,8 +143,8 @@ test('goes on where the reader stopped, also after a reload', async () => {
   expect(reloaded.state().events).toBe(first.state().events);
 });
 
-describe('the run is the reader’s, too', () => {
-  test('what he does before a question is a branch; going on leads back to the lesson’s own line', async () => {
+describe('user actions during a lesson', () => {
+  test('a command before a question creates a branch, and Continue returns to the lesson’s branch', async () => {
     const scene = await openTestLesson('candidates');
     const { actions, state } = scene;
     const { run } = state();
@@ -156,7 +156,7 @@ describe('the run is the reader’s, too', () => {
     expect(state().run!.commands).toEqual(run!.commands);
   });
 
-  test('undo takes back what he did himself, and nothing of the lesson', async () => {
+  test('undo reverts the user’s commands but not the lesson’s', async () => {
     const scene = await openTestLesson('candidates');
     const { actions, state } = scene;
     const { events, branch } = state();
@@ -171,7 +171,7 @@ describe('the run is the reader’s, too', () => {
     expect(state().lesson).not.toBeNull();
   });
 
-  test('leaving keeps the run as it stands, free', async () => {
+  test('leaving the lesson keeps the run at its position and removes the hold', async () => {
     const scene = await openTestLesson('s3-is-asked-twice');
     const { actions, state, environment } = scene;
     const { events, end } = state();
@@ -183,7 +183,7 @@ describe('the run is the reader’s, too', () => {
     expect(await actions.command('crash', { server: 1 })).toBe('');
   });
 
-  test('another run that is opened ends the lesson, and Back leads to its step again', async () => {
+  test('opening another run ends the lesson, and Back returns to the same step', async () => {
     const scene = await openTestLesson('candidates');
     const { actions, state, environment } = scene;
     await environment.pass(1000);
@@ -196,7 +196,7 @@ describe('the run is the reader’s, too', () => {
   });
 });
 
-test('a worker that dies is followed by one that holds the run just the same', async () => {
+test('the hold is restored after a worker crash', async () => {
   const scene = await openTestLesson('s3-is-asked-twice');
   const { state, environment } = scene;
   const { events, hold, end } = state();
@@ -212,13 +212,13 @@ describe('links', () => {
     ['lesson/one-leader-per-tern', 'Did you mean “one-leader-per-term”?'],
     ['lesson/zzz', 'There is no lesson named “zzz”. Open Lessons to see the full list.'],
     ['lesson/', 'is not a valid lesson link. Valid links look like #lesson/losing-a-leader'],
-  ])('%s is told', async (hash, sentence) => {
+  ])('the invalid link %s shows an error', async (hash, sentence) => {
     const { state } = await startTestStore((environment) => (environment.hash = hash));
     await until(() => expect(state().notices.at(-1)?.text).toContain(sentence));
     expect(state()).toMatchObject({ phase: 'ready', lesson: null });
   });
 
-  test('an unknown step is told, and the lesson begins at its start', async () => {
+  test('an unknown step shows a notice, and the lesson starts at its first step', async () => {
     const scene = await startTestStore((environment) => (environment.hash = `lesson/${LESSON_ID}/candidatess`));
     await advanceToPhase(scene, 'reading');
     expect(currentLessonPosition(scene).step).toBe(0);
@@ -227,7 +227,7 @@ describe('links', () => {
     );
   });
 
-  test.each(['lessons', 'experiment'])('#%s is a page over the run', async (page) => {
+  test.each(['lessons', 'experiment'])('#%s opens a page that covers the run', async (page) => {
     const { state, environment, actions } = await startTestStore((environment) => (environment.hash = page));
     await until(() => expect(state()).toMatchObject({ page, phase: 'ready' }));
     await environment.pass(1000);
@@ -239,7 +239,7 @@ describe('links', () => {
 });
 
 test.each(['{', '[]', '{"lessons":{"a":1},"answers":[]}', '{"lessons":{},"answers":[{"question":3}]}'])(
-  'what was kept and cannot be read is put aside: %s',
+  'unreadable stored progress is moved to a backup key: %s',
   async (text) => {
     const store = new FakeStorage();
     store.setItem('raftarium.progress', text);
@@ -251,7 +251,7 @@ test.each(['{', '[]', '{"lessons":{"a":1},"answers":[]}', '{"lessons":{},"answer
   },
 );
 
-test('a scenario is presented however its text was written', async () => {
+test('a scenario whose text has comments, curly quotes and trailing commas can be opened as a lesson', async () => {
   const { actions, state } = await startTestStore();
   const text = `{ // Of a lecture
     "raftarium": 1, "title": “Three”, "goal": "See it.", "cluster": { "servers": 3, "seed": 1 },
@@ -262,7 +262,7 @@ test('a scenario is presented however its text was written', async () => {
   expect(state().lesson?.lesson).toMatchObject({ title: 'Three', goal: 'See it.', steps: [{ text: 'Look.' }] });
 });
 
-test('a run that was presented has its other futures afterwards, and stands where the class has seen it', async () => {
+test('leaving a scenario’s lesson restores the other branches and keeps the current position', async () => {
   const scene = await startTestStore();
   const { actions, state } = scene;
   const { events } = state();
@@ -283,7 +283,7 @@ test('a run that was presented has its other futures afterwards, and stands wher
   expect(state().branches.map(({ id }) => id)).toEqual(branches.map(({ id }) => id));
 });
 
-test('a scenario is a lesson of its own notes and questions, of which nothing is kept', async () => {
+test('a scenario becomes a lesson of its notes and questions, and no progress is saved for it', async () => {
   const scene = await startTestStore();
   const { actions, state } = scene;
   await actions.openScenario('figure-8', { playing: false });
@@ -295,12 +295,12 @@ test('a scenario is a lesson of its own notes and questions, of which nothing is
   await advanceToPhase(scene, 'reading', 'asking');
   expect(state().lesson).toMatchObject({ fromScenario: true, lesson: { title: state().scenario!.title } });
   expect(state().lesson!.lesson.steps).toHaveLength(story.length);
-  expect(currentLessonPosition(scene).step, 'where one stands').toBe(1);
-  expect(state().lesson!.previousStepTime, 'what is older than the step before is past').toBe(story[0]!.moment.now);
-  const asks = story.findIndex(({ question }) => question !== null);
-  await actions.goToLessonStep(asks);
+  expect(currentLessonPosition(scene).step, 'starts at the current step').toBe(1);
+  expect(state().lesson!.previousStepTime, 'has the time of the previous step').toBe(story[0]!.moment.now);
+  const questionIndex = story.findIndex(({ question }) => question !== null);
+  await actions.goToLessonStep(questionIndex);
   await advanceToPhase(scene, 'asking');
-  expect(state()).toMatchObject({ events: story[asks]!.moment.events, hold: story[asks]!.moment });
+  expect(state()).toMatchObject({ events: story[questionIndex]!.moment.events, hold: story[questionIndex]!.moment });
   await actions.setHandCount(0, 7);
   await actions.setHandCount(1, 3.4);
   await actions.setHandCount(99, 1);
@@ -308,12 +308,12 @@ test('a scenario is a lesson of its own notes and questions, of which nothing is
   await actions.revealAnswer();
   await advanceToPhase(scene, 'explaining');
   expect(state().lesson).toMatchObject({ grade: null, position: { answer: { kind: 'hands' } } });
-  expect(state().events).toBe(story[asks + 1]!.moment.events);
+  expect(state().events).toBe(story[questionIndex + 1]!.moment.events);
   expect(state().progress).toEqual({ lessons: {}, answers: [] });
-  // A step back by mistake costs no count.
+  // Stepping back by mistake must not lose the hand counts.
   await actions.backInLesson();
   await advanceToPhase(scene, 'reading', 'asking');
-  await actions.goToLessonStep(asks);
+  await actions.goToLessonStep(questionIndex);
   await advanceToPhase(scene, 'asking');
   expect(state().lesson!.handCounts.slice(0, 2)).toEqual([7, 3]);
   await actions.leaveLesson();

@@ -1,4 +1,4 @@
-/** Lessons and steps by what a link calls them. */
+/** Finds lessons and steps by the ids that links use. */
 import type { Lesson } from '../../../content/lessons/types.ts';
 import { closestMatch } from '../../../formats/scenario/values/suggestions.ts';
 import { lessonText } from './text.ts';
@@ -12,16 +12,16 @@ export async function findLesson(id: string): Promise<{ readonly lesson: Lesson 
 }
 
 /**
- * Where to go on from a step: what the reader has done with his own hands cannot be had again, so from the step before
- * that.
+ * Returns the step to resume at. The user's actions in a task aren't saved, so after a task the lesson resumes at the
+ * last step that sets the run's position itself.
  */
 export function findResumeStep({ steps }: Lesson, at: number): number {
-  const stands = steps.findLastIndex((step, i) => i <= at && (step.at !== undefined || step.run !== undefined));
-  const put = Math.max(stands, 0);
-  return steps.slice(put, at).some(({ task }) => task !== undefined) ? put : at;
+  const lastPositioned = steps.findLastIndex((step, i) => i <= at && (step.at !== undefined || step.run !== undefined));
+  const restartAt = Math.max(lastPositioned, 0);
+  return steps.slice(restartAt, at).some(({ task }) => task !== undefined) ? restartAt : at;
 }
 
-/** The start for '' and for what is no step, which is said. */
+/** Falls back to the first step if `id` is '' or unknown. An unknown id also sets `problem`. */
 export function findStep({ steps }: Lesson, id: string): { readonly at: number; readonly problem: string } {
   const ids = steps.map((step) => step.id);
   const at = ids.indexOf(id);

@@ -3,13 +3,13 @@ import { PLAYLISTS } from '../../../content/lessons/index.ts';
 import { startTestStore } from '../testing/test-store.ts';
 import { FakeStorage } from '../testing/environment.ts';
 
-// A plan that was started is followed, on this device, until it ends or something else is opened.
+// Tests that a lesson plan stays active on this device until it ends or an unrelated lesson is opened.
 
 const [plan] = PLAYLISTS;
 const [first, second] = plan!.lessons;
 const last = plan!.lessons.at(-1)!;
 
-test('a plan goes on with its own lessons, is there again when the page is, and ends with another lesson', async () => {
+test('a plan stays active across its lessons and a reload, and ends when an unrelated lesson is opened', async () => {
   const store = new FakeStorage();
   const { actions, state } = await startTestStore((environment) => void (environment.store = store));
   await actions.openLesson(first!, '', plan!.id);
@@ -24,7 +24,7 @@ test('a plan goes on with its own lessons, is there again when the page is, and 
   expect(again.state().progress.lessons[first!]).toBeDefined();
 });
 
-test('a plan that was not begun is not followed', async () => {
+test('opening a lesson does not activate a plan that was never started', async () => {
   const { actions, state } = await startTestStore();
   await actions.openLesson(last);
   expect(state().progress.plan).toBeUndefined();

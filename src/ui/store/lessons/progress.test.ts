@@ -3,7 +3,7 @@ import { createAppStore } from '../app-store.ts';
 import { FakeEnvironment, FakeStorage } from '../testing/environment.ts';
 import { createProgressTracker } from './progress.ts';
 
-// Two tabs of one browser: what is kept in one is there for the other.
+// Tests two browser tabs that share the stored progress.
 
 function tab(store: FakeStorage | null) {
   const environment = new FakeEnvironment();
@@ -14,20 +14,20 @@ function tab(store: FakeStorage | null) {
 }
 const answer = (question: string) => ({ question, right: true, given: 'S1', misconception: '' });
 
-test('nothing that either tab has kept is lost', () => {
+test('progress from two tabs is merged without loss', () => {
   const store = new FakeStorage();
-  const [one, two] = [tab(store), tab(store)];
-  one.progress.setPlan('plan');
-  one.progress.recordStep('first', 'end', true);
-  one.progress.recordAnswer(answer('a'));
-  two.progress.recordStep('second', 'middle', false);
-  two.progress.recordAnswer(answer('b'));
-  one.progress.recordStep('third', 'start', false);
-  expect(two.progress.getResumeStep('third')).toBe('start');
-  two.progress.recordStep('first', 'start', false);
+  const [firstTab, secondTab] = [tab(store), tab(store)];
+  firstTab.progress.setPlan('plan');
+  firstTab.progress.recordStep('first', 'end', true);
+  firstTab.progress.recordAnswer(answer('a'));
+  secondTab.progress.recordStep('second', 'middle', false);
+  secondTab.progress.recordAnswer(answer('b'));
+  firstTab.progress.recordStep('third', 'start', false);
+  expect(secondTab.progress.getResumeStep('third')).toBe('start');
+  secondTab.progress.recordStep('first', 'start', false);
 
-  const kept = JSON.parse(store.getItem('raftarium.progress')!) as unknown;
-  expect(kept).toMatchObject({
+  const stored = JSON.parse(store.getItem('raftarium.progress')!) as unknown;
+  expect(stored).toMatchObject({
     plan: 'plan',
     lessons: {
       first: { step: 'start', done: true },
@@ -36,22 +36,22 @@ test('nothing that either tab has kept is lost', () => {
     },
     answers: [{ question: 'a' }, { question: 'b' }],
   });
-  expect(one.known()).not.toEqual(kept);
-  one.environment.setHidden(false);
-  expect(one.known()).toEqual(kept);
+  expect(firstTab.known()).not.toEqual(stored);
+  firstTab.environment.setHidden(false);
+  expect(firstTab.known()).toEqual(stored);
 });
 
-test('what was erased in one tab does not come back from the other', () => {
+test('progress that was erased in one tab is not restored by the other', () => {
   const store = new FakeStorage();
-  const [one, two] = [tab(store), tab(store)];
-  one.progress.recordAnswer(answer('a'));
-  two.progress.recordAnswer(answer('b'));
-  one.progress.erase();
-  two.progress.recordAnswer(answer('c'));
-  expect(two.known().answers).toMatchObject([{ question: 'c' }]);
+  const [firstTab, secondTab] = [tab(store), tab(store)];
+  firstTab.progress.recordAnswer(answer('a'));
+  secondTab.progress.recordAnswer(answer('b'));
+  firstTab.progress.erase();
+  secondTab.progress.recordAnswer(answer('c'));
+  expect(secondTab.known().answers).toMatchObject([{ question: 'c' }]);
 });
 
-test('where storage fails the tab itself remembers, and keeps it as soon as it can', () => {
+test('progress stays in memory while storage fails, and is saved once storage works', () => {
   const { progress, known, environment } = tab(null);
   progress.recordAnswer(answer('a'));
   progress.recordAnswer(answer('b'));

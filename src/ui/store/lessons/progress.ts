@@ -1,23 +1,23 @@
-/** What is known of the reader, on this device alone: how far each lesson was gone through, and what was answered. */
+/** Stores the user's lesson progress and answers on this device. */
 import { formatCsvCell, CSV_LINE_END } from '../csv.ts';
 import type { SliceStore } from '../slice.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 import type { GivenAnswer, LessonProgress, LessonState } from './state.ts';
 
 const KEY = 'progress';
-const NOTHING: LessonProgress = { lessons: {}, answers: [] };
-/** Older ones are forgotten: storage is bounded, and nobody reads on. */
-const MOST_ANSWERS = 2000;
+const NO_PROGRESS: LessonProgress = { lessons: {}, answers: [] };
+/** Older answers are dropped, because storage is limited. */
+const MAX_ANSWERS = 2000;
 
 type Change = (progress: LessonProgress) => LessonProgress;
 
 export interface ProgressTracker {
   /** Reads the stored progress into the state. Another tab may have changed it since the last call. */
   load(): void;
-  /** Where to go on in a lesson: the step's id; '' for its start. */
+  /** Returns the id of the step to resume at, or '' for the first step. */
   getResumeStep(lesson: string): string;
   recordStep(lesson: string, step: string, done: boolean): void;
-  /** '' for no plan. */
+  /** Pass '' to clear the plan. */
   setPlan(plan: string): void;
   recordAnswer(answer: Omit<GivenAnswer, 'when'>): void;
   erase(): void;
@@ -30,63 +30,63 @@ interface Dependencies {
 
 export function createProgressTracker({ store, storage }: Dependencies): ProgressTracker {
   const { getState, setState } = store;
-  /** What storage has not taken: where it is forbidden or full, all that was done since the page was opened. */
-  let unkept: readonly Change[] = [];
+  /** The changes that couldn't be saved because storage is blocked or full. */
+  let unsaved: readonly Change[] = [];
 
-  /** Another tab may have kept something since: each change is made to what is stored now. */
+  /** Applies the unsaved changes to what is in storage now, because another tab may have written to it. */
   const latest = (): LessonProgress =>
-    unkept.reduce((progress, change) => change(progress), storage.load(KEY, readProgress) ?? NOTHING);
+    unsaved.reduce((progress, change) => change(progress), storage.load(KEY, readProgress) ?? NO_PROGRESS);
 
-  function keep(change: Change): void {
+  function update(change: Change): void {
     const before = latest();
     const progress = change(before);
     setState({ progress });
     if (progress === before) return;
-    unkept = storage.save(KEY, progress) ? [] : [...unkept, change];
+    unsaved = storage.save(KEY, progress) ? [] : [...unsaved, change];
   }
 
   return {
     load: () => setState({ progress: storage.load(KEY, readProgress) ?? getState().progress }),
     getResumeStep: (lesson) => latest().lessons[lesson]?.step ?? '',
-    recordStep: (lesson, step, ends) =>
-      keep((progress) => {
+    recordStep: (lesson, step, hasEnded) =>
+      update((progress) => {
         const before = progress.lessons[lesson];
-        const done = ends || (before?.done ?? false);
+        const done = hasEnded || (before?.done ?? false);
         if (before?.step === step && before.done === done) return progress;
         return { ...progress, lessons: { ...progress.lessons, [lesson]: { step, done } } };
       }),
     setPlan: (plan) =>
-      keep((progress) => {
+      update((progress) => {
         const { plan: before = '', ...rest } = progress;
         if (before === plan) return progress;
         return plan === '' ? rest : { ...rest, plan };
       }),
     recordAnswer(answer) {
       const given = { ...answer, when: new Date().toISOString() };
-      keep((progress) => ({ ...progress, answers: [...progress.answers, given].slice(-MOST_ANSWERS) }));
+      update((progress) => ({ ...progress, answers: [...progress.answers, given].slice(-MAX_ANSWERS) }));
     },
     erase() {
-      unkept = [];
-      setState({ progress: NOTHING });
+      unsaved = [];
+      setState({ progress: NO_PROGRESS });
       storage.remove(KEY);
     },
   };
 }
 
-/** Null when it is not what is kept here. */
+/** Returns null if the value is not valid progress data. */
 function readProgress(value: unknown): LessonProgress | null {
   const { lessons, answers, plan } = fields(value);
   if (typeof lessons !== 'object' || lessons === null || !Array.isArray(answers)) return null;
-  const read = Object.entries(lessons).filter(([id]) => id !== '__proto__');
-  if (!read.every(([, one]) => isReached(one)) || !answers.every(isAnswer)) return null;
-  const kept = { lessons: Object.fromEntries(read) as LessonProgress['lessons'], answers };
-  return typeof plan === 'string' ? { ...kept, plan } : kept;
+  const entries = Object.entries(lessons).filter(([id]) => id !== '__proto__');
+  if (!entries.every(([, entry]) => isLessonEntry(entry)) || !answers.every(isAnswer)) return null;
+  const progress = { lessons: Object.fromEntries(entries) as LessonProgress['lessons'], answers };
+  return typeof plan === 'string' ? { ...progress, plan } : progress;
 }
 
 const fields = (value: unknown): Record<string, unknown> =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
 
-function isReached(value: unknown): boolean {
+function isLessonEntry(value: unknown): boolean {
   const { step, done } = fields(value);
   return typeof step === 'string' && typeof done === 'boolean';
 }
@@ -98,7 +98,6 @@ function isAnswer(value: unknown): value is GivenAnswer {
 
 const COLUMNS = ['when', 'question', 'given', 'right', 'misconception'] as const;
 
-/** The answers as a table for spreadsheets. */
 export function formatResultsCsv(answers: readonly GivenAnswer[]): string {
   const lines = answers.map(({ when, question, given, right, misconception }) =>
     [when, question, given, right ? 'yes' : 'no', misconception].map(formatCsvCell).join(','),

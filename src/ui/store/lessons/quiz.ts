@@ -1,4 +1,4 @@
-/** Questions apart from lessons: which are due, what was answered, and the run that proves it. */
+/** The quiz: finds the questions that are due, records answers, and opens the runs that prove them. */
 import { gradeOption, optionText } from '../../../formats/multiple-choice.ts';
 import { type DueQuizItem, quizVariantKey, dueQuizItems } from '../../../content/quiz/review-schedule.ts';
 import type { Runs } from '../lifecycle/runs.ts';
@@ -13,13 +13,12 @@ import type { LessonState } from './state.ts';
 import { lessonText } from './text.ts';
 
 export interface QuizActions {
-  /** What is due to be asked, of items already met and, with a part, of that part. */
+  /** Returns the quiz items that are due, based on the completed lessons and earlier answers. */
   fetchDueQuizItems(): Promise<readonly DueQuizItem[]>;
-  /** Opens “Check yourself” at this question, in the guise of that number from 0 on. */
+  /** Opens the quiz at this item. `form` is the zero-based index of the item's variant. */
   openQuizItem(item: string, form: number): void;
-  /** Keeps an answer to a quiz item. */
   answerQuiz(due: DueQuizItem, option: number): void;
-  /** The run that proves it, at the moment that proves it. */
+  /** Opens the run that proves the item's answer, at the decisive moment. */
   openQuizProof(item: string): Promise<void>;
 }
 
@@ -54,16 +53,16 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
     },
     async openQuizProof(id) {
       const { QUIZ } = await import('../../../content/index.ts');
-      const item = QUIZ.find((one) => one.id === id);
+      const item = QUIZ.find((candidate) => candidate.id === id);
       if (item === undefined) return notices.show('problem', lessonText.noItem(id));
       const { run, at } = item.proof;
-      const line = await loadLessonRun(run, scenarios);
-      const moment = line?.momentOf(at);
-      if (line === null || moment === undefined) return notices.show('problem', lessonText.noProof);
-      // A scenario of the library is opened as one: its notes tell more.
-      const stored = ('scenario' in run ? await scenarios.loadRun(run.scenario) : null) ?? line.stored;
-      const standing = { ...stored, at: moment.now, events: moment.events };
-      const problem = await runs.switchTo(standing, { playing: false, addHistoryEntry: true });
+      const lessonRun = await loadLessonRun(run, scenarios);
+      const moment = lessonRun?.momentOf(at);
+      if (lessonRun === null || moment === undefined) return notices.show('problem', lessonText.noProof);
+      // Open a library scenario with its notes, which give more context.
+      const stored = ('scenario' in run ? await scenarios.loadRun(run.scenario) : null) ?? lessonRun.stored;
+      const positioned = { ...stored, at: moment.now, events: moment.events };
+      const problem = await runs.switchTo(positioned, { playing: false, addHistoryEntry: true });
       if (problem !== '') return notices.show('problem', lessonText.refused(problem));
       const event = moment.events - 1;
       store.setState({ page: 'run', ...(event >= 0 && { selection: { kind: 'event', event } }) });

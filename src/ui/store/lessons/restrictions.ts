@@ -10,16 +10,16 @@ import { lessonText } from './text.ts';
 
 type State = ViewState & RunState & LessonState;
 
-/** A question is answered before, not by trying. */
+/** Commands are rejected in these phases, so that the user predicts the outcome instead of trying it out. */
 const PREDICTING: readonly LessonPhase[] = ['asking', 'watching', 'observing', 'replaying'];
 
 export function whyNoCommand({ lesson, presenting }: State): string {
   if (lesson === null || !PREDICTING.includes(lesson.position.phase)) return '';
-  // In front of a class nothing is locked in.
+  // A presentation has no Submit button. The presenter reveals the answer instead.
   return presenting ? lessonText.revealFirst : lessonText.predictFirst;
 }
 
-/** What the lesson tells is not the reader's to undo. */
+/** The user can't undo the lesson's own commands. */
 const whyNoUndo = ({ lesson, scenario, run }: State): string =>
   lesson !== null && countUserCommands(scenario?.acts ?? [], run?.commands ?? []) === 0
     ? lessonText.nothingOfYours

@@ -8,12 +8,12 @@ import { startTestStore } from '../testing/test-store.ts';
 import { storeText } from '../text.ts';
 import { createRunControl } from './run-control.ts';
 
-// A lesson leads the run: up to a moment and no further, whatever the reader presses.
+// Tests that a lesson can play the run up to a moment and hold it there, whatever the user presses.
 
 const VIEW = { logEnd: 0, logColumns: 40, selected: 0, inspected: 0, maxMessages: 100 };
 
-/** Two seconds are known; the present stands at the start. */
-async function known(clock: 'auto' | 'manual' = 'auto') {
+/** Records a short run (two seconds, or three timeouts with the manual clock) and seeks back to its start. */
+async function startWithRecordedRun(clock: 'auto' | 'manual' = 'auto') {
   const scene = await startTestStore();
   await scene.runs.load(toStoredRun({ ...defaultRun(1), clock }), false);
   const { request } = scene.session;
@@ -23,13 +23,13 @@ async function known(clock: 'auto' | 'manual' = 'auto') {
     for (const server of [1, 2, 3])
       await request({ type: 'runCommand', name: 'timeout', args: { server }, view: VIEW });
   const { end } = state();
-  const place = async (event: number): Promise<Moment> => {
+  const momentAfter = async (event: number): Promise<Moment> => {
     await request({ type: 'seek', to: { kind: 'after', event }, view: VIEW });
     const { events, clock: now } = state();
     return { events, now };
   };
-  const half = await place(Math.floor(end.events / 2));
-  const later = await place(end.events - 2);
+  const half = await momentAfter(Math.floor(end.events / 2));
+  const later = await momentAfter(end.events - 2);
   await request({ type: 'seek', to: { kind: 'start' }, view: VIEW });
   return {
     ...scene,
@@ -37,9 +37,9 @@ async function known(clock: 'auto' | 'manual' = 'auto') {
     half,
     later,
     end,
-    holding: createRunControl(scene),
-    stands: (): Moment => ({ events: state().events, now: state().clock }),
-    /** Wall milliseconds until it pauses. */
+    control: createRunControl(scene),
+    position: (): Moment => ({ events: state().events, now: state().clock }),
+    /** Plays until the run pauses, and returns the real time that took, in milliseconds. */
     untilPaused: async (): Promise<number> => {
       const from = environment.now;
       while (state().playing && environment.now - from < 60_000) await environment.picture();
@@ -47,116 +47,116 @@ async function known(clock: 'auto' | 'manual' = 'auto') {
     },
   };
 }
-const met = async (promise: Promise<boolean>): Promise<boolean | 'waits'> => {
+const resultOf = async (promise: Promise<boolean>): Promise<boolean | 'pending'> => {
   await flushPromises();
-  return Promise.race([promise, Promise.resolve('waits' as const)]);
+  return Promise.race([promise, Promise.resolve('pending' as const)]);
 };
 
-describe.each(['auto', 'manual'] as const)('under the clock %s', (clock) => {
+describe.each(['auto', 'manual'] as const)('with the %s clock', (clock) => {
   test.each([false, true])(
     'the run plays to a moment and pauses exactly there; reduced motion: %s',
     async (reducedMotion) => {
-      const { holding, store, half, later, state, stands, untilPaused } = await known(clock);
+      const { control, store, half, later, state, position, untilPaused } = await startWithRecordedRun(clock);
       store.setState({ reducedMotion });
-      const way = holding.playTo(half, 'play');
+      const arrival = control.playTo(half, 'play');
       expect(state().playing).toBe(true);
       await untilPaused();
-      expect(stands()).toEqual(half);
-      expect(await met(way)).toBe(true);
-      const next = holding.playTo(later, 'play');
+      expect(position()).toEqual(half);
+      expect(await resultOf(arrival)).toBe(true);
+      const next = control.playTo(later, 'play');
       await untilPaused();
-      expect([stands(), await met(next)]).toEqual([later, true]);
+      expect([position(), await resultOf(next)]).toEqual([later, true]);
     },
   );
 
-  test('a held run plays to where it is held, and says so when more is asked for', async () => {
-    const { holding, half, state, stands, actions, untilPaused, end } = await known(clock);
-    expect(await holding.hold(half)).toBe(true);
+  test('a held run plays up to the hold, and shows a notice on any attempt to go further', async () => {
+    const { control, half, state, position, actions, untilPaused, end } = await startWithRecordedRun(clock);
+    expect(await control.hold(half)).toBe(true);
     expect(state()).toMatchObject({ hold: half, end: half });
     actions.play();
     await untilPaused();
-    expect(stands()).toEqual(half);
-    const said = () => state().notices.map(({ text }) => text);
+    expect(position()).toEqual(half);
+    const noticeTexts = () => state().notices.map(({ text }) => text);
     for (const press of [actions.play, actions.step, actions.goToEnd, actions.nextKeyEvent, actions.nextMessage]) {
       press();
       await flushPromises();
       await flushPromises();
-      expect([stands(), state().playing, said()]).toEqual([half, false, [storeText.waitsForLesson]]);
+      expect([position(), state().playing, noticeTexts()]).toEqual([half, false, [storeText.waitsForLesson]]);
     }
     actions.nudge(10_000);
     actions.seek(end.now);
     await flushPromises();
-    expect([stands(), said()]).toEqual([half, [storeText.waitsForLesson]]);
-    await holding.hold(null);
+    expect([position(), noticeTexts()]).toEqual([half, [storeText.waitsForLesson]]);
+    await control.hold(null);
     expect(state()).toMatchObject({ hold: null, end });
   });
 
-  test('slowly takes longer', async () => {
-    const { holding, half, later, untilPaused } = await known(clock);
+  test('slow playback takes longer than normal playback', async () => {
+    const { control, half, later, untilPaused } = await startWithRecordedRun(clock);
     const times: number[] = [];
-    for (const how of ['play', 'slow'] as const) {
-      await holding.jumpTo(half);
-      void holding.playTo(later, how);
+    for (const mode of ['play', 'slow'] as const) {
+      await control.jumpTo(half);
+      void control.playTo(later, mode);
       times.push(await untilPaused());
     }
     expect(times[1]! / times[0]!).toBeGreaterThan(1.5);
   });
 });
 
-test('with a question open it is the answer that the run waits for', async () => {
-  const { holding, store, half, actions, state } = await known();
-  await holding.hold(half);
-  await holding.jumpTo(half);
+test('while a question is open, the notice asks for an answer', async () => {
+  const { control, store, half, actions, state } = await startWithRecordedRun();
+  await control.hold(half);
+  await control.jumpTo(half);
   store.setState({ lesson: { position: { phase: 'asking' } } as never });
   actions.play();
   expect(state().notices.map(({ text }) => text)).toEqual([storeText.waitsForAnswer]);
 });
 
-test('who pauses on the way and plays on still stops where it leads; who steps there has come, too', async () => {
-  const { holding, half, later, player, stands, environment, actions, untilPaused } = await known();
-  const way = holding.playTo(half, 'play');
+test('playback stops at the target even after a pause, and seeking to the target also counts as arriving', async () => {
+  const { control, half, later, player, position, environment, actions, untilPaused } = await startWithRecordedRun();
+  const arrival = control.playTo(half, 'play');
   await environment.pass(50);
   player.pause();
-  expect(await met(way)).toBe('waits');
+  expect(await resultOf(arrival)).toBe('pending');
   actions.play();
   await untilPaused();
-  expect([stands(), await met(way)]).toEqual([half, true]);
-  const next = holding.playTo(later, 'play');
+  expect([position(), await resultOf(arrival)]).toEqual([half, true]);
+  const next = control.playTo(later, 'play');
   actions.seekMoment(later);
-  await vi.waitFor(() => expect(stands()).toEqual(later));
-  expect(await met(next)).toBe(true);
-  // Led no longer, it plays on.
+  await vi.waitFor(() => expect(position()).toEqual(later));
+  expect(await resultOf(next)).toBe(true);
+  // Without a target, playback continues past that moment.
   actions.play();
   await environment.pass(2000);
-  expect(stands().events).toBeGreaterThan(later.events);
+  expect(position().events).toBeGreaterThan(later.events);
 });
 
-test('what is led elsewhere, or shows another line, is given up', async () => {
-  const { holding, half, later, request, stands, environment, actions } = await known();
-  const first = holding.playTo(later, 'play');
-  const second = holding.playTo(half, 'play');
-  expect([await met(first), await met(second)]).toEqual([false, 'waits']);
+test('playback to a target is canceled by a new target or a new branch', async () => {
+  const { control, half, later, request, position, environment, actions } = await startWithRecordedRun();
+  const first = control.playTo(later, 'play');
+  const second = control.playTo(half, 'play');
+  expect([await resultOf(first), await resultOf(second)]).toEqual([false, 'pending']);
   await request({ type: 'runCommand', name: 'crash', args: { server: 2 }, view: VIEW });
-  expect(await met(second)).toBe(false);
+  expect(await resultOf(second)).toBe(false);
   actions.setSpeed(1);
   actions.play();
   await environment.pass(4000);
-  expect(stands().events).toBeGreaterThan(half.events);
+  expect(position().events).toBeGreaterThan(half.events);
 });
 
-test('what the reader does is waited for', async () => {
-  const { holding, request, state } = await known();
+test('watching a condition resolves with true when it is met, and with false when it is canceled', async () => {
+  const { control, request, state } = await startWithRecordedRun();
   const crash = { type: 'runCommand', name: 'crash', args: { server: 2 }, view: VIEW } as const;
-  const done = holding.watch({ name: 'serverCrashes', args: { server: 2 } });
-  // Answered after it.
+  const done = control.watch({ name: 'serverCrashes', args: { server: 2 } });
+  // Replies arrive in order, so the worker is watching the condition once this request resolves.
   await request({ type: 'getStateHash' });
-  expect(await met(done)).toBe('waits');
+  expect(await resultOf(done)).toBe('pending');
   await vi.waitFor(async () => {
     await request(crash);
     expect(state().conditionMet).toBe(true);
   });
-  await vi.waitFor(async () => expect(await met(done)).toBe(true));
-  const never = holding.watch({ name: 'serverRestarts', args: { server: 0 } });
-  expect(await holding.watch(null)).toBe(false);
-  expect(await met(never)).toBe(false);
+  await vi.waitFor(async () => expect(await resultOf(done)).toBe(true));
+  const never = control.watch({ name: 'serverRestarts', args: { server: 0 } });
+  expect(await control.watch(null)).toBe(false);
+  expect(await resultOf(never)).toBe(false);
 });

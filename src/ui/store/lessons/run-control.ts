@@ -1,6 +1,6 @@
 /**
- * Leads a run from place to place for a lesson: holds it where a question is asked, plays it up to a moment, and waits
- * for what the reader is to do.
+ * The operations that a lesson uses to control the run: hold it at a question, play it to a moment, and wait for a
+ * task.
  */
 import type { Moment } from '../../../history/index.ts';
 import type { CommandArgs } from '../../../sim/index.ts';
@@ -10,17 +10,16 @@ import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 
 export interface RunControl {
-  /** Nobody looks beyond this moment from now on; null frees the run. False when the worker is gone or knows no such moment. */
+  /** Hides everything after this moment, or removes the hold if null. Resolves with false if the request fails. */
   hold(moment: Moment | null): Promise<boolean>;
   /**
-   * Plays on to a moment and pauses there; `closely`, where it decides something; `slow`, at about half the speed too. The
-   * reader may pause, play on or step meanwhile. True when the present has come there; false when another line is shown, or
-   * something else here was called.
+   * Plays to a moment and pauses there. `closely` also lingers on the last event, and `slow` does that at about half
+   * speed. The user can pause, resume or step on the way. Resolves with true on arrival, and with false if the branch
+   * changes or a later call cancels this one.
    */
-  playTo(moment: Moment, how: 'play' | 'closely' | 'slow'): Promise<boolean>;
-  /** There at once. */
+  playTo(moment: Moment, mode: 'play' | 'closely' | 'slow'): Promise<boolean>;
   jumpTo(moment: Moment): Promise<boolean>;
-  /** True once the condition has come true from here on; false when something else is waited for, or nothing (null). */
+  /** Resolves with true when the condition is next met, and with false if it is null or a later call replaces it. */
   watch(condition: { readonly name: string; readonly args: CommandArgs } | null): Promise<boolean>;
 }
 
@@ -31,68 +30,71 @@ interface Dependencies {
 
 export function createRunControl({ store, player }: Dependencies): RunControl {
   const { getState, subscribe } = store;
-  let leaveWay = () => {};
-  let leaveWatch = () => {};
-  let watches = 0;
+  let cancelPlay = () => {};
+  let cancelWatch = () => {};
+  let lastWatchId = 0;
 
-  /** True once `isMet`; false when `isLost` comes first, or when it is given up. */
+  /**
+   * Resolves with true once `isMet`, and with false once `isLost` or on cancellation. `setCancel` receives the cancel
+   * function.
+   */
   function waitFor(
     isMet: (state: RunState) => boolean,
     isLost: (state: RunState) => boolean,
-    giveUp: (leave: () => void) => void,
+    setCancel: (cancel: () => void) => void,
   ) {
     return new Promise<boolean>((resolve) => {
       const settle = (met: boolean) => {
-        stop();
+        unsubscribe();
         resolve(met);
       };
-      const look = (state: RunState) => {
+      const check = (state: RunState) => {
         if (isLost(state)) settle(false);
         else if (isMet(state)) settle(true);
       };
-      const stop = subscribe(look);
-      giveUp(() => settle(false));
-      look(getState());
+      const unsubscribe = subscribe(check);
+      setCancel(() => settle(false));
+      check(getState());
     });
   }
 
   return {
     async hold(moment) {
-      leaveWay();
+      cancelPlay();
       return (await player.move({ type: 'setHold', at: moment }))?.ok === true;
     },
-    async playTo(moment, how) {
-      leaveWay();
-      if (isThere(getState(), moment)) return true;
+    async playTo(moment, mode) {
+      cancelPlay();
+      if (hasArrived(getState(), moment)) return true;
       const { epoch } = getState();
-      const way = { stop: moment, slow: how === 'slow', decides: how !== 'play' };
-      player.play(way);
-      const came = await waitFor(
-        // What decides is looked at before anything is said of it.
-        (state) => isThere(state, moment) && !state.playing,
+      const guidance = { stop: moment, slow: mode === 'slow', decides: mode !== 'play' };
+      player.play(guidance);
+      const arrived = await waitFor(
+        // Wait for the pause too, so that the decisive event is seen before the lesson explains it.
+        (state) => hasArrived(state, moment) && !state.playing,
         (state) => state.epoch !== epoch,
-        (give) => (leaveWay = give),
+        (cancel) => (cancelPlay = cancel),
       );
-      player.endGuidance(way);
-      return came;
+      player.endGuidance(guidance);
+      return arrived;
     },
     async jumpTo(moment) {
-      leaveWay();
+      cancelPlay();
       return (await player.move({ type: 'seek', to: { kind: 'moment', moment } }))?.ok === true;
     },
     async watch(condition) {
-      leaveWatch();
-      const mine = ++watches;
+      cancelWatch();
+      const watchId = ++lastWatchId;
       const reply = await player.move({ type: 'watchCondition', condition });
-      if (!reply?.ok || condition === null || mine !== watches) return false;
+      if (!reply?.ok || condition === null || watchId !== lastWatchId) return false;
       return waitFor(
         ({ conditionMet }) => conditionMet,
         () => false,
-        (give) => (leaveWatch = give),
+        (cancel) => (cancelWatch = cancel),
       );
     },
   };
 }
 
-/** Or beyond it, as whoever steps on by hand. */
-const isThere = ({ events, clock }: RunState, moment: Moment): boolean => hasReached(moment, events, clock);
+/** A position past the moment also counts, because the user may have stepped beyond it. */
+const hasArrived = ({ events, clock }: RunState, moment: Moment): boolean => hasReached(moment, events, clock);

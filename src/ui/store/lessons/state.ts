@@ -1,4 +1,4 @@
-/** Lessons and questions: which is open, where the reader stands, and what is stored of it on this device. */
+/** The open lesson, the user's position in it, and the progress that is stored on this device. */
 import type { LessonPosition } from '../../../content/lessons/player.ts';
 import type { LessonAnswer, Lesson } from '../../../content/lessons/types.ts';
 import type { AnswerGrade } from '../../../formats/multiple-choice.ts';
@@ -17,40 +17,40 @@ export const initialLessonState: LessonState = {
 
 export interface OpenLesson {
   readonly lesson: Lesson;
-  /** Made of a scenario's own notes and questions, for a class: nothing of it is kept. */
+  /** Whether the lesson was built from a scenario's notes and questions. No progress is saved for such a lesson. */
   readonly fromScenario: boolean;
-  /** The scenario that it is made of, which tells its notes again once the lesson is left; absent elsewhere. */
+  /** The scenario that the lesson was built from, if any. It is restored when the lesson closes. */
   readonly sourceScenario?: OpenScenario;
-  /** What the address says while a question is open that came by it; absent elsewhere. */
+  /** For a shared question, the URL hash that opened it. */
   readonly link?: string;
-  /** When the step before this one was told, in a scenario; absent elsewhere. */
+  /** For a lesson that was built from a scenario, the simulated time of the previous step. */
   readonly previousStepTime?: Micros;
   readonly position: LessonPosition;
-  /** What is being answered on the picture or by a field, before it is locked in. */
+  /** The answer that the user has chosen but not submitted yet. */
   readonly draft: LessonAnswer | null;
-  /** Of what was locked in; null while asking, and for a class. */
+  /** The grade of the submitted answer; null before submission and for a show of hands. */
   readonly grade: AnswerGrade | null;
-  /** Hands for each option of the question, typed or tapped; all 0 before. */
+  /** The number of raised hands for each option of the question. */
   readonly handCounts: readonly number[];
 }
 
-/** What is known of the reader, on this device alone. */
+/** The user's progress on this device. This is the stored format, so its field names are fixed. */
 export interface LessonProgress {
-  /** By lesson: the step to go on from, and whether its end was reached. */
+  /** By lesson id: the step to resume at, and whether the lesson was ever completed. */
   readonly lessons: Readonly<Record<string, { readonly step: string; readonly done: boolean }>>;
-  /** In the order in which they were given. */
+  /** Oldest first. */
   readonly answers: readonly GivenAnswer[];
-  /** The id of the plan that is followed, until it ends or a lesson is opened that is not in it. */
+  /** The id of the active lesson plan, which lasts until it ends or an unrelated lesson is opened. */
   readonly plan?: string;
 }
 
 export interface GivenAnswer {
-  /** "lesson/step", or the id of a quiz item and its form: "q07/2". */
+  /** Either "lesson/step", or a quiz item's id and variant, as in "q07/2". */
   readonly question: string;
   readonly right: boolean;
-  /** As words: "S3", "1 1 4", the option's text. */
+  /** The answer as text, such as "S3", "1 1 4" or the text of the chosen option. */
   readonly given: string;
   readonly misconception: string;
-  /** Day and time, ISO 8601, of this device. */
+  /** The time of the answer by this device's clock, in ISO 8601 format. */
   readonly when: string;
 }

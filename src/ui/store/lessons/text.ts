@@ -1,9 +1,9 @@
 /** Notices and errors about lessons and quiz questions. */
 export const lessonText = {
-  noLesson: (id: string, near: string | undefined) =>
-    `There is no lesson named “${id}”. ${near === undefined ? 'Open Lessons to see the full list.' : `Did you mean “${near}”?`}`,
-  noStep: (id: string, near: string | undefined) =>
-    `This lesson has no step named “${id}”, so it will start from the beginning.${near === undefined ? '' : ` Did you mean “${near}”?`}`,
+  noLesson: (id: string, suggestion: string | undefined) =>
+    `There is no lesson named “${id}”. ${suggestion === undefined ? 'Open Lessons to see the full list.' : `Did you mean “${suggestion}”?`}`,
+  noStep: (id: string, suggestion: string | undefined) =>
+    `This lesson has no step named “${id}”, so it will start from the beginning.${suggestion === undefined ? '' : ` Did you mean “${suggestion}”?`}`,
   notThere: 'This lesson cannot be opened because the simulation has stopped. Restart the simulation and try again.',
   refused: (problem: string) => `This lesson cannot be opened. ${problem} Your current run has not changed.`,
   noNotes: (missing: string) =>

@@ -5,10 +5,10 @@ import { FakeStorage, flushPromises } from '../testing/environment.ts';
 import { startTestStore } from '../testing/test-store.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
 
-// What goes beyond one moment of one run: storage, the worker's death, the list of events, what is said.
+// Tests saving and restoring, recovery from worker crashes, the event list and screen reader announcements.
 
-describe('what is kept', () => {
-  test('a run of another version of the simulator opens, and says so', async () => {
+describe('saving and restoring', () => {
+  test('a run from another simulator version opens with a notice', async () => {
     const { runs, state } = await startTestStore();
     const run = { ...defaultRun(7), simulatorVersion: 99 };
     expect(await runs.switchTo(toStoredRun(run), { playing: false, addHistoryEntry: true })).toBe('');
@@ -27,7 +27,7 @@ describe('what is kept', () => {
 
     const { state, actions, environment } = await startTestStore((s) => (s.store = storage));
     expect(state().previousRun).toEqual({ at: clock, commands: 1 });
-    // Watching the default run for a while does not push out the one that is still offered.
+    // Only watching the default run must not overwrite the saved run.
     await environment.pass(5000);
     environment.leave();
     actions.continuePreviousRun();
@@ -37,7 +37,7 @@ describe('what is kept', () => {
     expect(state().servers[2]).toMatchObject({ status: 'down' });
   });
 
-  test('a run may start with a history (Figure 7) and a manual clock, where each choice takes a millisecond', async () => {
+  test('a saved run can have starting logs (Figure 7) and the manual clock, where each choice takes a millisecond', async () => {
     const storage = new FakeStorage();
     const log = [1, 1, 1, 4, 4, 5, 5, 6, 6];
     const initial = [
@@ -76,20 +76,20 @@ describe('what is kept', () => {
     expect(state().run!.commands.at(-1)).toMatchObject({ at: 2000, name: 'deliver' });
   });
 
-  test('a run of the first release comes back with the notes of its scenario', async () => {
+  test('a run saved by the first release is restored with its scenario notes', async () => {
     const storage = new FakeStorage();
     const run = { ...defaultRun(1, 3), commands: [{ at: 5, after: 0, name: 'crash', args: { server: 2 } }] };
-    const told = { step: 2, moment: { events: 3, now: 0 }, note: 'All have started.', question: null };
-    const scenario = { name: '', title: 'Mine', text: '{}', beats: [told], acts: [] };
+    const oldStep = { step: 2, moment: { events: 3, now: 0 }, note: 'All have started.', question: null };
+    const scenario = { name: '', title: 'Mine', text: '{}', beats: [oldStep], acts: [] };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: 5, known: { events: 4, now: 5 }, scenario }));
     const { state, actions } = await startTestStore((s) => (s.store = storage));
     actions.continuePreviousRun();
     await flushPromises();
-    const { step: index, ...rest } = told;
+    const { step: index, ...rest } = oldStep;
     expect(state().scenario).toMatchObject({ title: 'Mine', story: [{ index, ...rest }] });
   });
 
-  test('what was declined is not offered again', async () => {
+  test('a run that the user declined to continue is not offered again', async () => {
     const storage = new FakeStorage();
     const first = await startTestStore((s) => (s.store = storage));
     await first.actions.command('crash', { server: 2 });
@@ -102,7 +102,7 @@ describe('what is kept', () => {
   });
 
   test.each(['not JSON', '{"run":{"seed":-1},"at":0}', '{"run":null,"at":5}', '[]'])(
-    'broken stored state %s gets a sentence, is put aside, and the default run starts',
+    'the invalid stored run %s is reported and backed up, and the default run starts',
     async (text) => {
       const storage = new FakeStorage();
       storage.setItem('raftarium.run', text);
@@ -113,7 +113,7 @@ describe('what is kept', () => {
     },
   );
 
-  test('without storage everything works and it is said once', async () => {
+  test('the app works without storage, and reports that once', async () => {
     const { state, environment, actions } = await startTestStore((s) => (s.store = null));
     actions.setTheme('dark');
     await actions.command('crash', { server: 1 });
@@ -122,7 +122,7 @@ describe('what is kept', () => {
     expect(state()).toMatchObject({ phase: 'ready', theme: 'dark' });
   });
 
-  test('preferences outlive the page', async () => {
+  test('preferences survive a reload', async () => {
     const storage = new FakeStorage();
     const { actions } = await startTestStore((s) => (s.store = storage));
     actions.setTheme('dark');
@@ -134,8 +134,8 @@ describe('what is kept', () => {
   });
 });
 
-describe('a worker that dies', () => {
-  test('is replaced once with the run at the same time, then waits for the reader', async () => {
+describe('a crashed worker', () => {
+  test('is restarted automatically at the same time once, and after that only by the user', async () => {
     const { state, actions, environment } = await startTestStore();
     await environment.pass(4000);
     await actions.command('crash', { server: 3 });
@@ -168,7 +168,7 @@ describe('a worker that dies', () => {
     expect(state().clock).toBeGreaterThan(clock);
   });
 
-  test('an exception inside it counts as its death', async () => {
+  test('is also replaced if it throws an exception', async () => {
     const { state, environment } = await startTestStore();
     await environment.pass(1000);
     environment.worker.serve = async () => ({ ok: false, error: { kind: 'crashed', message: 'invariant' } });
@@ -178,8 +178,8 @@ describe('a worker that dies', () => {
   });
 });
 
-describe('the list of events', () => {
-  test('grows by at most four rows a second while playing, and tells how many wait', async () => {
+describe('the event list', () => {
+  test('grows by at most four rows a second during playback, and counts the waiting rows', async () => {
     const { state, actions, environment } = await startTestStore();
     actions.setPanelTab('events');
     actions.setEventFilter('all', 0);
@@ -198,7 +198,7 @@ describe('the list of events', () => {
     expect(ids).toEqual([...ids].sort((a, b) => b - a));
   });
 
-  test('stands still under a pointer, and goes on when asked', async () => {
+  test('does not change while frozen, until the user asks for the waiting rows', async () => {
     const { state, actions, environment, until } = await startTestStore();
     actions.setPanelTab('events');
     await until(({ eventList }) => eventList.rows.length > 2);
@@ -215,7 +215,7 @@ describe('the list of events', () => {
     expect(state().eventList.rows.length).toBeGreaterThan(rows.length);
   });
 
-  test('older rows follow the oldest without a gap', async () => {
+  test('loads older rows without a gap', async () => {
     const { state, actions, environment } = await startTestStore();
     actions.setSpeed(10);
     await environment.pass(3000);
@@ -231,18 +231,20 @@ describe('the list of events', () => {
   });
 });
 
-describe('what is said', () => {
-  test('while playing at most one polite sentence in two and a half seconds', async () => {
+describe('screen reader announcements', () => {
+  test('occur at most every 2.5 seconds during playback', async () => {
     const { store, actions, environment } = await startTestStore();
     actions.setSpeed(1);
-    let said = 0;
-    store.subscribe((now, before) => (said += Number(now.announcements.polite !== before.announcements.polite)));
+    let announcementCount = 0;
+    store.subscribe(
+      (now, before) => (announcementCount += Number(now.announcements.polite !== before.announcements.polite)),
+    );
     await environment.pass(10_000);
-    expect(said).toBeGreaterThan(0);
-    expect(said).toBeLessThanOrEqual(5);
+    expect(announcementCount).toBeGreaterThan(0);
+    expect(announcementCount).toBeLessThanOrEqual(5);
   });
 
-  test('nothing when it is switched off, and the state when it is asked for, twice if need be', async () => {
+  test('can be turned off, but a requested state summary is still announced, even twice in a row', async () => {
     const { state, actions, environment } = await startTestStore();
     actions.setVerbosity('off');
     await environment.pass(5000);
@@ -256,10 +258,10 @@ describe('what is said', () => {
     expect(state().announcements.polite.trim()).toBe(polite);
   });
 
-  test('a broken property stops the clock, is told at once and stands in the headline; playing on is allowed', async () => {
+  test('alert the user to a safety violation, which pauses playback and stays in the headline after resuming', async () => {
     const { state, actions, environment } = await startTestStore();
     await environment.pass(1000);
-    const answer = environment.worker.serve!;
+    const serve = environment.worker.serve!;
     const violation: Violation = {
       check: 'electionSafety',
       event: 3,
@@ -270,12 +272,12 @@ describe('what is said', () => {
       facts: {},
     };
     environment.worker.serve = async (request) => {
-      const reply = await answer(request);
+      const reply = await serve(request);
       if (request.type !== 'advance') return reply;
       return { ok: true, value: { ...(reply.value as Frame), hasNewViolation: true, violations: [violation] } };
     };
     await environment.picture();
-    environment.worker.serve = answer;
+    environment.worker.serve = serve;
     expect(state()).toMatchObject({ playing: false, headline: { broken: true }, selection: { kind: 'none' } });
     await vi.waitFor(() => expect(state().announcements.alert).toContain('This violates Election Safety'));
     actions.play();

@@ -6,18 +6,18 @@ import { startTestStore } from '../testing/test-store.ts';
 
 const up = (currentTerm: number, ...log: number[]) => ({ currentTerm, log, down: false });
 
-describe('a run that begins with logs', () => {
-  test('is paused, all follow, some are down, and one undo takes it back', async () => {
+describe('a run with starting logs', () => {
+  test('opens paused with only followers and the chosen servers down, and one undo closes it', async () => {
     const { state, actions, environment } = await startTestStore();
     await environment.pass(1000);
     const { seed } = state().run!;
     await actions.startWithLogs([up(2, 1, 2), { ...up(2, 1), down: true }, up(2, 1)]);
     await flushPromises();
     expect(state()).toMatchObject({ size: 3, playing: false, clock: 0, undoLabel: 'Undo new run' });
-    const told = state().servers.flatMap((server) =>
+    const summaries = state().servers.flatMap((server) =>
       server ? [[server.status, server.role, server.currentTerm, server.votedFor, server.lastIndex]] : [],
     );
-    expect(told).toEqual([
+    expect(summaries).toEqual([
       ['up', 'follower', 2, 1, 2],
       ['down', 'follower', 2, 1, 1],
       ['up', 'follower', 2, 1, 1],
@@ -28,7 +28,7 @@ describe('a run that begins with logs', () => {
     expect(state().run!.seed).toBe(seed);
   });
 
-  test('begins again with the same servers down', async () => {
+  test('restarts with the same servers down', async () => {
     const { state, actions, environment } = await startTestStore();
     await actions.startWithLogs([up(1, 1), { ...up(1, 1), down: true }, up(1)]);
     await environment.pass(200);
@@ -37,7 +37,7 @@ describe('a run that begins with logs', () => {
     expect(state().servers[2]!.status).toBe('down');
   });
 
-  test('can be played on from, and then its last act is taken back first', async () => {
+  test('can be played, and undo then applies to the last command first', async () => {
     const { state, actions, until } = await startTestStore();
     await actions.startWithLogs([up(2, 1, 2), up(2, 1), up(2, 1)]);
     actions.play();
@@ -50,7 +50,7 @@ describe('a run that begins with logs', () => {
   });
 });
 
-test('impossible logs are opened with a warning, which goes when another run is opened', async () => {
+test('impossible logs open with a warning, which is dismissed when another run opens', async () => {
   const { state, runs, actions } = await startTestStore();
   const initial = [
     { id: 1, currentTerm: 2, votedFor: 0, log: [1, 2] },

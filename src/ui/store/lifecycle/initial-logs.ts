@@ -1,4 +1,4 @@
-/** A run that begins with logs of somebody's choice. */
+/** Builds a run that starts with logs from the log editor. */
 import type { Moment } from '../../../history/index.ts';
 import { defaultRun, type RunCommand } from '../../../sim/index.ts';
 import { inferVotedFor } from '../../../sim/starting-logs/votes.ts';
@@ -8,15 +8,18 @@ export interface StartingServer extends Pick<InitialServer, 'currentTerm' | 'log
   readonly down: boolean;
 }
 
-/** Raft as published, whatever the present run has switched off. `known`: as soon as those that are down have crashed. */
+/**
+ * The run has all rules enabled, regardless of the current run. `known` is the moment after the `down` servers have
+ * crashed.
+ */
 export function createRunWithLogs(
   seed: number,
   servers: readonly StartingServer[],
 ): { readonly run: Run; readonly known: Moment } {
   const size = servers.length;
-  const holders = servers.map(({ currentTerm, log }, i) => ({ id: i + 1, currentTerm, log }));
-  const initial = holders.map((holder) => ({ ...holder, votedFor: inferVotedFor(holder, holders) }));
-  // Every server boots first, which is an event each.
+  const states = servers.map(({ currentTerm, log }, i) => ({ id: i + 1, currentTerm, log }));
+  const initial = states.map((state) => ({ ...state, votedFor: inferVotedFor(state, states) }));
+  // The crashes come after the boot events, of which there is one per server.
   const commands = servers
     .flatMap(({ down }, i) => (down ? [i + 1] : []))
     .map((server, i): RunCommand => ({ at: 0, after: size + i, name: 'crash', args: { server } }));

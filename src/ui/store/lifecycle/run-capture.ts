@@ -1,6 +1,6 @@
 /**
- * What has to be kept of a run so that another worker can show it as it is: after a reload, after a death, after the look
- * at another run. Of the branches that are not shown the worker tells, whenever they have changed.
+ * Captures everything that is needed to reopen the run after a reload, a worker crash or a visit to another run. The
+ * state has only the current branch, so the others are fetched from the worker whenever they change.
  */
 import type { StoredBranches } from '../../../history/index.ts';
 import type { LessonPolicy } from '../run/lesson-policy.ts';
@@ -14,7 +14,7 @@ export interface RunCapture {
   getCurrent(): StoredRun | null;
   /** Whether `getCurrent` has all branches. */
   hasAllBranches(): boolean;
-  /** All of them, asked for where `getCurrent` does not have them; null where there is one alone. */
+  /** Returns all branches, fetching them if necessary, or null if there is only one. */
   fetchBranches(): Promise<StoredBranches | null>;
 }
 
@@ -26,13 +26,13 @@ interface Dependencies {
 
 export function createRunCapture({ store, session, policy }: Dependencies): RunCapture {
   const { getState, subscribe } = store;
-  let told: StoredBranches | null = null;
+  let exported: StoredBranches | null = null;
 
   async function refresh(): Promise<void> {
     const { branches } = getState();
-    if (branches.length < 2) return void (told = null);
+    if (branches.length < 2) return void (exported = null);
     const reply = await session.request({ type: 'exportBranches' });
-    if (reply?.ok && getState().branches === branches) told = reply.value;
+    if (reply?.ok && getState().branches === branches) exported = reply.value;
   }
   subscribe((state, before) => {
     if (state.branches !== before.branches) void refresh();
@@ -40,31 +40,34 @@ export function createRunCapture({ store, session, policy }: Dependencies): RunC
 
   const hasAllBranches = () => {
     const { branches, branch } = getState();
-    return branches.length < 2 || withShown(getState(), told)?.shown === branch;
+    return branches.length < 2 || withCurrentBranch(getState(), exported)?.shown === branch;
   };
 
   return {
-    getCurrent: () => storedRun(getState(), told, policy.getPresentedScenario()),
+    getCurrent: () => storedRun(getState(), exported, policy.getPresentedScenario()),
     hasAllBranches,
     async fetchBranches() {
       if (!hasAllBranches()) await refresh();
-      return withShown(getState(), told);
+      return withCurrentBranch(getState(), exported);
     },
   };
 }
 
-function storedRun(state: RunState, told: StoredBranches | null, scenario = state.scenario): StoredRun | null {
+function storedRun(state: RunState, exported: StoredBranches | null, scenario = state.scenario): StoredRun | null {
   const { run, clock, events, playing, end, branch, bookmarks } = state;
   if (run === null) return null;
-  const place = playing ? { at: clock } : { at: clock, events };
-  return { run, ...place, known: end, branch, branches: withShown(state, told), bookmarks, scenario };
+  const position = playing ? { at: clock } : { at: clock, events };
+  return { run, ...position, known: end, branch, branches: withCurrentBranch(state, exported), bookmarks, scenario };
 }
 
-/** The branch that is shown has changed since: of it the page knows more than it was told. */
-function withShown({ run, end, branch, branches }: RunState, told: StoredBranches | null): StoredBranches | null {
-  if (run === null || branches.length < 2 || !told?.list.some(({ id }) => id === branch)) return null;
-  const list = told.list.map((one) =>
-    one.id === branch ? { ...one, end, commands: run.commands.slice(one.shared) } : one,
+/** Updates the exported branches with the current branch, which may have grown since the export. */
+function withCurrentBranch(
+  { run, end, branch, branches }: RunState,
+  exported: StoredBranches | null,
+): StoredBranches | null {
+  if (run === null || branches.length < 2 || !exported?.list.some(({ id }) => id === branch)) return null;
+  const list = exported.list.map((stored) =>
+    stored.id === branch ? { ...stored, end, commands: run.commands.slice(stored.shared) } : stored,
   );
-  return { ...told, list, shown: branch };
+  return { ...exported, list, shown: branch };
 }

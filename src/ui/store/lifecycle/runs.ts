@@ -1,4 +1,4 @@
-/** Starts another run, and leads back from one. */
+/** Opens new runs, and returns to the previous run on undo. */
 import { versionNotice } from '../../../formats/scenario/file/version.ts';
 import { impossibleStartWarning } from '../../../narration/safety/impossible-logs.ts';
 import { toRunSettings } from '../../../sim/settings/settings.ts';
@@ -24,7 +24,9 @@ export interface RunActions {
   newRun(changes: { readonly seed?: number; readonly servers?: number }): void;
   sameSeedAgain(): void;
   newSeed(): void;
-  /** A run whose servers, from S1 on, begin with these logs, paused. It resolves when the run is shown, or refused. */
+  /**
+   * Opens a paused run whose servers, from S1 on, start with these logs. Resolves when it has opened or been rejected.
+   */
   startWithLogs(servers: readonly StartingServer[]): Promise<void>;
   continuePreviousRun(): void;
   discardPreviousRun(): void;
@@ -32,17 +34,17 @@ export interface RunActions {
 
 export interface Runs {
   readonly actions: RunActions;
-  /** The run that the page begins with. The answer is '' or why it cannot be opened; likewise below. */
+  /** Opens a run without remembering the current one. These methods resolve with '', or with an error message. */
   load(stored: StoredRun, playing: boolean): Promise<string>;
-  /** Another run; the present one can be had back. */
-  switchTo(stored: StoredRun, how: VisitOptions): Promise<string>;
-  /** The same, paused. One undo takes it back, together with the acts that it has from the start. */
+  /** Opens a run, and remembers the current one for undo. */
+  switchTo(stored: StoredRun, options: VisitOptions): Promise<string>;
+  /** Like `switchTo`, but paused. A single undo closes the run, instead of undoing the commands that it came with. */
   switchToPrepared(stored: StoredRun): Promise<string>;
-  /** Whether nothing was done in it since it was opened. */
+  /** Whether the user has changed nothing since the run was opened. */
   isUntouched(stored: StoredRun): boolean;
-  /** Back to the run before this one, as long as nothing was done in this one. */
+  /** Returns to the previous run if the current one has no command to undo. Returns whether it did. */
   undoNewRun(): boolean;
-  /** A visit that needs a new entry in the browser history is starting. The state still shows the run being left. */
+  /** Fires when a run that needs a new browser history entry starts to open. The state still shows the old run. */
   onLeave(listener: LeaveListener): void;
 }
 
@@ -51,13 +53,13 @@ type LeaveListener = (left: StoredRun | null, onOpened: (callback: () => void) =
 
 export interface VisitOptions {
   readonly playing: boolean;
-  /** False where the browser has made the entry for it. */
+  /** False if the browser has already created the entry, as it does for a pasted link. */
   readonly addHistoryEntry: boolean;
 }
 
-/** What the page offers; an address may ask for up to 51. */
+/** The sizes that the UI offers. A link can specify up to 51 servers. */
 const SIZES = { min: 1, max: 9 };
-const MOST_SEED = 0xffff_ffff;
+const MAX_SEED = 0xffff_ffff;
 
 type State = ViewState & RunState & LifecycleState;
 
@@ -87,17 +89,17 @@ export function createRuns({
   const { getState, setState } = store;
   let before: StoredRun | null = null;
   let opened: StoredRun | null = null;
-  let turns = 0;
-  /** The acts that it has from the start are taken back with it. */
-  let whole: StoredRun | null = null;
+  let lastOpenId = 0;
+  /** The last run that was opened with commands that undo must not remove one by one. */
+  let prepared: StoredRun | null = null;
   const leave = createSliceEvent<Parameters<LeaveListener>>();
 
   async function open(stored: StoredRun, playing: boolean): Promise<string> {
-    const turn = ++turns;
+    const openId = ++lastOpenId;
     const last = opened;
     player.pause();
     opened = stored;
-    // It is this simulator that plays it, and that is said.
+    // The run is replayed by this version of the simulator, so warn if it came from another version.
     const notice = versionNotice(stored.run.simulatorVersion);
     const run = { ...stored.run, simulatorVersion: SIMULATOR_VERSION };
     const problem = await session.open(notice === '' ? stored : { ...stored, run });
@@ -106,21 +108,24 @@ export function createRuns({
       return problem;
     }
     setState(VIEW_OF_NEW_RUN);
-    warn(stored.run);
+    warnIfImpossible(stored.run);
     if (notice !== '') notices.show('info', notice);
-    // Who opens the next run before this one is there wants to see that one, as it opens.
+    // The check of `openId` below keeps this call from playing a newer run that was opened in the meantime.
     const { reducedMotion, embedded } = getState();
-    // An embed plays when its page asks for it.
-    const waits = reducedMotion || embedded || isManualClockIdle(getState());
-    if (playing && turn === turns && !waits) player.play();
+    // An embed plays only if its `autoplay` parameter says so.
+    const staysPaused = reducedMotion || embedded || isManualClockIdle(getState());
+    if (playing && openId === lastOpenId && !staysPaused) player.play();
     return '';
   }
 
-  /** It is shown all the same: somebody has made it, and may want to see what Raft does with it. */
-  function warn(run: Run): void {
-    notices.dismissAll(({ place }) => place === LOGS);
+  /**
+   * Warns about starting logs that Raft can't produce. The run still opens, because the user may want to see what
+   * happens.
+   */
+  function warnIfImpossible(run: Run): void {
+    notices.dismissAll(({ place }) => place === STARTING_LOGS_PLACE);
     const problem = impossibleStartWarning(run);
-    if (problem !== '') notices.show('problem', problem, LOGS);
+    if (problem !== '') notices.show('problem', problem, STARTING_LOGS_PLACE);
   }
 
   async function switchTo(stored: StoredRun, { playing, addHistoryEntry }: VisitOptions): Promise<string> {
@@ -139,39 +144,39 @@ export function createRuns({
     return '';
   }
 
-  async function leaveFor(another: StoredRun, playing: boolean): Promise<void> {
+  async function switchOrReport(another: StoredRun, playing: boolean): Promise<void> {
     const problem = await switchTo(another, { playing, addHistoryEntry: true });
     if (problem !== '') notices.show('problem', storeText.runRefused(problem));
   }
 
-  /** A fresh start of the present run with changes. */
-  async function startAnew(changes: { readonly seed?: number; readonly servers?: number }): Promise<void> {
+  /** Restarts the current run, optionally with a different seed or size. */
+  async function restart(changes: { readonly seed?: number; readonly servers?: number }): Promise<void> {
     const { run, network } = getState();
     if (run === null) return;
     const { seed = run.seed, servers = run.options.servers } = changes;
-    const problem = problemOf(seed, servers, run.options.servers);
+    const problem = validateNewRun(seed, servers, run.options.servers);
     if (problem !== '') return void notices.show('problem', problem, 'newRun');
-    if (whole !== null && opened === whole && seed === run.seed && servers === run.options.servers)
-      return leaveFor(whole, true);
+    if (prepared !== null && opened === prepared && seed === run.seed && servers === run.options.servers)
+      return switchOrReport(prepared, true);
     if (servers !== run.options.servers) notices.show('info', storeText.sizeStartsAnew);
-    await leaveFor(toStoredRun(fresh(run, seed, servers, network)), true);
+    await switchOrReport(toStoredRun(createFreshRun(run, seed, servers, network)), true);
   }
 
   // Undo returns to the previous run until the user gives a command in this one. A lesson has its own way to leave.
   frames.onPublish(({ run, undoLabel: commandLabel }) => {
     const canReturn = before !== null && !policy.isLessonOpen() && run?.commands.length === opened?.run.commands.length;
-    const undoLabel = canReturn && (commandLabel === '' || opened === whole) ? storeText.undoNewRun : commandLabel;
+    const undoLabel = canReturn && (commandLabel === '' || opened === prepared) ? storeText.undoNewRun : commandLabel;
     if (undoLabel !== getState().undoLabel) setState({ undoLabel });
   });
 
   const actions: RunActions = {
-    newRun: (changes) => void startAnew({ seed: environment.randomSeed(), ...changes }),
-    sameSeedAgain: () => void startAnew({}),
-    newSeed: () => void startAnew({ seed: environment.randomSeed() }),
+    newRun: (changes) => void restart({ seed: environment.randomSeed(), ...changes }),
+    sameSeedAgain: () => void restart({}),
+    newSeed: () => void restart({ seed: environment.randomSeed() }),
     async startWithLogs(servers) {
       const { run, known } = createRunWithLogs(environment.randomSeed(), servers);
-      whole = { ...toStoredRun(run), events: known.events, known };
-      await leaveFor(whole, false);
+      prepared = { ...toStoredRun(run), events: known.events, known };
+      await switchOrReport(prepared, false);
     },
     continuePreviousRun() {
       const stored = previousRun.get();
@@ -185,7 +190,7 @@ export function createRuns({
     actions,
     switchTo,
     switchToPrepared(stored) {
-      whole = stored;
+      prepared = stored;
       return switchTo(stored, { playing: false, addHistoryEntry: true });
     },
     load: open,
@@ -196,7 +201,7 @@ export function createRuns({
       (branches === null) === (opened.branches === null),
     onLeave: leave.subscribe,
     undoNewRun() {
-      // What can be undone in the run itself comes first.
+      // Commands in the current run are undone first.
       if (before === null || getState().undoLabel !== storeText.undoNewRun) return false;
       const stored = before;
       before = null;
@@ -206,10 +211,10 @@ export function createRuns({
   };
 }
 
-/** Of notices about the logs that a run begins with. */
-const LOGS = 'initial';
+/** The `place` of the warning about starting logs. */
+const STARTING_LOGS_PLACE = 'initial';
 
-/** What another run has nothing of. */
+/** The view state that is reset when another run opens. */
 const VIEW_OF_NEW_RUN = {
   selection: { kind: 'none' },
   tool: 'select',
@@ -218,21 +223,22 @@ const VIEW_OF_NEW_RUN = {
   viewAs: 0,
 } as const satisfies Partial<State>;
 
-function problemOf(seed: number, servers: number, present: number): string {
-  if (!isWhole(servers, SIZES.min, SIZES.max) && servers !== present) return storeText.sizeOutOfRange(servers);
-  return isWhole(seed, 0, MOST_SEED) ? '' : storeText.seedOutOfRange(seed);
+function validateNewRun(seed: number, servers: number, currentSize: number): string {
+  if (!isIntegerInRange(servers, SIZES.min, SIZES.max) && servers !== currentSize)
+    return storeText.sizeOutOfRange(servers);
+  return isIntegerInRange(seed, 0, MAX_SEED) ? '' : storeText.seedOutOfRange(seed);
 }
 
-const isWhole = (n: number, low: number, high: number) => Number.isInteger(n) && n >= low && n <= high;
+const isIntegerInRange = (n: number, low: number, high: number) => Number.isInteger(n) && n >= low && n <= high;
 
-/** Another seed or size goes on with dials and options as they stand now; the same seed begins exactly as it began. */
-function fresh(run: Run, seed: number, servers: number, network: State['network']): Run {
+/** A different seed or size keeps the current settings and options. The same seed and size use the original ones. */
+function createFreshRun(run: Run, seed: number, servers: number, network: State['network']): Run {
   const { initial, ...rest } = run;
-  const same = servers === run.options.servers;
+  const isSameSize = servers === run.options.servers;
   const options =
-    same && seed === run.seed
+    isSameSize && seed === run.seed
       ? run.options
       : { ...run.options, ...network.options, reads: network.reads, servers, dials: toRunSettings(network.dials) };
-  // An initial history names servers, so it fits no other size.
-  return { ...rest, ...(same && initial ? { initial } : {}), seed, options, commands: [] };
+  // Starting logs belong to specific servers, so they are dropped when the size changes.
+  return { ...rest, ...(isSameSize && initial ? { initial } : {}), seed, options, commands: [] };
 }

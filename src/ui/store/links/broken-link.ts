@@ -1,4 +1,4 @@
-/** An address that cannot be opened: it is told of, can be copied, and stays in the address bar until the reader goes on. */
+/** Reports a link that can't be opened, offers to copy it, and keeps it in the address bar until the user moves on. */
 import type { StoreEnvironment } from '../environment.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { NoticeState } from '../notices/state.ts';
@@ -6,25 +6,25 @@ import type { SliceStore } from '../slice.ts';
 import { linkText } from './text.ts';
 
 export interface BrokenLink {
-  /** What stands behind `#`. */
+  /** Without the `#`. */
   readonly hash: string;
-  /** The whole address as it stood there. */
-  readonly address: string;
+  /** The full URL. */
+  readonly url: string;
 }
 
 export interface BrokenLinkNotice {
-  /** `told`: what is said; `shown`: the address of what is shown meanwhile. */
-  show(told: string, refused: BrokenLink, shown: () => Promise<string>): void;
-  /** Whether the address bar keeps what it says, though this is the address of what is shown. */
+  /** `getCurrentHash` returns the hash of the run that is shown instead. */
+  show(message: string, link: BrokenLink, getCurrentHash: () => Promise<string>): void;
+  /** Whether the broken link should stay in the address bar instead of being replaced with `hash`. */
   shouldKeepUrl(hash: string): Promise<boolean>;
-  /** Something else stands in the address bar. */
+  /** Call when the address bar no longer shows the broken link. */
   end(): void;
 }
 
 interface BrokenLinkCallbacks {
-  /** Has it stand in the address bar again. */
+  /** Puts the broken link back in the address bar. */
   readonly restore: (hash: string) => void;
-  /** The reader has dismissed what was said. */
+  /** Called when the user dismisses the notice. */
   readonly dismissed: () => void;
 }
 
@@ -40,31 +40,31 @@ export function createBrokenLinkNotice(
   { store, environment, notices }: Dependencies,
   { restore, dismissed }: BrokenLinkCallbacks,
 ): BrokenLinkNotice {
-  /** The address of what is shown, as long as nothing was done since the other one was refused. */
-  let untouched: Promise<string> | null = null;
+  /** The hash of the current run at the time of the error. The broken link stays until that hash changes. */
+  let hashAtError: Promise<string> | null = null;
 
   store.subscribe((state, before) => {
-    if (untouched === null || state.notices === before.notices) return;
+    if (hashAtError === null || state.notices === before.notices) return;
     if (state.notices.some(({ place, tone }) => place === LINK_NOTICE_PLACE && tone === 'problem')) return;
-    untouched = null;
+    hashAtError = null;
     dismissed();
   });
 
-  function show(told: string, refused: BrokenLink, shown: () => Promise<string>): void {
+  function show(message: string, link: BrokenLink, getCurrentHash: () => Promise<string>): void {
     const copy = async () => {
-      if (await environment.copy(refused.address)) return notices.show('info', linkText.copied, LINK_NOTICE_PLACE);
-      // What was done meanwhile may have put another one there.
-      restore(refused.hash);
-      show(linkText.copyRefused, refused, shown);
+      if (await environment.copy(link.url)) return notices.show('info', linkText.copied, LINK_NOTICE_PLACE);
+      // The URL may have changed since the error, so restore the link for copying by hand.
+      restore(link.hash);
+      show(linkText.copyRefused, link, getCurrentHash);
     };
-    notices.show('problem', told, LINK_NOTICE_PLACE, { label: linkText.copy, run: () => void copy() });
-    // What cannot be written has no address that could take its place.
-    untouched = shown().catch(() => '');
+    notices.show('problem', message, LINK_NOTICE_PLACE, { label: linkText.copy, run: () => void copy() });
+    // If the current run's hash can't be built, there is nothing to replace the broken link with.
+    hashAtError = getCurrentHash().catch(() => '');
   }
 
   return {
     show,
-    shouldKeepUrl: async (hash) => untouched !== null && (await untouched) === hash,
-    end: () => (untouched = null),
+    shouldKeepUrl: async (hash) => hashAtError !== null && (await hashAtError) === hash,
+    end: () => (hashAtError = null),
   };
 }

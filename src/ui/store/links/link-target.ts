@@ -1,4 +1,4 @@
-/** What an address asks for, as a run that can be opened. */
+/** Resolves a parsed link to the run, lesson or page that it opens. */
 import type { LinkedQuestion } from '../../../content/lessons/from-scenario.ts';
 import type { ParsedLink, LinkViewState, SharedRun } from '../../../formats/link/index.ts';
 import { closestMatch } from '../../../formats/scenario/values/suggestions.ts';
@@ -17,23 +17,23 @@ import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import { linkText } from './text.ts';
 
-/** The run of a bare address: its first timer runs out soon and its first election is won at once. */
+/** The seed for a URL without a hash. Its first election starts early and succeeds on the first try. */
 export const DEFAULT_SEED = 1;
 
 export type LinkTarget =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'problem'; readonly problem: string }
-  /** Lessons open themselves; the answer is '' or why they cannot be opened. */
+  /** Lessons and pages open themselves. `open` resolves with '', or with an error message. */
   | { readonly kind: 'lesson'; readonly open: (first: boolean) => Promise<string> }
   | {
       readonly kind: 'run';
       readonly stored: StoredRun;
-      /** Null: as it is. */
+      /** The view state from the link; null to keep the current view. */
       readonly look: LinkViewState | null;
-      /** Told of it as it is shown then. */
-      readonly says: (shown: Pick<RunState, 'clock' | 'takenNow'>) => string;
-      /** Of that, what must be said even where there is little room. */
-      readonly warns: string;
+      /** Returns the notice to show once the run is open, or '' for none. */
+      readonly getNotice: (shown: Pick<RunState, 'clock' | 'takenNow'>) => string;
+      /** The part of the notice that even an embed must show. */
+      readonly warning: string;
     };
 
 interface Dependencies {
@@ -63,13 +63,13 @@ export function createLinkResolver({
   async function readRun({ shared }: Extract<ParsedLink, { kind: 'run' }>): Promise<LinkTarget> {
     const { run, branches, moment, end, look, title } = shared;
     const { simulatorVersion } = run;
-    const asked = askedBy(shared);
-    if (asked !== null && !store.getState().embedded) {
+    const question = getLinkedQuestion(shared);
+    if (question !== null && !store.getState().embedded) {
       const link = environment.getHash();
-      return { kind: 'lesson', open: (first) => lessons.openLinkedQuestion(asked, link, first ? 'first' : 'there') };
+      return { kind: 'lesson', open: (first) => lessons.openLinkedQuestion(question, link, first ? 'first' : 'there') };
     }
     const stored: StoredRun = {
-      // It is this simulator that plays it, and it says so.
+      // This version of the simulator replays the run. The notice warning if the link came from another version.
       run: { ...run, simulatorVersion: SIMULATOR_VERSION },
       at: moment.now,
       events: moment.events,
@@ -79,11 +79,11 @@ export function createLinkResolver({
       bookmarks: [],
       scenario: await scenarioOf(shared, scenarios),
     };
-    const differs = simulatorVersion !== SIMULATOR_VERSION;
-    const warns = differs ? linkText.otherVersion(simulatorVersion, SIMULATOR_VERSION) : '';
-    const says = ({ clock }: Pick<RunState, 'clock'>) =>
-      `${linkText.shared(title, run.commands.length, clock)} ${warns}`.trimEnd();
-    return { kind: 'run', stored, look, says, warns };
+    const isOtherVersion = simulatorVersion !== SIMULATOR_VERSION;
+    const warning = isOtherVersion ? linkText.otherVersion(simulatorVersion, SIMULATOR_VERSION) : '';
+    const getNotice = ({ clock }: Pick<RunState, 'clock'>) =>
+      `${linkText.shared(title, run.commands.length, clock)} ${warning}`.trimEnd();
+    return { kind: 'run', stored, look, getNotice: getNotice, warning: warning };
   }
 
   return async (link, first, openDefault) => {
@@ -95,7 +95,7 @@ export function createLinkResolver({
       case 'cluster': {
         const { seed = DEFAULT_SEED, servers, preset } = link;
         const stored = toStoredRun(defaultRun(seed, servers, preset));
-        return { kind: 'run', stored, look: null, says: () => '', warns: '' };
+        return { kind: 'run', stored, look: null, getNotice: () => '', warning: '' };
       }
       case 'lessons':
       case 'experiment':
@@ -113,19 +113,21 @@ export function createLinkResolver({
         return { kind: 'lesson', open: (first) => lessons.openAt(lesson, step, first ? 'first' : 'there') };
       }
       case 'run': {
-        const read = await readRun(link);
-        return first ? continued(read, previousRun) : read;
+        const target = await readRun(link);
+        return first ? withSavedExtras(target, previousRun) : target;
       }
       case 'scenario': {
-        const read = await readScenario(link, scenarios);
-        return first ? continued(read, previousRun) : read;
+        const target = await readScenario(link, scenarios);
+        return first ? withSavedExtras(target, previousRun) : target;
       }
     }
   };
 }
 
-/** A question whose answer stays with whoever asks comes last, and nothing of the run lies beyond it. */
-function askedBy({ run, title, story }: SharedRun): LinkedQuestion | null {
+/**
+ * Returns the shared question if the story ends with a question that has no correct answer marked, and otherwise null.
+ */
+function getLinkedQuestion({ run, title, story }: SharedRun): LinkedQuestion | null {
   if (typeof story !== 'object' || story.at(-1)?.question?.answers.some(({ right }) => right) !== false) return null;
   return { title, run: { ...run, simulatorVersion: SIMULATOR_VERSION }, story };
 }
@@ -139,7 +141,7 @@ async function scenarioOf(
     if (known) return known;
   } else if (story.length > 0) {
     const steps = story.map((step, index) => ({ ...step, index }));
-    // It is the branch that is shown whose story travels.
+    // The story in a link belongs to the branch that the link shows.
     const branch = branches?.shown ?? FIRST_BRANCH;
     return { name: '', title, story: steps, acts: run.commands, text: '', branch };
   }
@@ -157,30 +159,35 @@ async function readScenario(
     return { kind: 'problem', problem: linkText.noScenario(name, closestMatch(name, names)) };
   }
   const title = stored.scenario?.title ?? name;
-  if (place === null) return { kind: 'run', stored, look, says: () => linkText.scenario(title, stored.at), warns: '' };
+  if (place === null)
+    return { kind: 'run', stored, look, getNotice: () => linkText.scenario(title, stored.at), warning: '' };
   const { events: _, ...rest } = stored;
   const end = stored.known.now;
-  // Where time passes by itself, the run goes on behind its last step.
+  // With the automatic clock, the run can continue past the scenario's last step.
   const isBeyond = place.at > end && endsOnManualClock(stored.run);
-  const standing: StoredRun = isBeyond ? { ...rest, at: end, events: stored.known.events } : { ...rest, ...place };
-  const says = ({ clock, takenNow }: Pick<RunState, 'clock' | 'takenNow'>): string => {
+  const positioned: StoredRun = isBeyond ? { ...rest, at: end, events: stored.known.events } : { ...rest, ...place };
+  const getNotice = ({ clock, takenNow }: Pick<RunState, 'clock' | 'takenNow'>): string => {
     if (isBeyond) return linkText.beyondEnd(title, clock, place.at);
-    const isShort = clock === place.at && takenNow < place.taken;
-    return isShort ? linkText.fewerEvents(title, clock, takenNow, place.taken) : linkText.scenario(title, clock);
+    const hasFewerEvents = clock === place.at && takenNow < place.taken;
+    return hasFewerEvents ? linkText.fewerEvents(title, clock, takenNow, place.taken) : linkText.scenario(title, clock);
   };
-  return { kind: 'run', stored: standing, look, says, warns: '' };
+  return { kind: 'run', stored: positioned, look, getNotice: getNotice, warning: '' };
 }
 
-/** The page was loaded anew: the run is the one that was left here, with the bookmarks and all that a link leaves out. */
-function continued(read: LinkTarget, previousRun: PreviousRun): LinkTarget {
-  if (read.kind !== 'run') return read;
-  const found = previousRun.get();
-  const isIt =
-    found !== null && deepEqual(found.run, read.stored.run) && sameBranches(found.branches, read.stored.branches);
-  if (!isIt) return read;
+/** If the link is for the saved run, as after a reload, adds the bookmarks and the scenario that links leave out. */
+function withSavedExtras(target: LinkTarget, previousRun: PreviousRun): LinkTarget {
+  if (target.kind !== 'run') return target;
+  const saved = previousRun.get();
+  const isSameRun =
+    saved !== null && deepEqual(saved.run, target.stored.run) && sameBranches(saved.branches, target.stored.branches);
+  if (!isSameRun) return target;
   previousRun.discard();
-  const { bookmarks, scenario } = found;
-  return { ...read, stored: { ...read.stored, bookmarks, scenario: scenario ?? read.stored.scenario }, says: () => '' };
+  const { bookmarks, scenario } = saved;
+  return {
+    ...target,
+    stored: { ...target.stored, bookmarks, scenario: scenario ?? target.stored.scenario },
+    getNotice: () => '',
+  };
 }
 
 const sameBranches = (a: unknown, b: unknown) => (a === null) === (b === null);

@@ -1,4 +1,4 @@
-/** What is shown, as the part of an address from behind `#` on: the readable form where there is one, else the run itself. */
+/** Builds the URL hash for the current state: a short readable form if there is one, and otherwise the encoded run. */
 import {
   GAME_PATH,
   writeClusterLink,
@@ -22,24 +22,25 @@ import { toViewParams } from './view-params.ts';
 type State = ViewState & RunState & LessonState;
 
 /**
- * Where whoever opens a link begins; `step`: at that of the open lesson, with its text and its question; `question`: at
- * the one that the scenario asks here, without its answer and without anything that comes later.
+ * Where a link opens. `step` is the current lesson step. `question` is the scenario's current question, without its
+ * answer or any later events. `blank` is the same cluster without any commands.
  */
 export type LinkStart = 'step' | 'question' | 'moment' | 'start' | 'blank';
 
-/** What is to be said of it. */
 interface LinkSource {
-  /** Its run is there. */
+  /** `state.run` must not be null. */
   readonly state: State;
-  /** All branches, where there are several. */
+  /** All branches, or null if there is only one. */
   readonly branches: StoredBranches | null;
   readonly opensAt: LinkStart;
 }
 
-/** All servers have started, and nothing else has happened. */
+/** The moment when all servers have started and nothing else has happened. */
 const startOf = ({ options }: Run): Moment => ({ events: options.servers, now: 0 });
 
-/** The lesson that is open, the list of them, the experiment or the game, without the `#`; null where the run itself is what is shown. */
+/**
+ * Returns the hash, without the `#`, of the open lesson, the catalog, the experiment or the game; null for a plain run.
+ */
 export function writePageHash({ page, lesson }: Pick<State, 'page' | 'lesson'>): string | null {
   if (page === 'lessons') return writeCatalogLink().slice(1);
   if (page === 'game') return GAME_PATH;
@@ -47,7 +48,7 @@ export function writePageHash({ page, lesson }: Pick<State, 'page' | 'lesson'>):
   return lesson?.link ?? stepHash(lesson)?.slice(1) ?? null;
 }
 
-/** The step of the lesson that is open; null for one that has no address. */
+/** Returns the hash of the current lesson step, or null if the lesson has no URL. */
 function stepHash(lesson: State['lesson']): string | null {
   if (lesson === null || lesson.fromScenario) return null;
   const { id, steps } = lesson.lesson;
@@ -67,26 +68,26 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
     const { run, events, clock, takenNow, end, scenario } = state;
     const start = startOf(run!);
     const isStart = opensAt === 'start' || (clock === 0 && events <= start.events);
-    const seen = toViewParams(state);
-    // What is selected at this moment is not there at the start.
-    const look = opensAt === 'start' ? pickView(seen) : seen;
+    const viewParams = toViewParams(state);
+    // The current selection may not exist at the start of the run.
+    const look = opensAt === 'start' ? pickView(viewParams) : viewParams;
     if (state.branches.length < 2) {
-      const fresh = isStart && deepEqual(look, {}) ? freshHash(run!) : null;
-      if (fresh !== null) return fresh;
+      const shortHash = isStart && deepEqual(look, {}) ? shortClusterHash(run!) : null;
+      if (shortHash !== null) return shortHash;
       const place = isStart ? null : { at: clock, taken: takenNow };
-      if (await isScripted(state)) return writeScenarioLink(scenario!.name, place, look);
+      if (await isUnmodifiedScenario(state)) return writeScenarioLink(scenario!.name, place, look);
     }
     const moment = isStart ? start : { events, now: clock };
     return writeRun({ run: run!, branches, moment, end, look, title: scenario?.title ?? '', ...getSharedStory(state) });
   }
 
-  /** The run up to the question that stands, and nothing that came later; as it is shown where none stands. */
+  /** Encodes the run only up to the current question. Without a question, links to the current moment. */
   async function questionHash(state: State): Promise<string> {
     const story = getStoryUpToQuestion(state);
-    const asked = story?.at(-1);
-    if (!story || !asked) return runHash({ state, branches: null, opensAt: 'moment' });
-    const { moment } = asked;
-    const taken = await takenAt(moment);
+    const lastStep = story?.at(-1);
+    if (!story || !lastStep) return runHash({ state, branches: null, opensAt: 'moment' });
+    const { moment } = lastStep;
+    const taken = await countEventsAt(moment);
     const commands = state.run!.commands.filter(
       ({ at, after }) => at < moment.now || (at === moment.now && after < taken),
     );
@@ -94,43 +95,45 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
     return writeRun({ run, branches: null, moment, end: moment, look: {}, title: state.scenario?.title ?? '', story });
   }
 
-  /** How many events had been taken at the very instant of a moment. */
-  async function takenAt({ events, now }: Moment): Promise<number> {
+  /** Counts the events up to this moment that happened at exactly its time. */
+  async function countEventsAt({ events, now }: Moment): Promise<number> {
     let taken = 0;
     while (taken < events && (await queries.fetchEvent(events - 1 - taken))?.at === now) taken++;
     return taken;
   }
 
-  /** Whether it is a scenario of the library to which nothing was done. */
-  async function isScripted({ scenario, run }: State): Promise<boolean> {
+  /** Whether the run is an unmodified library scenario. */
+  async function isUnmodifiedScenario({ scenario, run }: State): Promise<boolean> {
     if (scenario === null || scenario.name === '') return false;
-    const performance = await scenarios.loadResult(scenario.name);
-    return performance !== null && deepEqual(performance.run, run);
+    const result = await scenarios.loadResult(scenario.name);
+    return result !== null && deepEqual(result.run, run);
   }
 
-  return async (shared) => {
-    const { opensAt, state } = shared;
-    if (opensAt === 'question') return (await questionHash(shared.state)).slice(1);
+  return async (source) => {
+    const { opensAt, state } = source;
+    if (opensAt === 'question') return (await questionHash(source.state)).slice(1);
     const step = opensAt === 'step' ? stepHash(state.lesson) : null;
-    const hash = step ?? (opensAt === 'blank' ? blankHash(state.run!) : runHash(shared));
+    const hash = step ?? (opensAt === 'blank' ? blankHash(state.run!) : runHash(source));
     return (await hash).slice(1);
   };
 }
 
-/** A run as a text of its own: what writes it comes when there is one to write. */
+/** Encodes a whole run. The encoder is loaded on first use. */
 const writeRun = async (shared: SharedRun): Promise<string> =>
   (await import('../../../formats/link/writer.ts')).writeRunLink(shared);
 
-/** The cluster before anything was done to it. */
+/** Returns the hash of the same cluster without commands or starting logs. */
 function blankHash({ initial: _, ...rest }: Run): Promise<string> {
   const run = { ...rest, commands: [] };
-  const fresh = freshHash(run);
-  if (fresh !== null) return Promise.resolve(fresh);
+  const shortHash = shortClusterHash(run);
+  if (shortHash !== null) return Promise.resolve(shortHash);
   return writeRun({ run, branches: null, moment: startOf(run), end: startOf(run), look: {}, title: '' });
 }
 
-/** The link of a cluster to which nothing was done and nothing was set but a preset; null for any other. */
-function freshHash(run: Run): string | null {
+/**
+ * Returns the short cluster link if the run differs from the default only by seed, size and preset, and otherwise null.
+ */
+function shortClusterHash(run: Run): string | null {
   const { seed, options } = run;
   const preset = presetOf(optionValuesOf(run))?.id;
   return deepEqual(run, defaultRun(seed, options.servers, preset))

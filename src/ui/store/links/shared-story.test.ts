@@ -5,46 +5,48 @@ import type { State } from '../state.ts';
 import { flushPromises } from '../testing/environment.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 
-// What somebody tells and asks with a run, and what others get of it by its link alone.
+// Tests how the notes and questions of a run are shared through a link.
 
-const until = (holds: () => void) => vi.waitFor(holds, { timeout: 20_000 });
+const until = (assertion: () => void) => vi.waitFor(assertion, { timeout: 20_000 });
 const open = (hash: string) => startTestStore((environment) => (environment.hash = hash.replace(/^#/, '')));
 const storyIn = (state: State) => state.scenario!.story;
 
-/** At the first question of a scenario, where its answer has not happened yet. */
+/** Opens a scenario at its first question, before the outcome. */
 async function atQuestion(name: string): Promise<TestStore> {
   const scene = await open(name);
-  const asked = storyIn(scene.state()).find(({ question }) => question !== null)!;
-  scene.actions.seekMoment(asked.moment);
-  await until(() => expect(scene.state().events).toBe(asked.moment.events));
+  const questionStep = storyIn(scene.state()).find(({ question }) => question !== null)!;
+  scene.actions.seekMoment(questionStep.moment);
+  await until(() => expect(scene.state().events).toBe(questionStep.moment.events));
   return scene;
 }
 
-async function sharedBy({ actions }: TestStore, opensAt: 'question' | 'moment'): Promise<[string, SharedRun]> {
+async function createLink({ actions }: TestStore, opensAt: 'question' | 'moment'): Promise<[string, SharedRun]> {
   const { hash } = (await actions.fetchLink(opensAt))!;
-  const address = await readLink(hash);
-  if (address.kind !== 'run') throw new Error(`The link is no run: ${hash}`);
-  return [hash, address.shared];
+  const link = await readLink(hash);
+  if (link.kind !== 'run') throw new Error(`Not a link to a run: ${hash}`);
+  return [hash, link.shared];
 }
 
-describe('a question for others', () => {
-  test('holds nothing that comes later, nor which answer is right, nor why', async () => {
+describe('a link to a question', () => {
+  test('contains no later events, no correct answer and no explanation', async () => {
     const teacher = await atQuestion('minority-partition');
     const { run, events } = teacher.state();
     const { question } = storyIn(teacher.state()).find((step) => step.question !== null)!;
-    const [, shared] = await sharedBy(teacher, 'question');
+    const [, shared] = await createLink(teacher, 'question');
     expect(shared.moment).toEqual(shared.end);
     expect(shared.moment.events).toBe(events);
     expect(shared.run.commands.length).toBeLessThan(run!.commands.length);
     expect(shared.run.commands).toEqual(run!.commands.slice(0, shared.run.commands.length));
-    const asked = shared.story!.at(-1) as Exclude<SharedRun['story'], string | undefined>[number];
-    expect(asked.question!.text).toBe(question!.text);
-    expect(asked.question!.answers).toEqual(question!.answers.map(({ text }) => ({ text, right: false, because: '' })));
+    const questionStep = shared.story!.at(-1) as Exclude<SharedRun['story'], string | undefined>[number];
+    expect(questionStep.question!.text).toBe(question!.text);
+    expect(questionStep.question!.answers).toEqual(
+      question!.answers.map(({ text }) => ({ text, right: false, because: '' })),
+    );
     expect(JSON.stringify(shared)).not.toContain(question!.answers.find(({ right }) => right)!.because);
   });
 
-  test('is answered without a verdict, and then the run is the student’s own', async () => {
-    const [hash, { moment }] = await sharedBy(await atQuestion('minority-partition'), 'question');
+  test('is answered without a grade, and then the student can control the run', async () => {
+    const [hash, { moment }] = await createLink(await atQuestion('minority-partition'), 'question');
     const { actions, state, environment } = await open(hash);
     await until(() => expect(state().lesson?.position.phase).toBe('asking'));
     expect(state()).toMatchObject({ events: moment.events, end: moment, hold: moment, playing: false });
@@ -60,39 +62,43 @@ describe('a question for others', () => {
     expect(state().run!.commands.at(-1)).toMatchObject({ name: 'healAll' });
   });
 
-  test('is there for a class that is asked, too', async () => {
+  test('can also be created while the scenario is presented as a lesson', async () => {
     const teacher = await atQuestion('minority-partition');
     await teacher.actions.openScenarioAsLesson();
     await until(() => expect(teacher.state().lesson?.position.phase).toBe('asking'));
     const { question } = teacher.state().lesson!.lesson.steps[teacher.state().lesson!.position.step]!;
-    const [, shared] = await sharedBy(teacher, 'question');
+    const [, shared] = await createLink(teacher, 'question');
     expect(shared.story).toMatchObject([{ moment: shared.end, question: { text: question!.text } }]);
-    // What is kept of the run while it is presented tells its notes, too.
+    // The run that is saved during the presentation still includes the scenario's notes.
     teacher.environment.leave();
     expect(teacher.storage.load('run', readStoredRun)!.scenario!.story.length).toBeGreaterThan(1);
   });
 });
 
-describe('notes and questions', () => {
-  test('of a scenario of one’s own travel with its answers, and a class can be asked them', async () => {
+describe('notes and questions in a link', () => {
+  test('from a custom scenario include the answers, and can be opened as a lesson', async () => {
     const author = await atQuestion('minority-partition');
     const text = await author.actions.fetchScenarioText('Mine');
     expect(await author.actions.openScenarioText(text.replace(/"title": .*/, '"title": "Mine",'))).toEqual([]);
     await flushPromises();
-    const [hash, shared] = await sharedBy(author, 'moment');
+    const [hash, shared] = await createLink(author, 'moment');
     expect(shared.story).toHaveLength(storyIn(author.state()).length);
     const { actions, state } = await open(hash);
-    const told = ({ moment, note, question }: ReturnType<typeof storyIn>[number]) => [moment, note, question?.answers];
+    const contentOf = ({ moment, note, question }: ReturnType<typeof storyIn>[number]) => [
+      moment,
+      note,
+      question?.answers,
+    ];
     expect(state().scenario).toMatchObject({ name: '', title: 'Mine' });
-    expect(storyIn(state()).map(told)).toEqual(storyIn(author.state()).map(told));
+    expect(storyIn(state()).map(contentOf)).toEqual(storyIn(author.state()).map(contentOf));
     await actions.openScenarioAsLesson();
     await until(() => expect(state().lesson?.lesson.title).toBe('Mine'));
   });
 
-  test('of a scenario of the library are there after an act of one’s own as well', async () => {
+  test('from a library scenario are restored even after the user adds a command', async () => {
     const author = await atQuestion('minority-partition');
     await author.actions.command('healAll', {});
-    const [hash, shared] = await sharedBy(author, 'moment');
+    const [hash, shared] = await createLink(author, 'moment');
     expect(shared.story).toBe('minority-partition');
     const { state } = await open(hash);
     expect(state().scenario).toEqual(author.state().scenario);

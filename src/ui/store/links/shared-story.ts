@@ -1,4 +1,6 @@
-/** What the open scenario says and asks, for others: with its answers, or as a question that they answer themselves. */
+/**
+ * Prepares a scenario's notes and questions for a link, either with the answers or as a question for the recipient.
+ */
 import type { SharedRun, SharedStep } from '../../../formats/link/types.ts';
 import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
@@ -8,28 +10,28 @@ import { toCompleteQuestion } from '../scenarios/story-editor.ts';
 
 type State = RunState & LessonState;
 
-/** A scenario of the library goes by its name; of all others what belongs to the shown line travels. */
+/** A library scenario is shared by name. For any other scenario, the link includes the steps on the current branch. */
 export function getSharedStory(state: State): Pick<SharedRun, 'story'> {
   const { scenario } = state;
   if (scenario !== null && scenario.name !== '') return { story: scenario.name };
   const steps = getBranchStory(state)
-    .map(shared)
+    .map(toSharedStep)
     .filter(({ note, question }) => note !== '' || question !== null);
   return steps.length === 0 ? {} : { story: steps };
 }
 
-/** Labels of steps do not travel: what one of them decides, the end does. */
-function shared({ moment, note, question }: StoryStep): SharedStep {
-  const asked = toCompleteQuestion(question);
-  return { moment, note, question: asked && { ...asked, until: asked.until === '' ? '' : 'end' } };
+/** Links don't include step labels, so a question that plays until a labeled step plays until the end instead. */
+function toSharedStep({ moment, note, question }: StoryStep): SharedStep {
+  const complete = toCompleteQuestion(question);
+  return { moment, note, question: complete && { ...complete, until: complete.until === '' ? '' : 'end' } };
 }
 
-/** Whether a question of the scenario stands now that others can be asked. */
+/** Whether the scenario is at a question that can be shared. */
 export const hasShareableQuestion = (state: State): boolean => getStoryUpToQuestion(state) !== null;
 
-/** What is told up to the question that stands now, and of that only what there is to choose from; null for none. */
+/** Returns the steps up to the current question, with the correct answer removed, or null if there is no question. */
 export function getStoryUpToQuestion(state: State): readonly SharedStep[] | null {
-  if (state.lesson !== null) return askedInLesson(state, state.lesson);
+  if (state.lesson !== null) return getLessonQuestion(state, state.lesson);
   const at = getCurrentStep(state);
   const steps = state.scenario?.story.slice(0, at + 1) ?? [];
   const question = toCompleteQuestion(steps.at(-1)?.question ?? null);
@@ -38,21 +40,21 @@ export function getStoryUpToQuestion(state: State): readonly SharedStep[] | null
   const before = steps.slice(0, -1).filter((step) => step.note !== '');
   return [
     ...before.map((step) => ({ moment: step.moment, note: step.note, question: null })),
-    { moment, note, question: untold(question.text, question.answers) },
+    { moment, note, question: withoutSolution(question.text, question.answers) },
   ];
 }
 
-/** In front of a class its questions are those of a lesson. */
-function askedInLesson(
+/** During a presentation, the scenario's questions are part of a lesson. */
+function getLessonQuestion(
   { events, clock }: State,
   { fromScenario, lesson, position }: OpenLesson,
 ): readonly SharedStep[] | null {
   const { text: note, question } = lesson.steps[position.step]!;
   if (!fromScenario || position.phase !== 'asking' || question?.prompt.kind !== 'choice') return null;
-  return [{ moment: { events, now: clock }, note, question: untold(question.text, question.prompt.answers) }];
+  return [{ moment: { events, now: clock }, note, question: withoutSolution(question.text, question.prompt.answers) }];
 }
 
-const untold = (text: string, answers: readonly { readonly text: string }[]): SharedStep['question'] => ({
+const withoutSolution = (text: string, answers: readonly { readonly text: string }[]): SharedStep['question'] => ({
   text,
   answers: answers.map((answer) => ({ text: answer.text, right: false, because: '' })),
   until: '',

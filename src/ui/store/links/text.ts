@@ -2,7 +2,7 @@
 import { formatClock } from '../../../narration/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 
-/** "2.6": without trailing zeros. */
+/** Formats a time as seconds without trailing zeros, as in "2.6". */
 const seconds = (at: Micros): string => formatClock(at).replace(/\.?0+$/, '');
 
 export const linkText = {
@@ -10,14 +10,14 @@ export const linkText = {
     `${title === '' ? 'Shared run' : `Shared run “${title}”`}${steps === 0 ? '' : ` with ${steps} ${steps === 1 ? 'action' : 'actions'}`}, paused at ${seconds(at)} s.`,
   scenario: (title: string, at: Micros) =>
     at === 0 ? `“${title}” is paused at the start.` : `“${title}” is paused at ${seconds(at)} s.`,
-  beyondEnd: (title: string, end: Micros, asked: Micros) =>
-    `“${title}” is paused at its end (${seconds(end)} s), because the time in the link (${seconds(asked)} s) is past the end.`,
-  fewerEvents: (title: string, at: Micros, taken: number, asked: number) =>
-    `“${title}” is paused at ${seconds(at)} s. The link points to event ${asked} at that time, but ${taken === 0 ? 'no events occur' : taken === 1 ? 'only 1 event occurs' : `only ${taken} events occur`} then.`,
-  otherVersion: (theirs: number, ours: number) =>
-    `The link was created with simulator version ${theirs}, but this is version ${ours}, so the run may play differently.`,
-  noScenario: (name: string, near: string | undefined) =>
-    `There is no built-in scenario named “${name}”.${near === undefined ? '' : ` Did you mean “${near}”?`}`,
+  beyondEnd: (title: string, end: Micros, requested: Micros) =>
+    `“${title}” is paused at its end (${seconds(end)} s), because the time in the link (${seconds(requested)} s) is past the end.`,
+  fewerEvents: (title: string, at: Micros, taken: number, requested: number) =>
+    `“${title}” is paused at ${seconds(at)} s. The link points to event ${requested} at that time, but ${taken === 0 ? 'no events occur' : taken === 1 ? 'only 1 event occurs' : `only ${taken} events occur`} then.`,
+  otherVersion: (linkVersion: number, currentVersion: number) =>
+    `The link was created with simulator version ${linkVersion}, but this is version ${currentVersion}, so the run may play differently.`,
+  noScenario: (name: string, suggestion: string | undefined) =>
+    `There is no built-in scenario named “${name}”.${suggestion === undefined ? '' : ` Did you mean “${suggestion}”?`}`,
   notARun: (problem: string) => `This link cannot be opened. ${problem}`,
   showsDefault: (problem: string) => `${problem} The default run is shown instead.`,
   changesNothing: (problem: string) => `${problem} Your current run is unchanged.`,

@@ -4,10 +4,10 @@ import { defaultRun } from '../../../sim/index.ts';
 import { findLeader, type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
-// What is sent, and what whoever opens it sees: two stores with a worker each, and nothing between them but a text.
+// Tests links with two separate stores, a sender and a receiver, that share nothing but the URL.
 
 const LONG = { timeout: 20_000 };
-const until = (holds: () => void) => vi.waitFor(holds, LONG);
+const until = (assertion: () => void) => vi.waitFor(assertion, LONG);
 const open = (hash: string) => startTestStore((s) => (s.hash = hash.replace(/^#/, '')));
 
 async function pausedWithLeader(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
@@ -17,19 +17,19 @@ async function pausedWithLeader(prepare: Parameters<typeof startTestStore>[0] = 
   await flushPromises();
   return scene;
 }
-/** What is shown, as far as anybody could tell two apart. */
-const picture = async ({ state, actions }: TestStore) => {
+/** Returns everything that a user could see, for comparing two stores. */
+const visibleState = async ({ state, actions }: TestStore) => {
   const { clock, events, takenNow, servers, logs, messages, network, branch, branches, end, selection, dock } = state();
   const plain = servers.map((server) => ({ ...server, revision: 0 }));
   const { rows, entries } = logs;
-  // How far the shown branch is known, `end` says first.
+  // Leave out each branch's own end, because `end` is more up to date for the current branch.
   const forks = branches.map(({ id, fork, firstCommand, leader }) => ({ id, fork, firstCommand, leader }));
-  const told = { clock, events, takenNow, messages, cuts: network.cuts, branch, forks, end, selection, dock };
-  return { ...told, servers: plain, rows, entries, digest: await actions.fetchStateHash() };
+  const fields = { clock, events, takenNow, messages, cuts: network.cuts, branch, forks, end, selection, dock };
+  return { ...fields, servers: plain, rows, entries, digest: await actions.fetchStateHash() };
 };
 
 describe('a link', () => {
-  test('opens the same run at the same moment, with its branches and what was looked at, and says what it is', async () => {
+  test('restores the run, the moment, the branches and the view, and shows a notice that describes it', async () => {
     const sender = await pausedWithLeader();
     const { actions, state } = sender;
     const { id } = findLeader(state())!;
@@ -56,13 +56,13 @@ describe('a link', () => {
     expect(hash).toMatch(/^#1/);
 
     const receiver = await open(hash);
-    expect(await picture(receiver)).toEqual(await picture(sender));
+    expect(await visibleState(receiver)).toEqual(await visibleState(sender));
     expect(receiver.state()).toMatchObject({ playing: false, undoLabel: expect.stringMatching(/^Undo/) as string });
     const [notice] = receiver.state().notices;
     expect(notice!.text).toMatch(/^Shared run with 2 actions, paused at [\d.]+ s\.$/);
   });
 
-  test('opens at the start, or as the cluster before anything was done', async () => {
+  test('can open at the start of the run, or as a cluster without commands', async () => {
     const { actions, state } = await pausedWithLeader();
     await actions.command('crash', { server: 1 });
     const { end } = state();
@@ -74,7 +74,7 @@ describe('a link', () => {
     expect(fresh.state()).toMatchObject({ playing: false, clock: 0, run: { commands: [] } });
   });
 
-  test('brings options that were switched, and logs that begin with a snapshot', async () => {
+  test('preserves changed options and compacted logs', async () => {
     const sender = await open('cluster?seed=4&servers=3&options=etcd');
     const { actions, state } = sender;
     expect(state().network.options).toMatchObject({ preVote: true, checkQuorum: true });
@@ -84,7 +84,7 @@ describe('a link', () => {
     expect(await actions.command('compact', { server: id })).toBe('');
     expect(await actions.command('setOption', { option: 'stickiness', state: 'off' })).toBe('');
     const receiver = await open((await actions.fetchLink('moment'))!.hash);
-    expect(await picture(receiver)).toEqual(await picture(sender));
+    expect(await visibleState(receiver)).toEqual(await visibleState(sender));
     expect(receiver.state().servers[id]!.snapshotIndex).toBeGreaterThan(0);
     expect(receiver.state().network.options).toEqual(state().network.options);
     expect((await actions.fetchLink('blank'))!.hash).toBe('#cluster?seed=4&servers=3&options=etcd');
@@ -99,7 +99,7 @@ describe('a link', () => {
     expect(state().notices[0]!.text).toMatch(/version 2, .* may play differently/);
   });
 
-  test('that cannot be read can be copied', async () => {
+  test('that is invalid can be copied from the error notice', async () => {
     const { state, environment } = await open('1AAAA');
     state().notices.at(-1)!.button!.run();
     expect(environment.copied).toBe('https://example.org/raft/#1AAAA');
@@ -116,7 +116,7 @@ describe('a link', () => {
     '<img src=x>',
     '2abc',
     '%E0%A4%A',
-  ])('that is none, %s, costs nothing but a sentence', async (hash) => {
+  ])('that is invalid, such as %s, shows one error and opens the default run', async (hash) => {
     const { state } = await open(hash);
     expect(state().notices.filter(({ tone }) => tone === 'problem')).toHaveLength(1);
     expect(state()).toMatchObject({ phase: 'ready', size: 5, playing: true, run: { seed: 1 } });
@@ -126,13 +126,16 @@ describe('a link', () => {
 test.each([
   ['figure8', /no built-in scenario named “figure8”\. Did you mean “figure-8”\?/],
   ['nothing-of-the-kind', /no built-in scenario named “nothing-of-the-kind”\. The default/],
-])('a scenario that is misspelt, %s, is answered with the name that comes near', async (hash, said) => {
-  const { state } = await open(hash);
-  expect(state().notices.at(-1)!.text).toMatch(said);
-});
+])(
+  'the unknown scenario name %s shows an error that suggests a similar name if there is one',
+  async (hash, expected) => {
+    const { state } = await open(hash);
+    expect(state().notices.at(-1)!.text).toMatch(expected);
+  },
+);
 
-describe('the address', () => {
-  test('follows what is done while the run is paused, and not while it plays', async () => {
+describe('the URL', () => {
+  test('is updated while the run is paused, but not during playback', async () => {
     const { environment, actions, state } = await pausedWithLeader();
     expect(environment.hash).toBe('');
     await environment.pass(600);
@@ -145,11 +148,11 @@ describe('the address', () => {
     await environment.pass(600);
     await until(() => expect(environment.hash).not.toBe(before));
     expect(environment.entries).toEqual([]);
-    const there = await open(environment.hash);
-    expect(there.state().clock).toBe(state().clock);
+    const receiver = await open(environment.hash);
+    expect(receiver.state().clock).toBe(state().clock);
   });
 
-  test('of a page where nothing was done stays as it is', async () => {
+  test('stays empty if the user has done nothing', async () => {
     const { environment, state } = await startTestStore((s) => (s.reducedMotion = true));
     await environment.pass(2000);
     await flushPromises();
@@ -157,7 +160,7 @@ describe('the address', () => {
     expect(state().playing).toBe(false);
   });
 
-  test('leads back to the run that was left, and forward again', async () => {
+  test('gets a history entry for each run, so Back and Forward switch between runs', async () => {
     const { environment, actions, state } = await pausedWithLeader();
     const { clock, run } = state();
     actions.newRun({ seed: 7, servers: 3 });
@@ -172,7 +175,7 @@ describe('the address', () => {
     await until(() => expect(state().size).toBe(3));
   });
 
-  test('within somebody else’s page is left alone, and nothing is kept', async () => {
+  test('is not changed in an embed, which also stores nothing', async () => {
     const store = new FakeStorage();
     const { environment, actions, state } = await startTestStore((s) => {
       s.isEmbedded = true;
@@ -189,7 +192,7 @@ describe('the address', () => {
     expect(state()).toMatchObject({ embedded: true, notices: [] });
   });
 
-  test('of a page that is loaded anew is the run that was left, bookmarks and all, and nothing is offered', async () => {
+  test('restores the saved run and its bookmarks after a reload, without an offer to continue', async () => {
     const store = new FakeStorage();
     const { environment, actions, state } = await pausedWithLeader((s) => (s.store = store));
     await actions.command('crash', { server: 2 });
@@ -204,7 +207,7 @@ describe('the address', () => {
     expect(again.state().bookmarks).toMatchObject([{ note: 'here' }]);
   });
 
-  test('of somebody else’s run does not push out the own one, which is offered where there is no link', async () => {
+  test('of a shared run does not overwrite the saved run, which is still offered on the next visit', async () => {
     const store = new FakeStorage();
     const own = await pausedWithLeader((s) => (s.store = store));
     await own.actions.command('crash', { server: 2 });
@@ -225,11 +228,11 @@ describe('the address', () => {
   });
 });
 
-describe('an address that cannot be read', () => {
+describe('an invalid link', () => {
   const BAD = 'figure-99';
   const problems = ({ state }: TestStore) => state().notices.filter(({ tone }) => tone === 'problem');
 
-  test('stays while it is told of, and goes when that is dismissed', async () => {
+  test('stays in the address bar until the error is dismissed', async () => {
     const scene = await startTestStore((s) => {
       s.hash = BAD;
       s.reducedMotion = true;
@@ -241,7 +244,7 @@ describe('an address that cannot be read', () => {
     await until(() => expect(environment.hash).toBe('cluster?seed=1&servers=5'));
   });
 
-  test('goes when something is done, and can still be copied', async () => {
+  test('is replaced after a user action, but can still be copied', async () => {
     const scene = await startTestStore((s) => {
       s.hash = BAD;
       s.reducedMotion = true;
@@ -254,7 +257,7 @@ describe('an address that cannot be read', () => {
     expect(environment.copied).toBe(`https://example.org/raft/#${BAD}`);
   });
 
-  test('Copy the link from the address bar again where the browser does not copy', async () => {
+  test('returns to the address bar if the browser blocks the clipboard', async () => {
     const scene = await startTestStore((s) => {
       s.hash = BAD;
       s.reducedMotion = true;
@@ -271,7 +274,7 @@ describe('an address that cannot be read', () => {
     expect(problems(scene)[0]!.button).toBeDefined();
   });
 
-  test('changes nothing, and neither does going back from it', async () => {
+  test('leaves the current run unchanged, and so does going back from it', async () => {
     const scene = await pausedWithLeader();
     const { environment, actions, state } = scene;
     actions.select({ kind: 'server', server: 3 });
@@ -290,8 +293,8 @@ describe('an address that cannot be read', () => {
   });
 });
 
-describe('back and forward', () => {
-  test('show what was looked at in each run', async () => {
+describe('Back and Forward', () => {
+  test('restore the view and the selection of each run', async () => {
     const { environment, actions, state } = await pausedWithLeader();
     actions.select({ kind: 'client', client: 1 });
     await environment.pass(1000);
@@ -312,20 +315,20 @@ describe('back and forward', () => {
   });
 });
 
-// The browser changes the address first, and tells of it a little later.
-test('a link that is pasted just as the page writes its own address is opened', async () => {
+// The browser changes the URL first, and fires `hashchange` a little later.
+test('a link that is pasted while the page is updating the URL still opens', async () => {
   const { actions, state, environment } = await open('cluster?seed=3&servers=5');
   await actions.command('crash', { server: 1 });
   environment.hash = 'cluster?seed=9&servers=3';
   await environment.pass(600);
   await vi.dynamicImportSettled();
-  // What it writes is made in some turns of the event loop.
+  // Building the hash takes several turns of the event loop.
   for (let turn = 0; turn < 100; turn++) await new Promise((next) => setTimeout(next));
   environment.visit(environment.hash);
   await until(() => expect(state().size).toBe(3));
 });
 
-test('a link that is pasted just as the page gives another run an address of its own is opened', async () => {
+test('a link that is pasted while the page is adding a history entry for a new run still opens', async () => {
   const { actions, state, store, environment } = await open('cluster?seed=3&servers=5');
   const stop = store.subscribe(({ size }) => {
     if (size === 4) environment.hash = 'cluster?seed=9&servers=3';
@@ -340,12 +343,12 @@ test('a link that is pasted just as the page gives another run an address of its
   await until(() => expect(state()).toMatchObject({ size: 5, run: { seed: 3 } }));
 });
 
-test('what was to be written of a run is not written over the address of the next', async () => {
+test('a pending URL update for the old run does not overwrite the link to the next run', async () => {
   const { actions, state, environment } = await open('cluster?seed=3&servers=5');
   await actions.command('crash', { server: 1 });
   const next = 'cluster?seed=9&servers=3';
   environment.visit(next);
-  // Half a second after the crash, while the next one is read.
+  // The URL update for the crash comes due while the next link is being read.
   await environment.picture(600);
   await until(() => expect(state().size).toBe(3));
   for (let turn = 0; turn < 100; turn++) await new Promise((next) => setTimeout(next));
@@ -355,7 +358,7 @@ test('what was to be written of a run is not written over the address of the nex
 test.each([
   ['cluster?seed=9&servers=3', 3],
   ['figure-99', 5],
-])('a link that is pasted while the first one is still read, %s, leaves no empty page', async (hash, size) => {
+])('pasting %s while the first link is still loading does not leave the page empty', async (hash, size) => {
   const { state } = await startTestStore((s) => {
     s.hash = 'figure-8';
     void Promise.resolve().then(() => s.visit(hash));
@@ -363,8 +366,8 @@ test.each([
   await until(() => expect(state()).toMatchObject({ phase: 'ready', size }));
 });
 
-describe('a place that is not there', () => {
-  test.each(['1.288.2', '99999'])('after the end, at=%s, is the end, and that is said', async (at) => {
+describe('a time in a scenario link', () => {
+  test.each(['1.288.2', '99999'])('that is past the end, at=%s, opens at the end with a notice', async (at) => {
     const { state } = await open(`figure-8?at=${at}`);
     const { clock, end, events, notices } = state();
     expect({ events, now: clock }).toEqual(end);
@@ -374,7 +377,7 @@ describe('a place that is not there', () => {
     );
   });
 
-  test('among the events of an instant is after the last of them, and that is said', async () => {
+  test('with too high an event number opens after the last event at that time, with a notice', async () => {
     const { state } = await open('figure-8?at=0.05.900');
     const { clock, takenNow, notices } = state();
     expect(clock).toBe(50_000);
@@ -384,15 +387,15 @@ describe('a place that is not there', () => {
     );
   });
 
-  test('a clock that runs by itself goes on behind the last step', async () => {
+  test('can be past the last step if the scenario uses the automatic clock', async () => {
     const { state } = await open('normal-election?at=4.5');
     expect(state().clock).toBe(4_500_000);
     expect(state().notices[0]!.text).toMatch(/paused at 4\.5 s\.$/);
   });
 });
 
-describe('giving away', () => {
-  test('the address for others is remembered, checked, and said to be local where it is', async () => {
+describe('sharing and export', () => {
+  test('the base URL is validated and saved, and a local URL is flagged', async () => {
     const store = new FakeStorage();
     const { actions } = await pausedWithLeader((s) => {
       s.store = store;
@@ -402,7 +405,7 @@ describe('giving away', () => {
     expect(await actions.fetchLink('moment')).toMatchObject({ local: true, tooLong: false });
     for (const bad of ['example.org', 'javascript:alert(1)', 'https://', 'file:///x'])
       expect(actions.setShareBaseUrl(bad)).toContain('https://');
-    // Every link would carry the password; and a link has but one fragment.
+    // A password would appear in every link, and a link can have only one query string and one hash.
     expect(actions.setShareBaseUrl('https://me:secret@example.org/')).toContain('password');
     for (const longer of ['https://example.org/?x=1', 'https://example.org/raft/#old'])
       expect(actions.setShareBaseUrl(longer)).toContain('? or #');
@@ -417,7 +420,7 @@ describe('giving away', () => {
     expect(again.actions.getShareBaseUrl()).toBe('https://example.org/raft/');
   });
 
-  test('a link is too long where it does not fit into a message of 2,000 characters', async () => {
+  test('a link counts as too long above 2,000 characters', async () => {
     const { actions } = await startTestStore();
     const rest = 'https://example.org/#cluster?seed=1&servers=5';
     for (const length of [2000, 2001]) {
@@ -427,7 +430,7 @@ describe('giving away', () => {
     }
   });
 
-  test('a table has a line for each event, a trace one more for the start and one for the run', async () => {
+  test('the event table and the trace have one line per event, plus their header lines', async () => {
     const { actions, state } = await pausedWithLeader();
     const { events } = state().end;
     const lines = (await actions.fetchEventTable())!.split('\r\n');

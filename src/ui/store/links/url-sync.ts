@@ -1,7 +1,4 @@
-/**
- * The address and what is shown keep to each other: what the address asks for is opened, and while the run is paused the
- * address tells where it stands.
- */
+/** Keeps the URL and the state in sync: opens what the URL specifies, and updates the URL while the run is paused. */
 import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
 import { writeClusterLink } from '../../../formats/link/readable/writer.ts';
 import type { LinkViewState } from '../../../formats/link/types.ts';
@@ -27,13 +24,13 @@ import { fromViewParams, toViewParams } from './view-params.ts';
 type State = NoticeState & ViewState & RunState & LessonState;
 
 export interface UrlSync {
-  /** Once, at load: opens what the address asks for, and listens to it from then on. */
+  /** Call once, at startup: opens the URL's target and starts listening for hash changes. */
   start(): void;
 }
 
-/** Wall milliseconds after which the address follows what was done. */
-const SETTLED = 500;
-/** What an address tells. */
+/** The real time from the last change until the URL is updated. */
+const DEBOUNCE_MS = 500;
+/** The state fields that affect the URL. */
 const LINKED_FIELDS = [
   'run',
   'scenario',
@@ -52,16 +49,15 @@ const LINKED_FIELDS = [
   'lesson',
 ] as const satisfies readonly (keyof State)[];
 
-/** A run that was left, as it was, and what was looked at. */
+/** A run and its view state at the time when the user left it, for Back and Forward. */
 interface VisitedRun {
   readonly stored: StoredRun;
   readonly look: LinkViewState;
 }
 
-/** So many of them. */
-const MOST_LEFT = 20;
-/** What a page without an address shows. */
-const BARE = writeClusterLink(DEFAULT_SEED, defaultRun(DEFAULT_SEED).options.servers).slice(1);
+const MAX_VISITED_RUNS = 20;
+/** The hash of the run that a URL without a hash opens. */
+const DEFAULT_HASH = writeClusterLink(DEFAULT_SEED, defaultRun(DEFAULT_SEED).options.servers).slice(1);
 
 interface Dependencies {
   readonly store: SliceStore<State>;
@@ -83,95 +79,99 @@ export function createUrlSync({
   writeRunHash,
 }: Dependencies): UrlSync {
   const { getState, setState, subscribe } = store;
-  const left = new Map<string, VisitedRun>();
-  /** What stands in the address bar, as far as the page has read or written it. */
-  let here = '';
-  /** The same as the browser spells it; another one where it refuses to be written. */
-  let spelled = '';
-  /** The address that led to what is shown: another one than `here` where that was refused. */
-  let shown: string | null = null;
-  /** One address is written after the other. */
+  const visitedRuns = new Map<string, VisitedRun>();
+  /** The hash that this slice last read or wrote. */
+  let currentHash = '';
+  /** That hash as the browser reports it, which differs if the browser escaped it or rejected the change. */
+  let browserHash = '';
+  /** The hash of the current run. It differs from `currentHash` if that link couldn't be opened. */
+  let shownHash: string | null = null;
+  /** The queue that keeps URL updates in order. */
   let writing = Promise.resolve();
-  /** Addresses that were asked for: by then what was to be written is of no use any more. */
-  let asked = 0;
-  /** The last of them that was opened or refused. */
-  let answered = 0;
-  let writes = 0;
+  /** The id of the latest request to open a link. A new request cancels the pending URL updates. */
+  let lastOpenId = 0;
+  /** The id of the latest request that has succeeded or failed. */
+  let finishedOpenId = 0;
+  let lastWriteId = 0;
 
-  /** `isWanted`: nothing has made it void meanwhile. */
-  function inTurn(write: (isWanted: () => boolean) => Promise<void>): Promise<void> {
-    const before = asked;
-    writing = writing.then(() => write(() => asked === before)).catch(() => {});
+  /** Queues a URL update. `isCurrent` returns false once another link has been requested. */
+  function enqueue(write: (isCurrent: () => boolean) => Promise<void>): Promise<void> {
+    const before = lastOpenId;
+    writing = writing.then(() => write(() => lastOpenId === before)).catch(() => {});
     return writing;
   }
 
   const brokenLinkNotice = createBrokenLinkNotice(
     { store, environment, notices },
     {
-      restore: (hash) => void (isAnotherComing() || say(hash, 'replace')),
+      restore: (hash) => void (isHashChangePending() || setBrowserHash(hash, 'replace')),
       dismissed: () => void (getState().playing || write()),
     },
   );
   const openDefault = () => runs.load(toStoredRun(defaultRun(DEFAULT_SEED)), true);
-  const complain = () => notices.show('problem', storeText.partMissing);
+  const reportLoadFailure = () => notices.show('problem', storeText.partMissing);
 
   let cancel = () => {};
   subscribe((state, before) => {
     if (LINKED_FIELDS.every((key) => state[key] === before[key])) return;
     cancel();
     if (state.phase !== 'ready') return;
-    if (!state.playing) cancel = environment.after(SETTLED, () => void write());
-    // The address of a page goes with it, also where the run goes on at once.
+    if (!state.playing) cancel = environment.after(DEBOUNCE_MS, () => void write());
+    // Closing a page must update the URL even if playback resumes immediately.
     else if (state.page !== before.page) void write();
   });
 
-  function put(hash: string, entry: 'replace' | 'push'): void {
-    if (isAnotherComing()) return;
+  function updateHash(hash: string, entry: 'replace' | 'push'): void {
+    if (isHashChangePending()) return;
     brokenLinkNotice.end();
-    shown = hash;
-    if (hash !== here) say(hash, entry);
+    shownHash = hash;
+    if (hash !== currentHash) setBrowserHash(hash, entry);
   }
 
-  function say(hash: string, entry: 'replace' | 'push'): void {
-    here = hash;
+  function setBrowserHash(hash: string, entry: 'replace' | 'push'): void {
+    currentHash = hash;
     environment.setHash(hash, entry);
-    spelled = environment.getHash();
+    browserHash = environment.getHash();
   }
 
-  /** A link that was pasted, or Back: the browser changes the address first, and tells of it a little later. */
-  const isAnotherComing = () => environment.getHash() !== spelled;
+  /**
+   * Whether a `hashchange` event is pending. After a paste or Back, the browser changes the URL before it fires the
+   * event.
+   */
+  const isHashChangePending = () => environment.getHash() !== browserHash;
 
   function remember(stored: StoredRun | null, look: LinkViewState): void {
-    if (stored === null || shown === null) return;
-    left.delete(shown);
-    left.set(shown, { stored, look });
-    for (const oldest of [...left.keys()].slice(0, left.size - MOST_LEFT)) left.delete(oldest);
+    if (stored === null || shownHash === null) return;
+    visitedRuns.delete(shownHash);
+    visitedRuns.set(shownHash, { stored, look });
+    for (const oldest of [...visitedRuns.keys()].slice(0, visitedRuns.size - MAX_VISITED_RUNS))
+      visitedRuns.delete(oldest);
   }
 
-  const addressOf = async (state: State, branches: StoredBranches | null): Promise<string> =>
+  const hashOf = async (state: State, branches: StoredBranches | null): Promise<string> =>
     writePageHash(state) ?? writeRunHash({ state, branches, opensAt: 'moment' });
 
-  const hashOfShown = async (): Promise<string> => {
+  const fetchShownHash = async (): Promise<string> => {
     const state = getState();
-    return state.run ? addressOf(state, await capture.fetchBranches()) : '';
+    return state.run ? hashOf(state, await capture.fetchBranches()) : '';
   };
 
-  /** A page that was opened without an address keeps none while nothing was done. */
-  async function hashNow(state: State, branches: StoredBranches | null): Promise<string> {
-    const hash = await addressOf(state, branches);
-    return here === '' && hash === BARE ? here : hash;
+  /** Keeps an empty hash empty while the default run is unchanged. */
+  async function hashToWrite(state: State, branches: StoredBranches | null): Promise<string> {
+    const hash = await hashOf(state, branches);
+    return currentHash === '' && hash === DEFAULT_HASH ? currentHash : hash;
   }
 
   function write(): Promise<void> {
-    const mine = ++writes;
-    return inTurn(async (isWanted) => {
+    const writeId = ++lastWriteId;
+    return enqueue(async (isCurrent) => {
       const state = getState();
-      if (mine !== writes || state.embedded || state.phase !== 'ready') return;
-      // While an address is read, what is shown is about to be left, or the address has to be kept.
-      if (answered !== asked) return;
-      const hash = await hashNow(state, await capture.fetchBranches());
-      const keeps = await brokenLinkNotice.shouldKeepUrl(hash);
-      if (!keeps && isWanted() && mine === writes) put(hash, 'replace');
+      if (writeId !== lastWriteId || state.embedded || state.phase !== 'ready') return;
+      // Don't write while a link is loading, because that link must stay in the address bar.
+      if (finishedOpenId !== lastOpenId) return;
+      const hash = await hashToWrite(state, await capture.fetchBranches());
+      const keepsBrokenLink = await brokenLinkNotice.shouldKeepUrl(hash);
+      if (!keepsBrokenLink && isCurrent() && writeId === lastWriteId) updateHash(hash, 'replace');
     });
   }
 
@@ -184,99 +184,100 @@ export function createUrlSync({
   function pushHistoryEntry(before: State, stored: StoredRun | null): void {
     const after = getState();
     if (after.embedded) return;
-    void inTurn(async (isWanted) => {
-      const was = before.run && (await hashNow(before, (stored?.branches ?? null) as StoredBranches | null));
-      const is = await addressOf(after, null);
-      if (!isWanted()) return;
-      if (was !== null) put(was, 'replace');
+    void enqueue(async (isCurrent) => {
+      const oldHash = before.run && (await hashToWrite(before, (stored?.branches ?? null) as StoredBranches | null));
+      const newHash = await hashOf(after, null);
+      if (!isCurrent()) return;
+      if (oldHash !== null) updateHash(oldHash, 'replace');
       if (writePageHash(before) === null) remember(stored, toViewParams(before));
-      // Even where another one comes, what was left keeps its address for itself.
-      shown = is;
-      put(is, 'push');
+      // Set this even if a pending hash change blocks the push, so that the new run isn't remembered under the old
+      // hash.
+      shownHash = newHash;
+      updateHash(newHash, 'push');
     });
   }
 
   async function open(first: boolean): Promise<void> {
     const hash = environment.getHash();
-    spelled = hash;
-    if (!first && hash === here) return;
+    browserHash = hash;
+    if (!first && hash === currentHash) return;
     brokenLinkNotice.end();
-    here = hash;
-    // Back from an address that opened nothing.
-    if (hash === shown && answered === asked) return;
-    const turn = ++asked;
+    currentHash = hash;
+    // The user went back from a broken link to the run that is still open.
+    if (hash === shownHash && finishedOpenId === lastOpenId) return;
+    const openId = ++lastOpenId;
     try {
-      await openThat(hash, first, () => turn === asked);
+      await openHash(hash, first, () => openId === lastOpenId);
     } finally {
-      if (turn === asked) answered = turn;
+      if (openId === lastOpenId) finishedOpenId = openId;
     }
   }
 
-  /** The page itself needs no reader of links: it comes with the first of them. */
-  async function readThat(hash: string, first: boolean): Promise<LinkTarget> {
+  /** The link parser is loaded on first use, because a URL without a hash doesn't need it. */
+  async function resolveHash(hash: string, first: boolean): Promise<LinkTarget> {
     const { readLink } = await import('../../../formats/link/reader.ts');
     return resolveLink(await readLink(hash), first, openDefault);
   }
 
-  async function openThat(hash: string, first: boolean, isWanted: () => boolean): Promise<void> {
-    const address = environment.getFullUrl();
+  async function openHash(hash: string, first: boolean, isCurrent: () => boolean): Promise<void> {
+    const url = environment.getFullUrl();
     if (!first && capture.hasAllBranches() && writePageHash(getState()) === null)
       remember(capture.getCurrent(), toViewParams(getState()));
-    const again = left.get(hash);
-    const read = again ? asItWas(again) : await readThat(hash, first);
-    if (!isWanted()) return;
-    if (read.kind === 'nothing') return void (first && (await openDefault()));
-    if (read.kind === 'problem') return refuse(read.problem, { hash, address }, first);
-    if (read.kind === 'lesson') {
-      const problem = await read.open(first);
-      if (problem === '') shown = hash;
-      else if (isWanted()) refuse(problem, { hash, address }, first);
+    const visited = visitedRuns.get(hash);
+    const target = visited ? toLinkTarget(visited) : await resolveHash(hash, first);
+    if (!isCurrent()) return;
+    if (target.kind === 'nothing') return void (first && (await openDefault()));
+    if (target.kind === 'problem') return reportBrokenLink(target.problem, { hash, url }, first);
+    if (target.kind === 'lesson') {
+      const problem = await target.open(first);
+      if (problem === '') shownHash = hash;
+      else if (isCurrent()) reportBrokenLink(problem, { hash, url }, first);
       return;
     }
-    const { stored, look } = read;
-    // What lies over the run belongs to the address that was left.
+    const { stored, look } = target;
+    // Close any page that belonged to the previous URL.
     const { page } = getState();
     if (page === 'lessons' || page === 'experiment' || page === 'game' || page === 'modelChecker')
       setState({ page: 'run' });
-    // Whoever is sent an address sees what its sender saw, and plays it when ready.
+    // A link opens paused, so that the recipient sees exactly what the sender saw.
     const problem = first
       ? await runs.load(stored, false)
       : await runs.switchTo(stored, { playing: false, addHistoryEntry: false });
-    if (problem === '') shown = hash;
-    if (!isWanted()) return;
-    if (problem !== '') return refuse(linkText.notARun(problem), { hash, address }, first);
+    if (problem === '') shownHash = hash;
+    if (!isCurrent()) return;
+    if (problem !== '') return reportBrokenLink(linkText.notARun(problem), { hash, url }, first);
     if (look !== null) setState(fromViewParams(look, getState()));
-    const says = getState().embedded ? read.warns : read.says(getState());
-    // What was said of the address before is past.
+    const notice = getState().embedded ? target.warning : target.getNotice(getState());
+    // Dismiss the notices about the previous link.
     notices.dismissAll(({ place }) => place === LINK_NOTICE_PLACE);
-    if (says !== '') notices.show('info', says, LINK_NOTICE_PLACE);
+    if (notice !== '') notices.show('info', notice, LINK_NOTICE_PLACE);
   }
 
-  function refuse(problem: string, refused: BrokenLink, first: boolean): void {
-    const told = first ? linkText.showsDefault(problem) : linkText.changesNothing(problem);
+  function reportBrokenLink(problem: string, link: BrokenLink, first: boolean): void {
+    const message = first ? linkText.showsDefault(problem) : linkText.changesNothing(problem);
     const opened = first ? openDefault() : Promise.resolve('');
-    brokenLinkNotice.show(told, refused, () => opened.then(hashOfShown));
+    brokenLinkNotice.show(message, link, () => opened.then(fetchShownHash));
   }
 
   return {
     start() {
-      here = spelled = environment.getHash();
-      if (isEmptyHash(here)) shown = here;
-      // The next one may come before the first has shown anything.
-      environment.onHashChange(() => void open(getState().phase === 'loading').catch(complain));
-      if (isEmptyHash(here)) return void openDefault();
+      currentHash = browserHash = environment.getHash();
+      if (isEmptyHash(currentHash)) shownHash = currentHash;
+      // If the hash changes before the first run has opened, the new link counts as the first.
+      environment.onHashChange(() => void open(getState().phase === 'loading').catch(reportLoadFailure));
+      if (isEmptyHash(currentHash)) return void openDefault();
       void open(true).catch(() => {
-        complain();
+        reportLoadFailure();
         return openDefault();
       });
     },
   };
 }
 
-const asItWas = ({ stored, look }: VisitedRun): LinkTarget => ({
+const toLinkTarget = ({ stored, look }: VisitedRun): LinkTarget => ({
   kind: 'run',
   stored,
   look,
-  says: () => '',
-  warns: '',
+  getNotice: () => '',
+  warning: '',
 });

@@ -1,4 +1,4 @@
-/** What the reader looks at, as it travels in an address: what stands at its default is left out. */
+/** Converts between the view state and a link's view parameters. Default values are left out of the link. */
 import type { LinkViewState } from '../../../formats/link/index.ts';
 import type { RunState } from '../run/state.ts';
 import type { PanelTab, Selection, ViewState } from '../view/state.ts';
@@ -10,7 +10,7 @@ export function toViewParams({ dock, phoneView, panelTab, selection, viewAs, sel
   const selected = selectionText(selection);
   return {
     ...(view && { view }),
-    // Whoever gets the run does not write in it at once, and may have to answer first.
+    // The notes editor is never shared, because the recipient may have to answer a question first.
     ...(panelTab !== 'why' && panelTab !== 'notes' && { tab: panelTab }),
     ...(selected && { selection: selected }),
     ...(viewAs !== 0 && { as: viewAs }),
@@ -18,9 +18,9 @@ export function toViewParams({ dock, phoneView, panelTab, selection, viewAs, sel
   };
 }
 
-/** What is not there any more is not looked at. */
-export function fromViewParams(look: LinkViewState, state: RunState): Partial<ViewState> {
-  const { view, tab, selection = '', as = 0, rule = '' } = look;
+/** Ignores references to anything that doesn't exist in this run. */
+export function fromViewParams(params: LinkViewState, state: RunState): Partial<ViewState> {
+  const { view, tab, selection = '', as = 0, rule = '' } = params;
   return {
     dock: view === 'space-time' ? 'spaceTime' : 'timeline',
     phoneView: view === 'logs' ? 'logs' : 'stage',
@@ -31,7 +31,7 @@ export function fromViewParams(look: LinkViewState, state: RunState): Partial<Vi
   };
 }
 
-/** Undefined where nothing is. */
+/** Returns undefined if nothing is selected. */
 function selectionText(selection: Selection): string | undefined {
   switch (selection.kind) {
     case 'none':
@@ -51,7 +51,7 @@ function selectionText(selection: Selection): string | undefined {
   }
 }
 
-/** Null for what this run has nothing of. An entry is the one that lies at its place now. */
+/** Returns null if the run has no such item. An entry is identified by its server and index in the current logs. */
 function readSelection(text: string, { size, logs, end, network }: RunState): Selection | null {
   const client = Number(/^C(\d+)$/i.exec(text)?.[1]);
   if (client >= 1 && client <= network.clients.length) return { kind: 'client', client };
@@ -66,8 +66,8 @@ function readSelection(text: string, { size, logs, end, network }: RunState): Se
     return isServer(to, size) && to !== from ? { kind: 'link', from, to } : null;
   }
   if (index === undefined) return { kind: 'server', server: from };
-  const place = logs.rows[from]?.[Number(index) - logs.first] ?? -1;
-  const entry = logs.entries[place];
+  const entryPosition = logs.rows[from]?.[Number(index) - logs.first] ?? -1;
+  const entry = logs.entries[entryPosition];
   return entry === undefined ? null : { kind: 'entry', server: from, index: entry.index, term: entry.term };
 }
 

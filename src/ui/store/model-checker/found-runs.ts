@@ -1,4 +1,4 @@
-/** What is done with a run that was found, or played by hand: it is shown in the page, or given to others. */
+/** Plays, presents or shares a run that the model checker found or that the user played in the game. */
 import { writeRunLink } from '../../../formats/link/writer.ts';
 import { STORY_LIMITS } from '../../../formats/scenario/file/limits.ts';
 import { isBefore, type Moment } from '../../../history/index.ts';
@@ -22,19 +22,21 @@ export interface TitledFoundRun {
 }
 
 export interface FoundRunActions {
-  /** As a branch where it begins in the run that is shown, else as a run of its own. The answer is '' or why not. */
+  /**
+   * Plays it as a new branch if it starts in the current run, and otherwise as a new run. Resolves with '' or an error.
+   */
   play(found: TitledFoundRun): Promise<string>;
-  /** As a run of its own in front of a class, one step at a time. The answer is '' or why not. */
+  /** Opens it as a new run and presents it step by step. Resolves with '' or an error. */
   present(found: TitledFoundRun): Promise<string>;
-  /** It opens before the first step, and tells each of them. */
+  /** Returns a link that opens before the first step and has a note for each step. */
   fetchLink(found: TitledFoundRun): Promise<string>;
 }
 
-/** The run may be saved as a scenario file. */
-const fitted = (title: string): string =>
+/** Truncates the title to the limit for scenario files, because the run may be saved as one. */
+const truncateTitle = (title: string): string =>
   title.length > STORY_LIMITS.title ? `${title.slice(0, STORY_LIMITS.title - 1)}…` : title;
 const endOf = ({ start, steps }: RunDiagram): Moment => steps.at(-1)?.end ?? start;
-/** `opening`: what is said at the start, before the first step. */
+/** `opening` is an optional note to show before the first step. */
 function storyOf({ start, steps }: RunDiagram, opening = '') {
   const notes = steps.map(({ end, description }) => ({ moment: end, note: `${description}.` }));
   if (opening !== '') notes.unshift({ moment: start, note: opening });
@@ -53,8 +55,8 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
   const seek = (moment: Moment) => player.move({ type: 'seek', to: { kind: 'moment', moment } });
 
   async function branchOff(from: Moment, { run, title }: TitledFoundRun): Promise<string> {
-    const refused = whyNoCommand(getState());
-    if (refused !== '') return refused;
+    const rejection = whyNoCommand(getState());
+    if (rejection !== '') return rejection;
     await seek(from);
     const reply = await player.move({ type: 'addBranch', name: title, commands: run.added, end: endOf(run) });
     if (!reply?.ok) return reply?.error.message ?? storeText.workerGone;
@@ -62,19 +64,25 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
     return '';
   }
 
-  function open({ run: drawn, title }: TitledFoundRun, opening = ''): Promise<string> {
-    const { run, start } = drawn;
-    const scenario = { name: '', title: fitted(title), story: storyOf(drawn, opening), acts: run.commands, text: '' };
+  function open({ run: diagram, title }: TitledFoundRun, opening = ''): Promise<string> {
+    const { run, start } = diagram;
+    const scenario = {
+      name: '',
+      title: truncateTitle(title),
+      story: storyOf(diagram, opening),
+      acts: run.commands,
+      text: '',
+    };
     return runs.switchToPrepared({
       ...toStoredRun(run),
       at: start.now,
       events: start.events,
-      known: endOf(drawn),
+      known: endOf(diagram),
       scenario,
     });
   }
 
-  function turnToRun(): void {
+  function showRun(): void {
     actions.select({ kind: 'none' });
     actions.setPhoneView('stage');
     actions.setPage('run');
@@ -84,18 +92,18 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
     async play(found) {
       const { start } = found;
       const { run, end, reducedMotion } = getState();
-      const isHere = start.kind === 'moment' && deepEqual(start.run, run) && !isBefore(end, start.moment);
-      const problem = await (isHere ? branchOff(start.moment, found) : open(found));
+      const startsInCurrentRun = start.kind === 'moment' && deepEqual(start.run, run) && !isBefore(end, start.moment);
+      const problem = await (startsInCurrentRun ? branchOff(start.moment, found) : open(found));
       if (problem !== '') return problem;
-      turnToRun();
+      showRun();
       if (!reducedMotion) actions.play();
       return '';
     },
     async present(found) {
-      // A branch has no steps of its own to tell.
+      // Always open a new run, because a branch can't have its own notes.
       const problem = await open(found, found.title);
       if (problem !== '') return problem;
-      turnToRun();
+      showRun();
       actions.present();
       return '';
     },
@@ -106,7 +114,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
         moment: run.start,
         end: endOf(run),
         look: {},
-        title: fitted(title),
+        title: truncateTitle(title),
         story: storyOf(run),
       };
       return actions.getShareBaseUrl() + (await writeRunLink(shared));

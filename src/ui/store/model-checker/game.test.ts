@@ -10,20 +10,20 @@ async function enter() {
   await game.enter();
   const state = game.useGame.getState;
   const round = () => state().round!;
-  async function searched() {
+  async function waitForSearch() {
     await vi.waitUntil(() => state().search!.phase !== 'searching', { timeout: 60_000, interval: 1 });
     return state().search!;
   }
-  return { scene, game, state, round, searched };
+  return { scene, game, state, round, waitForSearch: waitForSearch };
 }
 
-test('hints lead to par; the better score is kept, and the next visit begins with the next level', async () => {
-  const { scene, game, state, round, searched } = await enter();
+test('following the hints solves a level at par, the best score is saved, and the next visit opens the next level', async () => {
+  const { scene, game, state, round, waitForSearch: waitForSearch } = await enter();
   const { level } = round();
   for (let step = 0; step < level.par; step++) {
     expect(round().isBroken).toBe(false);
     game.hint();
-    const { choice } = (await searched()).found!.steps[step]!;
+    const { choice } = (await waitForSearch()).found!.steps[step]!;
     expect(round().next.filter((offered) => deepEqual(offered.choice, choice))).toHaveLength(1);
     await game.take(choice);
   }
@@ -39,11 +39,11 @@ test('hints lead to par; the better score is kept, and the next visit begins wit
   });
 });
 
-test('with all rules on the search tries in vain, and the reader has two steps more than par', async () => {
-  const { game, state, round, searched } = await enter();
+test('with all rules on, the search finds no violation and the user gets two steps more than par', async () => {
+  const { game, state, round, waitForSearch: waitForSearch } = await enter();
   const level = state().levels.find(({ rule }) => rule === 'votesForAnyLog')!;
   await game.begin(level, true);
-  expect((await searched()).progress.result?.kind).toBe('none');
+  expect((await waitForSearch()).progress.result?.kind).toBe('none');
   for (let step = 0; step < level.par + 3; step++) {
     const [first] = round().next;
     if (first) await game.take(first.choice);

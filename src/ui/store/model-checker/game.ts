@@ -1,4 +1,7 @@
-/** "Break it": the reader takes the steps of the search by hand, with one rule off, and then with all rules on. */
+/**
+ * The "Break it" game: the user chooses events to cause a violation with one rule off, and then tries with all rules
+ * on.
+ */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
 import type { ModelChoice } from '../../../model-checker/types.ts';
 import type { GameLevel, GamePosition, ModelCheckRequest } from '../../../workers/model-checker/protocol.ts';
@@ -13,14 +16,14 @@ export interface GameState {
   readonly round: GameRound | null;
   /** With the rule off, the search for a hint from the present step. With it on, the search from the start. */
   readonly search: ModelCheckState | null;
-  /** The best solution on this device, by the rule that was off. */
+  /** The best score on this device, by the id of the broken rule. */
   readonly scores: Readonly<Partial<Record<string, GameScore>>>;
   readonly problem: string;
 }
 
 export interface GameRound extends GamePosition {
   readonly level: GameLevel;
-  /** All rules are on. */
+  /** Whether the level's rule is turned back on, so that all rules apply. */
   readonly on: boolean;
   readonly hints: number;
 }
@@ -32,7 +35,7 @@ export interface GameScore {
 
 export interface GameActions {
   readonly useGame: UseBoundStore<StoreApi<GameState>>;
-  /** Where the reader was, else at the first level that is not solved. */
+  /** Resumes the current round, or starts the first unsolved level. */
   enter(): Promise<void>;
   begin(level: GameLevel, on?: boolean): Promise<void>;
   take(choice: ModelChoice): Promise<void>;
@@ -41,11 +44,11 @@ export interface GameActions {
   leave(): void;
 }
 
-/** So many steps more than par are allowed. */
-const SPARE = 2;
+/** How many steps the user may take beyond par, which is the length of the shortest solution. */
+const EXTRA_STEPS = 2;
 const KEY = 'scores';
 
-export const getStepLimit = ({ par }: GameLevel): number => par + SPARE;
+export const getStepLimit = ({ par }: GameLevel): number => par + EXTRA_STEPS;
 export const getStepsLeft = ({ level, run }: GameRound): number => getStepLimit(level) - run.steps.length;
 const choicesOf = ({ run }: GameRound): readonly ModelChoice[] => run.steps.map(({ choice }) => choice);
 
@@ -73,21 +76,21 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
     running = query && startModelCheck(startWorker, query, (search) => setState({ search }));
   }
 
-  async function walk(from: Omit<GameRound, keyof GamePosition>, after: readonly ModelChoice[]): Promise<void> {
+  async function playChoices(from: Omit<GameRound, keyof GamePosition>, after: readonly ModelChoice[]): Promise<void> {
     const round = { ...from, ...(await client.request({ type: 'getGamePosition', ...toRoundQuery(from), after })) };
     if (!round.on) searchFor(null);
     setState({ round, problem: '' });
-    if (round.isBroken) keepScore(round);
+    if (round.isBroken) saveScore(round);
   }
   async function begin(level: GameLevel, on = false): Promise<void> {
-    await walk({ level, on, hints: 0 }, []);
+    await playChoices({ level, on, hints: 0 }, []);
     if (on) searchFor(toRoundQuery({ level, on }));
   }
 
-  /** Another tab may have solved other levels meanwhile. */
-  const scoresNow = (): GameState['scores'] => ({ ...getState().scores, ...storage.load(KEY, readScores) });
-  function keepScore({ level, run, hints }: GameRound): void {
-    const scores = scoresNow();
+  /** Rereads storage, because another tab may have solved other levels. */
+  const loadScores = (): GameState['scores'] => ({ ...getState().scores, ...storage.load(KEY, readScores) });
+  function saveScore({ level, run, hints }: GameRound): void {
+    const scores = loadScores();
     const [best, steps] = [scores[level.rule], run.steps.length];
     if (best && (best.hints - hints || best.steps - steps) <= 0) return;
     setState({ scores: { ...scores, [level.rule]: { steps, hints } } });
@@ -95,7 +98,7 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
   }
 
   async function enter(): Promise<void> {
-    const [levels, scores] = [await client.request({ type: 'getGameLevels' }), scoresNow()];
+    const [levels, scores] = [await client.request({ type: 'getGameLevels' }), loadScores()];
     setState({ levels, scores, problem: '' });
     const { round } = getState();
     if (round === null) await begin(levels.find(({ rule }) => scores[rule] === undefined) ?? levels[0]!);
@@ -109,11 +112,11 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
     async take(choice) {
       const { round } = getState();
       if (round && !round.isBroken && getStepsLeft(round) > 0)
-        await walk(round, [...choicesOf(round), choice]).catch(fail);
+        await playChoices(round, [...choicesOf(round), choice]).catch(fail);
     },
     async undo() {
       const { round } = getState();
-      if (round) await walk(round, choicesOf(round).slice(0, -1)).catch(fail);
+      if (round) await playChoices(round, choicesOf(round).slice(0, -1)).catch(fail);
     },
     hint() {
       const { round, search } = getState();

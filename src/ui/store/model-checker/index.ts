@@ -1,4 +1,4 @@
-/** The searches of this page. Only their views import it, so that the first picture has nothing of it. */
+/** The model checker's stores. Only its views import this module, which keeps it out of the first download. */
 import { appStore } from '../instance.ts';
 import { startModelCheckerWorker } from '../workers.ts';
 import { createModelCheckerClient } from './client.ts';

@@ -6,15 +6,15 @@ import { createQueryForm, toModelCheckQuery } from './query-form.ts';
 import { createModelCheckerClient } from './client.ts';
 import { createFoundRuns } from './found-runs.ts';
 
-const until = (is: () => unknown) => vi.waitUntil(is, { timeout: 60_000, interval: 1 });
+const until = (condition: () => unknown) => vi.waitUntil(condition, { timeout: 60_000, interval: 1 });
 const SMALL = { start: { kind: 'small' } } as const;
 
 async function open(hash = 'cluster?seed=1&servers=3') {
   const scene = await startTestStore((environment) => Object.assign(environment, { hash, reducedMotion: true }));
   const workers = createFakeModelCheckerWorkers();
-  const answers = createModelCheckResults(workers.start);
-  const asking = createQueryForm(scene, createModelCheckerClient(workers.start), answers);
-  const all = () => answers.useModelCheckResults.getState().answers;
+  const results = createModelCheckResults(workers.start);
+  const queryForm = createQueryForm(scene, createModelCheckerClient(workers.start), results);
+  const all = () => results.useModelCheckResults.getState().answers;
   const newest = () => all()[0]!;
   async function found() {
     await until(() => newest().phase !== 'searching');
@@ -25,14 +25,24 @@ async function open(hash = 'cluster?seed=1&servers=3') {
     await scene.player.move({ type: 'seek', to: { kind: 'end' } });
     return scene.state();
   }
-  return { ...scene, ...createFoundRuns(scene), workers, answers, asking, all, newest, found, toEnd };
+  return {
+    ...scene,
+    ...createFoundRuns(scene),
+    workers,
+    results,
+    queryForm: queryForm,
+    all,
+    newest,
+    found,
+    toEnd,
+  };
 }
 
-test('a found run is a branch that ends as its picture does, and one undo takes it back', async () => {
+test('a found run plays as a branch that ends in the state of its diagram, and one undo reverts it', async () => {
   const page = await open('normal-election?at=0.4');
   const before = await page.actions.fetchStateHash();
   const { id } = page.state().servers.find((server) => server?.role === 'follower')!;
-  await page.asking.ask({ question: { kind: 'wins', server: id } });
+  await page.queryForm.ask({ question: { kind: 'wins', server: id } });
   const found = await page.found();
   expect(await page.play(found)).toBe('');
   const { servers, branches, undoLabel } = await page.toEnd();
@@ -49,12 +59,12 @@ test('a found run is a branch that ends as its picture does, and one undo takes 
   expect(await page.actions.fetchStateHash()).toBe(before);
 });
 
-test('a rule that is off for the search is off in the link, and stays on in the run', async () => {
+test('a rule that is off for the search is off in the result’s link, but stays on in the current run', async () => {
   const page = await open();
-  await page.asking.ask({});
-  void page.asking.setRuleOff('votesTwice');
-  void page.asking.setQuestion({ kind: 'breaks', property: 'electionSafety' });
-  await page.asking.search();
+  await page.queryForm.ask({});
+  void page.queryForm.setRuleOff('votesTwice');
+  void page.queryForm.setQuestion({ kind: 'breaks', property: 'electionSafety' });
+  await page.queryForm.search();
   const found = await page.found();
   const other = await open((await page.fetchLink(found)).split('#')[1]);
   expect(other.state().violations).toEqual([]);
@@ -63,60 +73,60 @@ test('a rule that is off for the search is off in the link, and stays on in the 
   expect(page.state().unsafe).toEqual([]);
 });
 
-test('a run from another start takes the place of the shown one until it is undone', async () => {
+test('a found run with a different start replaces the current run until it is undone', async () => {
   const page = await open();
   const { run } = page.state();
-  await page.asking.ask({ start: { kind: 'rule', rule: 'votesTwice' } });
+  await page.queryForm.ask({ start: { kind: 'rule', rule: 'votesTwice' } });
   await page.play(await page.found());
   expect((await page.toEnd()).violations).toHaveLength(1);
   page.actions.undo();
   await vi.waitFor(() => expect(page.state().run).toEqual(run));
 });
 
-test('bounds that the reader has set stay when the question changes', async () => {
-  const { asking } = await open();
-  await asking.ask({});
-  asking.setBounds({ steps: 3 });
-  await asking.setQuestion({ kind: 'staleRead' });
-  const { bounds } = toModelCheckQuery(asking.useQueryForm.getState().form!);
+test('bounds that the user has set are kept when the question changes', async () => {
+  const { queryForm: queryForm } = await open();
+  await queryForm.ask({});
+  queryForm.setBounds({ steps: 3 });
+  await queryForm.setQuestion({ kind: 'staleRead' });
+  const { bounds } = toModelCheckQuery(queryForm.useQueryForm.getState().form!);
   expect(bounds.steps).toBe(3);
   expect(bounds.reads).toBeGreaterThan(0);
 });
 
-test('a search that is stopped goes on where it was, and no worker outlives the page', async () => {
-  const { asking, answers, newest, workers } = await open();
-  await asking.ask(SMALL);
+test('a stopped search can be resumed, and leaving the page terminates all workers', async () => {
+  const { queryForm: queryForm, results, newest, workers } = await open();
+  await queryForm.ask(SMALL);
   await until(() => newest().progress.states > 0);
-  expect([answers.stopAll(), answers.stopAll()]).toEqual([true, false]);
+  expect([results.stopAll(), results.stopAll()]).toEqual([true, false]);
   const { id, progress } = newest();
   const worker = workers.alive().at(-1)!;
-  const asked = worker.requests.length;
+  const requestCount = worker.requests.length;
   await until(() => newest().progress.states > progress.states);
-  expect([newest().phase, worker.requests.length]).toEqual(['stopped', asked]);
-  answers.resume(id);
-  await until(() => worker.requests.length > asked + 1);
-  await asking.leave();
+  expect([newest().phase, worker.requests.length]).toEqual(['stopped', requestCount]);
+  results.resume(id);
+  await until(() => worker.requests.length > requestCount + 1);
+  await queryForm.leave();
   expect([newest().phase, workers.alive()]).toEqual(['released', []]);
 });
 
-test('two searches run at most, and the same one is listed once', async () => {
-  const { asking, all } = await open();
-  await asking.ask(SMALL);
+test('at most two searches run at a time, and a repeated search is listed once', async () => {
+  const { queryForm: queryForm, all } = await open();
+  await queryForm.ask(SMALL);
   for (const steps of [30, 31, 31]) {
-    asking.setBounds({ steps });
-    await asking.search();
+    queryForm.setBounds({ steps });
+    await queryForm.search();
   }
   expect(all().map(({ phase }) => phase)).toEqual(['searching', 'searching', 'released']);
-  await asking.leave();
+  await queryForm.leave();
 });
 
-test('a worker that dies and a question that is refused are both told', async () => {
-  const { asking, newest, workers } = await open();
-  await asking.ask(SMALL);
+test('a worker crash and an invalid question both fail with an error message', async () => {
+  const { queryForm: queryForm, newest, workers } = await open();
+  await queryForm.ask(SMALL);
   workers.alive().at(-1)!.crash();
   await until(() => newest().phase === 'failed');
   expect(newest().problem).toMatch(/memory/);
-  await asking.ask({ question: { kind: 'expect', expect: { leeder: 'S1' } } });
+  await queryForm.ask({ question: { kind: 'expect', expect: { leeder: 'S1' } } });
   await until(() => newest().phase === 'failed');
   expect(newest().problem).toMatch(/leeder/);
 });

@@ -1,4 +1,4 @@
-/** The form of "Can this happen?": a start, a question and bounds, and what is shown beside it. */
+/** The model checker's form (a start state, a question and bounds) and the output next to it. */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
 import type { ModelCheckBounds, RuleNecessity, NextOutcome, ModelCheckQuery } from '../../../model-checker/types.ts';
 import type { MutantId } from '../../../raft/mutants/index.ts';
@@ -18,14 +18,14 @@ import type { ModelCheckerClient } from './client.ts';
 import type { ModelCheckEntry, ModelCheckResults } from './results.ts';
 
 export interface QueryFormState {
-  /** Null until the worker has looked at the start. */
+  /** Null until the worker has analyzed the start state. */
   readonly form: ModelCheckForm | null;
   readonly shown: ModelCheckOutput;
 }
 
 export interface ModelCheckForm extends ModelCheckProposal {
   readonly start: ModelCheckStart;
-  /** The bounds that the reader has set; the others follow the question. */
+  /** The bounds that the user has set. The others use the defaults for the question. */
   readonly own: Partial<ModelCheckBounds>;
 }
 
@@ -48,19 +48,21 @@ interface ChosenPath {
 
 export interface QueryFormActions {
   readonly useQueryForm: UseBoundStore<StoreApi<QueryFormState>>;
-  /** Fills in the form, and answers at once where the question is known. */
+  /** Fills in the form, and starts the search immediately if the preset has a start or a question. */
   ask(ask: ModelCheckPreset): Promise<void>;
-  /** Without one, the present moment of the run. */
+  /** Defaults to the current moment of the run. */
   setStart(start?: ModelCheckStart): Promise<void>;
   setRuleOff(off: MutantId | undefined): Promise<void>;
   setQuestion(question: ModelCheckQuery): Promise<void>;
   setBounds(bounds: Partial<ModelCheckBounds>): void;
   search(): Promise<void>;
-  /** Puts an earlier search into the form again and shows it; with `bounds`, searches anew within those. */
+  /**
+   * Restores an earlier search in the form and shows its result. With `bounds`, repeats the search with those bounds.
+   */
   recall(answer: ModelCheckEntry, bounds?: ModelCheckBounds): Promise<void>;
   lookAhead(): Promise<void>;
   choose(prospect: NextOutcome): Promise<void>;
-  /** No worker outlives the page. */
+  /** Call when the page closes. Terminates all workers and resets the form. */
   leave(): Promise<void>;
 }
 
@@ -78,26 +80,26 @@ interface Dependencies {
 export function createQueryForm(
   { store, actions }: Dependencies,
   client: ModelCheckerClient,
-  answers: ModelCheckResults,
+  results: ModelCheckResults,
 ): QueryFormActions {
   const useQueryForm = create<QueryFormState>()(() => ({ form: null, shown: { kind: 'waiting' } }));
   const { getState, setState } = useQueryForm;
   const show = (shown: ModelCheckOutput) => setState({ shown });
   const changeForm = (changes: Partial<ModelCheckForm>) =>
     setState(({ form }) => ({ form: form && { ...form, ...changes } }));
-  let turn = Promise.resolve();
+  let queue = Promise.resolve();
 
-  /** One after the other: a search that is asked for right after a change has the bounds that go with that change. */
-  const inTurn = (act: () => Promise<void> | void): Promise<void> =>
-    (turn = turn.then(act).catch((error: Error) => show({ kind: 'problem', problem: error.message })));
-  const withForm = (act: (form: ModelCheckForm) => Promise<void> | void): Promise<void> =>
-    inTurn(() => {
+  /** Runs tasks in order, so that a search right after a form change uses the bounds for that change. */
+  const enqueue = (task: () => Promise<void> | void): Promise<void> =>
+    (queue = queue.then(task).catch((error: Error) => show({ kind: 'problem', problem: error.message })));
+  const withForm = (task: (form: ModelCheckForm) => Promise<void> | void): Promise<void> =>
+    enqueue(() => {
       const { form } = getState();
-      return form === null ? undefined : act(form);
+      return form === null ? undefined : task(form);
     });
 
-  async function present(): Promise<ModelCheckStart> {
-    // The answer comes behind the last frame of a run that has just been paused.
+  async function getCurrentStart(): Promise<ModelCheckStart> {
+    // Replies arrive in order, so this waits for the last frame of a run that was just paused.
     await actions.fetchStateHash();
     const state = store.getState();
     if (whyNoCommand(state) !== '') throw new Error(whyNoCommand(state));
@@ -113,17 +115,17 @@ export function createQueryForm(
     setState({ form });
     return form;
   }
-  async function proposeAnew({ start, question }: ModelCheckForm): Promise<void> {
+  async function refreshBounds({ start, question }: ModelCheckForm): Promise<void> {
     const { bounds, unsafe } = await client.request({ type: 'proposeCheck', start, question });
     changeForm({ bounds, unsafe });
   }
-  const search = (form: ModelCheckForm) => show({ kind: 'answer', id: answers.search(toModelCheckQuery(form)) });
+  const search = (form: ModelCheckForm) => show({ kind: 'answer', id: results.search(toModelCheckQuery(form)) });
   async function lookAhead({ start }: ModelCheckForm): Promise<void> {
     show({ kind: 'waiting' });
     const prospects = await client.request({ type: 'getNextOutcomes', start });
-    show({ kind: 'next', start, prospects, chosen: prospects[0] ? await wayTo(prospects[0], start) : null });
+    show({ kind: 'next', start, prospects, chosen: prospects[0] ? await fetchPath(prospects[0], start) : null });
   }
-  async function wayTo(prospect: NextOutcome, start: ModelCheckStart): Promise<ChosenPath> {
+  async function fetchPath(prospect: NextOutcome, start: ModelCheckStart): Promise<ChosenPath> {
     const choices = prospect.steps.map(({ choice }) => choice);
     return { prospect, run: await client.request({ type: 'playChoices', start, choices }) };
   }
@@ -132,11 +134,11 @@ export function createQueryForm(
     if (start?.kind === 'rule') {
       const need = await client.request({ type: 'getRuleNecessity', rule: start.rule });
       if (need.kind !== 'search') {
-        await fill(await present(), null);
+        await fill(await getCurrentStart(), null);
         return show({ kind: 'need', rule: start.rule, need });
       }
     }
-    const form = await fill(start ?? (await present()), typeof question === 'object' ? question : null);
+    const form = await fill(start ?? (await getCurrentStart()), typeof question === 'object' ? question : null);
     if (question === 'next') await lookAhead(form);
     else if (start || question) search(form);
     else show({ kind: 'nothing' });
@@ -144,39 +146,39 @@ export function createQueryForm(
 
   return {
     useQueryForm,
-    ask: (what) => inTurn(() => ask(what)),
-    setStart: (start) => inTurn(async () => void (await fill(start ?? (await present()), null))),
+    ask: (preset) => enqueue(() => ask(preset)),
+    setStart: (start) => enqueue(async () => void (await fill(start ?? (await getCurrentStart()), null))),
     setRuleOff(off) {
       const { form } = getState();
       if (form !== null) changeForm({ start: { ...form.start, off } });
-      return withForm(proposeAnew);
+      return withForm(refreshBounds);
     },
     setQuestion(question) {
       changeForm({ question });
-      return withForm(proposeAnew);
+      return withForm(refreshBounds);
     },
     setBounds: (bounds) => changeForm({ own: { ...getState().form?.own, ...bounds } }),
     search: () => withForm(search),
     recall: ({ id, query }, bounds) =>
-      inTurn(async () => {
+      enqueue(async () => {
         const form = await fill(query.start, query.question);
         const own = Object.entries(bounds ?? query.bounds).filter(
           ([name, to]) => form.bounds[name as keyof ModelCheckBounds] !== to,
         );
         changeForm({ own: Object.fromEntries(own) });
-        show({ kind: 'answer', id: bounds ? answers.search({ ...query, bounds }) : id });
+        show({ kind: 'answer', id: bounds ? results.search({ ...query, bounds }) : id });
       }),
     lookAhead: () => withForm(lookAhead),
     choose: (prospect) =>
-      inTurn(async () => {
+      enqueue(async () => {
         const { shown } = getState();
-        if (shown.kind === 'next') show({ ...shown, chosen: await wayTo(prospect, shown.start) });
+        if (shown.kind === 'next') show({ ...shown, chosen: await fetchPath(prospect, shown.start) });
       }),
     leave() {
       client.close();
-      return inTurn(() => {
+      return enqueue(() => {
         client.close();
-        answers.releaseAll();
+        results.releaseAll();
         setState(useQueryForm.getInitialState());
       });
     },

@@ -1,4 +1,4 @@
-/** The searches of this visit, the newest first. */
+/** The model checker searches since the page was loaded, newest first. */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
 import type { ModelCheckRequest } from '../../../workers/model-checker/protocol.ts';
 import type { WorkerLike } from '../../../workers/rpc/port.ts';
@@ -11,57 +11,57 @@ export interface ModelCheckEntry extends ModelCheckState {
 
 export interface ModelCheckResults {
   readonly useModelCheckResults: UseBoundStore<StoreApi<{ readonly answers: readonly ModelCheckEntry[] }>>;
-  /** Takes the place of an earlier search for the same. The answer is its id. */
+  /** Starts a search and returns its id. It replaces any earlier search with the same query. */
   search(query: ModelCheckRequest): number;
   stop(id: number): void;
   resume(id: number): void;
-  /** False where none was running. */
+  /** Returns false if no search was running. */
   stopAll(): boolean;
   releaseAll(): void;
 }
 
-const MOST_KEPT = 10;
-/** Each of them may take a core and some hundred megabytes. */
-const MOST_WORKERS = 2;
+const MAX_RESULTS = 10;
+/** Each worker can use a full core and several hundred megabytes. */
+const MAX_WORKERS = 2;
 
 export function createModelCheckResults(startWorker: () => WorkerLike): ModelCheckResults {
   const useModelCheckResults: ModelCheckResults['useModelCheckResults'] = create(() => ({
     answers: [] as readonly ModelCheckEntry[],
   }));
-  /** Those that have a worker, the oldest first. */
+  /** The searches that still have a worker, oldest first. */
   const running = new Map<number, RunningModelCheck>();
   let lastId = 0;
 
-  function put(answer: ModelCheckEntry): void {
-    if (answer.phase !== 'searching' && answer.phase !== 'stopped') running.delete(answer.id);
+  function upsert(entry: ModelCheckEntry): void {
+    if (entry.phase !== 'searching' && entry.phase !== 'stopped') running.delete(entry.id);
     useModelCheckResults.setState(({ answers }) => ({
-      answers: [answer, ...answers.filter(({ id }) => id !== answer.id)].sort((a, b) => b.id - a.id),
+      answers: [entry, ...answers.filter(({ id }) => id !== entry.id)].sort((a, b) => b.id - a.id),
     }));
   }
-  function forget(gone: number): void {
-    running.get(gone)?.release();
-    useModelCheckResults.setState(({ answers }) => ({ answers: answers.filter(({ id }) => id !== gone) }));
+  function remove(removedId: number): void {
+    running.get(removedId)?.release();
+    useModelCheckResults.setState(({ answers }) => ({ answers: answers.filter(({ id }) => id !== removedId) }));
   }
 
   return {
     useModelCheckResults,
     search(query) {
-      for (const [i, answer] of useModelCheckResults.getState().answers.entries())
-        if (i >= MOST_KEPT - 1 || deepEqual(answer.query, query)) forget(answer.id);
-      for (const search of running.values()) if (running.size >= MOST_WORKERS) search.release();
+      for (const [i, entry] of useModelCheckResults.getState().answers.entries())
+        if (i >= MAX_RESULTS - 1 || deepEqual(entry.query, query)) remove(entry.id);
+      for (const search of running.values()) if (running.size >= MAX_WORKERS) search.release();
       const id = ++lastId;
       running.set(
         id,
-        startModelCheck(startWorker, query, (state) => put({ ...state, id })),
+        startModelCheck(startWorker, query, (state) => upsert({ ...state, id })),
       );
       return id;
     },
     stop: (id) => running.get(id)?.stop(),
     resume: (id) => running.get(id)?.resume(),
     stopAll() {
-      const isAny = useModelCheckResults.getState().answers.some(({ phase }) => phase === 'searching');
+      const wasSearching = useModelCheckResults.getState().answers.some(({ phase }) => phase === 'searching');
       for (const search of running.values()) search.stop();
-      return isAny;
+      return wasSearching;
     },
     releaseAll() {
       for (const search of running.values()) search.release();

@@ -1,14 +1,17 @@
-/** One search in a worker of its own. The page asks for it slice by slice, so to stop is to ask no more. */
+/**
+ * One search in its own worker. The page requests one time slice after another, and stops the search by not requesting
+ * more.
+ */
 import type { ModelCheckUpdate, ModelCheckRequest } from '../../../workers/model-checker/protocol.ts';
 import type { WorkerLike } from '../../../workers/rpc/port.ts';
 import { createModelCheckerClient } from './client.ts';
 
 export interface ModelCheckState extends ModelCheckUpdate {
   readonly query: ModelCheckRequest;
-  /** stopped: it can go on where it is. released: it has given its memory back, and would begin anew. */
+  /** A `stopped` search can be resumed. A `released` search has lost its worker, and would have to start over. */
   readonly phase: 'searching' | 'stopped' | 'released' | 'ended' | 'failed';
   readonly assumes: readonly string[];
-  /** Why it has failed. */
+  /** The error message if the search failed, and otherwise ''. */
   readonly problem: string;
 }
 
@@ -18,22 +21,22 @@ export interface RunningModelCheck {
   release(): void;
 }
 
-/** Wall milliseconds: counts that change more often cannot be read. */
-const SLICE = 500;
-const NOT_BEGUN: ModelCheckUpdate = {
+/** The real time per slice. The counters would be unreadable if they updated more often. */
+const SLICE_MS = 500;
+const NOT_STARTED: ModelCheckUpdate = {
   progress: { states: 0, depth: 0, depthFraction: 0, result: null },
   took: 0,
   found: null,
 };
 
-/** `onChange` is called at once, and with every change. */
+/** `onChange` is called immediately, and again after every change. */
 export function startModelCheck(
   startWorker: () => WorkerLike,
   query: ModelCheckRequest,
   onChange: (state: ModelCheckState) => void,
 ): RunningModelCheck {
   const client = createModelCheckerClient(startWorker);
-  let state: ModelCheckState = { ...NOT_BEGUN, query, phase: 'searching', assumes: [], problem: '' };
+  let state: ModelCheckState = { ...NOT_STARTED, query, phase: 'searching', assumes: [], problem: '' };
   let isWorking = false;
   const hasWorker = () => state.phase === 'searching' || state.phase === 'stopped';
 
@@ -49,7 +52,7 @@ export function startModelCheck(
     if (isWorking) return;
     isWorking = true;
     while (state.phase === 'searching') {
-      const advanced = await client.request({ type: 'continueCheck', budgetMs: SLICE });
+      const advanced = await client.request({ type: 'continueCheck', budgetMs: SLICE_MS });
       change({ ...advanced, ...(advanced.progress.result && { phase: 'ended' }) });
     }
     isWorking = false;

@@ -8,9 +8,8 @@ export interface Notice {
   readonly id: number;
   readonly tone: 'info' | 'problem';
   readonly text: string;
-  /** Where it was caused: a form field id, a server... '' = general. */
+  /** The part of the UI that the notice is about, such as 'transport'; '' for a general notice. */
   readonly place: string;
-  /** A button beside it. */
   readonly button?: { readonly label: string; run(): void };
 }
 

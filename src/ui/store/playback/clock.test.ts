@@ -4,15 +4,15 @@ import { FakeEnvironment } from '../testing/environment.ts';
 import { frame } from '../testing/frames.ts';
 import { createPlaybackClock } from './clock.ts';
 
-// A worker at the other end of the line, played by hand: `owed` are the times that were asked for and not answered.
-function scene({ speed = 1, interval = 0, rests = (): boolean => false } = {}) {
+// The test plays the role of the worker. `pending` has the requested times that have not been answered yet.
+function setUp({ speed = 1, interval = 0, isDwelling: isDwelling = (): boolean => false } = {}) {
   const environment = new FakeEnvironment();
   const live = createLiveState();
-  const asked: number[] = [];
-  const owed: number[] = [];
+  const requested: number[] = [];
+  const pending: number[] = [];
   const requestFrame = (to: number) => {
-    asked.push(to);
-    owed.push(to);
+    requested.push(to);
+    pending.push(to);
   };
   const clock = createPlaybackClock({
     environment,
@@ -20,47 +20,47 @@ function scene({ speed = 1, interval = 0, rests = (): boolean => false } = {}) {
     requestFrame,
     speed: () => speed,
     interval: () => interval,
-    isDwelling: rests,
+    isDwelling,
     onTick: () => {},
   });
-  /** Every request is answered before the next picture. */
+  /** Advances real time, and answers every request before the next animation frame. */
   async function pass(milliseconds: number, nextAt = Infinity) {
     for (let passed = 0; passed < milliseconds; passed += 10) {
       await environment.picture(10);
-      for (const now of owed.splice(0)) clock.receiveFrame(frame({ now, nextAt }), true);
+      for (const now of pending.splice(0)) clock.receiveFrame(frame({ now, nextAt }), true);
     }
   }
-  return { environment, live, clock, asked, owed, pass };
+  return { environment, live, clock, requested: requested, pending: pending, pass };
 }
 
-describe('the clock', () => {
-  test('asks for as much simulated time as wall time has passed', async () => {
-    const { clock, live, pass } = scene({ speed: 0.01 });
+describe('the playback clock', () => {
+  test('advances simulated time by the elapsed real time multiplied by the speed', async () => {
+    const { clock, live, pass } = setUp({ speed: 0.01 });
     clock.start();
     await pass(1010);
     expect(live.playhead).toBeCloseTo(10_000, 3);
   });
 
-  test('loses no time to rounding: a microsecond is all the worker sees', async () => {
-    const { clock, live, asked, pass } = scene({ speed: 0.00003 });
+  test('requests whole microseconds without losing time to rounding', async () => {
+    const { clock, live, requested: requested, pass } = setUp({ speed: 0.00003 });
     clock.start();
     await pass(1010);
     expect(live.playhead).toBeCloseTo(30, 6);
-    expect(asked.every(Number.isInteger)).toBe(true);
+    expect(requested.every(Number.isInteger)).toBe(true);
   });
 
   test('never has two frames in flight', async () => {
-    const { clock, environment, asked, owed } = scene();
+    const { clock, environment, requested: requested, pending: pending } = setUp();
     clock.start();
     for (let i = 0; i < 5; i++) await environment.picture();
-    expect(asked).toHaveLength(1);
-    clock.receiveFrame(frame({ now: owed[0]! }), true);
+    expect(requested).toHaveLength(1);
+    clock.receiveFrame(frame({ now: pending[0]! }), true);
     await environment.picture();
-    expect(asked).toHaveLength(2);
+    expect(requested).toHaveLength(2);
   });
 
-  test('while a frame is late the playhead runs on, but not past what was asked for nor past the next event', async () => {
-    const { clock, environment, live, asked, owed, pass } = scene();
+  test('advances the playhead while a frame is late, but not past the requested time or the next event', async () => {
+    const { clock, environment, live, requested: requested, pending: pending, pass } = setUp();
     clock.start();
     await pass(100, 95_000);
     const drawn = live.playhead;
@@ -68,12 +68,12 @@ describe('the clock', () => {
     await environment.picture(10);
     expect(live.playhead).toBeGreaterThan(drawn);
     await environment.picture(90);
-    expect(live.playhead).toBe(Math.min(asked.at(-1)!, 95_000));
-    expect(owed).toHaveLength(1);
+    expect(live.playhead).toBe(Math.min(requested.at(-1)!, 95_000));
+    expect(pending).toHaveLength(1);
   });
 
-  test('a frame that stopped early is where the clock goes on from', async () => {
-    const { clock, environment, live, asked } = scene();
+  test('continues from the time of a frame that stopped early', async () => {
+    const { clock, environment, live, requested: requested } = setUp();
     clock.start();
     await environment.picture(10);
     clock.receiveFrame(frame({ now: 0 }), true);
@@ -81,65 +81,65 @@ describe('the clock', () => {
     clock.receiveFrame(frame({ now: 4_000 }), true);
     expect(live.playhead).toBe(4_000);
     await environment.picture(10);
-    expect(asked.at(-1)).toBe(14_000);
+    expect(requested.at(-1)).toBe(14_000);
   });
 
-  test('stops asking while the page is hidden, and does not make up for the time', async () => {
-    const { clock, environment, live, asked, pass } = scene();
+  test('stops requesting frames while the page is hidden, and does not catch up afterward', async () => {
+    const { clock, environment, live, requested: requested, pass } = setUp();
     clock.start();
     await pass(100);
     environment.setHidden(true);
     await pass(50);
-    const before = asked.length;
+    const before = requested.length;
     environment.now += 60_000;
     expect(environment.waitsForPicture).toBe(false);
     environment.setHidden(false);
     clock.wake();
     await pass(100);
-    expect(asked.length).toBeGreaterThan(before);
+    expect(requested.length).toBeGreaterThan(before);
     expect(live.playhead).toBeLessThan(250_000);
   });
 
-  test('with reduced motion it asks once a step and the playhead does not glide', async () => {
-    const { clock, live, asked, environment, pass } = scene({ interval: 500, speed: 2 });
+  test('with reduced motion, requests one frame per interval and does not animate the playhead', async () => {
+    const { clock, live, requested: requested, environment, pass } = setUp({ interval: 500, speed: 2 });
     clock.start();
     await pass(2010);
-    expect(asked).toEqual([0, 1_000_000, 2_000_000, 3_000_000, 4_000_000]);
+    expect(requested).toEqual([0, 1_000_000, 2_000_000, 3_000_000, 4_000_000]);
     const drawn = live.playhead;
     await environment.picture(499);
     await environment.picture(10);
     expect(live.playhead).toBe(drawn);
   });
 
-  test('asks for nothing while something is looked at, and does not make up for it', async () => {
-    let looks = true;
-    const { clock, live, asked, pass } = scene({ rests: () => looks });
+  test('requests nothing while lingering on an event, and does not catch up afterward', async () => {
+    let dwelling = true;
+    const { clock, live, requested: requested, pass } = setUp({ isDwelling: () => dwelling });
     clock.start();
     await pass(1000);
-    expect(asked).toEqual([]);
-    looks = false;
+    expect(requested).toEqual([]);
+    dwelling = false;
     await pass(50);
-    expect(asked.length).toBeGreaterThan(1);
+    expect(requested.length).toBeGreaterThan(1);
     expect(live.playhead).toBeLessThan(200_000);
   });
 
-  test('a look while paused asks for this very moment, again if the page looked elsewhere meanwhile', () => {
-    const { clock, asked } = scene();
+  test('refreshes the current frame while paused, and queues a refresh that overlaps another', () => {
+    const { clock, requested: requested } = setUp();
     clock.refresh();
     clock.refresh();
-    expect(asked).toEqual([0]);
+    expect(requested).toEqual([0]);
     clock.receiveFrame(frame({ now: 0 }), true);
-    expect(asked).toEqual([0, 0]);
+    expect(requested).toEqual([0, 0]);
     clock.receiveFrame(frame({ now: 0 }), true);
-    expect(asked).toEqual([0, 0]);
+    expect(requested).toEqual([0, 0]);
   });
 
-  test('after a death it asks again', async () => {
-    const { clock, environment, asked } = scene();
+  test('requests a frame again after a request is dropped', async () => {
+    const { clock, environment, requested: requested } = setUp();
     clock.start();
     await environment.picture();
     clock.dropRequest();
     await environment.picture();
-    expect(asked).toHaveLength(2);
+    expect(requested).toHaveLength(2);
   });
 });

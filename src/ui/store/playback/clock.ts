@@ -1,6 +1,7 @@
 /**
- * The clock of the page: before each picture it asks the worker for the next frame, never two at once. Between frames
- * the playhead runs on alone, but not past the next event, because what happens there is not known yet.
+ * The playback clock. On each animation frame it requests the next frame from the worker, with at most one request in
+ * flight. While a reply is late, the playhead keeps moving, but never past the next event, whose outcome isn't known
+ * yet.
  */
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
 import type { StoreEnvironment } from '../environment.ts';
@@ -9,94 +10,98 @@ import type { WritableLiveState } from '../run/live.ts';
 interface ClockDependencies {
   readonly environment: StoreEnvironment;
   readonly live: WritableLiveState;
-  /** Credit for one frame up to `to`; `receiveFrame` gives it back. */
+  /** Requests a frame up to the simulated time `to`. No other is requested until `receiveFrame` gets the reply. */
   requestFrame(to: number): void;
-  /** Simulated per wall time for the next frame, `elapsed` wall milliseconds long. */
-  speed(elapsed: number, wall: number): number;
-  /** Wall milliseconds between two frames at least: 0, or a step's length where motion is reduced. */
+  /** Returns the ratio of simulated to real time for the next frame, which covers `elapsed` real milliseconds. */
+  speed(elapsed: number, realTime: number): number;
+  /** The minimum real time between two frames, in milliseconds. It is 0 unless playback advances in discrete steps. */
   interval(): number;
-  /** Nothing is asked for: what came last is being looked at. */
-  isDwelling(wall: number): boolean;
-  /** After each picture. */
-  onTick(wall: number): void;
+  /** Whether playback is lingering on the last event, so that no frame should be requested. */
+  isDwelling(realTime: number): boolean;
+  /** Called on each animation frame during playback. */
+  onTick(realTime: number): void;
 }
 
 export interface PlaybackClock {
   start(): void;
   stop(): void;
-  /** The page can be seen again. */
+  /** Call when the page becomes visible again. */
   wake(): void;
-  /** While paused: a frame of this very moment, because the page looks at another part of it. */
+  /** While paused, requests the current frame again because the viewport has changed. */
   refresh(): void;
-  /** A frame has come, `asked` when it answers the credit. */
-  receiveFrame(frame: Frame, asked: boolean): void;
-  /** The frame that was asked for will not come. */
+  /** `isClockFrame` is true if the frame is the reply to `requestFrame`. */
+  receiveFrame(frame: Frame, isClockFrame: boolean): void;
+  /** Call when the requested frame will never arrive. */
   dropRequest(): void;
-  /** Another request moves the present. Until it is answered no time is the right one to ask for. */
+  /** Suspends frame requests until `release`, because another request is about to change the current time. */
   hold(): void;
   release(): void;
-  /** While paused: on to this time. */
+  /** While paused, advances to this simulated time. */
   advanceTo(to: number): void;
 }
 
-/** After a gap longer than this, in wall milliseconds, time is not made up for. */
-const LONGEST_FRAME = 100;
+/** A longer gap between frames, in real time, counts as only this long, so that playback doesn't jump ahead. */
+const MAX_FRAME_MS = 100;
 
 export function createPlaybackClock(player: ClockDependencies): PlaybackClock {
   const { environment, live } = player;
   let looping = false;
-  let askedTo: number | null = null;
-  /** The time wanted, with the fraction of a microsecond that the worker does not see. */
-  let wanted = 0;
+  let requestedTo: number | null = null;
+  /** The target time, including the fraction of a microsecond that isn't sent to the worker. */
+  let targetTime = 0;
   let nextAt = Infinity;
-  let lookAgain = false;
-  let held = 0;
-  let lastPicture = NaN;
-  let lastAsk = NaN;
+  let needsRefresh = false;
+  let holdCount = 0;
+  let lastTickAt = NaN;
+  let lastRequestAt = NaN;
 
   function loop(): void {
     if (looping || !live.playing || environment.hidden()) return;
     looping = true;
-    lastPicture = lastAsk = NaN;
-    environment.onAnimationFrame(picture);
+    lastTickAt = lastRequestAt = NaN;
+    environment.onAnimationFrame(tick);
   }
 
-  function picture(wall: number): void {
+  function tick(realTime: number): void {
     looping = live.playing && !environment.hidden();
     if (!looping) return;
-    if (held === 0 && askedTo === null) askFor(wall);
-    else if (player.interval() === 0) runOn(wall);
-    lastPicture = wall;
-    player.onTick(wall);
-    environment.onAnimationFrame(picture);
+    if (holdCount === 0 && requestedTo === null) requestNext(realTime);
+    else if (player.interval() === 0) extrapolate(realTime);
+    lastTickAt = realTime;
+    player.onTick(realTime);
+    environment.onAnimationFrame(tick);
   }
 
-  function runOn(wall: number): void {
-    const reachable = Math.min(live.playhead + run(wall, lastPicture), askedTo ?? live.playhead, nextAt);
+  function extrapolate(realTime: number): void {
+    const reachable = Math.min(
+      live.playhead + simulatedElapsed(realTime, lastTickAt),
+      requestedTo ?? live.playhead,
+      nextAt,
+    );
     live.playhead = Math.max(live.playhead, reachable);
   }
 
-  function askFor(wall: number): void {
-    if (player.isDwelling(wall) || wall - lastAsk < player.interval()) return;
-    live.speed = player.speed(since(wall, lastAsk), wall);
-    wanted += run(wall, lastAsk);
-    lastAsk = wall;
-    spend();
+  function requestNext(realTime: number): void {
+    if (player.isDwelling(realTime) || realTime - lastRequestAt < player.interval()) return;
+    live.speed = player.speed(realElapsed(realTime, lastRequestAt), realTime);
+    targetTime += simulatedElapsed(realTime, lastRequestAt);
+    lastRequestAt = realTime;
+    sendRequest();
   }
-  function spend(): void {
-    askedTo = Math.floor(wanted);
-    player.requestFrame(askedTo);
+  function sendRequest(): void {
+    requestedTo = Math.floor(targetTime);
+    player.requestFrame(requestedTo);
   }
   function refresh(): void {
     if (live.playing) return;
-    lookAgain = askedTo !== null || held > 0;
-    if (!lookAgain) spend();
+    needsRefresh = requestedTo !== null || holdCount > 0;
+    if (!needsRefresh) sendRequest();
   }
 
-  const since = (wall: number, before: number) =>
-    Number.isNaN(before) ? 0 : Math.min(wall - before, Math.max(LONGEST_FRAME, player.interval()));
-  /** Simulated microseconds that pass between two moments of wall time. */
-  const run = (wall: number, before: number) => since(wall, before) * 1000 * live.speed;
+  const realElapsed = (realTime: number, before: number) =>
+    Number.isNaN(before) ? 0 : Math.min(realTime - before, Math.max(MAX_FRAME_MS, player.interval()));
+  /** Returns the simulated microseconds that pass between two real times. */
+  const simulatedElapsed = (realTime: number, before: number) => realElapsed(realTime, before) * 1000 * live.speed;
 
   return {
     start() {
@@ -108,26 +113,26 @@ export function createPlaybackClock(player: ClockDependencies): PlaybackClock {
     },
     wake: loop,
     refresh,
-    receiveFrame(frame, asked) {
-      if (!asked || frame.now !== askedTo) wanted = frame.now;
-      if (asked) askedTo = null;
+    receiveFrame(frame, isClockFrame) {
+      if (!isClockFrame || frame.now !== requestedTo) targetTime = frame.now;
+      if (isClockFrame) requestedTo = null;
       nextAt = frame.nextAt;
-      live.playhead = Math.max(wanted, frame.now);
+      live.playhead = Math.max(targetTime, frame.now);
       live.timers = frame.timers;
-      if (asked && lookAgain) refresh();
+      if (isClockFrame && needsRefresh) refresh();
     },
     dropRequest() {
-      askedTo = null;
+      requestedTo = null;
     },
     hold() {
-      held++;
+      holdCount++;
     },
     release() {
-      held--;
-      if (held === 0 && askedTo === null && lookAgain) refresh();
+      holdCount--;
+      if (holdCount === 0 && requestedTo === null && needsRefresh) refresh();
     },
     advanceTo(to) {
-      wanted = to;
+      targetTime = to;
       refresh();
     },
   };

@@ -4,38 +4,38 @@ import { createDwell, DWELL_MS } from './dwell.ts';
 
 const SERVERS = 5;
 
-function scene() {
-  let wall = 0;
-  const looking = createDwell(
-    () => wall,
+function setUp() {
+  let realTime = 0;
+  const dwell = createDwell(
+    () => realTime,
     () => DWELL_MS,
   );
-  looking.begin(wall);
-  /** Wall milliseconds for which it is looked at. */
-  const saw = (marks: number, decides = false): number => {
-    wall += 10_000;
-    looking.recordEvent(marks, decides, SERVERS);
-    return looking.getRemaining(wall);
+  dwell.begin(realTime);
+  /** Records an event, and returns how many real milliseconds playback lingers on it. */
+  const dwellTimeOf = (marks: number, decides = false): number => {
+    realTime += 10_000;
+    dwell.recordEvent(marks, decides, SERVERS);
+    return dwell.getRemaining(realTime);
   };
-  return { looking, saw, begin: () => looking.begin(wall) };
+  return { dwell: dwell, dwellTimeOf: dwellTimeOf, begin: () => dwell.begin(realTime) };
 }
 
-test('what matters is looked at for a second, and what is routine is not', () => {
-  const { saw } = scene();
+test('lingers for a second on important events, and not on routine ones', () => {
+  const { dwellTimeOf: dwellTimeOf } = setUp();
   for (const marks of [EventMark.role, EventMark.fault, EventMark.append, EventMark.commit | EventMark.act])
-    expect(saw(marks)).toBe(1000);
-  for (const marks of [0, EventMark.act, EventMark.apply, EventMark.waits]) expect(saw(marks)).toBe(0);
+    expect(dwellTimeOf(marks)).toBe(1000);
+  for (const marks of [0, EventMark.act, EventMark.apply, EventMark.waits]) expect(dwellTimeOf(marks)).toBe(0);
 });
 
-test('what comes again is looked at once for each other server, and on the next way anew', () => {
-  const { saw, begin } = scene();
-  expect(Array.from({ length: 6 }, () => saw(EventMark.vote))).toEqual([1000, 1000, 1000, 1000, 0, 0]);
-  expect(saw(EventMark.refusal), 'another kind').toBe(1000);
+test('lingers on a repeated kind of event once per other server, and resets that count on `begin`', () => {
+  const { dwellTimeOf: dwellTimeOf, begin } = setUp();
+  expect(Array.from({ length: 6 }, () => dwellTimeOf(EventMark.vote))).toEqual([1000, 1000, 1000, 1000, 0, 0]);
+  expect(dwellTimeOf(EventMark.refusal), 'another kind').toBe(1000);
   begin();
-  expect(saw(EventMark.vote)).toBe(1000);
+  expect(dwellTimeOf(EventMark.vote)).toBe(1000);
 });
 
-test('what decides is looked at however dull it is', () => {
-  const { saw } = scene();
-  expect(saw(0, true)).toBe(1000);
+test('always lingers on the event that decides a question', () => {
+  const { dwellTimeOf: dwellTimeOf } = setUp();
+  expect(dwellTimeOf(0, true)).toBe(1000);
 });

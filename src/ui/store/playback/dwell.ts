@@ -1,43 +1,46 @@
 /**
- * Where a lesson leads the run, what matters is looked at: after each such event nothing more happens for about a second,
- * whatever the clock, the speed and the motion. What comes again and again on one way is looked at once for each other
- * server, such as their votes; after that everybody knows what comes.
+ * While a lesson plays the run, playback dwells (lingers) for about a second after each important event, at any speed
+ * and with either clock. For a repeated kind of event, such as a vote, it dwells only once per other server, because
+ * the rest is predictable.
  */
 import { KEY_EVENT_MARKS, EventMark } from '../../../sim/state/types.ts';
 
-/** Marks of what matters. Under the manual clock all is an act; the copies of an entry are what many lessons are about. */
+/**
+ * The events to dwell on. User actions are excluded, because with the manual clock every event is one. Appends are
+ * included, because many lessons are about replication.
+ */
 export const DWELL_MARKS = (KEY_EVENT_MARKS & ~EventMark.act) | EventMark.fault | EventMark.append;
-/** Wall milliseconds. */
+/** In real time. */
 export const DWELL_MS = 1000;
-/** Whoever has pressed a button has to look up from it before anything happens. */
+/** Gives the user time to look from the button to the cluster before anything happens. */
 const INITIAL_DWELL_MS = 500;
-/** What comes again is looked at so often at least, however small the cluster is. */
-const FEWEST = 2;
+/** Playback dwells on a repeated kind of event at least this many times, even in a small cluster. */
+const MIN_REPEATS = 2;
 
 export interface Dwell {
-  /** The run is led on from here. */
-  begin(wall: number): void;
-  /** An event with these marks has come, or 0; `decides`: it is what was waited for, however dull it looks. */
-  recordEvent(marks: number, decides: boolean, cluster: number): void;
-  /** Wall milliseconds for which nothing more happens. */
-  getRemaining(wall: number): number;
+  /** Call when the lesson starts playing toward a new target. */
+  begin(realTime: number): void;
+  /** `marks` are the event's `EventMark` flags. If the event `decides` a question, playback always dwells on it. */
+  recordEvent(marks: number, decides: boolean, clusterSize: number): void;
+  /** Returns the remaining dwell time in real milliseconds. */
+  getRemaining(realTime: number): number;
 }
 
-/** `length`: of one look; `now` as the wall says. */
-export function createDwell(now: () => number, length: () => number): Dwell {
+/** `now` returns the real time and `duration` the length of one dwell, both in milliseconds. */
+export function createDwell(now: () => number, duration: () => number): Dwell {
   let until = -Infinity;
   let seen = new Map<number, number>();
   return {
-    begin(wall) {
-      until = wall + INITIAL_DWELL_MS;
+    begin(realTime) {
+      until = realTime + INITIAL_DWELL_MS;
       seen = new Map();
     },
-    recordEvent(marks, decides, cluster) {
+    recordEvent(marks, decides, clusterSize) {
       const kind = marks & DWELL_MARKS;
       const times = (seen.get(kind) ?? 0) + 1;
       seen.set(kind, times);
-      if (decides || (kind !== 0 && times <= Math.max(FEWEST, cluster - 1))) until = now() + length();
+      if (decides || (kind !== 0 && times <= Math.max(MIN_REPEATS, clusterSize - 1))) until = now() + duration();
     },
-    getRemaining: (wall) => Math.max(0, until - wall),
+    getRemaining: (realTime) => Math.max(0, until - realTime),
   };
 }

@@ -11,46 +11,46 @@ import {
 import { message } from '../testing/frames.ts';
 
 const FRAME = 1000 / 60;
-const still: AutoSpeedInput = { messages: [], gap: 175_000, toNext: 175_000, quiet: 0, elapsed: FRAME, speed: 0 };
+const idleInput: AutoSpeedInput = { messages: [], gap: 175_000, toNext: 175_000, quiet: 0, elapsed: FRAME, speed: 0 };
 
-/** Wall milliseconds until `done`, in frames of 60 a second. */
-function wallUntil(
+/** Plays at 60 frames a second until `done`. Returns the real milliseconds that took, and the final speed. */
+function playUntil(
   done: (at: number) => boolean,
-  momentAt: (at: number, wall: number) => Partial<AutoSpeedInput>,
+  inputAt: (at: number, realTime: number) => Partial<AutoSpeedInput>,
   speed = 0,
 ) {
   let at = 0;
-  let wall = 0;
-  while (!done(at) && wall < 60_000) {
-    speed = getAutoSpeed({ ...still, speed, ...momentAt(at, wall) });
+  let realTime = 0;
+  while (!done(at) && realTime < 60_000) {
+    speed = getAutoSpeed({ ...idleInput, speed, ...inputAt(at, realTime) });
     at += speed * FRAME * 1000;
-    wall += FRAME;
+    realTime += FRAME;
   }
-  return { wall, speed };
+  return { realTime: realTime, speed };
 }
 
-describe('Follow', () => {
-  test('the first wait is skimmed in about two seconds', () => {
-    const { wall } = wallUntil(
+describe('Auto speed', () => {
+  test('skips through the wait for the first election in about two seconds', () => {
+    const { realTime: realTime } = playUntil(
       (at) => at >= 175_000,
       (at, quiet) => ({ toNext: 175_000 - at, quiet }),
     );
-    expect(wall).toBeGreaterThan(1200);
-    expect(wall).toBeLessThan(2600);
+    expect(realTime).toBeGreaterThan(1200);
+    expect(realTime).toBeLessThan(2600);
   });
 
-  test('a wait of any length ends soon', () => {
+  test('skips through a wait of any length in under four seconds', () => {
     for (const gap of [1000, 50_000, 1_000_000, 10_000_000]) {
-      const { wall } = wallUntil(
+      const { realTime: realTime } = playUntil(
         (at) => at >= gap,
         (at, quiet) => ({ gap, toNext: gap - at, quiet }),
       );
-      expect(wall).toBeLessThan(4000);
+      expect(realTime).toBeLessThan(4000);
     }
   });
 
   test.each(['voteRequest', 'voteGranted', 'voteRefused', 'append', 'mismatch', 'clientRequest'] as const)(
-    'a %s flies at least 0.8 s, however fast the clock was and whatever else flies',
+    'shows a %s message for at least 0.8 s, regardless of the previous speed and other messages',
     (kind) => {
       fc.assert(
         fc.property(
@@ -60,80 +60,80 @@ describe('Follow', () => {
           (flight, speed, others) => {
             const heartbeats = others.map((deliverAt) => message({ deliverAt }));
             const messages = [message({ kind, deliverAt: flight }), ...heartbeats];
-            const { wall } = wallUntil(
+            const { realTime: realTime } = playUntil(
               (at) => at >= flight,
               () => ({ messages }),
               speed,
             );
-            expect(wall).toBeGreaterThanOrEqual(MIN_KEY_MESSAGE_FLIGHT_MS - 1);
+            expect(realTime).toBeGreaterThanOrEqual(MIN_KEY_MESSAGE_FLIGHT_MS - 1);
           },
         ),
       );
     },
   );
 
-  test('heartbeats flow faster the longer nothing else happens', () => {
+  test('speeds up heartbeats the longer nothing else happens', () => {
     const flights = [0, 4000, 12_000].map(
       (quiet) =>
-        wallUntil(
+        playUntil(
           (at) => at >= 5000,
           () => ({ messages: [message()], quiet }),
           0.02,
-        ).wall,
+        ).realTime,
     );
     expect(flights).toEqual([...flights].sort((a, b) => b - a));
     expect(flights[0]!).toBeGreaterThan(1.5 * flights[2]!);
   });
 
-  test('the speed changes smoothly where nothing must be seen', () => {
+  test('changes smoothly while no key message is in flight', () => {
     fc.assert(
       fc.property(fc.double({ min: 0.001, max: 10, noNaN: true }), fc.nat({ max: 60_000 }), (speed, quiet) => {
-        const next = getAutoSpeed({ ...still, messages: [message()], speed, quiet });
+        const next = getAutoSpeed({ ...idleInput, messages: [message()], speed, quiet });
         expect(Math.abs(Math.log(next / speed))).toBeLessThan(Math.abs(Math.log(0.1 / 10)) * 0.6);
       }),
     );
   });
 
-  test('messages without latency, held ones and an endless wait do not stop the clock', () => {
-    const moments: Partial<AutoSpeedInput>[] = [
+  test('stays positive and bounded with zero latency, held messages or an endless wait', () => {
+    const inputs: Partial<AutoSpeedInput>[] = [
       { messages: [message({ kind: 'append', deliverAt: 0 })] },
       { messages: [message({ deliverAt: 0 })] },
       { messages: [message({ deliverAt: Infinity, fate: 'held' })] },
       { gap: Infinity, toNext: Infinity },
       { gap: 0, toNext: 0 },
     ];
-    for (const moment of moments) expect(getAutoSpeed({ ...still, ...moment })).toBeGreaterThan(0);
-    for (const moment of moments) expect(getAutoSpeed({ ...still, ...moment })).toBeLessThanOrEqual(100);
+    for (const input of inputs) expect(getAutoSpeed({ ...idleInput, ...input })).toBeGreaterThan(0);
+    for (const input of inputs) expect(getAutoSpeed({ ...idleInput, ...input })).toBeLessThanOrEqual(100);
   });
 });
 
-describe('what was chosen by hand', () => {
+describe('playback with the manual clock', () => {
   const step: ManualStep = { note: '', marks: 0, lead: 0, pace: 1 };
-  const words = (n: number) => Array.from({ length: n }, () => 'word').join(' ');
+  const noteWithWords = (n: number) => Array.from({ length: n }, () => 'word').join(' ');
 
-  test('a note stands until it can have been read, however short or long it is', () => {
-    expect(getManualStepDuration({ ...step, note: words(3) })).toBe(2500);
+  test('shows a note long enough to read it, whatever its length', () => {
+    expect(getManualStepDuration({ ...step, note: noteWithWords(3) })).toBe(2500);
     // Two hundred words a minute.
-    expect(getManualStepDuration({ ...step, note: words(200) })).toBe(60_000);
-    expect(getManualStepDuration({ ...step, note: words(30), marks: EventMark.act })).toBe(9000);
+    expect(getManualStepDuration({ ...step, note: noteWithWords(200) })).toBe(60_000);
+    expect(getManualStepDuration({ ...step, note: noteWithWords(30), marks: EventMark.act })).toBe(9000);
   });
 
-  test('deliveries and votes pass quickly, what changes the cluster less so', () => {
+  test('shows deliveries and votes briefly, and changes to the cluster for longer', () => {
     for (const marks of [0, EventMark.act, EventMark.act | EventMark.vote, EventMark.append])
       expect(getManualStepDuration({ ...step, marks })).toBe(120);
     for (const marks of [EventMark.role, EventMark.commit, EventMark.fault | EventMark.act, EventMark.violation])
       expect(getManualStepDuration({ ...step, marks })).toBe(700);
   });
 
-  test('the first note comes within four seconds, however much precedes it', () => {
+  test('reaches the first note within 2.5 seconds, however many events precede it', () => {
     for (const lead of [1, 10, 60, 150]) {
-      const wall = lead * getManualStepDuration({ ...step, lead, marks: EventMark.role });
-      expect(wall).toBeLessThanOrEqual(2500 + 1e-6);
+      const realTime = lead * getManualStepDuration({ ...step, lead, marks: EventMark.role });
+      expect(realTime).toBeLessThanOrEqual(2500 + 1e-6);
     }
   });
 
-  test('the pace scales all of it', () => {
-    for (const changes of [{ note: words(20) }, { lead: 40 }, { marks: EventMark.role }, {}])
+  test('divides every duration by the pace', () => {
+    for (const changes of [{ note: noteWithWords(20) }, { lead: 40 }, { marks: EventMark.role }, {}])
       for (const pace of [0.25, 0.5, 2, 4])
         expect(getManualStepDuration({ ...step, ...changes, pace })).toBeCloseTo(
           getManualStepDuration({ ...step, ...changes }) / pace,
@@ -141,10 +141,10 @@ describe('what was chosen by hand', () => {
   });
 });
 
-test('a heartbeat for which a read waits is followed like the append of a write', () => {
+test('Auto speed treats a heartbeat that a read is waiting for as a key message', () => {
   const flight = { sentAt: 0, deliverAt: 8000 };
-  const calm = { gap: 8000, toNext: 8000, quiet: 9000, elapsed: 16, speed: 0 };
-  const read = getAutoSpeed({ ...calm, messages: [{ ...flight, kind: 'heartbeat', forRead: true }] });
-  expect(read).toBe(getAutoSpeed({ ...calm, messages: [{ ...flight, kind: 'append' }] }));
-  expect(read).toBeLessThan(getAutoSpeed({ ...calm, messages: [{ ...flight, kind: 'heartbeat' }] }));
+  const quietInput = { gap: 8000, toNext: 8000, quiet: 9000, elapsed: 16, speed: 0 };
+  const read = getAutoSpeed({ ...quietInput, messages: [{ ...flight, kind: 'heartbeat', forRead: true }] });
+  expect(read).toBe(getAutoSpeed({ ...quietInput, messages: [{ ...flight, kind: 'append' }] }));
+  expect(read).toBeLessThan(getAutoSpeed({ ...quietInput, messages: [{ ...flight, kind: 'heartbeat' }] }));
 });

@@ -1,7 +1,7 @@
 /**
- * Follow, the speed for newcomers (design §9a): idle time is skimmed, a key message flies long enough to be seen, and
- * heartbeat rounds flow faster the longer nothing else happens. What was chosen by hand has no speed: it is walked
- * through event by event, with time to read. Speeds are simulated per wall time: 1 is real time.
+ * Chooses the playback pace. Auto speed skips through idle time, slows down so that key messages can be seen, and
+ * speeds up heartbeats the longer nothing else happens. With the manual clock there is no speed: playback goes event by
+ * event, with time to read the notes. A speed is the ratio of simulated to real time.
  */
 import { EventMark, type MessageKind, type Micros } from '../../../sim/state/types.ts';
 import type { MessageInFlight } from '../../../workers/simulation/frame/types.ts';
@@ -10,90 +10,94 @@ export interface AutoSpeedInput {
   readonly messages: readonly Pick<MessageInFlight, 'kind' | 'forRead' | 'sentAt' | 'deliverAt'>[];
   /** From the last event to the next one; Infinity when nothing is scheduled. */
   readonly gap: Micros;
-  /** Of that, what still lies ahead. */
+  /** The part of `gap` that is still ahead. */
   readonly toNext: Micros;
-  /** Wall milliseconds since the last key event or the last key message in flight. */
+  /** Real milliseconds since the last key event, or since a key message was last in flight. */
   readonly quiet: number;
-  /** Wall milliseconds since the speed was last asked. */
+  /** Real milliseconds since the speed was last computed. */
   readonly elapsed: number;
-  /** The speed until now. */
+  /** The previous speed. */
   readonly speed: number;
 }
 
-/** A key message flies at least so many wall milliseconds. */
+/** The minimum real time for which a key message is shown in flight. */
 export const MIN_KEY_MESSAGE_FLIGHT_MS = 800;
-/** Any other message, while nothing is quiet yet. */
-const ROUTINE_FLIGHT = 420;
-/** A wait is skimmed in at most so many wall milliseconds. */
-const LONGEST_WAIT = 2100;
-/** Speed of a wait at least, however short it is. */
-const SKIM = 0.06;
-/** Wall milliseconds of calm after which routine flows twice as fast, and how much faster it gets at most. */
-const CALM = 4000;
-const MOST_CALM = 5;
-/** Wall milliseconds in which the speed goes about two thirds of the way to a new one. */
-const QUICKENS = 300;
-const SLOWS = 90;
-/** Without a floor a message without latency would stop the clock for ever. */
+/** The real time for which a routine message is shown in flight, before any quiet-time speedup. */
+const ROUTINE_FLIGHT_MS = 420;
+/** The approximate maximum real time for a wait between two events. */
+const MAX_WAIT_MS = 2100;
+/** The minimum speed during a wait. */
+const MIN_WAIT_SPEED = 0.06;
+/**
+ * Routine traffic runs twice as fast after this much quiet real time, and keeps speeding up to `MAX_QUIET_SPEEDUP`.
+ */
+const QUIET_DOUBLING_MS = 4000;
+const MAX_QUIET_SPEEDUP = 5;
+/** Time constants: in this much real time, the speed moves about two thirds of the way to its target. */
+const SPEED_UP_MS = 300;
+const SLOW_DOWN_MS = 90;
+/** Without a minimum speed, a message with zero latency would stop the clock forever. */
 const SLOWEST = 0.0001;
 const FASTEST = 100;
 
 const ROUTINE: ReadonlySet<MessageKind> = new Set<MessageKind>(['heartbeat', 'stored']);
 
-/** Key messages are votes, entries, refusals and what clients say; heartbeats are routine unless a read waits for them. */
+/**
+ * Every message is a key message except heartbeats and successful replies, which count only if a read waits for them.
+ */
 export function isKeyMessage(message: Pick<MessageInFlight, 'kind' | 'forRead'>): boolean {
   return !ROUTINE.has(message.kind) || message.forRead === true;
 }
 
 export interface ManualStep {
-  /** What is said of the moment that has come; '' for nothing new. */
+  /** The note to show for this event; '' if there is no new one. */
   readonly note: string;
-  /** Marks of what has happened; 0 for nothing. */
+  /** The event's `EventMark` flags; 0 for none. */
   readonly marks: number;
-  /** Events before the first note, where that is still to come; else 0. */
+  /** The number of events before the first note, or 0 once that note has been reached. */
   readonly lead: number;
-  /** See `MANUAL_SPEEDS`. */
+  /** One of `MANUAL_SPEEDS`. */
   readonly pace: number;
 }
 
-/** A note stands at least so many wall milliseconds, and as long as two hundred words a minute take to be read. */
-const SHORTEST_NOTE = 2500;
-const PER_WORD = 300;
-/** Without a note: what changes the cluster, and the deliveries on the way there. */
-const TELLING_STEP = 700;
-const ROUTINE_STEP = 120;
-/** What precedes the first note is skimmed in about so many. */
-const LEAD = 2500;
-const TELLING =
+/** A note stays for at least this long, or for the time that it takes to read at 200 words a minute. */
+const MIN_NOTE_MS = 2500;
+const MS_PER_WORD = 300;
+/** The time for an event without a note: longer if the event changes the cluster, and shorter if it is routine. */
+const IMPORTANT_STEP_MS = 700;
+const ROUTINE_STEP_MS = 120;
+/** The maximum total time for the events before the first note. */
+const MAX_LEAD_IN_MS = 2500;
+const IMPORTANT_MARKS =
   EventMark.role | EventMark.commit | EventMark.truncate | EventMark.fault | EventMark.client | EventMark.violation;
 
-/** Wall milliseconds for which what was chosen by hand is looked at, event by event, before the next one. */
+/** Returns how many real milliseconds an event stays on screen with the manual clock. */
 export function getManualStepDuration({ note, marks, lead, pace }: ManualStep): number {
-  return lookingTime(note, marks, lead) / pace;
+  return baseDuration(note, marks, lead) / pace;
 }
 
-function lookingTime(note: string, marks: number, lead: number): number {
-  if (note !== '') return Math.max(SHORTEST_NOTE, PER_WORD * note.split(/\s+/).length);
-  if (lead > 0) return Math.min(ROUTINE_STEP, LEAD / lead);
-  return (marks & TELLING) === 0 ? ROUTINE_STEP : TELLING_STEP;
+function baseDuration(note: string, marks: number, lead: number): number {
+  if (note !== '') return Math.max(MIN_NOTE_MS, MS_PER_WORD * note.split(/\s+/).length);
+  if (lead > 0) return Math.min(ROUTINE_STEP_MS, MAX_LEAD_IN_MS / lead);
+  return (marks & IMPORTANT_MARKS) === 0 ? ROUTINE_STEP_MS : IMPORTANT_STEP_MS;
 }
 
-/** The speed for the next frame under Follow. */
-export function getAutoSpeed(moment: AutoSpeedInput): number {
-  const key = shortestFlight(moment, true) / ms(MIN_KEY_MESSAGE_FLIGHT_MS);
-  const routine = shortestFlight(moment, false) / ms(ROUTINE_FLIGHT);
-  const calm = Math.min(1 + moment.quiet / CALM, MOST_CALM);
-  const nothingFlies = routine === Infinity && key === Infinity;
-  const wanted = nothingFlies ? waitingSpeed(moment, calm) : Math.min(routine * calm, Math.max(key, SLOWEST));
-  // The speed glides, but a key message is never given away to a gliding brake.
-  const glided = glide(moment.speed, clamp(wanted), moment.elapsed);
-  return clamp(Math.min(glided, Math.max(key, SLOWEST)));
+/** Returns the Auto speed for the next frame. */
+export function getAutoSpeed(input: AutoSpeedInput): number {
+  const key = shortestFlight(input, true) / ms(MIN_KEY_MESSAGE_FLIGHT_MS);
+  const routine = shortestFlight(input, false) / ms(ROUTINE_FLIGHT_MS);
+  const speedup = Math.min(1 + input.quiet / QUIET_DOUBLING_MS, MAX_QUIET_SPEEDUP);
+  const isNetworkIdle = routine === Infinity && key === Infinity;
+  const target = isNetworkIdle ? waitingSpeed(input, speedup) : Math.min(routine * speedup, Math.max(key, SLOWEST));
+  // The speed changes smoothly, except that it drops immediately for a key message.
+  const eased = ease(input.speed, clamp(target), input.elapsed);
+  return clamp(Math.min(eased, Math.max(key, SLOWEST)));
 }
 
-/** Skims the wait, and eases off before its end unless all is calm, so that what happens there is not a jolt. */
-function waitingSpeed({ gap, toNext }: AutoSpeedInput, calm: number): number {
-  const skim = Math.max(SKIM, gap === Infinity ? 0 : gap / ms(LONGEST_WAIT)) * calm;
-  return Math.min(skim, Math.max(toNext / ms(SLOWS), SKIM / 4) * calm);
+/** Skips through the wait, and slows down just before its end so that the next event isn't abrupt. */
+function waitingSpeed({ gap, toNext }: AutoSpeedInput, speedup: number): number {
+  const waitSpeed = Math.max(MIN_WAIT_SPEED, gap === Infinity ? 0 : gap / ms(MAX_WAIT_MS)) * speedup;
+  return Math.min(waitSpeed, Math.max(toNext / ms(SLOW_DOWN_MS), MIN_WAIT_SPEED / 4) * speedup);
 }
 
 function shortestFlight({ messages }: AutoSpeedInput, key: boolean): Micros {
@@ -103,11 +107,11 @@ function shortestFlight({ messages }: AutoSpeedInput, key: boolean): Micros {
   return shortest;
 }
 
-/** Moves in ratios: from 0.1 to 0.01 is as far as from 1 to 0.1. From a standstill there is nothing to glide from. */
-function glide(from: number, to: number, elapsed: number): number {
+/** Eases toward `to` on a logarithmic scale, so 0.1 to 0.01 takes as long as 1 to 0.1. From 0, it jumps to `to`. */
+function ease(from: number, to: number, elapsed: number): number {
   const start = from === 0 ? to : clamp(from);
-  const share = 1 - Math.exp(-elapsed / (to > start ? QUICKENS : SLOWS));
-  return start * Math.pow(to / start, share);
+  const fraction = 1 - Math.exp(-elapsed / (to > start ? SPEED_UP_MS : SLOW_DOWN_MS));
+  return start * Math.pow(to / start, fraction);
 }
 
 const clamp = (speed: number) => Math.min(Math.max(speed, SLOWEST), FASTEST);

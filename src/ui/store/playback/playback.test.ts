@@ -3,10 +3,10 @@ import { SECOND } from '../../../sim/util/time.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
-// The page's moves through time, with the real handler behind it: what is asked, and where it leaves the reader.
+// Tests seeking, stepping and searching through time, with the real simulation service.
 
-/** A few seconds are known, and the clock stands at their end. */
-async function paused(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
+/** Plays three seconds and pauses at the end. */
+async function startPaused(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
   const scene = await startTestStore(prepare);
   scene.actions.setSpeed(1);
   await scene.environment.pass(3000);
@@ -14,22 +14,22 @@ async function paused(prepare: Parameters<typeof startTestStore>[0] = () => {}):
   await scene.environment.picture();
   return scene;
 }
-const asked = ({ environment }: TestStore, type: string) =>
+const requestsOfType = ({ environment }: TestStore, type: string) =>
   environment.worker.requests.filter((request) => request.type === type);
 
 describe('seeking', () => {
-  test('one seek is under way, and of those that wait the latest wins', async () => {
-    const scene = await paused();
+  test('sends one seek at a time, and keeps only the latest of the waiting ones', async () => {
+    const scene = await startPaused();
     const { state, actions, live } = scene;
     for (const at of [2, 1.5, 1, 0.5]) actions.seek(at * SECOND);
     await flushPromises();
-    expect(asked(scene, 'seek')).toMatchObject([{ to: { at: 2 * SECOND } }, { to: { at: SECOND / 2 } }]);
+    expect(requestsOfType(scene, 'seek')).toMatchObject([{ to: { at: 2 * SECOND } }, { to: { at: SECOND / 2 } }]);
     expect(state()).toMatchObject({ clock: SECOND / 2, playing: false });
     expect(live.playhead).toBe(SECOND / 2);
   });
 
-  test('it pauses, and what lies ahead stays known: playing goes over it and then on', async () => {
-    const scene = await paused();
+  test('pauses and keeps the recorded future, which playback replays and then extends', async () => {
+    const scene = await startPaused();
     const { state, actions, environment } = scene;
     const { end, events } = state();
     actions.play();
@@ -45,8 +45,8 @@ describe('seeking', () => {
     expect(state().clock).toBeGreaterThan(end.now);
   });
 
-  test('play that is pressed before the answer goes on from where the seek leads', async () => {
-    const { state, actions, environment } = await paused();
+  test('Play during a pending seek continues from the seek’s target', async () => {
+    const { state, actions, environment } = await startPaused();
     actions.seek(SECOND);
     actions.play();
     await environment.pass(200);
@@ -54,8 +54,8 @@ describe('seeking', () => {
     expect(state().clock).toBeLessThan(1.5 * SECOND);
   });
 
-  test('the start, the end, a nudge either way, and a nudge beyond the end', async () => {
-    const { state, actions } = await paused();
+  test('goes to the start or the end, and nudges in either direction and past the end', async () => {
+    const { state, actions } = await startPaused();
     const { end } = state();
     actions.goToStart();
     await flushPromises();
@@ -75,8 +75,8 @@ describe('seeking', () => {
     expect(state()).toMatchObject({ clock: end.now + 100_000, playing: false });
   });
 
-  test('an event is gone to and selected, and so is the moment before it', async () => {
-    const { state, actions } = await paused();
+  test('goes to just after or just before an event, and selects the event', async () => {
+    const { state, actions } = await startPaused();
     actions.seekEvent(60);
     await flushPromises();
     expect(state()).toMatchObject({ events: 61, selection: { kind: 'event', event: 60 } });
@@ -87,8 +87,8 @@ describe('seeking', () => {
     expect((await actions.fetchEvent(1e9))?.id).toBeUndefined();
   });
 
-  test('the list of events ends at the present, also under the hand of whoever is at it', async () => {
-    const { state, actions } = await paused();
+  test('removes future events from the event list, even while the list is frozen', async () => {
+    const { state, actions } = await startPaused();
     actions.setPanelTab('events');
     actions.setEventFilter('all', 0);
     await flushPromises();
@@ -111,8 +111,8 @@ describe('seeking', () => {
 });
 
 describe('single steps', () => {
-  test('back and forward cancel each other, and an event that is selected moves along', async () => {
-    const { state, actions } = await paused();
+  test('a step back and a step forward cancel out, and the selected event follows', async () => {
+    const { state, actions } = await startPaused();
     actions.seekEvent(60);
     await flushPromises();
     const { servers, messages, clock } = state();
@@ -125,12 +125,12 @@ describe('single steps', () => {
     actions.step();
     await flushPromises();
     expect(state()).toMatchObject({ events: 61, clock, selection: { kind: 'event', event: 60 }, messages });
-    const told = (all: typeof servers) => all.slice(1).map((server) => ({ ...server, revision: 0 }));
-    expect(told(state().servers)).toEqual(told(servers));
+    const withoutRevisions = (all: typeof servers) => all.slice(1).map((server) => ({ ...server, revision: 0 }));
+    expect(withoutRevisions(state().servers)).toEqual(withoutRevisions(servers));
   });
 
-  test('before the start there is nothing, and that is said', async () => {
-    const { state, actions } = await paused();
+  test('stepping back at the start shows a notice', async () => {
+    const { state, actions } = await startPaused();
     actions.goToStart();
     actions.stepBack();
     await flushPromises();
@@ -141,8 +141,8 @@ describe('single steps', () => {
 });
 
 describe('searching', () => {
-  test('the next and the last event of the kinds that the reader chose', async () => {
-    const { state, actions, store } = await paused();
+  test('finds the next and the previous key event of the chosen kinds', async () => {
+    const { state, actions, store } = await startPaused();
     actions.setInterests(['role']);
     actions.goToStart();
     await flushPromises();
@@ -164,8 +164,8 @@ describe('searching', () => {
     expect(state().events).toBe(stops[0]);
   });
 
-  test('the next message, and what is selected besides events stays selected', async () => {
-    const { state, actions } = await paused();
+  test('finds the previous message, and keeps a selected server selected', async () => {
+    const { state, actions } = await startPaused();
     actions.select({ kind: 'server', server: 3 });
     actions.previousMessage();
     await flushPromises();
@@ -173,8 +173,8 @@ describe('searching', () => {
     expect(state().selection).toEqual({ kind: 'server', server: 3 });
   });
 
-  test('until a condition holds: the event is selected; and what does not come is told', async () => {
-    const scene = await paused((s) => (s.hash = 'cluster?seed=1&servers=3'));
+  test('"Run until" selects the event that meets the condition, and reports an unmet or invalid condition', async () => {
+    const scene = await startPaused((s) => (s.hash = 'cluster?seed=1&servers=3'));
     const { state, actions, store } = scene;
     const labels: string[] = [];
     store.subscribe(({ search }) => search && labels.push(search.label));
@@ -186,20 +186,20 @@ describe('searching', () => {
     const { events } = state();
     expect(state()).toMatchObject({ playing: false, selection: { kind: 'event', event: events - 1 } });
     expect(state().servers.some((server) => server?.role === 'leader')).toBe(true);
-    // An hour is looked through in slices; here the last of them is close.
-    const answer = scene.environment.worker.serve!;
-    const untils: number[] = [];
+    // The real limit is an hour of simulated time. Shorten it to keep the test fast.
+    const serve = scene.environment.worker.serve!;
+    const limits: number[] = [];
     scene.environment.worker.serve = (request) => {
-      if (request.type !== 'runUntil') return answer(request);
-      untils.push(request.until);
-      return answer({ ...request, until: state().end.now + SECOND });
+      if (request.type !== 'runUntil') return serve(request);
+      limits.push(request.until);
+      return serve({ ...request, until: state().end.now + SECOND });
     };
     const { end } = state();
     actions.runUntil('twoLeaders', {});
     await vi.waitFor(() =>
       expect(state().notices.at(-1)?.text).toMatch(/^The condition .* was not met within 60 min of simulated time/),
     );
-    expect(untils[0]).toBe(end.now + 3600 * SECOND);
+    expect(limits[0]).toBe(end.now + 3600 * SECOND);
     for (const [name, args] of [
       ['theCowsComeHome', {}],
       ['leaderElected', { server: 77 }],
@@ -211,15 +211,15 @@ describe('searching', () => {
     }
   });
 
-  test('a search goes on in slices, is seen to, and stops where it is when it is given up', async () => {
-    const scene = await paused();
+  test('runs in slices, and stays at the current time when canceled', async () => {
+    const scene = await startPaused();
     const { state, actions, environment } = scene;
-    const answer = environment.worker.serve!;
+    const serve = environment.worker.serve!;
     let slices = 0;
     environment.worker.serve = (request) => {
-      if (request.type !== 'findEvent') return answer(request);
+      if (request.type !== 'findEvent') return serve(request);
       if (++slices === 3) actions.cancelSearch();
-      return answer({ ...request, budgetMs: 0 });
+      return serve({ ...request, budgetMs: 0 });
     };
     const { clock } = state();
     actions.setInterests(['violation']);
@@ -232,8 +232,8 @@ describe('searching', () => {
     expect(state().notices).toEqual([]);
   });
 
-  test('a search in vain says so and leaves everything as it was, so that the next act opens no branch', async () => {
-    const { state, actions, environment } = await paused();
+  test('a failed search shows a notice and changes nothing, so the next command creates no branch', async () => {
+    const { state, actions, environment } = await startPaused();
     const { clock, events, end } = state();
     actions.setInterests(['violation']);
     actions.nextKeyEvent();
@@ -248,8 +248,8 @@ describe('searching', () => {
     expect(state().clock).toBeGreaterThan(clock);
   });
 
-  test('goes on to a time beyond what is known, wherever the present is', async () => {
-    const { state, actions } = await paused();
+  test('runs to a time past the recorded end, even when starting from the past', async () => {
+    const { state, actions } = await startPaused();
     const to = state().end.now + 2 * SECOND;
     actions.goToStart();
     await flushPromises();
@@ -258,19 +258,19 @@ describe('searching', () => {
     expect(state().end).toMatchObject({ now: to, events: state().events });
   });
 
-  test.each(['play', 'step', 'goToStart', 'undo'] as const)('%s gives a search up', async (act) => {
-    const { state, actions, environment } = await paused();
+  test.each(['play', 'step', 'goToStart', 'undo'] as const)('%s cancels a search', async (action) => {
+    const { state, actions, environment } = await startPaused();
     environment.worker.serve = null;
     actions.runUntil('leaderElected', {});
     await vi.waitFor(() => expect(state().search).not.toBeNull());
-    actions[act]();
+    actions[action]();
     expect(state().search).toBeNull();
   });
 });
 
 describe('the manual clock', () => {
-  test('stands still at the end of what is known, and plays what is known before it', async () => {
-    const { state, actions, environment } = await paused();
+  test('stops playback at the recorded end, but plays the events before it', async () => {
+    const { state, actions, environment } = await startPaused();
     expect(await actions.command('setClock', { clock: 'manual' })).toBe('');
     await flushPromises();
     expect(state().manual).toBe(true);
@@ -290,8 +290,8 @@ describe('the manual clock', () => {
     expect(state()).toMatchObject({ playing: false, manual: true, clock: end.now, events: end.events });
   });
 
-  test('tells a search that it waits for a choice, from the past as well', async () => {
-    const { state, actions } = await paused();
+  test('makes a forward search report that the user must choose an event, even from the past', async () => {
+    const { state, actions } = await startPaused();
     await actions.command('setClock', { clock: 'manual' });
     actions.setInterests(['violation']);
     const searches = [actions.nextKeyEvent, actions.nextMessage, () => actions.runUntil('twoLeaders', {})];
@@ -303,33 +303,33 @@ describe('the manual clock', () => {
     }
   });
 
-  test('asks once what can happen next, whoever wants to know, and again at another moment', async () => {
-    const scene = await paused();
+  test('requests the choices for the next event only once per moment', async () => {
+    const scene = await startPaused();
     const { actions } = scene;
     await actions.command('setClock', { clock: 'manual' });
-    const before = asked(scene, 'getNextEventChoices').length;
-    const [one, other] = await Promise.all([actions.fetchNextEventChoices(), actions.fetchNextEventChoices()]);
-    expect(other).toBe(one);
-    expect(await actions.fetchNextEventChoices()).toBe(one);
-    expect(asked(scene, 'getNextEventChoices')).toHaveLength(before + 1);
-    await actions.command(one![0]!.acts[0]!.name, one![0]!.acts[0]!.args);
-    expect(await actions.fetchNextEventChoices()).not.toEqual(one);
+    const before = requestsOfType(scene, 'getNextEventChoices').length;
+    const [first, second] = await Promise.all([actions.fetchNextEventChoices(), actions.fetchNextEventChoices()]);
+    expect(second).toBe(first);
+    expect(await actions.fetchNextEventChoices()).toBe(first);
+    expect(requestsOfType(scene, 'getNextEventChoices')).toHaveLength(before + 1);
+    await actions.command(first![0]!.acts[0]!.name, first![0]!.acts[0]!.args);
+    expect(await actions.fetchNextEventChoices()).not.toEqual(first);
     actions.stepBack();
     await flushPromises();
-    expect(await actions.fetchNextEventChoices()).toEqual(one);
+    expect(await actions.fetchNextEventChoices()).toEqual(first);
   });
 
-  test('says how many things can happen next, also to a server alone', async () => {
-    const { state, actions } = await paused((s) => (s.hash = 'cluster?seed=1&servers=1'));
+  test('shows the number of possible next events in a one-server cluster', async () => {
+    const { state, actions } = await startPaused((s) => (s.hash = 'cluster?seed=1&servers=1'));
     await actions.command('setClock', { clock: 'manual' });
     const { length } = (await actions.fetchNextEventChoices())!;
     expect(state().headline.text).toBe(length === 1 ? 'Your move: 1 event can happen next' : `${length}`);
   });
 
   test.each(['paper', 'etcd'] as const)(
-    'says how many things can happen next, wherever one goes, as in %s',
+    'shows the number of possible next events throughout a random run with the %s preset',
     async (preset) => {
-      const { state, actions } = await paused();
+      const { state, actions } = await startPaused();
       await actions.command('setPreset', { preset });
       await actions.command('setDial', { dial: 'diskLatency', value: 5000 });
       await actions.command('setClock', { clock: 'manual' });
@@ -349,7 +349,7 @@ describe('the manual clock', () => {
   );
 });
 
-test('interests and the view of the dock outlive the page', async () => {
+test('the key event kinds and the space-time view survive a reload', async () => {
   const storage = new FakeStorage();
   const { actions } = await startTestStore((s) => (s.store = storage));
   actions.setInterests(['commit', 'apply']);
@@ -358,7 +358,7 @@ test('interests and the view of the dock outlive the page', async () => {
   expect(state()).toMatchObject({ interests: ['commit', 'apply'], dock: 'spaceTime' });
 });
 
-test('the run waits below a page, and goes on when the reader comes back to it', async () => {
+test('opening a page pauses the run, and closing it resumes only a run that was playing', async () => {
   const { actions, state } = await startTestStore();
   actions.play();
   actions.setPage('library');

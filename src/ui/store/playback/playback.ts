@@ -1,4 +1,4 @@
-/** Lets time pass, and says how fast. */
+/** Starts and pauses playback, and sets its speed. */
 import type { Notices } from '../notices/notices.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
@@ -32,8 +32,8 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
 
   function play(): void {
     search.cancelSearch();
-    const still = player.whyCannotAdvance();
-    if (still !== '') notices.show('info', still, 'transport');
+    const reason = player.whyCannotAdvance();
+    if (reason !== '') notices.show('info', reason, 'transport');
     else player.play();
   }
   function pause(): void {
@@ -43,14 +43,15 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
   const setSpeed = (speed: number) => player.setSpeedMode({ kind: 'fixed', speed });
   const setManualSpeed = (manualSpeed: number) => setState({ manualSpeed });
   /**
-   * The named steps around the speed that is set, or around where Follow has taken it. What was reached under a set speed
-   * says little: the machine may be slow, or the setting a moment old.
+   * Moves to the next faster or slower step. It starts from the chosen speed, or from the current one in Auto mode. The
+   * measured speed would be misleading at a fixed setting, because the machine may be too slow or the setting too
+   * recent.
    */
-  function shift(by: 1 | -1): void {
-    const { speedMode, speed: followed, manual, manualSpeed } = getState();
+  function changeSpeed(by: 1 | -1): void {
+    const { speedMode, speed: currentSpeed, manual, manualSpeed } = getState();
     if (manual)
-      return setManualSpeed(MANUAL_SPEEDS[MANUAL_SPEEDS.findIndex((one) => one === manualSpeed) + by] ?? manualSpeed);
-    const speed = speedMode.kind === 'fixed' ? speedMode.speed : followed;
+      return setManualSpeed(MANUAL_SPEEDS[MANUAL_SPEEDS.findIndex((step) => step === manualSpeed) + by] ?? manualSpeed);
+    const speed = speedMode.kind === 'fixed' ? speedMode.speed : currentSpeed;
     const next =
       by === 1 ? SPEEDS.find((step) => step > speed * 1.001) : SPEEDS.findLast((step) => step < speed * 0.999);
     if (next !== undefined) setSpeed(next);
@@ -63,7 +64,7 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
     setAutoSpeed: () => (getState().manual ? setManualSpeed(1) : player.setSpeedMode({ kind: 'auto' })),
     setSpeed: (speed) => setSpeed(Math.min(Math.max(speed, SPEEDS[0]), SPEEDS.at(-1)!)),
     setManualSpeed,
-    faster: () => shift(1),
-    slower: () => shift(-1),
+    faster: () => changeSpeed(1),
+    slower: () => changeSpeed(-1),
   };
 }

@@ -1,4 +1,6 @@
-/** Plays the run: joins the clock, the pace and the worker's frames, and tells the truth about the speed. */
+/**
+ * Plays the run: connects the clock, the pace and the worker's frames, and reports the speed that is really achieved.
+ */
 import type { Moment } from '../../../history/index.ts';
 import { KEY_EVENT_MARKS, type Micros } from '../../../sim/state/types.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
@@ -22,39 +24,39 @@ import { createSpeedometer } from './speedometer.ts';
 import type { PlaybackState, SpeedMode } from './state.ts';
 
 export interface Player {
-  /** `guided`: up to a moment, where it pauses; else as far as the reader lets it. */
+  /** With `guided`, playback pauses at the given moment. Otherwise, it continues until the user pauses. */
   play(guided?: GuidedPlayback): void;
   pause(): void;
-  setSpeedMode(pace: SpeedMode): void;
+  setSpeedMode(mode: SpeedMode): void;
   wake(): void;
-  /** Pauses, and asks for something that moves the present. */
+  /** Pauses, and sends a request that changes the current moment. */
   move(request: MoveRequest): Promise<SimulationReply<Frame> | null>;
-  /** It is not led this way any more. */
-  endGuidance(way: GuidedPlayback): void;
-  /** Pauses, and goes on to this time. */
+  /** Removes this guidance if it is still the active one. */
+  endGuidance(guidance: GuidedPlayback): void;
+  /** Pauses, and advances to this time. */
   advanceTo(to: Micros): void;
   /** Why time can't advance from the current moment; '' if it can. */
   whyCannotAdvance(): string;
   /** Fires on each animation frame while playing. */
-  onTick(listener: (wall: number) => void): void;
+  onTick(listener: (realTime: number) => void): void;
 }
 
-/** How a lesson leads: not beyond this moment, also when the reader pauses and plays on, until `endGuidance`. */
+/** A lesson's limit on playback. It applies until `endGuidance`, even if the user pauses and resumes. */
 export interface GuidedPlayback {
   readonly stop: Moment;
   readonly slow: boolean;
-  /** What comes at the stop decides something that was asked. */
+  /** Whether the event at `stop` decides a question. */
   readonly decides: boolean;
 }
 
-/** Wall milliseconds that the worker may spend on one frame: it must answer before the next picture. */
-const BUDGET = 12;
-/** With reduced motion a step takes so many wall milliseconds, and skims simulated time at most at this speed. */
-const STEP_LENGTH = 500;
+/** The real time that the worker may spend on one frame, so that it replies before the next animation frame. */
+const FRAME_BUDGET_MS = 12;
+/** With reduced motion, playback advances in steps of this much real time, at no more than `STEP_SPEED`. */
+const STEP_MS = 500;
 const STEP_SPEED = 2;
-/** What is to be looked at closely plays at this part of the speed, and under the manual clock of the pace. */
-const SLOW = 0.4;
-const SLOW_BY_HAND = 0.5;
+/** The speed factors for a slow replay, with the automatic and the manual clock. */
+const SLOW_FACTOR = 0.4;
+const SLOW_MANUAL_FACTOR = 0.5;
 /** Playback is reported as too slow below this fraction of the chosen speed. */
 const MIN_SPEED_FRACTION = 0.9;
 
@@ -74,18 +76,18 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   const speedometer = createSpeedometer();
   const tick = createSliceEvent<[number]>();
   const getViewport = () => view.getViewport(store.getState().size);
-  let keyAt = environment.wall();
+  let lastKeyEventAt = environment.wall();
   let nextAt: Micros = Infinity;
   let gapFrom: Micros = 0;
-  /** Wall milliseconds that the last event under the manual clock is looked at; 0 while the clock runs by itself. */
-  let byHand = 0;
+  /** The real milliseconds for which the last event is shown with the manual clock; 0 with the automatic clock. */
+  let manualStepMs = 0;
   let stepBefore = -1;
   let eventsBefore = 0;
   let guided: GuidedPlayback | null = null;
-  /** Under Follow, as it would be if nothing were looked at. */
-  let followed = 0;
-  const looking = createDwell(environment.wall, () => DWELL_MS / handPart());
-  const toLook = (wall: number): number => (guided === null ? 0 : looking.getRemaining(wall));
+  /** The Auto speed before any slowdown for dwelling on an event. */
+  let autoSpeed = 0;
+  const dwell = createDwell(environment.wall, () => DWELL_MS / stepSpeedFactor());
+  const remainingDwell = (realTime: number): number => (guided === null ? 0 : dwell.getRemaining(realTime));
 
   const clock = createPlaybackClock({
     environment,
@@ -93,59 +95,68 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     requestFrame: (to) => {
       const { speedMode, reducedMotion } = store.getState();
       const stopOnKey = reducedMotion || speedMode.kind === 'auto';
-      const singleEvent = live.playing && byHand > 0;
-      const request = { type: 'advance', to, budgetMs: BUDGET, stopOnKey, singleEvent, view: getViewport() } as const;
-      const led = guided && { stop: guided.stop, stopOnMarks: DWELL_MARKS };
-      void session.request({ ...request, ...led }).then((reply) => {
+      const singleEvent = live.playing && manualStepMs > 0;
+      const request = {
+        type: 'advance',
+        to,
+        budgetMs: FRAME_BUDGET_MS,
+        stopOnKey,
+        singleEvent,
+        view: getViewport(),
+      } as const;
+      const guidance = guided && { stop: guided.stop, stopOnMarks: DWELL_MARKS };
+      void session.request({ ...request, ...guidance }).then((reply) => {
         if (!reply?.ok) clock.dropRequest();
-        else if (live.playing && isOver(reply.value) && toLook(environment.wall()) === 0) pause();
+        else if (live.playing && hasReachedStop(reply.value) && remainingDwell(environment.wall()) === 0) pause();
       });
     },
-    speed(elapsed, wall) {
+    speed(elapsed, realTime) {
       const { speedMode, reducedMotion } = store.getState();
-      if (reducedMotion || byHand > 0) return STEP_SPEED;
-      const part = guided?.slow === true ? SLOW : 1;
+      if (reducedMotion || manualStepMs > 0) return STEP_SPEED;
+      const factor = guided?.slow === true ? SLOW_FACTOR : 1;
       const toNext = nextAt - live.playhead;
-      // Messages creep on while something is looked at.
-      const most = toLook(wall) === 0 ? Infinity : toNext / 1000 / toLook(wall);
-      if (speedMode.kind === 'fixed') return Math.min(part * speedMode.speed, most);
-      if (live.messages.some(isKeyMessage)) keyAt = wall;
+      // While dwelling on an event, messages keep moving, but slowly enough that the next event doesn't come early.
+      const maxSpeed = remainingDwell(realTime) === 0 ? Infinity : toNext / 1000 / remainingDwell(realTime);
+      if (speedMode.kind === 'fixed') return Math.min(factor * speedMode.speed, maxSpeed);
+      if (live.messages.some(isKeyMessage)) lastKeyEventAt = realTime;
       const { messages } = live;
-      followed = getAutoSpeed({
+      autoSpeed = getAutoSpeed({
         messages,
         gap: nextAt - gapFrom,
         toNext,
-        quiet: wall - keyAt,
+        quiet: realTime - lastKeyEventAt,
         elapsed,
-        speed: followed,
+        speed: autoSpeed,
       });
-      return Math.min(part * followed, most);
+      return Math.min(factor * autoSpeed, maxSpeed);
     },
-    isDwelling: (wall) => toLook(wall) > 0 && (byHand > 0 || store.getState().reducedMotion || nextAt <= live.playhead),
-    interval: () => Math.max(byHand, store.getState().reducedMotion ? STEP_LENGTH / handPart() : 0),
-    onTick(wall) {
-      tellSpeed(wall);
-      frames.tick(wall);
-      tick.emit(wall);
+    isDwelling: (realTime) =>
+      remainingDwell(realTime) > 0 && (manualStepMs > 0 || store.getState().reducedMotion || nextAt <= live.playhead),
+    interval: () => Math.max(manualStepMs, store.getState().reducedMotion ? STEP_MS / stepSpeedFactor() : 0),
+    onTick(realTime) {
+      reportSpeed(realTime);
+      frames.tick(realTime);
+      tick.emit(realTime);
     },
   });
 
-  /** Where a lesson leads, or nobody may look further. */
-  function isOver({ events, now, hold }: Frame): boolean {
+  /** Whether the frame has reached the lesson's target or its hold. */
+  function hasReachedStop({ events, now, hold }: Frame): boolean {
     return [hold, guided?.stop].some((end) => hasReached(end, events, now));
   }
-  const handPart = (): number => (guided?.slow === true ? SLOW_BY_HAND : 1);
+  const stepSpeedFactor = (): number => (guided?.slow === true ? SLOW_MANUAL_FACTOR : 1);
 
-  function tellSpeed(wall: number): void {
+  function reportSpeed(realTime: number): void {
     const { speedMode, tooSlow, reducedMotion } = store.getState();
-    const reached = speedometer.read(live.playhead, wall);
-    const steps = reducedMotion || byHand > 0;
-    const slow = !steps && speedMode.kind === 'fixed' && reached !== null && reached < MIN_SPEED_FRACTION * live.speed;
+    const reached = speedometer.read(live.playhead, realTime);
+    const isStepwise = reducedMotion || manualStepMs > 0;
+    const slow =
+      !isStepwise && speedMode.kind === 'fixed' && reached !== null && reached < MIN_SPEED_FRACTION * live.speed;
     if (slow !== tooSlow) store.setState({ tooSlow: slow });
-    live.reportedSpeed = slow || steps ? (reached ?? live.speed) : live.speed;
+    live.reportedSpeed = slow || isStepwise ? (reached ?? live.speed) : live.speed;
   }
 
-  function lookingTime({ events, now, news }: Frame): number {
+  function manualStepDuration({ events, now, news }: Frame): number {
     const state = store.getState();
     const story = state.scenario?.story ?? [];
     const at = getCurrentStep({ ...state, events, clock: now });
@@ -155,7 +166,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       note: [note, question?.text ?? ''].join(' ').trim(),
       marks: news.reduce((all, row) => all | row.marks, 0),
       lead: at < 0 ? (story[0]?.moment.events ?? 0) : 0,
-      pace: state.manualSpeed * handPart(),
+      pace: state.manualSpeed * stepSpeedFactor(),
     });
   }
 
@@ -167,17 +178,17 @@ export function createPlayer({ store, environment, live, view, session, frames, 
 
   frames.onBeforeFrame((frame, isClockFrame) => {
     clock.receiveFrame(frame, isClockFrame);
-    byHand = frame.manual ? lookingTime(frame) : 0;
+    manualStepMs = frame.manual ? manualStepDuration(frame) : 0;
     if (frame.nextAt !== nextAt) {
       nextAt = frame.nextAt;
       gapFrom = frame.now;
     }
     if (isClockFrame && guided !== null && frame.events > eventsBefore) {
       const decides = guided.decides && frame.events >= guided.stop.events;
-      if (decides || frame.stoppedOn !== 0) looking.recordEvent(frame.stoppedOn, decides, store.getState().size);
+      if (decides || frame.stoppedOn !== 0) dwell.recordEvent(frame.stoppedOn, decides, store.getState().size);
     }
     eventsBefore = frame.events;
-    if (frame.news.some((row) => (row.marks & KEY_EVENT_MARKS) !== 0)) keyAt = environment.wall();
+    if (frame.news.some((row) => (row.marks & KEY_EVENT_MARKS) !== 0)) lastKeyEventAt = environment.wall();
   });
 
   frames.onAfterFrame((frame) => {
@@ -190,18 +201,18 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   view.onViewportChange(clock.refresh);
 
   return {
-    play(leading) {
+    play(guidance) {
       if (store.getState().phase !== 'ready') return;
-      if (leading) looking.begin(environment.wall());
-      guided = leading ?? guided;
+      if (guidance) dwell.begin(environment.wall());
+      guided = guidance ?? guided;
       speedometer.reset();
-      keyAt = environment.wall();
+      lastKeyEventAt = environment.wall();
       store.setState({ playing: true });
       clock.start();
     },
     pause,
-    endGuidance(way) {
-      if (guided === way) guided = null;
+    endGuidance(guidance) {
+      if (guided === guidance) guided = null;
     },
     setSpeedMode(speedMode) {
       speedometer.reset();

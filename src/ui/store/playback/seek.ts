@@ -1,6 +1,6 @@
 /**
- * Moves the present through what is known of the run, and pauses. Of seeks that follow each other faster than they are
- * answered only the latest counts, so that dragging never lags behind the hand.
+ * Moves the current time within the recorded run, and pauses. If seeks come faster than the worker replies, only the
+ * latest is sent, so that dragging never lags.
  */
 import type { Moment } from '../../../history/index.ts';
 import type { EventId, Micros } from '../../../sim/index.ts';
@@ -15,16 +15,16 @@ import type { Player } from './player.ts';
 import type { SearchActions } from './time-search.ts';
 
 export interface SeekActions {
-  /** One event forward, one back. */
+  /** Steps forward one event. */
   step(): void;
   stepBack(): void;
-  /** Simulated microseconds; negative = back. */
+  /** Moves by this many simulated microseconds, backward if negative. */
   nudge(by: Micros): void;
   goToStart(): void;
   goToEnd(): void;
-  /** While dragging, the latest request wins. Clamped to what is known. */
+  /** Goes to this time, clamped to the recorded run. */
   seek(at: Micros): void;
-  /** To just after this event (default) or just before it; it is selected. */
+  /** Goes to just after the event (the default) or just before it, and selects the event. */
   seekEvent(event: EventId, side?: 'before' | 'after'): void;
   seekMoment(moment: Moment): void;
 }
@@ -40,9 +40,9 @@ interface Dependencies {
 
 export function createSeek({ store, notices, player, search }: Dependencies): SeekActions {
   const { getState, setState } = store;
-  /** Where the seek under way leads. */
+  /** The target of the seek that is in flight. */
   let seeking: SeekTarget | null = null;
-  /** Where to go when it has been answered. */
+  /** The target to send once that seek has been answered. */
   let next: SeekTarget | null = null;
 
   async function seek(to: SeekTarget): Promise<void> {
@@ -57,7 +57,7 @@ export function createSeek({ store, notices, player, search }: Dependencies): Se
     seeking = null;
   }
 
-  async function oneEvent(type: 'step' | 'stepBack'): Promise<void> {
+  async function stepOneEvent(type: 'step' | 'stepBack'): Promise<void> {
     search.cancelSearch();
     const reply = await player.move({ type });
     if (!reply?.error) return followSelection(store);
@@ -66,22 +66,22 @@ export function createSeek({ store, notices, player, search }: Dependencies): Se
     notices.show('info', player.whyCannotAdvance() || storeText.nothingHappensNext, 'transport');
   }
 
-  /** The time that is shown, or will be when all that was asked for has been answered. */
-  function time(): number {
+  /** Returns the time that will be shown once the pending seeks have finished. */
+  function pendingTime(): number {
     const target = next ?? seeking;
     return target?.kind === 'time' ? target.at : getState().clock;
   }
 
   return {
-    step: () => void oneEvent('step'),
-    stepBack: () => void oneEvent('stepBack'),
+    step: () => void stepOneEvent('step'),
+    stepBack: () => void stepOneEvent('stepBack'),
     nudge(by) {
       const { end, hold } = getState();
-      const to = Math.max(0, Math.round(time() + by));
+      const to = Math.max(0, Math.round(pendingTime() + by));
       if (to <= end.now) return void seek({ kind: 'time', at: to });
       search.cancelSearch();
-      const still = player.whyCannotAdvance();
-      if (still !== '') notices.show('info', still, 'transport');
+      const reason = player.whyCannotAdvance();
+      if (reason !== '') notices.show('info', reason, 'transport');
       else if (hold === null) player.advanceTo(to);
       else void seek({ kind: 'end' });
     },
@@ -99,7 +99,7 @@ export function createSeek({ store, notices, player, search }: Dependencies): Se
   };
 }
 
-/** A selected event is the one that was looked at last: it moves along. What else is selected stays. */
+/** If an event is selected, moves the selection to the latest event. Any other selection stays. */
 function followSelection({ getState, setState }: SliceStore<State>): void {
   const { selection, events } = getState();
   if (selection.kind === 'event' && events > 0) setState({ selection: { kind: 'event', event: events - 1 } });

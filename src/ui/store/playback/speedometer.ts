@@ -2,23 +2,25 @@
 import type { Micros } from '../../../sim/state/types.ts';
 
 export interface Speedometer {
-  /** Simulated time drawn at a moment of wall time; the answer is the speed of the last whole window, null before one. */
-  read(playhead: Micros, wall: number): number | null;
+  /**
+   * Records the playhead at a real time. Returns the speed over the last complete window, or null before the first.
+   */
+  read(playhead: Micros, realTime: number): number | null;
   reset(): void;
 }
 
-/** Wall milliseconds over which the speed is measured. */
-const WINDOW = 700;
+/** The real time over which the speed is measured. */
+const WINDOW_MS = 700;
 
 export function createSpeedometer(): Speedometer {
   let from: { readonly playhead: Micros; readonly wall: number } | null = null;
   let speed: number | null = null;
   return {
-    read(playhead, wall) {
-      from ??= { playhead, wall };
-      if (wall - from.wall >= WINDOW) {
-        speed = (playhead - from.playhead) / 1000 / (wall - from.wall);
-        from = { playhead, wall };
+    read(playhead, realTime) {
+      from ??= { playhead, wall: realTime };
+      if (realTime - from.wall >= WINDOW_MS) {
+        speed = (playhead - from.playhead) / 1000 / (realTime - from.wall);
+        from = { playhead, wall: realTime };
       }
       return speed;
     },

@@ -1,6 +1,6 @@
 /**
- * Searches through time: to the next event of interest, to the next message, until a condition holds. The worker searches
- * in slices, so the page sees the search go by and can give it up where it is.
+ * Searches through time for a key event, a message or a condition. The worker searches in slices, so the page can show
+ * the progress and cancel the search at any point.
  */
 import { formatClock } from '../../../narration/core/numbers.ts';
 import type { CommandArgs } from '../../../sim/index.ts';
@@ -16,28 +16,34 @@ import type { Player } from './player.ts';
 import type { KeyEventKind, PlaybackState, TimeSearch } from './state.ts';
 
 export interface SearchActions {
-  /** To the next, or the last, event of the kinds in `interests`; the message step to the next that arrives. */
+  /** Goes to the next event of one of the kinds in `interests`. */
   nextKeyEvent(): void;
   previousKeyEvent(): void;
   nextMessage(): void;
   previousMessage(): void;
-  /** Goes on until a condition of the registry holds; progress in `search`. */
+  /** Advances until the named condition is met. The `search` state is set in the meantime. */
   runUntil(condition: string, args: CommandArgs): void;
-  /** Goes on to a time beyond what is known; progress in `search`. */
+  /** Advances to a time past the recorded end. The `search` state is set in the meantime. */
   runTo(at: Micros): void;
   cancelSearch(): void;
   setInterests(interests: readonly KeyEventKind[]): void;
 }
 
-type Searched = Extract<MoveRequest, { until: Micros }>;
-/** What is searched for, and how. */
-type Aim = Searched extends infer S ? (S extends Searched ? Omit<S, 'until' | 'budgetMs' | 'begins'> : never) : never;
+type SliceRequest = Extract<MoveRequest, { until: Micros }>;
+/** A search request without the fields that `find` fills in. */
+type SearchRequest = SliceRequest extends infer S
+  ? S extends SliceRequest
+    ? Omit<S, 'until' | 'budgetMs' | 'begins'>
+    : never
+  : never;
 
-/** Simulated microseconds beyond what is known: what usually comes soon, and what may take its time. */
-const SOON = 60_000_000;
-const FURTHEST = 3_600_000_000;
-/** Wall milliseconds of one slice. */
-const SLICE = 30;
+/**
+ * How far past the recorded end to search, in simulated microseconds: a minute for events, and an hour for conditions.
+ */
+const EVENT_SEARCH_RANGE = 60_000_000;
+const CONDITION_SEARCH_RANGE = 3_600_000_000;
+/** The real time per slice. */
+const SLICE_MS = 30;
 
 type State = ViewState & RunState & PlaybackState;
 
@@ -51,27 +57,27 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
   const { getState, setState } = store;
   let search: TimeSearch | null = null;
 
-  /** True when the goal was met, false when it was not, null when somebody gave it up. */
-  async function find(label: string, aim: Aim, furthest: Micros): Promise<boolean | null> {
+  /** Resolves with whether the goal was met, or with null if the search was canceled or failed. */
+  async function find(label: string, request: SearchRequest, range: Micros): Promise<boolean | null> {
     const { clock, end } = getState();
-    const mine: TimeSearch = { label, from: clock };
-    search = mine;
+    const thisSearch: TimeSearch = { label, from: clock };
+    search = thisSearch;
     setState({ search });
-    const until = Math.max(clock, end.now) + furthest;
+    const until = Math.max(clock, end.now) + range;
     let met: boolean | null = null;
     let begins = true;
-    while (search === mine && met === null) {
-      const reply = await player.move({ ...aim, begins, until, budgetMs: SLICE });
+    while (search === thisSearch && met === null) {
+      const reply = await player.move({ ...request, begins, until, budgetMs: SLICE_MS });
       begins = false;
-      if (search !== mine) return null;
+      if (search !== thisSearch) return null;
       if (reply?.error && reply.error.message !== '') {
         notices.show('problem', reply.error.message, 'transport');
       }
-      const told = reply?.value?.search ?? null;
-      if (told === null) break;
-      if (told.found || told.over) met = told.found;
+      const result = reply?.value?.search ?? null;
+      if (result === null) break;
+      if (result.found || result.over) met = result.found;
     }
-    if (search === mine) cancelSearch();
+    if (search === thisSearch) cancelSearch();
     return met;
   }
   function cancelSearch(): void {
@@ -80,7 +86,7 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
     setState({ search });
   }
 
-  /** The event that was found, shown in the place of one that was selected before it. */
+  /** Selects the event that was found. Unless `always` is set, a selected server, message or entry stays selected. */
   function selectFound(always: boolean): void {
     const { selection, events } = getState();
     if (always || selection.kind === 'event' || selection.kind === 'none') {
@@ -88,33 +94,40 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
     }
   }
 
-  async function go(goal: EventSearchGoal, direction: 1 | -1, label: string, nothing: string): Promise<void> {
-    const met = await find(label, { type: 'findEvent', goal, direction }, SOON);
+  async function findEvent(
+    goal: EventSearchGoal,
+    direction: 1 | -1,
+    label: string,
+    notFoundText: string,
+  ): Promise<void> {
+    const met = await find(label, { type: 'findEvent', goal, direction }, EVENT_SEARCH_RANGE);
     if (met === true) selectFound(false);
-    if (met === false) notices.show('info', direction === 1 ? ahead(nothing) : nothing, 'transport');
+    if (met === false) notices.show('info', direction === 1 ? whyNotFound(notFoundText) : notFoundText, 'transport');
   }
-  /** Where time does not pass by itself, or nobody may look further, nothing was looked for in vain but in what is known. */
-  function ahead(nothing: string): string {
+  /** Explains a failed forward search. A lesson's hold or the manual clock takes precedence as the reason. */
+  function whyNotFound(notFoundText: string): string {
     if (isHeld(getState())) return player.whyCannotAdvance();
-    return endsOnManualClock(getState().run) ? storeText.nothingByItself : nothing;
+    return endsOnManualClock(getState().run) ? storeText.nothingByItself : notFoundText;
   }
   const marks = (): EventSearchGoal => ({ kind: 'marks', marks: marksOf(getState().interests) });
 
   return {
-    nextKeyEvent: () => void go(marks(), 1, storeText.lookingForKey, storeText.noKeyAhead),
-    previousKeyEvent: () => void go(marks(), -1, storeText.lookingForKey, storeText.noKeyBefore),
-    nextMessage: () => void go({ kind: 'message' }, 1, storeText.lookingForMessage, storeText.noMessageAhead),
-    previousMessage: () => void go({ kind: 'message' }, -1, storeText.lookingForMessage, storeText.noMessageBefore),
-    async runUntil(condition, given) {
-      // The dialog that offers the conditions has loaded them.
+    nextKeyEvent: () => void findEvent(marks(), 1, storeText.lookingForKey, storeText.noKeyAhead),
+    previousKeyEvent: () => void findEvent(marks(), -1, storeText.lookingForKey, storeText.noKeyBefore),
+    nextMessage: () => void findEvent({ kind: 'message' }, 1, storeText.lookingForMessage, storeText.noMessageAhead),
+    previousMessage: () =>
+      void findEvent({ kind: 'message' }, -1, storeText.lookingForMessage, storeText.noMessageBefore),
+    async runUntil(condition, rawArgs) {
+      // This import is fast, because the "Run until" dialog has already loaded the module.
       const { conditionNotReachedText, parseCondition, runUntilText } =
         await import('../../../narration/navigation/run-until.ts');
-      const parsed = parseCondition({ name: condition, args: given });
+      const parsed = parseCondition({ name: condition, args: rawArgs });
       if (!parsed.ok) return notices.show('problem', parsed.problem, 'transport');
       const { name, args } = parsed.condition;
-      const met = await find(runUntilText(name, args), { type: 'runUntil', name, args }, FURTHEST);
+      const met = await find(runUntilText(name, args), { type: 'runUntil', name, args }, CONDITION_SEARCH_RANGE);
       if (met === true) selectFound(true);
-      if (met === false) notices.show('info', ahead(conditionNotReachedText(name, args, FURTHEST)), 'transport');
+      if (met === false)
+        notices.show('info', whyNotFound(conditionNotReachedText(name, args, CONDITION_SEARCH_RANGE)), 'transport');
     },
     runTo(at) {
       const { clock, end, manual } = getState();
@@ -124,23 +137,23 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
           storeText.runningOn(formatClock(at)),
           { type: 'findEvent', goal: { kind: 'time' }, direction: 1 },
           at - Math.max(clock, end.now),
-        ).then((met) => met === false && notices.show('info', ahead(''), 'transport'));
+        ).then((met) => met === false && notices.show('info', whyNotFound(''), 'transport'));
     },
     cancelSearch,
     setInterests: (interests) => setState({ interests }),
   };
 }
 
-/** Interests in the simulator's marks. */
+/** The simulator's event marks for each kind of key event. */
 const MARKS: Record<KeyEventKind, number> = {
   role: EventMark.role,
   vote: EventMark.vote,
   refusal: EventMark.refusal,
-  // What becomes of entries: they are committed, or removed.
+  // This kind covers both possible fates of an entry: it is committed or deleted.
   commit: EventMark.commit | EventMark.truncate,
   apply: EventMark.apply,
   client: EventMark.client,
-  // Whatever the reader did: what mends a fault is worth a stop as well.
+  // This kind covers every user action, because repairing a fault is worth a stop too.
   fault: EventMark.act,
   violation: EventMark.violation,
 };

@@ -3,10 +3,10 @@ import type { LessonPhase } from '../../../content/lessons/player.ts';
 import type { OpenLesson } from '../lessons/state.ts';
 import { pressClicker } from './clicker.ts';
 
-/** What one press leads to. */
+/** Presses the clicker once, and returns the names of the actions that it called. */
 function press(direction: 1 | -1, phase: LessonPhase | null, playing = true): string {
-  const did: string[] = [];
-  const note = (name: string) => () => void did.push(name);
+  const calls: string[] = [];
+  const record = (name: string) => () => void calls.push(name);
   const observation = { text: '', answers: [{ text: 'S2' }, { text: 'S1', right: true as const }] };
   const lesson = phase && {
     lesson: { steps: [{ id: 'a', text: '', question: { observation } }] },
@@ -15,22 +15,22 @@ function press(direction: 1 | -1, phase: LessonPhase | null, playing = true): st
   pressClicker(
     { lesson: lesson as unknown as OpenLesson | null, playing },
     {
-      nextKeyEvent: note('nextKey'),
-      previousKeyEvent: note('previousKey'),
-      backInLesson: note('back'),
-      continueLesson: note('continue'),
-      skipTask: note('skip'),
-      revealAnswer: note('reveal'),
-      submitObservation: (option: number) => void did.push(`observe ${option}`),
-      openNextLesson: note('following'),
-      goToLessonStep: (step: number) => void did.push(`step ${step}`),
+      nextKeyEvent: record('nextKey'),
+      previousKeyEvent: record('previousKey'),
+      backInLesson: record('back'),
+      continueLesson: record('continue'),
+      skipTask: record('skip'),
+      revealAnswer: record('reveal'),
+      submitObservation: (option: number) => void calls.push(`observe ${option}`),
+      openNextLesson: record('following'),
+      goToLessonStep: (step: number) => void calls.push(`step ${step}`),
     },
     direction,
   );
-  return did.join();
+  return calls.join();
 }
 
-test('without a lesson the clicker goes by key events', () => {
+test('without a lesson, the clicker moves between key events', () => {
   expect(press(1, null)).toBe('nextKey');
   expect(press(-1, null)).toBe('previousKey');
 });
@@ -39,19 +39,19 @@ test.each<[LessonPhase, string]>([
   ['reading', 'continue'],
   ['doing', 'skip'],
   ['asking', 'reveal'],
-  // On the way a second press arrives at once, and never further.
+  // A press on the way to a step jumps to that step, and no further.
   ['going', 'step 0'],
   ['watching', ''],
-  // Whoever speaks says what it was.
+  // The presenter describes the outcome, so the press submits the correct observation.
   ['observing', 'observe 1'],
   ['replaying', ''],
   ['explaining', 'continue'],
   ['ended', 'following'],
-])('in a lesson that is %s it leads to: %s', (phase, did) => expect(press(1, phase)).toBe(did));
+])('in the %s phase of a lesson, Next calls "%s"', (phase, calls) => expect(press(1, phase)).toBe(calls));
 
-test('what decides goes on by a press where somebody has stopped it', () => {
+test('Next resumes an outcome that was paused while playing', () => {
   expect(press(1, 'watching', false)).toBe('continue');
   expect(press(1, 'replaying', false)).toBe('continue');
 });
 
-test('back is a step back', () => expect(press(-1, 'explaining')).toBe('back'));
+test('Previous goes back one lesson step', () => expect(press(-1, 'explaining')).toBe('back'));

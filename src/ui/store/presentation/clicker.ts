@@ -1,4 +1,4 @@
-/** One press of a clicker: to the next step of a lesson or, without one, to the next key event; likewise back. */
+/** Handles a clicker press: goes to the next or previous lesson step, or key event if no lesson is open. */
 import type { LessonActions } from '../lessons/lesson-player.ts';
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
 import type { SearchActions } from '../playback/time-search.ts';
@@ -14,7 +14,7 @@ export type ClickerLessonAction =
 
 type ClickerActions = Pick<LessonActions, ClickerLessonAction> &
   Pick<SearchActions, 'nextKeyEvent' | 'previousKeyEvent'> & {
-    /** The lesson that comes after this one. */
+    /** Opens the lesson that comes after `lesson`. */
     openNextLesson(lesson: OpenLesson): void;
   };
 
@@ -39,16 +39,16 @@ function forward(open: OpenLesson, playing: boolean, actions: ClickerActions): v
     case 'asking':
       return actions.revealAnswer();
     case 'observing': {
-      // The class has seen it: whoever speaks says what it was.
+      // The presenter describes the outcome to the class, so submit the correct observation.
       const options = lesson.steps[position.step]?.question?.observation?.answers ?? [];
       return actions.submitObservation(options.findIndex(({ right }) => right === true));
     }
-    // A second press on the way arrives at once.
+    // A press on the way to a step jumps to that step.
     case 'going':
       return actions.goToLessonStep(position.step);
     case 'ended':
       return actions.openNextLesson(open);
-    // What decides is watched; who has stopped it to look goes on.
+    // The outcome can't be skipped, but a press resumes it after a pause.
     case 'watching':
     case 'replaying':
       return playing ? undefined : actions.continueLesson();

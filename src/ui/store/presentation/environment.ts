@@ -1,86 +1,86 @@
-/** What presenting takes from the browser, beside what every page does (`../environment.ts`); tests bring their own. */
+/** What a presentation needs from the browser in addition to `../environment.ts`, so that tests can replace it. */
 import { isPresentationName, openPresentationChannel, type PresentationChannel } from './channel.ts';
 
 export interface PresentationEnvironment {
-  /** Null where the browser has no such line. */
+  /** Returns null if the browser doesn't support `BroadcastChannel`. */
   openChannel(name: string): PresentationChannel | null;
-  /** The same through a reload, so that a window that is open already finds the presentation again. */
+  /** The name survives a reload, so that an open notes window can reconnect. */
   presentationName(): string;
-  /** The clock of the talk as it was kept with that name; '' for none. */
+  /** Returns the saved talk timer as JSON, or '' if there is none. */
   loadTalkTimer(): string;
-  saveTalkTimer(talk: string): void;
-  /** Where a presentation stood when its page was loaded anew; '' for none. It is told once. */
+  saveTalkTimer(timer: string): void;
+  /** Returns and clears the position that was saved before a reload; '' if there is none. */
   takePosition(): string;
-  savePosition(place: string): void;
-  /** Sixteen letters and digits, different each time. */
+  savePosition(position: string): void;
+  /** Returns 16 random letters and digits. */
   token(): string;
-  /** Milliseconds of this device's time. */
+  /** Returns the device's clock time in milliseconds. */
   time(): number;
-  /** False where the browser refuses. */
-  openWindow(address: string, name: string): boolean;
-  /** The page is left, by closing it or for another one; it has come back. */
+  /** Returns false if the browser blocks the window. */
+  openWindow(url: string, name: string): boolean;
+  /** `onHide` fires when the user closes or leaves the page, and `onShow` when the page is shown again. */
   onHide(callback: () => void): void;
   onShow(callback: () => void): void;
 }
 
-const KEPT = 'raftarium.wall';
-const TALK = 'raftarium.talk';
-const PLACE = 'raftarium.place';
-let named = '';
+const NAME_KEY = 'raftarium.wall';
+const TIMER_KEY = 'raftarium.talk';
+const POSITION_KEY = 'raftarium.place';
+let cachedName = '';
 
 export const browserPresentationEnvironment: PresentationEnvironment = {
   openChannel: openPresentationChannel,
   presentationName() {
-    if (named !== '') return named;
+    if (cachedName !== '') return cachedName;
     try {
-      const kept = sessionStorage.getItem(KEPT) ?? '';
-      named = isPresentationName(kept) ? kept : token();
-      sessionStorage.setItem(KEPT, named);
+      const stored = sessionStorage.getItem(NAME_KEY) ?? '';
+      cachedName = isPresentationName(stored) ? stored : token();
+      sessionStorage.setItem(NAME_KEY, cachedName);
     } catch {
-      named = token();
+      cachedName = token();
     }
-    return named;
+    return cachedName;
   },
   loadTalkTimer() {
     try {
-      return sessionStorage.getItem(TALK) ?? '';
+      return sessionStorage.getItem(TIMER_KEY) ?? '';
     } catch {
       return '';
     }
   },
-  saveTalkTimer(talk) {
+  saveTalkTimer(timer) {
     try {
-      sessionStorage.setItem(TALK, talk);
+      sessionStorage.setItem(TIMER_KEY, timer);
     } catch {
-      // It lasts as long as the page.
+      // Without storage, the timer lasts only until the page is reloaded.
     }
   },
   takePosition() {
     try {
-      const place = sessionStorage.getItem(PLACE) ?? '';
-      sessionStorage.removeItem(PLACE);
-      // Who has gone to another address in the same tab wants what that leads to.
-      const [loaded] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-      return loaded?.type === 'navigate' ? '' : place;
+      const position = sessionStorage.getItem(POSITION_KEY) ?? '';
+      sessionStorage.removeItem(POSITION_KEY);
+      // Restore the position only after a reload or Back, not when the user has opened a different URL.
+      const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+      return navigation?.type === 'navigate' ? '' : position;
     } catch {
       return '';
     }
   },
-  savePosition(place) {
+  savePosition(position) {
     try {
-      sessionStorage.setItem(PLACE, place);
+      sessionStorage.setItem(POSITION_KEY, position);
     } catch {
-      // The page comes back without the presentation.
+      // Without storage, a reload exits the presentation.
     }
   },
   token,
   time: () => Date.now(),
-  openWindow: (address, name) => window.open(address, name, 'popup,width=1100,height=760') !== null,
+  openWindow: (url, name) => window.open(url, name, 'popup,width=1100,height=760') !== null,
   onHide: (callback) => window.addEventListener('pagehide', callback),
   onShow: (callback) => window.addEventListener('pageshow', callback),
 };
 
-/** Also where the page is not served securely, so that there is no `randomUUID`. */
+/** Avoids `randomUUID`, which is unavailable over plain HTTP. */
 function token(): string {
   return [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => (byte % 36).toString(36)).join('');
 }

@@ -46,7 +46,7 @@ const lesson: Lesson = {
   ],
   quiz: [],
 };
-const taught = (handCounts: readonly number[] = [0, 0]): State => ({
+const stateWithLesson = (handCounts: readonly number[] = [0, 0]): State => ({
   ...scene,
   presenting: true,
   blank: false,
@@ -60,31 +60,31 @@ const taught = (handCounts: readonly number[] = [0, 0]): State => ({
   } as NonNullable<State['lesson']>,
 });
 
-/** Lines that hear each other, as windows of one browser do; what is said is copied on its way. */
+/** Returns a factory of connected channel ends that clone their messages, like `BroadcastChannel`. */
 function channel(): () => PresentationChannel {
   const ends = new Set<(message: unknown) => void>();
   return () => {
-    let own = (_: unknown) => {};
+    let ownListener = (_: unknown) => {};
     return {
       send(message) {
-        for (const hear of ends) if (hear !== own) hear(structuredClone(message));
+        for (const receive of ends) if (receive !== ownListener) receive(structuredClone(message));
       },
-      listen(heard) {
-        own = heard;
-        ends.add(heard);
+      listen(listener) {
+        ownListener = listener;
+        ends.add(listener);
       },
-      close: () => void ends.delete(own),
+      close: () => void ends.delete(ownListener),
     };
   };
 }
 
-function presentationOn(line: PresentationChannel, presentation: string, state: () => State = taught) {
+function startProjector(endpoint: PresentationChannel, presentation: string, state: () => State = stateWithLesson) {
   const listeners = new Set<() => void>();
-  const did: string[] = [];
+  const calls: string[] = [];
   let time = 0;
   const timers: (() => void)[] = [];
   const end = createProjectorConnection({
-    channel: line,
+    channel: endpoint,
     id: presentation,
     store: {
       getState: () => ({ ...state(), notesWindowOpen: true }),
@@ -103,23 +103,23 @@ function presentationOn(line: PresentationChannel, presentation: string, state: 
       loadTalkTimer: () => JSON.stringify(talk),
       saveTalkTimer: () => {},
     },
-    runCommand: (command) => did.push(command),
-    setHandCount: (option, count) => did.push(`hands ${option} ${count}`),
+    runCommand: (command) => calls.push(command),
+    setHandCount: (option, count) => calls.push(`hands ${option} ${count}`),
     getNextLessonTitle: () => '',
-    setNotesWindowOpen: (open) => did.push(open ? 'speaker' : 'nobody'),
+    setNotesWindowOpen: (open) => calls.push(open ? 'opened' : 'closed'),
   });
   return {
     ...end,
-    did,
+    calls,
     changed: () => listeners.forEach((listener) => listener()),
     pass: (by: number) => (time += by),
-    silence: () => timers.splice(0).forEach((callback) => callback()),
+    fireTimers: () => timers.splice(0).forEach((callback) => callback()),
   };
 }
 
-describe('what the speaker is told', () => {
-  test('is what the presentation hides: the notes, the next step, which answer is right', () => {
-    const note = buildSpeakerNotes(taught([3, 1]), talk, 'Nobody wins');
+describe('the speaker notes', () => {
+  test('include what the projector hides: the notes, the next step and the correct answer', () => {
+    const note = buildSpeakerNotes(stateWithLesson([3, 1]), talk, 'Split votes');
     expect(note).toMatchObject({
       title: 'A vote',
       step: 1,
@@ -134,28 +134,28 @@ describe('what the speaker is told', () => {
     expect(note.question?.options.map(({ right }) => right)).toEqual([true, false]);
   });
 
-  test('tells what comes after the last step, and at the end which lesson', () => {
+  test('name the next lesson on the last step and at the end', () => {
     const at = (phase: 'explaining' | 'ended'): State => {
-      const { lesson: open, ...rest } = taught();
+      const { lesson: open, ...rest } = stateWithLesson();
       return { ...rest, lesson: { ...open!, position: { ...open!.position, step: 1, phase } } };
     };
-    expect(buildSpeakerNotes(at('explaining'), talk, 'Nobody wins').next).toBe(
-      'This is the last step. The next lesson is “Nobody wins”.',
+    expect(buildSpeakerNotes(at('explaining'), talk, 'Split votes').next).toBe(
+      'This is the last step. The next lesson is “Split votes”.',
     );
-    expect(buildSpeakerNotes(at('ended'), talk, 'Nobody wins').next).toBe('Next lesson: Nobody wins');
+    expect(buildSpeakerNotes(at('ended'), talk, 'Split votes').next).toBe('Next lesson: Split votes');
     expect(buildSpeakerNotes(at('ended'), talk, '').next).toBe('There are no more lessons.');
   });
 
-  test('is, without a lesson, what is true now', () => {
+  test('show the current headline and time if no lesson is open', () => {
     const note = buildSpeakerNotes({ ...scene, blank: false, lesson: null }, talk, '');
     expect(note).toMatchObject({ title: '', of: 0, question: null, headline: scene.headline.text, clock: '1.288 s' });
   });
 });
 
-describe('messages', () => {
-  const note = { kind: 'note', presentation: 'w', note: buildSpeakerNotes(taught(), talk, '') };
+describe('message parsing', () => {
+  const note = { kind: 'note', presentation: 'w', note: buildSpeakerNotes(stateWithLesson(), talk, '') };
 
-  test('of this version are heard', () => {
+  test('accepts valid messages', () => {
     expect(parseProjectorMessage(structuredClone(note))).toEqual(note);
     expect(parseProjectorMessage({ kind: 'closed', presentation: 'w' })).not.toBeNull();
     expect(parseNotesWindowMessage({ kind: 'ask', presentation: '' })).not.toBeNull();
@@ -178,105 +178,105 @@ describe('messages', () => {
     { kind: 'hands', presentation: 'w', option: 0, count: 1e9 },
     { kind: 'hands', presentation: 'w', option: '0', count: 1 },
     { kind: 'note', presentation: 'w', note: {} },
-  ])('that are none are not: %j', (data) => {
+  ])('rejects the invalid message %j', (data) => {
     expect(parseNotesWindowMessage(data)).toBeNull();
     expect(parseProjectorMessage(data)).toBeNull();
   });
 
-  test('with a part that is wrong are not', () => {
+  test('rejects notes with any invalid field', () => {
     for (const key of Object.keys(note.note))
       expect(parseProjectorMessage({ ...note, note: { ...note.note, [key]: Symbol.iterator } }), key).toBeNull();
   });
 });
 
-describe('the line between presentation and speaker', () => {
-  test('tells what is shown as soon as it is asked, and again when it changes', () => {
+describe('the connection between the projector and the notes window', () => {
+  test('sends the notes on request, and again when they change', () => {
     const join = channel();
     let hands = [0, 0];
-    const presentation = presentationOn(join(), 'w', () => taught(hands));
-    const speaking = createNotesConnection(join(), () => 0);
-    expect(speaking.getState()).toMatchObject({ presentation: 'open', note: { title: 'A vote' } });
+    const presentation = startProjector(join(), 'w', () => stateWithLesson(hands));
+    const notesWindow = createNotesConnection(join(), () => 0);
+    expect(notesWindow.getState()).toMatchObject({ presentation: 'open', note: { title: 'A vote' } });
     hands = [4, 0];
     presentation.changed();
-    expect(speaking.getState().note?.question?.hands).toEqual([4, 0]);
+    expect(notesWindow.getState().note?.question?.hands).toEqual([4, 0]);
   });
 
-  test('says a thing once while nothing changes', () => {
+  test('does not resend unchanged notes', () => {
     const join = channel();
-    const presentation = presentationOn(join(), 'w');
-    const speaking = createNotesConnection(join(), () => 0);
+    const presentation = startProjector(join(), 'w');
+    const notesWindow = createNotesConnection(join(), () => 0);
     const changed = vi.fn();
-    speaking.onChange(changed);
+    notesWindow.onChange(changed);
     presentation.changed();
     presentation.changed();
     expect(changed).not.toHaveBeenCalled();
   });
 
-  test('carries the remote control, and the hands', () => {
+  test('delivers commands and hand counts to the projector', () => {
     const join = channel();
-    const presentation = presentationOn(join(), 'w');
-    const speaking = createNotesConnection(join(), () => 0);
-    speaking.sendCommand('next');
-    speaking.setHandCount(1, 12);
-    expect(presentation.did).toEqual(['speaker', 'speaker', 'next', 'speaker', 'hands 1 12']);
+    const presentation = startProjector(join(), 'w');
+    const notesWindow = createNotesConnection(join(), () => 0);
+    notesWindow.sendCommand('next');
+    notesWindow.setHandCount(1, 12);
+    expect(presentation.calls).toEqual(['opened', 'opened', 'next', 'opened', 'hands 1 12']);
   });
 
-  test('follows the presentation that answered first: a second one neither takes over nor is moved', () => {
+  test('stays with the presentation that replied first, and ignores a second one', () => {
     const join = channel();
-    const first = presentationOn(join(), 'first');
-    const speaking = createNotesConnection(join(), () => 0);
-    const second = presentationOn(join(), 'second', () => ({ ...taught(), lesson: null }));
+    const first = startProjector(join(), 'first');
+    const notesWindow = createNotesConnection(join(), () => 0);
+    const second = startProjector(join(), 'second', () => ({ ...stateWithLesson(), lesson: null }));
     second.changed();
-    speaking.tick();
-    speaking.sendCommand('next');
-    expect(speaking.getState().note?.title).toBe('A vote');
-    expect(first.did).toContain('next');
-    expect(second.did).not.toContain('next');
+    notesWindow.tick();
+    notesWindow.sendCommand('next');
+    expect(notesWindow.getState().note?.title).toBe('A vote');
+    expect(first.calls).toContain('next');
+    expect(second.calls).not.toContain('next');
   });
 
-  test('is lost when the presentation closes, and found again by the next', () => {
+  test('closes with the presentation, and reconnects to the next one', () => {
     const join = channel();
-    const presentation = presentationOn(join(), 'w');
-    const speaking = createNotesConnection(join(), () => 0);
+    const presentation = startProjector(join(), 'w');
+    const notesWindow = createNotesConnection(join(), () => 0);
     presentation.close();
-    expect(speaking.getState()).toMatchObject({ presentation: 'closed', note: { title: 'A vote' } });
-    presentationOn(join(), 'another');
-    speaking.tick();
-    expect(speaking.getState().presentation).toBe('open');
+    expect(notesWindow.getState()).toMatchObject({ presentation: 'closed', note: { title: 'A vote' } });
+    startProjector(join(), 'another');
+    notesWindow.tick();
+    expect(notesWindow.getState().presentation).toBe('open');
   });
 
-  test('is lost when nobody answers any more', () => {
+  test('closes when the projector stops replying', () => {
     let time = 0;
     const join = channel();
-    const line = join();
-    presentationOn(line, 'w');
-    const speaking = createNotesConnection(join(), () => time);
-    line.close();
+    const endpoint = join();
+    startProjector(endpoint, 'w');
+    const notesWindow = createNotesConnection(join(), () => time);
+    endpoint.close();
     time = 10_000;
-    speaking.tick();
-    expect(speaking.getState().presentation).toBe('closed');
+    notesWindow.tick();
+    expect(notesWindow.getState().presentation).toBe('closed');
   });
 
-  test('tells the presentation when nobody speaks any more', () => {
+  test('notifies the projector when the notes window closes or stops polling', () => {
     const join = channel();
-    const presentation = presentationOn(join(), 'w');
-    const speaking = createNotesConnection(join(), () => 0);
-    speaking.leave();
-    expect(presentation.did.at(-1)).toBe('nobody');
-    speaking.tick();
-    expect(presentation.did.at(-1)).toBe('speaker');
-    presentation.silence();
-    expect(presentation.did.at(-1)).toBe('nobody');
+    const presentation = startProjector(join(), 'w');
+    const notesWindow = createNotesConnection(join(), () => 0);
+    notesWindow.leave();
+    expect(presentation.calls.at(-1)).toBe('closed');
+    notesWindow.tick();
+    expect(presentation.calls.at(-1)).toBe('opened');
+    presentation.fireTimers();
+    expect(presentation.calls.at(-1)).toBe('closed');
   });
 
-  test('keeps the clock of the talk at the presentation, whichever window asks', () => {
+  test('keeps the talk timer in the projector, so that it survives reopening the notes window', () => {
     const join = channel();
-    const presentation = presentationOn(join(), 'w');
-    const speaking = createNotesConnection(join(), () => 0);
-    speaking.sendCommand('start');
+    const presentation = startProjector(join(), 'w');
+    const notesWindow = createNotesConnection(join(), () => 0);
+    notesWindow.sendCommand('start');
     presentation.pass(60_000);
-    speaking.sendCommand('stop');
-    speaking.leave();
+    notesWindow.sendCommand('stop');
+    notesWindow.leave();
     const again = createNotesConnection(join(), () => 0);
     expect(again.getState().note?.talk).toEqual({ since: null, before: 60_000 });
     again.sendCommand('reset');

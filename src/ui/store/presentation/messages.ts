@@ -1,6 +1,6 @@
 /**
- * What the presentation and the lecturer's own window say to each other. Anything may be heard on a channel, from another
- * version of the page too: what is not exactly this is not heard.
+ * The messages between the projector view and the notes window. A message may come from another version of the app, so
+ * field names are fixed and anything that doesn't match these schemas is ignored.
  */
 import * as v from 'valibot';
 
@@ -14,37 +14,40 @@ const question = v.object({
   hands: v.pipe(v.array(count), v.maxLength(64)),
 });
 
-/** What the class is asked once it has seen the outcome. */
-const seen = v.object({
+/** The follow-up question that asks the class what happened. */
+const observation = v.object({
   ask: text,
   options: v.pipe(v.array(v.object({ text, right: v.boolean() })), v.maxLength(64)),
 });
 
-/** Of a lesson; free: none is open. */
+/** The phases of a lesson, plus `free` for when no lesson is open. */
 const PHASES = [
   ...(['free', 'going', 'reading', 'doing', 'asking', 'watching'] as const),
   ...(['observing', 'replaying', 'explaining', 'ended'] as const),
 ] as const;
 
-/** The clock of the talk: since when it goes, in milliseconds of this device's time, and what it had counted before. */
+/**
+ * The talk timer, in milliseconds. `since` is when it was last started, or null if stopped. `before` is its earlier
+ * total.
+ */
 const talk = v.object({ since: v.nullable(v.number()), before: v.number() });
 
 const note = v.object({
-  /** What is presented; '' for a run without a name. */
+  /** The title of the lesson or scenario; '' for an untitled run. */
   title: text,
-  /** From 1; 0 before the first. */
+  /** The current step, counted from 1, or 0 before the first. `of` is the number of steps. */
   step: count,
   of: count,
   text,
   phase: v.picklist(PHASES),
-  /** For whoever speaks: of the step, and of the whole lesson; '' where there is none. */
+  /** The speaker notes for this step (`own`) and for the whole lesson (`teacher`); '' if there are none. */
   own: text,
   teacher: text,
   next: text,
-  /** The next step asks this; '' for nothing. */
+  /** The question of the next step; '' if it has none. */
   nextAsks: text,
   question: v.nullable(question),
-  seen: v.nullable(seen),
+  seen: v.nullable(observation),
   headline: text,
   support: text,
   clock: text,
@@ -53,15 +56,15 @@ const note = v.object({
   talk,
 });
 
-const fromPresentation = v.variant('kind', [
+const projectorMessage = v.variant('kind', [
   v.object({ kind: v.literal('note'), presentation: id, note }),
   v.object({ kind: v.literal('closed'), presentation: id }),
 ]);
 
 export const NOTES_COMMANDS = ['next', 'previous', 'blank', 'code', 'reveal', 'start', 'stop', 'reset'] as const;
 
-const fromSpeaker = v.variant('kind', [
-  /** Said every second: whoever presents answers. */
+const notesWindowMessage = v.variant('kind', [
+  /** The notes window sends this poll every second, and the projector replies with the notes. */
   v.object({ kind: v.literal('ask'), presentation: v.union([id, v.literal('')]) }),
   v.object({ kind: v.literal('act'), presentation: id, act: v.picklist(NOTES_COMMANDS) }),
   v.object({ kind: v.literal('hands'), presentation: id, option: count, count }),
@@ -71,10 +74,10 @@ const fromSpeaker = v.variant('kind', [
 export type SpeakerNotes = v.InferOutput<typeof note>;
 export type TalkTimer = v.InferOutput<typeof talk>;
 export type NotesCommand = (typeof NOTES_COMMANDS)[number];
-export type ProjectorMessage = v.InferOutput<typeof fromPresentation>;
-export type NotesWindowMessage = v.InferOutput<typeof fromSpeaker>;
+export type ProjectorMessage = v.InferOutput<typeof projectorMessage>;
+export type NotesWindowMessage = v.InferOutput<typeof notesWindowMessage>;
 
-/** Not going, at zero, for what is no clock of a talk. */
+/** Returns a stopped timer at zero if the JSON is invalid. */
 export function parseTalkTimer(json: string): TalkTimer {
   try {
     return v.parse(talk, JSON.parse(json));
@@ -83,14 +86,14 @@ export function parseTalkTimer(json: string): TalkTimer {
   }
 }
 
-/** Null for what no presentation says. */
+/** Returns null for an invalid message. */
 export function parseProjectorMessage(data: unknown): ProjectorMessage | null {
-  const read = v.safeParse(fromPresentation, data);
-  return read.success ? read.output : null;
+  const result = v.safeParse(projectorMessage, data);
+  return result.success ? result.output : null;
 }
 
-/** Null for what no speaker says. */
+/** Returns null for an invalid message. */
 export function parseNotesWindowMessage(data: unknown): NotesWindowMessage | null {
-  const read = v.safeParse(fromSpeaker, data);
-  return read.success ? read.output : null;
+  const result = v.safeParse(notesWindowMessage, data);
+  return result.success ? result.output : null;
 }

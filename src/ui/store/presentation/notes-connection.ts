@@ -1,69 +1,73 @@
-/** The speaker's end of the line: follows one presentation, the first that answers, for as long as it does. */
+/**
+ * The notes window's end of the channel. It follows the first presentation that replies, until that one stops replying.
+ */
 import type { PresentationChannel } from './channel.ts';
 import { parseProjectorMessage, type NotesWindowMessage, type SpeakerNotes, type NotesCommand } from './messages.ts';
 
-/** Milliseconds between two questions, and without an answer after which the presentation is closed. */
+/** The time between two polls. The presentation counts as closed after `TIMEOUT_MS` without a reply. */
 export const POLL_INTERVAL_MS = 1000;
-const SILENT = 3500;
+const TIMEOUT_MS = 3500;
 
 export interface NotesConnectionState {
-  /** waiting: nobody has answered yet. */
+  /** `waiting` means that no presentation has replied yet. */
   readonly presentation: 'waiting' | 'open' | 'closed';
-  /** The last that was told. */
+  /** The most recently received notes. */
   readonly note: SpeakerNotes | null;
 }
 
 export interface NotesConnection {
   getState(): NotesConnectionState;
-  /** Calls back when it has changed; the answer ends it. */
-  onChange(changed: () => void): () => void;
-  /** Every second, by a timer. */
+  /** Subscribes to state changes, and returns a function that unsubscribes. */
+  onChange(listener: () => void): () => void;
+  /** Polls the presentation. Call every `POLL_INTERVAL_MS`. */
   tick(): void;
-  sendCommand(act: NotesCommand): void;
+  sendCommand(command: NotesCommand): void;
   setHandCount(option: number, count: number): void;
-  /** The window is closed; one that comes back goes on asking. */
+  /** Notifies the presentation that this window is closing. A later `tick` reconnects. */
   leave(): void;
 }
 
-/** `time`: milliseconds of any clock. */
-export function createNotesConnection(line: PresentationChannel, time: () => number): NotesConnection {
-  let followed = '';
-  let heardAt = time();
-  let now: NotesConnectionState = { presentation: 'waiting', note: null };
+/** `time` returns milliseconds from any clock. */
+export function createNotesConnection(channel: PresentationChannel, time: () => number): NotesConnection {
+  let presentationId = '';
+  let lastReplyAt = time();
+  let state: NotesConnectionState = { presentation: 'waiting', note: null };
   const listeners = new Set<() => void>();
 
-  const say = (message: NotesWindowMessage) => line.send(message);
+  const send = (message: NotesWindowMessage) => channel.send(message);
   function set(next: NotesConnectionState): void {
-    now = next;
+    state = next;
     for (const listener of listeners) listener();
   }
-  function lose(): void {
-    followed = '';
-    if (now.presentation === 'open') set({ ...now, presentation: 'closed' });
+  function disconnect(): void {
+    presentationId = '';
+    if (state.presentation === 'open') set({ ...state, presentation: 'closed' });
   }
-  line.listen((data) => {
-    const heard = parseProjectorMessage(data);
-    if (heard === null || (followed !== '' && heard.presentation !== followed)) return;
-    if (heard.kind === 'closed') return lose();
-    followed = heard.presentation;
-    heardAt = time();
-    set({ presentation: 'open', note: heard.note });
+  channel.listen((data) => {
+    const message = parseProjectorMessage(data);
+    if (message === null || (presentationId !== '' && message.presentation !== presentationId)) return;
+    if (message.kind === 'closed') return disconnect();
+    presentationId = message.presentation;
+    lastReplyAt = time();
+    set({ presentation: 'open', note: message.note });
   });
   function tick(): void {
-    if (time() - heardAt > SILENT) lose();
-    say({ kind: 'ask', presentation: followed });
+    if (time() - lastReplyAt > TIMEOUT_MS) disconnect();
+    send({ kind: 'ask', presentation: presentationId });
   }
   tick();
 
   return {
-    getState: () => now,
-    onChange(changed) {
-      listeners.add(changed);
-      return () => void listeners.delete(changed);
+    getState: () => state,
+    onChange(listener) {
+      listeners.add(listener);
+      return () => void listeners.delete(listener);
     },
     tick,
-    sendCommand: (act) => followed !== '' && say({ kind: 'act', presentation: followed, act }),
-    setHandCount: (option, count) => followed !== '' && say({ kind: 'hands', presentation: followed, option, count }),
-    leave: () => followed !== '' && say({ kind: 'gone', presentation: followed }),
+    sendCommand: (command) =>
+      presentationId !== '' && send({ kind: 'act', presentation: presentationId, act: command }),
+    setHandCount: (option, count) =>
+      presentationId !== '' && send({ kind: 'hands', presentation: presentationId, option, count }),
+    leave: () => presentationId !== '' && send({ kind: 'gone', presentation: presentationId }),
   };
 }

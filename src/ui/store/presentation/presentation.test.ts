@@ -13,29 +13,29 @@ const LESSONS = [
 ];
 const SYLLABUS = { lessons: LESSONS, playlists: [{ id: 'plan', lessons: ['a', 'c'] }] } as unknown as Syllabus;
 
-/** Presenting in a browser made of nothing. */
-function start(changes: Partial<State> = {}, opens = true) {
+/** Creates the presentation slice with a fake browser and mock actions. */
+function start(changes: Partial<State> = {}, allowsPopups = true) {
   const store = create<State>()(() => ({ ...initialState, ...changes }));
-  const said: ProjectorMessage[] = [];
-  let hear = (_: unknown) => {};
+  const sent: ProjectorMessage[] = [];
+  let receive = (_: unknown) => {};
   let hide = () => {};
   const opened: string[] = [];
-  let kept = '';
-  let later = () => {};
-  const around: PresentationEnvironment = {
+  let savedTimer = '';
+  let fireTimer = () => {};
+  const browser: PresentationEnvironment = {
     openChannel: () => ({
-      send: (it) => said.push(it as ProjectorMessage),
-      listen: (heard) => (hear = heard),
+      send: (message) => sent.push(message as ProjectorMessage),
+      listen: (listener) => (receive = listener),
       close: () => {},
     }),
-    presentationName: () => 'thewall',
-    loadTalkTimer: () => kept,
-    saveTalkTimer: (talk) => (kept = talk),
+    presentationName: () => 'mytalk',
+    loadTalkTimer: () => savedTimer,
+    saveTalkTimer: (talk) => (savedTimer = talk),
     takePosition: () => '',
     savePosition: () => {},
     token: () => 'me',
     time: () => 0,
-    openWindow: (address) => (opened.push(address), opens),
+    openWindow: (address) => (opened.push(address), allowsPopups),
     onHide: (callback) => (hide = callback),
     onShow: () => {},
   };
@@ -56,7 +56,7 @@ function start(changes: Partial<State> = {}, opens = true) {
   const presentation = createPresentation(
     {
       store,
-      environment: { after: (_, callback) => ((later = callback), () => {}) },
+      environment: { after: (_, callback) => ((fireTimer = callback), () => {}) },
       notices: { show: () => {} },
       search: actions,
       capture: { getCurrent: () => null },
@@ -64,21 +64,21 @@ function start(changes: Partial<State> = {}, opens = true) {
       lessonActions: actions,
       syllabusActions: { fetchSyllabus: () => Promise.resolve(SYLLABUS) },
     },
-    around,
+    browser,
   );
   return {
     ...presentation.actions,
     store,
     actions,
-    said,
+    sent: sent,
     opened,
-    hear: (it: unknown) => hear(it),
+    receive: (message: unknown) => receive(message),
     hide: () => hide(),
-    later: () => later(),
+    fireTimer: () => fireTimer(),
   };
 }
 
-test('a scenario with something to tell becomes a lesson in the presentation, and is left with it', () => {
+test('a scenario with steps is presented as a lesson, which closes with the presentation', () => {
   const scenario = { title: 'A', story: [{ note: '' }] } as unknown as State['scenario'];
   const { present, leavePresentation, actions, store } = start({ scenario });
   present();
@@ -90,7 +90,7 @@ test('a scenario with something to tell becomes a lesson in the presentation, an
   expect(actions.leaveLesson).toHaveBeenCalledOnce();
 });
 
-test('a plain run, and a lesson that is open, are presented as they are', () => {
+test('a plain run is presented without opening or closing a lesson', () => {
   const plain = start();
   plain.present();
   expect(plain.actions.openScenarioAsLesson).not.toHaveBeenCalled();
@@ -98,7 +98,7 @@ test('a plain run, and a lesson that is open, are presented as they are', () => 
   expect(plain.actions.leaveLesson).not.toHaveBeenCalled();
 });
 
-test('leaving puts away all that lay in the presentation', () => {
+test('leaving resets the blank screen, the pointer and the spotlight', () => {
   const { present, setBlank, setPointer, setSpotlight, leavePresentation, store } = start();
   present();
   setBlank(true);
@@ -108,55 +108,55 @@ test('leaving puts away all that lay in the presentation', () => {
   expect(store.getState()).toMatchObject({ presenting: false, blank: false, pointer: null, spotlight: false });
 });
 
-test('the second window belongs to this presentation; one that is refused is told', async () => {
+test('opens the notes window with the name of the presentation, and reports a blocked pop-up', async () => {
   const { present, openNotesWindow, opened } = start();
   present();
   expect(await openNotesWindow()).toBe('');
-  expect(opened).toEqual(['?speaker=thewall']);
+  expect(opened).toEqual(['?speaker=mytalk']);
   const blocked = start({}, false);
   blocked.present();
   expect(await blocked.openNotesWindow()).toMatch(/blocked/);
 });
 
-test('the second window steers the presentation, and hears when the page goes away', async () => {
-  const { present, hear, hide, said, store, actions } = start();
+test('the notes window controls the presentation, and is notified when the page closes', async () => {
+  const { present, receive: receive, hide, sent: sent, store, actions } = start();
   present();
   await vi.dynamicImportSettled();
-  const act = (name: string) => hear({ kind: 'act', presentation: 'me', act: name });
-  act('next');
-  act('previous');
-  act('blank');
-  act('code');
+  const sendCommand = (name: string) => receive({ kind: 'act', presentation: 'me', act: name });
+  sendCommand('next');
+  sendCommand('previous');
+  sendCommand('blank');
+  sendCommand('code');
   expect(actions.nextKeyEvent).toHaveBeenCalledOnce();
   expect(actions.previousKeyEvent).toHaveBeenCalledOnce();
   expect(store.getState()).toMatchObject({ blank: true, dialog: 'qrCode', notesWindowOpen: true });
-  // Nothing goes on unseen.
-  act('next');
+  // On a blank screen, Next only brings the picture back.
+  sendCommand('next');
   expect(store.getState().blank).toBe(false);
   expect(actions.nextKeyEvent).toHaveBeenCalledOnce();
-  act('code');
+  sendCommand('code');
   expect(store.getState()).toMatchObject({ blank: false, dialog: 'none' });
-  hear({ kind: 'hands', presentation: 'me', option: 1, count: 9 });
+  receive({ kind: 'hands', presentation: 'me', option: 1, count: 9 });
   expect(actions.setHandCount).toHaveBeenCalledWith(1, 9);
-  // Meant for another presentation, or no message at all.
-  hear({ kind: 'act', presentation: 'another', act: 'next' });
-  hear('next');
+  // Messages for another presentation and invalid messages are ignored.
+  receive({ kind: 'act', presentation: 'another', act: 'next' });
+  receive('next');
   expect(actions.nextKeyEvent).toHaveBeenCalledOnce();
   hide();
-  expect(said.at(-1)).toEqual({ kind: 'closed', presentation: 'me' });
+  expect(sent.at(-1)).toEqual({ kind: 'closed', presentation: 'me' });
 });
 
 test('a presentation that ends while the connection is loading does not answer the notes window', async () => {
-  const { present, leavePresentation, hear, said, store } = start();
+  const { present, leavePresentation, receive: receive, sent: sent, store } = start();
   present();
   leavePresentation();
   await vi.dynamicImportSettled();
-  hear({ kind: 'ask', presentation: '' });
-  expect(said).toEqual([]);
+  receive({ kind: 'ask', presentation: '' });
+  expect(sent).toEqual([]);
   expect(store.getState().notesWindowOpen).toBe(false);
 });
 
-test('after its last step a press opens the next lesson at its start, of the plan that is followed; after the last lesson nothing', async () => {
+test('at the end of a lesson, Next opens the next lesson in the plan or the syllabus, if there is one', async () => {
   const { present, presentNext, store, actions } = start();
   const end = (lesson: unknown) =>
     store.setState({ lesson: { lesson, position: { step: 0, phase: 'ended' } } as never });
@@ -174,30 +174,30 @@ test('after its last step a press opens the next lesson at its start, of the pla
   expect(actions.openLesson).toHaveBeenCalledTimes(2);
 });
 
-test('the clock of the talk goes on when the presentation is left and comes again', async () => {
-  const { present, leavePresentation, hear, said } = start();
+test('the talk timer keeps running when the presentation is left and restarted', async () => {
+  const { present, leavePresentation, receive: receive, sent: sent } = start();
   present();
   await vi.dynamicImportSettled();
-  hear({ kind: 'act', presentation: 'me', act: 'start' });
+  receive({ kind: 'act', presentation: 'me', act: 'start' });
   leavePresentation();
   present();
   await vi.dynamicImportSettled();
-  hear({ kind: 'ask', presentation: 'me' });
-  expect(said.at(-1)).toMatchObject({ kind: 'note', note: { talk: { since: 0, before: 0 } } });
+  receive({ kind: 'ask', presentation: 'me' });
+  expect(sent.at(-1)).toMatchObject({ kind: 'note', note: { talk: { since: 0, before: 0 } } });
 });
 
-test('a press that was meant for the way to a question does not reveal its answer', () => {
-  const { present, presentNext, presentPrevious, store, actions, later } = start();
-  const stand = (phase: string) =>
+test('pressing Next just after a question opens does not reveal the answer', () => {
+  const { present, presentNext, presentPrevious, store, actions, fireTimer: fireTimer } = start();
+  const setPhase = (phase: string) =>
     store.setState({ lesson: { lesson: LESSONS[0], position: { step: 0, phase } } as never });
   present();
-  stand('going');
-  stand('asking');
+  setPhase('going');
+  setPhase('asking');
   presentNext();
   expect(actions.revealAnswer).not.toHaveBeenCalled();
   presentPrevious();
   expect(actions.backInLesson).toHaveBeenCalledOnce();
-  later();
+  fireTimer();
   presentNext();
   expect(actions.revealAnswer).toHaveBeenCalledOnce();
 });

@@ -24,7 +24,7 @@ export interface PresentationActions {
   /** Full screen where the browser allows it. A scenario with questions is presented as a lesson. */
   present(): void;
   leavePresentation(): void;
-  /** The clicker: the next step of a lesson or, without one, the next key event; likewise back. */
+  /** Handles the clicker: goes to the next lesson step, or to the next key event if no lesson is open. */
   presentNext(): void;
   presentPrevious(): void;
   setBlank(blank: boolean): void;

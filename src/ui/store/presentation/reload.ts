@@ -1,4 +1,4 @@
-/** A reload in front of a class leads back into the presentation, to the moment it was at. */
+/** Resumes a presentation at the same moment after the page is reloaded. */
 import type { LessonState } from '../lessons/state.ts';
 import type { RunCapture } from '../lifecycle/run-capture.ts';
 import type { Runs } from '../lifecycle/runs.ts';
@@ -10,9 +10,9 @@ import type { ViewState } from '../view/state.ts';
 import type { PresentationEnvironment } from './environment.ts';
 
 export interface PresentationReload {
-  /** The page is being left. */
+  /** Call when the page is closing. */
   save(): void;
-  /** Once, at load. */
+  /** Call once, at startup. */
   restore(): void;
 }
 
@@ -29,8 +29,8 @@ export function createPresentationReload(
 ): PresentationReload {
   const { getState, subscribe } = store;
 
-  async function goThere(place: string): Promise<void> {
-    const stored = readStoredRun(tryParseJson(place));
+  async function resume(position: string): Promise<void> {
+    const stored = readStoredRun(tryParseJson(position));
     if (stored !== null && getState().lesson === null) await runs.load(stored, false);
     present();
   }
@@ -38,17 +38,17 @@ export function createPresentationReload(
   return {
     save() {
       const { presenting, lesson } = getState();
-      // The step of a lesson is in the address.
+      // A lesson needs no saved position, because its step is in the URL.
       if (presenting) browser.savePosition(JSON.stringify(lesson === null ? capture.getCurrent() : null));
     },
     restore() {
-      const place = browser.takePosition();
-      if (place === '') return;
-      // What the address leads to comes first: it may be a lesson.
-      const stop = subscribe(({ phase, run }) => {
+      const position = browser.takePosition();
+      if (position === '') return;
+      // Wait until the URL's target has opened, because it may be a lesson.
+      const unsubscribe = subscribe(({ phase, run }) => {
         if (phase !== 'ready' || run === null) return;
-        stop();
-        void goThere(place);
+        unsubscribe();
+        void resume(position);
       });
     },
   };

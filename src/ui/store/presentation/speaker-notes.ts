@@ -1,4 +1,4 @@
-/** What the lecturer's own window is told of the page. */
+/** Builds the contents of the speaker notes window from the state. */
 import type { AnswerOption } from '../../../formats/multiple-choice.ts';
 import { pollChoicesFor } from '../../../content/lessons/poll-choices.ts';
 import type { LessonStep, LessonQuestion } from '../../../content/lessons/types.ts';
@@ -13,16 +13,16 @@ import { presentationText } from './text.ts';
 
 type State = ViewState & RunState & LessonState & PresentationState;
 
-type Told = Pick<
+type StepNotes = Pick<
   SpeakerNotes,
   'title' | 'step' | 'of' | 'text' | 'phase' | 'own' | 'teacher' | 'next' | 'nextAsks' | 'question' | 'seen'
 >;
 
-/** `following`: the title of the lesson after the open one; '' for none. */
-export function buildSpeakerNotes(state: State, talk: TalkTimer, following: string): SpeakerNotes {
+/** `nextLessonTitle` is '' if there is no next lesson. */
+export function buildSpeakerNotes(state: State, talk: TalkTimer, nextLessonTitle: string): SpeakerNotes {
   const { lesson, headline, clock, blank, theme } = state;
   return {
-    ...(lesson ? ofLesson(lesson, state.size, following) : ofScenario(state)),
+    ...(lesson ? lessonNotes(lesson, state.size, nextLessonTitle) : scenarioNotes(state)),
     headline: headline.text,
     support: headline.support,
     clock: `${formatClock(clock)} s`,
@@ -32,7 +32,7 @@ export function buildSpeakerNotes(state: State, talk: TalkTimer, following: stri
   };
 }
 
-function ofLesson(open: OpenLesson, size: number, following: string): Told {
+function lessonNotes(open: OpenLesson, size: number, nextLessonTitle: string): StepNotes {
   const { lesson, position } = open;
   const { step: at, phase } = position;
   const step = lesson.steps[at];
@@ -49,31 +49,31 @@ function ofLesson(open: OpenLesson, size: number, following: string): Told {
     next: next
       ? next.text
       : phase === 'ended'
-        ? presentationText.following(following)
-        : presentationText.lastStep(following),
+        ? presentationText.following(nextLessonTitle)
+        : presentationText.lastStep(nextLessonTitle),
     nextAsks: next?.question?.text ?? '',
-    question: question ? asked(question, open, size) : null,
+    question: question ? questionNotes(question, open, size) : null,
     seen: question?.observation
-      ? { ask: question.observation.text, options: notedOptions(question.observation.answers) }
+      ? { ask: question.observation.text, options: optionNotes(question.observation.answers) }
       : null,
   };
 }
 
-const textOf = (step: LessonStep | undefined, explains: boolean): string =>
-  [step?.text ?? '', explains ? (step?.question?.because ?? '') : ''].join(' ').trim();
+const textOf = (step: LessonStep | undefined, withExplanation: boolean): string =>
+  [step?.text ?? '', withExplanation ? (step?.question?.because ?? '') : ''].join(' ').trim();
 
-function asked(
+function questionNotes(
   { text, prompt }: LessonQuestion,
   { handCounts }: OpenLesson,
   size: number,
 ): NonNullable<SpeakerNotes['question']> {
-  const options = notedOptions(pollChoicesFor(prompt, size));
+  const options = optionNotes(pollChoicesFor(prompt, size));
   return { ask: text, options, hands: options.map((_, i) => handCounts[i] ?? 0) };
 }
 
-const notedOptions = (answers: readonly AnswerOption[]) => answers.map(({ text, right = false }) => ({ text, right }));
+const optionNotes = (answers: readonly AnswerOption[]) => answers.map(({ text, right = false }) => ({ text, right }));
 
-function ofScenario(state: State): Told {
+function scenarioNotes(state: State): StepNotes {
   const { scenario } = state;
   const story = scenario?.story ?? [];
   const at = getCurrentStep(state);

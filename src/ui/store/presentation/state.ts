@@ -1,13 +1,15 @@
-/** In front of a class: what the presentation shows besides the run. */
+/** The state of the projector view's overlays and controls. */
 export interface PresentationState {
   readonly blank: boolean;
-  /** A ring that follows the pointer, or was put down; null: none. */
+  /** The pointer ring: it follows the mouse, is pinned in place (`held`), or is hidden (null). */
   readonly pointer: 'follows' | 'held' | null;
-  /** All but the selection is dimmed. */
+  /** Whether everything except the selection is dimmed. */
   readonly spotlight: boolean;
-  /** The question has only just come: nobody can have read it, and a press was still meant for the way to it. */
+  /**
+   * True just after a question opens, when a clicker press was probably meant to skip ahead and must not reveal the
+   * answer.
+   */
   readonly questionJustOpened: boolean;
-  /** A second window tells the notes. */
   readonly notesWindowOpen: boolean;
   /** The "Why?" explanation covers the projector view. */
   readonly projectorWhy: boolean;

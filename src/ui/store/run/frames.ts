@@ -1,6 +1,6 @@
 /**
- * What comes of a frame. It is put into the state at human pace: what changed structurally at most twelve times a second
- * while playing, the clock at most ten times, and everything at once when paused. What moves faster is in `live`.
+ * Publishes the worker's frames to the state. During playback, structural changes are limited to about twelve a second
+ * and the clock to ten. While paused, everything is published immediately. Values that change faster are in `live`.
  */
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import { headlineOf } from '../../../narration/index.ts';
@@ -19,9 +19,9 @@ import type { HeadlineText, RunState } from './state.ts';
 
 export interface FramePublisher {
   /** Called on each animation frame: publishes whatever is due. */
-  tick(wall: number): void;
+  tick(realTime: number): void;
   /** Publishes everything now, regardless of the rate limits. */
-  settle(wall: number): void;
+  settle(realTime: number): void;
   /** A frame has arrived, and the state doesn't reflect it yet. */
   onBeforeFrame(listener: FrameListener): void;
   /** A frame has been merged. While playing, the state may reflect it only later. */
@@ -59,15 +59,15 @@ export function createFramePublisher({ store, environment, live, notices, sessio
   const publication = createSliceEvent<[MergedFrame]>();
 
   session.onFrame((frame, isClockFrame) => {
-    const wall = environment.wall();
-    if (frame.epoch !== getState().epoch) forgetEventsFrom(frame.events);
+    const realTime = environment.wall();
+    if (frame.epoch !== getState().epoch) deselectEventsFrom(frame.events);
     beforeFrame.emit(frame, isClockFrame);
-    show(frame, wall);
+    show(frame, realTime);
     afterFrame.emit(frame);
     if (frame.verdict?.kind === 'checking') void fetchVerdict();
   });
 
-  /** Has the worker load the checker. Later verdicts come with the frames. */
+  /** Makes the worker load the linearizability checker. Later verdicts arrive with the frames. */
   async function fetchVerdict(): Promise<void> {
     const reply = await session.request({ type: 'startLinearizabilityCheck' });
     if (reply?.error) notices.show('problem', storeText.noChecker);
@@ -77,53 +77,56 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     publish(environment.wall());
   }
 
-  /** On another line these events are others. */
-  function forgetEventsFrom(first: EventId): void {
+  /** After a branch switch, the same event ids refer to different events. */
+  function deselectEventsFrom(first: EventId): void {
     const { selection } = getState();
     if (selection.kind === 'event' && selection.event >= first) setState({ selection: { kind: 'none' } });
   }
 
-  function show(frame: Frame, wall: number): void {
+  function show(frame: Frame, realTime: number): void {
     merged = mergeFrame(merged, frame);
     live.messages = merged.messages;
     if (frame.keyframe) jumps++;
-    if (frame.keyframe || !live.playing) publish(wall);
-    else tick(wall);
+    if (frame.keyframe || !live.playing) publish(realTime);
+    else tick(realTime);
     if (getState().phase !== 'ready') setState({ phase: 'ready' });
   }
 
-  function publish(wall: number): void {
-    // Nothing has been told yet.
+  function publish(realTime: number): void {
+    // No frame has arrived yet.
     if (merged === emptyMergedFrame) return;
-    publishedAt = wall;
+    publishedAt = realTime;
     published = merged;
-    const { now: _, nextAt: __, undoLabel: ___, ...seen } = merged;
+    const { now: _, nextAt: __, undoLabel: ___, ...fields } = merged;
     const state = getState();
     const size = merged.servers.length - 1;
-    const news = {
-      ...seen,
+    const changes = {
+      ...fields,
       ...deselectMissingServers(state, size),
       jumps,
       size,
       network: merged.network ?? state.network,
       logs: merged.logs ?? state.logs,
-      ...clock(wall),
+      ...clock(realTime),
     };
-    setState({ ...news, headline: sameOr(state.headline, headlineOf(toClusterView({ ...state, ...news }))) });
+    setState({
+      ...changes,
+      headline: reuseIfEqual(state.headline, headlineOf(toClusterView({ ...state, ...changes }))),
+    });
     publication.emit(merged);
   }
 
-  function clock(wall: number): Pick<RunState, 'clock' | 'speed'> {
-    clockAt = wall;
+  function clock(realTime: number): Pick<RunState, 'clock' | 'speed'> {
+    clockAt = realTime;
     // While paused the frame's own time is exact; while playing the playhead may carry a fraction.
     return { clock: live.playing ? Math.floor(live.playhead) : merged.now, speed: live.reportedSpeed };
   }
 
-  function tick(wall: number): void {
+  function tick(realTime: number): void {
     const urgent = !live.playing || merged.violations !== published?.violations || merged.verdict !== published.verdict;
-    if (merged !== published && (urgent || wall - publishedAt >= PUBLISH_INTERVAL_MS) && differs(merged, published))
-      publish(wall);
-    else if (wall - clockAt >= CLOCK_INTERVAL_MS) setState(clock(wall));
+    if (merged !== published && (urgent || realTime - publishedAt >= PUBLISH_INTERVAL_MS) && differs(merged, published))
+      publish(realTime);
+    else if (realTime - clockAt >= CLOCK_INTERVAL_MS) setState(clock(realTime));
   }
 
   return {
@@ -136,15 +139,15 @@ export function createFramePublisher({ store, environment, live, notices, sessio
   };
 }
 
-/** Before a server was added there is nothing of it to look at. */
+/** Clears a selection or "View as" that refers to a server that hasn't been added yet. */
 function deselectMissingServers({ selection, viewAs }: State, size: number): Partial<State> {
-  const isStrange =
+  const isMissing =
     (selection.kind === 'link' && Math.max(selection.from, selection.to) > size) ||
     ('server' in selection && selection.server > size);
-  return { ...(isStrange && { selection: { kind: 'none' } }), ...(viewAs > size && { viewAs: 0 }) };
+  return { ...(isMissing && { selection: { kind: 'none' } }), ...(viewAs > size && { viewAs: 0 }) };
 }
 
-/** Whether more than time has passed. */
+/** Whether anything other than the time has changed. */
 function differs(a: MergedFrame, b: MergedFrame | null): boolean {
   return (
     b === null ||
@@ -152,6 +155,6 @@ function differs(a: MergedFrame, b: MergedFrame | null): boolean {
   );
 }
 
-function sameOr(before: HeadlineText, now: HeadlineText): HeadlineText {
+function reuseIfEqual(before: HeadlineText, now: HeadlineText): HeadlineText {
   return before.text === now.text && before.support === now.support && before.term === now.term ? before : now;
 }

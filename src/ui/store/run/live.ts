@@ -3,16 +3,16 @@ import type { Micros } from '../../../sim/state/types.ts';
 import type { MessageInFlight } from '../../../workers/simulation/frame/types.ts';
 
 export interface LiveState {
-  /** Simulated time drawn now. */
+  /** The simulated time that is currently drawn. */
   readonly playhead: Micros;
   readonly playing: boolean;
   readonly speed: number;
   readonly messages: readonly MessageInFlight[];
-  /** [setAt, deadline] by server id - 1; NaN when no timer runs. */
+  /** A pair of [setAt, deadline] for each server, starting with S1; NaN if no timer is running. */
   readonly timers: Float64Array;
 }
 export type WritableLiveState = { -readonly [K in keyof LiveState]: LiveState[K] } & {
-  /** The speed that is told: the one of this instant, or the measured one where the machine does not keep up. */
+  /** The speed to display: the current speed, or the measured one if the machine can't keep up. */
   reportedSpeed: number;
 };
 

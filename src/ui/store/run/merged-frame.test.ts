@@ -8,19 +8,19 @@ import type { FrameRequest } from '../../../workers/simulation/testing/test-clie
 import { emptyMergedFrame, mergeFrame, type MergedFrame } from './merged-frame.ts';
 import { cases } from '../../../dev/testing/cases.ts';
 
-// Whatever is done in whatever order: the picture put together from what changed is the one that a keyframe tells whole.
+// Tests that merging delta frames gives the same state as one keyframe, after any sequence of actions.
 
 const VIEW = { logEnd: 0, logColumns: 12, selected: 0, inspected: 0, maxMessages: 1000 };
 
-type Act =
+type Action =
   | { readonly do: 'wait'; readonly for: number }
   | { readonly do: 'step' | 'stepBack' | 'undo' | 'redo' }
-  /** To this share of what is known, in thousandths. */
+  /** `share` is the position in the recorded run, in thousandths. */
   | { readonly do: 'seek'; readonly share: number }
   | { readonly do: 'command'; readonly name: string; readonly args: CommandArgs };
 
 const server = fc.integer({ min: 1, max: 5 });
-const act: fc.Arbitrary<Act> = fc.oneof(
+const arbitraryAction: fc.Arbitrary<Action> = fc.oneof(
   { weight: 4, arbitrary: fc.record({ do: fc.constant('wait' as const), for: fc.nat({ max: 400_000 }) }) },
   fc.record({ do: fc.constantFrom('step' as const, 'stepBack' as const, 'undo' as const, 'redo' as const) }),
   fc.record({ do: fc.constant('seek' as const), share: fc.nat({ max: 1000 }) }),
@@ -82,16 +82,16 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   }),
 );
 
-function requestOf(what: Act, { now, end }: MergedFrame): FrameRequest {
-  switch (what.do) {
+function requestOf(action: Action, { now, end }: MergedFrame): FrameRequest {
+  switch (action.do) {
     case 'wait':
-      return { type: 'advance', to: now + what.for, budgetMs: 1, stopOnKey: false, view: VIEW };
+      return { type: 'advance', to: now + action.for, budgetMs: 1, stopOnKey: false, view: VIEW };
     case 'command':
-      return { type: 'runCommand', name: what.name, args: what.args, view: VIEW };
+      return { type: 'runCommand', name: action.name, args: action.args, view: VIEW };
     case 'seek':
-      return { type: 'seek', to: { kind: 'time', at: Math.floor((end.now * what.share) / 1000) }, view: VIEW };
+      return { type: 'seek', to: { kind: 'time', at: Math.floor((end.now * action.share) / 1000) }, view: VIEW };
     default:
-      return { type: what.do, view: VIEW };
+      return { type: action.do, view: VIEW };
   }
 }
 
@@ -100,44 +100,46 @@ async function frameOf(handle: SimulationCall, request: FrameRequest): Promise<F
   return structuredClone((await handle(request)).value ?? null);
 }
 
-/** Without what depends on the way here. */
-function told({ servers, network, logs, run, ...rest }: MergedFrame) {
+/** Removes the fields that depend on how the state was reached. */
+function comparable({ servers, network, logs, run, ...rest }: MergedFrame) {
   const { epoch, redoLabel, branch, branches, ...state } = rest;
   void [epoch, redoLabel, branch, branches];
   return {
     ...state,
     run,
-    servers: servers.slice(1).map((one) => ({ ...one, revision: 0 })),
+    servers: servers.slice(1).map((serverState) => ({ ...serverState, revision: 0 })),
     network: { ...network, revision: 0 },
     logs: { ...logs, revision: 0 },
   };
 }
 
-describe('the picture', () => {
-  test('of many frames is the picture of one keyframe', async () => {
+describe('merging frames', () => {
+  test('gives the same state as a single keyframe', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(act, { minLength: 1, maxLength: 25 }), async (acts) => {
+      fc.asyncProperty(fc.array(arbitraryAction, { minLength: 1, maxLength: 25 }), async (actionList) => {
         const handle = createSimulationService(() => 0);
-        let picture = mergeFrame(
+        let merged = mergeFrame(
           emptyMergedFrame,
           (await frameOf(handle, { type: 'openRun', run: defaultRun(3), at: 0 }))!,
         );
-        for (const one of [...acts, { do: 'wait' as const, for: 1 }]) {
-          const frame = await frameOf(handle, requestOf(one, picture));
-          if (frame) picture = mergeFrame(picture, frame);
+        for (const action of [...actionList, { do: 'wait' as const, for: 1 }]) {
+          const frame = await frameOf(handle, requestOf(action, merged));
+          if (frame) merged = mergeFrame(merged, frame);
         }
-        const { run, now, events, end } = picture;
+        const { run, now, events, end } = merged;
         const again = createSimulationService(() => 0);
-        const whole = (await frameOf(again, { type: 'openRun', run, at: 0, known: end }))!;
+        const openingFrame = (await frameOf(again, { type: 'openRun', run, at: 0, known: end }))!;
         const to = { kind: 'moment', moment: { events, now } } as const;
-        const there = (await frameOf(again, { type: 'seek', to, view: VIEW }))!;
-        expect(told(picture)).toEqual(told(mergeFrame(mergeFrame(emptyMergedFrame, whole), there)));
+        const seekFrame = (await frameOf(again, { type: 'seek', to, view: VIEW }))!;
+        expect(comparable(merged)).toEqual(
+          comparable(mergeFrame(mergeFrame(emptyMergedFrame, openingFrame), seekFrame)),
+        );
       }),
       { numRuns: cases(60) },
     );
   });
 
-  test('keeps what is equal as the same object', async () => {
+  test('keeps the identity of unchanged values', async () => {
     const handle = createSimulationService(() => 0);
     const wait = (to: number): FrameRequest => ({
       type: 'advance',
@@ -146,14 +148,11 @@ describe('the picture', () => {
       stopOnKey: false,
       view: VIEW,
     });
-    let picture = mergeFrame(
-      emptyMergedFrame,
-      (await frameOf(handle, { type: 'openRun', run: defaultRun(3), at: 0 }))!,
-    );
-    for (let to = 0; to < 1_000_000; to += 1000) picture = mergeFrame(picture, (await frameOf(handle, wait(to)))!);
-    const again = mergeFrame(picture, (await frameOf(handle, wait(picture.now)))!);
+    let merged = mergeFrame(emptyMergedFrame, (await frameOf(handle, { type: 'openRun', run: defaultRun(3), at: 0 }))!);
+    for (let to = 0; to < 1_000_000; to += 1000) merged = mergeFrame(merged, (await frameOf(handle, wait(to)))!);
+    const again = mergeFrame(merged, (await frameOf(handle, wait(merged.now)))!);
     for (const key of ['servers', 'messages', 'network', 'logs', 'clients', 'violations', 'run'] as const)
-      expect(again[key]).toBe(picture[key]);
+      expect(again[key]).toBe(merged[key]);
     const crashed = mergeFrame(
       again,
       (await frameOf(handle, requestOf({ do: 'command', name: 'crash', args: { server: 2 } }, again)))!,
@@ -163,7 +162,7 @@ describe('the picture', () => {
   });
 });
 
-test('the commands of the property above are commands', () => {
+test('the command names in the random actions exist in the registry', () => {
   const names = COMMANDS.map(({ id }) => id as string);
   for (const name of [
     'crash',

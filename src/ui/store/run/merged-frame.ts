@@ -1,6 +1,6 @@
 /**
- * What the page knows of the run, put together from frames. A frame leaves out what has not changed and cloning has
- * lost all identity, so what is equal to before is kept as the same object: components compare by identity.
+ * Merges the worker's frames into the full state of the run. A frame omits what hasn't changed, and cloning loses
+ * object identity, so unchanged values are reused here: components compare by identity.
  */
 import type { Moment } from '../../../history/index.ts';
 import { undoText } from '../../../narration/index.ts';
@@ -15,7 +15,7 @@ import type {
 import { deepEqual } from '../deep-equal.ts';
 import { initialRunState, type RunState } from './state.ts';
 
-/** What frames tell, under the names of the state. */
+/** The part of the state that comes from frames. */
 export interface MergedFrame extends Omit<
   RunState,
   | 'phase'
@@ -79,26 +79,26 @@ export function mergeFrame(before: MergedFrame, frame: Frame): MergedFrame {
 
 const sameMoment = (a: Moment, b: Moment) => a.events === b.events && a.now === b.now;
 
-/** A long run is not sent again for each command. */
+/** A frame can carry only the changed commands, so that a long run isn't sent again after each command. */
 function mergeRun(before: Run | null, { run, commands }: Frame): Run | null {
   if (run !== null || commands === null || before === null) return run ?? before;
   return { ...before, commands: [...before.commands.slice(0, commands.keep), ...commands.added] };
 }
 
 function mergeServers(before: readonly ServerState[], changed: readonly ServerState[]): readonly ServerState[] {
-  const news = changed.filter((server) => before[server.id]?.revision !== server.revision);
-  if (news.length === 0) return before;
+  const updated = changed.filter((server) => before[server.id]?.revision !== server.revision);
+  if (updated.length === 0) return before;
   const servers = before.slice();
-  for (const server of news) servers[server.id] = server;
+  for (const server of updated) servers[server.id] = server;
   return servers;
 }
 
 function mergeMessages(
   before: readonly MessageInFlight[],
-  now: readonly MessageInFlight[],
+  current: readonly MessageInFlight[],
 ): readonly MessageInFlight[] {
   const known = new Map(before.map((message) => [message.id, message]));
-  const messages = now.map((message) => {
+  const messages = current.map((message) => {
     const old = known.get(message.id);
     return old && sameFlight(old, message) ? old : message;
   });
@@ -106,6 +106,6 @@ function mergeMessages(
   return same ? before : messages;
 }
 
-/** All else about a message is fixed when it is sent. */
+/** The other fields of a message never change after it is sent. */
 const sameFlight = (a: MessageInFlight, b: MessageInFlight) =>
   a.deliverAt === b.deliverAt && a.fate === b.fate && a.forRead === b.forRead;

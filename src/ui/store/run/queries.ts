@@ -1,4 +1,4 @@
-/** Questions about the moment that is shown. An answer about another line of events than the one shown now is none. */
+/** Queries to the worker about the current moment of the run. */
 import type {
   OperationBar,
   LinearizabilityResult,
@@ -31,13 +31,13 @@ import type { SliceStore } from '../slice.ts';
 import type { WorkerSession } from './session.ts';
 import type { RunState } from './state.ts';
 
-/** Answers are null when they could not be had, or another run was opened. */
+/** A query resolves with null if it fails, or if the run or the branch changes before the reply. */
 export interface QueryActions {
-  /** The row of one event, ahead of the present too. */
+  /** Returns the row of one event, which may be in the future. */
   fetchEvent(event: EventId): Promise<EventRow | null>;
-  /** The newest key event up to the present. */
+  /** Returns the newest key event up to the current moment. */
   fetchLatestKeyEvent(): Promise<EventRow | null>;
-  /** What a message in flight says, field by field. */
+  /** Returns the fields of a message in flight. */
   fetchMessage(message: MessageId): Promise<readonly MessageField[] | null>;
   fetchExplanation(question: ExplanationQuery): Promise<Explanation | null>;
   fetchEventDetail(event: EventId): Promise<EventDetail | null>;
@@ -46,18 +46,18 @@ export interface QueryActions {
   fetchNextEventChoices(): Promise<readonly NextEventChoice[] | null>;
   fetchServerKnowledge(server: ServerId): Promise<ServerKnowledge | null>;
   fetchBranchComparison(branch: BranchId): Promise<BranchComparisonResult | null>;
-  /** What these clients asked and were told in a stretch of time; `bars` is null if they are too many to draw. */
+  /** Returns these clients' operations in a time range. `bars` is null if there are too many to draw. */
   fetchOperationBars(
-    stretch: CheckedTimeRange,
+    range: CheckedTimeRange,
     clients: readonly number[],
   ): Promise<{ readonly bars: readonly OperationBar[] | null } | null>;
   fetchLinearization(): Promise<LinearizationTail | null>;
-  fetchLinearizabilityResult(stretch: CheckedTimeRange): Promise<LinearizabilityResult | null>;
-  /** The run with each way of reading; `compared` is null if it is too long for that. */
+  fetchLinearizabilityResult(range: CheckedTimeRange): Promise<LinearizabilityResult | null>;
+  /** Replays the run with each read mode. `compared` is null if the run is too long for that. */
   fetchReadModeComparison(): Promise<{ readonly compared: ReadModeComparison | null } | null>;
-  /** The clients' history as `raftarium history` reads it. */
+  /** Returns the client history in the format that `raftarium history` reads. */
   fetchHistoryFile(): Promise<string | null>;
-  /** A stretch of the timeline; an empty one where it could not be had. */
+  /** Returns the timeline for a time range, or an empty timeline if the request fails. */
   fetchTimeline(from: Micros, to: Micros, maxMessages: number, maxEvents?: number): Promise<TimelineData>;
 }
 
@@ -78,17 +78,17 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
     return reply?.ok && getState().epoch === epoch ? reply.value : null;
   }
 
-  /** The same moment has the same choices, whoever asks. */
-  let asked: { readonly at: RunState; readonly choices: Promise<readonly NextEventChoice[] | null> } | null = null;
+  /** Caches the choices for one moment, because several views request them. */
+  let cached: { readonly at: RunState; readonly choices: Promise<readonly NextEventChoice[] | null> } | null = null;
   function fetchNextEventChoices(): Promise<readonly NextEventChoice[] | null> {
     const at = getState();
-    if (asked !== null && isSameMoment(asked.at, at)) return asked.choices;
+    if (cached !== null && isSameMoment(cached.at, at)) return cached.choices;
     const choices = query({ type: 'getNextEventChoices' });
-    const mine = { at, choices };
-    asked = mine;
-    // What was answered when the run had gone on is no answer about the moment that was asked about.
+    const entry = { at, choices };
+    cached = entry;
+    // Don't cache a failed request, or a reply that arrived after the run had moved on.
     void choices.then((found) => {
-      if (asked === mine && (found === null || !isSameMoment(at, getState()))) asked = null;
+      if (cached === entry && (found === null || !isSameMoment(at, getState()))) cached = null;
     });
     return choices;
   }
@@ -106,9 +106,9 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
     fetchRuleFirings: (firings) => query({ type: 'getRuleFirings', query: firings }),
     fetchNextEventChoices,
     fetchServerKnowledge: (server) => query({ type: 'getServerKnowledge', server }),
-    fetchOperationBars: (stretch, clients) => query({ type: 'getOperationBars', range: stretch, clients }),
+    fetchOperationBars: (range, clients) => query({ type: 'getOperationBars', range, clients }),
     fetchLinearization: () => query({ type: 'getLinearizationTail' }),
-    fetchLinearizabilityResult: (stretch) => query({ type: 'getLinearizabilityResult', range: stretch }),
+    fetchLinearizabilityResult: (range) => query({ type: 'getLinearizabilityResult', range }),
     fetchReadModeComparison: () => query({ type: 'compareReadModes' }),
     fetchHistoryFile: () => query({ type: 'exportClientHistory' }),
     fetchTimeline: createTimelineCache({ store, session }),
@@ -119,10 +119,9 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
 const isSameMoment = (a: RunState, b: RunState): boolean =>
   a.run === b.run && a.epoch === b.epoch && a.events === b.events && a.end.events === b.end.events;
 
-/** Stretches of the timeline that are kept. */
-const MOST_KEPT = 12;
-/** What is told of a stretch that could not be had. */
-const NOTHING: Omit<TimelineData, 'from' | 'to'> = {
+const MAX_CACHED_TIMELINES = 12;
+/** The result of a failed timeline request. */
+const EMPTY_TIMELINE: Omit<TimelineData, 'from' | 'to'> = {
   tracks: [],
   marks: [],
   commits: [],
@@ -134,23 +133,23 @@ const NOTHING: Omit<TimelineData, 'from' | 'to'> = {
   eventsOmitted: false,
 };
 
-/** One that was asked for already, and cannot have changed, is not asked for again. */
+/** Caches recent timeline requests. The key changes whenever the recorded events do. */
 function createTimelineCache({ store, session }: Dependencies): QueryActions['fetchTimeline'] {
-  const kept = new Map<string, Promise<TimelineData>>();
+  const cache = new Map<string, Promise<TimelineData>>();
 
   async function fetch(from: number, to: number, maxMessages: number, maxEvents: number): Promise<TimelineData> {
     const reply = await session.request({ type: 'getTimeline', query: { from, to, maxMessages, maxEvents } });
-    return reply?.value ?? { ...NOTHING, from, to };
+    return reply?.value ?? { ...EMPTY_TIMELINE, from, to };
   }
 
   return (from, to, maxMessages, maxEvents = 0) => {
     const { epoch, end } = store.getState();
     const key = [epoch, end.events, from, to, maxMessages, maxEvents].join(' ');
-    const known = kept.get(key);
-    if (known) return known;
+    const hit = cache.get(key);
+    if (hit) return hit;
     const timeline = fetch(from, to, maxMessages, maxEvents);
-    kept.set(key, timeline);
-    for (const oldest of [...kept.keys()].slice(0, kept.size - MOST_KEPT)) kept.delete(oldest);
+    cache.set(key, timeline);
+    for (const oldest of [...cache.keys()].slice(0, cache.size - MAX_CACHED_TIMELINES)) cache.delete(oldest);
     return timeline;
   };
 }

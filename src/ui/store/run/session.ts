@@ -15,13 +15,13 @@ import { restoreBookmarks, type StoredRun } from './stored-run.ts';
 export type FrameListener = (frame: Frame, isClockFrame: boolean) => void;
 
 export interface WorkerSession {
-  /** The answer is '' or a sentence that says why it cannot be opened, and then the old run goes on. */
+  /** Resolves with '', or with the reason why the run can't be opened. In that case, the old run stays open. */
   open(stored: StoredRun): Promise<string>;
   /** Resolves with null if the worker is gone. A frame in the reply is shown before this resolves. */
   readonly request: SimulationCall<null>;
   /** The run most recently passed to `open`. */
   getLastOpened(): StoredRun | null;
-  /** For questions that need no run. */
+  /** Starts the worker without opening a run, for requests that don't need one. */
   connect(): void;
   onFrame(listener: FrameListener): void;
   /** The worker has crashed or stopped responding. The next `open` starts a new one. */
@@ -40,7 +40,7 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
   const frameArrival = createSliceEvent<Parameters<FrameListener>>();
   const crash = createSliceEvent();
 
-  function died(): void {
+  function handleCrash(): void {
     connection?.close();
     connection = null;
     crash.emit();
@@ -51,27 +51,27 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
     const reply = (await used?.request(sent)) ?? null;
     if (reply === null || used !== connection) return null;
     if (isFrame(reply.value)) frameArrival.emit(reply.value, sent.type === 'advance');
-    if (reply.error?.kind === 'crashed') died();
+    if (reply.error?.kind === 'crashed') handleCrash();
     return reply;
   };
 
-  function begin(): void {
-    connection ??= connectSimulation(environment, died);
+  function ensureConnected(): void {
+    connection ??= connectSimulation(environment, handleCrash);
   }
   async function open(stored: StoredRun): Promise<string> {
     opened = stored;
-    begin();
+    ensureConnected();
     const { branches, bookmarks, branch, scenario, ...rest } = stored;
     const reply = await (branches === null
       ? request({ type: 'openRun', ...rest })
       : request({ type: 'restoreRun', branches, ...rest }));
     if (reply?.ok) {
       store.setState({ bookmarks: restoreBookmarks(store.getState(), { branch, bookmarks }), scenario });
-      tellLosses(reply.value, stored.at);
+      reportLosses(reply.value, stored.at);
     }
     return reply?.error?.kind === 'badRun' ? reply.error.message : '';
   }
-  function tellLosses({ now, lost }: Frame, at: Micros): void {
+  function reportLosses({ now, lost }: Frame, at: Micros): void {
     if (now < at) notices.show('info', storeText.openedEarlier(formatClock(now), formatClock(at)));
     if (lost.length > 0) notices.show('problem', storeText.branchesLost(lost));
   }
@@ -80,7 +80,7 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
     open,
     request,
     getLastOpened: () => opened,
-    connect: () => void (store.getState().phase !== 'stopped' && begin()),
+    connect: () => void (store.getState().phase !== 'stopped' && ensureConnected()),
     onFrame: frameArrival.subscribe,
     onCrash: crash.subscribe,
   };

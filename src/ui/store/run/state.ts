@@ -1,4 +1,6 @@
-/** The run as the page knows it, at human pace: a dozen times a second at most while playing. `live` has the same at once. */
+/**
+ * The state of the run, updated at most about twelve times a second during playback. `live` has the per-frame values.
+ */
 import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import type { BranchId, BranchInfo, Moment } from '../../../history/index.ts';
@@ -17,11 +19,11 @@ import type {
 } from '../../../workers/simulation/frame/types.ts';
 
 export interface RunState {
-  /** loading: no frame yet; stopped: the worker died and the run is kept. */
+  /** `loading` means that no frame has arrived yet. `stopped` means that the worker crashed and awaits a restart. */
   readonly phase: 'loading' | 'ready' | 'stopped';
   readonly run: Run | null;
   readonly epoch: number;
-  /** Grows with every jump: to another moment, another line, another run. */
+  /** Increases with every jump to another moment, branch or run. */
   readonly jumps: number;
   /** Simulated time of the current frame: updated a few times a second while playing, and exact while paused. */
   readonly clock: Micros;
@@ -29,7 +31,7 @@ export interface RunState {
   /** The actual ratio of simulated to real time, also at Auto speed and when the machine can't keep up. */
   readonly speed: number;
   readonly headline: HeadlineText;
-  /** By id; slot 0 unused. The same object as long as its revision is the same. */
+  /** Indexed by server id, so index 0 is unused. A server keeps its identity until its revision changes. */
   readonly servers: readonly ServerState[];
   readonly size: number;
   readonly messages: readonly MessageInFlight[];
@@ -39,22 +41,22 @@ export interface RunState {
   readonly logs: LogWindow;
   readonly clients: readonly ClientOperationState[];
   readonly violations: readonly Violation[];
-  /** Whether one order explains what the clients have been told up to the present. */
+  /** Whether the client history up to the current moment is linearizable. */
   readonly verdict: ClientVerdict;
-  /** The rules that are off now; empty for Raft as published. */
+  /** The rules that are currently broken; empty for correct Raft. */
   readonly unsafe: readonly MutantId[];
   readonly events: number;
-  /** Beyond this nobody may look yet: what is known further on is neither drawn nor gone to. Null: nothing is held. */
+  /** The moment at which a lesson holds the run. Later events can't be seen or reached. Null if there is no hold. */
   readonly hold: Moment | null;
-  /** What a lesson waits for has come true. */
+  /** Whether the condition that a lesson's task is waiting for has been met. */
   readonly conditionMet: boolean;
-  /** How far this branch is known: its last event and its time. We stand at the end where `events` is the same. */
+  /** The end of the recorded part of this branch. */
   readonly end: Moment;
-  /** Events taken at exactly `clock`, exact while paused. */
+  /** The number of events that have happened at exactly `clock`. It is exact only while paused. */
   readonly takenNow: number;
-  /** Nothing happens unless chosen. */
+  /** Whether the clock is manual, so that the user chooses each event. */
   readonly manual: boolean;
-  /** The branch that is shown, and all there are; one = none but the run itself. */
+  /** The current branch. `branches` lists all branches, including this one. */
   readonly branch: BranchId;
   readonly branches: readonly BranchInfo[];
   readonly bookmarks: readonly Bookmark[];
@@ -63,7 +65,7 @@ export interface RunState {
   readonly scenario: OpenScenario | null;
 }
 
-/** A moment that the reader has marked, with a note. */
+/** A moment that the user has marked, with a note. */
 export interface Bookmark {
   readonly id: number;
   readonly branch: BranchId;
@@ -78,15 +80,15 @@ export interface OpenScenario {
   readonly title: string;
   /** In the order of their moments. */
   readonly story: readonly StoryStep[];
-  /** What is done in it; a line with other acts is not what it tells. */
+  /** The scenario's own commands. Its story stops applying where a branch's commands differ from these. */
   readonly acts: readonly RunCommand[];
-  /** The text it was read from; '' where there was none. */
+  /** The source text of the scenario; '' if there is none. */
   readonly text: string;
-  /** The branch that it tells; left out, the first. */
+  /** The branch that the story belongs to. Defaults to the first branch. */
   readonly branch?: BranchId;
 }
 
-/** The one sentence that is always true and its supporting line. */
+/** The headline that summarizes the current state, and its supporting line. */
 export interface HeadlineText {
   readonly term: Term;
   readonly text: string;

@@ -8,19 +8,19 @@ import type { Bookmark, OpenScenario, RunState } from './state.ts';
 
 /** This is the stored format, so its field names are fixed. */
 export interface StoredRun {
-  /** The branch that is shown, as a run of its own. */
+  /** The current branch, as a standalone run. */
   readonly run: Run;
   readonly at: Micros;
-  /** Events taken, where that is known: while playing it is not. */
+  /** The number of events so far. It is omitted during playback, when it isn't exact. */
   readonly events?: number;
-  /** Events taken at exactly `at`, where that is known instead. */
+  /** An alternative to `events`: the number of events at exactly `at`. */
   readonly taken?: number;
   readonly known: Moment;
   readonly branch: BranchId;
-  /** All branches, where there are several; from storage they are read by the worker. */
+  /** All branches, or null if there is only one. The worker validates this value. */
   readonly branches: unknown;
   readonly bookmarks: readonly Bookmark[];
-  /** What it began as. */
+  /** The scenario that the run started as, if any. */
   readonly scenario: OpenScenario | null;
 }
 
@@ -31,7 +31,7 @@ const MAX_NOTE_LENGTH = 120;
 export const trimBookmarkNote = (note: string): string => note.trim().slice(0, MAX_NOTE_LENGTH);
 
 const START = { events: 0, now: 0 };
-/** A run of which nothing is known yet. */
+/** Wraps a run that hasn't been simulated yet. */
 export const toStoredRun = (run: Run): StoredRun => ({
   run,
   at: 0,
@@ -42,32 +42,40 @@ export const toStoredRun = (run: Run): StoredRun => ({
   scenario: null,
 });
 
-/** Null when it is not what is stored, now or formerly: then of the branches only the one that was shown. */
+/** Returns null if the value is invalid. Also reads the older format, which stored only the current branch. */
 export function readStoredRun(value: unknown): StoredRun | null {
   if (typeof value !== 'object' || value === null || !('run' in value) || !('at' in value)) return null;
   const { at, events, known = at, branch, branches = null, bookmarks, scenario } = value as Record<string, unknown>;
   const parsed = parseRun(value.run);
   const end = isNonNegativeInteger(known) ? { events: Number.MAX_SAFE_INTEGER, now: known } : readMoment(known);
   if (!parsed.ok || !isNonNegativeInteger(at) || end === null) return null;
-  const place = isNonNegativeInteger(events) ? { at, events } : { at };
+  const position = isNonNegativeInteger(events) ? { at, events } : { at };
   const shown = isNonNegativeInteger(branch) && branches !== null ? branch : FIRST_BRANCH;
-  const marks = readBookmarks(bookmarks, branches === null);
-  const began = readScenario(scenario, parsed.run);
-  return { run: parsed.run, ...place, known: end, branch: shown, branches, bookmarks: marks, scenario: began };
+  const validBookmarks = readBookmarks(bookmarks, branches === null);
+  const openScenario = readScenario(scenario, parsed.run);
+  return {
+    run: parsed.run,
+    ...position,
+    known: end,
+    branch: shown,
+    branches,
+    bookmarks: validBookmarks,
+    scenario: openScenario,
+  };
 }
 
-/** Of one that cannot be read the run is there all the same. */
+/** Returns null for an invalid scenario, so that the run can still open without it. */
 function readScenario(value: unknown, run: Run): OpenScenario | null {
   const { name, title, text, beats, story = beats, acts, branch } = (value ?? {}) as Record<string, unknown>;
   if (typeof name !== 'string' || typeof title !== 'string' || typeof text !== 'string') return null;
-  const played = parseRun({ ...run, commands: acts });
+  const parsed = parseRun({ ...run, commands: acts });
   const steps = Array.isArray(story) ? story.map(readStoryStep) : [null];
   const isReadable = steps.every((step) => step !== null);
-  const told = { name, title, text, story: isReadable ? steps : [], acts: played.ok ? played.run.commands : [] };
-  return isNonNegativeInteger(branch) ? { ...told, branch } : told;
+  const scenario = { name, title, text, story: isReadable ? steps : [], acts: parsed.ok ? parsed.run.commands : [] };
+  return isNonNegativeInteger(branch) ? { ...scenario, branch } : scenario;
 }
 
-/** The first release wrote `beats`, and called their `index` `step`. */
+/** The first release stored the story as `beats`, and a step's `index` as `step`. */
 function readStoryStep(value: unknown): StoryStep | null {
   const { step, index = step, moment, note, question } = (value ?? {}) as Record<string, unknown>;
   const at = readMoment(moment);
@@ -86,23 +94,23 @@ function readMoment(value: unknown): Moment | null {
   return isNonNegativeInteger(events) && isNonNegativeInteger(now) ? { events, now } : null;
 }
 
-/** Bookmarks are numbered anew; what is none is left out. `alone`: they are all of one branch, which is the first. */
-function readBookmarks(value: unknown, alone: boolean): readonly Bookmark[] {
-  const read = Array.isArray(value) ? value.map(readBookmark).filter((one) => one !== null) : [];
-  return read
+/** Skips invalid bookmarks and renumbers the rest. With `isSingleBranch`, moves them all to the first branch. */
+function readBookmarks(value: unknown, isSingleBranch: boolean): readonly Bookmark[] {
+  const valid = Array.isArray(value) ? value.map(readBookmark).filter((item) => item !== null) : [];
+  return valid
     .slice(0, MAX_BOOKMARKS)
-    .map((bookmark, i) => ({ ...bookmark, id: i + 1, branch: alone ? FIRST_BRANCH : bookmark.branch }));
+    .map((bookmark, i) => ({ ...bookmark, id: i + 1, branch: isSingleBranch ? FIRST_BRANCH : bookmark.branch }));
 }
 
-/** Those of branches that could be had again. Where only the one that was shown could, it has another number now. */
+/** Keeps the bookmarks whose branches were restored. If only the current branch was restored, it has a new id. */
 export function restoreBookmarks(
   { branch, branches }: Pick<RunState, 'branch' | 'branches'>,
-  kept: { readonly branch: BranchId; readonly bookmarks: readonly Bookmark[] },
+  stored: { readonly branch: BranchId; readonly bookmarks: readonly Bookmark[] },
 ): readonly Bookmark[] {
-  if (branch !== kept.branch) {
-    return kept.bookmarks.filter((one) => one.branch === kept.branch).map((one) => ({ ...one, branch }));
+  if (branch !== stored.branch) {
+    return stored.bookmarks.filter((item) => item.branch === stored.branch).map((item) => ({ ...item, branch }));
   }
-  return kept.bookmarks.filter((one) => branches.some(({ id }) => id === one.branch));
+  return stored.bookmarks.filter((item) => branches.some(({ id }) => id === item.branch));
 }
 
 function readBookmark(value: unknown): Bookmark | null {

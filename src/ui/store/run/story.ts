@@ -1,93 +1,103 @@
 /**
- * Which step of a scenario the present stands at, and how far the shown line is what the scenario tells: as far as the
- * acts are the same, whichever rules are switched.
+ * Finds the current step of a scenario's story, and how much of the story applies to the current branch. The story
+ * applies as long as the branch has the scenario's commands, ignoring rule changes.
  */
 import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { BranchId, BranchInfo } from '../../../history/index.ts';
 import type { RunCommand } from '../../../sim/state/types.ts';
 import type { RunState } from './state.ts';
 
-/** The first acts that are not the same in the scenario and in the shown line; undefined for one that has no more. */
+/**
+ * The first pair of commands that differ between the scenario and the branch. A side is undefined if it has no more.
+ */
 interface Divergence {
-  readonly told: RunCommand | undefined;
-  readonly done: RunCommand | undefined;
+  readonly inScenario: RunCommand | undefined;
+  readonly inBranch: RunCommand | undefined;
 }
-const SAME: Divergence = { told: undefined, done: undefined };
+const NO_DIVERGENCE: Divergence = { inScenario: undefined, inBranch: undefined };
 
 const isNotRuleSwitch = ({ name }: RunCommand): boolean => name !== 'setRule';
 const isSame = (a: RunCommand | undefined, b: RunCommand | undefined): boolean =>
   a !== undefined && b !== undefined && keyOf(a) === keyOf(b);
 
-/** Where the acts part. Another rule changes what comes of an act, but not who does what when. */
-export function findDivergence(told: readonly RunCommand[], done: readonly RunCommand[]): Divergence {
-  if (told === done) return SAME;
-  const [ours, theirs] = [told.filter(isNotRuleSwitch), done.filter(isNotRuleSwitch)];
+/**
+ * Finds the first difference. Rule changes are ignored, because they alter the outcome of commands but not the
+ * commands.
+ */
+export function findDivergence(inScenario: readonly RunCommand[], inBranch: readonly RunCommand[]): Divergence {
+  if (inScenario === inBranch) return NO_DIVERGENCE;
+  const [ours, theirs] = [inScenario.filter(isNotRuleSwitch), inBranch.filter(isNotRuleSwitch)];
   const at = Array.from({ length: Math.max(ours.length, theirs.length) }).findIndex(
     (_, i) => !isSame(ours[i], theirs[i]),
   );
-  return at === -1 ? SAME : { told: ours[at], done: theirs[at] };
+  return at === -1 ? NO_DIVERGENCE : { inScenario: ours[at], inBranch: theirs[at] };
 }
 
-/** Of what was done in a line, that which its scenario did not do. */
-export function countUserCommands(told: readonly RunCommand[], done: readonly RunCommand[]): number {
-  const all = new Set(told.map(keyOf));
-  return done.filter((command) => !all.has(keyOf(command))).length;
+/** Counts the branch's commands that are not part of the scenario. */
+export function countUserCommands(inScenario: readonly RunCommand[], inBranch: readonly RunCommand[]): number {
+  const scenarioKeys = new Set(inScenario.map(keyOf));
+  return inBranch.filter((command) => !scenarioKeys.has(keyOf(command))).length;
 }
 const keyOf = ({ at, name, args }: RunCommand): string => JSON.stringify([at, name, args]);
 
-let asked: readonly unknown[] = [];
-let known = SAME;
-/** The same question is asked with every picture. */
+let cachedInputs: readonly unknown[] = [];
+let cachedDivergence = NO_DIVERGENCE;
+/** Memoized, because selectors call this on every state change. */
 function getDivergence({ scenario, run }: Pick<RunState, 'scenario' | 'run'>): Divergence {
-  if (scenario === null || run === null) return SAME;
-  if (asked[0] !== scenario.acts || asked[1] !== run.commands) {
-    asked = [scenario.acts, run.commands];
-    known = findDivergence(scenario.acts, run.commands);
+  if (scenario === null || run === null) return NO_DIVERGENCE;
+  if (cachedInputs[0] !== scenario.acts || cachedInputs[1] !== run.commands) {
+    cachedInputs = [scenario.acts, run.commands];
+    cachedDivergence = findDivergence(scenario.acts, run.commands);
   }
-  return known;
+  return cachedDivergence;
 }
 
-const isBefore = ({ moment: { now } }: StoryStep, { told, done }: Divergence): boolean =>
-  now < (told?.at ?? Infinity) && now <= (done?.at ?? Infinity);
+const isBefore = (
+  { moment: { now } }: StoryStep,
+  { inScenario: inScenario, inBranch: inBranch }: Divergence,
+): boolean => now < (inScenario?.at ?? Infinity) && now <= (inBranch?.at ?? Infinity);
 
-/** Whether the shown line comes to this step. */
+/** Whether the step comes before the current branch diverges from the scenario. */
 export const isStepOnBranch = (state: Pick<RunState, 'scenario' | 'run'>, step: StoryStep): boolean =>
   isBefore(step, getDivergence(state));
 
-/** Whether the shown line is the scenario as it was written, with no act and no rule of the reader's own. */
+/** Whether the current branch has exactly the scenario's commands, with no user commands or rule changes. */
 export const isScenarioUnchanged = (state: Pick<RunState, 'scenario' | 'run'>): boolean =>
-  state.scenario?.acts.length === state.run?.commands.length && getDivergence(state) === SAME;
+  state.scenario?.acts.length === state.run?.commands.length && getDivergence(state) === NO_DIVERGENCE;
 
-/** The steps that belong to the shown line too, as far as it is known: numbers of events and all. */
+/** Returns the steps that are in the recorded part of the current branch, with the same event numbers. */
 export function getBranchStory(state: BranchState & Pick<RunState, 'run' | 'end'>): readonly StoryStep[] {
-  const most = Math.min(state.end.events, countEventsSharedWithScenario(state));
-  return (state.scenario?.story ?? []).filter((step) => step.moment.events <= most && isStepOnBranch(state, step));
+  const maxEvents = Math.min(state.end.events, countEventsSharedWithScenario(state));
+  return (state.scenario?.story ?? []).filter((step) => step.moment.events <= maxEvents && isStepOnBranch(state, step));
 }
 
-/** The shown branch, what it forks from, and so on, up to the one that forks from nobody. */
+/** Returns the branch and its ancestors, ending with the root. */
 function ancestry(branches: readonly BranchInfo[], shown: BranchId): readonly BranchInfo[] {
   const branch = branches.find(({ id }) => id === shown);
   return branch === undefined ? [] : [branch, ...ancestry(branches, branch.parent)];
 }
 
-/** The branch that all others come from: it forks from nobody. 0 where there are no branches. */
+/** Returns the branch that all others descend from, or 0 if there are no branches. */
 export const getRootBranch = (branches: readonly BranchInfo[], shown: BranchId): BranchId =>
   ancestry(branches, shown).at(-1)?.id ?? 0;
 
-/** Up to how many events the shown branch has those of another one, number by number. */
+/** Returns how many initial events two branches have in common; Infinity for the same branch. */
 export function countSharedEvents(
   branches: readonly BranchInfo[],
   shown: BranchId,
   other: BranchId = getRootBranch(branches, shown),
 ): number {
   const [ours, theirs] = [ancestry(branches, shown), ancestry(branches, other)];
-  const apart = [...ours.filter((one) => !theirs.includes(one)), ...theirs.filter((one) => !ours.includes(one))];
-  return Math.min(Infinity, ...apart.map(({ fork }) => fork.events));
+  const unshared = [
+    ...ours.filter((ancestor) => !theirs.includes(ancestor)),
+    ...theirs.filter((ancestor) => !ours.includes(ancestor)),
+  ];
+  return Math.min(Infinity, ...unshared.map(({ fork }) => fork.events));
 }
 
 type BranchState = Pick<RunState, 'scenario' | 'branches' | 'branch'>;
 
-/** The branch that the scenario tells; where that is gone, the first. */
+/** Returns the branch that the story belongs to, or the root branch if that one was removed. */
 export function getScenarioBranch({ scenario, branches, branch }: BranchState): BranchId {
   return branches.find(({ id }) => id === scenario?.branch)?.id ?? getRootBranch(branches, branch);
 }
@@ -97,24 +107,26 @@ export const countEventsSharedWithScenario = (state: BranchState): number =>
 
 type PositionState = BranchState & Pick<RunState, 'run' | 'events' | 'clock'>;
 
-/** The step that is told now; -1 for none. */
+/** Returns the index of the current step, or -1 if there is none. */
 export function getCurrentStep(state: PositionState): number {
   const { scenario, events, clock } = state;
   if (scenario === null) return -1;
-  const where = getDivergence(state);
-  // Elsewhere the same acts have other numbers: the switch of a rule is an event, too.
-  const most = events <= countEventsSharedWithScenario(state) ? events : Infinity;
+  const divergence = getDivergence(state);
+  // After a fork, event numbers can differ because a rule change is an event too, so compare only times there.
+  const maxEvents = events <= countEventsSharedWithScenario(state) ? events : Infinity;
   return scenario.story.findLastIndex(
-    (step) => step.moment.events <= most && step.moment.now <= clock && isBefore(step, where),
+    (step) => step.moment.events <= maxEvents && step.moment.now <= clock && isBefore(step, divergence),
   );
 }
 
-/** The reader has left the story: acted before its end, or gone on without an act of it. */
+/** Whether the run has diverged before the story's end, through a user command or a missing scenario command. */
 export function hasLeftScenario(state: PositionState & Pick<RunState, 'takenNow'>): boolean {
   const { scenario, clock, takenNow } = state;
   if (scenario === null) return false;
-  const { told, done } = getDivergence(state);
-  const acted = done !== undefined && (done.at < clock || (done.at === clock && done.after < takenNow));
-  const missed = told !== undefined && told.at <= clock;
-  return (acted || missed) && scenario.story.some((step) => !isBefore(step, { told, done }));
+  const { inScenario: inScenario, inBranch: inBranch } = getDivergence(state);
+  const acted = inBranch !== undefined && (inBranch.at < clock || (inBranch.at === clock && inBranch.after < takenNow));
+  const missed = inScenario !== undefined && inScenario.at <= clock;
+  return (
+    (acted || missed) && scenario.story.some((step) => !isBefore(step, { inScenario: inScenario, inBranch: inBranch }))
+  );
 }

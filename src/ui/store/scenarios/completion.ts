@@ -1,4 +1,4 @@
-/** Which scenarios of the library the reader has seen to their end, on this device. */
+/** Tracks which library scenarios the user has played to the end on this device. */
 import type { ScenarioResult } from '../../../formats/scenario/index.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
@@ -15,10 +15,10 @@ const KEY = 'done';
 export const loadCompletedScenarios = ({ store, storage }: Dependencies): void =>
   store.setState({ completedScenarios: storage.load(KEY, readNames) ?? [] });
 
-/** `known`: what a text is when it is played, where it has been played. */
+/** `getResult` returns the cached result of simulating a scenario's text, if there is one. */
 export function trackCompletion(
   { store, storage }: Dependencies,
-  known: (text: string) => ScenarioResult | undefined,
+  getResult: (text: string) => ScenarioResult | undefined,
 ): void {
   const { getState, setState, subscribe } = store;
   subscribe(({ scenario, events, branch, branches, run, completedScenarios }, before) => {
@@ -29,11 +29,11 @@ export function trackCompletion(
       completedScenarios.includes(scenario.name)
     )
       return;
-    const performance = known(scenario.text);
-    if (performance === undefined || events < performance.end.events) return;
-    // Of another future the end is another one.
-    const isIts = branch === branches[0]?.id && (run?.commands.length ?? 0) >= performance.run.commands.length;
-    if (!isIts) return;
+    const result = getResult(scenario.text);
+    if (result === undefined || events < result.end.events) return;
+    // Only reaching the end on the scenario's own branch counts.
+    const isOnScenarioBranch = branch === branches[0]?.id && (run?.commands.length ?? 0) >= result.run.commands.length;
+    if (!isOnScenarioBranch) return;
     setState({ completedScenarios: [...getState().completedScenarios, scenario.name] });
     storage.save(KEY, getState().completedScenarios);
   });

@@ -1,13 +1,13 @@
-/** The scenarios of the library as cards. Their files are ours, and tested: what a card shows stands in them as it is. */
+/** Builds the library's cards. The built-in scenario files are tested, so they are read here without validation. */
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import { readMetadata, type FileMetadata } from '../../../formats/scenario/metadata.ts';
 import type { LibraryScenario } from '../../../content/scenarios/index.ts';
 import type { ScenarioLibrary, LibraryCard } from './state.ts';
 
-/** Its files come when the first of them is asked for. */
+/** The scenario files are loaded on first use. */
 const load = () => import('../../../content/scenarios/index.ts');
 
-/** Null for a name that is none of the library's. */
+/** Returns null if the library has no scenario with this name. */
 export const loadScenarioText = async (name: string): Promise<string | null> =>
   (await load()).findLibraryScenario(name)?.text ?? null;
 
@@ -20,24 +20,24 @@ export async function loadLibrary(): Promise<ScenarioLibrary> {
   return { packs: SCENARIO_GROUPS, cards: SCENARIO_LIBRARY.map((entry) => cardOf(entry, rules)) };
 }
 
-/** What of a file a card shows. */
-interface Shown extends FileMetadata {
+/** The fields of a scenario file that a card shows. */
+interface CardFields extends FileMetadata {
   readonly cluster?: { readonly servers?: number };
 }
 
-/** As the format has it where a file says nothing. */
-const SERVERS = 5;
+/** The scenario format's default cluster size. */
+const DEFAULT_SERVERS = 5;
 
-/** `rules`: the ids of all, in the order of Figure 2. */
+/** `rules` lists all rule ids, in the order of Figure 2. */
 function cardOf({ name, number, group, text }: LibraryScenario, rules: readonly RuleId[]): LibraryCard {
-  const file = JSON.parse(text) as Shown;
-  const spoken = new Set(text.match(/\b[A-Z]{2}-\d+\b/g));
+  const file = JSON.parse(text) as CardFields;
+  const mentioned = new Set(text.match(/\b[A-Z]{2}-\d+\b/g));
   return {
     name,
     number,
     pack: group,
     ...readMetadata(file),
-    rules: rules.filter((id) => spoken.has(id)),
-    servers: file.cluster?.servers ?? SERVERS,
+    rules: rules.filter((id) => mentioned.has(id)),
+    servers: file.cluster?.servers ?? DEFAULT_SERVERS,
   };
 }

@@ -1,4 +1,4 @@
-/** Has scenarios read and played by the worker. The library's are played once. */
+/** Asks the worker to validate and simulate scenarios, and caches the results for built-in ones. */
 import type { ScenarioResult, TextProblem } from '../../../formats/scenario/index.ts';
 import type { ServerState } from '../../../workers/simulation/frame/types.ts';
 import type {
@@ -13,27 +13,27 @@ import type { OpenScenario } from '../run/state.ts';
 import { FIRST_BRANCH, type StoredRun } from '../run/stored-run.ts';
 import { scenarioText } from './text.ts';
 
-/** What a text describes when it is played, or what is wrong with it. */
+/** The result of simulating a scenario's text, or the problems in that text. */
 export type ScenarioOutcome = PlayedScenario | InvalidScenario;
 type Problems = readonly TextProblem[];
 
 export interface ScenarioRunner {
   check(text: string): Promise<Problems>;
   play(text: string): Promise<ScenarioOutcome>;
-  /** The same each time; of ours, which are tested. Null without a worker. */
+  /** Like `play`, but cached, for text that is known to be valid. Resolves with null on any failure. */
   playCached(text: string): Promise<PlayedScenario | null>;
-  /** Of a text that has been played already. */
+  /** Returns the result of an earlier `playCached`, if there was one. */
   getCached(text: string): ScenarioResult | undefined;
   playRandom(seed: number): Promise<ScenarioResult | null>;
-  /** Null when it could not be made. */
+  /** Resolves with null on any failure. */
   preview(text: string): Promise<ScenarioPreview | null>;
 }
 
 export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'connect'>): ScenarioRunner {
-  /** By their texts. */
+  /** Keyed by the scenario's text. */
   const played = new Map<string, PlayedScenario>();
 
-  /** No run need be open. */
+  /** Starts the worker if necessary, because these requests don't need an open run. */
   const request: SimulationCall<null> = (sent) => {
     session.connect();
     return session.request(sent);
@@ -50,8 +50,8 @@ export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'c
     },
     play,
     async playCached(text) {
-      const known = played.get(text);
-      if (known !== undefined) return known;
+      const cached = played.get(text);
+      if (cached !== undefined) return cached;
       const fresh = await play(text);
       if (!('result' in fresh)) return null;
       played.set(text, fresh);
@@ -71,20 +71,20 @@ const failureAsProblems = (reply: SimulationReply<unknown> | null): Problems => 
   { line: 0, column: 0, path: '', problem: reply?.error?.message ?? scenarioText.noWorker },
 ];
 
-/** Slot 0 unused. */
+/** Indexes the servers by id, so index 0 is unused. */
 function byId(servers: readonly ServerState[]): readonly ServerState[] {
   const all: ServerState[] = [];
   for (const server of servers) all[server.id] = server;
   return all;
 }
 
-/** A run that was scripted, from its start, with all that is known of it. */
+/** Converts a simulated scenario to a run that opens at its start, with all of its events recorded. */
 export function toScenarioRun(
   { run, end, story }: ScenarioResult,
   scenario: Omit<OpenScenario, 'story' | 'acts'>,
 ): StoredRun {
   const opened = { ...scenario, story, acts: run.commands };
-  // All servers have started.
+  // Start just after the servers have booted.
   const start = { at: 0, events: Math.min(run.options.servers, end.events) };
   return { run, ...start, known: end, branch: FIRST_BRANCH, branches: null, bookmarks: [], scenario: opened };
 }

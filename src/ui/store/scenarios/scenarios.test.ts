@@ -2,24 +2,24 @@ import { describe, expect, test, vi } from 'vitest';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
-// Scenarios as the page opens them: of the library, from a text, drawn from a seed.
+// Tests opening scenarios from the library, from text and from a random seed.
 
 const LONG = { timeout: 20_000 };
-const until = (holds: () => void) => vi.waitFor(holds, LONG);
+const until = (assertion: () => void) => vi.waitFor(assertion, LONG);
 
-/** Through what is known, to its end; the answer is how many wall milliseconds that took. */
+/** Plays to the recorded end, and returns the real milliseconds that took. */
 async function playOut({ actions, state, until }: TestStore): Promise<number> {
-  let wall = 0;
+  let realTime = 0;
   while (state().events < state().end.events) {
-    // A broken property stops the clock.
+    // A safety violation pauses playback, so keep resuming.
     actions.play();
-    wall += await until(({ playing, events, end }) => !playing || events >= end.events);
+    realTime += await until(({ playing, events, end }) => !playing || events >= end.events);
   }
-  return wall;
+  return realTime;
 }
 
-describe('a scenario of the library', () => {
-  test('opens at its start in an entry of its own, and the run before it can be had back', async () => {
+describe('a library scenario', () => {
+  test('opens at its start in a new history entry, and undo restores the previous run', async () => {
     const { actions, state, environment } = await startTestStore();
     await environment.pass(3000);
     const { run } = state();
@@ -34,7 +34,7 @@ describe('a scenario of the library', () => {
     await until(() => expect(state()).toMatchObject({ run: run!, scenario: null }));
   });
 
-  test('under the manual clock is walked through event by event, to its end, where it is done', async () => {
+  test('with the manual clock plays event by event, and is marked as completed at its end', async () => {
     const storage = new FakeStorage();
     const scene = await startTestStore((s) => (s.store = storage));
     const { actions, state, environment, store } = scene;
@@ -43,10 +43,10 @@ describe('a scenario of the library', () => {
     const { events, end } = state();
     const seen: number[] = [];
     store.subscribe((now, before) => void (now.events !== before.events && seen.push(now.events)));
-    const wall = await playOut(scene);
+    const realTime = await playOut(scene);
     expect(seen.slice(0, 4)).toEqual([1, 2, 3, 4].map((n) => events + n));
-    expect(wall / (end.events - events)).toBeGreaterThan(200);
-    expect(wall / (end.events - events)).toBeLessThan(1000);
+    expect(realTime / (end.events - events)).toBeGreaterThan(200);
+    expect(realTime / (end.events - events)).toBeLessThan(1000);
     await flushPromises();
     expect(state()).toMatchObject({ playing: false, clock: end.now, completedScenarios: ['figure-8'] });
     const again = await startTestStore((s) => (s.store = storage));
@@ -54,23 +54,23 @@ describe('a scenario of the library', () => {
     expect(again.state().completedScenarios).toEqual(['figure-8']);
   });
 
-  test('keeps its name in the address while nothing was done to it, and no longer', async () => {
+  test('keeps its name in the URL until the user adds a command', async () => {
     const { actions, state, environment } = await startTestStore();
     await actions.openScenario('figure-8', { playing: false });
     actions.seek(12_000);
     await until(() => expect(state().clock).toBe(12_000));
     await environment.pass(600);
     await until(() => expect(environment.hash).toMatch(/^figure-8\?at=0\.012\.\d+$/));
-    const there = await startTestStore((s) => (s.hash = environment.hash));
+    const receiver = await startTestStore((s) => (s.hash = environment.hash));
     const { clock, events, takenNow } = state();
-    expect(there.state()).toMatchObject({ clock, events, takenNow, scenario: { name: 'figure-8' }, playing: false });
-    expect(await there.actions.fetchStateHash()).toBe(await actions.fetchStateHash());
+    expect(receiver.state()).toMatchObject({ clock, events, takenNow, scenario: { name: 'figure-8' }, playing: false });
+    expect(await receiver.actions.fetchStateHash()).toBe(await actions.fetchStateHash());
     await actions.command('crash', { server: 2 });
     await environment.pass(600);
     await until(() => expect(environment.hash).toMatch(/^1/));
   });
 
-  test('has a card with all that is said of it, and a picture of its end', async () => {
+  test('has a card with its metadata, and a preview of its final state', async () => {
     const { actions, state } = await startTestStore();
     const before = state().run;
     const { packs, cards } = await actions.fetchLibrary();
@@ -87,7 +87,7 @@ describe('a scenario of the library', () => {
     expect(state().run).toBe(before);
   });
 
-  test('that does not exist is said, and nothing changes', async () => {
+  test('that does not exist shows an error and leaves the run unchanged', async () => {
     const { actions, state } = await startTestStore();
     const { run } = state();
     await actions.openScenario('figure-99', { playing: true });
@@ -96,8 +96,8 @@ describe('a scenario of the library', () => {
   });
 });
 
-describe('a text', () => {
-  test('with mistakes opens nothing and has each of them told', async () => {
+describe('scenario text', () => {
+  test('with errors is not opened, and each error is reported with its location', async () => {
     const { actions, state } = await startTestStore();
     const { run } = state();
     const text = '{\n  "raftarium": 1,\n  "title": "T",\n  "steps": [{ "do": "partitoin" }]\n}';
@@ -108,7 +108,7 @@ describe('a text', () => {
     expect(await actions.testScenario(text)).toEqual(problems);
   });
 
-  test('that the page has written of a run opens as that run', async () => {
+  test('that was exported from a run reproduces that run', async () => {
     const { actions, state, environment } = await startTestStore((s) => (s.hash = 'cluster?seed=5&servers=3'));
     await environment.pass(6000);
     await actions.command('crash', { server: 1 });
@@ -127,7 +127,7 @@ describe('a text', () => {
     expect(await actions.fetchStateHash()).toBe(digest);
   });
 
-  test('that is written of a scenario keeps what it says and asks', async () => {
+  test('that was exported from a scenario keeps the notes and questions', async () => {
     const { actions, state } = await startTestStore();
     await actions.openScenario('split-vote', { playing: false });
     const { text, title, story } = state().scenario!;
@@ -136,29 +136,31 @@ describe('a text', () => {
     actions.goToEnd();
     await flushPromises();
     await actions.command('crash', { server: 1 });
-    const record = await actions.fetchScenarioText(title);
-    expect(record).not.toBe(text);
-    expect(await actions.openScenarioText(record)).toEqual([]);
-    const said = (steps: typeof story) => steps.map(({ note, question }) => [note, question?.text, question?.answers]);
-    expect(said(state().scenario!.story)).toEqual(said(story));
+    const exported = await actions.fetchScenarioText(title);
+    expect(exported).not.toBe(text);
+    expect(await actions.openScenarioText(exported)).toEqual([]);
+    const contentOf = (steps: typeof story) =>
+      steps.map(({ note, question }) => [note, question?.text, question?.answers]);
+    expect(contentOf(state().scenario!.story)).toEqual(contentOf(story));
   });
 });
 
-test('a surprise is the same for the same seed: something goes wrong, and it can be played', async () => {
-  const [one, other] = [await startTestStore(), await startTestStore()];
-  one.actions.openRandomScenario();
-  other.actions.openRandomScenario();
-  for (const { state } of [one, other]) await until(() => expect(state().scenario?.title).toBe('Random scenario 4242'));
-  const { run, end } = one.state();
-  expect(other.state()).toMatchObject({ run: run!, end });
+test('a random scenario depends only on its seed, starts playing, and offers another one', async () => {
+  const [first, second] = [await startTestStore(), await startTestStore()];
+  first.actions.openRandomScenario();
+  second.actions.openRandomScenario();
+  for (const { state } of [first, second])
+    await until(() => expect(state().scenario?.title).toBe('Random scenario 4242'));
+  const { run, end } = first.state();
+  expect(second.state()).toMatchObject({ run: run!, end });
   expect(run!.commands.length).toBeGreaterThan(5);
-  expect(one.state().playing).toBe(true);
-  const said = () => one.state().notices.filter(({ place }) => place === 'surprise');
-  expect(said()).toMatchObject([
+  expect(first.state().playing).toBe(true);
+  const scenarioNotices = () => first.state().notices.filter(({ place }) => place === 'surprise');
+  expect(scenarioNotices()).toMatchObject([
     { text: expect.stringMatching(/^This random scenario has [357] servers and (\d|no) scheduled faults?\.$/) },
   ]);
-  const { jumps } = one.state();
-  said()[0]!.button!.run();
-  await until(() => expect(one.state().jumps).toBeGreaterThan(jumps));
-  await until(() => expect(said()).toHaveLength(1));
+  const { jumps } = first.state();
+  scenarioNotices()[0]!.button!.run();
+  await until(() => expect(first.state().jumps).toBeGreaterThan(jumps));
+  await until(() => expect(scenarioNotices()).toHaveLength(1));
 });

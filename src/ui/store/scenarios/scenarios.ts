@@ -1,4 +1,4 @@
-/** Opens scenarios: of the library, from a text, at random. They are read and played by the worker. */
+/** Opens scenarios from the library, from text or at random. The worker parses and simulates them. */
 import type { ScenarioResult, ScenarioQuestion, TextProblem } from '../../../formats/scenario/index.ts';
 import type { ScenarioPreview, PlayedScenario } from '../../../workers/simulation/protocol.ts';
 import { isFault } from '../catalog.ts';
@@ -23,34 +23,36 @@ import { scenarioText } from './text.ts';
 export interface ScenarioActions {
   /** Loaded when the library is first opened. */
   fetchLibrary(): Promise<ScenarioLibrary>;
-  /** How a scenario of the library ends; null when it could not be made. */
+  /** Returns the final state of a library scenario, or null on failure. */
   fetchPreview(name: string): Promise<ScenarioPreview | null>;
-  /** Of the library, from its start. The run before it can be had back by undo. */
-  openScenario(name: string, how: { readonly playing: boolean }): Promise<void>;
-  /** Any seed will do. */
+  /** Opens a library scenario at its start. Undo returns to the previous run. */
+  openScenario(name: string, options: { readonly playing: boolean }): Promise<void>;
   openRandomScenario(): void;
-  /** What is wrong with it; nothing changes. */
+  /** Returns the problems in a scenario's text, without opening it. */
   checkScenario(text: string): Promise<readonly TextProblem[]>;
-  /** Opens the scenario that a text describes, from its start; with problems it does not, and nothing changes. */
+  /** Opens a scenario from its text. If the text has problems, returns them and leaves the run unchanged. */
   openScenarioText(text: string): Promise<readonly TextProblem[]>;
-  /** The run that is shown, up to the end of what is known, as the text of a scenario file, with its notes and questions. */
+  /** Exports the current branch, up to its recorded end, as a scenario file with its notes and questions. */
   fetchScenarioText(title: string): Promise<string>;
-  /** What failed of the scenario that is open, played anew: steps and expectations, in sentences. */
+  /** Simulates a scenario without opening it, and returns its errors and unmet expectations. */
   testScenario(text: string): Promise<readonly TextProblem[]>;
 }
 
 export interface Scenarios {
   readonly actions: ScenarioActions;
-  /** A scenario of the library as a run, from its start; null for a name that is none, or without a worker. */
+  /**
+   * Returns a library scenario as a run at its start. These methods return null for an unknown name or a stopped
+   * worker.
+   */
   loadRun(name: string): Promise<StoredRun | null>;
-  /** What a scenario of the library is when it is played; null likewise. */
+  /** Returns the result of simulating a library scenario. */
   loadResult(name: string): Promise<ScenarioResult | null>;
-  /** Of the library, or by its text: how it is called, what it is when it is played; null likewise. */
-  load(source: Source): Promise<Sourced | null>;
+  /** Simulates a scenario that is given by its library name or by its text. */
+  load(source: Source): Promise<LoadedScenario | null>;
 }
 
 type Source = { readonly scenario: string } | { readonly text: string };
-interface Sourced extends PlayedScenario {
+interface LoadedScenario extends PlayedScenario {
   readonly text: string;
 }
 
@@ -76,14 +78,14 @@ export function createScenarios({
   const runner = createScenarioRunner(session);
   trackCompletion({ store, storage }, runner.getCached);
 
-  async function load(source: Source): Promise<Sourced | null> {
+  async function load(source: Source): Promise<LoadedScenario | null> {
     const text = 'text' in source ? source.text : await loadScenarioText(source.scenario);
-    const whole = text === null ? null : await runner.playCached(text);
-    return text !== null && whole !== null ? { ...whole, text } : null;
+    const loaded = text === null ? null : await runner.playCached(text);
+    return text !== null && loaded !== null ? { ...loaded, text } : null;
   }
-  async function runNamed(name: string): Promise<StoredRun | null> {
-    const whole = await load({ scenario: name });
-    return whole && toScenarioRun(whole.result, { name, title: whole.title, text: whole.text });
+  async function loadRun(name: string): Promise<StoredRun | null> {
+    const loaded = await load({ scenario: name });
+    return loaded && toScenarioRun(loaded.result, { name, title: loaded.title, text: loaded.text });
   }
 
   async function visit(stored: StoredRun, playing: boolean): Promise<boolean> {
@@ -111,7 +113,7 @@ export function createScenarios({
       return text === null ? null : runner.preview(text);
     },
     async openScenario(name, { playing }) {
-      const stored = await runNamed(name);
+      const stored = await loadRun(name);
       if (stored === null) notices.show('problem', scenarioText.notThere(name));
       else await visit(stored, playing);
     },
@@ -126,8 +128,8 @@ export function createScenarios({
     async fetchScenarioText(title) {
       const state = store.getState();
       const { bookmarks, branch, scenario } = state;
-      const marked = bookmarks.filter((one) => one.branch === branch && one.note !== '');
-      // As it was written it says more than a record of it: what is expected, and for whom it is.
+      const marked = bookmarks.filter((bookmark) => bookmark.branch === branch && bookmark.note !== '');
+      // Prefer the original text if nothing has changed, because an export loses its expectations and metadata.
       if (
         scenario?.text &&
         scenario.title === title &&
@@ -140,7 +142,7 @@ export function createScenarios({
         ...getBranchStory(state).map(({ moment, note, question }) => ({
           moment,
           note,
-          question: atEnd(toCompleteQuestion(question)),
+          question: withoutStepLabel(toCompleteQuestion(question)),
         })),
         ...marked.map(({ moment, note }) => ({ moment, note, question: null })),
       ];
@@ -155,12 +157,14 @@ export function createScenarios({
 
   return {
     actions,
-    loadRun: runNamed,
+    loadRun,
     loadResult: async (name) => (await load({ scenario: name }))?.result ?? null,
     load,
   };
 }
 
-/** A record has no labelled steps. */
-const atEnd = (question: ScenarioQuestion | null): ScenarioQuestion | null =>
+/**
+ * An exported scenario has no step labels, so a question that plays until a labeled step plays until the end instead.
+ */
+const withoutStepLabel = (question: ScenarioQuestion | null): ScenarioQuestion | null =>
   question === null || question.until === '' ? question : { ...question, until: 'end' };

@@ -3,16 +3,16 @@ import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { ScenarioMetadata } from '../../../formats/scenario/metadata.ts';
 
 export interface ScenarioState {
-  /** Names of library scenarios that the reader has seen to their end. */
+  /** The names of the library scenarios that the user has played to the end. */
   readonly completedScenarios: readonly string[];
 }
 
 export const initialScenarioState: ScenarioState = { completedScenarios: [] };
 
-/** A scenario of the library as a card shows it. */
+/** The data on a library scenario's card. */
 export interface LibraryCard extends ScenarioMetadata {
   readonly name: string;
-  /** From 1, as scripts and books of the project count them: 8 is Figure 8. */
+  /** The scenario's number in the library. Variants of a scenario share a number. */
   readonly number: number;
   readonly pack: string;
   readonly rules: readonly RuleId[];

@@ -4,9 +4,9 @@ import { startTestStore } from '../testing/test-store.ts';
 import { getCurrentStep, countEventsSharedWithScenario } from '../run/story.ts';
 import { toCompleteQuestion, whyQuestionIncomplete } from './story-editor.ts';
 
-test('notes and questions stand in the order of the run, and what is removed can be had back', async () => {
+test('notes and questions are sorted by time, and a removed one can be restored', async () => {
   const { actions, state, until } = await startTestStore();
-  const told = () => state().scenario!.story.map(({ note, question }) => [note, question !== null]);
+  const storySummary = () => state().scenario!.story.map(({ note, question }) => [note, question !== null]);
   const first = { events: state().events, now: state().clock };
   actions.step();
   await until(({ events }) => events > first.events);
@@ -16,28 +16,28 @@ test('notes and questions stand in the order of the run, and what is removed can
   await until(({ events }) => events === first.events);
   await actions.addStoryStep('note');
   actions.updateStoryStep(0, { note: 'first' });
-  expect(told()).toEqual([
+  expect(storySummary()).toEqual([
     ['first', false],
     ['later', true],
   ]);
 
-  // One moment has one step: a question joins the note that is there.
+  // A moment has at most one step, so the question is added to the existing note.
   await actions.addStoryStep('question');
-  expect(told()).toEqual([
+  expect(storySummary()).toEqual([
     ['first', true],
     ['later', true],
   ]);
 
   actions.removeStoryStep(1);
-  expect(told()).toEqual([['first', true]]);
+  expect(storySummary()).toEqual([['first', true]]);
   const { text, button } = state().notices.at(-1)!;
   expect(text).toBe('The question was removed.');
   button!.run();
-  expect(told()).toHaveLength(2);
+  expect(storySummary()).toHaveLength(2);
 });
 
-/** A question that was written, and another future in which a server crashes before it. */
-async function beforeItsQuestion() {
+/** Adds a question, then steps back and crashes a server, which creates a branch without that question. */
+async function branchBeforeQuestion() {
   const scene = await startTestStore();
   const { actions, state, until } = scene;
   const { events } = state();
@@ -51,8 +51,8 @@ async function beforeItsQuestion() {
   return { ...scene, written };
 }
 
-test('what was written for another future can be had back', async () => {
-  const { actions, state, written } = await beforeItsQuestion();
+test('notes from another branch are replaced when writing on this one, and can be restored', async () => {
+  const { actions, state, written } = await branchBeforeQuestion();
   await actions.addStoryStep('note');
   expect(state().scenario!.story).toMatchObject([{ question: null }]);
   const { text, button } = state().notices.at(-1)!;
@@ -61,8 +61,8 @@ test('what was written for another future can be had back', async () => {
   expect(state().scenario).toBe(written);
 });
 
-test('a note is written in any future, stays in it, and travels with it', async () => {
-  const { actions, state, environment, storage } = await beforeItsQuestion();
+test('a note belongs to the branch where it was written, and is included in saves and links', async () => {
+  const { actions, state, environment, storage } = await branchBeforeQuestion();
   await actions.addStoryStep('note');
   for (const note of ['S', 'S1', 'S1 is down']) actions.updateStoryStep(0, { note });
   const { branch, events } = state();
@@ -88,8 +88,8 @@ test.each([
     { answers: [...answers(true), { text: ' ', right: false, because: '' }] },
     'Add at least two answer options.',
   ],
-  ['the right one', { answers: answers(false, false) }, 'Mark one option as correct.'],
-])('says what is missing before it can be asked: %s', (_, changes, sentence) => {
+  ['the correct answer', { answers: answers(false, false) }, 'Mark one option as correct.'],
+])('reports what an incomplete question is missing: %s', (_, changes, sentence) => {
   expect(whyQuestionIncomplete({ ...question, ...changes })).toBe(sentence);
   expect(toCompleteQuestion({ ...question, ...changes }) === null).toBe(sentence !== '');
 });

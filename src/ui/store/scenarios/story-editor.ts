@@ -1,4 +1,4 @@
-/** Notes and questions that the reader puts into the run that is shown: it becomes a scenario of his own by that. */
+/** Lets the user add notes and questions to the current run, which turns it into a custom scenario. */
 import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { ScenarioQuestion } from '../../../formats/scenario/types.ts';
 import type { Notices } from '../notices/notices.ts';
@@ -9,16 +9,16 @@ import type { SliceStore } from '../slice.ts';
 import { scenarioText } from './text.ts';
 
 export interface StoryEditorActions {
-  /** A note at the present moment, or a question; what is told there already goes on. */
+  /** Adds a note or a question at the current moment. An existing step at that moment keeps its content. */
   addStoryStep(kind: 'note' | 'question'): Promise<void>;
-  /** By its position in the story. */
+  /** `at` is the step's index in the story. */
   updateStoryStep(at: number, changes: Partial<Pick<StoryStep, 'note' | 'question'>>): void;
   removeStoryStep(at: number): void;
   setScenarioTitle(title: string): void;
 }
 
-const ANSWER = { text: '', right: false, because: '' } as const;
-const EMPTY: ScenarioQuestion = { text: '', answers: [ANSWER, ANSWER], until: '' };
+const EMPTY_ANSWER = { text: '', right: false, because: '' } as const;
+const EMPTY_QUESTION: ScenarioQuestion = { text: '', answers: [EMPTY_ANSWER, EMPTY_ANSWER], until: '' };
 
 interface Dependencies {
   readonly store: SliceStore<RunState>;
@@ -29,12 +29,12 @@ interface Dependencies {
 export function createStoryEditor({ store, notices, playback }: Dependencies): StoryEditorActions {
   const { getState, setState, subscribe } = store;
 
-  /** Of a scenario that was somebody else's what belongs to the shown line is taken over. */
-  function tell(change: (story: readonly StoryStep[]) => readonly StoryStep[], title?: string): void {
+  /** Makes the story a custom one and applies the change. Only the steps on the current branch are kept. */
+  function editStory(change: (story: readonly StoryStep[]) => readonly StoryStep[], title?: string): void {
     const state = getState();
     if (state.run === null) return;
-    const told = getBranchStory(state);
-    const story = change(told)
+    const branchStory = getBranchStory(state);
+    const story = change(branchStory)
       .toSorted((a, b) => a.moment.events - b.moment.events)
       .map((step, index) => ({ ...step, index }));
     const scenario: OpenScenario = {
@@ -46,23 +46,24 @@ export function createStoryEditor({ store, notices, playback }: Dependencies): S
       branch: state.branch,
     };
     setState({ scenario });
-    const left = state.scenario;
-    if (left?.name === '' && left.story.length > told.length) offer(scenarioText.elsewhere, left);
+    const previous = state.scenario;
+    if (previous?.name === '' && previous.story.length > branchStory.length)
+      offerRestore(scenarioText.elsewhere, previous);
   }
 
-  /** Nothing that somebody has written is gone for good. */
-  function offer(text: string, scenario: OpenScenario | null): void {
+  /** Shows a notice with a button that restores the old scenario, so that the user's writing isn't lost. */
+  function offerRestore(text: string, scenario: OpenScenario | null): void {
     notices.show('info', text, 'story', { label: scenarioText.restore, run: () => setState({ scenario }) });
   }
 
-  /** Until the last picture has come the clock runs on a little. */
-  async function stand(): Promise<void> {
+  /** Pauses playback and waits until it has stopped, so that the clock is exact. */
+  async function pauseAndWait(): Promise<void> {
     playback.pause();
     if (!getState().playing) return;
     await new Promise<void>((resolve) => {
-      const stop = subscribe(({ playing }) => {
+      const unsubscribe = subscribe(({ playing }) => {
         if (playing) return;
-        stop();
+        unsubscribe();
         resolve();
       });
     });
@@ -70,37 +71,37 @@ export function createStoryEditor({ store, notices, playback }: Dependencies): S
 
   return {
     async addStoryStep(kind) {
-      await stand();
+      await pauseAndWait();
       const { events, clock } = getState();
-      const question = kind === 'question' ? EMPTY : null;
-      tell((story) => {
-        const there = story.find(({ moment }) => moment.events === events);
-        const told = { index: 0, moment: { events, now: clock }, note: '', question };
-        if (there === undefined) return [...story, told];
-        return story.map((step) => (step === there ? { ...step, question: step.question ?? question } : step));
+      const question = kind === 'question' ? EMPTY_QUESTION : null;
+      editStory((story) => {
+        const existing = story.find(({ moment }) => moment.events === events);
+        const newStep = { index: 0, moment: { events, now: clock }, note: '', question };
+        if (existing === undefined) return [...story, newStep];
+        return story.map((step) => (step === existing ? { ...step, question: step.question ?? question } : step));
       });
     },
     updateStoryStep: (at, changes) =>
-      tell((story) => story.map((step, i) => (i === at ? { ...step, ...changes } : step))),
+      editStory((story) => story.map((step, i) => (i === at ? { ...step, ...changes } : step))),
     removeStoryStep(at) {
       const { scenario } = getState();
       const kind = scenario?.story[at]?.question ? 'question' : 'note';
-      tell((story) => story.filter((_, i) => i !== at));
-      offer(scenarioText.removed[kind], scenario);
+      editStory((story) => story.filter((_, i) => i !== at));
+      offerRestore(scenarioText.removed[kind], scenario);
     },
-    setScenarioTitle: (title) => tell((story) => story, title),
+    setScenarioTitle: (title) => editStory((story) => story, title),
   };
 }
 
-/** What is missing before anybody can be asked; '' for nothing. */
+/** Returns what the question still needs, or '' if it is complete. */
 export function whyQuestionIncomplete({ text, answers }: ScenarioQuestion): string {
-  const given = answers.filter((answer) => answer.text.trim() !== '');
+  const filled = answers.filter((answer) => answer.text.trim() !== '');
   if (text.trim() === '') return scenarioText.noQuestion;
-  if (given.length < 2) return scenarioText.fewAnswers;
-  return given.some(({ right }) => right) ? '' : scenarioText.noneRight;
+  if (filled.length < 2) return scenarioText.fewAnswers;
+  return filled.some(({ right }) => right) ? '' : scenarioText.noneRight;
 }
 
-/** As it can be asked, without the answers that are empty; null while something is missing. */
+/** Returns the question without its empty answers, or null if it is incomplete. */
 export function toCompleteQuestion(question: ScenarioQuestion | null): ScenarioQuestion | null {
   if (question === null || whyQuestionIncomplete(question) !== '') return null;
   return { ...question, answers: question.answers.filter(({ text }) => text.trim() !== '') };

@@ -1,4 +1,4 @@
-/** All events as a table for spreadsheets (RFC 4180). */
+/** Exports all events as CSV (RFC 4180). */
 import type { EventRow } from '../../../history/index.ts';
 import { plainText, sentencesOf, spokenSentence } from '../../../narration/index.ts';
 import { CLIENT } from '../../../sim/index.ts';
@@ -8,7 +8,7 @@ import type { WorkerSession } from '../run/session.ts';
 
 const COLUMNS = ['time', 'n', 'kind', 'server', 'message', 'rules', 'sentence'] as const;
 
-/** Null when the worker is gone. Times are seconds; `n` counts from 1. */
+/** Resolves with null if the worker has stopped. `time` is in seconds, and `n` counts from 1. */
 export async function fetchEventTable(session: Pick<WorkerSession, 'request'>): Promise<string | null> {
   const lines = [COLUMNS.join(',')];
   const fetchPart = (from: number) => session.request({ type: 'exportEventRows', from });
@@ -25,13 +25,13 @@ function lineOf(row: EventRow): string {
   const { at, id, kind, server, message, fired } = row;
   const rules = [...new Set(fired.map(({ rule }) => rule))].join(' ');
   const time = `${Math.floor(at / SECOND)}.${String(at % SECOND).padStart(6, '0')}`;
-  const who = server === CLIENT ? 'client' : `S${server}`;
-  return [time, id + 1, kind, who, message === 0 ? '' : `m${message}`, rules, plainly(row)]
+  const actor = server === CLIENT ? 'client' : `S${server}`;
+  return [time, id + 1, kind, actor, message === 0 ? '' : `m${message}`, rules, describeRow(row)]
     .map(formatCsvCell)
     .join(',');
 }
 
-const plainly = (row: EventRow): string =>
+const describeRow = (row: EventRow): string =>
   sentencesOf(row)
     .map((sentence) => plainText(spokenSentence(sentence)))
     .join(' ');

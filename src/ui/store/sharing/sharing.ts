@@ -1,4 +1,4 @@
-/** Gives the run to others: as a link, as a trace, as a table. */
+/** Shares the run as a link, a trace or a CSV table. */
 import type { StoreEnvironment } from '../environment.ts';
 import type { LessonState } from '../lessons/state.ts';
 import type { RunCapture } from '../lifecycle/run-capture.ts';
@@ -11,42 +11,42 @@ import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
 
 export interface ShareLink {
-  /** The whole address. */
+  /** The full URL. */
   readonly link: string;
-  /** The part from `#` on, with it. */
+  /** The URL's hash, including the `#`. */
   readonly hash: string;
-  /** Commands of the run that travel in it. */
+  /** The number of commands in the link. */
   readonly commands: number;
   readonly servers: number;
-  /** Branches that travel beside the shown one. */
+  /** The number of branches in the link besides the current one. */
   readonly branches: number;
-  /** It is longer than what every chat program carries: a file is the way out. */
+  /** Whether the link is too long for some chat apps, so that a file is the better choice. */
   readonly tooLong: boolean;
-  /** Others cannot open it: it points to this machine, or to a file. */
+  /** Whether the link points to this machine or to a file, so that other people can't open it. */
   readonly local: boolean;
 }
 
 export interface SharingActions {
   /** Null when there is no run yet. */
   fetchLink(opensAt: LinkStart): Promise<ShareLink | null>;
-  /** Where others find this page: '' for where it is. Remembered on this device. The answer is '' or what is wrong. */
-  setShareBaseUrl(address: string): string;
-  /** As it is set; the default of the build, or where the page is. */
+  /** Saves the base URL for shared links on this device; '' restores the default. Returns '' or a validation error. */
+  setShareBaseUrl(url: string): string;
+  /** Returns the user's base URL, or else the build's default, or else the URL of this page. */
   getShareBaseUrl(): string;
-  /** Lines of the trace; `next` goes on from there and is null after the last. */
+  /** Returns one chunk of the trace. Pass `next` to get the following chunk; it is null after the last one. */
   fetchTrace(from: number): Promise<{ readonly lines: string; readonly next: number | null } | null>;
-  /** All events up to the end of what is known, as CSV. */
+  /** Returns all recorded events as CSV. */
   fetchEventTable(): Promise<string | null>;
-  /** The hash of the state that is shown: equal states have equal hashes, here and everywhere. */
+  /** Returns the hash of the current state. Equal states have equal hashes on every machine. */
   fetchStateHash(): Promise<string | null>;
 }
 
-/** Under which the address for others is stored. */
+/** The storage key of the base URL. */
 const KEY = 'address';
-/** A message of some chat programs holds no more characters. */
-const LONGEST = 2000;
-/** Characters of a trace at once. */
-const TRACE_PART = 400_000;
+/** Some chat apps limit a message to this many characters. */
+const MAX_LINK_LENGTH = 2000;
+/** The number of characters in one chunk of a trace. */
+const TRACE_CHUNK_SIZE = 400_000;
 
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState>;
@@ -66,21 +66,22 @@ export function createSharing({
   writeRunHash,
 }: Dependencies): SharingActions {
   const { getState } = store;
-  let given: string | null = null;
+  let customBaseUrl: string | null = null;
 
   function getShareBaseUrl(): string {
-    given ??= storage.load(KEY, (value) => (typeof value === 'string' && problemOf(value) === '' ? value : '')) ?? '';
-    return given || environment.getDefaultBaseUrl() || environment.getPageUrl();
+    customBaseUrl ??=
+      storage.load(KEY, (value) => (typeof value === 'string' && validateBaseUrl(value) === '' ? value : '')) ?? '';
+    return customBaseUrl || environment.getDefaultBaseUrl() || environment.getPageUrl();
   }
 
   return {
     getShareBaseUrl,
     setShareBaseUrl(typed) {
-      const to = typed.trim().replace(/^https?:/i, (scheme) => scheme.toLowerCase());
-      const problem = problemOf(to);
+      const normalized = typed.trim().replace(/^https?:/i, (scheme) => scheme.toLowerCase());
+      const problem = validateBaseUrl(normalized);
       if (problem !== '') return problem;
-      given = to;
-      storage.save(KEY, to);
+      customBaseUrl = normalized;
+      storage.save(KEY, normalized);
       return '';
     },
     async fetchLink(opensAt) {
@@ -89,19 +90,19 @@ export function createSharing({
       if (run === null) return null;
       const hash = `#${await writeRunHash({ state, branches: await capture.fetchBranches(), opensAt })}`;
       const link = getShareBaseUrl() + hash;
-      const isBare = opensAt === 'blank' || opensAt === 'step';
+      const omitsCommands = opensAt === 'blank' || opensAt === 'step';
       return {
         link,
         hash,
-        commands: isBare ? 0 : run.commands.length,
+        commands: omitsCommands ? 0 : run.commands.length,
         servers: run.options.servers,
-        branches: isBare ? 0 : branches.length - 1,
-        tooLong: link.length > LONGEST,
+        branches: omitsCommands ? 0 : branches.length - 1,
+        tooLong: link.length > MAX_LINK_LENGTH,
         local: isLocalUrl(link),
       };
     },
     async fetchTrace(from) {
-      const reply = await session.request({ type: 'exportTrace', from, limit: TRACE_PART });
+      const reply = await session.request({ type: 'exportTrace', from, limit: TRACE_CHUNK_SIZE });
       return reply?.value ?? null;
     },
     fetchEventTable: () => import('./event-table.ts').then(({ fetchEventTable }) => fetchEventTable(session)),
@@ -112,18 +113,18 @@ export function createSharing({
   };
 }
 
-/** It is written into every link, before `?embed` and `#`. */
-function problemOf(address: string): string {
-  if (address === '') return '';
-  if (!/^https?:\/\/[^/]/i.test(address) || !URL.canParse(address)) return storeText.noAddress;
-  const { username, password } = new URL(address);
+/** Validates a base URL. It appears in every link, followed by `?embed` or `#`. */
+function validateBaseUrl(url: string): string {
+  if (url === '') return '';
+  if (!/^https?:\/\/[^/]/i.test(url) || !URL.canParse(url)) return storeText.noAddress;
+  const { username, password } = new URL(url);
   if (username + password !== '') return storeText.secretAddress;
-  return /[?#]/.test(address) ? storeText.longAddress : '';
+  return /[?#]/.test(url) ? storeText.longAddress : '';
 }
 
-/** Whether an address leads nobody else anywhere: to this very machine, or to a file on it. */
-export function isLocalUrl(address: string): boolean {
-  if (!URL.canParse(address)) return true;
-  const { protocol, hostname } = new URL(address);
+/** Whether the URL is useless to other people, because it points to this machine or to a file. */
+export function isLocalUrl(url: string): boolean {
+  if (!URL.canParse(url)) return true;
+  const { protocol, hostname } = new URL(url);
   return !/^https?:$/.test(protocol) || /^(localhost|.*\.localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/.test(hostname);
 }

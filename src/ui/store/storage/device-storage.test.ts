@@ -4,51 +4,54 @@ import { type FakeStorage, FakeEnvironment } from '../testing/environment.ts';
 
 const isText = (value: unknown) => (typeof value === 'string' ? value : null);
 
-function scene() {
+function setUp() {
   const environment = new FakeEnvironment();
-  const said: string[] = [];
+  const notices: string[] = [];
   const device = createDeviceStorage({
     environment,
-    notices: { show: (_, text) => said.push(text) },
+    notices: { show: (_, text) => notices.push(text) },
   });
-  return { environment, storage: environment.store as FakeStorage, said, device };
+  return { environment, storage: environment.store as FakeStorage, notices: notices, device };
 }
 
-describe('the storage of this device', () => {
-  test('gives back what it was given', () => {
-    const { device, said } = scene();
+describe('device storage', () => {
+  test('saves, loads and removes a value', () => {
+    const { device, notices: notices } = setUp();
     expect(device.load('a', isText)).toBeNull();
     device.save('a', 'text');
     expect(device.load('a', isText)).toBe('text');
     device.remove('a');
     expect(device.load('a', isText)).toBeNull();
-    expect(said).toEqual([]);
+    expect(notices).toEqual([]);
   });
 
-  test.each(['', '{"cut', '42', 'null'])('puts %j aside, where it can still be found, and says so', (text) => {
-    const { device, storage, said } = scene();
-    storage.setItem('raftarium.a', text);
-    expect(device.load('a', isText)).toBeNull();
-    expect(storage.getItem('raftarium.a')).toBeNull();
-    expect(storage.getItem(`raftarium.a${UNREADABLE_SUFFIX}`)).toBe(text);
-    expect(said).toHaveLength(1);
-    expect(said[0]).toContain(`raftarium.a${UNREADABLE_SUFFIX}`);
-  });
+  test.each(['', '{"cut', '42', 'null'])(
+    'moves the unreadable value %j to a backup key, and shows a notice',
+    (text) => {
+      const { device, storage, notices: notices } = setUp();
+      storage.setItem('raftarium.a', text);
+      expect(device.load('a', isText)).toBeNull();
+      expect(storage.getItem('raftarium.a')).toBeNull();
+      expect(storage.getItem(`raftarium.a${UNREADABLE_SUFFIX}`)).toBe(text);
+      expect(notices).toHaveLength(1);
+      expect(notices[0]).toContain(`raftarium.a${UNREADABLE_SUFFIX}`);
+    },
+  );
 
-  test('a list keeps what another tab has added', () => {
-    const { device, storage } = scene();
+  test('keeps the items that another tab has added to a list', () => {
+    const { device, storage } = setUp();
     device.save('done', ['figure-8']);
     storage.setItem('raftarium.done', '["figure-8","split-vote"]');
     expect(device.save('done', ['figure-8', 'figure-7'])).toBe(true);
     expect(storage.getItem('raftarium.done')).toBe('["figure-8","split-vote","figure-7"]');
   });
 
-  test('forbidden or full storage is said once and stops nothing', () => {
-    const { device, environment, said } = scene();
+  test('reports blocked or full storage once, and does not throw', () => {
+    const { device, environment, notices: notices } = setUp();
     environment.store = null;
     expect(device.load('a', isText)).toBeNull();
     expect(device.save('a', 1)).toBe(false);
     device.remove('a');
-    expect(said).toHaveLength(1);
+    expect(notices).toHaveLength(1);
   });
 });

@@ -1,12 +1,12 @@
-/** The browser's storage on this device. It may be forbidden, full or broken: that is said once and nothing stops. */
+/** A wrapper for the browser's storage that never throws. If storage is blocked or full, it shows one notice. */
 import type { StorageLike, StoreEnvironment } from '../environment.ts';
 import type { Notices } from '../notices/notices.ts';
 import { storeText } from '../text.ts';
 
 export interface DeviceStorage {
-  /** The value under `key`, null when there is none. Text that `read` refuses is put aside under another key. */
+  /** Returns the value, or null if there is none. If `read` returns null, the stored text is moved to a backup key. */
   load<T>(key: string, read: (value: unknown) => T | null): T | null;
-  /** False where it could not be kept. A list only grows: what another tab has added to it stays. */
+  /** Returns false on failure. An array is merged with the stored one, so that items from other tabs are kept. */
   save(key: string, value: unknown): boolean;
   remove(key: string): void;
 }
@@ -20,17 +20,17 @@ interface Dependencies {
 }
 
 export function createDeviceStorage({ environment, notices }: Dependencies): DeviceStorage {
-  const say = (text: string) => notices.show('problem', text);
-  let complained = false;
-  function guarded<T>(act: (storage: StorageLike) => T, otherwise: T): T {
+  const showProblem = (text: string) => notices.show('problem', text);
+  let hasReported = false;
+  function guarded<T>(operation: (storage: StorageLike) => T, fallback: T): T {
     try {
-      // Within somebody else's page nothing is kept.
-      if (environment.embedded()) return otherwise;
-      return act(environment.storage());
+      // An embed doesn't use storage.
+      if (environment.embedded()) return fallback;
+      return operation(environment.storage());
     } catch {
-      if (!complained) say(storeText.storageFails);
-      complained = true;
-      return otherwise;
+      if (!hasReported) showProblem(storeText.storageFails);
+      hasReported = true;
+      return fallback;
     }
   }
 
@@ -43,22 +43,22 @@ export function createDeviceStorage({ environment, notices }: Dependencies): Dev
         if (value === null) {
           storage.setItem(PREFIX + key + UNREADABLE_SUFFIX, text);
           storage.removeItem(PREFIX + key);
-          say(storeText.storedStateBroken(PREFIX + key + UNREADABLE_SUFFIX));
+          showProblem(storeText.storedStateBroken(PREFIX + key + UNREADABLE_SUFFIX));
         }
         return value;
       }, null),
     save: (key, value) =>
       guarded((storage) => {
         const stored = Array.isArray(value) ? tryParseJson(storage.getItem(PREFIX + key) ?? '') : null;
-        const whole = Array.isArray(stored) ? [...new Set([...stored, ...(value as unknown[])])] : value;
-        storage.setItem(PREFIX + key, JSON.stringify(whole));
+        const merged = Array.isArray(stored) ? [...new Set([...stored, ...(value as unknown[])])] : value;
+        storage.setItem(PREFIX + key, JSON.stringify(merged));
         return true;
       }, false),
     remove: (key) => guarded((storage) => storage.removeItem(PREFIX + key), undefined),
   };
 }
 
-/** Undefined where it is no JSON. */
+/** Returns undefined for invalid JSON. */
 export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);

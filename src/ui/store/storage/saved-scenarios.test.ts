@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
 import { createSavedScenarios } from './saved-scenarios.ts';
 
-function storageOf(kept: Map<string, string>) {
+function storageOf(items: Map<string, string>) {
   return {
-    getItem: (key: string) => kept.get(key) ?? null,
-    setItem: (key: string, value: string) => void kept.set(key, value),
-    removeItem: (key: string) => void kept.delete(key),
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: (key: string, value: string) => void items.set(key, value),
+    removeItem: (key: string) => void items.delete(key),
   };
 }
-const saving = (kept = new Map<string, string>()) => createSavedScenarios(() => storageOf(kept));
-const forbidden = createSavedScenarios(() => {
+const createSlice = (items = new Map<string, string>()) => createSavedScenarios(() => storageOf(items));
+const blocked = createSavedScenarios(() => {
   throw new Error('forbidden');
 });
 
-test('scenarios are kept by name, and changed by name', async () => {
-  const { saveScenario, fetchSavedScenarios, renameSavedScenario, removeSavedScenario } = saving();
+test('scenarios are saved, overwritten, renamed and removed by name', async () => {
+  const { saveScenario, fetchSavedScenarios, renameSavedScenario, removeSavedScenario } = createSlice();
   expect(await saveScenario(' B ', 'b')).toBe('');
   expect(await saveScenario('A', 'a')).toBe('');
   expect(await saveScenario('B', 'b2')).toBe('');
@@ -29,8 +29,8 @@ test('scenarios are kept by name, and changed by name', async () => {
   expect(await fetchSavedScenarios()).toEqual([{ name: 'C', text: 'a' }]);
 });
 
-test('a scenario that is added takes the place of none', async () => {
-  const { addScenario, fetchSavedScenarios } = saving();
+test('adding a scenario with an existing name gives it a number instead of overwriting', async () => {
+  const { addScenario, fetchSavedScenarios } = createSlice();
   const long = 'x'.repeat(80);
   for (const title of ['Figure 8', 'Figure 8', 'Figure 8', long, long]) await addScenario(title, title);
   expect((await fetchSavedScenarios()).map(({ name }) => name)).toEqual([
@@ -40,50 +40,50 @@ test('a scenario that is added takes the place of none', async () => {
     `${'x'.repeat(76)} (2)`,
     long,
   ]);
-  expect((await forbidden.addScenario('A', 'a')).problem).toMatch(/Download the scenario file/);
+  expect((await blocked.addScenario('A', 'a')).problem).toMatch(/Download the scenario file/);
 });
 
-test('what another tab has saved under a name since stays beside it', async () => {
-  const kept = new Map<string, string>();
-  const [here, there] = [saving(kept), saving(kept)];
-  await here.saveScenario('A', 'old');
-  await there.fetchSavedScenarios();
-  await there.saveScenario('A', 'there');
-  await there.saveScenario('B', 'b');
-  await here.saveScenario('A', 'here');
-  expect(await there.fetchSavedScenarios()).toEqual([
+test('overwriting a name keeps another tab’s unseen version under a numbered name', async () => {
+  const items = new Map<string, string>();
+  const [thisTab, otherTab] = [createSlice(items), createSlice(items)];
+  await thisTab.saveScenario('A', 'old');
+  await otherTab.fetchSavedScenarios();
+  await otherTab.saveScenario('A', 'there');
+  await otherTab.saveScenario('B', 'b');
+  await thisTab.saveScenario('A', 'here');
+  expect(await otherTab.fetchSavedScenarios()).toEqual([
     { name: 'A', text: 'here' },
     { name: 'A (2)', text: 'there' },
     { name: 'B', text: 'b' },
   ]);
 });
 
-test('a name is neither empty nor endless', async () => {
-  expect(await saving().saveScenario('  ', 'x')).toBe('Enter a name for the scenario.');
-  expect(await saving().saveScenario('x'.repeat(81), 'x')).toBe('The name can be at most 80 characters long.');
+test('rejects an empty or overlong name', async () => {
+  expect(await createSlice().saveScenario('  ', 'x')).toBe('Enter a name for the scenario.');
+  expect(await createSlice().saveScenario('x'.repeat(81), 'x')).toBe('The name can be at most 80 characters long.');
 });
 
-test('a draft lasts until it is empty', async () => {
-  const { saveDraft, fetchDraft } = saving();
+test('a draft is kept until an empty one is saved', async () => {
+  const { saveDraft, fetchDraft } = createSlice();
   expect(await saveDraft('{')).toBe('');
   expect(await fetchDraft()).toBe('{');
   await saveDraft('');
   expect(await fetchDraft()).toBe('');
 });
 
-test('storage that fails is said, and nothing is thrown', async () => {
+test('a storage failure returns an error message instead of throwing', async () => {
   const sentence = 'Browser storage is full or unavailable. Download the scenario file to keep your work.';
-  expect(await forbidden.saveScenario('A', 'a')).toBe(sentence);
-  expect(await forbidden.saveDraft('a')).toBe(sentence);
-  expect(await forbidden.fetchSavedScenarios()).toEqual([]);
-  expect(await forbidden.fetchDraft()).toBe('');
+  expect(await blocked.saveScenario('A', 'a')).toBe(sentence);
+  expect(await blocked.saveDraft('a')).toBe(sentence);
+  expect(await blocked.fetchSavedScenarios()).toEqual([]);
+  expect(await blocked.fetchDraft()).toBe('');
 });
 
-test.each(['{', '{}', '[1]', '[{"name":1}]'])('what cannot be read is put aside: %s', async (text) => {
-  const kept = new Map([['raftarium.scenarios', text]]);
-  const { fetchSavedScenarios, saveScenario } = saving(kept);
+test.each(['{', '{}', '[1]', '[{"name":1}]'])('unreadable data is copied to a backup key: %s', async (text) => {
+  const items = new Map([['raftarium.scenarios', text]]);
+  const { fetchSavedScenarios, saveScenario } = createSlice(items);
   expect(await fetchSavedScenarios()).toEqual([]);
   await saveScenario('A', 'a');
   expect(await fetchSavedScenarios()).toEqual([{ name: 'A', text: 'a' }]);
-  expect(kept.get('raftarium.scenarios.unreadable')).toBe(text);
+  expect(items.get('raftarium.scenarios.unreadable')).toBe(text);
 });

@@ -1,96 +1,98 @@
-/** Scenarios that the reader saves on this device. Storage may be forbidden, full or broken: each answer says what came of it. */
+/** The scenarios that the user saves on this device, and the editor's draft. */
 import type { StorageLike } from '../environment.ts';
 import { UNREADABLE_SUFFIX } from './device-storage.ts';
 
-/** A scenario as text; every name is there once. */
+/** A scenario's source text under a unique name. */
 export interface SavedScenario {
   readonly name: string;
   readonly text: string;
 }
 
-/** What the reader writes. Answers are '' where it was kept, else a sentence: nothing is lost silently. */
+/**
+ * The methods that write resolve with '' on success and otherwise with an error message, so no work is lost silently.
+ */
 export interface SavedScenarioActions {
-  /** By name; empty where there are none or none can be read. */
+  /** Returns the scenarios sorted by name, or an empty list if they can't be read. */
   fetchSavedScenarios(): Promise<readonly SavedScenario[]>;
   /**
-   * In place of the one that has this name, if there is one. What another tab has kept under it since the last look gets
-   * a number instead.
+   * Overwrites any scenario with this name. If another tab has saved a version that this tab hasn't seen, that version
+   * is kept under a numbered name.
    */
   saveScenario(name: string, text: string): Promise<string>;
-  /** Beside all others: where the title is taken, the name gets a number. */
+  /** Never overwrites: if the title is taken, a number is added to the name. */
   addScenario(title: string, text: string): Promise<{ readonly name: string; readonly problem: string }>;
   renameSavedScenario(name: string, to: string): Promise<string>;
   removeSavedScenario(name: string): Promise<string>;
-  /** What is being written, through a reload; '' for nothing. */
+  /** Returns the editor's draft, or '' if there is none. */
   fetchDraft(): Promise<string>;
   saveDraft(text: string): Promise<string>;
 }
 
-const SAVED = 'raftarium.scenarios';
-const DRAFT = 'raftarium.draft';
-const LONGEST_NAME = 80;
+const SCENARIOS_KEY = 'raftarium.scenarios';
+const DRAFT_KEY = 'raftarium.draft';
+const MAX_NAME_LENGTH = 80;
 
-const words = {
+const errorText = {
   full: 'Browser storage is full or unavailable. Download the scenario file to keep your work.',
   nameless: 'Enter a name for the scenario.',
-  tooLong: `The name can be at most ${LONGEST_NAME} characters long.`,
+  tooLong: `The name can be at most ${MAX_NAME_LENGTH} characters long.`,
   taken: (name: string) => `A saved scenario named “${name}” already exists.`,
   gone: (name: string) => `The saved scenario “${name}” no longer exists.`,
 };
 
-/** `storage` throws where it is forbidden. */
+/** `storage` throws if storage is blocked. */
 export function createSavedScenarios(storage: () => StorageLike): SavedScenarioActions {
   const saved = (): readonly SavedScenario[] =>
     guarded(() => {
-      const text = storage().getItem(SAVED);
+      const text = storage().getItem(SCENARIOS_KEY);
       const list = read(text);
-      // What cannot be read is put aside: the next one that is saved would take its place.
-      if (list === null) storage().setItem(`${SAVED}${UNREADABLE_SUFFIX}`, text!);
+      // Back up unreadable data, because the next save would overwrite it.
+      if (list === null) storage().setItem(`${SCENARIOS_KEY}${UNREADABLE_SUFFIX}`, text!);
       return list ?? [];
     }, []);
-  /** As this tab has last seen or written them. */
+  /** The scenarios as this tab last read or wrote them. */
   let seen: readonly SavedScenario[] = [];
-  const keep = (list: readonly SavedScenario[]): string =>
+  const write = (list: readonly SavedScenario[]): string =>
     guarded(() => {
-      storage().setItem(SAVED, JSON.stringify(list.toSorted((a, b) => (a.name < b.name ? -1 : 1))));
+      storage().setItem(SCENARIOS_KEY, JSON.stringify(list.toSorted((a, b) => (a.name < b.name ? -1 : 1))));
       seen = list;
       return '';
-    }, words.full);
-  const without = (name: string) => saved().filter((one) => one.name !== name);
-  const isSeen = ({ name, text }: SavedScenario) => seen.some((one) => one.name === name && one.text === text);
+    }, errorText.full);
+  const without = (name: string) => saved().filter((entry) => entry.name !== name);
+  const isSeen = ({ name, text }: SavedScenario) => seen.some((entry) => entry.name === name && entry.text === text);
 
   return {
     fetchSavedScenarios: () => Promise.resolve((seen = saved())),
     saveScenario: (raw, text) => {
       const name = raw.trim();
       const list = saved();
-      const taken = new Set(list.map((one) => one.name));
-      const ofAnotherTab = list
-        .filter((one) => one.name === name && one.text !== text && !isSeen(one))
-        .map((one) => ({ name: freeName(name, taken), text: one.text }));
-      return Promise.resolve(nameProblem(name) || keep([...without(name), { name, text }, ...ofAnotherTab]));
+      const taken = new Set(list.map((entry) => entry.name));
+      const fromOtherTab = list
+        .filter((entry) => entry.name === name && entry.text !== text && !isSeen(entry))
+        .map((entry) => ({ name: freeName(name, taken), text: entry.text }));
+      return Promise.resolve(nameProblem(name) || write([...without(name), { name, text }, ...fromOtherTab]));
     },
     addScenario: (title, text) => {
       const list = saved();
-      const name = freeName(title, new Set(list.map((one) => one.name)));
-      return Promise.resolve({ name, problem: keep([...list, { name, text }]) });
+      const name = freeName(title, new Set(list.map((entry) => entry.name)));
+      return Promise.resolve({ name, problem: write([...list, { name, text }]) });
     },
     renameSavedScenario: (name, raw) => {
       const to = raw.trim();
-      const one = saved().find((scenario) => scenario.name === name);
-      if (one === undefined) return Promise.resolve(words.gone(name));
-      if (to !== name && saved().some((scenario) => scenario.name === to)) return Promise.resolve(words.taken(to));
-      return Promise.resolve(nameProblem(to) || keep([...without(name), { name: to, text: one.text }]));
+      const entry = saved().find((scenario) => scenario.name === name);
+      if (entry === undefined) return Promise.resolve(errorText.gone(name));
+      if (to !== name && saved().some((scenario) => scenario.name === to)) return Promise.resolve(errorText.taken(to));
+      return Promise.resolve(nameProblem(to) || write([...without(name), { name: to, text: entry.text }]));
     },
-    removeSavedScenario: (name) => Promise.resolve(keep(without(name))),
-    fetchDraft: () => Promise.resolve(guarded(() => storage().getItem(DRAFT) ?? '', '')),
+    removeSavedScenario: (name) => Promise.resolve(write(without(name))),
+    fetchDraft: () => Promise.resolve(guarded(() => storage().getItem(DRAFT_KEY) ?? '', '')),
     saveDraft: (text) =>
       Promise.resolve(
         guarded(() => {
-          if (text === '') storage().removeItem(DRAFT);
-          else storage().setItem(DRAFT, text);
+          if (text === '') storage().removeItem(DRAFT_KEY);
+          else storage().setItem(DRAFT_KEY, text);
           return '';
-        }, words.full),
+        }, errorText.full),
       ),
   };
 }
@@ -98,17 +100,17 @@ export function createSavedScenarios(storage: () => StorageLike): SavedScenarioA
 function freeName(title: string, taken: ReadonlySet<string>): string {
   for (let n = 1; ; n++) {
     const number = n === 1 ? '' : ` (${n})`;
-    const name = `${title.slice(0, LONGEST_NAME - number.length).trim()}${number}`;
+    const name = `${title.slice(0, MAX_NAME_LENGTH - number.length).trim()}${number}`;
     if (!taken.has(name)) return name;
   }
 }
 
 function nameProblem(name: string): string {
-  if (name === '') return words.nameless;
-  return name.length > LONGEST_NAME ? words.tooLong : '';
+  if (name === '') return errorText.nameless;
+  return name.length > MAX_NAME_LENGTH ? errorText.tooLong : '';
 }
 
-/** Null for what is no list of scenarios. */
+/** Returns null if the text is not a valid list of scenarios. */
 function read(text: string | null): SavedScenario[] | null {
   const value: unknown = guarded(() => JSON.parse(text ?? '[]') as unknown, null);
   return Array.isArray(value) && value.every(isSaved) ? value : null;
@@ -120,10 +122,10 @@ function isSaved(value: unknown): value is SavedScenario {
   return typeof name === 'string' && typeof text === 'string';
 }
 
-function guarded<T>(act: () => T, otherwise: T): T {
+function guarded<T>(operation: () => T, fallback: T): T {
   try {
-    return act();
+    return operation();
   } catch {
-    return otherwise;
+    return fallback;
   }
 }

@@ -1,4 +1,4 @@
-/** Environment made of a hand-driven clock, a storage in memory and a worker at the test's end of the line. */
+/** A fake browser environment for tests: a manually advanced clock, in-memory storage and fake workers. */
 import { FakeWorker } from '../../../workers/rpc/testing/fake-worker.ts';
 import type { SimulationApi } from '../../../workers/simulation/protocol.ts';
 import type { StorageLike, StoreEnvironment } from '../environment.ts';
@@ -27,13 +27,13 @@ export class FakeEnvironment implements StoreEnvironment {
   copied = '';
   store: StorageLike | null = new FakeStorage();
   readonly workers: FakeWorker<SimulationApi>[] = [];
-  /** Makes what answers for each worker by itself. */
+  /** Creates the request handler for each new worker. With a null handler, the test replies by hand. */
   serveWith: () => FakeWorker<SimulationApi>['serve'] = () => null;
-  private pictures: ((wall: number) => void)[] = [];
+  private frameCallbacks: ((realTime: number) => void)[] = [];
   private timers: { readonly at: number; readonly callback: () => void }[] = [];
-  private visibility: (() => void)[] = [];
-  private leaving: (() => void)[] = [];
-  private visiting: (() => void)[] = [];
+  private visibilityListeners: (() => void)[] = [];
+  private leaveListeners: (() => void)[] = [];
+  private hashListeners: (() => void)[] = [];
 
   startWorker = (): FakeWorker<SimulationApi> => {
     const worker = new FakeWorker<SimulationApi>();
@@ -45,7 +45,7 @@ export class FakeEnvironment implements StoreEnvironment {
     if (this.store === null) throw new Error('forbidden');
     return this.store;
   };
-  onAnimationFrame = (callback: (wall: number) => void): void => void this.pictures.push(callback);
+  onAnimationFrame = (callback: (realTime: number) => void): void => void this.frameCallbacks.push(callback);
   after = (milliseconds: number, callback: () => void): (() => void) => {
     const timer = { at: this.now + milliseconds, callback };
     this.timers.push(timer);
@@ -53,41 +53,41 @@ export class FakeEnvironment implements StoreEnvironment {
   };
   wall = (): number => this.now;
   hidden = (): boolean => this.isHidden;
-  onVisibilityChange = (callback: () => void): void => void this.visibility.push(callback);
-  onLeave = (callback: () => void): void => void this.leaving.push(callback);
+  onVisibilityChange = (callback: () => void): void => void this.visibilityListeners.push(callback);
+  onLeave = (callback: () => void): void => void this.leaveListeners.push(callback);
   prefersReducedMotion = (): boolean => this.reducedMotion;
   randomSeed = (): number => 4242;
   getHash = (): string => this.hash;
-  onHashChange = (callback: () => void): void => void this.visiting.push(callback);
+  onHashChange = (callback: () => void): void => void this.hashListeners.push(callback);
 
   /** The worker that was started last. */
   get worker(): FakeWorker<SimulationApi> {
     return this.workers.at(-1)!;
   }
-  /** Lets one picture of so many wall milliseconds pass, with the timers that end in it and all that was promised. */
+  /** Advances the clock by one animation frame, runs the due timers and frame callbacks, and flushes promises. */
   async picture(milliseconds = 1000 / 60): Promise<void> {
     this.now += milliseconds;
     const due = this.timers.filter((timer) => timer.at <= this.now);
     this.timers = this.timers.filter((timer) => timer.at > this.now);
     for (const { callback } of due) callback();
-    const pictures = this.pictures;
-    this.pictures = [];
-    for (const callback of pictures) callback(this.now);
+    const callbacks = this.frameCallbacks;
+    this.frameCallbacks = [];
+    for (const callback of callbacks) callback(this.now);
     await flushPromises();
   }
-  /** Pictures until so many wall milliseconds have passed. */
+  /** Runs animation frames until this many milliseconds have passed. */
   async pass(milliseconds: number): Promise<void> {
     const until = this.now + milliseconds;
     while (this.now < until) await this.picture();
   }
   setHidden(hidden: boolean): void {
     this.isHidden = hidden;
-    for (const callback of this.visibility) callback();
+    for (const callback of this.visibilityListeners) callback();
   }
   leave(): void {
-    for (const callback of this.leaving) callback();
+    for (const callback of this.leaveListeners) callback();
   }
-  /** The entries that Back leads through, without the present one. */
+  /** The browser history entries before the current one. */
   readonly entries: string[] = [];
   setHash = (hash: string, entry: 'replace' | 'push'): void => {
     if (entry === 'push') this.entries.push(this.hash);
@@ -110,14 +110,14 @@ export class FakeEnvironment implements StoreEnvironment {
   }
   private goTo(hash: string): void {
     this.hash = hash;
-    for (const callback of this.visiting) callback();
+    for (const callback of this.hashListeners) callback();
   }
   get waitsForPicture(): boolean {
-    return this.pictures.length > 0;
+    return this.frameCallbacks.length > 0;
   }
 }
 
-/** After every promise that is already kept. */
+/** Waits until chains of already resolved promises have run. */
 export async function flushPromises(): Promise<void> {
   for (let i = 0; i < 30; i++) await Promise.resolve();
 }

@@ -1,4 +1,4 @@
-/** Frames and what is in them, with the given differences. */
+/** Builders for test frames and messages. */
 import type { Frame, MessageInFlight } from '../../../workers/simulation/frame/types.ts';
 
 export function frame(changes: Partial<Frame> = {}): Frame {

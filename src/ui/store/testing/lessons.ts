@@ -1,11 +1,11 @@
-/** Lessons in a whole store on a hand-driven clock. */
+/** Helpers for testing lessons in a full store with a fake clock. */
 import { vi } from 'vitest';
 import { type Lesson, LESSONS, type LessonQuestion, type LessonPosition } from '../../../content/lessons/index.ts';
 import { type TestStore, startTestStore } from './test-store.ts';
 
-export const until = (holds: () => void) => vi.waitFor(holds, { timeout: 20_000 });
+export const until = (assertion: () => void) => vi.waitFor(assertion, { timeout: 20_000 });
 
-/** One with several questions, in one run. */
+/** A lesson that has several questions and a single run. */
 export const LESSON: Lesson = LESSONS.find(({ id }) => id === 'one-leader-per-term')!;
 export const LESSON_ID = LESSON.id;
 export const questionAt = (step: string): LessonQuestion => LESSON.steps.find(({ id }) => id === step)!.question!;
@@ -13,15 +13,15 @@ export const questionAt = (step: string): LessonQuestion => LESSON.steps.find(({
 export const currentLessonPosition = ({ state }: TestStore): LessonPosition => state().lesson!.position;
 export const stepOf = (scene: TestStore): string => LESSON.steps[currentLessonPosition(scene).step]!.id;
 
-/** Pictures pass until the lesson stands in one of these phases. */
+/** Runs animation frames until the lesson is in one of these phases. */
 export async function advanceToPhase(scene: TestStore, ...phases: readonly string[]): Promise<void> {
-  for (let wall = 0; wall < 120_000; wall += 50) {
+  for (let elapsed = 0; elapsed < 120_000; elapsed += 50) {
     if (phases.includes(scene.state().lesson?.position.phase ?? 'closed')) return;
     await scene.environment.picture(50);
-    // What is loaded late comes by itself.
+    // Let dynamic imports finish.
     await new Promise((resolve) => setTimeout(resolve, 0));
   }
-  throw new Error(`It stands in ${JSON.stringify(scene.state().lesson?.position)}, not in ${phases.join(' or ')}.`);
+  throw new Error(`Expected ${phases.join(' or ')}, got ${JSON.stringify(scene.state().lesson?.position)}.`);
 }
 
 export async function openTestLesson(step = '', prepare?: Parameters<typeof startTestStore>[0]): Promise<TestStore> {

@@ -1,4 +1,4 @@
-/** Workers that search, played by the real handler in the same thread. */
+/** Creates fake model checker workers that run the real service in the same thread. */
 import type { ModelCheckerApi } from '../../../workers/model-checker/protocol.ts';
 import { createModelCheckerService } from '../../../workers/model-checker/service.ts';
 import { FakeWorker } from '../../../workers/rpc/testing/fake-worker.ts';
@@ -7,7 +7,7 @@ export function createFakeModelCheckerWorkers() {
   const workers: FakeWorker<ModelCheckerApi>[] = [];
   function start(): FakeWorker<ModelCheckerApi> {
     const worker = new FakeWorker<ModelCheckerApi>();
-    // Every look at the clock takes a quarter of a slice, so slices are the same on any machine.
+    // Each clock reading advances by a quarter of a slice, so slices are identical on every machine.
     let now = 0;
     const handle = createModelCheckerService(() => (now += 125));
     worker.serve = (request) => new Promise((resolve) => setImmediate(() => resolve(handle(structuredClone(request)))));

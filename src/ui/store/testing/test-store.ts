@@ -1,36 +1,36 @@
-/** A whole store on a hand-driven clock, its worker played by the real handler in the same thread. */
+/** A full store with a fake clock, whose worker runs the real simulation service in the same thread. */
 import { vi } from 'vitest';
 import { createSimulationService } from '../../../workers/simulation/service.ts';
 import { type AppStore, createAppStore } from '../app-store.ts';
 import type { State } from '../state.ts';
 import { FakeEnvironment, flushPromises } from './environment.ts';
 
-/** Wall milliseconds: real ones. */
-const PATIENCE = 20_000;
+/** Measured on the real clock, not the fake one. */
+const STARTUP_TIMEOUT_MS = 20_000;
 
 export interface TestStore extends AppStore {
   readonly environment: FakeEnvironment;
   readonly state: () => State;
-  /** Wall milliseconds until `done`, at most a minute. */
+  /** Runs animation frames until `done`, for at most a minute on the fake clock. Returns the elapsed milliseconds. */
   readonly until: (done: (state: State) => boolean) => Promise<number>;
 }
 
-/** `prepare` changes the environment before the store sees them. */
+/** `prepare` can change the environment before the store is created. */
 export async function startTestStore(prepare: (environment: FakeEnvironment) => void = () => {}): Promise<TestStore> {
   const environment = new FakeEnvironment();
-  // Each worker has a handler of its own, as each has a memory of its own.
+  // Each worker gets its own service, because real workers share no memory.
   environment.serveWith = () => createSimulationService(() => environment.now);
   prepare(environment);
   const appStore = createAppStore(environment);
   appStore.start();
-  // The branches of a run are read by code that the worker loads for them.
+  // Preload the module that the worker imports on demand to restore branches.
   await import('../../../workers/simulation/session/saved-branches.ts');
   await flushPromises();
   const state = appStore.store.getState;
-  // An address is read by code that is loaded for it.
+  // The link parser is loaded on demand, so wait until the run has opened.
   await vi.waitFor(() => {
-    if (state().phase === 'loading') throw new Error('nothing is shown');
-  }, PATIENCE);
+    if (state().phase === 'loading') throw new Error('The run has not opened yet.');
+  }, STARTUP_TIMEOUT_MS);
   await flushPromises();
   return {
     ...appStore,

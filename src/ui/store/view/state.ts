@@ -7,7 +7,7 @@ import type { EventId, MessageId } from '../../../sim/state/types.ts';
 import type { ModelCheckRequest, ModelCheckStart } from '../../../workers/model-checker/protocol.ts';
 
 export interface ViewState {
-  /** What lies over the run, which is kept below it as it is. */
+  /** The page that covers the run, or 'run' for none. The run keeps its state underneath. */
   readonly page:
     | 'run'
     | 'library'
@@ -18,23 +18,23 @@ export interface ViewState {
     | 'logEditor'
     | 'modelChecker'
     | 'game';
-  /** What "Can this happen?" opens with. */
+  /** The query that the model checker opens with. */
   readonly modelCheckPreset: ModelCheckPreset;
-  /** The quiz item and variant that “Check yourself” opens with; null for whatever is due. */
+  /** The item and variant that the quiz opens with; null for the items that are due. */
   readonly quizPreset: { readonly item: string; readonly form: number } | null;
   /** The whole window shows the projector view. */
   readonly presenting: boolean;
-  /** A compact picture within somebody else's page. */
+  /** Whether the app is embedded in another page. */
   readonly embedded: boolean;
-  /** For how many servers "Set the logs" has room: the number chosen last, there or for a new run. */
+  /** The number of servers in the log editor: the size that was last chosen there or for a new run. */
   readonly logEditorSize: number;
   readonly selection: Selection;
   readonly tool: StageTool;
-  /** The server through whose eyes we look; 0 = nobody's. */
+  /** The server whose knowledge "View as" shows; 0 for none. */
   readonly viewAs: ServerId;
   /** The branch that the current branch is compared with; 0 for none. */
   readonly comparedBranch: BranchId;
-  /** The timeline, or the same rows large, as the space-time diagram. */
+  /** Whether the run's history is shown as the timeline or as the larger space-time diagram. */
   readonly dock: 'timeline' | 'spaceTime';
   /** In a short window the timeline is a single strip of leaders until the user unfolds it. */
   readonly timelineUnfolded: boolean;
@@ -55,7 +55,7 @@ export interface ViewState {
   readonly optionsRequests: number;
   /** A setting that its panel should scroll to and focus. */
   readonly requestedSetting: SettingId | null;
-  /** Asked in so many words, "why is there no leader?"; null: Why? follows the selection. */
+  /** An explicit question for the Why? panel, such as "Why is there no leader?"; null to explain the selection. */
   readonly explanationQuery: ExplanationQuery | null;
   /** Phones show one view at a time. */
   readonly phoneView: 'stage' | 'logs' | 'events' | 'more';
@@ -83,7 +83,7 @@ export interface ViewState {
     | 'intervalCheck';
 }
 
-/** A question about all runs. Without a start it is about the present moment; `next`: what could come next? */
+/** A query for the model checker. `start` defaults to the current moment, and `next` asks what could happen next. */
 export interface ModelCheckPreset {
   readonly start?: ModelCheckStart;
   readonly question?: ModelCheckRequest['question'] | 'next';

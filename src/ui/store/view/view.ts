@@ -1,4 +1,4 @@
-/** Changes how the page looks at the run, never the run itself. */
+/** Changes how the run is displayed, never the run itself. */
 import type { ExplanationQuery } from '../../../history/index.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
@@ -11,7 +11,7 @@ export interface ViewActions {
   select(selection: Selection): void;
   setTool(tool: StageTool): void;
   setPanelTab(tab: PanelTab): void;
-  /** The same from anywhere: phones show the side panel as a view of its own. */
+  /** Like `setPanelTab`, but also switches a phone to the view that contains the panel. */
   openPanel(tab: PanelTab): void;
   setPanelOpen(open: boolean): void;
   setDock(dock: ViewState['dock']): void;
@@ -30,7 +30,7 @@ export interface ViewActions {
   setSingleKeys(on: boolean): void;
   setVerbosity(verbosity: ViewState['verbosity']): void;
   openDialog(dialog: ViewState['dialog']): void;
-  /** The last index of the logs that are shown; 0 follows the longest log. */
+  /** Sets the last log index that is shown; 0 follows the end of the longest log. */
   setLogEnd(index: number): void;
 }
 
@@ -43,9 +43,9 @@ export interface ViewSlice {
 }
 
 const LOG_COLUMNS = 40;
-const MOST_MESSAGES = 100;
-/** From so many servers on, lines are drawn for the selection only (design §2). */
-const BIG = 26;
+const MAX_MESSAGES = 100;
+/** From this many servers on, only the selected server's messages are drawn, because more would be unreadable. */
+const LARGE_CLUSTER_SIZE = 26;
 
 export function createView({ getState, setState }: SliceStore<ViewState>): ViewSlice {
   const viewportChange = createSliceEvent();
@@ -54,13 +54,13 @@ export function createView({ getState, setState }: SliceStore<ViewState>): ViewS
   function getViewport(clusterSize: number): FrameViewport {
     const { selection } = getState();
     const inspected = selection.kind === 'server' ? selection.server : 0;
-    const selected = clusterSize >= BIG ? inspected : 0;
-    return { logEnd, logColumns: LOG_COLUMNS, selected, inspected, maxMessages: MOST_MESSAGES };
+    const selected = clusterSize >= LARGE_CLUSTER_SIZE ? inspected : 0;
+    return { logEnd, logColumns: LOG_COLUMNS, selected, inspected, maxMessages: MAX_MESSAGES };
   }
 
   const actions: ViewActions = {
     setLogEditorSize: (logEditorSize) => setState({ logEditorSize }),
-    // A new selection answers for itself: Why? turns to it.
+    // A new selection clears the explicit question, so that Why? explains the selection.
     select(selection) {
       setState({ selection, explanationQuery: null });
       if (selection.kind === 'server') viewportChange.emit();

@@ -8,29 +8,28 @@ import { type DiagramWindow, fitWindow, panWindow, windowRange, zoomWindow } fro
 import { live, useStore } from '../index.ts';
 
 interface DiagramViewport {
-  /** null: it follows the present. */
+  /** Null while the diagram follows the playhead. */
   readonly window: DiagramWindow | null;
-  /** Width while it follows; null: as the speed wants it. */
+  /** The visible duration while following the playhead; null to derive it from the speed. */
   readonly span: Micros | null;
   readonly collapsed: boolean;
 }
 
-/** About three flights of a message, which is what one reads at a time. */
-const USUAL_SPAN = 50_000;
+/** About three message latencies, which is as much as a user can read at a time. */
+const DEFAULT_SPAN = 50_000;
 
-/** Times the length of the run; a run that has just begun counts as this long. */
-const WIDEST = 1.6;
-const MOST_EMPTY = 200_000;
+/** Zooming out stops at this multiple of the run's length. A shorter run counts as `MIN_RUN_LENGTH` long. */
+const MAX_SPAN_FACTOR = 1.6;
+const MIN_RUN_LENGTH = 200_000;
 
 export const useDiagramViewport = create<DiagramViewport>()(() => ({ window: null, span: null, collapsed: false }));
-let automaticSpan = USUAL_SPAN;
+let automaticSpan = DEFAULT_SPAN;
 
-/** The span while nobody has chosen one. */
+/** Sets the span to use until the user chooses one. */
 export const setAutomaticSpan = (span: Micros): void => {
   automaticSpan = span;
 };
 
-/** What is seen at this instant. */
 export function visibleWindow(): DiagramWindow {
   const { window, span } = useDiagramViewport.getState();
   return window ?? { origin: live.playhead, span: span ?? automaticSpan };
@@ -38,13 +37,13 @@ export function visibleWindow(): DiagramWindow {
 
 export const panBy = (by: Micros): void => useDiagramViewport.setState({ window: panWindow(visibleWindow(), by) });
 
-/** Zooms about a time; while the window follows the present it goes on doing so. */
+/** Zooms around the time `at`. If the diagram is following the playhead, it keeps following. */
 export function zoomBy(factor: number, at: Micros = live.playhead): void {
   const { window } = useDiagramViewport.getState();
-  const seen = visibleWindow();
-  // Wider than the run there is nothing to see.
-  const most = Math.max(seen.span, WIDEST * Math.max(MOST_EMPTY, useStore.getState().end.now));
-  const next = zoomWindow(seen, at, Math.min(factor, most / seen.span));
+  const visible = visibleWindow();
+  // There is nothing to see far beyond the ends of the run.
+  const maxSpan = Math.max(visible.span, MAX_SPAN_FACTOR * Math.max(MIN_RUN_LENGTH, useStore.getState().end.now));
+  const next = zoomWindow(visible, at, Math.min(factor, maxSpan / visible.span));
   useDiagramViewport.setState(window === null ? { span: next.span } : { window: next, span: next.span });
 }
 
@@ -53,11 +52,11 @@ export function fitTo(from: Micros, to: Micros): void {
   useDiagramViewport.setState({ window, span: window.span });
 }
 
-/** Stays where it is although the present moves. */
+/** Stops following the playhead, and keeps the current time range. */
 export const holdWindow = (): void => useDiagramViewport.setState({ window: visibleWindow() });
 export const followNow = (): void => useDiagramViewport.setState({ window: null });
 
-/** Brings a time into view with as little movement as can be. */
+/** Pans as little as possible to bring a time into view. */
 export function bringIntoView(at: Micros): void {
   const window = visibleWindow();
   const { from, to } = windowRange(window);

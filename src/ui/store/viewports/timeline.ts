@@ -14,69 +14,72 @@ import {
 import { live, useStore } from '../index.ts';
 
 interface TimelineViewport {
-  /** Steps of zoom away from what fits the speed. */
+  /** The number of zoom steps from the default scale for the current speed. */
   readonly zoom: number;
-  /** The reader has slid the window away from the present. */
+  /** Whether the user has scrolled the timeline away from the playhead. */
   readonly away: boolean;
-  /** Grows when the window is moved by hand; movers and tiles listen. */
+  /** Increases when the user pans or zooms, so that subscribers can redraw. */
   readonly moves: number;
 }
 export const useTimelineViewport = create<TimelineViewport>()(() => ({ zoom: 0, away: false, moves: 0 }));
 export const selectZoom = ({ zoom }: TimelineViewport) => zoom;
 export const selectAway = ({ away }: TimelineViewport) => away;
 
-/** Moves at 60 Hz: never in a state. */
+/** This changes on every animation frame, so it is kept out of the store. */
 let origin: Micros = 0;
 
-/** The present, and how far the run is known. */
+/** Returns the playhead's time and the end of the recorded run. */
 export function getTimelineRunExtent(): RunExtent {
   const { events, end } = useStore.getState();
   const now = live.playhead;
   return { now, end: events >= end.events ? now : Math.max(now, end.now) };
 }
 
-/** The time at the usual place of the now-line. Every mover may ask in every frame. */
+/** Returns the time at the playhead's default x position. It is safe to call several times per animation frame. */
 export function getTimelineOrigin(time: TimelineScale): Micros {
-  const reach = getTimelineRunExtent();
+  const extent = getTimelineRunExtent();
   if (useTimelineViewport.getState().away) {
-    origin = Math.min(origin, reach.end);
-    // The present has come into the window: it need not be fetched.
-    if (isAtHome(reach.now, time)) useTimelineViewport.setState({ away: false });
-  } else origin = followedOrigin(origin, reach, time);
+    origin = Math.min(origin, extent.end);
+    // The playhead has come back into view, so follow it again.
+    if (isPlayheadInView(extent.now, time)) useTimelineViewport.setState({ away: false });
+  } else origin = followedOrigin(origin, extent, time);
   return origin;
 }
 
-const isAtHome = (now: Micros, time: TimelineScale): boolean => {
+const isPlayheadInView = (now: Micros, time: TimelineScale): boolean => {
   const x = xOfTime(now, origin, time);
   return x >= 0 && x <= time.nowX + 0.5;
 };
 
-function moved(time: TimelineScale, zoom: number): void {
-  useTimelineViewport.setState(({ moves }) => ({ zoom, away: !isAtHome(live.playhead, time), moves: moves + 1 }));
+function recordMove(time: TimelineScale, zoom: number): void {
+  useTimelineViewport.setState(({ moves }) => ({
+    zoom,
+    away: !isPlayheadInView(live.playhead, time),
+    moves: moves + 1,
+  }));
 }
 
 export function panTimeline(pixels: number, time: TimelineScale): void {
   origin = panOrigin(origin, pixels / time.scale, timelineLimits(getTimelineRunExtent().end, time));
-  moved(time, useTimelineViewport.getState().zoom);
+  recordMove(time, useTimelineViewport.getState().zoom);
 }
 
-/** To another scale, about x; while the present is followed, about the present. */
+/** Zooms around `x`, or around the playhead while the timeline is following it. */
 export function zoomTimeline(zoom: number, x: number, from: TimelineScale, to: TimelineScale): void {
   const nowX = xOfTime(live.playhead, origin, from);
   const follows = !useTimelineViewport.getState().away && nowX >= from.nowX - 0.5;
   origin = zoomOrigin(origin, follows ? from.nowX : x, from, to, timelineLimits(getTimelineRunExtent().end, to));
-  moved(to, zoom);
+  recordMove(to, zoom);
 }
 
-/** The window goes where the present is. */
+/** Scrolls back to the playhead and follows it. */
 export function followPlayhead(): void {
   useTimelineViewport.setState(({ moves }) => ({ away: false, moves: moves + 1 }));
 }
 
-/** What a pointer means at x pixels from the left edge of the plot, within what is known. */
+/** Returns the time at `x` pixels from the left edge of the plot, clamped to the recorded run. */
 export function getTimeAtX(x: number, time: TimelineScale): Micros {
   return Math.max(0, Math.min(getTimelineRunExtent().end, timeAt(x, origin, time)));
 }
 
-/** x = 0 of the plot lies here. */
 export const getLeftEdgeTime = (time: TimelineScale): Micros => leftEdge(origin, time);
