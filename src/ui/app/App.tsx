@@ -130,8 +130,8 @@ export class ErrorBoundary extends Component<{ readonly children: ReactNode }, {
     if (!this.state.broken) return this.props.children;
     return (
       <main className={styles.broken} role="alert">
-        <h1>{appText.broken}</h1>
-        <p>{appText.brokenAdvice}</p>
+        <h1>{appText.crashed}</h1>
+        <p>{appText.crashAdvice}</p>
         <Button look="primary" onClick={() => window.location.reload()}>
           {appText.reload}
         </Button>

@@ -60,7 +60,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
   async hintSeen({ actions, environment, state }) {
     actions.setSpeed(1);
     actions.play();
-    await environment.pass(10_000);
+    await environment.advance(10_000);
     expect(state().hint).toBe('none');
   },
   async scores(scene, text) {
@@ -80,6 +80,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
   choicesOpen: () => expect(readPreference('choicesOpen')).toBe('true'),
   teachersNote: () => expect(readPreference('teachersNote')).toBe('folded'),
   tourOffered: () => expect(readPreference('tourOffered')).toBe('answered'),
+  // `wall`, `talk` and `place` are a presentation's name, timer and position.
   async wall(_, text) {
     // The module remembers the first name that it reads, so each release needs a fresh copy of it.
     const fresh = (await import(/* @vite-ignore */ `../store/presentation/environment.ts?${text}`)) as {

@@ -17,15 +17,15 @@ export const appText = {
     return `You left your last run at ${formatClock(at)} s. It has ${contents.join(' and ')}.`;
   },
   continueRun: 'Continue where you left off',
-  startNew: 'Not now',
+  notNow: 'Not now',
   notices: 'Notifications',
   dismiss: 'Dismiss',
-  broken: 'The page stopped because of an unexpected error.',
-  brokenAdvice: 'Your run is saved in this browser. Reload the page to continue.',
+  crashed: 'The page stopped because of an unexpected error.',
+  crashAdvice: 'Your run is saved in this browser. Reload the page to continue.',
   reload: 'Reload',
 
   /** Descriptions of search results. */
-  acts: {
+  searchResults: {
     stops: 'Choose which events “Next key event” stops at.',
     branches: 'Rename, compare or delete the branches of this run.',
     experiment: 'Run many elections and measure how long the cluster is without a leader.',
@@ -61,7 +61,7 @@ export const appText = {
     needsTwoSides: 'A partition needs at least one server on each side.',
     noServer: (id: number, size: number) => `There is no S${id}. This cluster has S1 to S${size}.`,
     onlyServer: (id: number) => `There is no S${id}. This cluster has only S1.`,
-    leadsNot: (id: number) => `${server(id)} is not the leader. Select the leader first.`,
+    notLeader: (id: number) => `${server(id)} is not the leader. Select the leader first.`,
     noMessages: 'No messages in flight.',
     noMore: { cause: 'This event has no earlier cause.', effect: 'This event hasn’t had any effects yet.' },
   },

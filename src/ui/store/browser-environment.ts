@@ -10,7 +10,7 @@ export const browserEnvironment: StoreEnvironment = {
     const timer = setTimeout(callback, milliseconds);
     return () => clearTimeout(timer);
   },
-  wall: () => performance.now(),
+  realTime: () => performance.now(),
   hidden: () => document.hidden,
   onVisibilityChange: (callback) => document.addEventListener('visibilitychange', callback),
   onLeave: (callback) => window.addEventListener('pagehide', callback),

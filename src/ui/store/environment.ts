@@ -16,7 +16,7 @@ export interface StoreEnvironment {
   /** Calls back after a delay in real time. Returns a function that cancels the timer. */
   after(milliseconds: number, callback: () => void): () => void;
   /** The real time, as opposed to simulated time, in milliseconds since an arbitrary origin. */
-  wall(): number;
+  realTime(): number;
   hidden(): boolean;
   onVisibilityChange(callback: () => void): void;
   onLeave(callback: () => void): void;

@@ -22,21 +22,21 @@ describe('the first ten seconds', () => {
     await until(({ hint }) => hint === 'crashLeader');
     expect(environment.now).toBeGreaterThanOrEqual(8000);
     actions.dismissHint();
-    await environment.pass(2000);
+    await environment.advance(2000);
     expect(state().hint).toBe('none');
     const later = await startTestStore((s) => (s.store = storage));
-    await later.environment.pass(12_000);
+    await later.environment.advance(12_000);
     expect(later.state().hint).toBe('none');
   });
 
   test('with reduced motion it starts paused, and playing steps at most twice a second', async () => {
     const { state, actions, environment, store } = await startTestStore((s) => (s.reducedMotion = true));
-    await environment.pass(1000);
+    await environment.advance(1000);
     expect(state()).toMatchObject({ phase: 'ready', playing: false, clock: 0 });
     let changes = 0;
     store.subscribe((now, before) => (changes += Number(now.clock !== before.clock)));
     actions.play();
-    await environment.pass(5000);
+    await environment.advance(5000);
     expect(state().clock).toBeGreaterThan(0);
     expect(changes).toBeLessThanOrEqual(11);
   });
@@ -52,7 +52,7 @@ describe('playback speed', () => {
       for (const key of ['servers', 'messages', 'logs', 'clock'] as const)
         changes[key] += Number(now[key] !== before[key]);
     });
-    await environment.pass(2000);
+    await environment.advance(2000);
     for (const count of Object.values(changes)) expect(count).toBeLessThanOrEqual(26);
     expect(changes.clock).toBeGreaterThan(10);
   });
@@ -61,7 +61,7 @@ describe('playback speed', () => {
     const { state, actions, environment } = await startTestStore();
     actions.setSpeed(1);
     const before = state().clock;
-    await environment.pass(1000);
+    await environment.advance(1000);
     expect((state().clock - before) / 1_000_000).toBeCloseTo(1, 0);
     actions.faster();
     expect(state().speedMode).toEqual({ kind: 'fixed', speed: 2 });
@@ -87,14 +87,14 @@ describe('playback speed', () => {
         request.type === 'advance' ? { ...request, to: Math.floor(clock + (request.to - clock) / 10) } : request,
       );
     };
-    await environment.pass(3000);
+    await environment.advance(3000);
     expect(state().tooSlow).toBe(true);
     expect(state().speed).toBeLessThan(50);
     actions.slower();
     expect(state().speedMode).toEqual({ kind: 'fixed', speed: 50 });
     actions.faster();
     environment.worker.serve = serve;
-    await environment.pass(3000);
+    await environment.advance(3000);
     expect(state()).toMatchObject({ tooSlow: false, speed: 100 });
   });
 });
@@ -173,7 +173,7 @@ describe('commands', () => {
 describe('runs', () => {
   test('changing the size starts a new run with a notice, and can be undone', async () => {
     const { state, actions, environment } = await startTestStore();
-    await environment.pass(3000);
+    await environment.advance(3000);
     const { seed } = state().run!;
     const { clock } = state();
     actions.newRun({ servers: 3 });
@@ -185,7 +185,7 @@ describe('runs', () => {
         .notices.map(({ text }) => text)
         .join(),
     ).toContain('unsafe');
-    await environment.pass(500);
+    await environment.advance(500);
     expect(state().undoLabel).toBe('Undo new run');
     actions.undo();
     await flushPromises();
@@ -206,7 +206,7 @@ describe('runs', () => {
     const { seed, options } = state().run!;
     await actions.changeSetting('latency', 20_000);
     await actions.command('setOption', { option: 'preVote', state: 'on' });
-    await environment.pass(500);
+    await environment.advance(500);
     actions.newSeed();
     await flushPromises();
     expect(state().run).toMatchObject({ seed: 4242, commands: [] });
@@ -243,7 +243,7 @@ describe('runs', () => {
 
     environment.visit('cluster?seed=7&servers=3');
     await vi.waitFor(() => expect(state()).toMatchObject({ size: 3, run: { seed: 7 } }));
-    await environment.pass(500);
+    await environment.advance(500);
     actions.undo();
     await flushPromises();
     expect(state()).toMatchObject({ size: 5, run: { seed } });

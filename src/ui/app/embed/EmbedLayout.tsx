@@ -98,7 +98,7 @@ const sharedShortcuts = shortcutsExcept(
 ).map(
   // An embed offers no choice of the next event, so a run with the manual clock can't go past its last event.
   overrideShortcut(['step', 'nextKey', 'nextArrival', 'nudgeForward'], (pressed, runOriginal) =>
-    isPlaybackOver(pressed.state) ? pressed.enter({ kind: 'status', text: embedText.over }) : runOriginal(pressed),
+    isPlaybackOver(pressed.state) ? pressed.enter({ kind: 'status', text: embedText.endOfRun }) : runOriginal(pressed),
   ),
 );
 

@@ -98,7 +98,7 @@ function EmbedTimeline() {
   const row = Math.min(MAX_ROW_HEIGHT, (height - 2 * EDGE) / Math.max(1, size));
   const scale = width / span;
   const now = usePlayhead(scale);
-  const place = embedText.place(formatClock(clock), formatClock(end));
+  const place = embedText.position(formatClock(clock), formatClock(end));
   return (
     <div
       ref={element}

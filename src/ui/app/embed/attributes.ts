@@ -37,7 +37,7 @@ export function readEmbedAttributes(search: string): ParsedAttributes {
     const text = params.get(name);
     if (text === null) return null;
     const found = known.find((value) => value === text) ?? null;
-    if (found === null) problems.push(embedText.unknown(name, text, known));
+    if (found === null) problems.push(embedText.invalidChoice(name, text, known));
     return found;
   }
   function seconds(name: string): Micros | null {
@@ -45,7 +45,7 @@ export function readEmbedAttributes(search: string): ParsedAttributes {
     if (text === null) return null;
     const value = /^\d+(\.\d+)?$/.test(text) ? Number(text) : Infinity;
     if (value <= MAX_SECONDS) return Math.round(value * 1e6);
-    problems.push(embedText.noTime(name, text));
+    problems.push(embedText.invalidTime(name, text));
     return null;
   }
 

@@ -10,17 +10,17 @@ export const embedText = {
   stepBack: 'Step back one event',
   step: 'Step forward one event',
   nothingToPlay: 'Play (unavailable: this run has no events yet)',
-  over: 'This is the end of the run. Press Play to watch it again.',
+  endOfRun: 'This is the end of the run. Press Play to watch it again.',
   noStep: 'Step forward one event (unavailable: this is the end of the run)',
   timeline: 'Playback position',
-  place: (clock: string, end: string) => `${clock} s of ${end} s`,
+  position: (clock: string, end: string) => `${clock} s of ${end} s`,
   open: 'Open',
   openIn: (clock: string) => `Open in Raftarium at ${clock} (new tab)`,
   logs: 'Logs',
   untitled: 'Raft',
-  unknown: (name: string, text: string, known: readonly string[]) =>
+  invalidChoice: (name: string, text: string, known: readonly string[]) =>
     `Invalid embed parameter “${name}=${truncate(text)}”: expected ${formatList(known, 'or')}.`,
-  noTime: (name: string, text: string) =>
+  invalidTime: (name: string, text: string) =>
     `Invalid embed parameter “${name}=${truncate(text)}”: expected a time in seconds, such as 1.25.`,
   emptySpan: 'Invalid embed parameters: “to” must be later than “from”.',
 } as const;

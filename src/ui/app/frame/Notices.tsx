@@ -19,7 +19,7 @@ export function NoticeBars() {
       <Button look="primary" onClick={actions.continuePreviousRun}>
         {appText.continueRun}
       </Button>
-      <Button onClick={actions.discardPreviousRun}>{appText.startNew}</Button>
+      <Button onClick={actions.discardPreviousRun}>{appText.notNow}</Button>
     </section>
   );
 }
@@ -38,7 +38,7 @@ function Stopped() {
 /** Shows which key a multi-key shortcut is waiting for, or why a shortcut did nothing. */
 export function KeyboardModeLine({ mode }: { readonly mode: KeyboardMode }) {
   return (
-    <p role="status" className={styles.line}>
+    <p role="status" className={styles.modeLine}>
       {modeLineText(mode)}
     </p>
   );

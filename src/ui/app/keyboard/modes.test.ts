@@ -14,7 +14,7 @@ function type(mode: KeyboardMode, chords: readonly string[], cluster = connected
     mode = next.mode;
     if (next.command) commands.push(next.command);
   }
-  return { mode, commands: commands };
+  return { mode, commands };
 }
 
 const cut: KeyboardMode = { kind: 'cut', oneWay: false, from: 0 };

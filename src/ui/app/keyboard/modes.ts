@@ -71,7 +71,7 @@ function pressInCut(mode: Extract<KeyboardMode, { kind: 'cut' }>, server: Server
         name: isDirectionCut(cuts, from, server) && isDirectionCut(cuts, server, from) ? 'healLink' : 'cut',
         args: endpoints,
       };
-  return { mode: { kind: 'none' } as const, command: command };
+  return { mode: { kind: 'none' } as const, command };
 }
 
 /** The leader's own number is ignored. */

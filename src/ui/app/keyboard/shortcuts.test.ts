@@ -19,7 +19,7 @@ function press(chord: string, selection: ShortcutContext['state']['selection'] =
       enter: (mode) => modes.push(mode),
       command: (name, args) => commands.push({ name, args }),
     });
-  return { commands: commands, modes };
+  return { commands, modes };
 }
 
 describe('the shortcut table', () => {

@@ -112,7 +112,7 @@ const explicitShortcuts: readonly Shortcut[] = [
       commands: ['transfer'],
       run: onSelectedServer((server, { state, enter }) => {
         const isLeader = state.servers[server]?.role === 'leader';
-        enter(isLeader ? { kind: 'transfer', server } : { kind: 'status', text: appText.modes.leadsNot(server) });
+        enter(isLeader ? { kind: 'transfer', server } : { kind: 'status', text: appText.modes.notLeader(server) });
       }),
     },
   ]),

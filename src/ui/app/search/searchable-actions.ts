@@ -89,10 +89,20 @@ export function searchableActions(mac: boolean): readonly SearchableAction[] {
 /** Actions that have neither a shortcut nor a simulator command. */
 const otherActions: readonly SearchableAction[] = [
   { id: 'newRun', title: dialogText.newRun.title, help: dialogText.newRun.serversNote, run: openDialog('newRun') },
-  { id: 'stops', title: dialogText.stops.title, help: appText.acts.stops, run: openDialog('keyEvents') },
-  { id: 'branches', title: dialogText.branches.title, help: appText.acts.branches, run: openDialog('branches') },
+  { id: 'stops', title: dialogText.stops.title, help: appText.searchResults.stops, run: openDialog('keyEvents') },
+  {
+    id: 'branches',
+    title: dialogText.branches.title,
+    help: appText.searchResults.branches,
+    run: openDialog('branches'),
+  },
   { id: 'quiz', title: quizText.title, help: quizText.sentence, run: openPage('quiz') },
-  { id: 'experiment', title: experimentText.title, help: appText.acts.experiment, run: openPage('experiment') },
+  {
+    id: 'experiment',
+    title: experimentText.title,
+    help: appText.searchResults.experiment,
+    run: openPage('experiment'),
+  },
   {
     id: 'game',
     title: 'Break it',
@@ -117,7 +127,7 @@ const otherActions: readonly SearchableAction[] = [
     help: 'Use the model checker to search exhaustively for a counterexample.',
     run: openModelChecker({ start: { kind: 'small' } }),
   },
-  { id: 'editor', title: editorText.title, help: appText.acts.editor, run: openPage('editor') },
+  { id: 'editor', title: editorText.title, help: appText.searchResults.editor, run: openPage('editor') },
 ].map((action) => ({ ...action, key: '' }));
 
 /** Returns the handler for a command, or null if the command needs the side panel and there is none. */

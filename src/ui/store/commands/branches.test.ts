@@ -15,7 +15,7 @@ async function startWithTwoBranches(prepare: Parameters<typeof startTestStore>[0
   const scene = await startTestStore(prepare);
   const { actions, environment } = scene;
   actions.setSpeed(1);
-  await environment.pass(3000);
+  await environment.advance(3000);
   actions.seek(SECOND);
   await flushPromises();
   expect(await actions.command('crash', { server: 2 })).toBe('');
@@ -140,7 +140,7 @@ describe('bookmarks', () => {
     first.actions.addBookmark('as it was');
     first.actions.showBranch(2);
     first.actions.play();
-    await first.environment.pass(1000);
+    await first.environment.advance(1000);
     first.actions.seekEvent(180);
     await flushPromises();
     first.actions.addBookmark('here');
@@ -210,7 +210,7 @@ test('a worker crash preserves all branches, the bookmarks and the current posit
   const scene = await startWithTwoBranches();
   const { state, actions, environment } = scene;
   actions.play();
-  await environment.pass(1000);
+  await environment.advance(1000);
   actions.seekEvent(180);
   await flushPromises();
   actions.addBookmark('kept');

@@ -14,7 +14,7 @@ async function startWithAddedServer(prepare: Parameters<typeof startTestStore>[0
   await until((now) => now.clock >= SECOND && findLeader(now) !== null);
   expect(await actions.command('addServer', {})).toBe('');
   await until(({ members }) => members.now.voters.includes(6));
-  await environment.pass(200);
+  await environment.advance(200);
   actions.pause();
   await flushPromises();
   actions.select({ kind: 'server', server: 6 });
@@ -64,7 +64,7 @@ describe('an added server', () => {
     await flushPromises();
     await actions.command('crash', { server: 1 });
     actions.play();
-    await environment.pass(3000);
+    await environment.advance(3000);
     actions.pause();
     await flushPromises();
     actions.compareWith(1);

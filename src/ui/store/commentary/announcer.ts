@@ -26,7 +26,7 @@ type State = ViewState & RunState & CommentaryState;
 
 interface Dependencies {
   readonly store: SliceStore<State>;
-  readonly environment: Pick<StoreEnvironment, 'wall'>;
+  readonly environment: Pick<StoreEnvironment, 'realTime'>;
   readonly frames: Pick<FramePublisher, 'onBeforeFrame' | 'onVerdict'>;
 }
 
@@ -61,7 +61,7 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
 
   frames.onVerdict(announceVerdict);
   frames.onBeforeFrame((frame) => {
-    const realTime = environment.wall();
+    const realTime = environment.realTime();
     const { verbosity, playing, violations } = getState();
     if (frame.keyframe) setState({ announcements: { polite: '', alert: '' } });
     announceVerdict(frame.verdict);

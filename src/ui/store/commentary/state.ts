@@ -10,6 +10,7 @@ export interface CommentaryState {
 }
 
 export interface EventListState {
+  /** `refused` shows rejected requests and denied votes. */
   readonly filter: 'key' | 'all' | 'faults' | 'refused';
   readonly server: ServerId;
   /** Newest first. */

@@ -41,15 +41,15 @@ function setUp(settings = randomTimeouts.settings.slice(-2)) {
   return {
     ...experimentActions,
     state: useExperiment.getState,
-    workers: workers,
+    workers,
     counts,
-    predictAndStart: predictAndStart,
+    predictAndStart,
   };
 }
 
 describe('an experiment', () => {
   test('starts only after both predictions have been made', () => {
-    const { start, setPrediction, state, workers: workers } = setUp();
+    const { start, setPrediction, state, workers } = setUp();
     start();
     setPrediction({ fastest: '150-200' });
     start();
@@ -62,7 +62,7 @@ describe('an experiment', () => {
   });
 
   test('requests the missing trials of each setting, fastest setting first, until all are done', async () => {
-    const { predictAndStart: predictAndStart, state, workers: workers, counts } = setUp();
+    const { predictAndStart, state, workers, counts } = setUp();
     predictAndStart();
     await workers[0]!.answer(2);
     expect(counts()).toEqual([0, 2]);
@@ -76,7 +76,7 @@ describe('an experiment', () => {
   });
 
   test('stops immediately, keeps its results, and continues in a new worker', async () => {
-    const { predictAndStart: predictAndStart, stop, start, state, workers: workers, counts } = setUp();
+    const { predictAndStart, stop, start, state, workers, counts } = setUp();
     predictAndStart();
     await workers[0]!.answer(3);
     stop();
@@ -88,7 +88,7 @@ describe('an experiment', () => {
   });
 
   test('keeps the finished trials when the trial count changes', async () => {
-    const { predictAndStart: predictAndStart, setTrialCount, state, workers: workers } = setUp();
+    const { predictAndStart, setTrialCount, state, workers } = setUp();
     predictAndStart();
     await workers[0]!.answer(9);
     await workers[0]!.answer(9);
@@ -100,7 +100,7 @@ describe('an experiment', () => {
   });
 
   test('fails when its worker crashes, and can be retried', async () => {
-    const { predictAndStart: predictAndStart, start, state, workers: workers, counts } = setUp();
+    const { predictAndStart, start, state, workers, counts } = setUp();
     predictAndStart();
     await workers[0]!.answer(2);
     workers[0]!.crash();
@@ -112,7 +112,7 @@ describe('an experiment', () => {
   });
 
   test('fails when a trial throws', async () => {
-    const { predictAndStart: predictAndStart, state, workers: workers } = setUp();
+    const { predictAndStart, state, workers } = setUp();
     predictAndStart();
     workers[0]!.reply({ ok: false, error: { kind: 'crashed', message: 'invariant' } });
     await flushPromises();
@@ -120,7 +120,7 @@ describe('an experiment', () => {
   });
 
   test('discards the predictions and results on reset', async () => {
-    const { predictAndStart: predictAndStart, reset, state, workers: workers, counts } = setUp();
+    const { predictAndStart, reset, state, workers, counts } = setUp();
     predictAndStart();
     await workers[0]!.answer(4);
     reset();
@@ -129,7 +129,7 @@ describe('an experiment', () => {
   });
 
   test('fetches a trial as a scenario', async () => {
-    const { fetchTrial, leave, workers: workers } = setUp();
+    const { fetchTrial, leave, workers } = setUp();
     const fetched = fetchTrial('150-200', 3);
     await workers[0]!.answer(1);
     expect((await fetched)?.text).toContain('Election timeouts of 150–200 ms, trial 3');

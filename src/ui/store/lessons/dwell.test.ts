@@ -63,7 +63,7 @@ async function playLesson(lesson: Lesson, reducedMotion: boolean): Promise<reado
 async function playUntilWaiting({ state, environment }: TestStore): Promise<void> {
   for (let frames = 0; frames < 2000; frames++) {
     if (WAITING_PHASES.has(state().lesson?.position.phase ?? '')) return;
-    await environment.picture(FRAME_MS);
+    await environment.nextFrame(FRAME_MS);
     // Let dynamic imports finish.
     if (frames % 10 === 0) await new Promise((resolve) => setTimeout(resolve, 0));
   }

@@ -198,7 +198,7 @@ export function createLessonPlayer({
     const problem = await driveRun((target) => target);
     if (problem !== '') {
       close();
-      notices.show('problem', lessonText.refused(problem));
+      notices.show('problem', lessonText.cannotOpen(problem));
     } else if (arrived && lesson !== null && getState().lesson?.position === lesson.position) {
       afterArriving(lesson.lesson, lesson.position);
     }
@@ -215,7 +215,7 @@ export function createLessonPlayer({
     const lessonRun = await loadRunByName(target.run);
     // If the position changed while the run was loading, that change has already moved the run.
     if (getState().lesson?.position !== lesson.position) return '';
-    return lessonRun === null ? lessonText.notThere : driver.driveTo(mode(target), lessonRun, open);
+    return lessonRun === null ? lessonText.simulationStopped : driver.driveTo(mode(target), lessonRun, open);
   }
 
   function close(): void {
@@ -239,7 +239,7 @@ export function createLessonPlayer({
     const target = playbackTargetFor(lesson, position);
     const lessonRun = await loader(target.run);
     // Leave the state unchanged if the lesson's run can't be loaded.
-    if (lessonRun === null) return lessonText.notThere;
+    if (lessonRun === null) return lessonText.simulationStopped;
     driver.stop();
     runBefore = null;
     loadRunByName = loader;
@@ -255,7 +255,7 @@ export function createLessonPlayer({
       return opening;
     });
     if (problem !== '') close();
-    return problem === '' ? '' : lessonText.refused(problem);
+    return problem === '' ? '' : lessonText.cannotOpen(problem);
   }
 
   async function openAt(id: string, stepId: string, how: LessonOpenMode): Promise<string> {

@@ -11,7 +11,7 @@ import type { LessonProgress } from './state.ts';
 /** Advances to the next task, and gives the lesson time to start watching the task's condition. */
 async function advanceToTask(scene: TestStore): Promise<void> {
   await advanceToPhase(scene, 'doing');
-  await scene.environment.pass(200);
+  await scene.environment.advance(200);
 }
 
 test('the user completes or skips the tasks of a lesson in order', async () => {
@@ -60,7 +60,7 @@ test('playback resumes after the user runs a command during a task', async () =>
   await advanceToTask(scene);
   // The task asks for a crash, so a write doesn't complete it.
   expect(await actions.command('write', { target: 0, op: 'set', key: 'x', value: '1' })).toBe('');
-  await scene.environment.pass(100);
+  await scene.environment.advance(100);
   expect(state().playing).toBe(true);
   expect(currentLessonPosition(scene).phase).toBe('doing');
 });
@@ -78,7 +78,7 @@ test('a lesson with several runs switches between them without adding browser hi
   await actions.goToLessonStep(other);
   await advanceToPhase(scene, 'reading', 'asking', 'doing');
   expect(state().run).not.toEqual(first);
-  await environment.pass(1000);
+  await environment.advance(1000);
   await until(() => expect(environment.hash).toBe(`lesson/${multiRunLesson.id}/${multiRunLesson.steps[other]!.id}`));
   expect(environment.entries).toHaveLength(1);
   await actions.backInLesson();

@@ -27,7 +27,7 @@ test('a lesson opens at its first step in a new history entry, with the run held
   expect(currentLessonPosition(scene)).toMatchObject({ step: 0, phase: 'reading' });
   expect(state().hold).not.toBeNull();
   expect(state().end.events).toBeLessThanOrEqual(state().hold!.events);
-  await environment.pass(1000);
+  await environment.advance(1000);
   await until(() => expect(environment.hash).toBe(`lesson/${LESSON_ID}/${LESSON.steps[0]!.id}`));
   expect(environment.entries).toHaveLength(1);
 });
@@ -44,19 +44,19 @@ test('the recorded answer and the exported results have both lines of the chosen
 test('a question holds the run until it is answered, and a wrong observation causes a slow replay', async () => {
   const scene = await openTestLesson('s3-is-asked-twice');
   const { actions, state } = scene;
-  const asked = questionAt('s3-is-asked-twice');
+  const question = questionAt('s3-is-asked-twice');
   const before = state().events;
   expect(currentLessonPosition(scene).phase).toBe('asking');
   expect(await actions.command('crash', { server: 1 })).toContain('Submit an answer to the question first');
   actions.goToEnd();
   actions.step();
-  await scene.environment.pass(500);
+  await scene.environment.advance(500);
   expect(state().events).toBe(before);
 
   actions.submitAnswer();
-  await scene.environment.pass(100);
+  await scene.environment.advance(100);
   expect(currentLessonPosition(scene).phase, 'no answer was chosen').toBe('asking');
-  const wrong = wrongAnswers(asked.prompt, 5).at(-1)!;
+  const wrong = wrongAnswers(question.prompt, 5).at(-1)!;
   await actions.draftAnswer(wrong);
   expect(state().lesson!.draft).toEqual(wrong);
   await actions.submitAnswer();
@@ -64,15 +64,15 @@ test('a question holds the run until it is answered, and a wrong observation cau
   await advanceToPhase(scene, 'observing');
   const after = state().events;
   expect(after).toBeGreaterThan(before);
-  await actions.submitObservation(wrongObservation(asked));
+  await actions.submitObservation(wrongObservation(question));
   expect(currentLessonPosition(scene).phase).toBe('replaying');
   await scene.until(({ events }) => events === before);
   await advanceToPhase(scene, 'observing');
   expect(state().events).toBe(after);
-  await actions.submitObservation(rightObservation(asked));
+  await actions.submitObservation(rightObservation(question));
   expect(currentLessonPosition(scene)).toMatchObject({
     phase: 'explaining',
-    observed: [wrongObservation(asked), rightObservation(asked)],
+    observed: [wrongObservation(question), rightObservation(question)],
   });
   expect(state().lesson!.grade).toMatchObject({ right: false });
   expect(state().lesson!.grade!.wrong!.misconception).not.toBe('');
@@ -121,13 +121,13 @@ test('finishing a lesson records the answers, and resets the resume point to the
   expect(table[1]).toContain(`${LESSON_ID}/${questions[0]!.id}`);
   await scene.actions.eraseProgress();
   expect(scene.state().progress).toEqual({ lessons: {}, answers: [] });
-  expect([...store.kept.keys()]).not.toContain('raftarium.progress');
+  expect([...store.items.keys()]).not.toContain('raftarium.progress');
 });
 
 test('a lesson resumes where the user stopped, even after a reload', async () => {
   const store = new FakeStorage();
   const first = await openTestLesson('candidates', (environment) => (environment.store = store));
-  await first.environment.pass(1000);
+  await first.environment.advance(1000);
   const { hash } = first.environment;
   expect(hash).toBe(`lesson/${LESSON_ID}/candidates`);
   first.environment.leave();
@@ -178,7 +178,7 @@ describe('user actions during a lesson', () => {
     await actions.leaveLesson();
     await until(() => expect(state()).toMatchObject({ lesson: null, hold: null, events }));
     await until(() => expect(state().end.events).toBeGreaterThan(end.events));
-    await environment.pass(1000);
+    await environment.advance(1000);
     await until(() => expect(environment.hash).not.toContain('lesson'));
     expect(await actions.command('crash', { server: 1 })).toBe('');
   });
@@ -186,7 +186,7 @@ describe('user actions during a lesson', () => {
   test('opening another run ends the lesson, and Back returns to the same step', async () => {
     const scene = await openTestLesson('candidates');
     const { actions, state, environment } = scene;
-    await environment.pass(1000);
+    await environment.advance(1000);
     await actions.openScenario('figure-8', { playing: false });
     await until(() => expect(environment.hash).toBe('figure-8'));
     await until(() => expect(state()).toMatchObject({ lesson: null, hold: null }));
@@ -230,10 +230,10 @@ describe('links', () => {
   test.each(['lessons', 'experiment'])('#%s opens a page that covers the run', async (page) => {
     const { state, environment, actions } = await startTestStore((environment) => (environment.hash = page));
     await until(() => expect(state()).toMatchObject({ page, phase: 'ready' }));
-    await environment.pass(1000);
+    await environment.advance(1000);
     expect(environment.hash).toBe(page);
     actions.setPage('run');
-    await environment.pass(1000);
+    await environment.advance(1000);
     await until(() => expect(environment.hash).not.toBe(page));
   });
 });
@@ -246,7 +246,7 @@ test.each(['{', '[]', '{"lessons":{"a":1},"answers":[]}', '{"lessons":{},"answer
     const { actions, state } = await startTestStore((environment) => (environment.store = store));
     await actions.fetchSyllabus();
     expect(state().progress).toEqual({ lessons: {}, answers: [] });
-    expect(store.kept.get('raftarium.progress.unreadable')).toBe(text);
+    expect(store.items.get('raftarium.progress.unreadable')).toBe(text);
     expect(state().notices.at(-1)?.tone).toBe('problem');
   },
 );

@@ -63,7 +63,7 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
       const stored = ('scenario' in run ? await scenarios.loadRun(run.scenario) : null) ?? lessonRun.stored;
       const positioned = { ...stored, at: moment.now, events: moment.events };
       const problem = await runs.switchTo(positioned, { playing: false, addHistoryEntry: true });
-      if (problem !== '') return notices.show('problem', lessonText.refused(problem));
+      if (problem !== '') return notices.show('problem', lessonText.cannotOpen(problem));
       const event = moment.events - 1;
       store.setState({ page: 'run', ...(event >= 0 && { selection: { kind: 'event', event } }) });
     },

@@ -21,9 +21,7 @@ export function whyNoCommand({ lesson, presenting }: State): string {
 
 /** The user can't undo the lesson's own commands. */
 const whyNoUndo = ({ lesson, scenario, run }: State): string =>
-  lesson !== null && countUserCommands(scenario?.acts ?? [], run?.commands ?? []) === 0
-    ? lessonText.nothingOfYours
-    : '';
+  lesson !== null && countUserCommands(scenario?.acts ?? [], run?.commands ?? []) === 0 ? lessonText.nothingToUndo : '';
 
 const whyHeld = ({ lesson }: State): string =>
   /asking|observing/.test(lesson?.position.phase ?? '') ? storeText.waitsForAnswer : storeText.waitsForLesson;

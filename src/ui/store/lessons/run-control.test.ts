@@ -42,7 +42,7 @@ async function startWithRecordedRun(clock: 'auto' | 'manual' = 'auto') {
     /** Plays until the run pauses, and returns the real time that took, in milliseconds. */
     untilPaused: async (): Promise<number> => {
       const from = environment.now;
-      while (state().playing && environment.now - from < 60_000) await environment.picture();
+      while (state().playing && environment.now - from < 60_000) await environment.nextFrame();
       return environment.now - from;
     },
   };
@@ -115,7 +115,7 @@ test('while a question is open, the notice asks for an answer', async () => {
 test('playback stops at the target even after a pause, and seeking to the target also counts as arriving', async () => {
   const { control, half, later, player, position, environment, actions, untilPaused } = await startWithRecordedRun();
   const arrival = control.playTo(half, 'play');
-  await environment.pass(50);
+  await environment.advance(50);
   player.pause();
   expect(await resultOf(arrival)).toBe('pending');
   actions.play();
@@ -127,7 +127,7 @@ test('playback stops at the target even after a pause, and seeking to the target
   expect(await resultOf(next)).toBe(true);
   // Without a target, playback continues past that moment.
   actions.play();
-  await environment.pass(2000);
+  await environment.advance(2000);
   expect(position().events).toBeGreaterThan(later.events);
 });
 
@@ -140,7 +140,7 @@ test('playback to a target is canceled by a new target or a new branch', async (
   expect(await resultOf(second)).toBe(false);
   actions.setSpeed(1);
   actions.play();
-  await environment.pass(4000);
+  await environment.advance(4000);
   expect(position().events).toBeGreaterThan(half.events);
 });
 

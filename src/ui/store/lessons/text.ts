@@ -4,14 +4,15 @@ export const lessonText = {
     `There is no lesson named “${id}”. ${suggestion === undefined ? 'Open Lessons to see the full list.' : `Did you mean “${suggestion}”?`}`,
   noStep: (id: string, suggestion: string | undefined) =>
     `This lesson has no step named “${id}”, so it will start from the beginning.${suggestion === undefined ? '' : ` Did you mean “${suggestion}”?`}`,
-  notThere: 'This lesson cannot be opened because the simulation has stopped. Restart the simulation and try again.',
-  refused: (problem: string) => `This lesson cannot be opened. ${problem} Your current run has not changed.`,
+  simulationStopped:
+    'This lesson cannot be opened because the simulation has stopped. Restart the simulation and try again.',
+  cannotOpen: (problem: string) => `This lesson cannot be opened. ${problem} Your current run has not changed.`,
   noNotes: (missing: string) =>
     missing === '' ? 'This run has no notes or questions to present.' : `Your question is incomplete. ${missing}`,
   noProof: 'The example run cannot be opened because the simulation has stopped. Restart the simulation and try again.',
   noItem: (id: string) => `There is no quiz question named “${id}”. Open the quiz to see all questions.`,
   predictFirst: 'Submit an answer to the question first, and then the simulation will continue.',
   revealFirst: 'Press Enter to reveal the answer first, and then the simulation will continue.',
-  nothingOfYours: 'In a lesson, you can undo only your own actions. To see an earlier step again, use the Back button.',
+  nothingToUndo: 'In a lesson, you can undo only your own actions. To see an earlier step again, use the Back button.',
   erased: 'Your lesson progress and answers have been deleted from this device.',
 } as const;

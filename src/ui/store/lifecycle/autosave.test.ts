@@ -19,16 +19,16 @@ describe('saving and restoring', () => {
   test('a run is offered after a reload and continues where it was', async () => {
     const storage = new FakeStorage();
     const first = await startTestStore((s) => (s.store = storage));
-    await first.environment.pass(4000);
+    await first.environment.advance(4000);
     await first.actions.command('crash', { server: 2 });
-    await first.environment.pass(1000);
+    await first.environment.advance(1000);
     first.environment.leave();
     const { clock } = first.state();
 
     const { state, actions, environment } = await startTestStore((s) => (s.store = storage));
     expect(state().previousRun).toEqual({ at: clock, commands: 1 });
     // Only watching the default run must not overwrite the saved run.
-    await environment.pass(5000);
+    await environment.advance(5000);
     environment.leave();
     actions.continuePreviousRun();
     await flushPromises();
@@ -93,10 +93,10 @@ describe('saving and restoring', () => {
     const storage = new FakeStorage();
     const first = await startTestStore((s) => (s.store = storage));
     await first.actions.command('crash', { server: 2 });
-    await first.environment.pass(3000);
+    await first.environment.advance(3000);
     const second = await startTestStore((s) => (s.store = storage));
     second.actions.discardPreviousRun();
-    await second.environment.pass(3000);
+    await second.environment.advance(3000);
     const third = await startTestStore((s) => (s.store = storage));
     expect(third.state().previousRun).toBe(null);
   });
@@ -109,7 +109,7 @@ describe('saving and restoring', () => {
       const { state } = await startTestStore((s) => (s.store = storage));
       expect(state()).toMatchObject({ phase: 'ready', previousRun: null, playing: true });
       expect(state().notices[0]!.text).toContain('raftarium.run.unreadable');
-      expect([...storage.kept.values()]).toContain(text);
+      expect([...storage.items.values()]).toContain(text);
     },
   );
 
@@ -117,7 +117,7 @@ describe('saving and restoring', () => {
     const { state, environment, actions } = await startTestStore((s) => (s.store = null));
     actions.setTheme('dark');
     await actions.command('crash', { server: 1 });
-    await environment.pass(5000);
+    await environment.advance(5000);
     expect(state().notices).toHaveLength(1);
     expect(state()).toMatchObject({ phase: 'ready', theme: 'dark' });
   });
@@ -137,9 +137,9 @@ describe('saving and restoring', () => {
 describe('a crashed worker', () => {
   test('is restarted automatically at the same time once, and after that only by the user', async () => {
     const { state, actions, environment } = await startTestStore();
-    await environment.pass(4000);
+    await environment.advance(4000);
     await actions.command('crash', { server: 3 });
-    await environment.pass(500);
+    await environment.advance(500);
     const { clock } = state();
     environment.worker.crash();
     await flushPromises();
@@ -151,7 +151,7 @@ describe('a crashed worker', () => {
 
     environment.worker.crash();
     await flushPromises();
-    await environment.pass(500);
+    await environment.advance(500);
     expect(state()).toMatchObject({ phase: 'stopped', playing: false, tooSlow: false });
     expect(await actions.command('crash', { server: 1 })).toMatch(/\.$/);
     actions.play();
@@ -164,15 +164,15 @@ describe('a crashed worker', () => {
     expect(state().phase).toBe('ready');
     expect(state().run!.commands).toHaveLength(1);
     actions.play();
-    await environment.pass(500);
+    await environment.advance(500);
     expect(state().clock).toBeGreaterThan(clock);
   });
 
   test('is also replaced if it throws an exception', async () => {
     const { state, environment } = await startTestStore();
-    await environment.pass(1000);
+    await environment.advance(1000);
     environment.worker.serve = async () => ({ ok: false, error: { kind: 'crashed', message: 'invariant' } });
-    await environment.pass(100);
+    await environment.advance(100);
     expect(environment.workers).toHaveLength(2);
     expect(state().phase).toBe('ready');
   });
@@ -186,13 +186,13 @@ describe('the event list', () => {
     await flushPromises();
     actions.setSpeed(1);
     const before = state().eventList.rows.length;
-    await environment.pass(3000);
+    await environment.advance(3000);
     const { rows, waiting, matching } = state().eventList;
     expect(rows.length - before).toBeLessThanOrEqual(13);
     expect(waiting).toBeGreaterThan(0);
     expect(matching).toBeGreaterThan(rows.length);
     actions.pause();
-    await environment.picture();
+    await environment.nextFrame();
     expect(state().eventList.waiting).toBe(0);
     const ids = state().eventList.rows.map(({ id }) => id);
     expect(ids).toEqual([...ids].sort((a, b) => b - a));
@@ -207,7 +207,7 @@ describe('the event list', () => {
     await until(({ eventList }) => eventList.waiting > 2);
     expect(state().eventList.rows).toBe(rows);
     actions.pause();
-    await environment.picture();
+    await environment.nextFrame();
     expect(state().eventList.rows).toBe(rows);
     actions.showWaitingEvents();
     await flushPromises();
@@ -218,7 +218,7 @@ describe('the event list', () => {
   test('loads older rows without a gap', async () => {
     const { state, actions, environment } = await startTestStore();
     actions.setSpeed(10);
-    await environment.pass(3000);
+    await environment.advance(3000);
     actions.setEventFilter('all', 0);
     actions.pause();
     await flushPromises();
@@ -239,7 +239,7 @@ describe('screen reader announcements', () => {
     store.subscribe(
       (now, before) => (announcementCount += Number(now.announcements.polite !== before.announcements.polite)),
     );
-    await environment.pass(10_000);
+    await environment.advance(10_000);
     expect(announcementCount).toBeGreaterThan(0);
     expect(announcementCount).toBeLessThanOrEqual(5);
   });
@@ -247,7 +247,7 @@ describe('screen reader announcements', () => {
   test('can be turned off, but a requested state summary is still announced, even twice in a row', async () => {
     const { state, actions, environment } = await startTestStore();
     actions.setVerbosity('off');
-    await environment.pass(5000);
+    await environment.advance(5000);
     expect(state().announcements.polite).toBe('');
     actions.pause();
     actions.announceState();
@@ -260,7 +260,7 @@ describe('screen reader announcements', () => {
 
   test('alert the user to a safety violation, which pauses playback and stays in the headline after resuming', async () => {
     const { state, actions, environment } = await startTestStore();
-    await environment.pass(1000);
+    await environment.advance(1000);
     const serve = environment.worker.serve!;
     const violation: Violation = {
       check: 'electionSafety',
@@ -276,12 +276,12 @@ describe('screen reader announcements', () => {
       if (request.type !== 'advance') return reply;
       return { ok: true, value: { ...(reply.value as Frame), hasNewViolation: true, violations: [violation] } };
     };
-    await environment.picture();
+    await environment.nextFrame();
     environment.worker.serve = serve;
     expect(state()).toMatchObject({ playing: false, headline: { broken: true }, selection: { kind: 'none' } });
     await vi.waitFor(() => expect(state().announcements.alert).toContain('This violates Election Safety'));
     actions.play();
-    await environment.pass(1000);
+    await environment.advance(1000);
     expect(state()).toMatchObject({ playing: true, headline: { broken: true } });
   });
 });

@@ -46,9 +46,9 @@ export function createAutosave({ store, environment, player, capture, previousRu
     cancel = environment.after(DEBOUNCE_MS, save);
   });
 
-  player.onTick((wall) => {
-    if (wall - savedAt < PLAYING_INTERVAL_MS) return;
-    savedAt = wall;
+  player.onTick((realTime) => {
+    if (realTime - savedAt < PLAYING_INTERVAL_MS) return;
+    savedAt = realTime;
     save();
   });
 

@@ -9,7 +9,7 @@ const up = (currentTerm: number, ...log: number[]) => ({ currentTerm, log, down:
 describe('a run with starting logs', () => {
   test('opens paused with only followers and the chosen servers down, and one undo closes it', async () => {
     const { state, actions, environment } = await startTestStore();
-    await environment.pass(1000);
+    await environment.advance(1000);
     const { seed } = state().run!;
     await actions.startWithLogs([up(2, 1, 2), { ...up(2, 1), down: true }, up(2, 1)]);
     await flushPromises();
@@ -31,7 +31,7 @@ describe('a run with starting logs', () => {
   test('restarts with the same servers down', async () => {
     const { state, actions, environment } = await startTestStore();
     await actions.startWithLogs([up(1, 1), { ...up(1, 1), down: true }, up(1)]);
-    await environment.pass(200);
+    await environment.advance(200);
     actions.sameSeedAgain();
     await flushPromises();
     expect(state().servers[2]!.status).toBe('down');

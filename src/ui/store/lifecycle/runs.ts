@@ -146,7 +146,7 @@ export function createRuns({
 
   async function switchOrReport(another: StoredRun, playing: boolean): Promise<void> {
     const problem = await switchTo(another, { playing, addHistoryEntry: true });
-    if (problem !== '') notices.show('problem', storeText.runRefused(problem));
+    if (problem !== '') notices.show('problem', storeText.runRejected(problem));
   }
 
   /** Restarts the current run, optionally with a different seed or size. */
@@ -158,7 +158,7 @@ export function createRuns({
     if (problem !== '') return void notices.show('problem', problem, 'newRun');
     if (prepared !== null && opened === prepared && seed === run.seed && servers === run.options.servers)
       return switchOrReport(prepared, true);
-    if (servers !== run.options.servers) notices.show('info', storeText.sizeStartsAnew);
+    if (servers !== run.options.servers) notices.show('info', storeText.sizeStartsNewRun);
     await switchOrReport(toStoredRun(createFreshRun(run, seed, servers, network)), true);
   }
 

@@ -55,7 +55,7 @@ export function createBrokenLinkNotice(
       if (await environment.copy(link.url)) return notices.show('info', linkText.copied, LINK_NOTICE_PLACE);
       // The URL may have changed since the error, so restore the link for copying by hand.
       restore(link.hash);
-      show(linkText.copyRefused, link, getCurrentHash);
+      show(linkText.copyBlocked, link, getCurrentHash);
     };
     notices.show('problem', message, LINK_NOTICE_PLACE, { label: linkText.copy, run: () => void copy() });
     // If the current run's hash can't be built, there is nothing to replace the broken link with.

@@ -83,7 +83,7 @@ export function createLinkResolver({
     const warning = isOtherVersion ? linkText.otherVersion(simulatorVersion, SIMULATOR_VERSION) : '';
     const getNotice = ({ clock }: Pick<RunState, 'clock'>) =>
       `${linkText.shared(title, run.commands.length, clock)} ${warning}`.trimEnd();
-    return { kind: 'run', stored, look, getNotice: getNotice, warning: warning };
+    return { kind: 'run', stored, look, getNotice, warning };
   }
 
   return async (link, first, openDefault) => {
@@ -171,7 +171,7 @@ async function readScenario(
     const hasFewerEvents = clock === place.at && takenNow < place.taken;
     return hasFewerEvents ? linkText.fewerEvents(title, clock, takenNow, place.taken) : linkText.scenario(title, clock);
   };
-  return { kind: 'run', stored: positioned, look, getNotice: getNotice, warning: '' };
+  return { kind: 'run', stored: positioned, look, getNotice, warning: '' };
 }
 
 /** If the link is for the saved run, as after a reload, adds the bookmarks and the scenario that links leave out. */

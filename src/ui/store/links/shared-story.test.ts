@@ -50,7 +50,7 @@ describe('a link to a question', () => {
     const { actions, state, environment } = await open(hash);
     await until(() => expect(state().lesson?.position.phase).toBe('asking'));
     expect(state()).toMatchObject({ events: moment.events, end: moment, hold: moment, playing: false });
-    await environment.pass(1000);
+    await environment.advance(1000);
     expect(environment.hash).toBe(hash.slice(1));
     actions.draftAnswer({ kind: 'choice', option: 1 });
     actions.submitAnswer();

@@ -23,5 +23,5 @@ export const linkText = {
   changesNothing: (problem: string) => `${problem} Your current run is unchanged.`,
   copy: 'Copy link',
   copied: 'Link copied.',
-  copyRefused: 'The browser blocked access to the clipboard. Copy the link from the address bar instead.',
+  copyBlocked: 'The browser blocked access to the clipboard. Copy the link from the address bar instead.',
 } as const;

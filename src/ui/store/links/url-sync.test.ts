@@ -138,14 +138,14 @@ describe('the URL', () => {
   test('is updated while the run is paused, but not during playback', async () => {
     const { environment, actions, state } = await pausedWithLeader();
     expect(environment.hash).toBe('');
-    await environment.pass(600);
+    await environment.advance(600);
     await until(() => expect(environment.hash).toMatch(/^1/));
     const before = environment.hash;
     actions.play();
-    await environment.pass(1500);
+    await environment.advance(1500);
     expect(environment.hash).toBe(before);
     actions.pause();
-    await environment.pass(600);
+    await environment.advance(600);
     await until(() => expect(environment.hash).not.toBe(before));
     expect(environment.entries).toEqual([]);
     const receiver = await open(environment.hash);
@@ -154,7 +154,7 @@ describe('the URL', () => {
 
   test('stays empty if the user has done nothing', async () => {
     const { environment, state } = await startTestStore((s) => (s.reducedMotion = true));
-    await environment.pass(2000);
+    await environment.advance(2000);
     await flushPromises();
     expect(environment.hash).toBe('');
     expect(state().playing).toBe(false);
@@ -182,13 +182,13 @@ describe('the URL', () => {
       s.store = store;
       s.hash = 'cluster?seed=3&servers=3';
     });
-    await environment.pass(1000);
+    await environment.advance(1000);
     await actions.command('crash', { server: 1 });
     actions.pause();
     environment.leave();
-    await environment.pass(1000);
+    await environment.advance(1000);
     expect(environment.hash).toBe('cluster?seed=3&servers=3');
-    expect(store.kept.size).toBe(0);
+    expect(store.items.size).toBe(0);
     expect(state()).toMatchObject({ embedded: true, notices: [] });
   });
 
@@ -197,7 +197,7 @@ describe('the URL', () => {
     const { environment, actions, state } = await pausedWithLeader((s) => (s.store = store));
     await actions.command('crash', { server: 2 });
     actions.addBookmark('here');
-    await environment.pass(1000);
+    await environment.advance(1000);
     await until(() => expect(environment.hash).toMatch(/^1/));
     const again = await startTestStore((s) => {
       s.store = store;
@@ -211,7 +211,7 @@ describe('the URL', () => {
     const store = new FakeStorage();
     const own = await pausedWithLeader((s) => (s.store = store));
     await own.actions.command('crash', { server: 2 });
-    await own.environment.pass(1000);
+    await own.environment.advance(1000);
     const other = await pausedWithLeader();
     await other.actions.command('crash', { server: 3 });
     const { hash } = (await other.actions.fetchLink('moment'))!;
@@ -219,7 +219,7 @@ describe('the URL', () => {
       s.store = store;
       s.hash = hash.slice(1);
     });
-    await linked.environment.pass(1000);
+    await linked.environment.advance(1000);
     expect(linked.state()).toMatchObject({ previousRun: null });
     const { state, actions } = await startTestStore((s) => (s.store = store));
     expect(state()).toMatchObject({ previousRun: { commands: 1 } });
@@ -238,7 +238,7 @@ describe('an invalid link', () => {
       s.reducedMotion = true;
     });
     const { environment, actions } = scene;
-    await environment.pass(2000);
+    await environment.advance(2000);
     expect(environment.hash).toBe(BAD);
     actions.dismissNotice(problems(scene)[0]!.id);
     await until(() => expect(environment.hash).toBe('cluster?seed=1&servers=5'));
@@ -251,7 +251,7 @@ describe('an invalid link', () => {
     });
     const { environment, actions } = scene;
     actions.select({ kind: 'server', server: 2 });
-    await environment.pass(2000);
+    await environment.advance(2000);
     await until(() => expect(environment.hash).toMatch(/^1/));
     problems(scene)[0]!.button!.run();
     expect(environment.copied).toBe(`https://example.org/raft/#${BAD}`);
@@ -261,15 +261,15 @@ describe('an invalid link', () => {
     const scene = await startTestStore((s) => {
       s.hash = BAD;
       s.reducedMotion = true;
-      s.copies = false;
+      s.canCopy = false;
     });
     const { environment, actions } = scene;
     actions.select({ kind: 'server', server: 2 });
-    await environment.pass(2000);
+    await environment.advance(2000);
     await until(() => expect(environment.hash).toMatch(/^1/));
     problems(scene)[0]!.button!.run();
     await until(() => expect(problems(scene)[0]!.text).toContain('Copy the link from the address bar'));
-    await environment.pass(2000);
+    await environment.advance(2000);
     expect(environment.hash).toBe(BAD);
     expect(problems(scene)[0]!.button).toBeDefined();
   });
@@ -279,15 +279,15 @@ describe('an invalid link', () => {
     const { environment, actions, state } = scene;
     actions.select({ kind: 'server', server: 3 });
     actions.setDock('spaceTime');
-    await environment.pass(1000);
+    await environment.advance(1000);
     await until(() => expect(environment.hash).toMatch(/^1/));
     const [{ epoch, clock, selection, dock }, address] = [state(), environment.hash];
     environment.visit(BAD);
     await until(() => expect(problems(scene)).toHaveLength(1));
-    await environment.pass(2000);
+    await environment.advance(2000);
     expect(environment.hash).toBe(BAD);
     environment.back();
-    await environment.pass(2000);
+    await environment.advance(2000);
     expect(environment.hash).toBe(address);
     expect(state()).toMatchObject({ epoch, clock, selection, dock });
   });
@@ -297,7 +297,7 @@ describe('Back and Forward', () => {
   test('restore the view and the selection of each run', async () => {
     const { environment, actions, state } = await pausedWithLeader();
     actions.select({ kind: 'client', client: 1 });
-    await environment.pass(1000);
+    await environment.advance(1000);
     await until(() => expect(environment.hash).toMatch(/^1/));
     const first = environment.hash;
     const second = 'figure-8?at=0.05&view=space-time&tab=rules&select=S4&as=2';
@@ -307,7 +307,7 @@ describe('Back and Forward', () => {
     environment.back();
     await until(() => expect(state().selection).toEqual({ kind: 'client', client: 1 }));
     expect(state()).toMatchObject({ dock: 'timeline', panelTab: 'why', viewAs: 0 });
-    await environment.pass(1000);
+    await environment.advance(1000);
     expect(environment.hash).toBe(first);
     environment.visit(second);
     await until(() => expect(state().selection).toEqual({ kind: 'server', server: 4 }));
@@ -320,7 +320,7 @@ test('a link that is pasted while the page is updating the URL still opens', asy
   const { actions, state, environment } = await open('cluster?seed=3&servers=5');
   await actions.command('crash', { server: 1 });
   environment.hash = 'cluster?seed=9&servers=3';
-  await environment.pass(600);
+  await environment.advance(600);
   await vi.dynamicImportSettled();
   // Building the hash takes several turns of the event loop.
   for (let turn = 0; turn < 100; turn++) await new Promise((next) => setTimeout(next));
@@ -349,7 +349,7 @@ test('a pending URL update for the old run does not overwrite the link to the ne
   const next = 'cluster?seed=9&servers=3';
   environment.visit(next);
   // The URL update for the crash comes due while the next link is being read.
-  await environment.picture(600);
+  await environment.nextFrame(600);
   await until(() => expect(state().size).toBe(3));
   for (let turn = 0; turn < 100; turn++) await new Promise((next) => setTimeout(next));
   expect(environment.hash).toBe(next);
@@ -399,7 +399,7 @@ describe('sharing and export', () => {
     const store = new FakeStorage();
     const { actions } = await pausedWithLeader((s) => {
       s.store = store;
-      s.home = 'http://127.0.0.1:4173/';
+      s.pageUrl = 'http://127.0.0.1:4173/';
     });
     expect(actions.getShareBaseUrl()).toBe('http://127.0.0.1:4173/');
     expect(await actions.fetchLink('moment')).toMatchObject({ local: true, tooLong: false });

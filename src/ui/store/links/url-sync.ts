@@ -52,6 +52,7 @@ const LINKED_FIELDS = [
 /** A run and its view state at the time when the user left it, for Back and Forward. */
 interface VisitedRun {
   readonly stored: StoredRun;
+  /** The view state: the open view and tab, and the selection. */
   readonly look: LinkViewState;
 }
 
@@ -109,7 +110,7 @@ export function createUrlSync({
     },
   );
   const openDefault = () => runs.load(toStoredRun(defaultRun(DEFAULT_SEED)), true);
-  const reportLoadFailure = () => notices.show('problem', storeText.partMissing);
+  const reportLoadFailure = () => notices.show('problem', storeText.loadFailed);
 
   let cancel = () => {};
   subscribe((state, before) => {

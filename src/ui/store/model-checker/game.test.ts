@@ -14,11 +14,11 @@ async function enter() {
     await vi.waitUntil(() => state().search!.phase !== 'searching', { timeout: 60_000, interval: 1 });
     return state().search!;
   }
-  return { scene, game, state, round, waitForSearch: waitForSearch };
+  return { scene, game, state, round, waitForSearch };
 }
 
 test('following the hints solves a level at par, the best score is saved, and the next visit opens the next level', async () => {
-  const { scene, game, state, round, waitForSearch: waitForSearch } = await enter();
+  const { scene, game, state, round, waitForSearch } = await enter();
   const { level } = round();
   for (let step = 0; step < level.par; step++) {
     expect(round().isBroken).toBe(false);
@@ -40,7 +40,7 @@ test('following the hints solves a level at par, the best score is saved, and th
 });
 
 test('with all rules on, the search finds no violation and the user gets two steps more than par', async () => {
-  const { game, state, round, waitForSearch: waitForSearch } = await enter();
+  const { game, state, round, waitForSearch } = await enter();
   const level = state().levels.find(({ rule }) => rule === 'votesForAnyLog')!;
   await game.begin(level, true);
   expect((await waitForSearch()).progress.result?.kind).toBe('none');

@@ -30,7 +30,7 @@ async function open(hash = 'cluster?seed=1&servers=3') {
     ...createFoundRuns(scene),
     workers,
     results,
-    queryForm: queryForm,
+    queryForm,
     all,
     newest,
     found,
@@ -84,7 +84,7 @@ test('a found run with a different start replaces the current run until it is un
 });
 
 test('bounds that the user has set are kept when the question changes', async () => {
-  const { queryForm: queryForm } = await open();
+  const { queryForm } = await open();
   await queryForm.ask({});
   queryForm.setBounds({ steps: 3 });
   await queryForm.setQuestion({ kind: 'staleRead' });
@@ -94,7 +94,7 @@ test('bounds that the user has set are kept when the question changes', async ()
 });
 
 test('a stopped search can be resumed, and leaving the page terminates all workers', async () => {
-  const { queryForm: queryForm, results, newest, workers } = await open();
+  const { queryForm, results, newest, workers } = await open();
   await queryForm.ask(SMALL);
   await until(() => newest().progress.states > 0);
   expect([results.stopAll(), results.stopAll()]).toEqual([true, false]);
@@ -110,7 +110,7 @@ test('a stopped search can be resumed, and leaving the page terminates all worke
 });
 
 test('at most two searches run at a time, and a repeated search is listed once', async () => {
-  const { queryForm: queryForm, all } = await open();
+  const { queryForm, all } = await open();
   await queryForm.ask(SMALL);
   for (const steps of [30, 31, 31]) {
     queryForm.setBounds({ steps });
@@ -121,7 +121,7 @@ test('at most two searches run at a time, and a repeated search is listed once',
 });
 
 test('a worker crash and an invalid question both fail with an error message', async () => {
-  const { queryForm: queryForm, newest, workers } = await open();
+  const { queryForm, newest, workers } = await open();
   await queryForm.ask(SMALL);
   workers.alive().at(-1)!.crash();
   await until(() => newest().phase === 'failed');

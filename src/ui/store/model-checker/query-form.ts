@@ -26,7 +26,7 @@ export interface QueryFormState {
 export interface ModelCheckForm extends ModelCheckProposal {
   readonly start: ModelCheckStart;
   /** The bounds that the user has set. The others use the defaults for the question. */
-  readonly own: Partial<ModelCheckBounds>;
+  readonly customBounds: Partial<ModelCheckBounds>;
 }
 
 export type ModelCheckOutput =
@@ -66,10 +66,10 @@ export interface QueryFormActions {
   leave(): Promise<void>;
 }
 
-export const toModelCheckQuery = ({ start, question, bounds, own }: ModelCheckForm): ModelCheckRequest => ({
+export const toModelCheckQuery = ({ start, question, bounds, customBounds }: ModelCheckForm): ModelCheckRequest => ({
   start,
   question,
-  bounds: { ...bounds, ...own },
+  bounds: { ...bounds, ...customBounds },
 });
 
 interface Dependencies {
@@ -109,9 +109,9 @@ export function createQueryForm(
   async function fill(
     start: ModelCheckStart,
     question: ModelCheckQuery | null,
-    own: ModelCheckForm['own'] = {},
+    customBounds: ModelCheckForm['customBounds'] = {},
   ): Promise<ModelCheckForm> {
-    const form = { ...(await client.request({ type: 'proposeCheck', start, question })), start, own };
+    const form = { ...(await client.request({ type: 'proposeCheck', start, question })), start, customBounds };
     setState({ form });
     return form;
   }
@@ -157,15 +157,15 @@ export function createQueryForm(
       changeForm({ question });
       return withForm(refreshBounds);
     },
-    setBounds: (bounds) => changeForm({ own: { ...getState().form?.own, ...bounds } }),
+    setBounds: (bounds) => changeForm({ customBounds: { ...getState().form?.customBounds, ...bounds } }),
     search: () => withForm(search),
     recall: ({ id, query }, bounds) =>
       enqueue(async () => {
         const form = await fill(query.start, query.question);
-        const own = Object.entries(bounds ?? query.bounds).filter(
+        const customBounds = Object.entries(bounds ?? query.bounds).filter(
           ([name, to]) => form.bounds[name as keyof ModelCheckBounds] !== to,
         );
-        changeForm({ own: Object.fromEntries(own) });
+        changeForm({ customBounds: Object.fromEntries(customBounds) });
         show({ kind: 'answer', id: bounds ? results.search({ ...query, bounds }) : id });
       }),
     lookAhead: () => withForm(lookAhead),

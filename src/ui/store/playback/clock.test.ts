@@ -26,11 +26,11 @@ function setUp({ speed = 1, interval = 0, isDwelling: isDwelling = (): boolean =
   /** Advances real time, and answers every request before the next animation frame. */
   async function pass(milliseconds: number, nextAt = Infinity) {
     for (let passed = 0; passed < milliseconds; passed += 10) {
-      await environment.picture(10);
+      await environment.nextFrame(10);
       for (const now of pending.splice(0)) clock.receiveFrame(frame({ now, nextAt }), true);
     }
   }
-  return { environment, live, clock, requested: requested, pending: pending, pass };
+  return { environment, live, clock, requested, pending, pass };
 }
 
 describe('the playback clock', () => {
@@ -42,7 +42,7 @@ describe('the playback clock', () => {
   });
 
   test('requests whole microseconds without losing time to rounding', async () => {
-    const { clock, live, requested: requested, pass } = setUp({ speed: 0.00003 });
+    const { clock, live, requested, pass } = setUp({ speed: 0.00003 });
     clock.start();
     await pass(1010);
     expect(live.playhead).toBeCloseTo(30, 6);
@@ -50,49 +50,49 @@ describe('the playback clock', () => {
   });
 
   test('never has two frames in flight', async () => {
-    const { clock, environment, requested: requested, pending: pending } = setUp();
+    const { clock, environment, requested, pending } = setUp();
     clock.start();
-    for (let i = 0; i < 5; i++) await environment.picture();
+    for (let i = 0; i < 5; i++) await environment.nextFrame();
     expect(requested).toHaveLength(1);
     clock.receiveFrame(frame({ now: pending[0]! }), true);
-    await environment.picture();
+    await environment.nextFrame();
     expect(requested).toHaveLength(2);
   });
 
   test('advances the playhead while a frame is late, but not past the requested time or the next event', async () => {
-    const { clock, environment, live, requested: requested, pending: pending, pass } = setUp();
+    const { clock, environment, live, requested, pending, pass } = setUp();
     clock.start();
     await pass(100, 95_000);
     const drawn = live.playhead;
-    await environment.picture(10);
-    await environment.picture(10);
+    await environment.nextFrame(10);
+    await environment.nextFrame(10);
     expect(live.playhead).toBeGreaterThan(drawn);
-    await environment.picture(90);
+    await environment.nextFrame(90);
     expect(live.playhead).toBe(Math.min(requested.at(-1)!, 95_000));
     expect(pending).toHaveLength(1);
   });
 
   test('continues from the time of a frame that stopped early', async () => {
-    const { clock, environment, live, requested: requested } = setUp();
+    const { clock, environment, live, requested } = setUp();
     clock.start();
-    await environment.picture(10);
+    await environment.nextFrame(10);
     clock.receiveFrame(frame({ now: 0 }), true);
-    await environment.picture(10);
+    await environment.nextFrame(10);
     clock.receiveFrame(frame({ now: 4_000 }), true);
     expect(live.playhead).toBe(4_000);
-    await environment.picture(10);
+    await environment.nextFrame(10);
     expect(requested.at(-1)).toBe(14_000);
   });
 
   test('stops requesting frames while the page is hidden, and does not catch up afterward', async () => {
-    const { clock, environment, live, requested: requested, pass } = setUp();
+    const { clock, environment, live, requested, pass } = setUp();
     clock.start();
     await pass(100);
     environment.setHidden(true);
     await pass(50);
     const before = requested.length;
     environment.now += 60_000;
-    expect(environment.waitsForPicture).toBe(false);
+    expect(environment.hasPendingFrame).toBe(false);
     environment.setHidden(false);
     clock.wake();
     await pass(100);
@@ -101,19 +101,19 @@ describe('the playback clock', () => {
   });
 
   test('with reduced motion, requests one frame per interval and does not animate the playhead', async () => {
-    const { clock, live, requested: requested, environment, pass } = setUp({ interval: 500, speed: 2 });
+    const { clock, live, requested, environment, pass } = setUp({ interval: 500, speed: 2 });
     clock.start();
     await pass(2010);
     expect(requested).toEqual([0, 1_000_000, 2_000_000, 3_000_000, 4_000_000]);
     const drawn = live.playhead;
-    await environment.picture(499);
-    await environment.picture(10);
+    await environment.nextFrame(499);
+    await environment.nextFrame(10);
     expect(live.playhead).toBe(drawn);
   });
 
   test('requests nothing while lingering on an event, and does not catch up afterward', async () => {
     let dwelling = true;
-    const { clock, live, requested: requested, pass } = setUp({ isDwelling: () => dwelling });
+    const { clock, live, requested, pass } = setUp({ isDwelling: () => dwelling });
     clock.start();
     await pass(1000);
     expect(requested).toEqual([]);
@@ -124,7 +124,7 @@ describe('the playback clock', () => {
   });
 
   test('refreshes the current frame while paused, and queues a refresh that overlaps another', () => {
-    const { clock, requested: requested } = setUp();
+    const { clock, requested } = setUp();
     clock.refresh();
     clock.refresh();
     expect(requested).toEqual([0]);
@@ -135,11 +135,11 @@ describe('the playback clock', () => {
   });
 
   test('requests a frame again after a request is dropped', async () => {
-    const { clock, environment, requested: requested } = setUp();
+    const { clock, environment, requested } = setUp();
     clock.start();
-    await environment.picture();
+    await environment.nextFrame();
     clock.dropRequest();
-    await environment.picture();
+    await environment.nextFrame();
     expect(requested).toHaveLength(2);
   });
 });

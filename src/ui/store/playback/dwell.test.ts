@@ -17,18 +17,18 @@ function setUp() {
     dwell.recordEvent(marks, decides, SERVERS);
     return dwell.getRemaining(realTime);
   };
-  return { dwell: dwell, dwellTimeOf: dwellTimeOf, begin: () => dwell.begin(realTime) };
+  return { dwell, dwellTimeOf, begin: () => dwell.begin(realTime) };
 }
 
 test('lingers for a second on important events, and not on routine ones', () => {
-  const { dwellTimeOf: dwellTimeOf } = setUp();
+  const { dwellTimeOf } = setUp();
   for (const marks of [EventMark.role, EventMark.fault, EventMark.append, EventMark.commit | EventMark.act])
     expect(dwellTimeOf(marks)).toBe(1000);
   for (const marks of [0, EventMark.act, EventMark.apply, EventMark.waits]) expect(dwellTimeOf(marks)).toBe(0);
 });
 
 test('lingers on a repeated kind of event once per other server, and resets that count on `begin`', () => {
-  const { dwellTimeOf: dwellTimeOf, begin } = setUp();
+  const { dwellTimeOf, begin } = setUp();
   expect(Array.from({ length: 6 }, () => dwellTimeOf(EventMark.vote))).toEqual([1000, 1000, 1000, 1000, 0, 0]);
   expect(dwellTimeOf(EventMark.refusal), 'another kind').toBe(1000);
   begin();
@@ -36,6 +36,6 @@ test('lingers on a repeated kind of event once per other server, and resets that
 });
 
 test('always lingers on the event that decides a question', () => {
-  const { dwellTimeOf: dwellTimeOf } = setUp();
+  const { dwellTimeOf } = setUp();
   expect(dwellTimeOf(0, true)).toBe(1000);
 });

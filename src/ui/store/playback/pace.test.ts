@@ -26,12 +26,12 @@ function playUntil(
     at += speed * FRAME * 1000;
     realTime += FRAME;
   }
-  return { realTime: realTime, speed };
+  return { realTime, speed };
 }
 
 describe('Auto speed', () => {
   test('skips through the wait for the first election in about two seconds', () => {
-    const { realTime: realTime } = playUntil(
+    const { realTime } = playUntil(
       (at) => at >= 175_000,
       (at, quiet) => ({ toNext: 175_000 - at, quiet }),
     );
@@ -41,7 +41,7 @@ describe('Auto speed', () => {
 
   test('skips through a wait of any length in under four seconds', () => {
     for (const gap of [1000, 50_000, 1_000_000, 10_000_000]) {
-      const { realTime: realTime } = playUntil(
+      const { realTime } = playUntil(
         (at) => at >= gap,
         (at, quiet) => ({ gap, toNext: gap - at, quiet }),
       );
@@ -60,7 +60,7 @@ describe('Auto speed', () => {
           (flight, speed, others) => {
             const heartbeats = others.map((deliverAt) => message({ deliverAt }));
             const messages = [message({ kind, deliverAt: flight }), ...heartbeats];
-            const { realTime: realTime } = playUntil(
+            const { realTime } = playUntil(
               (at) => at >= flight,
               () => ({ messages }),
               speed,

@@ -9,9 +9,9 @@ import { FakeStorage, flushPromises } from '../testing/environment.ts';
 async function startPaused(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
   const scene = await startTestStore(prepare);
   scene.actions.setSpeed(1);
-  await scene.environment.pass(3000);
+  await scene.environment.advance(3000);
   scene.actions.pause();
-  await scene.environment.picture();
+  await scene.environment.nextFrame();
   return scene;
 }
 const requestsOfType = ({ environment }: TestStore, type: string) =>
@@ -38,10 +38,10 @@ describe('seeking', () => {
     expect(state()).toMatchObject({ playing: false, clock: SECOND, end });
     expect(state().events).toBeLessThan(events);
     actions.play();
-    await environment.pass(1000);
+    await environment.advance(1000);
     expect(state().clock).toBeLessThan(end.now);
     expect(state().end).toEqual(end);
-    await environment.pass(2000);
+    await environment.advance(2000);
     expect(state().clock).toBeGreaterThan(end.now);
   });
 
@@ -49,7 +49,7 @@ describe('seeking', () => {
     const { state, actions, environment } = await startPaused();
     actions.seek(SECOND);
     actions.play();
-    await environment.pass(200);
+    await environment.advance(200);
     expect(state().clock).toBeGreaterThan(SECOND);
     expect(state().clock).toBeLessThan(1.5 * SECOND);
   });
@@ -244,7 +244,7 @@ describe('searching', () => {
     expect(state()).toMatchObject({ branch: 1, clock });
     expect(state().branches).toHaveLength(1);
     actions.play();
-    await environment.pass(500);
+    await environment.advance(500);
     expect(state().clock).toBeGreaterThan(clock);
   });
 
@@ -283,10 +283,10 @@ describe('the manual clock', () => {
     await flushPromises();
     expect(state().manual).toBe(false);
     actions.play();
-    await environment.pass(200);
+    await environment.advance(200);
     expect(state().clock).toBeGreaterThan(SECOND);
     const { end } = state();
-    await environment.pass(4000);
+    await environment.advance(4000);
     expect(state()).toMatchObject({ playing: false, manual: true, clock: end.now, events: end.events });
   });
 

@@ -76,7 +76,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   const speedometer = createSpeedometer();
   const tick = createSliceEvent<[number]>();
   const getViewport = () => view.getViewport(store.getState().size);
-  let lastKeyEventAt = environment.wall();
+  let lastKeyEventAt = environment.realTime();
   let nextAt: Micros = Infinity;
   let gapFrom: Micros = 0;
   /** The real milliseconds for which the last event is shown with the manual clock; 0 with the automatic clock. */
@@ -86,7 +86,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   let guided: GuidedPlayback | null = null;
   /** The Auto speed before any slowdown for dwelling on an event. */
   let autoSpeed = 0;
-  const dwell = createDwell(environment.wall, () => DWELL_MS / stepSpeedFactor());
+  const dwell = createDwell(environment.realTime, () => DWELL_MS / stepSpeedFactor());
   const remainingDwell = (realTime: number): number => (guided === null ? 0 : dwell.getRemaining(realTime));
 
   const clock = createPlaybackClock({
@@ -107,7 +107,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       const guidance = guided && { stop: guided.stop, stopOnMarks: DWELL_MARKS };
       void session.request({ ...request, ...guidance }).then((reply) => {
         if (!reply?.ok) clock.dropRequest();
-        else if (live.playing && hasReachedStop(reply.value) && remainingDwell(environment.wall()) === 0) pause();
+        else if (live.playing && hasReachedStop(reply.value) && remainingDwell(environment.realTime()) === 0) pause();
       });
     },
     speed(elapsed, realTime) {
@@ -173,7 +173,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   function pause(): void {
     clock.stop();
     store.setState({ playing: false, tooSlow: false });
-    frames.settle(environment.wall());
+    frames.settle(environment.realTime());
   }
 
   frames.onBeforeFrame((frame, isClockFrame) => {
@@ -188,7 +188,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       if (decides || frame.stoppedOn !== 0) dwell.recordEvent(frame.stoppedOn, decides, store.getState().size);
     }
     eventsBefore = frame.events;
-    if (frame.news.some((row) => (row.marks & KEY_EVENT_MARKS) !== 0)) lastKeyEventAt = environment.wall();
+    if (frame.news.some((row) => (row.marks & KEY_EVENT_MARKS) !== 0)) lastKeyEventAt = environment.realTime();
   });
 
   frames.onAfterFrame((frame) => {
@@ -203,10 +203,10 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   return {
     play(guidance) {
       if (store.getState().phase !== 'ready') return;
-      if (guidance) dwell.begin(environment.wall());
+      if (guidance) dwell.begin(environment.realTime());
       guided = guidance ?? guided;
       speedometer.reset();
-      lastKeyEventAt = environment.wall();
+      lastKeyEventAt = environment.realTime();
       store.setState({ playing: true });
       clock.start();
     },
@@ -234,7 +234,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     whyCannotAdvance() {
       const state = store.getState();
       if (isHeld(state)) return policy.whyHeld();
-      return isManualClockIdle(state) ? storeText.nothingByItself : '';
+      return isManualClockIdle(state) ? storeText.manualClockIdle : '';
     },
     onTick: tick.subscribe,
   };

@@ -13,14 +13,14 @@ export interface Speedometer {
 const WINDOW_MS = 700;
 
 export function createSpeedometer(): Speedometer {
-  let from: { readonly playhead: Micros; readonly wall: number } | null = null;
+  let from: { readonly playhead: Micros; readonly realTime: number } | null = null;
   let speed: number | null = null;
   return {
     read(playhead, realTime) {
-      from ??= { playhead, wall: realTime };
-      if (realTime - from.wall >= WINDOW_MS) {
-        speed = (playhead - from.playhead) / 1000 / (realTime - from.wall);
-        from = { playhead, wall: realTime };
+      from ??= { playhead, realTime };
+      if (realTime - from.realTime >= WINDOW_MS) {
+        speed = (playhead - from.playhead) / 1000 / (realTime - from.realTime);
+        from = { playhead, realTime };
       }
       return speed;
     },

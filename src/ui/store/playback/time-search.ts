@@ -107,7 +107,7 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
   /** Explains a failed forward search. A lesson's hold or the manual clock takes precedence as the reason. */
   function whyNotFound(notFoundText: string): string {
     if (isHeld(getState())) return player.whyCannotAdvance();
-    return endsOnManualClock(getState().run) ? storeText.nothingByItself : notFoundText;
+    return endsOnManualClock(getState().run) ? storeText.manualClockIdle : notFoundText;
   }
   const marks = (): EventSearchGoal => ({ kind: 'marks', marks: marksOf(getState().interests) });
 
@@ -131,10 +131,10 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
     },
     runTo(at) {
       const { clock, end, manual } = getState();
-      if (manual) notices.show('info', storeText.nothingByItself, 'transport');
+      if (manual) notices.show('info', storeText.manualClockIdle, 'transport');
       else
         void find(
-          storeText.runningOn(formatClock(at)),
+          storeText.runningUntil(formatClock(at)),
           { type: 'findEvent', goal: { kind: 'time' }, direction: 1 },
           at - Math.max(clock, end.now),
         ).then((met) => met === false && notices.show('info', whyNotFound(''), 'transport'));

@@ -23,6 +23,7 @@ export interface PresentationEnvironment {
   onShow(callback: () => void): void;
 }
 
+/** These keys are stored, so they keep their old names: `wall` means the presentation. */
 const NAME_KEY = 'raftarium.wall';
 const TIMER_KEY = 'raftarium.talk';
 const POSITION_KEY = 'raftarium.place';

@@ -34,7 +34,7 @@ const lesson: Lesson = {
           kind: 'choice',
           answers: [
             { text: 'S3', right: true },
-            { text: 'Nobody', misconception: 'Votes are refused.', because: 'S3 grants it.' },
+            { text: 'Nobody', misconception: 'Votes are denied.', because: 'S3 grants it.' },
           ],
         },
         until: 'end',

@@ -66,6 +66,7 @@ export const NOTES_COMMANDS = ['next', 'previous', 'blank', 'code', 'reveal', 's
 const notesWindowMessage = v.variant('kind', [
   /** The notes window sends this poll every second, and the projector replies with the notes. */
   v.object({ kind: v.literal('ask'), presentation: v.union([id, v.literal('')]) }),
+  /** `act` is a command for the projector or the talk timer. */
   v.object({ kind: v.literal('act'), presentation: id, act: v.picklist(NOTES_COMMANDS) }),
   v.object({ kind: v.literal('hands'), presentation: id, option: count, count }),
   v.object({ kind: v.literal('gone'), presentation: id }),

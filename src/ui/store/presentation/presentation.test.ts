@@ -70,7 +70,7 @@ function start(changes: Partial<State> = {}, allowsPopups = true) {
     ...presentation.actions,
     store,
     actions,
-    sent: sent,
+    sent,
     opened,
     receive: (message: unknown) => receive(message),
     hide: () => hide(),
@@ -119,7 +119,7 @@ test('opens the notes window with the name of the presentation, and reports a bl
 });
 
 test('the notes window controls the presentation, and is notified when the page closes', async () => {
-  const { present, receive: receive, hide, sent: sent, store, actions } = start();
+  const { present, receive, hide, sent, store, actions } = start();
   present();
   await vi.dynamicImportSettled();
   const sendCommand = (name: string) => receive({ kind: 'act', presentation: 'me', act: name });
@@ -147,7 +147,7 @@ test('the notes window controls the presentation, and is notified when the page 
 });
 
 test('a presentation that ends while the connection is loading does not answer the notes window', async () => {
-  const { present, leavePresentation, receive: receive, sent: sent, store } = start();
+  const { present, leavePresentation, receive, sent, store } = start();
   present();
   leavePresentation();
   await vi.dynamicImportSettled();
@@ -175,7 +175,7 @@ test('at the end of a lesson, Next opens the next lesson in the plan or the syll
 });
 
 test('the talk timer keeps running when the presentation is left and restarted', async () => {
-  const { present, leavePresentation, receive: receive, sent: sent } = start();
+  const { present, leavePresentation, receive, sent } = start();
   present();
   await vi.dynamicImportSettled();
   receive({ kind: 'act', presentation: 'me', act: 'start' });
@@ -187,7 +187,7 @@ test('the talk timer keeps running when the presentation is left and restarted',
 });
 
 test('pressing Next just after a question opens does not reveal the answer', () => {
-  const { present, presentNext, presentPrevious, store, actions, fireTimer: fireTimer } = start();
+  const { present, presentNext, presentPrevious, store, actions, fireTimer } = start();
   const setPhase = (phase: string) =>
     store.setState({ lesson: { lesson: LESSONS[0], position: { step: 0, phase } } as never });
   present();

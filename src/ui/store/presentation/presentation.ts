@@ -133,7 +133,7 @@ export function createPresentation(
     const loaded = await import('./projector-connection.ts').catch(() => null);
     if (channel !== opened) return;
     connectionFailed = loaded === null;
-    if (loaded === null) return notices.show('problem', storeText.partMissing);
+    if (loaded === null) return notices.show('problem', storeText.loadFailed);
     connection = loaded.createProjectorConnection({
       channel,
       id,
@@ -188,8 +188,8 @@ export function createPresentation(
     setProjectorLogs: (projectorLogs) => setState({ projectorLogs }),
     openNotesWindow() {
       const name = browser.presentationName();
-      if (channel === null) return presentationText.noLine;
-      if (connectionFailed) return storeText.partMissing;
+      if (channel === null) return presentationText.unsupported;
+      if (connectionFailed) return storeText.loadFailed;
       return browser.openWindow(`?speaker=${name}`, `speaker-${name}`) ? '' : presentationText.blocked;
     },
   };

@@ -49,7 +49,7 @@ function lessonNotes(open: OpenLesson, size: number, nextLessonTitle: string): S
     next: next
       ? next.text
       : phase === 'ended'
-        ? presentationText.following(nextLessonTitle)
+        ? presentationText.nextLesson(nextLessonTitle)
         : presentationText.lastStep(nextLessonTitle),
     nextAsks: next?.question?.text ?? '',
     question: question ? questionNotes(question, open, size) : null,

@@ -2,7 +2,7 @@
 export const presentationText = {
   lastStep: (title: string) =>
     title === '' ? 'This is the last step.' : `This is the last step. The next lesson is “${title}”.`,
-  following: (title: string) => (title === '' ? 'There are no more lessons.' : `Next lesson: ${title}`),
+  nextLesson: (title: string) => (title === '' ? 'There are no more lessons.' : `Next lesson: ${title}`),
   blocked: 'Your browser blocked the speaker notes window. Allow pop-ups for this page and try again.',
-  noLine: 'Speaker notes are not available because this browser does not support communication between windows.',
+  unsupported: 'Speaker notes are not available because this browser does not support communication between windows.',
 } as const;

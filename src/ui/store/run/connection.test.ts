@@ -12,9 +12,9 @@ function setUp() {
 test('gives up on a worker that does not reply, and reports it once', async () => {
   const { connection, worker, onCrash, environment } = setUp();
   const replies = [connection.request({ type: 'getStateHash' }), connection.request({ type: 'getRuleCounts' })];
-  await environment.picture(10_000);
+  await environment.nextFrame(10_000);
   expect(onCrash).not.toHaveBeenCalled();
-  await environment.picture(5000);
+  await environment.nextFrame(5000);
   expect(await Promise.all(replies)).toEqual([null, null]);
   expect(onCrash).toHaveBeenCalledOnce();
   expect(worker.terminated).toBe(true);
@@ -22,21 +22,21 @@ test('gives up on a worker that does not reply, and reports it once', async () =
 
 test('keeps an idle worker, and one that replies after the computer wakes up', async () => {
   const { connection, worker, onCrash, environment } = setUp();
-  await environment.picture(100_000);
+  await environment.nextFrame(100_000);
   const reply = connection.request({ type: 'getStateHash' });
-  await environment.picture(100_000);
+  await environment.nextFrame(100_000);
   worker.reply({ ok: true, value: 7 });
   expect(await reply).toEqual({ ok: true, value: 7 });
-  await environment.picture(100_000);
+  await environment.nextFrame(100_000);
   expect(onCrash).not.toHaveBeenCalled();
 });
 
 test('waits longer for a request that replays a whole run', async () => {
   const { connection, onCrash, environment } = setUp();
   void connection.request({ type: 'openRun', run: {}, at: 0 });
-  for (const milliseconds of [30_000, 30_000]) await environment.picture(milliseconds);
+  for (const milliseconds of [30_000, 30_000]) await environment.nextFrame(milliseconds);
   expect(onCrash).not.toHaveBeenCalled();
-  await environment.picture(5000);
+  await environment.nextFrame(5000);
   expect(onCrash).toHaveBeenCalledOnce();
 });
 
@@ -45,6 +45,6 @@ test('does not time out after it is closed', async () => {
   void connection.request({ type: 'getStateHash' });
   connection.close();
   await flushPromises();
-  for (const milliseconds of [100_000, 100_000]) await environment.picture(milliseconds);
+  for (const milliseconds of [100_000, 100_000]) await environment.nextFrame(milliseconds);
   expect(onCrash).not.toHaveBeenCalled();
 });

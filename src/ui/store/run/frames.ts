@@ -39,7 +39,7 @@ type State = ViewState & RunState;
 
 interface Dependencies {
   readonly store: SliceStore<State>;
-  readonly environment: Pick<StoreEnvironment, 'wall'>;
+  readonly environment: Pick<StoreEnvironment, 'realTime'>;
   readonly live: WritableLiveState;
   readonly notices: Notices;
   readonly session: Pick<WorkerSession, 'request' | 'onFrame'>;
@@ -59,7 +59,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
   const publication = createSliceEvent<[MergedFrame]>();
 
   session.onFrame((frame, isClockFrame) => {
-    const realTime = environment.wall();
+    const realTime = environment.realTime();
     if (frame.epoch !== getState().epoch) deselectEventsFrom(frame.events);
     beforeFrame.emit(frame, isClockFrame);
     show(frame, realTime);
@@ -74,7 +74,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     if (!reply?.value) return;
     verdictArrival.emit(reply.value);
     merged = { ...merged, verdict: reply.value };
-    publish(environment.wall());
+    publish(environment.realTime());
   }
 
   /** After a branch switch, the same event ids refer to different events. */

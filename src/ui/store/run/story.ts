@@ -52,10 +52,8 @@ function getDivergence({ scenario, run }: Pick<RunState, 'scenario' | 'run'>): D
   return cachedDivergence;
 }
 
-const isBefore = (
-  { moment: { now } }: StoryStep,
-  { inScenario: inScenario, inBranch: inBranch }: Divergence,
-): boolean => now < (inScenario?.at ?? Infinity) && now <= (inBranch?.at ?? Infinity);
+const isBefore = ({ moment: { now } }: StoryStep, { inScenario, inBranch }: Divergence): boolean =>
+  now < (inScenario?.at ?? Infinity) && now <= (inBranch?.at ?? Infinity);
 
 /** Whether the step comes before the current branch diverges from the scenario. */
 export const isStepOnBranch = (state: Pick<RunState, 'scenario' | 'run'>, step: StoryStep): boolean =>
@@ -123,10 +121,8 @@ export function getCurrentStep(state: PositionState): number {
 export function hasLeftScenario(state: PositionState & Pick<RunState, 'takenNow'>): boolean {
   const { scenario, clock, takenNow } = state;
   if (scenario === null) return false;
-  const { inScenario: inScenario, inBranch: inBranch } = getDivergence(state);
+  const { inScenario, inBranch } = getDivergence(state);
   const acted = inBranch !== undefined && (inBranch.at < clock || (inBranch.at === clock && inBranch.after < takenNow));
   const missed = inScenario !== undefined && inScenario.at <= clock;
-  return (
-    (acted || missed) && scenario.story.some((step) => !isBefore(step, { inScenario: inScenario, inBranch: inBranch }))
-  );
+  return (acted || missed) && scenario.story.some((step) => !isBefore(step, { inScenario, inBranch }));
 }

@@ -21,7 +21,7 @@ async function playOut({ actions, state, until }: TestStore): Promise<number> {
 describe('a library scenario', () => {
   test('opens at its start in a new history entry, and undo restores the previous run', async () => {
     const { actions, state, environment } = await startTestStore();
-    await environment.pass(3000);
+    await environment.advance(3000);
     const { run } = state();
     await actions.openScenario('figure-8', { playing: false });
     expect(state()).toMatchObject({ page: 'run', clock: 0, playing: false, scenario: { name: 'figure-8' } });
@@ -59,14 +59,14 @@ describe('a library scenario', () => {
     await actions.openScenario('figure-8', { playing: false });
     actions.seek(12_000);
     await until(() => expect(state().clock).toBe(12_000));
-    await environment.pass(600);
+    await environment.advance(600);
     await until(() => expect(environment.hash).toMatch(/^figure-8\?at=0\.012\.\d+$/));
     const receiver = await startTestStore((s) => (s.hash = environment.hash));
     const { clock, events, takenNow } = state();
     expect(receiver.state()).toMatchObject({ clock, events, takenNow, scenario: { name: 'figure-8' }, playing: false });
     expect(await receiver.actions.fetchStateHash()).toBe(await actions.fetchStateHash());
     await actions.command('crash', { server: 2 });
-    await environment.pass(600);
+    await environment.advance(600);
     await until(() => expect(environment.hash).toMatch(/^1/));
   });
 
@@ -110,9 +110,9 @@ describe('scenario text', () => {
 
   test('that was exported from a run reproduces that run', async () => {
     const { actions, state, environment } = await startTestStore((s) => (s.hash = 'cluster?seed=5&servers=3'));
-    await environment.pass(6000);
+    await environment.advance(6000);
     await actions.command('crash', { server: 1 });
-    await environment.pass(3000);
+    await environment.advance(3000);
     actions.pause();
     actions.goToEnd();
     await flushPromises();

@@ -91,7 +91,7 @@ export function createScenarios({
   async function visit(stored: StoredRun, playing: boolean): Promise<boolean> {
     const problem = await runs.switchTo(stored, { playing, addHistoryEntry: true });
     if (problem === '') store.setState({ page: 'run' });
-    else notices.show('problem', scenarioText.refused(problem));
+    else notices.show('problem', scenarioText.cannotOpen(problem));
     return problem === '';
   }
 
@@ -99,11 +99,12 @@ export function createScenarios({
     const seed = environment.randomSeed();
     const result = await runner.playRandom(seed);
     if (result === null) return;
-    if (!(await visit(toScenarioRun(result, { name: '', title: scenarioText.surprise(seed), text: '' }), true))) return;
+    if (!(await visit(toScenarioRun(result, { name: '', title: scenarioText.randomTitle(seed), text: '' }), true)))
+      return;
     const { options, commands } = result.run;
     const faults = commands.filter(({ name, args }) => isFault(name, args)).length;
     const another = { label: scenarioText.another, run: () => void openRandomScenario() };
-    notices.show('info', scenarioText.surprised(options.servers, faults), 'surprise', another);
+    notices.show('info', scenarioText.randomSummary(options.servers, faults), 'surprise', another);
   }
 
   const actions: ScenarioActions = {
@@ -114,7 +115,7 @@ export function createScenarios({
     },
     async openScenario(name, { playing }) {
       const stored = await loadRun(name);
-      if (stored === null) notices.show('problem', scenarioText.notThere(name));
+      if (stored === null) notices.show('problem', scenarioText.notFound(name));
       else await visit(stored, playing);
     },
     openRandomScenario,

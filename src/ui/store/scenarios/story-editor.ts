@@ -39,7 +39,7 @@ export function createStoryEditor({ store, notices, playback }: Dependencies): S
       .map((step, index) => ({ ...step, index }));
     const scenario: OpenScenario = {
       name: '',
-      title: title ?? state.scenario?.title ?? scenarioText.mine,
+      title: title ?? state.scenario?.title ?? scenarioText.defaultTitle,
       story,
       acts: state.run.commands,
       text: '',
@@ -48,7 +48,7 @@ export function createStoryEditor({ store, notices, playback }: Dependencies): S
     setState({ scenario });
     const previous = state.scenario;
     if (previous?.name === '' && previous.story.length > branchStory.length)
-      offerRestore(scenarioText.elsewhere, previous);
+      offerRestore(scenarioText.notesOnOtherBranch, previous);
   }
 
   /** Shows a notice with a button that restores the old scenario, so that the user's writing isn't lost. */

@@ -1,14 +1,14 @@
 /** Notices and errors about opening and editing scenarios. */
 export const scenarioText = {
-  notThere: (name: string) => `The library has no scenario named “${name}”. Your current run has not changed.`,
-  refused: (problem: string) => `This scenario cannot be opened. ${problem} Your current run has not changed.`,
-  surprise: (seed: number) => `Random scenario ${seed}`,
-  surprised: (servers: number, faults: number) =>
+  notFound: (name: string) => `The library has no scenario named “${name}”. Your current run has not changed.`,
+  cannotOpen: (problem: string) => `This scenario cannot be opened. ${problem} Your current run has not changed.`,
+  randomTitle: (seed: number) => `Random scenario ${seed}`,
+  randomSummary: (servers: number, faults: number) =>
     `This random scenario has ${servers} servers and ${faults || 'no'} scheduled ${faults === 1 ? 'fault' : 'faults'}.`,
   another: 'Try another',
-  mine: 'My run',
+  defaultTitle: 'My run',
   removed: { note: 'The note was removed.', question: 'The question was removed.' },
-  elsewhere: 'The notes and questions that you wrote on another branch do not apply to this branch.',
+  notesOnOtherBranch: 'The notes and questions that you wrote on another branch do not apply to this branch.',
   restore: 'Restore',
   noQuestion: 'Enter the text of the question.',
   fewAnswers: 'Add at least two answer options.',

@@ -116,10 +116,10 @@ export function createSharing({
 /** Validates a base URL. It appears in every link, followed by `?embed` or `#`. */
 function validateBaseUrl(url: string): string {
   if (url === '') return '';
-  if (!/^https?:\/\/[^/]/i.test(url) || !URL.canParse(url)) return storeText.noAddress;
+  if (!/^https?:\/\/[^/]/i.test(url) || !URL.canParse(url)) return storeText.invalidUrl;
   const { username, password } = new URL(url);
-  if (username + password !== '') return storeText.secretAddress;
-  return /[?#]/.test(url) ? storeText.longAddress : '';
+  if (username + password !== '') return storeText.urlHasCredentials;
+  return /[?#]/.test(url) ? storeText.urlHasQueryOrHash : '';
 }
 
 /** Whether the URL is useless to other people, because it points to this machine or to a file. */

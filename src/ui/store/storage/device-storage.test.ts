@@ -11,12 +11,12 @@ function setUp() {
     environment,
     notices: { show: (_, text) => notices.push(text) },
   });
-  return { environment, storage: environment.store as FakeStorage, notices: notices, device };
+  return { environment, storage: environment.store as FakeStorage, notices, device };
 }
 
 describe('device storage', () => {
   test('saves, loads and removes a value', () => {
-    const { device, notices: notices } = setUp();
+    const { device, notices } = setUp();
     expect(device.load('a', isText)).toBeNull();
     device.save('a', 'text');
     expect(device.load('a', isText)).toBe('text');
@@ -28,7 +28,7 @@ describe('device storage', () => {
   test.each(['', '{"cut', '42', 'null'])(
     'moves the unreadable value %j to a backup key, and shows a notice',
     (text) => {
-      const { device, storage, notices: notices } = setUp();
+      const { device, storage, notices } = setUp();
       storage.setItem('raftarium.a', text);
       expect(device.load('a', isText)).toBeNull();
       expect(storage.getItem('raftarium.a')).toBeNull();
@@ -47,7 +47,7 @@ describe('device storage', () => {
   });
 
   test('reports blocked or full storage once, and does not throw', () => {
-    const { device, environment, notices: notices } = setUp();
+    const { device, environment, notices } = setUp();
     environment.store = null;
     expect(device.load('a', isText)).toBeNull();
     expect(device.save('a', 1)).toBe(false);

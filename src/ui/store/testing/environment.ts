@@ -4,15 +4,15 @@ import type { SimulationApi } from '../../../workers/simulation/protocol.ts';
 import type { StorageLike, StoreEnvironment } from '../environment.ts';
 
 export class FakeStorage implements StorageLike {
-  readonly kept = new Map<string, string>();
+  readonly items = new Map<string, string>();
   getItem(key: string): string | null {
-    return this.kept.get(key) ?? null;
+    return this.items.get(key) ?? null;
   }
   setItem(key: string, value: string): void {
-    this.kept.set(key, value);
+    this.items.set(key, value);
   }
   removeItem(key: string): void {
-    this.kept.delete(key);
+    this.items.delete(key);
   }
 }
 
@@ -21,9 +21,9 @@ export class FakeEnvironment implements StoreEnvironment {
   isHidden = false;
   reducedMotion = false;
   hash = '';
-  home = 'https://example.org/raft/';
+  pageUrl = 'https://example.org/raft/';
   isEmbedded = false;
-  copies = true;
+  canCopy = true;
   copied = '';
   store: StorageLike | null = new FakeStorage();
   readonly workers: FakeWorker<SimulationApi>[] = [];
@@ -51,7 +51,7 @@ export class FakeEnvironment implements StoreEnvironment {
     this.timers.push(timer);
     return () => void (this.timers = this.timers.filter((other) => other !== timer));
   };
-  wall = (): number => this.now;
+  realTime = (): number => this.now;
   hidden = (): boolean => this.isHidden;
   onVisibilityChange = (callback: () => void): void => void this.visibilityListeners.push(callback);
   onLeave = (callback: () => void): void => void this.leaveListeners.push(callback);
@@ -65,7 +65,7 @@ export class FakeEnvironment implements StoreEnvironment {
     return this.workers.at(-1)!;
   }
   /** Advances the clock by one animation frame, runs the due timers and frame callbacks, and flushes promises. */
-  async picture(milliseconds = 1000 / 60): Promise<void> {
+  async nextFrame(milliseconds = 1000 / 60): Promise<void> {
     this.now += milliseconds;
     const due = this.timers.filter((timer) => timer.at <= this.now);
     this.timers = this.timers.filter((timer) => timer.at > this.now);
@@ -76,9 +76,9 @@ export class FakeEnvironment implements StoreEnvironment {
     await flushPromises();
   }
   /** Runs animation frames until this many milliseconds have passed. */
-  async pass(milliseconds: number): Promise<void> {
+  async advance(milliseconds: number): Promise<void> {
     const until = this.now + milliseconds;
-    while (this.now < until) await this.picture();
+    while (this.now < until) await this.nextFrame();
   }
   setHidden(hidden: boolean): void {
     this.isHidden = hidden;
@@ -93,13 +93,13 @@ export class FakeEnvironment implements StoreEnvironment {
     if (entry === 'push') this.entries.push(this.hash);
     this.hash = hash;
   };
-  getPageUrl = (): string => this.home;
-  getFullUrl = (): string => `${this.home}#${this.hash}`;
+  getPageUrl = (): string => this.pageUrl;
+  getFullUrl = (): string => `${this.pageUrl}#${this.hash}`;
   getDefaultBaseUrl = (): string => '';
   embedded = (): boolean => this.isEmbedded;
   copy = (text: string): Promise<boolean> => {
     this.copied = text;
-    return Promise.resolve(this.copies);
+    return Promise.resolve(this.canCopy);
   };
   back(): void {
     this.goTo(this.entries.pop()!);
@@ -112,7 +112,7 @@ export class FakeEnvironment implements StoreEnvironment {
     this.hash = hash;
     for (const callback of this.hashListeners) callback();
   }
-  get waitsForPicture(): boolean {
+  get hasPendingFrame(): boolean {
     return this.frameCallbacks.length > 0;
   }
 }

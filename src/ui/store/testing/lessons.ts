@@ -17,7 +17,7 @@ export const stepOf = (scene: TestStore): string => LESSON.steps[currentLessonPo
 export async function advanceToPhase(scene: TestStore, ...phases: readonly string[]): Promise<void> {
   for (let elapsed = 0; elapsed < 120_000; elapsed += 50) {
     if (phases.includes(scene.state().lesson?.position.phase ?? 'closed')) return;
-    await scene.environment.picture(50);
+    await scene.environment.nextFrame(50);
     // Let dynamic imports finish.
     await new Promise((resolve) => setTimeout(resolve, 0));
   }

@@ -38,7 +38,7 @@ export async function startTestStore(prepare: (environment: FakeEnvironment) => 
     state,
     async until(done) {
       const from = environment.now;
-      while (!done(state()) && environment.now - from < 60_000) await environment.picture();
+      while (!done(state()) && environment.now - from < 60_000) await environment.nextFrame();
       return environment.now - from;
     },
   };

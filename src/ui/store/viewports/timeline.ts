@@ -17,13 +17,13 @@ interface TimelineViewport {
   /** The number of zoom steps from the default scale for the current speed. */
   readonly zoom: number;
   /** Whether the user has scrolled the timeline away from the playhead. */
-  readonly away: boolean;
+  readonly isScrolledAway: boolean;
   /** Increases when the user pans or zooms, so that subscribers can redraw. */
   readonly moves: number;
 }
-export const useTimelineViewport = create<TimelineViewport>()(() => ({ zoom: 0, away: false, moves: 0 }));
+export const useTimelineViewport = create<TimelineViewport>()(() => ({ zoom: 0, isScrolledAway: false, moves: 0 }));
 export const selectZoom = ({ zoom }: TimelineViewport) => zoom;
-export const selectAway = ({ away }: TimelineViewport) => away;
+export const selectIsScrolledAway = ({ isScrolledAway: away }: TimelineViewport) => away;
 
 /** This changes on every animation frame, so it is kept out of the store. */
 let origin: Micros = 0;
@@ -38,10 +38,10 @@ export function getTimelineRunExtent(): RunExtent {
 /** Returns the time at the playhead's default x position. It is safe to call several times per animation frame. */
 export function getTimelineOrigin(time: TimelineScale): Micros {
   const extent = getTimelineRunExtent();
-  if (useTimelineViewport.getState().away) {
+  if (useTimelineViewport.getState().isScrolledAway) {
     origin = Math.min(origin, extent.end);
     // The playhead has come back into view, so follow it again.
-    if (isPlayheadInView(extent.now, time)) useTimelineViewport.setState({ away: false });
+    if (isPlayheadInView(extent.now, time)) useTimelineViewport.setState({ isScrolledAway: false });
   } else origin = followedOrigin(origin, extent, time);
   return origin;
 }
@@ -54,7 +54,7 @@ const isPlayheadInView = (now: Micros, time: TimelineScale): boolean => {
 function recordMove(time: TimelineScale, zoom: number): void {
   useTimelineViewport.setState(({ moves }) => ({
     zoom,
-    away: !isPlayheadInView(live.playhead, time),
+    isScrolledAway: !isPlayheadInView(live.playhead, time),
     moves: moves + 1,
   }));
 }
@@ -67,14 +67,14 @@ export function panTimeline(pixels: number, time: TimelineScale): void {
 /** Zooms around `x`, or around the playhead while the timeline is following it. */
 export function zoomTimeline(zoom: number, x: number, from: TimelineScale, to: TimelineScale): void {
   const nowX = xOfTime(live.playhead, origin, from);
-  const follows = !useTimelineViewport.getState().away && nowX >= from.nowX - 0.5;
+  const follows = !useTimelineViewport.getState().isScrolledAway && nowX >= from.nowX - 0.5;
   origin = zoomOrigin(origin, follows ? from.nowX : x, from, to, timelineLimits(getTimelineRunExtent().end, to));
   recordMove(to, zoom);
 }
 
 /** Scrolls back to the playhead and follows it. */
 export function followPlayhead(): void {
-  useTimelineViewport.setState(({ moves }) => ({ away: false, moves: moves + 1 }));
+  useTimelineViewport.setState(({ moves }) => ({ isScrolledAway: false, moves: moves + 1 }));
 }
 
 /** Returns the time at `x` pixels from the left edge of the plot, clamped to the recorded run. */

@@ -21,7 +21,7 @@ import {
   followPlayhead,
   getTimelineOrigin,
   panTimeline,
-  selectAway,
+  selectIsScrolledAway,
   selectZoom,
   useTimelineViewport,
   zoomTimeline,
@@ -105,7 +105,7 @@ function FullTimeline() {
   const chain = useSelectedEventChain();
   const foldable = useCanFoldTimeline();
 
-  const away = useTimelineViewport(selectAway);
+  const away = useTimelineViewport(selectIsScrolledAway);
   const showsBranches = useStore((state) => state.branches.length > 1) && branchesHeight(2, screen) > 0;
   const [focusRing, setFocusRing] = useState<TimelineRing | null>(null);
   const selected = useSelectedRing(tiles, ids, chain);

@@ -31,7 +31,7 @@ export function useTiles(time: TimelineScale): readonly TimelineTile[] {
       const { clock, end } = useStore.getState();
       const origin = getTimelineOrigin(time);
       // The store's clock may be ahead of the animation, so fetch the tile before the playhead reaches it.
-      const target = useTimelineViewport.getState().away ? origin : Math.max(origin, clock);
+      const target = useTimelineViewport.getState().isScrolledAway ? origin : Math.max(origin, clock);
       await cache.refresh(timelineTiling(target, time), end.now, stopped);
       if (!stopped()) show();
     };
