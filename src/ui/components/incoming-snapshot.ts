@@ -6,9 +6,9 @@ export interface IncomingSnapshot {
   readonly from: ServerId;
   /** The snapshot's lastIncludedIndex. */
   readonly last: number;
-  /** The number of chunks received so far. `of` is the total number of chunks. */
-  readonly parts: number;
-  readonly of: number;
+  /** The number of chunks received so far. */
+  readonly receivedChunks: number;
+  readonly totalChunks: number;
 }
 
 /**
@@ -22,5 +22,10 @@ export function findIncomingSnapshot({ servers }: Pick<State, 'servers'>, id: Se
     .sort((a, b) => b.leader.currentTerm - a.leader.currentTerm);
   if (newest === undefined) return null;
   const { leader, last, of, size } = newest;
-  return { from: leader.id, last, parts: receiving?.last === last ? Math.ceil(receiving.size / size) : 0, of };
+  return {
+    from: leader.id,
+    last,
+    receivedChunks: receiving?.last === last ? Math.ceil(receiving.size / size) : 0,
+    totalChunks: of,
+  };
 }

@@ -12,15 +12,15 @@ type Field = HTMLInputElement | HTMLTextAreaElement;
  * fallback copies through a selection in `field`. If that fails too, the text stays selected for the user to copy.
  */
 export function useCopy(field: RefObject<Field | null>) {
-  const [{ copied, of }, setStatus] = useState<{ readonly copied: CopyStatus; readonly of: string }>({
+  const [{ copied, copiedText }, setStatus] = useState<{ readonly copied: CopyStatus; readonly copiedText: string }>({
     copied: 'no',
-    of: '',
+    copiedText: '',
   });
   useEffect(() => {
     if (copied !== 'yes') return;
-    const timer = setTimeout(() => setStatus({ copied: 'no', of }), STATUS_DURATION);
+    const timer = setTimeout(() => setStatus({ copied: 'no', copiedText }), STATUS_DURATION);
     return () => clearTimeout(timer);
-  }, [copied, of]);
+  }, [copied, copiedText]);
   const copy = async (text: string) => {
     const isCopied =
       'clipboard' in navigator
@@ -30,9 +30,9 @@ export function useCopy(field: RefObject<Field | null>) {
           )
         : copySelected(field.current!, text);
     if (!isCopied) select(field.current!);
-    setStatus({ copied: isCopied ? 'yes' : 'refused', of: text });
+    setStatus({ copied: isCopied ? 'yes' : 'refused', copiedText: text });
   };
-  return { copied, of, copy };
+  return { copied, copiedText, copy };
 }
 
 function select(field: Field): void {

@@ -21,14 +21,14 @@ export function usePausedMoment(): string {
 export interface ShareLinkState {
   /** Null while the link is being built, or if there is no run. */
   readonly link: ShareLink | null;
-  readonly waits: boolean;
+  readonly isLoading: boolean;
   /** Rebuilds the link. Call this after changing something that the link includes. */
-  readonly renew: () => void;
+  readonly rebuild: () => void;
 }
 
 /** Builds a link that opens the run at `opensAt`. */
 export function useShareLink(opensAt: LinkStart): ShareLinkState {
-  const [version, renew] = useReducer((count: number) => count + 1, 0);
+  const [version, rebuild] = useReducer((count: number) => count + 1, 0);
   const [result, setResult] = useState<{
     readonly requestKey: string;
     readonly scenario: State['scenario'];
@@ -48,5 +48,5 @@ export function useShareLink(opensAt: LinkStart): ShareLinkState {
   }, [requestKey, opensAt, moment, scenario]);
   // Never return a link that was built for earlier options, because the user might copy it.
   const current = result?.requestKey === requestKey && result.scenario === scenario ? result : null;
-  return { link: current?.link ?? null, waits: current === null, renew };
+  return { link: current?.link ?? null, isLoading: current === null, rebuild };
 }

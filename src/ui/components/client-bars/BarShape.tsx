@@ -11,9 +11,9 @@ interface Props {
   /** The text of the bar's tooltip. */
   readonly name: string;
   /** The text of the badge that marks the bar as part of a linearizability violation. */
-  readonly sign: string;
+  readonly badgeText: string;
   /** Whether to draw a ring around the bar, because it has the focus or its last event is selected. */
-  readonly ringed: boolean;
+  readonly hasRing: boolean;
   readonly onClick: () => void;
 }
 
@@ -21,7 +21,7 @@ interface Props {
  * Draws one client operation as a bar from request to response. If the outcome is unknown, the bar is open on the
  * right, because the operation may still take effect.
  */
-export function BarShape({ placed, name, sign, ringed, onClick }: Props) {
+export function BarShape({ placed, name, badgeText, hasRing, onClick }: Props) {
   const { bar, number, left, right, y, height, point, badge, label } = placed;
   const half = height / 2;
   const gap = label?.across ? BAR_FONT_SIZE / 2 : 0;
@@ -54,7 +54,7 @@ export function BarShape({ placed, name, sign, ringed, onClick }: Props) {
         <g className={styles.badge} transform={`translate(${badge} 0)`}>
           <rect x={-BAR_BADGE_SIZE / 2} y={-BAR_BADGE_SIZE / 2} width={BAR_BADGE_SIZE} height={BAR_BADGE_SIZE} rx="3" />
           <text y="4.6" fontSize={BAR_FONT_SIZE} textAnchor="middle">
-            {sign}
+            {badgeText}
           </text>
         </g>
       )}
@@ -63,7 +63,7 @@ export function BarShape({ placed, name, sign, ringed, onClick }: Props) {
           {label.text}
         </text>
       )}
-      {ringed && (
+      {hasRing && (
         <rect className={styles.ring} x={left - 5} y={-half - 3} width={right - left + 10} height={height + 6} rx="6" />
       )}
     </g>

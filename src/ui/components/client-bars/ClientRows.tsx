@@ -98,7 +98,7 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
       <div
         className={styles.plot}
         style={{ left: gutter, width }}
-        data-unseen={isDimmed || undefined}
+        data-dimmed={isDimmed || undefined}
         aria-hidden="true"
       >
         <div className={styles.past} ref={past}>
@@ -110,9 +110,9 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
                     key={placedBar.bar.id}
                     placed={placedBar}
                     name={barName(placedBar.bar, conflicting)}
-                    sign={conflictSign(placedBar.number, conflicting.length)}
+                    badgeText={conflictSign(placedBar.number, conflicting.length)}
                     onClick={() => actions.seekEvent(placedBar.bar.event)}
-                    ringed={focused ? at.row === i && at.column === j + 1 : placedBar.bar.event === event}
+                    hasRing={focused ? at.row === i && at.column === j + 1 : placedBar.bar.event === event}
                   />
                 ))}
               </g>

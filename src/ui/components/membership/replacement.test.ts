@@ -31,7 +31,7 @@ test('derives each step of a replacement from the current membership', () => {
     stateWith({ 2: 'none' }),
   ].map(currentReplacement);
   expect(steps.map((replacement) => replacement?.step)).toEqual(['catchesUp', 'joins', 'leaves', 'leaves', 'done']);
-  expect(steps[0]).toEqual({ old: 2, fresh: 4, step: 'catchesUp', isDropped: false });
+  expect(steps[0]).toEqual({ old: 2, added: 4, step: 'catchesUp', isDropped: false });
 });
 
 test('reports a replacement as dropped if the current leader is not working on it', () => {
@@ -49,8 +49,8 @@ test('reports no replacement before its command has run, or after another member
     );
   expect(run(replaceCommand, command('addServer', {}))).toBeNull();
   // New servers are numbered consecutively.
-  expect(run(command('changeMembers', { voters: [1, 2, 5], learners: [4] }), replaceCommand)?.fresh).toBe(6);
-  expect(run(command('addServer', {}), replaceCommand)?.fresh).toBe(5);
+  expect(run(command('changeMembers', { voters: [1, 2, 5], learners: [4] }), replaceCommand)?.added).toBe(6);
+  expect(run(command('addServer', {}), replaceCommand)?.added).toBe(5);
 });
 
 test('finds a removed server that still uses a configuration that includes it (MC-12)', () => {

@@ -3,7 +3,7 @@ import type { State } from '../../store/index.ts';
 
 export interface ServerReplacement {
   readonly old: number;
-  readonly fresh: number;
+  readonly added: number;
   readonly step: ReplacementStep;
   /**
    * Whether no leader is carrying out the remaining steps, because the leader that got the request crashed or gave up.
@@ -26,7 +26,7 @@ export function currentReplacement(state: ReplacementState): ServerReplacement |
     step: now,
     isDropped: now !== 'done' && change === null && step === null,
   });
-  if (!isMember(request.fresh)) return atStep('catchesUp');
+  if (!isMember(request.added)) return atStep('catchesUp');
   if (isMember(request.old)) return atStep(step?.now === 'new' ? 'joins' : 'leaves');
   return atStep(step === null ? 'done' : 'leaves');
 }
@@ -35,12 +35,12 @@ export function currentReplacement(state: ReplacementState): ServerReplacement |
  * Finds the latest replacement command. New servers are numbered consecutively, so the earlier commands determine the
  * new server's id.
  */
-function lastRequest({ run, clock, takenNow }: ReplacementState): Pick<ServerReplacement, 'old' | 'fresh'> | null {
+function lastRequest({ run, clock, takenNow }: ReplacementState): Pick<ServerReplacement, 'old' | 'added'> | null {
   let size = run?.options.servers ?? 0;
-  let request: Pick<ServerReplacement, 'old' | 'fresh'> | null = null;
+  let request: Pick<ServerReplacement, 'old' | 'added'> | null = null;
   for (const { at, after, name, args } of run?.commands ?? []) {
     if (at > clock || (at === clock && after >= takenNow)) break;
-    if (name === 'replaceServer') request = { old: Number(args.server), fresh: ++size };
+    if (name === 'replaceServer') request = { old: Number(args.server), added: ++size };
     if (name !== 'addServer' && name !== 'changeMembers') continue;
     request = null;
     const wanted = [args.voters, args.learners].flatMap((ids) => (Array.isArray(ids) ? ids.map(Number) : []));

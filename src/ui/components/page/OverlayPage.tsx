@@ -99,12 +99,12 @@ export function useLoaded<Result>(
 export function PageLoadStatus(props: {
   readonly text: string;
   readonly failed: boolean;
-  readonly onAgain: () => void;
+  readonly onRetry: () => void;
 }) {
   return (
     <div className={styles.waiting} role="status">
       <p>{props.text}</p>
-      {props.failed && <Button onClick={props.onAgain}>{pageText.again}</Button>}
+      {props.failed && <Button onClick={props.onRetry}>{pageText.retry}</Button>}
     </div>
   );
 }

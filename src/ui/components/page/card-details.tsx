@@ -32,9 +32,9 @@ export function CopyLink({ to, name }: { readonly to: string; readonly name: str
   return (
     <>
       <Button onClick={() => void copy(link)}>{pageText.copyLink}</Button>
-      <p role="status" className={styles.said}>
+      <p role="status" className={styles.status}>
         {copied === 'yes' && pageText.copied}
-        {copyFailed && pageText.copyByHand(isMac())}
+        {copyFailed && pageText.copyManually(isMac())}
       </p>
       <input
         ref={field}

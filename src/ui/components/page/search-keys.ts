@@ -6,18 +6,18 @@ interface Search {
   /** Returns the action for Escape, or null to let Escape close the page. */
   readonly escape: (inField: boolean) => (() => void) | null;
   /** Moves the focus from the field to the first result. */
-  readonly toFound: () => void;
+  readonly focusFirstResult: () => void;
 }
 
 /** Escape goes back one level, `/` focuses the field, and Down or Enter moves from the field to the first result. */
-export function handleSearchKey(event: KeyboardEvent, { field, escape, toFound }: Search): void {
+export function handleSearchKey(event: KeyboardEvent, { field, escape, focusFirstResult }: Search): void {
   const inField = event.target === field.current;
   const back = event.key === 'Escape' ? escape(inField) : null;
   if (back) {
     event.stopPropagation();
     back();
   } else if (event.key === '/' && !inField) field.current?.focus();
-  else if ((event.key === 'ArrowDown' || event.key === 'Enter') && inField) toFound();
+  else if ((event.key === 'ArrowDown' || event.key === 'Enter') && inField) focusFirstResult();
   else return;
   event.preventDefault();
 }

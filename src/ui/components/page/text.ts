@@ -5,7 +5,7 @@ import { manualCopyHint } from '../../hooks/use-copy.ts';
 export const pageText = {
   back: 'Back to the run',
   backShort: 'Back',
-  again: 'Try again',
+  retry: 'Try again',
   search: 'Search',
   searchAll: 'Search everything',
   searchTip: (mac: boolean) => `Search everything: ${mac ? '⌘' : 'Ctrl'} + K`,
@@ -16,6 +16,6 @@ export const pageText = {
   done: (n: number, total: number) => `${n} of ${total} completed`,
   copyLink: 'Copy link',
   copied: 'Copied',
-  copyByHand: manualCopyHint,
+  copyManually: manualCopyHint,
   teacher: 'For teachers',
 } as const;

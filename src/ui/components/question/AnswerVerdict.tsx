@@ -31,7 +31,7 @@ export function MisconceptionNote({ wrong }: { readonly wrong: WrongAnswerFeedba
     <div className={styles.mistake}>
       {wrong.misconception !== '' && (
         <p>
-          <b>{questionText.behind}</b> <Prose text={asSentence(wrong.misconception)} />
+          <b>{questionText.misconception}</b> <Prose text={asSentence(wrong.misconception)} />
         </p>
       )}
       <p>

@@ -133,6 +133,6 @@ export function correctAnswerText(prompt: AnswerPrompt): string {
 /** The feedback for a wrong answer as one line. A scenario file may leave out either part. */
 export function feedbackText({ misconception, because }: WrongAnswerFeedback): string {
   if (misconception === '') return because;
-  const belief = `${questionText.behind} ${asSentence(misconception)}`;
+  const belief = `${questionText.misconception} ${asSentence(misconception)}`;
   return because === '' ? belief : `${belief} ${questionText.inFact} ${because}`;
 }

@@ -26,7 +26,7 @@ export const questionText = {
   yourPick: 'Your answer',
   right: 'Correct',
   wrong: 'Not quite',
-  behind: 'Common misconception:',
+  misconception: 'Common misconception:',
   inFact: 'In fact:',
 
   servers: (ids: readonly number[]) => formatList(ids.map(server), 'and'),

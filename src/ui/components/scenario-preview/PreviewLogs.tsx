@@ -22,7 +22,7 @@ const MAX_CELL_WIDTH = 120;
 /** The logs at the end of a scenario, with terms only. They are SVG, because a preview scales with its card. */
 export function PreviewLogs({ preview }: { readonly preview: ScenarioPreview }) {
   const { logs, servers, size } = preview;
-  const { left, room, row, first, shrunk } = previewLayout(size);
+  const { left, room, row, first, fontScale } = previewLayout(size);
   const columns = columnLayout(room, logs.entries, true);
   const visible = visibleIndexRange(logs, columns.columns);
   const height = Math.min(MAX_CELL_HEIGHT, row - 4);
@@ -37,14 +37,14 @@ export function PreviewLogs({ preview }: { readonly preview: ScenarioPreview }) 
         <Snapshot
           last={snapshotIndex}
           box={{ ...box, x: 0, width: countCoveredColumns(drawn, snapshotIndex) * pitch - CELL_GAP }}
-          shrunk={shrunk}
+          fontScale={fontScale}
         />
       )}
       {logRowCells(logOfServer(logs, id, snapshotIndex), drawn).map(({ index, state, entry }) => {
         if (state === 'covered') return null;
         const place = { ...box, x: (index - visible.first) * pitch };
         if (!entry) return <rect key={index} className={styles.missing} {...place} />;
-        return <Entry key={index} entry={entry} state={state} box={place} shrunk={shrunk} />;
+        return <Entry key={index} entry={entry} state={state} box={place} fontScale={fontScale} />;
       })}
       {commitIndex >= visible.first && commitIndex <= to && (
         <rect
@@ -63,14 +63,14 @@ export function PreviewLogs({ preview }: { readonly preview: ScenarioPreview }) 
 
 interface BoxProps {
   readonly box: { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
-  readonly shrunk: number;
+  readonly fontScale: number;
 }
 
 /** Draws the snapshot at the start of a log as stacked sheets, labeled with the entries that it covers. */
-function Snapshot({ last, box, shrunk }: BoxProps & { readonly last: number }) {
+function Snapshot({ last, box, fontScale }: BoxProps & { readonly last: number }) {
   const { x, width } = box;
   const text = formatUpTo(last);
-  const labelWidth = textWidth(text, 12.6 * shrunk, true) + 8;
+  const labelWidth = textWidth(text, 12.6 * fontScale, true) + 8;
   return (
     <g>
       <rect className={styles.cell} {...box} x={x + 3} y={box.y - 3} />
@@ -79,11 +79,11 @@ function Snapshot({ last, box, shrunk }: BoxProps & { readonly last: number }) {
       <rect
         className={styles.plate}
         x={x + (width - labelWidth) / 2}
-        y={-8 * shrunk}
+        y={-8 * fontScale}
         width={labelWidth}
-        height={16 * shrunk}
+        height={16 * fontScale}
       />
-      <text className={styles.term} x={x + width / 2} y={4.5 * shrunk} fontSize={12.6 * shrunk}>
+      <text className={styles.term} x={x + width / 2} y={4.5 * fontScale} fontSize={12.6 * fontScale}>
         {text}
       </text>
     </g>
@@ -93,7 +93,12 @@ function Snapshot({ last, box, shrunk }: BoxProps & { readonly last: number }) {
 /** The filled strip at the bottom of an entry that is stored on a majority, as a fraction of the cell's height. */
 const FOOT = 0.26;
 
-function Entry({ entry, state, box, shrunk }: BoxProps & { readonly entry: LogEntryData; readonly state: EntryState }) {
+function Entry({
+  entry,
+  state,
+  box,
+  fontScale,
+}: BoxProps & { readonly entry: LogEntryData; readonly state: EntryState }) {
   const { x, y, width, height } = box;
   const isConfiguration = entry.kind === 'configuration';
   const foot = state === 'majority' ? FOOT * height : 0;
@@ -110,7 +115,7 @@ function Entry({ entry, state, box, shrunk }: BoxProps & { readonly entry: LogEn
         ) : (
           <rect className={styles.foot} {...box} y={y + height - foot} height={foot} rx={1} />
         ))}
-      <text className={styles.term} x={x + width / 2} y={4.5 * shrunk - foot / 2} fontSize={12.6 * shrunk}>
+      <text className={styles.term} x={x + width / 2} y={4.5 * fontScale - foot / 2} fontSize={12.6 * fontScale}>
         {entry.term}
       </text>
       {state === 'removed' && (

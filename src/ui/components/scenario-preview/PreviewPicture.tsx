@@ -23,13 +23,13 @@ export const PreviewPicture = memo(function PreviewPicture(props: {
 }) {
   const { preview, showsLogs, servers } = props;
   const size = preview?.size ?? servers;
-  const { width, height, left, row, first, shrunk } = previewLayout(preview ? size : 5);
+  const { width, height, left, row, first, fontScale } = previewLayout(preview ? size : 5);
   return (
     <svg className={styles.preview} viewBox={`0 0 ${width} ${height}`} data-known={preview !== null} aria-hidden="true">
       {preview ? (
         <>
           {range(size).map((i) => (
-            <text key={i} className={styles.id} x={12} y={first + i * row + 5} fontSize={13 * shrunk}>
+            <text key={i} className={styles.id} x={12} y={first + i * row + 5} fontSize={13 * fontScale}>
               S{i + 1}
             </text>
           ))}

@@ -30,7 +30,7 @@ interface Props {
   readonly height: number;
   readonly rowsHeight: number;
   /** Whether to omit the labels, as on a phone. */
-  readonly silent: boolean;
+  readonly hidesLabels: boolean;
   /** The playhead's flag while playback is paused. Labels must not overlap it. */
   readonly flag: HeaderObstacle | null;
 }
@@ -43,19 +43,19 @@ export const TimelineHeader = memo(function TimelineHeader({
   base,
   height,
   rowsHeight,
-  silent,
+  hidesLabels,
   flag,
 }: Props) {
   const marks = useMemo(() => {
     const items = [...itemsOfMarks(tiles, scale), ...itemsOfConfigurations(tiles), ...bookmarks.map(itemOfBookmark)];
-    const all = items.map(({ at, label, interest, shape, small }, key) => {
-      const text = silent ? '' : label;
+    const all = items.map(({ at, label, priority, shape, small }, key) => {
+      const text = hidesLabels ? '' : label;
       return {
         key,
         x: (at - base) * scale,
         text,
         width: text === '' ? 0 : headerTextWidth(text),
-        interest,
+        priority,
         shape,
         small,
       };
@@ -71,7 +71,7 @@ export const TimelineHeader = memo(function TimelineHeader({
     const isFree = (x: number) =>
       spans.every(({ from, to }) => x < from - SMALL_MARK_RADIUS || x > to + SMALL_MARK_RADIUS);
     return placed.filter(({ x, small }) => !small || isFree(x));
-  }, [tiles, bookmarks, scale, base, silent, flag]);
+  }, [tiles, bookmarks, scale, base, hidesLabels, flag]);
 
   const labeledUntil = useStore(useMemo(() => selectLabeledUntil(marks), [marks]));
 
@@ -135,7 +135,7 @@ export const HeaderMarks = memo(function HeaderMarks(props: MarksProps) {
 interface HeaderItem {
   readonly at: number;
   readonly label: string;
-  readonly interest: number;
+  readonly priority: number;
   readonly shape: ReactNode;
   /** Whether the mark is crowded by others. A small mark has no label and no guide line. */
   readonly small: boolean;
@@ -156,7 +156,7 @@ function itemsOfMarks(tiles: readonly TimelineTile[], scale: number): readonly H
     return {
       at: mark.at,
       label: small ? '' : (addedBy(mark, tiles) ?? markLabel(mark, gaps.get(mark.event))),
-      interest: small ? 0 : priorityOf(mark),
+      priority: small ? 0 : priorityOf(mark),
       shape: <MarkShape mark={mark} term={termAt(tiles, mark.server, mark.at)} unit={small ? SMALL_MARK_RADIUS : 7} />,
       small,
     };
@@ -184,8 +184,8 @@ const itemsOfConfigurations = (tiles: readonly TimelineTile[]): readonly HeaderI
     if (at === 0) return [];
     const label = configuration.outgoing.length > 0 ? timelineText.joint : configurationText(configuration);
     // The shape matches a configuration entry in the logs.
-    const shape = <path className={styles.members} d="M-6,-1.5l3,-3h9v6l-3,3h-9z" />;
-    return [{ at, label, interest: 7, shape, small: false }];
+    const shape = <path className={styles.configurationMark} d="M-6,-1.5l3,-3h9v6l-3,3h-9z" />;
+    return [{ at, label, priority: 7, shape, small: false }];
   });
 
 /**
@@ -208,7 +208,9 @@ function ConfigurationSpans({
     const x = (at - base) * scale + GAP / 2;
     const width = (Math.min(until, end) - base) * scale - x - GAP / 2;
     const lines = configuration.outgoing.length > 0 ? [y - 2, y + 1.5] : [y];
-    return width > 0 && <path key={at} className={styles.deciders} d={horizontalLinesPath(x, width, ...lines)} />;
+    return (
+      width > 0 && <path key={at} className={styles.configurationSpan} d={horizontalLinesPath(x, width, ...lines)} />
+    );
   });
 }
 /** The gap between the lines of two consecutive configurations, in pixels. */
@@ -218,7 +220,7 @@ const GAP = 5;
 const itemOfBookmark = ({ note, moment: { now } }: Bookmark): HeaderItem => ({
   at: now,
   label: note,
-  interest: 8,
+  priority: 8,
   shape: <path className={styles.bookmark} d="M-4.5,-7h9v13l-4.5,-4.2l-4.5,4.2z" />,
   small: false,
 });
@@ -244,7 +246,7 @@ function MarkShape({ mark, term, unit }: { mark: TimelineMark; term: number; uni
       return <MessageShape kind="snapshot" term={term} unit={5.5} />;
     case 'command':
       return (
-        <g className={mark.kind === 'command' && isFault(mark.name, mark.args) ? undefined : styles.own}>
+        <g className={mark.kind === 'command' && isFault(mark.name, mark.args) ? undefined : styles.userCommand}>
           <FaultShape kind={glyphOf(mark.name)} unit={unit} />
         </g>
       );

@@ -65,7 +65,7 @@ const selectRowHeader = (id: number) => (state: State) => {
     letter: side < 0 ? '' : String.fromCharCode(65 + (side % 26)),
     selected: selection.kind === 'server' && selection.server === id,
     /** While the user views the cluster as another server, this server's role is unknown. */
-    unknown: viewAs !== 0 && viewAs !== id,
+    isUnknown: viewAs !== 0 && viewAs !== id,
   };
 };
 
@@ -85,13 +85,13 @@ export const RowHeader = memo(function RowHeader({
   small: boolean;
   letters: boolean;
 }) {
-  const { role, standing, status, term, letter, selected, unknown } = useRowHeader(id);
+  const { role, standing, status, term, letter, selected, isUnknown } = useRowHeader(id);
   return (
     <span
       className={styles.head}
       data-selected={selected || undefined}
       data-small={small || undefined}
-      data-unknown={unknown || undefined}
+      data-unknown={isUnknown || undefined}
     >
       <span className="visually-hidden">
         {timelineText.server(id, standing === 'learner' ? standing : role, status, term, letter)}

@@ -81,12 +81,12 @@ export function RowMarks(props: {
   );
 }
 
-/** Draws messages with one path per style and term. The caller's style sheet, `looks`, sets the line widths. */
-export function StrokePaths({ paths, looks }: { paths: readonly StrokePath[]; looks: CSSModuleClasses }) {
+/** Draws messages with one path per style and term. The caller's style sheet, `classes`, sets the line widths. */
+export function StrokePaths({ paths, classes }: { paths: readonly StrokePath[]; classes: CSSModuleClasses }) {
   return paths.map(({ key, look, term, lines, dots }) => (
-    <g key={key} data-term={termColorSlot(term)} data-look={look} className={looks.stroke}>
+    <g key={key} data-term={termColorSlot(term)} data-look={look} className={classes.stroke}>
       <path d={lines} />
-      {dots !== '' && <path className={looks.dots} d={dots} />}
+      {dots !== '' && <path className={classes.dots} d={dots} />}
     </g>
   ));
 }
@@ -100,10 +100,16 @@ export function IgnoredRequestMarks({ at, radius }: { at: readonly Point[]; radi
  * Marks the start of each PreVote round. The bullet shows a question mark instead of a number, because PreVote doesn't
  * start a new term.
  */
-export const PreVoteMarks = memo(function PreVoteMarks({ asks, radius }: { asks: readonly RowSign[]; radius: number }) {
+export const PreVoteMarks = memo(function PreVoteMarks({
+  preVotes,
+  radius,
+}: {
+  preVotes: readonly RowSign[];
+  radius: number;
+}) {
   const size = radius * 1.35;
-  return asks.map(({ x, y, term }) => (
-    <g key={`${x} ${y}`} className={styles.ask} data-term={termColorSlot(term)} transform={`translate(${x} ${y})`}>
+  return preVotes.map(({ x, y, term }) => (
+    <g key={`${x} ${y}`} className={styles.preVote} data-term={termColorSlot(term)} transform={`translate(${x} ${y})`}>
       <circle r={radius} pathLength={10} />
       <text y={size * 0.36} fontSize={size}>
         ?
@@ -123,13 +129,13 @@ const COMPACTION_MARK_SPACING = 16;
 
 /** Draws a mark on a server's row wherever it compacted its log. */
 export const CompactionMarks = memo(function CompactionMarks({
-  packs,
+  snapshots,
   unit,
 }: {
-  packs: readonly RowSign[];
+  snapshots: readonly RowSign[];
   unit: number;
 }) {
-  return dropOverlappingSigns(packs, COMPACTION_MARK_SPACING).map(({ x, y, term }) => (
+  return dropOverlappingSigns(snapshots, COMPACTION_MARK_SPACING).map(({ x, y, term }) => (
     <g key={`${x} ${y}`} transform={`translate(${x} ${y})`}>
       <MessageShape kind="snapshot" term={term} unit={unit} />
     </g>

@@ -47,7 +47,7 @@ function useTileLayout({ tile, scale, ids, row }: TileProps) {
     return {
       strokes: layOutTileStrokes(tile.timeline.messages, timeRange, (server) => timelineRowY(ids, row, server), stop),
       rows: ids.map((id) => layOutRow(tilePieces(tile, id), timeRange)),
-      packs: snapshotsOf(tile).flatMap(({ server, at }) => {
+      snapshots: snapshotsOf(tile).flatMap(({ server, at }) => {
         const y = timelineRowY(ids, row, server);
         const term = pieceAt(tilePieces(tile, server), at)?.term ?? 0;
         return y === undefined ? [] : [{ x: (at - tile.from) * scale, y, term }];
@@ -64,7 +64,7 @@ export const TileLines = memo(function TileLines(props: TileProps) {
   const heights = { follower: row < 30 ? 3 : 3.5, candidate: row / 4, leader, paused: 8 };
   return (
     <g transform={`translate(${x} 0)`}>
-      <StrokePaths paths={strokes.paths} looks={styles} />
+      <StrokePaths paths={strokes.paths} classes={styles} />
       {rows.map(({ bars }, i) =>
         bars.map((bar, j) => <Lifeline key={`${ids[i]} ${j}`} bar={bar} y={(i + 0.5) * row} heights={heights} />),
       )}
@@ -79,15 +79,15 @@ export const TileLines = memo(function TileLines(props: TileProps) {
  */
 export const TileMarks = memo(function TileMarks(props: TileProps & { until?: number }) {
   const { x, ids, row, until = Infinity } = props;
-  const { strokes, rows, packs } = useTileLayout(props);
+  const { strokes, rows, snapshots } = useTileLayout(props);
   const radius = bulletRadius(row);
   const isShown = (mark: { readonly x: number }) => mark.x <= until;
   return (
     <g transform={`translate(${x} 0)`}>
       <LostMessageMarks path={strokes.crosses} />
       <IgnoredRequestMarks at={strokes.ignored.filter(isShown)} radius={4} />
-      <PreVoteMarks asks={strokes.asks.filter(isShown)} radius={radius} />
-      <CompactionMarks packs={packs.filter(isShown)} unit={6} />
+      <PreVoteMarks preVotes={strokes.preVotes.filter(isShown)} radius={radius} />
+      <CompactionMarks snapshots={snapshots.filter(isShown)} unit={6} />
       {rows.map(({ bullets, signs }, i) => (
         <g key={ids[i]}>
           <RowMarks

@@ -34,7 +34,7 @@ test('joins given points with straight lines', () => {
 
 test('puts ticks at 1, 2 and 5 times each power of ten, and labels only the powers of ten', () => {
   const ticks = curveTicks(80 * MS, 200_000 * MS);
-  expect(ticks.filter(({ labelled }) => labelled).map(({ at }) => at / MS)).toEqual([100, 1000, 10_000, 100_000]);
+  expect(ticks.filter(({ labeled }) => labeled).map(({ at }) => at / MS)).toEqual([100, 1000, 10_000, 100_000]);
   expect(ticks.map(({ at }) => at / MS).slice(0, 4)).toEqual([100, 200, 500, 1000]);
   expect(ticks.at(-1)!.at).toBe(200_000 * MS);
 });

@@ -47,11 +47,11 @@ export function straightCurve(
 const path = (curve?: typeof curveStepAfter) => (curve ? line().curve(curve) : line()).digits(1);
 
 /** Returns the ticks within the range, at 1, 2 and 5 times each power of ten. */
-export function curveTicks(from: Micros, to: Micros): { readonly at: Micros; readonly labelled: boolean }[] {
+export function curveTicks(from: Micros, to: Micros): { readonly at: Micros; readonly labeled: boolean }[] {
   const ticks = [];
   for (let decade = 1; decade <= to; decade *= 10)
     for (const digit of [1, 2, 5])
-      if (digit * decade >= from && digit * decade <= to) ticks.push({ at: digit * decade, labelled: digit === 1 });
+      if (digit * decade >= from && digit * decade <= to) ticks.push({ at: digit * decade, labeled: digit === 1 });
   return ticks;
 }
 

@@ -18,8 +18,8 @@ const labelRequest = (changes: Partial<LabelRequest> = {}): LabelRequest => ({
   slope: 0,
   ...changes,
 });
-const placeLabels = (requests: readonly LabelRequest[], taken: Box[] = [], walls: Box[] = []) =>
-  placeDiagramLabels(requests, { size: 15, taken, walls, frame });
+const placeLabels = (requests: readonly LabelRequest[], taken: Box[] = [], lifelines: Box[] = []) =>
+  placeDiagramLabels(requests, { size: 15, taken, lifelines, frame });
 
 describe('message glyphs', () => {
   test('are placed at the midpoint of the message’s line', () => {
@@ -47,15 +47,16 @@ describe('labels', () => {
   test('never overlap each other, occupied boxes or lifelines', () => {
     const taken = [boxAround({ x: 250, y: 180 }, 30)];
     const occupied = [...taken];
-    const walls = [{ left: 0, right: 1000, top: 196, bottom: 204 }];
+    const lifelines = [{ left: 0, right: 1000, top: 196, bottom: 204 }];
     const requests = Array.from({ length: 30 }, (_, i) => labelRequest({ at: { x: 200 + 12 * i, y: 200 } }));
-    const found = placeLabels(requests, taken, walls).filter((spot) => spot !== null);
+    const found = placeLabels(requests, taken, lifelines).filter((spot) => spot !== null);
     expect(found.length).toBeGreaterThan(1);
     expect(found.length).toBeLessThan(30);
     const boxes = taken.slice(occupied.length);
     expect(boxes).toHaveLength(found.length);
     boxes.forEach((box, i) => {
-      for (const other of [...occupied, ...walls, ...boxes.slice(0, i)]) expect(boxesOverlap(box, other)).toBe(false);
+      for (const other of [...occupied, ...lifelines, ...boxes.slice(0, i)])
+        expect(boxesOverlap(box, other)).toBe(false);
     });
   });
 

@@ -70,21 +70,21 @@ export interface LabelArea {
   /** The boxes that are already occupied. Each label that is placed adds its own box. */
   readonly taken: Box[];
   /** Areas that labels must avoid but glyphs may cover, namely the lifelines. */
-  readonly walls: readonly Box[];
+  readonly lifelines: readonly Box[];
   readonly frame: Box;
 }
 
 /** Returns a position for each label, or null for a label that doesn't fit. */
 export function placeDiagramLabels(
   requests: readonly LabelRequest[],
-  { size, taken, walls, frame }: LabelArea,
+  { size, taken, lifelines, frame }: LabelArea,
 ): readonly (LabelPosition | null)[] {
   return requests.map((request) => {
     const width = textWidth(request.text, size, true);
     for (const position of candidatePositions(request, size)) {
       const box = boxOf(position, width, size);
       if (!boxContains(frame, box)) continue;
-      if ([...taken, ...walls].some((other) => boxesOverlap(box, other))) continue;
+      if ([...taken, ...lifelines].some((other) => boxesOverlap(box, other))) continue;
       taken.push(box);
       return position;
     }

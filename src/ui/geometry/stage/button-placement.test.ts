@@ -3,7 +3,7 @@ import { placeButtons } from './button-placement.ts';
 
 const home = { left: 100, top: 100, right: 250, bottom: 140 };
 const buttons = [80, 60, 100].map((width) => ({ width, height: 30 }));
-const problem = { home, anchor: 'start', buttons, gap: 6, isFree: () => true, burden: () => 0 } as const;
+const problem = { home, anchor: 'start', buttons, gap: 6, isFree: () => true, penalty: () => 0 } as const;
 
 test('places the buttons in one row below their owner, aligned with it', () => {
   expect(placeButtons(problem)).toEqual({ left: 100, top: 146, right: 352, bottom: 176 });
@@ -21,6 +21,6 @@ test('places the buttons above if there is no room below, and returns null if th
 });
 
 test('moves the buttons farther away to cover less of the view', () => {
-  const burden = ({ left }: { left: number }) => (left === 100 ? 50 : 0);
-  expect(placeButtons({ ...problem, burden })?.left).not.toBe(100);
+  const penalty = ({ left }: { left: number }) => (left === 100 ? 50 : 0);
+  expect(placeButtons({ ...problem, penalty })?.left).not.toBe(100);
 });

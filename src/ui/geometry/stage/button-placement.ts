@@ -17,7 +17,7 @@ interface ButtonPlacementProblem {
   readonly gap: number;
   readonly isFree: (box: Box) => boolean;
   /** Returns a penalty for a free position, expressed as extra distance in pixels. */
-  readonly burden: (box: Box) => number;
+  readonly penalty: (box: Box) => number;
 }
 
 /** The maximum distance from `home`. Any farther, and the buttons wouldn't seem to belong to it. */
@@ -31,13 +31,13 @@ const ABOVE_COST = 24;
 
 /** Returns the best box for the buttons, which wrap inside it. Returns null if no position is free. */
 export function placeButtons(problem: ButtonPlacementProblem): Box | null {
-  const { isFree, burden } = problem;
+  const { isFree, penalty } = problem;
   let best: Candidate | null = null;
   // Try the cheapest positions first, so that most positions never need a collision check.
   for (const candidate of sort(candidatesFor(problem), ({ cost }) => cost)) {
     if (best && best.cost <= candidate.cost) break;
     if (!isFree(candidate.box)) continue;
-    const cost = candidate.cost + burden(candidate.box);
+    const cost = candidate.cost + penalty(candidate.box);
     if (!best || cost < best.cost) best = { ...candidate, cost };
   }
   return best?.box ?? null;

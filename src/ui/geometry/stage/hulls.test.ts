@@ -5,8 +5,8 @@ import { distance, type Point } from '../plane.ts';
 import { layOutRing } from './ring.ts';
 
 const [reach, clearance] = [10, 5];
-const hull = (members: readonly Point[], strangers: readonly Point[], centre = { x: 50, y: 50 }) =>
-  hullPath({ members, strangers, centre, reach, clearance });
+const hull = (members: readonly Point[], nonMembers: readonly Point[], centre = { x: 50, y: 50 }) =>
+  hullPath({ members, nonMembers, centre, reach, clearance });
 
 test('outlines two servers as a band with round ends', () => {
   const [a, b] = [
@@ -46,8 +46,8 @@ test.each(range(3, 10))('outlines every group of adjacent servers in a ring of %
   for (const first of range(size))
     for (const count of range(1, Math.min(5, size) + 1)) {
       const members = range(count).map((i) => servers[(first + i) % size]!);
-      const strangers = servers.filter((p) => !members.includes(p));
-      const path = hullPath({ members, strangers, centre: ring.centre, reach: radius, clearance: ring.radius });
+      const nonMembers = servers.filter((p) => !members.includes(p));
+      const path = hullPath({ members, nonMembers, centre: ring.centre, reach: radius, clearance: ring.radius });
       expect(path).not.toBe('');
       for (const p of pointsOf(path))
         expect(Math.min(...members.map((member) => distance(p, member)))).toBeGreaterThan(radius - 0.2);

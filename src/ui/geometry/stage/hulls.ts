@@ -6,7 +6,7 @@ import { distance, distanceToSegment, type Point } from '../plane.ts';
 interface HullProblem {
   readonly members: readonly Point[];
   /** The servers outside the group, none of which may be inside the outline. */
-  readonly strangers: readonly Point[];
+  readonly nonMembers: readonly Point[];
   readonly centre: Point;
   /** The distance from a member's center to the outline. */
   readonly reach: number;
@@ -18,21 +18,21 @@ interface HullProblem {
 const MAX_MEMBERS = 5;
 
 /** Returns the segments between consecutive members, which the outline follows. */
-export function hullSpine({ members, strangers, centre }: Pick<HullProblem, 'members' | 'strangers' | 'centre'>) {
+export function hullSpine({ members, nonMembers, centre }: Pick<HullProblem, 'members' | 'nonMembers' | 'centre'>) {
   const around = sortClockwise(members, centre);
-  const next = strangers.length === 0 ? [...around.slice(1), ...around.slice(0, 1)] : around.slice(1);
+  const next = nonMembers.length === 0 ? [...around.slice(1), ...around.slice(0, 1)] : around.slice(1);
   return next.map((b, i) => ({ a: around[i]!, b }));
 }
 
 /** Returns the outline as path data, or '' if it would enclose a non-member or the group is too large. */
-export function hullPath({ members, strangers, centre, reach, clearance }: HullProblem): string {
+export function hullPath({ members, nonMembers, centre, reach, clearance }: HullProblem): string {
   if (members.length === 0 || members.length > MAX_MEMBERS) return '';
   const around = sortClockwise(members, centre);
   // A group of all servers gets a closed outline around the whole ring.
-  if (strangers.length === 0 && around.length > 2) return closedOutline(around, reach);
+  if (nonMembers.length === 0 && around.length > 2) return closedOutline(around, reach);
   const isClear = around.every((a, i) => {
     const b = around[i + 1] ?? a;
-    return strangers.every((p) => distanceToSegment(p, a, b) >= reach + clearance);
+    return nonMembers.every((p) => distanceToSegment(p, a, b) >= reach + clearance);
   });
   return isClear ? openOutline(around, reach) : '';
 }

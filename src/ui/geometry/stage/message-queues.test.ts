@@ -5,21 +5,21 @@ const row = (from: number, to: number, ids: readonly number[], length: number): 
   ids.map((id) => ({ id, from, to, length }));
 
 test('spreads held messages along their route with the oldest in front, and centers a single message', () => {
-  const { stands, folded } = layOutQueues([...row(1, 2, [1, 2], 300), ...row(3, 4, [3], 300)], 0);
-  expect(stands.get(1)).toBeGreaterThan(stands.get(2)!);
-  expect(stands.get(3)).toBe(0.5);
+  const { fractions, folded } = layOutQueues([...row(1, 2, [1, 2], 300), ...row(3, 4, [3], 300)], 0);
+  expect(fractions.get(1)).toBeGreaterThan(fractions.get(2)!);
+  expect(fractions.get(3)).toBe(0.5);
   expect(folded.size).toBe(0);
 });
 
 test('gives each direction of a link the half that is closer to its receiver', () => {
-  const { stands } = layOutQueues([...row(1, 2, [1, 2], 300), ...row(2, 1, [3, 4], 300)], 0);
-  expect(Math.min(...stands.values())).toBeGreaterThan(0.5);
+  const { fractions } = layOutQueues([...row(1, 2, [1, 2], 300), ...row(2, 1, [3, 4], 300)], 0);
+  expect(Math.min(...fractions.values())).toBeGreaterThan(0.5);
 });
 
 test.each([60, 100, 180, 400])('on a route of %i px, keeps glyphs apart and counts every hidden message', (length) => {
   const ids = [1, 2, 3, 4, 5, 6, 7, 8, 9];
-  const { stands, counts, folded } = layOutQueues(row(1, 2, ids, length), 0);
-  const positions = [...new Set(stands.values())].map((fraction) => fraction * length).sort((a, b) => a - b);
+  const { fractions, counts, folded } = layOutQueues(row(1, 2, ids, length), 0);
+  const positions = [...new Set(fractions.values())].map((fraction) => fraction * length).sort((a, b) => a - b);
   for (const [i, position] of positions.slice(1).entries()) expect(position - positions[i]!).toBeGreaterThan(19);
   const counted = [...counts.values()].reduce((sum, count) => sum + count, 0);
   expect(counted).toBe(folded.size);

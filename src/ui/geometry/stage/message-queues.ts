@@ -12,7 +12,7 @@ export interface WaitingMessage {
 }
 export interface MessageQueueLayout {
   /** Each message's position as a fraction of its route, by message id. */
-  readonly stands: ReadonlyMap<number, number>;
+  readonly fractions: ReadonlyMap<number, number>;
   /** The size of each collapsed group, by the id of its first message. The count is drawn behind the last glyph. */
   readonly counts: ReadonlyMap<number, number>;
   /** The ids of all collapsed messages. */
@@ -28,7 +28,7 @@ const PITCH = 27;
  * terms. The message with id `keep` is never collapsed.
  */
 export function layOutQueues(waiting: readonly WaitingMessage[], keep: number): MessageQueueLayout {
-  const stands = new Map<number, number>();
+  const fractions = new Map<number, number>();
   const counts = new Map<number, number>();
   const folded = new Set<number>();
   const queues = group(waiting, ({ from, to }) => `${from} ${to}`);
@@ -42,13 +42,13 @@ export function layOutQueues(waiting: readonly WaitingMessage[], keep: number): 
     const shown = queue.filter(({ id }) => !hidden.has(id));
     const slotCount = shown.length + Math.sign(overflow);
     const fractionOf = (slot: number) => begin + ((1 - begin) * (slot + 1)) / (slotCount + 1);
-    shown.forEach(({ id }, i) => stands.set(id, fractionOf(slotCount - 1 - i)));
+    shown.forEach(({ id }, i) => fractions.set(id, fractionOf(slotCount - 1 - i)));
     for (const id of hidden) {
-      stands.set(id, fractionOf(0));
+      fractions.set(id, fractionOf(0));
       folded.add(id);
     }
     const [first] = hidden;
     if (first !== undefined) counts.set(first, overflow);
   }
-  return { stands, counts, folded };
+  return { fractions, counts, folded };
 }

@@ -4,7 +4,7 @@ import { type RestingMessage, placeRestingLabels } from './resting-labels.ts';
 
 const route = createRoute({ x: 0, y: 200 }, { x: 400, y: 200 }, 50);
 const resting = (id: number, changes: Partial<RestingMessage> = {}): RestingMessage => ({
-  ...{ id, group: `${id}`, way: route, along: 150, width: 80 },
+  ...{ id, group: `${id}`, route, along: 150, width: 80 },
   ...changes,
 });
 const noObstacles = { tokens: [], reach: 40, boxes: [] };

@@ -11,7 +11,7 @@ export interface RestingMessage {
   readonly id: number;
   /** Only one message in each group gets a label. */
   readonly group: string;
-  readonly way: MessageRoute;
+  readonly route: MessageRoute;
   /** The glyph's distance along its route, in pixels. */
   readonly along: number;
   readonly width: number;
@@ -32,10 +32,10 @@ export function placeRestingLabels(
   obstacles: Obstacles,
 ): ReadonlyMap<number, MessageLabelPlacement> {
   const { tokens, reach } = obstacles;
-  const at = messages.map(({ way, along }) => pointOnRoute(way, along));
+  const at = messages.map(({ route, along }) => pointOnRoute(route, along));
   const glyphs = at.map(({ x, y }) => ({ left: x - GLYPH, right: x + GLYPH, top: y - GLYPH, bottom: y + GLYPH }));
   const taken: Box[] = [...obstacles.boxes, ...glyphs];
-  const lines = messages.flatMap(({ way }) => routeSegments(way));
+  const lines = messages.flatMap(({ route }) => routeSegments(route));
   const isFree = (box: Box) =>
     !taken.some((other) => boxesOverlap(box, other)) &&
     tokens.every((token) => distanceToBox(token, box) >= reach) &&

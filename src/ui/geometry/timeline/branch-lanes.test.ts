@@ -11,12 +11,12 @@ const branch = (id: number, parent: number, fork: number, end: number): BranchIn
   end: { events: end, now: end },
   leader: null,
 });
-const visibleRange = { base: 100, scale: 1, least: -2000, most: 2000 };
+const visibleRange = { base: 100, scale: 1, minX: -2000, maxX: 2000 };
 const three = [branch(1, 0, 0, 1000), branch(2, 1, 400, 900), branch(3, 2, 600, 605)];
 const lanes = layOutBranchLanes(three, 28, visibleRange);
 
 test('draws the first branch as a straight line from the start of the run', () =>
-  expect(lanes[0]).toMatchObject({ y: 14, line: 'M-100,14L900,14', fork: null, actX: null, endX: 900 }));
+  expect(lanes[0]).toMatchObject({ y: 14, line: 'M-100,14L900,14', fork: null, commandX: null, endX: 900 }));
 
 test('starts a branch at a fork point on its parent’s line', () => {
   expect(lanes[1]!.fork).toEqual({ x: 300, y: 14 });
@@ -25,17 +25,17 @@ test('starts a branch at a fork point on its parent’s line', () => {
 });
 
 test('marks the command that created a branch after the curve, even if the branch is very short', () => {
-  expect(lanes[2]!.actX).toBeGreaterThan(500);
-  expect(lanes[2]!.endX).toBe(lanes[2]!.actX);
+  expect(lanes[2]!.commandX).toBeGreaterThan(500);
+  expect(lanes[2]!.endX).toBe(lanes[2]!.commandX);
 });
 
 test('draws a branch without a fork if its parent was removed', () =>
   expect(layOutBranchLanes([branch(4, 9, 50, 100)], 28, visibleRange)[0]!.fork).toBeNull());
 
 test('clips the lines to the visible range', () => {
-  const [first, second, third] = layOutBranchLanes(three, 28, { ...visibleRange, least: 350, most: 450 });
+  const [first, second, third] = layOutBranchLanes(three, 28, { ...visibleRange, minX: 350, maxX: 450 });
   expect(first!.line).toBe('M350,14L450,14');
   // The fork is out of view on the left, so the line is straight.
   expect(second).toMatchObject({ line: 'M350,42L450,42', fork: null, endX: null });
-  expect(third).toMatchObject({ line: '', fork: null, actX: null });
+  expect(third).toMatchObject({ line: '', fork: null, commandX: null });
 });

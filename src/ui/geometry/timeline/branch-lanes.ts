@@ -17,7 +17,7 @@ export interface BranchLane {
    * The x of the mark for the command that created the branch. This and the next two fields are null if the mark is
    * absent or out of view.
    */
-  readonly actX: number | null;
+  readonly commandX: number | null;
   readonly leaderX: number | null;
   readonly endX: number | null;
 }
@@ -28,29 +28,29 @@ const COMMAND_OFFSET = 30;
 
 /**
  * Lays out the branches in lanes of `height` pixels. The time `base` is at x = 0, and lines are clipped to the x range
- * from `least` to `most`.
+ * from `minX` to `maxX`.
  */
 export function layOutBranchLanes(
   branches: readonly BranchInfo[],
   height: number,
-  { base, scale, least, most }: { base: Micros; scale: number; least: number; most: number },
+  { base, scale, minX, maxX }: { base: Micros; scale: number; minX: number; maxX: number },
 ): readonly BranchLane[] {
   const middle = (i: number) => (i + 0.5) * height;
-  const ifVisible = (x: number) => (x >= least && x <= most ? x : null);
+  const ifVisible = (x: number) => (x >= minX && x <= maxX ? x : null);
   return branches.map(({ id, parent, fork: { now: forkAt }, end, leader }, i) => {
     const y = middle(i);
     const parentIndex = branches.findIndex((other) => other.id === parent);
     const start = (forkAt - base) * scale;
     const parentY = parentIndex < 0 ? null : middle(parentIndex);
     const stop = Math.max((end.now - base) * scale, parentY === null ? start : start + COMMAND_OFFSET);
-    const isBent = parentY !== null && start >= least;
-    const [from, to] = [Math.max(start, least), Math.min(stop, most)];
+    const isBent = parentY !== null && start >= minX;
+    const [from, to] = [Math.max(start, minX), Math.min(stop, maxX)];
     return {
       id,
       y,
       line: to <= from ? '' : isBent ? curved(from, parentY, y, to) : straight(from, to, y),
-      fork: isBent && start <= most ? { x: start, y: parentY } : null,
-      actX: parentY === null ? null : ifVisible(start + COMMAND_OFFSET),
+      fork: isBent && start <= maxX ? { x: start, y: parentY } : null,
+      commandX: parentY === null ? null : ifVisible(start + COMMAND_OFFSET),
       leaderX: leader && ifVisible((leader.at - base) * scale),
       endX: ifVisible(stop),
     };

@@ -9,7 +9,7 @@ import {
   headerLabelSpan,
 } from './header.ts';
 
-const mark = (key: number, x: number, interest = 1, width = 60): HeaderMark => ({ key, x, width, interest });
+const mark = (key: number, x: number, priority = 1, width = 60): HeaderMark => ({ key, x, width, priority });
 
 describe('labels in the timeline’s header', () => {
   test('go to the left of their mark if there is room', () => expect(headerSides([mark(1, 100)]).get(1)).toBe('left'));
@@ -25,7 +25,7 @@ describe('labels in the timeline’s header', () => {
 
   test('never overlap each other or a mark', () => {
     const marks = fc.array(
-      fc.record({ x: fc.integer({ min: 0, max: 900 }), width: fc.integer({ min: 20, max: 120 }), interest: fc.nat(5) }),
+      fc.record({ x: fc.integer({ min: 0, max: 900 }), width: fc.integer({ min: 20, max: 120 }), priority: fc.nat(5) }),
       { maxLength: 20 },
     );
     fc.assert(
@@ -38,8 +38,8 @@ describe('labels in the timeline’s header', () => {
         });
         for (const [i, a] of texts.entries())
           for (const b of texts.slice(i + 1)) expect(a.to <= b.from || b.to <= a.from).toBe(true);
-        for (const { x, interest } of all)
-          if (interest > 0) for (const { from, to } of texts) expect(x <= from || x >= to).toBe(true);
+        for (const { x, priority } of all)
+          if (priority > 0) for (const { from, to } of texts) expect(x <= from || x >= to).toBe(true);
       }),
     );
   });

@@ -9,7 +9,7 @@ export interface HeaderMark {
   /** The width of the label in pixels, or 0 if the mark has no label. */
   readonly width: number;
   /** A higher value wins. A mark with 0 may be covered by labels. */
-  readonly interest: number;
+  readonly priority: number;
 }
 export type HeaderLabelSide = 'left' | 'right' | 'none';
 
@@ -32,7 +32,7 @@ export function headerSides(
   obstacle: HeaderObstacle | null = null,
 ): ReadonlyMap<number, HeaderLabelSide> {
   const taken: (HeaderObstacle & { readonly key: number })[] = obstacle ? [{ ...obstacle, key: -1 }] : [];
-  for (const { key, x, interest } of marks) if (interest > 0) taken.push({ from: x - MARK, to: x + MARK, key });
+  for (const { key, x, priority } of marks) if (priority > 0) taken.push({ from: x - MARK, to: x + MARK, key });
   const isFree = (from: number, to: number, key: number) =>
     taken.every((other) => other.key === key || other.to + GAP <= from || other.from >= to + GAP);
 
@@ -66,7 +66,7 @@ export function chooseVisibleMarks<M extends HeaderMark>(marks: readonly M[]): r
 }
 
 const byPriority = <M extends HeaderMark>(marks: readonly M[]): readonly M[] =>
-  [...marks].sort((a, b) => b.interest - a.interest || b.x - a.x);
+  [...marks].sort((a, b) => b.priority - a.priority || b.x - a.x);
 
 /** More than `MAX_UNCROWDED` marks in a row count as crowded if each is within `CROWD_DISTANCE` pixels of the next. */
 const MAX_UNCROWDED = 10;

@@ -14,7 +14,7 @@ export interface PreviewLayout {
   readonly row: number;
   readonly first: number;
   /** The factor by which the thumbnail is scaled down. Font sizes are multiplied by it to compensate. */
-  readonly shrunk: number;
+  readonly fontScale: number;
 }
 
 const WIDTH = 372;
@@ -43,7 +43,7 @@ export function previewLayout(servers: number): PreviewLayout {
     room: width - LEFT - RIGHT,
     row,
     first: (height - steps * row) / 2,
-    shrunk: height / HEIGHT,
+    fontScale: height / HEIGHT,
   };
 }
 

@@ -46,8 +46,8 @@ describe('message lines', () => {
 
   test('get one mark per PreVote round, if there is room', () => {
     const preVote = (sentAt: number, to: number) => stroke({ kind: 'preVoteRequest', term: 4, sentAt, to });
-    const { asks } = draw(preVote(100, 2), preVote(100, 3), preVote(110, 2), preVote(400, 2), preVote(1000, 2));
-    expect(asks.map(({ x, term }) => [x, term])).toEqual([
+    const { preVotes } = draw(preVote(100, 2), preVote(100, 3), preVote(110, 2), preVote(400, 2), preVote(1000, 2));
+    expect(preVotes.map(({ x, term }) => [x, term])).toEqual([
       [100, 3],
       [400, 3],
     ]);

@@ -28,7 +28,7 @@ interface StrokePicture {
   /** The arrival points of requests that the receiver ignored because of leader stickiness (CQ-3). */
   readonly ignored: readonly Point[];
   /** The start of each PreVote round, on the sender's row. */
-  readonly asks: readonly RowSign[];
+  readonly preVotes: readonly RowSign[];
   /** Path data with a cross where messages were lost. A blocked broadcast gets one cross per direction. */
   readonly crosses: string;
   /** The heartbeat rounds that are too close to tell apart. */
@@ -87,7 +87,7 @@ export function layOutTileStrokes(
   return {
     paths: paths.paths(),
     ignored,
-    asks: preVoteSigns(
+    preVotes: preVoteSigns(
       strokes.filter(({ sentAt }) => sentAt >= from && sentAt < to),
       (at) => (at - from) * scale,
       rowY,

@@ -9,7 +9,7 @@ import { parseTypedNumber } from './number-parser.ts';
 export function NumberField(props: {
   readonly label: string;
   /** Whether to hide the label visually, because nearby text already names the field. */
-  readonly quiet?: boolean;
+  readonly hidesLabel?: boolean;
   readonly value: number;
   readonly unit?: string;
   readonly onCommit: (value: number) => string | Promise<string>;
@@ -29,7 +29,7 @@ export function NumberField(props: {
   };
   return (
     <div className={styles.field}>
-      <label htmlFor={id} className={props.quiet ? 'visually-hidden' : undefined}>
+      <label htmlFor={id} className={props.hidesLabel ? 'visually-hidden' : undefined}>
         {props.label}
       </label>
       <input

@@ -33,7 +33,7 @@ export const BranchLanes = memo(function BranchLanes({ branches, shown, time, gu
   const { known, knownStrip, strip, now, base } = useLaneMoves(time);
   const height = branches.length * BRANCH_HEIGHT;
   const lanes = useMemo(() => {
-    const drawnRange = { base, scale: time.scale, least: -time.width, most: (WINDOWS + 1) * time.width };
+    const drawnRange = { base, scale: time.scale, minX: -time.width, maxX: (WINDOWS + 1) * time.width };
     return layOutBranchLanes(branches.map(extendIfShown(shown)), BRANCH_HEIGHT, drawnRange);
   }, [branches, shown, base, time]);
   const shownLane = lanes.find(({ id }) => id === shown);
@@ -61,14 +61,14 @@ const extendIfShown = (shown: BranchId) => (branch: BranchInfo) =>
 
 /** Marks a branch's fork point, its first command, its first elected leader and its end. */
 function BranchMarkers({ lane, branch, shown }: { lane: BranchLane; branch: BranchInfo; shown: boolean }) {
-  const { y, fork, actX, leaderX, endX } = lane;
+  const { y, fork, commandX, leaderX, endX } = lane;
   return (
     <g data-shown={shown || undefined}>
       {fork && <path className={styles.fork} d={outlinePath('diamond', 5)} transform={translateTo(fork)} />}
-      {actX !== null && branch.firstCommand && (
+      {commandX !== null && branch.firstCommand && (
         <g
           className={isFault(branch.firstCommand.name, branch.firstCommand.args) ? undefined : styles.own}
-          transform={translateTo({ x: actX, y })}
+          transform={translateTo({ x: commandX, y })}
         >
           <FaultShape kind="lost" unit={6} />
         </g>

@@ -112,10 +112,10 @@ function Axes({ plane }: { readonly plane: Plane }) {
           </text>
         </g>
       ))}
-      {curveTicks(MIN_TIME, MAX_TIME).map(({ at, labelled }) => (
+      {curveTicks(MIN_TIME, MAX_TIME).map(({ at, labeled }) => (
         <g key={at}>
-          <line x1={plane.x(at)} x2={plane.x(at)} y1={labelled ? top : bottom} y2={bottom + (labelled ? 6 : 4)} />
-          {labelled && (
+          <line x1={plane.x(at)} x2={plane.x(at)} y1={labeled ? top : bottom} y2={bottom + (labeled ? 6 : 4)} />
+          {labeled && (
             <text x={plane.x(at)} y={bottom + 20} textAnchor="middle">
               {experimentText.tick(at)}
             </text>

@@ -78,8 +78,8 @@ export function HistoryChart({
             key={id}
             placed={bars.get(id)!}
             name={`${historyFileText.line(position)}${source}`}
-            sign={conflictSign(conflictNumber, conflictSize)}
-            ringed={id === selected}
+            badgeText={conflictSign(conflictNumber, conflictSize)}
+            hasRing={id === selected}
             onClick={() => onSelect(id)}
           />
         ))}

@@ -29,7 +29,7 @@ export function CatalogSidebar(props: Props) {
   const isChosen = (kind: CatalogSelection['kind'], id: string) =>
     !searching && chosen.kind === kind && chosen.id === id;
   return (
-    <nav className={styles.shelf} aria-label={lessonCatalogText.sidebar}>
+    <nav className={styles.sidebar} aria-label={lessonCatalogText.sidebar}>
       <SearchField field={field} text={text} onSearch={onSearch} />
       <div className={styles.rows}>
         <h2>{lessonCatalogText.parts}</h2>

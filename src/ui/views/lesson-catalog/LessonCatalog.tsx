@@ -32,7 +32,7 @@ export function LessonCatalog() {
         <PageLoadStatus
           text={syllabus === null ? lessonCatalogText.failed : lessonCatalogText.loading}
           failed={syllabus === null}
-          onAgain={retry}
+          onRetry={retry}
         />
       )}
     </OverlayPage>
@@ -97,11 +97,11 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
     handleSearchKey(event, {
       field,
       escape: (inField) => (isPage ? toList : inField && text !== '' ? () => setText('') : null),
-      toFound: focusCard,
+      focusFirstResult: focusCard,
     });
   const shownAsPage = narrow && isPage;
   return (
-    <div ref={course} className={page.shelves} onKeyDown={onKeyDown}>
+    <div ref={course} className={page.columns} onKeyDown={onKeyDown}>
       {!shownAsPage && (
         <>
           <CatalogSidebar
@@ -133,7 +133,7 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
               ))}
             </CardList>
             {groups.length === 0 && (
-              <div className={page.nothing}>
+              <div className={page.empty}>
                 <p>{lessonCatalogText.nothing(text.trim())}</p>
                 <Button onClick={() => setText('')}>{lessonCatalogText.showAll}</Button>
               </div>

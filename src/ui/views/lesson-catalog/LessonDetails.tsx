@@ -74,7 +74,7 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
             ),
           ])}
         </ul>
-        <div className={open.acts}>
+        <div className={open.actions}>
           <Button look="primary" onClick={() => startOrResumeLesson(id)}>
             <icons.Play />
             {completion.step > 0

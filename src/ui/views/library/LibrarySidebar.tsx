@@ -55,7 +55,7 @@ export function LibrarySidebar(props: {
     },
   ];
   return (
-    <nav className={styles.shelf} aria-label={libraryText.sidebar}>
+    <nav className={styles.sidebar} aria-label={libraryText.sidebar}>
       <SearchField field={field} text={wanted.text} onSearch={(text) => onWant({ text })} />
 
       <div className={styles.rows}>

@@ -103,7 +103,7 @@ const Card = memo(function Card(props: {
         <span className={styles.picture}>
           <PreviewPicture preview={preview} showsLogs={shows === 'logs'} servers={servers} />
         </span>
-        <span className={styles.words}>
+        <span className={styles.body}>
           <span className={styles.head}>
             <b id={`${id}-title`} className={styles.title}>
               <HighlightedText text={title} terms={terms} />

@@ -63,7 +63,7 @@ export function ScenarioDetails(props: {
           )}
           {rules.length > 0 && <Fact term={libraryText.rules} text={rules.map(ruleLabel).join(', ')} />}
         </dl>
-        <div className={styles.acts}>
+        <div className={styles.actions}>
           <Button look="primary" onClick={() => onStart(name, true)}>
             <icons.Play />
             {libraryText.start}

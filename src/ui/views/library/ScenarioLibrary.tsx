@@ -42,7 +42,7 @@ export function ScenarioLibrary() {
         <PageLoadStatus
           text={library === null ? libraryText.failed : libraryText.loading}
           failed={library === null}
-          onAgain={retry}
+          onRetry={retry}
         />
       )}
     </OverlayPage>
@@ -117,11 +117,11 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
     handleSearchKey(event, {
       field,
       escape: (inField) => (isPage ? toList : inField && filter.text !== '' ? () => updateFilter({ text: '' }) : null),
-      toFound: searching ? focusFirst : focusCard,
+      focusFirstResult: searching ? focusFirst : focusCard,
     });
   const shownAsPage = narrow && isPage;
   return (
-    <div ref={container} className={styles.shelves} onKeyDown={onKeyDown}>
+    <div ref={container} className={styles.columns} onKeyDown={onKeyDown}>
       {!shownAsPage && (
         <>
           <LibrarySidebar
@@ -150,7 +150,7 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
                 onStart={play}
               />
             ) : (
-              <div className={styles.nothing}>
+              <div className={styles.empty}>
                 <p>
                   {hasTextMatch(library, filter.text)
                     ? libraryText.nothingLeft

@@ -95,7 +95,7 @@ export function IncomingSnapshotBar({ id, visible, base }: RowPosition) {
   return (
     place && (
       <span className={styles.arriving} style={place} aria-hidden="true">
-        <i style={{ width: `${(100 * arriving.parts) / arriving.of}%` }} />
+        <i style={{ width: `${(100 * arriving.receivedChunks) / arriving.totalChunks}%` }} />
       </span>
     )
   );

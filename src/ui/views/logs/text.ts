@@ -68,8 +68,8 @@ export const logsText = {
   folded: '…',
   earlierEntries: (last: number, id: number) => `${upTo(last)} on S${id}, scrolled out of view.`,
   noEarlier: (id: number) => `S${id} has no earlier entries.`,
-  arriving: ({ last, parts, of: total }: IncomingSnapshot) =>
-    `A snapshot of ${upTo(last).toLowerCase()} is arriving: ${parts} of ${pluralize(total, 'chunk', 'chunks')} received.`,
+  arriving: ({ last, receivedChunks, totalChunks }: IncomingSnapshot) =>
+    `A snapshot of ${upTo(last).toLowerCase()} is arriving: ${receivedChunks} of ${pluralize(totalChunks, 'chunk', 'chunks')} received.`,
   legend: {
     committed: 'committed',
     majority: 'on a majority',

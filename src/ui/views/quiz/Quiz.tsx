@@ -54,7 +54,7 @@ export function Quiz() {
         <PageLoadStatus
           text={content === null ? quizText.failed : quizText.loading}
           failed={content === null}
-          onAgain={retry}
+          onRetry={retry}
         />
       )}
     </OverlayPage>
@@ -95,7 +95,7 @@ function Questions({ wanted, ...content }: Content & { readonly wanted: State['q
     else setView({ due, visits: [] });
   };
   return (
-    <div className={cx(page.shelves, styles.quiz)}>
+    <div className={cx(page.columns, styles.quiz)}>
       <QuizSidebar sections={sections} chosen={section?.id ?? ALL} onChoose={choose} />
       <div className={page.middle}>
         {section && visit && question ? (
@@ -169,7 +169,7 @@ function QuizSidebar({ sections, chosen, onChoose }: SidebarProps) {
   const due = sections.find(({ id }) => id === DUE_SECTION_ID);
   const topics = sections.filter(({ id }) => id !== DUE_SECTION_ID);
   return (
-    <nav className={shelf.shelf} aria-label={quizText.sidebar}>
+    <nav className={shelf.sidebar} aria-label={quizText.sidebar}>
       <div className={shelf.rows}>
         {due && (
           <>

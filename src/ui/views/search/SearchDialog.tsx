@@ -119,7 +119,7 @@ export function SearchDialog({
         <PageLoadStatus
           text={content === null ? searchText.failed : searchText.loading}
           failed={content === null}
-          onAgain={retry}
+          onRetry={retry}
         />
       )}
     </Dialog>

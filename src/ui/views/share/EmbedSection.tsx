@@ -16,7 +16,7 @@ export function EmbedSection({ link, title }: { readonly link: string; readonly 
   const id = useId();
   const box = useRef<HTMLTextAreaElement>(null);
   const [shown, setShown] = useState<Kind>('embed');
-  const { copied: outcome, of: copiedText, copy } = useCopy(box);
+  const { copied: outcome, copiedText, copy } = useCopy(box);
   const text = (kind: Kind) => (link === '' ? '' : kinds[kind].text(link, title));
   const copied = copiedText === text(shown) ? outcome : 'no';
   return (

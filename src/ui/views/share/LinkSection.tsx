@@ -18,10 +18,10 @@ export function LinkSection(props: {
   readonly title: string;
 }) {
   const { opensAt, onOpensAt, linked, title } = props;
-  const { link, waits } = linked;
+  const { link, isLoading: waits } = linked;
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
-  const { copied: outcome, of: copiedText, copy } = useCopy(field);
+  const { copied: outcome, copiedText, copy } = useCopy(field);
   const text = link?.link ?? '';
   // Show "Copied" only as long as the link hasn't changed.
   const copied = copiedText === text ? outcome : 'no';

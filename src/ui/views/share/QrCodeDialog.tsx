@@ -58,7 +58,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   const hasQuestionTarget = useStore((state) =>
     linkTargetsIn(state).some((target) => target === 'step' || target === 'question'),
   );
-  const { link, waits, renew } = useShareLink(opensAt);
+  const { link, isLoading: waits, rebuild: renew } = useShareLink(opensAt);
   const title = useStore((state) => state.scenario?.title ?? '');
   const clock = formatClock(useStore((state) => state.clock));
   const text = link?.link ?? '';

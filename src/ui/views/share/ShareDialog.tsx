@@ -27,7 +27,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
       <div className={styles.columns}>
         <div>
           <LinkSection opensAt={opensAt} onOpensAt={setOpensAt} linked={linked} title={name} />
-          <BaseUrlSection link={linked.link} onChanged={linked.renew} />
+          <BaseUrlSection link={linked.link} onChanged={linked.rebuild} />
           {isShareable && <EmbedSection link={text} title={name} />}
         </div>
         <div>

@@ -24,7 +24,9 @@ const shareLink = (link: string, changes: Partial<ShareLink> = {}): ShareLink =>
   ...changes,
 });
 const renderLinkSection = (link: ShareLink | null, waits = false) =>
-  renderView(<LinkSection opensAt="moment" onOpensAt={noop} linked={{ link, waits, renew: noop }} title="" />);
+  renderView(
+    <LinkSection opensAt="moment" onOpensAt={noop} linked={{ link, isLoading: waits, rebuild: noop }} title="" />,
+  );
 
 test('describes what the link contains', () => {
   expect(renderLinkSection(shareLink(linkOf(412)))).toHaveTextContent('5 servers, 14 actions, 412 characters).');

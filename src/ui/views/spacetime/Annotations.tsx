@@ -159,7 +159,7 @@ function arrange(props: AnnotationsProps, size: number) {
 
   const texts: Text[] = [];
   const placeLabels = (requests: readonly (LabelRequest & { readonly key: string; readonly strong: boolean })[]) =>
-    placeDiagramLabels(requests, { size, taken, walls, frame }).forEach((spot, i) => {
+    placeDiagramLabels(requests, { size, taken, lifelines: walls, frame }).forEach((spot, i) => {
       const { key, text, strong } = requests[i]!;
       if (spot && text !== '') texts.push({ key, text, spot, strong });
     });

@@ -190,7 +190,7 @@ function handleKey(key: string, { row, column }: RovingCell, rows: Rows, ids: re
 /** A row's header: the server's id inside the shape of its current role, preceded by its side of a partition. */
 const ServerHeader = memo(function ServerHeader(props: { id: number; layout: DiagramLayout; letters: boolean }) {
   const { id, layout, letters } = props;
-  const { role, standing, status, term, letter, selected, unknown } = useRowHeader(id);
+  const { role, standing, status, term, letter, selected, isUnknown: unknown } = useRowHeader(id);
   const { token, gutter, row } = layout;
   return (
     <>

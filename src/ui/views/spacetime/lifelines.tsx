@@ -60,11 +60,11 @@ export const LifelineMarks = memo(function LifelineMarks({
   return ids.map((id, i) => (
     <g key={id} {...dimIfUnknown(id, viewAs)}>
       <PreVoteMarks
-        asks={preVoteSigns(strokes, x, (server) => (server === id ? diagramRowY(i, row) : undefined))}
+        preVotes={preVoteSigns(strokes, x, (server) => (server === id ? diagramRowY(i, row) : undefined))}
         radius={bullet}
       />
       <CompactionMarks
-        packs={snapshots
+        snapshots={snapshots
           .filter(({ server }) => server === id)
           .map(({ at }) => ({ x: x(at), y: diagramRowY(i, row), term: pieceAt(lives.get(id) ?? [], at)?.term ?? 0 }))}
         unit={bullet * 0.8}

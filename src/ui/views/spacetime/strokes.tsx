@@ -28,7 +28,7 @@ export const MessageStrokes = memo(function MessageStrokes({ strokes, look, ahea
   const crosses = useMemo(() => strokeCrosses(strokes), [strokes]);
   return (
     <g className={styles.strokes} data-of={look} data-ahead={ahead || undefined}>
-      <StrokePaths paths={paths} looks={styles} />
+      <StrokePaths paths={paths} classes={styles} />
       <LostMessageMarks path={crosses} />
     </g>
   );

@@ -120,10 +120,10 @@ describe('a tile', () => {
 
 test('the header labels faults and key events, except on a phone', () => {
   const header = { tiles: [tile], bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195 };
-  const html = renderToStaticMarkup(<TimelineHeader {...header} flag={null} silent={false} />);
+  const html = renderToStaticMarkup(<TimelineHeader {...header} flag={null} hidesLabels={false} />);
   expect(html).toContain('Partition');
   expect(html).toContain('S4 times out');
-  expect(renderToStaticMarkup(<TimelineHeader {...header} flag={null} silent />)).not.toContain('Partition');
+  expect(renderToStaticMarkup(<TimelineHeader {...header} flag={null} hidesLabels />)).not.toContain('Partition');
 });
 
 test("an action's label names its target or its range", () => {
@@ -141,7 +141,7 @@ test('only faults are drawn in the danger color', () => {
   const drawn = (name: CommandName) => {
     const marks = [{ at: 1104 * MS, event: 50, server: 0, kind: 'command', name, args: { sides: [[1, 2]] } } as const];
     return renderToStaticMarkup(
-      <TimelineHeader {...header} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} silent />,
+      <TimelineHeader {...header} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} hidesLabels />,
     );
   };
   for (const name of ['crash', 'partition', 'drop'] as const) expect(drawn(name)).not.toContain('_own_');
@@ -159,7 +159,7 @@ test('among many closely spaced actions, a crash keeps its label and its guide l
   );
   const header = { bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195, flag: null };
   const text = renderToStaticMarkup(
-    <TimelineHeader {...header} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} silent={false} />,
+    <TimelineHeader {...header} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} hidesLabels={false} />,
   );
   expect(text.match(/_guide_/g)).toHaveLength(1);
   expect(text.match(/<text/g)).toHaveLength(1);

@@ -158,7 +158,7 @@ export const TimelinePlot = memo(function TimelinePlot({
               base={base}
               height={header}
               rowsHeight={rowsHeight}
-              silent={layout.screen === 'phone'}
+              hidesLabels={layout.screen === 'phone'}
               flag={flag}
             />
           )}
@@ -195,11 +195,11 @@ export const TimelinePlot = memo(function TimelinePlot({
         </SlidingStrip>
       </div>
       {/* Fade out labels at the edges, because a clipped number would read as a different number. */}
-      {header > 0 && <i className={styles.leaving} style={{ top: 0, height: header }} />}
+      {header > 0 && <i className={styles.fadeLeft} style={{ top: 0, height: header }} />}
       {axis >= 20 && (
         <>
-          <i className={styles.leaving} style={{ top: bottom + 1, height: axis }} />
-          <i className={styles.coming} style={{ top: bottom + 1, height: axis }} />
+          <i className={styles.fadeLeft} style={{ top: bottom + 1, height: axis }} />
+          <i className={styles.fadeRight} style={{ top: bottom + 1, height: axis }} />
         </>
       )}
       <EdgeTermBullets layout={layout} edgeTerms={edgeTerms} />

@@ -16,7 +16,7 @@ export function Game() {
   return (
     <OverlayPage title={gameText.title} sentence={gameText.sentence}>
       {round === null || problem !== '' ? (
-        <PageLoadStatus text={problem || gameText.loading} failed={problem !== ''} onAgain={() => void game.enter()} />
+        <PageLoadStatus text={problem || gameText.loading} failed={problem !== ''} onRetry={() => void game.enter()} />
       ) : (
         <div className={frame.page}>
           <ol className={styles.levels} aria-label={gameText.levels}>

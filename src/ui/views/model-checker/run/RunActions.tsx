@@ -10,7 +10,7 @@ import styles from '../model-checker.module.css';
 export function RunActions(found: TitledFoundRun) {
   const [problem, setProblem] = useState('');
   const field = useRef<HTMLInputElement>(null);
-  const { copied, of: link, copy } = useCopy(field);
+  const { copied, copiedText: link, copy } = useCopy(field);
   const leavesLesson = useStore(({ lesson }) => lesson !== null) && found.start.kind !== 'moment';
   const copyFailed = copied === 'refused';
   const note = copyFailed ? manualCopyHint(isMac()) : link !== '' && isLocalUrl(link) ? runPictureText.local : '';

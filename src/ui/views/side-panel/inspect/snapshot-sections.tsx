@@ -43,8 +43,8 @@ export function IncomingSnapshotSection({ server: { id } }: Props) {
   const servers = useStore((state) => state.servers);
   const arriving = findIncomingSnapshot({ servers }, id);
   if (arriving === null) return null;
-  const { last, from, parts, of: total } = arriving;
-  return <FieldRow name={labels.receiving}>{labels.chunksReceived(last, from, parts, total)}</FieldRow>;
+  const { last, from, receivedChunks, totalChunks } = arriving;
+  return <FieldRow name={labels.receiving}>{labels.chunksReceived(last, from, receivedChunks, totalChunks)}</FieldRow>;
 }
 
 /** The snapshots that a leader is sending, each with its current chunk. */

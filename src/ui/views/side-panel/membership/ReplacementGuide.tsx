@@ -12,12 +12,12 @@ import { LineButton, RejectionMessage, PanelNote, PanelSection } from '../shared
 import styles from './membership.module.css';
 
 const labels = {
-  title: ({ old, fresh }: ServerReplacement) => `Replacing S${old} with S${fresh}`,
-  starts: ({ fresh }: ServerReplacement) => `S${fresh} starts with an empty disk.`,
+  title: ({ old, added }: ServerReplacement) => `Replacing S${old} with S${added}`,
+  starts: ({ added }: ServerReplacement) => `S${added} starts with an empty disk.`,
   steps: {
-    catchesUp: ({ fresh }: ServerReplacement) =>
-      `S${fresh} catches up with the leader’s log, without counting toward a majority.`,
-    joins: ({ fresh }: ServerReplacement) => `S${fresh} becomes a member.`,
+    catchesUp: ({ added }: ServerReplacement) =>
+      `S${added} catches up with the leader’s log, without counting toward a majority.`,
+    joins: ({ added }: ServerReplacement) => `S${added} becomes a member.`,
     leaves: ({ old }: ServerReplacement) => `S${old} is removed from the configuration.`,
     done: ({ old }: ServerReplacement) => `S${old} can be shut down permanently.`,
   },
@@ -44,8 +44,8 @@ export function ReplacementGuide({ server }: ReplacementGuideProps) {
   const replacement = useStore(useShallow(currentReplacement));
   const isOff = useStore(({ servers }) => replacement !== null && servers[replacement.old]?.status === 'down');
   if (replacement === null) return null;
-  const { old, fresh, step, isDropped } = replacement;
-  if (server !== undefined && server !== old && server !== fresh) return null;
+  const { old, added, step, isDropped } = replacement;
+  if (server !== undefined && server !== old && server !== added) return null;
   const currentStep = STEPS.indexOf(step);
   return (
     <PanelSection title={labels.title(replacement)}>
@@ -74,12 +74,12 @@ const Step = ({ place, children }: { readonly place: 'done' | 'now' | 'later'; r
 );
 
 /** Requests the remaining steps again, because a queued change is lost when the leader aborts it or steps down. */
-function ContinueButton({ old, fresh, step }: ServerReplacement) {
+function ContinueButton({ old, added, step }: ServerReplacement) {
   const hasLeader = useStore((state) => leaderOf(state) !== undefined);
   const isLearner = useStore(({ servers }) => servers[old]?.standing === 'learner');
   const { run, problem } = useCommand();
   const continueReplacement = async () => {
-    if (step === 'catchesUp' && (await run(isLearner ? 'demote' : 'promote', { server: fresh })) !== '') return;
+    if (step === 'catchesUp' && (await run(isLearner ? 'demote' : 'promote', { server: added })) !== '') return;
     await run('removeServer', { server: old });
   };
   return (

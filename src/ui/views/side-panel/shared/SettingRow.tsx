@@ -97,7 +97,7 @@ export const SettingRow = memo(function SettingRow({ setting, value, verdict, cl
         beside={
           <NumberField
             label={labels.exactValue(setting.label)}
-            quiet
+            hidesLabel
             value={shown}
             unit={unitOf(setting)}
             onCommit={commitTyped}

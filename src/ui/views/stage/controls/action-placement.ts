@@ -123,7 +123,7 @@ function placeAtTarget(target: StageTarget, buttons: readonly Size[], placement:
         (other) => distanceBetweenBoxes(other, box) < distanceBetweenBoxes(home, box) + MIN_EXTRA_DISTANCE,
       ) &&
       !lines.some(({ a, b }) => segmentMeetsBox(a, b, box, MESSAGE_CLEARANCE)),
-    burden: (box: Box) => LINK_PENALTY * links.filter(({ a, b }) => segmentMeetsBox(a, b, box)).length,
+    penalty: (box: Box) => LINK_PENALTY * links.filter(({ a, b }) => segmentMeetsBox(a, b, box)).length,
   });
   for (const home of homes) {
     const box = placeButtons({ ...home, ...problemOf(home.home) });

@@ -256,8 +256,8 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
 
 function spineOf(positions: readonly Point[], ids: readonly number[], centre: Point) {
   const members = ids.flatMap((id) => positions[id] ?? []);
-  const outsiders = positions.slice(1).filter((p) => !members.includes(p));
-  return hullSpine({ members, strangers: outsiders, centre });
+  const nonMembers = positions.slice(1).filter((p) => !members.includes(p));
+  return hullSpine({ members, nonMembers, centre });
 }
 
 /**

@@ -36,7 +36,7 @@ const selectStatus = (state: State): string => {
     return membershipCardText.unaware(unaware, preventsDisruptiveServers(state.network.options));
   if (change) return pendingChangeStatus(change);
   const replacement = currentReplacement(state);
-  return replacement?.step === 'done' ? membershipCardText.replaced(replacement.old, replacement.fresh) : '';
+  return replacement?.step === 'done' ? membershipCardText.replaced(replacement.old, replacement.added) : '';
 };
 
 /** Returns the first removed server that is still running, or 0 if there is none. */

@@ -25,9 +25,9 @@ export function groupOutlinesOf(groups: readonly ServerGroup[], { positions, rin
   if (ring.mode !== 'ring') return [];
   return groups.flatMap((group) => {
     const members = group.servers.flatMap((id) => positions[id] ?? []);
-    const outsiders = positions.slice(1).filter((p) => !members.includes(p));
+    const nonMembers = positions.slice(1).filter((p) => !members.includes(p));
     const [reach, clearance] = [REACH[group.look] * ring.radius, CLEARANCE * ring.radius];
-    const problem = { members, strangers: outsiders, centre: ring.centre, reach, clearance };
+    const problem = { members, nonMembers, centre: ring.centre, reach, clearance };
     const path = hullPath(problem);
     return path === '' ? [] : [{ ...group, path, spine: hullSpine(problem) }];
   });

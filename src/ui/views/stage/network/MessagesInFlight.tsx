@@ -48,7 +48,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
   const { manual, reducedMotion } = useStoreFields('manual', 'reducedMotion');
   const pausedTime = useStore(selectPausedTime);
   const labeledIds = useMemo(() => chooseLabeledMessages(messages), [messages]);
-  const { stands, counts, folded } = useMemo(() => {
+  const { fractions, counts, folded } = useMemo(() => {
     const waiting = messages.filter(({ deliverAt }) => reducedMotion || !Number.isFinite(deliverAt));
     const list = waiting.map((message) => {
       // Negative ids give each client its own queues.
@@ -65,12 +65,12 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
       const route = routeBetween(message, arrangement);
       // Of the messages that are collapsed into a count, only the one that shows the count takes up space.
       if (!route || (folded.has(id) && !counts.has(id))) return [];
-      const along = route.length * (stands.get(id) ?? flightProgress(sentAt, deliverAt, pausedTime));
+      const along = route.length * (fractions.get(id) ?? flightProgress(sentAt, deliverAt, pausedTime));
       const width =
         folded.has(id) || hasSnapshotNote(message, snapshots)
           ? 0
           : textWidth(inFlightMessageLabel(message), LABEL_SIZE, true);
-      return [{ id, group: `${from} ${kind}`, way: route, along, width }];
+      return [{ id, group: `${from} ${kind}`, route, along, width }];
     });
     const { positions, ring, texts } = arrangement;
     return placeRestingLabels(list, {
@@ -78,7 +78,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
       reach: ring.radius * TOKEN_CLEARANCE_RADII,
       boxes: texts,
     });
-  }, [messages, snapshots, arrangement, glyphs, hasRoomForLabels, stands, counts, folded, pausedTime]);
+  }, [messages, snapshots, arrangement, glyphs, hasRoomForLabels, fractions, counts, folded, pausedTime]);
   // Draw the counts last, so that they are above the other messages' lines.
   const inOrder = [...messages.filter(({ id }) => !folded.has(id)), ...messages.filter(({ id }) => folded.has(id))];
   return inOrder.map((message) => {
@@ -101,7 +101,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
         selected={id === selected}
         manual={manual}
         reducedMotion={reducedMotion}
-        parkedAt={stands.get(id) ?? null}
+        parkedAt={fractions.get(id) ?? null}
         animator={animator}
       />
     );

@@ -71,8 +71,8 @@ export function placePiles(
     const route = Number.isFinite(message.deliverAt) ? null : routeBetween(message, arrangement);
     return route ? [{ ...message, way: route, length: route.length }] : [];
   });
-  const { stands } = layOutQueues(routes, 0);
-  const taken = routes.map(({ id, way: route }) => pointOnRoute(route, route.length * stands.get(id)!));
+  const { fractions } = layOutQueues(routes, 0);
+  const taken = routes.map(({ id, way: route }) => pointOnRoute(route, route.length * fractions.get(id)!));
   return [...group(old, pileKey).values()].map((pile) => {
     const { from, to } = pile[0]!;
     const [a, b] = [Math.min(from, to), Math.max(from, to)];
