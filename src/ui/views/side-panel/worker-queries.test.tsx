@@ -39,7 +39,7 @@ describe('the Why? tab', () => {
       /1\.104 .*1\.270 .*1\.283 .*Election restriction \(§5\.4\.1, diss\. §3\.6\.1\) · RV-3.*Effects 1\.298/,
     );
   });
-  test('draws faults as red squares, causes hollow and the event solid', () => {
+  test('uses different markers for faults, other causes and the explained event', () => {
     const view = renderView(<ExplanationView explanation={voteExplanation} currentEvent={-1} onJump={noop} />);
     const marks = [...view.querySelectorAll('[data-mark]')].map((mark) => mark.getAttribute('data-mark'));
     expect(marks.slice(0, 3)).toEqual(['fault', 'hollow', 'solid']);

@@ -22,7 +22,7 @@ test('treats a partition as one fault, with its button on the band and clear of 
   const { arrangement, found } = barriers(partitionCuts, sides);
   const [{ box, ...barrier }] = found as [(typeof found)[number]];
   expect(found).toHaveLength(1);
-  expect(barrier).toMatchObject({ kind: 'partition', only: true });
+  expect(barrier).toMatchObject({ kind: 'partition', isOnlyFault: true });
   expect(barrier.cuts).toHaveLength(6);
   const { band, texts, positions, ring } = arrangement;
   expect(segmentMeetsBox(band!.a, band!.b, box)).toBe(true);
@@ -43,7 +43,7 @@ test('treats a one-way cut in either direction as one fault', () => {
     [2, 4],
     [4, 2],
   ] as const)
-    expect(barriers([cut]).found).toMatchObject([{ kind: 'link', only: true, cuts: [cut] }]);
+    expect(barriers([cut]).found).toMatchObject([{ kind: 'link', isOnlyFault: true, cuts: [cut] }]);
 });
 
 test('keeps the buttons of several links apart, and omits them if too many links are cut', () => {

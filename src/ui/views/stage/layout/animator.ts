@@ -75,7 +75,7 @@ const maxTimerSpeed = (timers: number): number => (timers > 25 ? 0.5 : 20);
 const MIN_CHANGE = 0.3;
 /** Half the size of a message glyph, in pixels. */
 const GLYPH_RADIUS = 12;
-/** In pixels; the message's glyph covers it. */
+/** The minimum length of a trail, in pixels. The message's glyph hides a trail this short. */
 const SHORTEST_TRAIL = 1;
 
 export function createStageAnimator(): StageAnimator {

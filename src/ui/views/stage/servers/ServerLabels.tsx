@@ -53,7 +53,7 @@ export function ServerLabels({ arrangement, cluster, perspective, heard, snapsho
         ballots={ballots}
         isPreVote={role === 'preCandidate'}
         arrived={incoming?.arrived}
-        totalChunks={incoming?.of}
+        totalChunks={incoming?.total}
       />
     );
   });

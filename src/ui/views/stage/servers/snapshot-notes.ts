@@ -36,7 +36,7 @@ export function snapshotTransfersKey(cluster: Pick<StageCluster, 'servers' | 'ne
   return receivers
     .flatMap((server) => {
       const sent = snapshotInFlightTo(server, cluster);
-      return sent ? [[sent.from, server.id, sent.last, sent.of, servers[sent.from]!.lastIndex].join(' ')] : [];
+      return sent ? [[sent.from, server.id, sent.last, sent.total, servers[sent.from]!.lastIndex].join(' ')] : [];
     })
     .join('\n');
 }

@@ -125,7 +125,7 @@ describe('protocol extensions', () => {
     expect(lines(2, sent, { lines: 2 })[0]).toBe('receiving snapshot 1–3');
     expect(lines(2, sent, { note: { isBrief: true } })[0]).toBe('receiving snapshot 1–3');
     expect(lines(2, sent, { note: { isBrief: false } })[0]).toBe('log ends at index 1');
-    expect(snapshotInFlightTo(sent.servers[2]!, sent)).toMatchObject({ arrived: 1, of: 4 });
+    expect(snapshotInFlightTo(sent.servers[2]!, sent)).toMatchObject({ arrived: 1, total: 4 });
     expect(snapshotInFlightTo(sent.servers[3]!, sent)).toBeUndefined();
   });
 });

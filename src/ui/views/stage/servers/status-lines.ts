@@ -134,7 +134,7 @@ export function snapshotInFlightTo(server: ServerState, cluster: Pick<StageClust
   if (!leader || !sent || server.status === 'down' || isCut(cluster, leader.id, id)) return undefined;
   const { last, part, of: total, size } = sent;
   const received = receiving?.last === last ? Math.ceil(receiving.size / size) : 0;
-  return { from: leader.id, last, part, of: total, arrived: snapshotIndex >= last ? total : received };
+  return { from: leader.id, last, part, total, arrived: snapshotIndex >= last ? total : received };
 }
 
 function followerLine(server: ServerState, cluster: StageCluster, { note, lines }: ServerStatusContext): Line {
@@ -142,7 +142,7 @@ function followerLine(server: ServerState, cluster: StageCluster, { note, lines 
   const leader = cluster.servers[leaderId];
   const snapshot = snapshotInFlightTo(server, cluster);
   if (snapshot) {
-    const { last, part, of: total } = snapshot;
+    const { last, part, total } = snapshot;
     if (note?.isBrief === false) return stageText.logEnds(server.lastIndex);
     // The chunks are already drawn next to the link, or on the second line.
     return note || lines === 2 ? stageText.getsSnapshot(last) : stageText.getsChunk(part, total);
