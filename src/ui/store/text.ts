@@ -10,7 +10,7 @@ export const storeText = {
   runRejected: (problem: string) => `This run cannot be opened. ${problem} Your current run is unchanged.`,
   waitsForAnswer: 'The run is paused until you answer the question.',
   waitsForLesson: 'The run is paused until you continue the lesson.',
-  nothingHappensNext: 'All servers are down. Restart a server to continue.',
+  nothingHappensNext: 'No server is running. Restart or resume a server to continue.',
   manualClockIdle:
     'With the manual clock, nothing happens until you choose the next event. Choose an event, or turn off the manual clock.',
   nothingBefore: 'You are already at the start of the run.',

@@ -208,7 +208,7 @@ describe('What can happen next', () => {
       text(<NextEventChoices choices={[]} />, {
         servers: sceneServers.map((server, id) => (id === 0 ? server : makeServer(id, { status: 'down' }))),
       }),
-    ).toBe('All servers are down. Restart a server to continue.');
+    ).toBe('No server is running. Restart or resume a server to continue.');
   });
 });
 

@@ -14,7 +14,7 @@ const labels = {
   title: 'What can happen next',
   count: (n: number) => pluralize(n, 'choice', 'choices'),
   playing: 'Pause to choose the next event.',
-  empty: 'All servers are down. Restart a server to continue.',
+  empty: 'No server is running. Restart or resume a server to continue.',
   quiet: 'No messages are in flight and no timers are running.',
   groups: { message: 'Messages', write: 'Disk', timer: 'Timers' },
   more: (n: number) => `Show ${n} more`,
