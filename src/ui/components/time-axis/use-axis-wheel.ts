@@ -10,7 +10,7 @@ export interface AxisWheelActions {
   readonly onPan: (pixels: number) => void;
   /** Whether the event scrolls the rows instead of panning. */
   readonly scrollsRows: (event: WheelEvent, x: number) => boolean;
-  /** Without it, the browser scrolls the rows. */
+  /** If this handler is omitted, the browser scrolls the rows. */
   readonly onScrollRows?: (delta: number) => void;
 }
 

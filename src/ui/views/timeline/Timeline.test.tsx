@@ -144,8 +144,9 @@ test('only faults are drawn in the danger color', () => {
       <TimelineHeader {...header} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} hidesLabels />,
     );
   };
-  for (const name of ['crash', 'partition', 'drop'] as const) expect(drawn(name)).not.toContain('_own_');
-  for (const name of ['deliver', 'restart', 'healAll', 'setClock'] as const) expect(drawn(name)).toContain('_own_');
+  for (const name of ['crash', 'partition', 'drop'] as const) expect(drawn(name)).not.toContain('_userCommand_');
+  for (const name of ['deliver', 'restart', 'healAll', 'setClock'] as const)
+    expect(drawn(name)).toContain('_userCommand_');
 });
 
 test('among many closely spaced actions, a crash keeps its label and its guide line', () => {
