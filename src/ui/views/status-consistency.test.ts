@@ -76,9 +76,11 @@ function expectSides(view: PageView, world: World): void {
 
 /** Returns what a text says the leader needs in order to commit, or '' if the text is about something else. */
 function statedNeed(text: string): string {
-  if (/needs an entry of its/.test(text)) return 'ownEntry';
-  if (/awaits answers|has not heard so/.test(text)) return 'answers';
-  return /entry \d+ on \d+|Entry \d+ is on|waits for entry/.test(text) ? 'copies' : '';
+  if (/needs an entry from its term|replicates an entry from its own term/.test(text)) return 'ownEntry';
+  if (/needs replies|hasn’t (received enough acknowledgments|advanced commitIndex) yet/.test(text)) return 'answers';
+  return /entry \d+: \d+ of|Entry \d+ (is stored on|hasn’t been written)|until a majority stores entry/.test(text)
+    ? 'copies'
+    : '';
 }
 
 function expectLeaders(view: PageView, history: History): void {
@@ -87,17 +89,17 @@ function expectLeaders(view: PageView, history: History): void {
   const able = leaders.filter((leader) => plainly.canCommit(world, leader));
   const answer = explain(history, { about: 'leader' });
   expect([hasWorkingLeader(view), answer.diagnosis === null]).toEqual([able.length > 0, able.length > 0]);
-  const saysNobody = /Nobody leads/;
+  const saysNoLeader = /there (is )?no leader/i;
   if (answer.diagnosis !== null)
-    expect(saysNobody.test(plainText(explanationTitle(answer)))).toBe(leaders.length === 0);
-  if (leaders.length > 0) expect(speakState(view)).not.toMatch(saysNobody);
+    expect(saysNoLeader.test(plainText(explanationTitle(answer)))).toBe(leaders.length === 0);
+  if (leaders.length > 0) expect(speakState(view)).not.toMatch(saysNoLeader);
   for (const leader of leaders.filter(({ status }) => status === 'up')) {
     const [[label = '']] = serverStatusLines(view.servers[leader.id]!, view);
     const { needs, own, copies, needed } = plainly.commitRequirement(world, leader);
     expect(/no new commits/.test(label), label).toBe(!able.includes(leader));
     if (!able.includes(leader)) continue;
     expect(statedNeed(label), label).toBe(needs === 'nothing' ? '' : needs);
-    if (needs === 'copies') expect(label).toBe(`entry ${own} on ${copies}, needs ${needed}`);
+    if (needs === 'copies') expect(label).toBe(`entry ${own}: ${copies} of ${needed} replicas`);
     // The manual clock changes the headline's wording, but must not change its meaning.
     for (const manual of [false, true]) expectHeadline({ ...view, manual }, world, leader, needs);
   }
@@ -106,9 +108,13 @@ function expectLeaders(view: PageView, history: History): void {
 function expectHeadline(view: PageView, world: World, leader: World['nodes'][number], needs: string): void {
   const { text, support } = headlineOf(view);
   const headline = `${text}. ${support}`;
-  if (!headline.includes(`S${leader.id} leads term ${plainly.termOf(leader)}`) || statedNeed(headline) === '') return;
+  if (
+    !headline.includes(`S${leader.id} is the leader of term ${plainly.termOf(leader)}`) ||
+    statedNeed(headline) === ''
+  )
+    return;
   expect(statedNeed(headline), headline).toBe(needs);
-  for (const [, index, , on] of headline.matchAll(/Entry (\d+)( of term \d+)? is on (?:the disks of )?(\d+) of/g)) {
+  for (const [, index, , on] of headline.matchAll(/Entry (\d+)( from term \d+)? is stored on (\d+) of/g)) {
     const entry = plainly.allEntries(world, leader.server.persistent.log)[Number(index) - 1]!;
     const { agreed } = plainly.countIn(plainly.configurationAt(world, leader), plainly.serversStoring(world, entry));
     expect(agreed, headline).toBe(Number(on));
@@ -118,9 +124,9 @@ function expectHeadline(view: PageView, world: World, leader: World['nodes'][num
 /** Checks the headline's claims about which followers are up to date. */
 function expectFollowers(view: PageView, world: World, leader: World['nodes'][number]): void {
   const { text, support } = headlineOf(view);
-  if (text !== `S${leader.id} leads term ${plainly.termOf(leader)}`) return;
+  if (text !== `S${leader.id} is the leader of term ${plainly.termOf(leader)}`) return;
   const progress = world.nodes.map((node) => plainly.compareWithLeader(world, leader, node));
-  if (/Everyone has/.test(support)) expect(new Set(progress)).toEqual(new Set(['stored']));
+  if (/Every server has stored/.test(support)) expect(new Set(progress)).toEqual(new Set(['stored']));
   const match = /(S.*) (?:is (\d+) entr\w+ behind|(are behind)|(?:is|are) (still writing))/.exec(support);
   if (match === null) return;
   for (const [, id] of match[1]!.matchAll(/S(\d+)/g)) {
@@ -132,37 +138,37 @@ function expectFollowers(view: PageView, world: World, leader: World['nodes'][nu
 
 /** Checks the explanation of why an entry isn't committed, or why a server doesn't know that it is. */
 function expectCommitDiagnosis(
-  diagnosisOfEntry: DiagnosisOf<'notCommitted' | 'commitUnknown'>,
+  diagnosis: DiagnosisOf<'notCommitted' | 'commitUnknown'>,
   world: World,
   sent: readonly plainly.SentAppend[],
   known: ReadonlySet<string>,
 ): void {
-  const { index, term, leader: id, blocked, own, missing } = diagnosisOfEntry;
+  const { index, term, leader: id, blocked, own, missing } = diagnosis;
   const entry = plainly.entryOf(world, index, term);
   expect([0, term]).toContain(plainly.committedAt(world, index));
   const leader = plainly.runningLeaders(world).find((node) => node.id === id);
   const holds =
     leader !== undefined && plainly.allEntries(world, leader.server.persistent.log)[index - 1]?.term === term;
-  if (diagnosisOfEntry.kind === 'notCommitted') {
+  if (diagnosis.kind === 'notCommitted') {
     const holders = plainly.serversStoring(world, entry).length;
-    expect(diagnosisOfEntry.copies).toBe(
+    expect(diagnosis.copies).toBe(
       plainly.countIn(plainly.clusterConfiguration(world), plainly.serversStoring(world, entry)).agreed,
     );
     // A message in flight could still overwrite the entry, so `everywhere` must be exact only when the cluster is idle.
-    const { everywhere } = diagnosisOfEntry;
+    const { everywhere } = diagnosis;
     if (everywhere || isQuiet(world)) expect(everywhere).toBe(holders === world.nodes.length);
   }
-  if (diagnosisOfEntry.kind === 'commitUnknown') {
-    const informedLeaders = plainly.leadersKnowingCommit(world, diagnosisOfEntry.server, index);
+  if (diagnosis.kind === 'commitUnknown') {
+    const informedLeaders = plainly.leadersKnowingCommit(world, diagnosis.server, index);
     expect(blocked === '' ? informedLeaders : []).toEqual(informedLeaders);
     // Only the link from the leader must be open, because the news arrives even if the reply can't.
-    if (blocked === '') expect(plainly.isLinkOpen(world, id, diagnosisOfEntry.server)).toBe(true);
+    if (blocked === '') expect(plainly.isLinkOpen(world, id, diagnosis.server)).toBe(true);
   }
   expect(blocked === 'noLeader').toBe(leader === undefined);
   expect(blocked === 'leaderLacksIt').toBe(leader !== undefined && !holds);
   const waits = leader !== undefined && holds && leader.server.volatile.commitIndex < index;
   if (waits && plainly.canCommit(world, leader)) {
-    expect(blocked === 'olderTerm', JSON.stringify(diagnosisOfEntry)).toBe(term < plainly.termOf(leader));
+    expect(blocked === 'olderTerm', JSON.stringify(diagnosis)).toBe(term < plainly.termOf(leader));
     if (blocked === 'olderTerm') expect(own).toBe(plainly.commitRequirement(world, leader).own);
   }
   for (const { server, because } of missing) {
@@ -170,7 +176,7 @@ function expectCommitDiagnosis(
     const appends = [...sent, ...coming].filter(
       (item) => item.envelope.to === server && plainly.carries(item, index, term),
     );
-    const context = `S${server} ${because} ${JSON.stringify(diagnosisOfEntry)}`;
+    const context = `S${server} ${because} ${JSON.stringify(diagnosis)}`;
     if (leader !== undefined && holds) expect(plainly.reasonHolds(world, because, server, id), context).toBe(true);
     else if (because === 'notSent') expect(appends, context).toEqual([]);
     else if (['lost', 'refused', 'gone'].includes(because)) expect(appends, context).not.toEqual([]);
@@ -180,8 +186,8 @@ function expectCommitDiagnosis(
   }
 }
 
-function expectVotes(diagnosisOfEntry: DiagnosisOf<'noLeader'>, view: PageView, world: World): void {
-  const { candidates, next, manual, most, up, slow } = diagnosisOfEntry;
+function expectVotes(diagnosis: DiagnosisOf<'noLeader'>, view: PageView, world: World): void {
+  const { candidates, next, manual, most, up, slow } = diagnosis;
   const { diskLatency, latency, jitter, electionTimeoutMin } = world.dials;
   // An election needs two disk writes and two message delays.
   const isSlow = !manual && 2 * (diskLatency + latency + jitter) > electionTimeoutMin;
@@ -207,13 +213,13 @@ function expectVotes(diagnosisOfEntry: DiagnosisOf<'noLeader'>, view: PageView, 
 }
 
 /** Checks that the headline and the Why? panel agree on whether any candidate can win. */
-function expectWinnableAgrees(view: PageView, diagnosisOfEntry: DiagnosisOf<'noLeader'>): void {
+function expectWinnableAgrees(view: PageView, diagnosis: DiagnosisOf<'noLeader'>): void {
   // A server that has just resumed may be about to process a vote, so the headline makes no such claim at time 0.
   if (view.clock === 0) return;
   const { text, support } = headlineOf({ ...view, manual: false });
-  const why = absenceText(diagnosisOfEntry, 0).sentences.map(plainText).join(' ');
+  const why = absenceText(diagnosis, 0).sentences.map(plainText).join(' ');
   const context = `${text}. ${support} ${why}`;
-  expect(text, context).not.toMatch(/Nobody can win/.test(why) ? /^Election: S. needs/ : /^No majority/);
+  expect(text, context).not.toMatch(/No server can win/.test(why) ? /^Election: S. needs/ : /^No majority/);
 }
 
 function expectWellFormedText(explanation: Explanation, world: World): void {
@@ -251,8 +257,8 @@ test(
         if (leader.diagnosis?.kind === 'noLeader') {
           expectVotes(leader.diagnosis, view, world);
           expectWinnableAgrees(view, leader.diagnosis);
-          if (leader.diagnosis.leader !== 0) covered.add('leads in vain');
-          if (leader.diagnosis.manual) covered.add('by hand');
+          if (leader.diagnosis.leader !== 0) covered.add('leader without a quorum');
+          if (leader.diagnosis.manual) covered.add('manual clock');
           if (leader.diagnosis.slow !== null) covered.add('slow');
           for (const { missing } of leader.diagnosis.candidates)
             for (const { because } of missing) covered.add(because);
@@ -285,8 +291,8 @@ test(
       'lost',
       'votedUnheard',
       'votedFor',
-      'leads in vain',
-      'by hand',
+      'leader without a quorum',
+      'manual clock',
       'slow',
       'snapshotFirst',
       'sticky',

@@ -67,7 +67,7 @@ function BranchMarkers({ lane, branch, shown }: { lane: BranchLane; branch: Bran
       {fork && <path className={styles.fork} d={outlinePath('diamond', 5)} transform={translateTo(fork)} />}
       {commandX !== null && branch.firstCommand && (
         <g
-          className={isFault(branch.firstCommand.name, branch.firstCommand.args) ? undefined : styles.own}
+          className={isFault(branch.firstCommand.name, branch.firstCommand.args) ? undefined : styles.neutral}
           transform={translateTo({ x: commandX, y })}
         >
           <FaultShape kind="lost" unit={6} />
@@ -76,7 +76,7 @@ function BranchMarkers({ lane, branch, shown }: { lane: BranchLane; branch: Bran
       {leaderX !== null && branch.leader && (
         <g transform={translateTo({ x: leaderX, y })}>
           <path data-term={termColorSlot(branch.leader.term)} className={styles.crown} d={outlinePath('crown', 6)} />
-          <text className={styles.leads} x="11" y="-3">
+          <text className={styles.leaderName} x="11" y="-3">
             {timelineText.elected(branch.leader.server)}
           </text>
         </g>

@@ -95,10 +95,10 @@ function BranchRow({ branch, shown, compared, stays, onRemove, cell }: Props) {
           <span>{shown ? branchStripText.shown : summary}</span>
         </button>
       </span>
-      <span role="gridcell" className={styles.acts}>
+      <span role="gridcell" className={styles.actions}>
         <button
           type="button"
-          className={styles.act}
+          className={styles.action}
           aria-label={branchStripText.compareWith(id)}
           aria-pressed={compared}
           aria-disabled={shown || undefined}
@@ -112,7 +112,7 @@ function BranchRow({ branch, shown, compared, stays, onRemove, cell }: Props) {
       <span role="gridcell">
         <button
           type="button"
-          className={styles.act}
+          className={styles.action}
           aria-label={branchStripText.more(id)}
           aria-haspopup="menu"
           onClick={({ currentTarget }) => {

@@ -26,7 +26,7 @@ const labels = {
   check: 'Check',
   ahead: (now: number) => `Enter a time no later than the current time, ${formatClock(now)} s.`,
   backwards: 'The end time must not be earlier than the start time.',
-  failed: 'The time range could not be checked. Try again.',
+  failed: 'The linearizability check of this time range did not finish. Try again.',
   between: ({ from, to }: CheckedTimeRange) => `From ${formatClock(from)} to ${formatClock(to)} s:`,
   found: { linearizable: 'linearizable.', notLinearizable: 'not linearizable.', undecided: 'undecided.' },
 } as const;
@@ -64,7 +64,7 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
       <p>{labels.how}</p>
-      <form className={styles.stretch} onSubmit={(event) => void check(event)}>
+      <form className={styles.timeRange} onSubmit={(event) => void check(event)}>
         {ENDS.map((end) => (
           <DialogField
             key={end}

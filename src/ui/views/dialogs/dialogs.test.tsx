@@ -78,19 +78,25 @@ describe('the membership dialog', () => {
 
   const before = { voters: [1, 2, 3], learners: [] };
   test.each([
-    ['one more', [1, 2, 3, 4], [], true, /^This is a single-server change\..* Before the change, S4 must catch up/],
     [
-      'two more',
+      'adding one voter',
+      [1, 2, 3, 4],
+      [],
+      true,
+      /^This is a single-server change\..* Before the change, S4 must catch up/,
+    ],
+    [
+      'adding two voters',
       [1, 2, 3, 4, 5],
       [],
       true,
       /^This change uses joint consensus\. C_old,new needs majorities of both \{S1–3\} and \{S1–5\}/,
     ],
-    ['others', [3, 4, 5], [], true, /joint consensus\..* Before the change, S4 and S5 must catch up/],
-    ['a learner', [1, 2, 3], [4], true, /^This change takes one step\. Learners don’t count/],
-    ['nobody', [], [], false, /at least one voter/],
-    ['S5 without S4', [1, 2, 3, 5], [], false, /add S4 before or together with S5/],
-    ['the same', [1, 2, 3], [], false, /already/],
+    ['replacing two voters', [3, 4, 5], [], true, /joint consensus\..* Before the change, S4 and S5 must catch up/],
+    ['adding a learner', [1, 2, 3], [4], true, /^This change takes one step\. Learners don’t count/],
+    ['removing all voters', [], [], false, /at least one voter/],
+    ['adding S5 without S4', [1, 2, 3, 5], [], false, /add S4 before or together with S5/],
+    ['changing nothing', [1, 2, 3], [], false, /already/],
   ] as const)('%s: explains the change before it is confirmed', (_, voters, learners, isPossible, explanation) => {
     const verdict = assessMembershipChange(before, { voters, learners }, 3, false);
     expect(verdict.isPossible).toBe(isPossible);

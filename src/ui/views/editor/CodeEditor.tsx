@@ -39,7 +39,7 @@ export function CodeEditor(props: {
   return (
     <div className={styles.code}>
       <div className={styles.clip} aria-hidden="true">
-        <div ref={backdrop} className={styles.behind}>
+        <div ref={backdrop} className={styles.backdrop}>
           {[...marked].map((line) => (
             <span key={line} className={styles.mark} style={{ top: `calc(var(--line-height) * ${line - 1})` }} />
           ))}

@@ -36,11 +36,11 @@ test('reports the first problem of an invalid scenario, with its line', async ()
 });
 
 test.each([
-  ['a picture', new Uint8Array([0x89, 0x50, 0x4e, 0x47, 0xff, 0xfe]), /could not be read as text/],
-  ['another encoding', new Uint8Array([0x7b, 0x0a, 0x22, 0xfc, 0x22]), /Line 2, column 2: .* UTF-8/],
-  ['zeros', new Uint8Array(8), /could not be read as text/],
-  ['too much', 'x'.repeat(1_000_001), /larger than the 1 MB limit/],
-  ['far too much', new Uint8Array(5_000_000), /larger than the 1 MB limit/],
+  ['an image', new Uint8Array([0x89, 0x50, 0x4e, 0x47, 0xff, 0xfe]), /could not be read as text/],
+  ['a Latin-1 file', new Uint8Array([0x7b, 0x0a, 0x22, 0xfc, 0x22]), /Line 2, column 2: .* UTF-8/],
+  ['a file of zero bytes', new Uint8Array(8), /could not be read as text/],
+  ['a file just over the size limit', 'x'.repeat(1_000_001), /larger than the 1 MB limit/],
+  ['a file far over the size limit', new Uint8Array(5_000_000), /larger than the 1 MB limit/],
 ])('explains why it cannot read %s', async (_, content, message) => {
   const imported = await readScenarioFile(new File([content], 'c.json'));
   expect(imported).toMatchObject({ kind: 'unreadable', sentence: expect.stringMatching(message) as string });

@@ -77,7 +77,7 @@ export function ScenarioEditor() {
   return (
     <OverlayPage title={editorText.title} sentence={editorText.intro}>
       <div className={styles.editor}>
-        <div className={styles.shelf}>
+        <div className={styles.sources}>
           <EditorSources onText={replaceDraft} onProblem={(sentence) => showStatus('problem', sentence)} />
           <SavedScenarios
             saved={savedScenarios.saved}
@@ -87,7 +87,7 @@ export function ScenarioEditor() {
           />
         </div>
         <div ref={middle} className={styles.middle}>
-          <div className={styles.said} role="status">
+          <div className={styles.status} role="status">
             {draft.problem !== '' && <p data-tone="problem">{draft.problem}</p>}
             {status && <p data-tone={status.tone}>{status.sentence}</p>}
             {status?.more}

@@ -22,19 +22,19 @@ export function ExperimentControls() {
   const total = useExperiment(selectTotal);
   const running = phase === 'running';
   const { start, stop, reset } = experimentActions;
-  const { said, ...buttonProps } = {
-    asking: { said: '' },
-    running: { said: experimentText.running(done, total), children: experimentText.stop, onClick: stop },
-    stopped: { said: experimentText.stopped(done, total), children: experimentText.resume, onClick: start },
-    done: { said: experimentText.done(total), children: experimentText.startOver, onClick: reset },
-    failed: { said: experimentText.failed, children: experimentText.tryAgain, onClick: start },
+  const { status, ...buttonProps } = {
+    asking: { status: '' },
+    running: { status: experimentText.running(done, total), children: experimentText.stop, onClick: stop },
+    stopped: { status: experimentText.stopped(done, total), children: experimentText.resume, onClick: start },
+    done: { status: experimentText.done(total), children: experimentText.startOver, onClick: reset },
+    failed: { status: experimentText.failed, children: experimentText.tryAgain, onClick: start },
   }[phase];
   return (
     <div className={styles.controls}>
       {/* All phases share one button, so that it keeps the focus that it gets when the prediction is submitted. */}
       <Button look={running || phase === 'done' ? 'plain' : 'primary'} autoFocus {...buttonProps} />
       {!running && <TrialCountField />}
-      <p className={styles.count}>{said}</p>
+      <p className={styles.count}>{status}</p>
       <progress className={styles.progress} value={done} max={total} aria-label={experimentText.running(done, total)} />
     </div>
   );

@@ -14,7 +14,7 @@ export const historyFileText = {
     size === 1
       ? 'No sequential order explains the marked operation.'
       : `No sequential order explains the ${formatCount(size)} marked operations.`,
-  undecided: 'The checker ran out of steps before it found an order or a conflict.',
+  undecided: 'The checker reached its search limit before it could decide whether the history is linearizable.',
   initial: (value: string): string => `Keys start with the value ${JSON.stringify(value)}.`,
   tryInitial: (value: string): string => `Check again with initial value ${JSON.stringify(value)}`,
   warnings: 'Warnings',

@@ -121,7 +121,7 @@ function LessonCard({ lesson, number, progress, isOpen, terms, onOpen }: CardPro
             {lessonCatalogText.number(number)}
           </span>
         </span>
-        <span className={styles.words}>
+        <span className={styles.body}>
           <span className={cards.head}>
             <b id={`${idPrefix}-title`} className={cards.title}>
               <HighlightedText text={title} terms={terms} />

@@ -163,7 +163,7 @@ function SuggestionButton({ lessons, progress }: Pick<Syllabus, 'lessons'> & { r
   const { kind, lesson, step } = suggestion;
   if (kind === 'allDone')
     return (
-      <div className={styles.goOn}>
+      <div className={styles.suggestion}>
         <Button look="primary" onClick={() => actions.setPage('quiz')}>
           {lessonCatalogText.quiz}
         </Button>
@@ -174,13 +174,13 @@ function SuggestionButton({ lessons, progress }: Pick<Syllabus, 'lessons'> & { r
     );
   const number = lessons.indexOf(lesson) + 1;
   const label =
-    kind === 'goOn'
+    kind === 'continue'
       ? lessonCatalogText.continue(number, step)
       : kind === 'begin'
         ? lessonCatalogText.begin
         : lessonCatalogText.next(number);
   return (
-    <div className={styles.goOn}>
+    <div className={styles.suggestion}>
       <Button look="primary" onClick={() => startOrResumeLesson(lesson.id)}>
         <icons.Play />
         {label}
@@ -190,7 +190,7 @@ function SuggestionButton({ lessons, progress }: Pick<Syllabus, 'lessons'> & { r
           <SubscriptText text={lesson.title} />
         </b>
         <span>
-          {kind === 'goOn'
+          {kind === 'continue'
             ? lessonCatalogText.continueWhy
             : kind === 'begin'
               ? lessonCatalogText.beginWhy

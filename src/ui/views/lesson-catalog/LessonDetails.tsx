@@ -49,7 +49,7 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
           <SubscriptText text={title} />
         </h2>
         <p className={open.facts}>{lessonCatalogText.facts(minutes, sections, part)}</p>
-        <p className={styles.standing}>
+        <p className={styles.completion}>
           <LessonProgressBar standing={completion} />
         </p>
         <dl>
@@ -60,7 +60,7 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
             text={asSentence(lessonCatalogText.counts(steps.length, predictions.length, tasks.length))}
           />
         </dl>
-        <ul className={styles.inIt}>
+        <ul className={styles.contents}>
           {steps.flatMap(({ id, question, task }) => [
             question && (
               <li key={`${id}-asks`}>

@@ -47,7 +47,7 @@ describe('suggestNextLesson', () => {
     expect(suggestion({})).toEqual(['begin', 'one', 0]));
   test('prefers the most recently started lesson that is unfinished', () => {
     expect(suggestion({ three: { step: 'b', done: false }, one: { step: 'a', done: true } })).toEqual([
-      'goOn',
+      'continue',
       'three',
       2,
     ]);

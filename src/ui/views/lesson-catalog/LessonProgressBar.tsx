@@ -30,7 +30,7 @@ export function completionOf({ id, steps }: Lesson, { lessons }: LessonProgress)
 export function LessonProgressBar({ standing }: { readonly standing: LessonCompletion }) {
   const { isDone, step, of } = standing;
   return (
-    <span className={styles.come}>
+    <span className={styles.progress}>
       <svg className={styles.steps} width={of * 13 - 3} height="10" aria-hidden="true">
         {range(of).map((i) => (
           <rect
@@ -63,7 +63,7 @@ export const countCompletedLessons = (lessons: readonly Lesson[], progress: Less
   lessons.filter(({ id }) => progress.lessons[id]?.done).length;
 
 export interface SuggestedLesson {
-  readonly kind: 'begin' | 'goOn' | 'next' | 'allDone';
+  readonly kind: 'begin' | 'continue' | 'next' | 'allDone';
   readonly lesson: Lesson;
   readonly step: number;
 }
@@ -79,7 +79,7 @@ export function suggestNextLesson(lessons: readonly Lesson[], progress: LessonPr
     (id) => !progress.lessons[id]!.done && lessons.some((lesson) => lesson.id === id),
   );
   const inProgress = lessons.find(({ id }) => id === startedId);
-  if (inProgress) return { kind: 'goOn', lesson: inProgress, step: completionOf(inProgress, progress).step };
+  if (inProgress) return { kind: 'continue', lesson: inProgress, step: completionOf(inProgress, progress).step };
   const isDone = ({ id }: Lesson) => progress.lessons[id]?.done ?? false;
   const furthest = lessons.findLastIndex(isDone);
   const next =

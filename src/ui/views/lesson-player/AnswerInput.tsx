@@ -86,7 +86,7 @@ const chooseOption = (option: number) => actions.draftAnswer({ kind: 'choice', o
 function AnswerButtons(props: { readonly how: string; readonly inRow?: boolean; readonly children: ReactNode }) {
   return (
     <>
-      <p className={styles.how}>{props.how}</p>
+      <p className={styles.instructions}>{props.how}</p>
       <div role="group" aria-label={questionText.options} className={props.inRow ? styles.row : styles.column}>
         {props.children}
       </div>
@@ -104,7 +104,7 @@ function Servers({ several }: { readonly several: boolean }) {
       {range(1, size + 1).map((id) => (
         <Button
           key={id}
-          className={styles.thing}
+          className={styles.option}
           aria-pressed={chosen.includes(id)}
           onClick={() => chooseServer(id, several)}
         >
@@ -126,7 +126,7 @@ function Messages() {
         return (
           <Button
             key={inFlight.id}
-            className={styles.thing}
+            className={styles.option}
             aria-pressed={draft?.kind === 'message' && isSameMessageRef(draft.message, message)}
             onClick={() => actions.draftAnswer({ kind: 'message', message })}
           >

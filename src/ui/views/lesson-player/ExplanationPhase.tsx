@@ -66,7 +66,7 @@ function Outcome({ open: { position, grade }, question }: AnsweredProps) {
   if (answer.kind === 'hands')
     return (
       <>
-        <h3 className={styles.ask}>{lessonPlayerText.counted}</h3>
+        <h3 className={styles.question}>{lessonPlayerText.counted}</h3>
         <HandsHistogram prompt={prompt} hands={answer.hands} />
         {correctAnswer}
       </>
@@ -74,7 +74,7 @@ function Outcome({ open: { position, grade }, question }: AnsweredProps) {
   const right = grade?.right ?? false;
   return (
     <>
-      <h3 className={styles.ask}>{right ? questionText.right : questionText.wrong}</h3>
+      <h3 className={styles.question}>{right ? questionText.right : questionText.wrong}</h3>
       {/* The correct answer comes first, so that it is visible even when the answers are long. */}
       {!right && correctAnswer}
       <AnswerVerdict right={right} label={lessonPlayerText.yourAnswer} text={answerText(answer, question)} />

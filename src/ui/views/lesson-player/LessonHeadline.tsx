@@ -53,7 +53,7 @@ function OpenLessonHeadline({ open }: { readonly open: OpenLesson }) {
         {lesson.steps.length > 1 && <p>{lessonPlayerText.count(position.step + 1, lesson.steps.length)}</p>}
       </div>
       {lesson.steps.length > 1 && <StepBoxes open={open} />}
-      <nav className={styles.acts} aria-label={lessonPlayerText.menu}>
+      <nav className={styles.actions} aria-label={lessonPlayerText.menu}>
         {buttons}
       </nav>
       <Button look="headline" className={styles.more} popoverTarget={MENU} aria-label={lessonPlayerText.menu}>

@@ -26,7 +26,7 @@ export function QuestionPhase({ open: { position, draft }, step: { text, questio
       <p className={styles.text}>
         <Prose text={text} />
       </p>
-      <h3 className={styles.ask}>
+      <h3 className={styles.question}>
         <Prose text={questionText} />
       </h3>
       <AnswerInput prompt={prompt} lettered={ungraded} />
@@ -63,7 +63,7 @@ export function AnsweredPhase({ open: { position }, step: { question } }: Lesson
   if (!question || position.answer === null) return null;
   return (
     <>
-      <div className={styles.said}>
+      <div className={styles.givenAnswer}>
         <p>
           <Prose text={question.text} />
         </p>
@@ -121,7 +121,7 @@ export function PlayingPhase({ open: { position }, step: { question }, children 
             : lessonPlayerText.replaying}
       </p>
       {question && answer && answer.kind !== 'hands' && (
-        <div className={styles.said}>
+        <div className={styles.givenAnswer}>
           <p>
             <Prose text={question.text} />
           </p>
@@ -154,7 +154,7 @@ export function ObservationPhase({ open: { position }, step: { question }, child
   return (
     <>
       {position.observed.length > 0 && <p className={styles.note}>{lessonPlayerText.lookAgain}</p>}
-      <h3 className={styles.ask}>
+      <h3 className={styles.question}>
         <Prose text={text} />
       </h3>
       <OptionButtons options={answers} onChoose={choose} />

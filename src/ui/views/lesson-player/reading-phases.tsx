@@ -69,7 +69,7 @@ export function TaskPhase({ open: { position }, step: { text, task }, children }
       <p className={styles.text}>
         <Prose text={text} />
       </p>
-      <h3 className={styles.ask}>
+      <h3 className={styles.question}>
         <Prose text={task.instruction} />
       </h3>
       {task.settings && <TaskSettings ids={task.settings} />}

@@ -31,7 +31,7 @@ export function LogAnswerField({ server, right }: { readonly server: number; rea
   };
   return (
     <>
-      <label className={styles.how} htmlFor={id}>
+      <label className={styles.instructions} htmlFor={id}>
         {lessonPlayerText.log(server)}
       </label>
       <div className={styles.field}>
@@ -55,7 +55,7 @@ export function LogAnswerField({ server, right }: { readonly server: number; rea
           {lessonPlayerText.logCells(log)}
         </p>
       </div>
-      <p id={`${id} how`} className={styles.how}>
+      <p id={`${id} how`} className={styles.instructions}>
         {lessonPlayerText.logHelp}
       </p>
       <div className={styles.row}>
@@ -91,7 +91,7 @@ export function NumberAnswerField({ unit }: { readonly unit: string }) {
   const step = (by: number) => write(String(Math.max(0, (readNumber(text) ?? (by > 0 ? -1 : 1)) + by)));
   return (
     <>
-      <label className={styles.how} htmlFor={id}>
+      <label className={styles.instructions} htmlFor={id}>
         {lessonPlayerText.number}
       </label>
       <div className={styles.field}>
@@ -100,7 +100,7 @@ export function NumberAnswerField({ unit }: { readonly unit: string }) {
         </IconButton>
         <input
           id={id}
-          className={styles.figure}
+          className={styles.number}
           inputMode="numeric"
           autoComplete="off"
           value={text}

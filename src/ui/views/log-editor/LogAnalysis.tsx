@@ -20,7 +20,7 @@ export function LogAnalysis(props: {
 }) {
   const { answer, problems, holders } = props.judgement;
   return (
-    <section ref={props.ref} className={styles.answers} aria-label={logEditorText.answers} tabIndex={-1}>
+    <section ref={props.ref} className={styles.analysis} aria-label={logEditorText.answers} tabIndex={-1}>
       {props.children}
       {problems.length > 0 && <InvalidLogs problems={problems} />}
       {answer && (
@@ -32,7 +32,7 @@ export function LogAnalysis(props: {
           <EntrySafetyList stretches={answer.stretches} />
           {answer.stretches.length > 0 && (
             <Button
-              className={styles.comeAbout}
+              className={styles.checkReachable}
               onClick={() => actions.openModelChecker({ start: { kind: 'logs', logs: holders.map(({ log }) => log) } })}
             >
               {logEditorText.comeAbout}
@@ -146,7 +146,7 @@ function EntrySafetyList({ stretches }: { readonly stretches: readonly EntrySafe
   if (stretches.length === 0) return <p className={styles.support}>{logEditorText.noEntries}</p>;
   return (
     <>
-      <ul className={styles.fates}>
+      <ul className={styles.safetyList}>
         {analysisLines(stretches).map((range) => (
           <li key={`${range.first} ${range.holders.join(' ')}`}>
             <span aria-hidden="true">
@@ -158,7 +158,7 @@ function EntrySafetyList({ stretches }: { readonly stretches: readonly EntrySafe
           </li>
         ))}
       </ul>
-      <p className={styles.drawn} aria-hidden="true">
+      <p className={styles.legend} aria-hidden="true">
         {logEditorText.drawn}
       </p>
     </>

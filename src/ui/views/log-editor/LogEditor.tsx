@@ -70,7 +70,11 @@ export function LogEditor() {
   return (
     <OverlayPage title={logEditorText.title} sentence={logEditorText.sentence}>
       <div className={styles.page}>
-        <button type="button" className={styles.inShort} onClick={() => scrollToAndFocus(analysisElement.current!)}>
+        <button
+          type="button"
+          className={styles.shortSummary}
+          onClick={() => scrollToAndFocus(analysisElement.current!)}
+        >
           {logEditorText.inShort(analysis.answer?.electable)} <span>{logEditorText.why}</span>
         </button>
         <section
@@ -79,7 +83,7 @@ export function LogEditor() {
           aria-label={logEditorText.title}
           data-many={draft.length >= 7 || undefined}
         >
-          <div className={styles.begin}>
+          <div className={styles.presets}>
             <span aria-hidden="true">{logEditorText.beginWith}</span>
             <span role="group" aria-label={logEditorText.beginWith}>
               {EXAMPLES.map((name) => (
@@ -118,7 +122,7 @@ export function LogEditor() {
               />
             ))}
           </LogTable>
-          <div className={styles.how}>
+          <div className={styles.help}>
             <p>{logEditorText.how}</p>
             <NumberField label={logEditorText.firstIndex} value={firstIndex} onCommit={setFirstIndex} />
           </div>

@@ -39,9 +39,10 @@ export const logEditorText = {
   notPasted: (problem: string) => `Nothing was pasted. ${problem}`,
   tooManyRows: (last: number, max: number) => `The last row would be S${last}, but the limit is ${max} servers.`,
   maybeIndexRow: (id: number) =>
-    `The first row is read as the log of S${id}, but it could be a header that lists the indexes.`,
+    `The first pasted row is ambiguous. It was treated as S${id}’s log, but it could also be a header that lists the log indexes.`,
   useAsIndexRow: 'Use as header',
-  readAsOneLog: (id: number) => `The text is read as the log of S${id}, but it could be one log for each server.`,
+  readAsOneLog: (id: number) =>
+    `The pasted text is ambiguous. It was treated as S${id}’s log, but it could also be a list of logs, one for each server.`,
   splitIntoLogs: (count: number) => `Split into ${count} logs`,
 
   comeAbout: 'Can Raft produce these logs?',

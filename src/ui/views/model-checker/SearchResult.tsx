@@ -33,7 +33,7 @@ export function SearchResult({ id }: { readonly id: number }) {
         {found && found.steps.length > 0 ? (
           <RunActions start={start} run={found} title={requestText(query)} />
         ) : (
-          <div className={styles.acts}>
+          <div className={styles.actions}>
             {/* The buttons are keyed by position, so that the focus stays when Stop changes to Continue. */}
             {followUpsFor(answer).map(({ label, act }, i) => (
               <Button key={i} onClick={act}>
@@ -43,7 +43,9 @@ export function SearchResult({ id }: { readonly id: number }) {
           </div>
         )}
       </ResultHeading>
-      {form && !deepEqual(toModelCheckQuery(form), query) && <p className={styles.old}>{modelCheckerText.outdated}</p>}
+      {form && !deepEqual(toModelCheckQuery(form), query) && (
+        <p className={styles.outdated}>{modelCheckerText.outdated}</p>
+      )}
       {found && (
         <>
           <RunPicture run={found} />

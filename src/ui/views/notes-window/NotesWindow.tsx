@@ -49,7 +49,7 @@ function NotesWindow({ speaking: connection }: { readonly speaking: NotesConnect
   return (
     <main className={styles.speaker} data-presentation={presentation}>
       {presentation !== 'open' && (
-        <p className={styles.told} role="status">
+        <p className={styles.notice} role="status">
           {presentation === 'closed' ? notesWindowText.closed : notesWindowText.waiting}
         </p>
       )}
@@ -103,7 +103,7 @@ function Notes({ note, speaking: connection, open }: Props) {
             {notesWindowText.phase[phase] !== '' && <p role="status">{notesWindowText.phase[phase]}</p>}
           </section>
           {stepNotes !== '' && (
-            <section className={styles.own} aria-label={notesWindowText.notes}>
+            <section className={styles.stepNotes} aria-label={notesWindowText.notes}>
               <h2>{notesWindowText.notes}</h2>
               <p>
                 <SubscriptText text={stepNotes} />

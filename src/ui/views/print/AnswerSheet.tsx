@@ -22,8 +22,8 @@ export function AnswerSheet({ title, about, steps, link, opens }: HandoutProps) 
   ] as const;
   return (
     <>
-      <p className={styles.leaf}>{handoutText.between}</p>
-      <section className={styles.leaf}>
+      <p className={styles.newPage}>{handoutText.between}</p>
+      <section className={styles.newPage}>
         <h1>{handoutText.answers}</h1>
         <p>
           <SubscriptText text={title} />

@@ -154,7 +154,7 @@ function StepList({ told }: Pick<StudentSheet, 'told'>) {
 /** Blank lines for a handwritten answer. */
 function WritingLines({ title, lines }: { readonly title: string; readonly lines: number }) {
   return (
-    <div className={styles.room}>
+    <div className={styles.writingLines}>
       <b>{title}</b>
       {Array.from({ length: lines }, (_, i) => (
         <i key={i} />

@@ -45,7 +45,7 @@ export function ProjectorHeadline({ onNotes }: { readonly onNotes: () => void })
       <HeadlineText term={term} text={text} support={secondLine} />
       <nav className={styles.nav} aria-label={projectorText.presentation}>
         {/* These buttons are for the presenter, and fade out when the pointer is idle. */}
-        <span className={styles.passing}>
+        <span className={styles.autoHide}>
           {hasEntries && (
             <Button look="headline" onClick={toggleProjectorLogs}>
               {projectorText.logs}

@@ -116,7 +116,7 @@ function Observation({ question }: { readonly question: LessonQuestion }) {
   const options = question.observation?.answers ?? [];
   return (
     <>
-      <ol className={styles.seen}>
+      <ol className={styles.observations}>
         {options.map(({ text }, i) => (
           <li key={i}>
             <Prose text={text} plain />

@@ -18,7 +18,7 @@ import {
 import { QuestionList, QuizResults } from './QuizResults.tsx';
 import { quizText } from './text.ts';
 import page from '../../components/page/OverlayPage.module.css';
-import shelf from '../../components/page/Sidebar.module.css';
+import sidebar from '../../components/page/Sidebar.module.css';
 import styles from './Quiz.module.css';
 
 interface Content {
@@ -169,16 +169,16 @@ function QuizSidebar({ sections, chosen, onChoose }: SidebarProps) {
   const due = sections.find(({ id }) => id === DUE_SECTION_ID);
   const topics = sections.filter(({ id }) => id !== DUE_SECTION_ID);
   return (
-    <nav className={shelf.sidebar} aria-label={quizText.sidebar}>
-      <div className={shelf.rows}>
+    <nav className={sidebar.sidebar} aria-label={quizText.sidebar}>
+      <div className={sidebar.rows}>
         {due && (
           <>
             <h2>{quizText.now}</h2>
-            <ul className={shelf.packs}>{row(DUE_SECTION_ID, due.title, due.asked.length)}</ul>
+            <ul className={sidebar.packs}>{row(DUE_SECTION_ID, due.title, due.asked.length)}</ul>
           </>
         )}
         <h2>{quizText.topics}</h2>
-        <ul className={shelf.packs}>
+        <ul className={sidebar.packs}>
           {row(
             ALL,
             quizText.all,

@@ -57,8 +57,8 @@ export function QuizQuestionCard({ question, place, given, note, next, onAnswer,
     event.preventDefault();
   };
   return (
-    <section className={styles.asked} aria-labelledby="question" onKeyDown={onKeyDown}>
-      <p className={styles.place}>{place}</p>
+    <section className={styles.question} aria-labelledby="question" onKeyDown={onKeyDown}>
+      <p className={styles.position}>{place}</p>
       <h2 ref={heading} id="question" tabIndex={-1}>
         <Prose text={text} plain />
       </h2>
@@ -67,7 +67,7 @@ export function QuizQuestionCard({ question, place, given, note, next, onAnswer,
       ) : (
         <OptionCards options={answers} chosen={chosen} onChoose={setChosen} />
       )}
-      <div className={styles.acts}>
+      <div className={styles.actions}>
         {isSubmitted ? (
           <>
             <Button look="primary" onClick={onNext}>

@@ -75,7 +75,7 @@ export function QuizResults(props: { readonly items: readonly string[]; readonly
       <p>{quizText.predictions(lessons.right, lessons.of)}</p>
       <p className={styles.small}>{quizText.kept}</p>
       {!isEmpty && (
-        <div className={styles.acts}>
+        <div className={styles.actions}>
           <Button onClick={() => void exportResults()}>{quizText.export}</Button>
           {!isConfirming && <Button onClick={() => setConfirming(true)}>{quizText.erase}</Button>}
         </div>

@@ -14,7 +14,7 @@ import styles from './share.module.css';
 export function ExportSection() {
   const [offered] = useState(availableSubjects);
   const [subject, setSubject] = useState<ExportSubject>(offered.at(-1) ?? 'all');
-  const { said: status, busy, act: startSave } = useSaving();
+  const { status, busy, startSave } = useSaving();
   const hasHistory = useStore((state) => state.clients.length > 0);
   return (
     <div className={styles.part}>
@@ -22,7 +22,7 @@ export function ExportSection() {
       {offered.length > 1 && (
         <ToggleGroup
           label={shareText.picture}
-          className={styles.motifs}
+          className={styles.subjects}
           choices={offered.map((value) => ({ value, label: shareText.exportSubjects[value] }))}
           value={subject}
           onChange={setSubject}
@@ -53,7 +53,7 @@ export function ExportSection() {
 
 /** Offers the run as a file when its link is too long to share. */
 export function DownloadFallback() {
-  const { said: status, act: startSave } = useSaving();
+  const { status, startSave } = useSaving();
   return (
     <div className={styles.line}>
       <Button onClick={startSave(saveScenario)}>{shareText.scenario}</Button>
@@ -79,7 +79,7 @@ function useSaving() {
       )
       .finally(() => setBusy(false));
   };
-  return { said: status, busy, act: startSave };
+  return { status, busy, startSave };
 }
 
 // Each save function below resolves with the file's name, or throws an error with a message for the user.

@@ -73,7 +73,7 @@ export function LinkTargetPicker(props: {
   return (
     <ToggleGroup
       label={shareText.opensAt}
-      className={styles.places}
+      className={styles.targets}
       choices={targets.map((value) => ({ value, label: shareText.places[value](clock) }))}
       value={props.opensAt}
       onChange={props.onOpensAt}
@@ -162,7 +162,7 @@ export function BaseUrlSection({
 /** Announces the result of copying. The message is visible only if the user must copy manually. */
 export function CopyFeedback({ copied }: { readonly copied: ReturnType<typeof useCopy>['copied'] }) {
   return (
-    <p role="status" className={copied === 'refused' ? styles.press : 'visually-hidden'}>
+    <p role="status" className={copied === 'refused' ? styles.copyHint : 'visually-hidden'}>
       {copied === 'refused' ? shareText.press(isMac()) : copied === 'yes' ? shareText.copied : ''}
     </p>
   );

@@ -28,7 +28,7 @@ import styles from './SpaceTime.module.css';
 import { spaceTimeText } from './text.ts';
 
 interface AnnotationsProps extends AnnotatedLayerProps {
-  readonly told: readonly PlacedStroke[];
+  readonly chainStrokes: readonly PlacedStroke[];
   readonly others: readonly PlacedStroke[];
   /** The times at the left and right edges of the viewport. */
   readonly seenFrom: Micros;
@@ -40,10 +40,10 @@ const MAX_GLYPHS = 40;
 
 /** Draws the glyphs on messages, the labels of messages and events, and the ring around the selected event. */
 export const Annotations = memo(function Annotations(props: AnnotationsProps) {
-  const { story, ids, layout, compact } = props;
+  const { chain, ids, layout, compact } = props;
   const size = compact ? 13 : 15;
   const { glyphs, ignored, texts, taken } = useMemo(() => arrange(props, size), [props, size]);
-  const event = story?.event;
+  const event = chain?.event;
   const ring =
     event && (ids.includes(event.server) || isClientEvent(event)) ? diagramPointOf(props, dotOf(props, event)) : null;
   return (
@@ -65,7 +65,7 @@ export const Annotations = memo(function Annotations(props: AnnotationsProps) {
       {texts.map(({ key, text, spot, strong }) => (
         <text
           key={key}
-          className={styles.words}
+          className={styles.label}
           data-strong={strong || undefined}
           x={spot.x}
           y={spot.y}
@@ -91,8 +91,22 @@ interface Text {
  * other messages by importance.
  */
 function arrange(props: AnnotationsProps, size: number) {
-  const { told, others, story, ids, layout, base, scale, seenFrom, seenTo, at, viewAs, compact, bare, firstWrite } =
-    props;
+  const {
+    chainStrokes,
+    others,
+    chain,
+    ids,
+    layout,
+    base,
+    scale,
+    seenFrom,
+    seenTo,
+    at,
+    viewAs,
+    compact,
+    bare,
+    firstWrite,
+  } = props;
   const { unit, bullet, row } = layout;
   const now = (at - base) * scale;
   const frame: Box = {
@@ -108,7 +122,9 @@ function arrange(props: AnnotationsProps, size: number) {
     y: ids.includes(server) ? diagramRowY(ids.indexOf(server), row) : -14,
   });
   const taken: Box[] = bulletsOf(props).map((point) => boxAround(point, bullet));
-  const ignoredRequests = [...told, ...others].filter((item) => item.stroke.ignored && inView(item) && item.b.x <= now);
+  const ignoredRequests = [...chainStrokes, ...others].filter(
+    (item) => item.stroke.ignored && inView(item) && item.b.x <= now,
+  );
   const ignored = ignoredRequests.map(({ b }) => b);
   taken.push(...ignored.map((point) => boxAround(point, bullet * 0.45)));
 
@@ -127,17 +143,17 @@ function arrange(props: AnnotationsProps, size: number) {
   if (!compact) taken.push({ left: now + 10, right: now + 210, top: -6, bottom: 36 });
 
   const horizontal = { rise: layout.leader / 2, slope: 0 as const };
-  const rows = story
-    ? [...story.events.values()].sort((a, b) => Number(b === story.event) - Number(a === story.event))
+  const rows = chain
+    ? [...chain.events.values()].sort((a, b) => Number(b === chain.event) - Number(a === chain.event))
     : [];
   const events = rows
     .filter((item) => item.at >= seenFrom && item.at <= seenTo)
     .map((item) => ({
       key: `event ${item.id}`,
-      strong: item.id === story?.event?.id,
+      strong: item.id === chain?.event?.id,
       text: plainText(sentenceOf(item).headline),
       at: isClientEvent(item) ? diagramPointOf(props, dotOf(props, item)) : pointAt(item.server, item.at),
-      reach: item.id === story?.event?.id ? bullet * 1.8 : bullet,
+      reach: item.id === chain?.event?.id ? bullet * 1.8 : bullet,
       ...horizontal,
     }));
   const gaps = transferGaps(props.diagram.marks, (server) => props.diagram.lives.get(server) ?? []);
@@ -154,8 +170,8 @@ function arrange(props: AnnotationsProps, size: number) {
       reach: bullet,
       ...horizontal,
     }));
-  if (story?.event && !isClientEvent(story.event))
-    taken.push(boxAround(pointAt(story.event.server, story.event.at), bullet * 1.7));
+  if (chain?.event && !isClientEvent(chain.event))
+    taken.push(boxAround(pointAt(chain.event.server, chain.event.at), bullet * 1.7));
 
   const texts: Text[] = [];
   const placeLabels = (requests: readonly (LabelRequest & { readonly key: string; readonly strong: boolean })[]) =>
@@ -166,11 +182,11 @@ function arrange(props: AnnotationsProps, size: number) {
   const byPriority = (a: PlacedStroke, b: PlacedStroke) =>
     labelPriorityOf(a.stroke) - labelPriorityOf(b.stroke) || Math.abs(a.b.x - now) - Math.abs(b.b.x - now);
   const rest = others.filter(
-    (item) => item.look !== 'lost' && inView(item) && !(story && isHeartbeatTraffic(item.stroke.kind)),
+    (item) => item.look !== 'lost' && inView(item) && !(chain && isHeartbeatTraffic(item.stroke.kind)),
   );
   const candidates = rest.length <= MAX_GLYPHS ? rest : rest.filter(({ stroke }) => !isHeartbeatTraffic(stroke.kind));
 
-  const chainGlyphs = placeGlyphs([...told].filter(inView).sort(byPriority), now, unit, taken);
+  const chainGlyphs = placeGlyphs([...chainStrokes].filter(inView).sort(byPriority), now, unit, taken);
   placeLabels(events);
   placeLabels(labelsOf(chainGlyphs, unit));
   if (!bare) {
@@ -224,8 +240,8 @@ const isManualStep = ({ name, args }: TimelineMark): boolean => 'message' in arg
  * Returns the row for a mark's label: its server's row, or 0 for a network command, which is labeled above all rows.
  */
 const rowOf = ({ server, args }: TimelineMark): number => {
-  const labeledEvents = args['server'];
-  return server || (typeof labeledEvents === 'number' ? labeledEvents : 0);
+  const serverArg = args['server'];
+  return server || (typeof serverArg === 'number' ? serverArg : 0);
 };
 
 /** Returns the positions of the bullets that mark a new term or a pre-vote. */

@@ -55,7 +55,7 @@ export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props
     else if (at < from || at > to) panBy(at - (from + to) / 2);
   };
   return (
-    <div className={styles.whole} style={{ height: row * ids.length + 14 }}>
+    <div className={styles.miniMap} style={{ height: row * ids.length + 14 }}>
       <span className={styles.label} style={{ width: gutter }}>
         {gutter > 80 && (
           <>

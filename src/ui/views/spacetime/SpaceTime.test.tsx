@@ -114,7 +114,7 @@ const explanation: Explanation = {
   quorumConflicts: [],
   now: 0,
 };
-const story = highlightedChainOf(explanation, { kind: 'event', event: 140 })!;
+const chain = highlightedChainOf(explanation, { kind: 'event', event: 140 })!;
 
 function plot(changes: Partial<SpaceTimePlotProps> = {}): string {
   const [base, scale] = [1250 * MS, 0.012];
@@ -132,7 +132,7 @@ function plot(changes: Partial<SpaceTimePlotProps> = {}): string {
     diagram,
     placed,
     bands: [{ at: 1104 * MS, until: Infinity, y: 2 * layout.row }],
-    story: null,
+    chain: null,
     ids: IDS,
     layout,
     base,
@@ -167,8 +167,8 @@ describe('merging adjacent tiles', () => {
 
 describe('the causal chain', () => {
   test('of an event contains its causes, its effects and the messages that it sent', () => {
-    expect([...story.events.keys()]).toEqual([133, 140]);
-    expect(messages.map((message) => isInChain(story, message))).toEqual([true, true, false, false]);
+    expect([...chain.events.keys()]).toEqual([133, 140]);
+    expect(messages.map((message) => isInChain(chain, message))).toEqual([true, true, false, false]);
   });
 
   test('of a message contains that message', () => {
@@ -202,18 +202,18 @@ describe('the plot', () => {
   });
 
   test('rings and labels the selected event, and dims everything outside its causal chain', () => {
-    const html = plot({ story });
+    const html = plot({ chain });
     expect(html).toContain('S3 votes for S4');
     expect(html).toMatch(/class="[^"]*ring/);
-    expect(html).toMatch(/data-of="told"[^>]*><g/);
-    expect(html).toContain('data-of="faint"');
-    expect(plot()).not.toContain('data-of="faint"');
+    expect(html).toMatch(/data-emphasis="chain"[^>]*><g/);
+    expect(html).toContain('data-emphasis="faint"');
+    expect(plot()).not.toContain('data-emphasis="faint"');
   });
 
   test("from S3's perspective, dims the other servers and the messages that S3 has not received", () => {
     const html = plot({ viewAs: 3 });
-    expect(html).toMatch(/data-of="unknown"[^>]*><g data-term="3"/);
-    expect(html).toMatch(/data-of="plain"[^>]*><g data-term="4"/);
+    expect(html).toMatch(/data-emphasis="unknown"[^>]*><g data-term="3"/);
+    expect(html).toMatch(/data-emphasis="plain"[^>]*><g data-term="4"/);
     expect(html).not.toContain('S4 times out');
     expect(html).not.toContain(spaceTimeText.cut);
     expect(html).toContain('data-unknown="true"');

@@ -77,7 +77,7 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
   const getLeftEdge = useCallback(() => leftEdge(fixedOrigin ?? live.playhead, axis), [fixedOrigin, axis]);
   const base = stripOrigin(diagram.from, tile);
 
-  const story = useCausalChain();
+  const chain = useCausalChain();
   const fold = collapsed || diagram.strokes.length > MAX_UNCOLLAPSED_MESSAGES;
   const [row, next] = [layout.row, manual ? at + MANUAL_STEP : null];
   const clientY = useCallback(
@@ -142,9 +142,9 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
     >
       <div className={styles.toolbar}>{bare ? <BackToNow look="plain" /> : <SpaceTimeToolbar headline={false} />}</div>
       <div ref={scroller} className={styles.scroller} {...pointer}>
-        <div className={styles.canvas} style={{ height: layout.height }} data-story={story !== null || undefined}>
+        <div className={styles.canvas} style={{ height: layout.height }} data-story={chain !== null || undefined}>
           <SpaceTimePlot
-            {...{ diagram, ids, layout, base, scale, viewAs, bands, story, at, compact, bare, firstWrite }}
+            {...{ diagram, ids, layout, base, scale, viewAs, bands, chain, at, compact, bare, firstWrite }}
             placed={placed}
             axis={axis}
             fixedOrigin={fixedOrigin}

@@ -38,24 +38,24 @@ const NOTE_WIDTH = 220;
 export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotProps) {
   const { placed, axis, fixedOrigin, focusRing } = props;
   const { width } = axis;
-  const { diagram, bands, story, ids, layout, base, scale, at, viewAs, compact, bare, firstWrite } = props;
+  const { diagram, bands, chain, ids, layout, base, scale, at, viewAs, compact, bare, firstWrite } = props;
   const { header, row } = layout;
   const { ground, past, pastStrip, future, futureStrip, whole, line } = useStrips(props);
   const end = useStore((state) => state.end.now);
   const behind = useStore((state) => !state.playing && state.events < state.end.events);
-  const { told, others, faint } = useMemo(
-    () => groupStrokes(placed.strokes, story, viewAs, at),
-    [placed, story, viewAs, at],
+  const { chainStrokes, others, faint } = useMemo(
+    () => groupStrokes(placed.strokes, chain, viewAs, at),
+    [placed, chain, viewAs, at],
   );
 
   const coordinates = { ids, layout, base, scale };
   const drawing = { ...coordinates, diagram, viewAs };
-  const annotationProps = { ...drawing, bands, story, at, compact, bare, firstWrite };
+  const annotationProps = { ...drawing, bands, chain, at, compact, bare, firstWrite };
   const clientY = firstWrite === null ? null : clientLineY(layout, ids.length);
   const focus = focusRing && diagramPointOf(coordinates, focusRing);
   const [seenFrom, seenTo] = [leftEdge(fixedOrigin ?? at, axis), rightEdge(fixedOrigin ?? at, axis)];
   // Dim the other messages only if the causal chain is in view.
-  const isChainVisible = story !== null && isInView(story, told, seenFrom, seenTo);
+  const isChainVisible = chain !== null && isInView(chain, chainStrokes, seenFrom, seenTo);
   const labeledBands = viewAs === 0 && !bare ? bands : NO_BANDS;
   // Draw past the end of the data, to cover the area that scrolls into view before the next refresh.
   const drawnTo = Math.max(diagram.to, seenTo + (seenTo - seenFrom));
@@ -68,7 +68,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
     <>
       <MessageStrokes strokes={faint} look="unknown" ahead={ahead} />
       <MessageStrokes strokes={others} look={isChainVisible ? 'faint' : 'plain'} ahead={ahead} />
-      <MessageStrokes strokes={told} look="told" ahead={ahead} />
+      <MessageStrokes strokes={chainStrokes} look="chain" ahead={ahead} />
     </>
   );
   return (
@@ -83,7 +83,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           <Lifelines {...drawing} until={drawnTo} />
           {firstWrite !== null && (
             <path
-              className={styles.clientLife}
+              className={styles.clientLifeline}
               d={`M${(firstWrite - base) * scale},${clientY}H${(drawnTo - base) * scale}`}
             />
           )}
@@ -102,15 +102,21 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
         </SlidingStrip>
       </div>
       <SlidingStrip moving={whole} top={header}>
-        <CausalChainHalo {...coordinates} told={told} story={story} />
-        <ElectionTimerLines {...coordinates} story={story} at={at} />
+        <CausalChainHalo {...coordinates} chainStrokes={chainStrokes} chain={chain} />
+        <ElectionTimerLines {...coordinates} chain={chain} at={at} />
         <LifelineMarks {...drawing} />
         {clientY !== null && <ClientRow {...drawing} bare={bare} />}
         <PartitionLabels
           bands={labeledBands.filter((band) => band.at > seenFrom)}
           x={(band) => (band.at - base) * scale}
         />
-        <Annotations {...annotationProps} told={told} others={others} seenFrom={seenFrom} seenTo={seenTo} />
+        <Annotations
+          {...annotationProps}
+          chainStrokes={chainStrokes}
+          others={others}
+          seenFrom={seenFrom}
+          seenTo={seenTo}
+        />
         {focus && <circle className={styles.focus} cx={focus.x} cy={focus.y} r={layout.bullet * 1.3} />}
       </SlidingStrip>
       <div ref={line} className={styles.line}>
@@ -165,7 +171,7 @@ function PartitionLabels({
 }) {
   const hasClients = useStore((state) => state.verdict.clients > 0);
   return bands.map((band) => (
-    <text key={`${band.at} ${band.y}`} className={styles.cutWords} x={x(band) + 14} y={band.y - 9}>
+    <text key={`${band.at} ${band.y}`} className={styles.partitionLabel} x={x(band) + 14} y={band.y - 9}>
       {hasClients ? spaceTimeText.cutOfServers : spaceTimeText.cut}
     </text>
   ));
@@ -210,10 +216,16 @@ function NowLine({ layout, ids, clientY, width, behind, compact, room }: NowLine
 }
 
 /** Whether any event or message of the causal chain lies between `from` and `to`. */
-function isInView({ events }: HighlightedChain, told: readonly PlacedStroke[], from: Micros, to: Micros): boolean {
+function isInView(
+  { events }: HighlightedChain,
+  chainStrokes: readonly PlacedStroke[],
+  from: Micros,
+  to: Micros,
+): boolean {
   const isInRange = ({ at }: { readonly at: Micros }) => at >= from && at <= to;
   return (
-    [...events.values()].some(isInRange) || told.some(({ stroke: { sentAt, endAt } }) => sentAt <= to && endAt >= from)
+    [...events.values()].some(isInRange) ||
+    chainStrokes.some(({ stroke: { sentAt, endAt } }) => sentAt <= to && endAt >= from)
   );
 }
 
@@ -221,16 +233,16 @@ function isInView({ events }: HighlightedChain, told: readonly PlacedStroke[], f
  * Groups the messages into those in the causal chain, those that the `viewAs` server can't know about (`faint`), and
  * the others.
  */
-function groupStrokes(strokes: readonly PlacedStroke[], story: HighlightedChain | null, viewAs: number, at: Micros) {
-  const told: PlacedStroke[] = [];
+function groupStrokes(strokes: readonly PlacedStroke[], chain: HighlightedChain | null, viewAs: number, at: Micros) {
+  const chainStrokes: PlacedStroke[] = [];
   const others: PlacedStroke[] = [];
   const faint: PlacedStroke[] = [];
   for (const placed of strokes) {
     const { from, to, end, endAt } = placed.stroke;
     const known = viewAs === 0 || from === viewAs || (to === viewAs && end === 'arrived' && endAt <= at);
     if (!known) faint.push(placed);
-    else if (story && isInChain(story, placed.stroke)) told.push(placed);
+    else if (chain && isInChain(chain, placed.stroke)) chainStrokes.push(placed);
     else others.push(placed);
   }
-  return { told, others, faint };
+  return { chainStrokes, others, faint };
 }

@@ -75,7 +75,7 @@ export interface DiagramLayerProps extends DiagramCoordinates {
 /** The props for layers that draw labels. */
 export interface AnnotatedLayerProps extends DiagramLayerProps {
   readonly bands: readonly TimelineBand[];
-  readonly story: HighlightedChain | null;
+  readonly chain: HighlightedChain | null;
   /** The current time when the data was fetched. */
   readonly at: Micros;
   readonly compact: boolean;

@@ -32,7 +32,7 @@ export const Lifelines = memo(function Lifelines(props: LifelinesProps) {
   const { from, lives } = diagram;
   const heights = { ...layout, paused: layout.candidate / 2 };
   return (
-    <g className={styles.lives} transform={`translate(${(from - base) * scale} 0)`}>
+    <g className={styles.lifelines} transform={`translate(${(from - base) * scale} 0)`}>
       {ids.map((id, i) => (
         <g key={id} {...dimIfUnknown(id, viewAs)}>
           {layOutRow(lives.get(id) ?? [], { from, to: until, scale }).bars.map((bar, j) => (

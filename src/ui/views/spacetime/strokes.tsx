@@ -17,7 +17,7 @@ interface StrokesProps {
    * `chain` is in the selected causal chain, `faint` is outside it, and `unknown` is invisible from the chosen server's
    * perspective.
    */
-  readonly look: 'plain' | 'faint' | 'unknown' | 'told';
+  readonly look: 'plain' | 'faint' | 'unknown' | 'chain';
   /** Whether this layer is to the right of the playhead, where all messages are dotted. */
   readonly ahead: boolean;
 }
@@ -27,7 +27,7 @@ export const MessageStrokes = memo(function MessageStrokes({ strokes, look, ahea
   const paths = useMemo(() => strokePaths(strokes), [strokes]);
   const crosses = useMemo(() => strokeCrosses(strokes), [strokes]);
   return (
-    <g className={styles.strokes} data-of={look} data-ahead={ahead || undefined}>
+    <g className={styles.strokes} data-emphasis={look} data-ahead={ahead || undefined}>
       <StrokePaths paths={paths} classes={styles} />
       <LostMessageMarks path={crosses} />
     </g>
@@ -36,16 +36,16 @@ export const MessageStrokes = memo(function MessageStrokes({ strokes, look, ahea
 
 /** Highlights the causal chain's messages, and any of its events that those messages don't touch. */
 export const CausalChainHalo = memo(function CausalChainHalo(
-  props: DiagramCoordinates & { told: readonly PlacedStroke[]; story: HighlightedChain | null },
+  props: DiagramCoordinates & { chainStrokes: readonly PlacedStroke[]; chain: HighlightedChain | null },
 ) {
-  const { told, story, ids, layout } = props;
-  const touched = new Set(told.flatMap(({ stroke }) => [stroke.sentBy, stroke.endedBy]));
-  const isolatedEvents = [...(story?.events.values() ?? [])].filter(
+  const { chainStrokes, chain, ids, layout } = props;
+  const touched = new Set(chainStrokes.flatMap(({ stroke }) => [stroke.sentBy, stroke.endedBy]));
+  const isolatedEvents = [...(chain?.events.values() ?? [])].filter(
     ({ id, server }) => !touched.has(id) && ids.includes(server),
   );
   return (
     <>
-      <path className={styles.halo} strokeWidth={layout.unit * 1.25} d={segmentsPath(told)} />
+      <path className={styles.halo} strokeWidth={layout.unit * 1.25} d={segmentsPath(chainStrokes)} />
       {isolatedEvents.map((event) => {
         const { x, y } = diagramPointOf(props, event);
         return <circle key={event.id} className={styles.haloDot} cx={x} cy={y} r={layout.bullet * 0.8} />;
@@ -68,14 +68,14 @@ const selectServer = (state: State) => (state.selection.kind === 'server' ? stat
  * and the causal chain.
  */
 export const ElectionTimerLines = memo(function ElectionTimerLines(
-  props: DiagramCoordinates & { readonly story: HighlightedChain | null; readonly at: Micros },
+  props: DiagramCoordinates & { readonly chain: HighlightedChain | null; readonly at: Micros },
 ) {
-  const { ids, layout, base, scale, story, at } = props;
-  const chosen = useStore(selectServer) || (story?.event?.server ?? 0);
+  const { ids, layout, base, scale, chain, at } = props;
+  const chosen = useStore(selectServer) || (chain?.event?.server ?? 0);
   const running = useRunningTimer(chosen, at);
   const timers = useMemo(
-    () => [...(story ? [...story.events.values()].flatMap(expiredTimers) : []), ...(running ? [running] : [])],
-    [story, running],
+    () => [...(chain ? [...chain.events.values()].flatMap(expiredTimers) : []), ...(running ? [running] : [])],
+    [chain, running],
   );
   return timers
     .filter(({ server }) => ids.includes(server))
@@ -87,7 +87,7 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
           <path d={`M${x0},${y - 5}v5H${Math.max(x0, Math.min(x1, (at - base) * scale))}`} />
           {!ran && <path className={styles.timerAhead} d={`M${Math.max(x0, (at - base) * scale)},${y}H${x1}`} />}
           <path d={`M${x1},${y}v-7m-3,4l3,-4l3,4`} />
-          {layout.row >= 60 && story === null && (
+          {layout.row >= 60 && chain === null && (
             <>
               <text x={x0 + 5} y={y + 14}>
                 {x1 - x0 > 160 ? spaceTimeText.timerSet : ''}

@@ -24,7 +24,7 @@ export const spaceTimeText = {
   cut: 'Partition: no messages cross',
   tooMany: 'Too many messages to draw here. Zoom in.',
   folded: 'At this zoom level, heartbeats are drawn as tick marks.',
-  walkedOnly: 'Too many events to step through here. Zoom in.',
+  walkedOnly: 'This time range has too many events to select individually. Zoom in.',
   wholeRun: 'Whole run',
   length: (end: number) => `${(end / 1_000_000).toFixed(2)} s`,
   place: (clock: string, end: string) => `${clock} s of ${end} s`,

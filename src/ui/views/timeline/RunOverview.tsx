@@ -53,7 +53,7 @@ export const RunOverview = memo(function RunOverview({ layout, time }: Props) {
   const slider = useSlider(timeline);
   const onDrag = useDrag(time, scale, frameWidth);
   return (
-    <section className={styles.whole} style={{ height }} aria-label={timelineText.wholeRun}>
+    <section className={styles.overview} style={{ height }} aria-label={timelineText.wholeRun}>
       <span aria-hidden="true" className={styles.label} style={{ width: layout.gutter }}>
         {layout.screen !== 'phone' && timelineText.wholeRun}
       </span>

@@ -206,6 +206,6 @@ test.each([
   ['healLink', { a: 2, b: 7 }, 'S2–S7 healed'],
   ['write', { op: 'set', key: 'x', value: '8', target: 0 }, 'x=8'],
   ['write', { op: 'delete', key: 'x', value: '', target: 0 }, 'del x'],
-] as const)('the %s command with %s has a short label', (name, args, label) =>
+] as const)('the %s command with %j is labeled “%s”', (name, args, label) =>
   expect(markLabel({ at: 0, event: 0, server: 0, kind: 'command', name, args })).toBe(label),
 );

@@ -37,7 +37,7 @@ export const TimelineCommitFlags = memo(function TimelineCommitFlags({
   ids,
   row,
 }: TimelineLayerProps) {
-  const { lines, words } = useMemo(() => {
+  const { lines, labels } = useMemo(() => {
     const flags = commitsOf(tiles).flatMap(({ event, server, at, index }) => {
       const y = timelineRowY(ids, row, server);
       return y === undefined ? [] : [{ event, server, index, x: (at - base) * scale, y: y + leaderBarHalfHeight(row) }];
@@ -46,13 +46,13 @@ export const TimelineCommitFlags = memo(function TimelineCommitFlags({
     const labeled = row < MIN_LABELED_ROW ? new Set<number>() : chooseLabeledFlags(flags, widest + 12);
     return {
       lines: segmentsPath(flags.map(({ x, y }) => ({ a: { x, y }, b: { x, y: y + FLAG_HEIGHT } }))),
-      words: flags.filter((_, i) => labeled.has(i)),
+      labels: flags.filter((_, i) => labeled.has(i)),
     };
   }, [tiles, base, scale, ids, row]);
   return (
     <g className={styles.commits}>
       <path d={lines} />
-      {words.map(({ event, x, y, index }) => (
+      {labels.map(({ event, x, y, index }) => (
         <text key={event} x={x + 4} y={y + FLAG_HEIGHT + 5}>
           {index}
         </text>

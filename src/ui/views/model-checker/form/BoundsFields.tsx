@@ -38,7 +38,7 @@ export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) 
       <legend>{queryFormText.bounds}</legend>
       <div className={styles.bounds}>{COMMON_BOUNDS.map(field)}</div>
       <ToggleGroup
-        className={styles.grains}
+        className={styles.deliveryModes}
         label={queryFormText.delivery}
         choices={DELIVERY_MODES}
         value={deliveryMode}

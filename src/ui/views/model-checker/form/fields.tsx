@@ -67,7 +67,7 @@ export function IntegerField({ label, value, min, max, mayBeEmpty = false, onCha
       label={label}
       text={value === Infinity ? '' : String(value)}
       take={take}
-      className={styles.whole}
+      className={styles.integer}
       inputMode="numeric"
       placeholder={mayBeEmpty ? queryFormText.any : ''}
     />

@@ -16,7 +16,7 @@ export function RunActions(found: TitledFoundRun) {
   const note = copyFailed ? manualCopyHint(isMac()) : link !== '' && isLocalUrl(link) ? runPictureText.local : '';
   return (
     <>
-      <div className={styles.acts}>
+      <div className={styles.actions}>
         <Button
           look="primary"
           onClick={({ detail }) => detail < 2 && void foundRunActions.play(found).then(setProblem)}

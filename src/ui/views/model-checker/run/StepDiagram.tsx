@@ -113,7 +113,7 @@ function StepLifeline({
   const ends = { x1: `${from}%`, x2: `${to}%` };
   return (
     <g
-      className={styles.life}
+      className={styles.lifeline}
       data-term={termColorSlot(server.term)}
       data-role={server.status === 'down' ? 'down' : server.role}
     >
@@ -126,7 +126,7 @@ function StepLifeline({
 /** Marks an action on a server. A timeout needs no mark, because its effects are already drawn. */
 function StepAction({ act }: { readonly act: ModelChoice['do'] }) {
   if (act === 'timeout') return null;
-  if (act !== 'crash' && act !== 'restart') return <path className={styles.asked} d="M-7,-20h14l-7,11z" />;
+  if (act !== 'crash' && act !== 'restart') return <path className={styles.actionMark} d="M-7,-20h14l-7,11z" />;
   return (
     <g transform="translate(-22 0)">
       <FaultShape kind="stop" unit={10} />
