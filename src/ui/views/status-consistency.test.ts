@@ -89,7 +89,7 @@ function expectLeaders(view: PageView, history: History): void {
   const able = leaders.filter((leader) => plainly.canCommit(world, leader));
   const answer = explain(history, { about: 'leader' });
   expect([hasWorkingLeader(view), answer.diagnosis === null]).toEqual([able.length > 0, able.length > 0]);
-  const saysNoLeader = /there (is )?no leader/i;
+  const saysNoLeader = /(has|is) no leader/;
   if (answer.diagnosis !== null)
     expect(saysNoLeader.test(plainText(explanationTitle(answer)))).toBe(leaders.length === 0);
   if (leaders.length > 0) expect(speakState(view)).not.toMatch(saysNoLeader);

@@ -32,7 +32,7 @@ function rowsOf(
       .map(({ chords, does, needs }) => ({
         group: shortcutText.groups[group],
         keys: shorten(chords).map((chord) => formatChord(chord, mac)),
-        does: typeof does === 'string' ? shortcutText.does[does] : does.label,
+        description: typeof does === 'string' ? shortcutText.does[does] : does.label,
         when: needs ? shortcutText.when[needs] : '',
       })),
   );

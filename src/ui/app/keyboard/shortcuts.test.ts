@@ -44,19 +44,19 @@ describe('the shortcut table', () => {
   test('appears in the shortcuts dialog with one row per shortcut', () => {
     const rows = shortcutRows(false);
     expect(rows).toHaveLength(shortcuts.length + lessonShortcuts.length + projectorOnlyShortcuts.length);
-    expect(new Set(rows.map(({ does }) => does)).size).toBe(rows.length);
-    expect(rows.find(({ does }) => does === 'Undo')?.keys).toEqual(['Ctrl + Z']);
-    expect(shortcutRows(true).find(({ does }) => does === 'Undo')?.keys).toEqual(['⌘ + Z']);
+    expect(new Set(rows.map(({ description }) => description)).size).toBe(rows.length);
+    expect(rows.find(({ description }) => description === 'Undo')?.keys).toEqual(['Ctrl + Z']);
+    expect(shortcutRows(true).find(({ description }) => description === 'Undo')?.keys).toEqual(['⌘ + Z']);
   });
 });
 
 test('during a presentation, the dialog lists presenter shortcuts first and omits unavailable ones', () => {
   const rows = projectorShortcutRows(false);
   expect(rows[0]).toMatchObject({ group: 'Presentation', keys: ['PageDown'] });
-  const does = rows.map((row) => row.does);
-  expect(does).not.toContain('Go to a time');
-  expect(does).toContain('Undo');
-  expect(new Set(does).size).toBe(rows.length);
+  const description = rows.map((row) => row.description);
+  expect(description).not.toContain('Go to a time');
+  expect(description).toContain('Undo');
+  expect(new Set(description).size).toBe(rows.length);
 });
 
 describe('shortcuts that apply to the selection', () => {

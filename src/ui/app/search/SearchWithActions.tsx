@@ -6,5 +6,5 @@ import { searchableActions } from './searchable-actions.ts';
 /** The search dialog, with the actions that are currently available. */
 export function SearchWithActions({ onClose }: { readonly onClose: () => void }) {
   const [availableActions] = useState(() => searchableActions(isMac()));
-  return <SearchDialog acts={availableActions} onClose={onClose} />;
+  return <SearchDialog searchableActions={availableActions} onClose={onClose} />;
 }

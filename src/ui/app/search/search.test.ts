@@ -17,7 +17,7 @@ beforeAll(async () => {
   entries = buildSearchEntries({
     syllabus,
     library: await loadLibrary(),
-    acts: searchableActions(false),
+    searchableActions: searchableActions(false),
     lesson: null,
   });
   find = createSearch(entries, GLOSSARY);
@@ -27,11 +27,11 @@ beforeAll(async () => {
 const firstOf = (typed: string) => find(typed).groups.map(({ hits }) => hits[0]!.entry.id);
 
 test('citations are spelled out', () => {
-  expect(searchText.readIn('§5.3, §5.4.2, diss. §3.6.2')).toBe(
+  expect(searchText.citation('§5.3, §5.4.2, diss. §3.6.2')).toBe(
     'See §5.3 and §5.4.2 of the Raft paper, or §3.6.2 of Ongaro’s dissertation.',
   );
-  expect(searchText.readIn('§7, diss. §5')).toBe('See §7 of the Raft paper, or chapter 5 of Ongaro’s dissertation.');
-  expect(searchText.readIn('diss. §9.6')).toBe('See §9.6 of Ongaro’s dissertation.');
+  expect(searchText.citation('§7, diss. §5')).toBe('See §7 of the Raft paper, or chapter 5 of Ongaro’s dissertation.');
+  expect(searchText.citation('diss. §9.6')).toBe('See §9.6 of Ongaro’s dissertation.');
 });
 
 describe('glossary terms', () => {
@@ -163,7 +163,7 @@ test('an action can be searched for together with its server', () => {
 test('an unknown word has no results, and similar words are suggested', () => {
   expect(find('pizza')).toMatchObject({ groups: [], topic: null });
   expect(find('quoroms vote').groups).not.toEqual([]);
-  expect(find('qorumm').near).toContain('quorum');
+  expect(find('qorumm').suggestions).toContain('quorum');
 });
 
 test('entries and actions are unique', () => {
@@ -178,7 +178,7 @@ test('later steps of the open lesson are not searchable', () => {
   const lesson = { lesson: LESSONS[1]!, position: { step: 2 } } as unknown as Parameters<
     typeof buildSearchEntries
   >[0]['lesson'];
-  const searchable = buildSearchEntries({ syllabus, library: { packs: [], cards: [] }, acts: [], lesson });
+  const searchable = buildSearchEntries({ syllabus, library: { packs: [], cards: [] }, searchableActions: [], lesson });
   const steps = searchable.filter(({ id }) => id.startsWith(`lesson/${LESSONS[1]!.id}/`));
   expect(steps).toHaveLength(3);
 });

@@ -89,7 +89,7 @@ export function searchableActions(mac: boolean): readonly SearchableAction[] {
 /** Actions that have neither a shortcut nor a simulator command. */
 const otherActions: readonly SearchableAction[] = [
   { id: 'newRun', title: dialogText.newRun.title, help: dialogText.newRun.serversNote, run: openDialog('newRun') },
-  { id: 'stops', title: dialogText.stops.title, help: appText.searchResults.stops, run: openDialog('keyEvents') },
+  { id: 'stops', title: dialogText.keyEvents.title, help: appText.searchResults.stops, run: openDialog('keyEvents') },
   {
     id: 'branches',
     title: dialogText.branches.title,

@@ -62,11 +62,11 @@ describe('spreadLabels', () => {
 
 describe('nearestTrial', () => {
   const curves = [
-    { times: [150, 200, 400, 900].map((ms) => ms * MS), of: 4 },
-    { times: [1000, 5000].map((ms) => ms * MS), of: 3 },
+    { times: [150, 200, 400, 900].map((ms) => ms * MS), trialCount: 4 },
+    { times: [1000, 5000].map((ms) => ms * MS), trialCount: 3 },
   ];
   test('finds the trial closest to the pointer', () => {
-    for (const [curve, { times, of: trialCount }] of curves.entries())
+    for (const [curve, { times, trialCount }] of curves.entries())
       for (const [rank, at] of times.entries()) {
         const pointer = { x: plane.x(at) + 2, y: plane.y((rank + 1) / trialCount) - 3 };
         expect(nearestTrial(curves, pointer, plane)).toMatchObject({ curve, rank });
@@ -74,7 +74,7 @@ describe('nearestTrial', () => {
   });
   test('returns null if no curve is near the pointer', () => {
     expect(nearestTrial(curves, { x: plane.right, y: plane.bottom }, plane)).toBeNull();
-    expect(nearestTrial([{ times: [], of: 0 }], { x: 100, y: 100 }, plane)).toBeNull();
+    expect(nearestTrial([{ times: [], trialCount: 0 }], { x: 100, y: 100 }, plane)).toBeNull();
   });
   test('agrees with an exhaustive search', () => {
     const times = Array.from({ length: 200 }, (_, i) => (120 + ((i * i) % 977)) * MS).sort((a, b) => a - b);
@@ -84,7 +84,7 @@ describe('nearestTrial', () => {
         Math.hypot(plane.x(at) - pointer.x, plane.y((rank + 1) / times.length) - pointer.y),
       );
       const least = Math.min(...distances);
-      const found = nearestTrial([{ times, of: times.length }], pointer, plane);
+      const found = nearestTrial([{ times, trialCount: times.length }], pointer, plane);
       if (least > 24) expect(found).toBeNull();
       else expect(distances[found!.rank]).toBeCloseTo(least);
     }

@@ -85,11 +85,11 @@ export function spreadLabels(
 
 /** Returns the trial whose point on a curve is closest to the pointer, or null if none is within reach. */
 export function nearestTrial(
-  curves: readonly { readonly times: readonly Micros[]; readonly of: number }[],
+  curves: readonly { readonly times: readonly Micros[]; readonly trialCount: number }[],
   pointer: Point,
   plane: CurvePlane,
 ): { readonly curve: number; readonly rank: number } | null {
-  const found = curves.flatMap(({ times, of: trialCount }, curve) => {
+  const found = curves.flatMap(({ times, trialCount }, curve) => {
     if (times.length === 0) return [];
     // Both coordinates increase along the curve, so the nearest point lies between the points at the pointer's x and at
     // its y.

@@ -47,7 +47,7 @@ export const BranchStrip = memo(function BranchStrip({ layout, time }: { layout:
               branch={branch}
               shown={branch.id === shown}
               compared={branch.id === comparedBranch}
-              stays={branchRemovalBlocker(branch, branches.length)}
+              removalBlocker={branchRemovalBlocker(branch, branches.length)}
               onRemove={() => remove(branch.id)}
               cell={(column) => cellProps(i, column)}
             />
@@ -63,13 +63,13 @@ interface Props {
   readonly shown: boolean;
   readonly compared: boolean;
   /** The reason that the branch cannot be deleted, or '' if it can. */
-  readonly stays: string;
+  readonly removalBlocker: string;
   readonly onRemove: () => void;
   readonly cell: (column: number) => ReturnType<RovingGrid['cellProps']>;
 }
 
 /** A branch's number, name and buttons, drawn over its line. */
-function BranchRow({ branch, shown, compared, stays, onRemove, cell }: Props) {
+function BranchRow({ branch, shown, compared, removalBlocker, onRemove, cell }: Props) {
   const [menu, setMenu] = useState<MenuProps['at'] | null>(null);
   const { id } = branch;
   const [name, summary] = [branchName(branch), branchSummary(branch)];
@@ -124,19 +124,19 @@ function BranchRow({ branch, shown, compared, stays, onRemove, cell }: Props) {
           <icons.Down />
         </button>
       </span>
-      {menu && <BranchMenu {...{ branch, name, stays, onRemove }} at={menu} onClose={() => setMenu(null)} />}
+      {menu && <BranchMenu {...{ branch, name, removalBlocker, onRemove }} at={menu} onClose={() => setMenu(null)} />}
     </div>
   );
 }
 
-interface MenuProps extends Pick<Props, 'branch' | 'stays' | 'onRemove'> {
+interface MenuProps extends Pick<Props, 'branch' | 'removalBlocker' | 'onRemove'> {
   readonly name: string;
   readonly at: { readonly x: number; readonly y: number };
   readonly onClose: () => void;
 }
 
 /** The menu for renaming or deleting a branch. */
-function BranchMenu({ branch: { id }, name, at, stays, onRemove, onClose }: MenuProps) {
+function BranchMenu({ branch: { id }, name, at, removalBlocker, onRemove, onClose }: MenuProps) {
   const [isRenaming, setRenaming] = useState(false);
   if (isRenaming)
     return (
@@ -158,7 +158,7 @@ function BranchMenu({ branch: { id }, name, at, stays, onRemove, onClose }: Menu
       label={name}
       items={[
         { id: 'rename', label: branchStripText.rename },
-        { id: 'remove', label: branchStripText.remove, unavailable: stays },
+        { id: 'remove', label: branchStripText.remove, unavailable: removalBlocker },
       ]}
       at={at}
       onChoose={(chosen) => {

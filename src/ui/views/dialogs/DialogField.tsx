@@ -10,19 +10,26 @@ interface FieldProps extends Omit<ComponentProps<'input'>, 'id' | 'onChange' | '
   /** The validation error, or '' if the value is valid. */
   readonly problem?: string;
   /** Whether the field receives the focus when the dialog opens. */
-  readonly first?: boolean;
+  readonly hasInitialFocus?: boolean;
   readonly onChange: (text: string) => void;
 }
 
 /** A labeled text input with a hint or a validation error below it. */
-export function DialogField({ label, note = '', problem = '', first = false, onChange, ...input }: FieldProps) {
+export function DialogField({
+  label,
+  note = '',
+  problem = '',
+  hasInitialFocus = false,
+  onChange,
+  ...input
+}: FieldProps) {
   const id = useId();
   return (
     <div className={styles.field}>
       <label htmlFor={id}>{label}</label>
       <input
         {...input}
-        ref={first ? markInitialFocus : undefined}
+        ref={hasInitialFocus ? markInitialFocus : undefined}
         id={id}
         autoComplete="off"
         spellCheck={false}

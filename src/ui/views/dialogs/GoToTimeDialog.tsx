@@ -21,7 +21,7 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
   const offeredTime = useStore((state) => state.manual) ? -1 : futureTime;
   const go = () => {
     const at = parseTypedTime(text);
-    if (Number.isNaN(at)) return setProblem(labels.noTime);
+    if (Number.isNaN(at)) return setProblem(labels.invalidTime);
     // The end time is displayed in whole milliseconds, so accept a value that was rounded up.
     if (at > end + 1000) {
       setFutureTime(at);
@@ -41,7 +41,7 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
         <DialogField
           label={labels.time}
           note={labels.note(formatClock(end))}
-          first
+          hasInitialFocus
           value={text}
           problem={problem}
           onFocus={(event) => event.currentTarget.select()}
@@ -59,7 +59,7 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
                 actions.runTo(offeredTime);
               }}
             >
-              {labels.runOn(formatClock(offeredTime))}
+              {labels.runUntil(formatClock(offeredTime))}
             </Button>
           )}
           <Button look="primary" type="submit">

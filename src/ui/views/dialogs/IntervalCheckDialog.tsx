@@ -20,15 +20,16 @@ import styles from './dialogs.module.css';
 
 const labels = {
   title: 'Check linearizability in a time range',
-  how: 'A single incorrect response makes the entire history non-linearizable. To see whether other parts of the run are correct, check only the responses in a time range. Earlier writes are still taken into account, because they determine the starting values.',
+  intro:
+    'A single incorrect response makes the entire history non-linearizable. To see whether other parts of the run are correct, check only the responses in a time range. Earlier writes are still taken into account, because they determine the starting values.',
   from: 'From',
   to: 'To',
   check: 'Check',
-  ahead: (now: number) => `Enter a time no later than the current time, ${formatClock(now)} s.`,
+  inFuture: (now: number) => `Enter a time no later than the current time, ${formatClock(now)} s.`,
   backwards: 'The end time must not be earlier than the start time.',
   failed: 'The linearizability check of this time range did not finish. Try again.',
   between: ({ from, to }: CheckedTimeRange) => `From ${formatClock(from)} to ${formatClock(to)} s:`,
-  found: { linearizable: 'linearizable.', notLinearizable: 'not linearizable.', undecided: 'undecided.' },
+  verdicts: { linearizable: 'linearizable.', notLinearizable: 'not linearizable.', undecided: 'undecided.' },
 } as const;
 
 const ENDS = ['from', 'to'] as const;
@@ -63,13 +64,13 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
   const finding = checked?.finding;
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
-      <p>{labels.how}</p>
+      <p>{labels.intro}</p>
       <form className={styles.timeRange} onSubmit={(event) => void check(event)}>
         {ENDS.map((end) => (
           <DialogField
             key={end}
             label={labels[end]}
-            first={end === 'from'}
+            hasInitialFocus={end === 'from'}
             value={texts[end]}
             problem={problems[end] ?? ''}
             onFocus={(event) => event.currentTarget.select()}
@@ -83,7 +84,7 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
         </div>
       </form>
       <p role="status" className={styles.label}>
-        {checked && (finding ? `${labels.between(checked.times)} ${labels.found[finding.kind]}` : labels.failed)}
+        {checked && (finding ? `${labels.between(checked.times)} ${labels.verdicts[finding.kind]}` : labels.failed)}
       </p>
       {finding?.kind === 'notLinearizable' && <Conflict conflict={finding.conflict} />}
     </Dialog>
@@ -92,7 +93,7 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
 
 function validateRange({ from, to }: CheckedTimeRange, now: number): Partial<Texts> {
   const validateTime = (at: number): string =>
-    Number.isNaN(at) ? dialogText.goTo.noTime : at > now ? labels.ahead(now) : '';
+    Number.isNaN(at) ? dialogText.goTo.invalidTime : at > now ? labels.inFuture(now) : '';
   return { from: validateTime(from), to: validateTime(to) || (to < from ? labels.backwards : '') };
 }
 

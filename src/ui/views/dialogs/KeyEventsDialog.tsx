@@ -7,9 +7,9 @@ import styles from './dialogs.module.css';
 export function KeyEventsDialog({ onClose }: { readonly onClose: () => void }) {
   const chosen = useStore((state) => state.interests);
   return (
-    <Dialog title={dialogText.stops.title} closeLabel={dialogText.close} onClose={onClose}>
+    <Dialog title={dialogText.keyEvents.title} closeLabel={dialogText.close} onClose={onClose}>
       <fieldset className={styles.checks}>
-        <legend>{dialogText.stops.note}</legend>
+        <legend>{dialogText.keyEvents.note}</legend>
         {KEY_EVENT_KINDS.map((kind) => (
           <label key={kind}>
             <input
@@ -21,13 +21,13 @@ export function KeyEventsDialog({ onClose }: { readonly onClose: () => void }) {
                 )
               }
             />
-            {dialogText.stops.interests[kind]}
+            {dialogText.keyEvents.interests[kind]}
           </label>
         ))}
       </fieldset>
       {chosen.length === 0 && (
         <p role="status" className={styles.problem}>
-          {dialogText.stops.none}
+          {dialogText.keyEvents.none}
         </p>
       )}
     </Dialog>

@@ -17,7 +17,7 @@ import styles from './dialogs.module.css';
 const labels = dialogText.members;
 const MEMBER_KINDS = (['voter', 'learner', 'none'] satisfies MemberKind[]).map((value) => ({
   value,
-  label: labels.places[value],
+  label: labels.memberKinds[value],
 }));
 /** The number of new servers that are offered in addition to the existing ones. */
 const EXTRA_SERVERS = 2;

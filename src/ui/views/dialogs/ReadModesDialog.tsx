@@ -19,12 +19,12 @@ const labels = {
   reads: 'All reads',
   verdict: 'History',
   verdicts: { linearizable: 'linearizable', notLinearizable: 'not linearizable', undecided: 'undecided' },
-  noAnswer: 'no response',
-  gets: ({ value, stale }: OperationBar) => `returns ${value ?? 'no value'}${stale ? ' (stale)' : ''}`,
+  noResponse: 'no response',
+  returns: ({ value, stale }: OperationBar) => `returns ${value ?? 'no value'}${stale ? ' (stale)' : ''}`,
   after: ({ from, to }: OperationBar) => `after ${formatSpan(to - from)}`,
-  answered: ({ answered, reads, stale }: ReadModeOutcome) =>
+  completed: ({ answered, reads, stale }: ReadModeOutcome) =>
     `${formatCount(answered)} of ${formatCount(reads)} completed${stale > 0 ? `, ${formatCount(stale)} stale` : ''}`,
-  wait: (wait: number) => `median latency ${formatSpan(wait)}`,
+  latency: (wait: number) => `median latency ${formatSpan(wait)}`,
   replay: 'Replay',
   replayWith: (readMode: string) => `Replay with read mode: ${readMode}`,
   shown: 'This run',
@@ -105,13 +105,13 @@ function Table({
 
 const OneRead = ({ read }: { readonly read: OperationBar }) => (
   <td data-stale={read.stale}>
-    <b>{read.outcome === 'done' ? labels.gets(read) : labels.noAnswer}</b>{' '}
+    <b>{read.outcome === 'done' ? labels.returns(read) : labels.noResponse}</b>{' '}
     {read.outcome === 'done' && <small>{labels.after(read)}</small>}
   </td>
 );
 
 const AllReads = ({ outcome }: { readonly outcome: ReadModeOutcome }) => (
   <td data-stale={outcome.stale > 0 || undefined}>
-    <b>{labels.answered(outcome)}</b> {outcome.wait !== null && <small>{labels.wait(outcome.wait)}</small>}
+    <b>{labels.completed(outcome)}</b> {outcome.wait !== null && <small>{labels.latency(outcome.wait)}</small>}
   </td>
 );

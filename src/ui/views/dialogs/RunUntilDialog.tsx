@@ -78,7 +78,7 @@ function Form(props: { readonly verb: string; readonly params: Params; readonly 
       else {
         const number = value.trim() === '' ? Number.NaN : Number(value) * (param.type === 'duration' ? 1000 : 1);
         if (param.type === 'integer' && !(Number.isInteger(number) && number >= param.min && number <= param.max))
-          return setProblem({ name: param.name, text: labels.outside(param.label, param.min, param.max) });
+          return setProblem({ name: param.name, text: labels.outOfRange(param.label, param.min, param.max) });
         args[param.name] = number;
       }
     }

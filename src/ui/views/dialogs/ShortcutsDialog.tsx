@@ -10,7 +10,7 @@ export interface ShortcutRow {
   readonly group: string;
   /** The key combinations as displayed, such as `Shift + K`. */
   readonly keys: readonly string[];
-  readonly does: string;
+  readonly description: string;
   /** The condition under which the shortcut works, or '' if it always works. */
   readonly when: string;
 }
@@ -27,7 +27,9 @@ export function ShortcutsDialog({
   const singleKeys = useStore((state) => state.singleKeys);
   const presenting = useStore((state) => state.presenting);
   const query = search.trim().toLowerCase();
-  const found = rows.filter((row) => `${row.keys.join(' ')} ${row.does} ${row.when}`.toLowerCase().includes(query));
+  const found = rows.filter((row) =>
+    `${row.keys.join(' ')} ${row.description} ${row.when}`.toLowerCase().includes(query),
+  );
   const groups = [...new Set(found.map((row) => row.group))];
   return (
     <Dialog title={dialogText.keys.title} closeLabel={dialogText.close} onClose={onClose}>
@@ -36,7 +38,13 @@ export function ShortcutsDialog({
           {dialogText.keys.off} <Button onClick={() => actions.setSingleKeys(true)}>{dialogText.keys.switchOn}</Button>
         </p>
       )}
-      <DialogField label={dialogText.keys.search} role="searchbox" first value={search} onChange={setSearch} />
+      <DialogField
+        label={dialogText.keys.search}
+        role="searchbox"
+        hasInitialFocus
+        value={search}
+        onChange={setSearch}
+      />
       {/* Don't offer the tour during a presentation, because it would replace the presented run. */}
       {!presenting && (
         <p className={styles.tour}>
@@ -50,14 +58,14 @@ export function ShortcutsDialog({
             {found
               .filter((row) => row.group === group)
               .map((row) => (
-                <div key={row.does}>
+                <div key={row.description}>
                   <dt>
                     {row.keys.map((key) => (
                       <kbd key={key}>{key}</kbd>
                     ))}
                   </dt>
                   <dd>
-                    {row.does}
+                    {row.description}
                     {row.when && <span className={styles.when}>{dialogText.keys.when(row.when)}</span>}
                   </dd>
                 </div>

@@ -33,7 +33,7 @@ test('the "Run until" dialog offers every condition', () => {
 test('every kind of key event has a checkbox, and the selected kinds are checked', () => {
   renderView(<KeyEventsDialog onClose={noop} />, { interests: ['commit', 'fault'] });
   const checked = KEY_EVENT_KINDS.filter(
-    (kind) => screen.getByRole<HTMLInputElement>('checkbox', { name: dialogText.stops.interests[kind] }).checked,
+    (kind) => screen.getByRole<HTMLInputElement>('checkbox', { name: dialogText.keyEvents.interests[kind] }).checked,
   );
   expect(checked.toSorted()).toEqual(['commit', 'fault']);
 });

@@ -30,12 +30,12 @@ export const dialogText = {
     title: 'Go to time',
     time: 'Time',
     note: (end: string) => `Enter a time in seconds, from 0 to ${end}.`,
-    noTime: 'Enter a valid time, such as 1.288 (in seconds) or 1288 ms.',
+    invalidTime: 'Enter a valid time, such as 1.288 (in seconds) or 1288 ms.',
     beyond: (end: string) => `The run has been simulated only up to ${end} s.`,
-    runOn: (clock: string) => `Run until ${clock} s`,
+    runUntil: (clock: string) => `Run until ${clock} s`,
     go: 'Go',
   },
-  stops: {
+  keyEvents: {
     title: 'Key events',
     note: '“Next key event” stops at',
     none: 'Select at least one kind of event. Otherwise, “Next key event” has nowhere to stop.',
@@ -53,7 +53,7 @@ export const dialogText = {
   runUntil: {
     title: 'Run until',
     run: 'Run',
-    outside: (label: string, min: number, max: number) => `${label} must be a whole number from ${min} to ${max}.`,
+    outOfRange: (label: string, min: number, max: number) => `${label} must be a whole number from ${min} to ${max}.`,
     where: 'Where to search',
     scopes: [
       { value: 'this', label: 'In this run' },
@@ -74,7 +74,7 @@ export const dialogText = {
     title: 'Change membership',
     server: (id: number, isNew: boolean) => `S${id}${isNew ? ' (new)' : ''}`,
     isNew: 'new',
-    places: { voter: 'Voter', learner: 'Learner', none: 'Not a member' },
+    memberKinds: { voter: 'Voter', learner: 'Learner', none: 'Not a member' },
     cancel: 'Cancel',
     confirm: 'Apply',
   },

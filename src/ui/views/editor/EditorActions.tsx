@@ -10,15 +10,15 @@ import styles from './ScenarioEditor.module.css';
 
 interface Props {
   readonly text: string;
-  readonly isSound: boolean;
+  readonly isValid: boolean;
   /** Resolves with an error message, or '' on success. */
   readonly onSave: (name: string, text: string) => Promise<string>;
-  readonly onSay: (tone: 'good' | 'problem', sentence: string) => void;
+  readonly onStatus: (tone: 'good' | 'problem', sentence: string) => void;
   readonly onJump: JumpToPosition;
 }
 
 /** The controls to open, download, save and check the scenario. */
-export function EditorActions({ text, isSound, onSave, onSay, onJump }: Props) {
+export function EditorActions({ text, isValid, onSave, onStatus, onJump }: Props) {
   const [typedName, setTypedName] = useState<string | null>(null);
   const id = useId();
   const title = titleInSource(text);
@@ -27,30 +27,30 @@ export function EditorActions({ text, isSound, onSave, onSay, onJump }: Props) {
 
   const open = async () => {
     const [first] = await actions.openScenarioText(text).catch(() => [{ problem: editorText.failedToLoad }]);
-    if (first) onSay('problem', first.problem);
+    if (first) onStatus('problem', first.problem);
   };
   const download = () => {
     const file = `${slugify(title) || 'scenario'}.json`;
     saveFile(new Blob([text], { type: 'application/json' }), file);
-    onSay('good', editorText.downloaded(file));
+    onStatus('good', editorText.downloaded(file));
   };
   const save = async (event: FormEvent) => {
     event.preventDefault();
     const problem = await onSave(name, text).catch(() => editorText.failedToLoad);
-    if (problem !== '') onSay('problem', problem);
-    else onSay('good', editorText.savedAs(name.trim()));
+    if (problem !== '') onStatus('problem', problem);
+    else onStatus('good', editorText.savedAs(name.trim()));
     setTypedName(null);
   };
   return (
     <section className={styles.part} aria-label={editorText.text}>
       <div className={styles.row}>
-        <Button look="primary" unavailable={!isSound} onClick={() => void open()} aria-describedby={`${id}-open`}>
+        <Button look="primary" unavailable={!isValid} onClick={() => void open()} aria-describedby={`${id}-open`}>
           {editorText.open}
         </Button>
         <Button onClick={download}>{editorText.download}</Button>
       </div>
-      <p id={`${id}-open`}>{isSound ? editorText.openNote : editorText.fixFirst}</p>
-      {isSound && notice !== '' && <p role="status">{notice}</p>}
+      <p id={`${id}-open`}>{isValid ? editorText.openNote : editorText.fixFirst}</p>
+      {isValid && notice !== '' && <p role="status">{notice}</p>}
       <form className={styles.nameForm} onSubmit={(event) => void save(event)}>
         <label htmlFor={`${id}-name`}>{editorText.name}</label>
         <input
@@ -61,7 +61,7 @@ export function EditorActions({ text, isSound, onSave, onSay, onJump }: Props) {
         />
         <Button type="submit">{editorText.save}</Button>
       </form>
-      <ScenarioTest key={text} text={text} isSound={isSound} onJump={onJump} />
+      <ScenarioTest key={text} text={text} isValid={isValid} onJump={onJump} />
     </section>
   );
 }
@@ -69,7 +69,7 @@ export function EditorActions({ text, isSound, onSave, onSay, onJump }: Props) {
 /**
  * Runs the scenario and lists the expectations that fail. The parent resets this component whenever the text changes.
  */
-function ScenarioTest({ text, isSound, onJump }: Pick<Props, 'text' | 'isSound' | 'onJump'>) {
+function ScenarioTest({ text, isValid, onJump }: Pick<Props, 'text' | 'isValid' | 'onJump'>) {
   const [isPlaying, setPlaying] = useState(false);
   /** Null until the scenario has finished running. */
   const [failures, setFailures] = useState<readonly TextProblem[] | null>(null);
@@ -83,7 +83,7 @@ function ScenarioTest({ text, isSound, onJump }: Pick<Props, 'text' | 'isSound' 
   return (
     <div className={styles.part}>
       <h2>{editorText.expectations}</h2>
-      <Button unavailable={!isSound || isPlaying} onClick={() => void runCheck()}>
+      <Button unavailable={!isValid || isPlaying} onClick={() => void runCheck()}>
         {editorText.check}
       </Button>
       <p role="status" data-tone={problemsTone(failures)}>

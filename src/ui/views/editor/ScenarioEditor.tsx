@@ -15,9 +15,9 @@ import styles from './ScenarioEditor.module.css';
 interface StatusMessage {
   readonly tone: 'good' | 'problem';
   readonly sentence: string;
-  readonly more?: ReactNode;
+  readonly details?: ReactNode;
   /** Whether the action replaced the draft, so that restoring the previous draft should be offered. */
-  readonly before?: boolean;
+  readonly replacedDraft?: boolean;
 }
 
 /** The page for editing a scenario as JSON. It covers the current run without changing it. */
@@ -29,12 +29,12 @@ export function ScenarioEditor() {
   const problems = useProblems(draft.text);
   const savedScenarios = useSavedScenarios();
   const [status, setStatus] = useState<StatusMessage | null>(null);
-  const showStatus = (tone: StatusMessage['tone'], sentence: string, more?: ReactNode) =>
-    setStatus({ tone, sentence, more });
+  const showStatus = (tone: StatusMessage['tone'], sentence: string, details?: ReactNode) =>
+    setStatus({ tone, sentence, details });
 
   const replaceDraft = (text: string, sentence: string) => {
     draft.replace(text);
-    setStatus({ tone: 'good', sentence, before: true });
+    setStatus({ tone: 'good', sentence, replacedDraft: true });
     // On a phone, the text may be scrolled out of view.
     middle.current?.scrollIntoView({ block: 'start' });
   };
@@ -68,8 +68,8 @@ export function ScenarioEditor() {
     else showStatus('good', editorText.removed(name), <Button onClick={restore}>{editorText.restore}</Button>);
   };
   const restoreDraft = () => {
-    draft.replace(draft.before!);
-    setStatus({ tone: 'good', sentence: editorText.textRestored, before: true });
+    draft.replace(draft.previousText!);
+    setStatus({ tone: 'good', sentence: editorText.textRestored, replacedDraft: true });
   };
 
   const jump: JumpToPosition = (line, column) => code.current?.jumpTo(line, column);
@@ -90,8 +90,8 @@ export function ScenarioEditor() {
           <div className={styles.status} role="status">
             {draft.problem !== '' && <p data-tone="problem">{draft.problem}</p>}
             {status && <p data-tone={status.tone}>{status.sentence}</p>}
-            {status?.more}
-            {status?.before && draft.before !== null && (
+            {status?.details}
+            {status?.replacedDraft && draft.previousText !== null && (
               <Button onClick={restoreDraft}>{editorText.restoreText}</Button>
             )}
           </div>
@@ -111,9 +111,9 @@ export function ScenarioEditor() {
           {text !== null && (
             <EditorActions
               text={text}
-              isSound={problems?.length === 0}
+              isValid={problems?.length === 0}
               onSave={savedScenarios.save}
-              onSay={showStatus}
+              onStatus={showStatus}
               onJump={jump}
             />
           )}

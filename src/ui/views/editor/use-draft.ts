@@ -9,7 +9,7 @@ export interface EditorDraft {
   /** Null until the stored draft has loaded. */
   readonly text: string | null;
   /** The text before the last call to `replace`, or null if there is nothing to restore. */
-  readonly before: string | null;
+  readonly previousText: string | null;
   /** The reason that the draft could not be saved, or '' if it was saved. */
   readonly problem: string;
   write(text: string): void;
@@ -19,7 +19,10 @@ export interface EditorDraft {
 
 /** Manages the editor's draft, which survives a reload if browser storage is available. */
 export function useDraft(): EditorDraft {
-  const [{ text, before }, setTexts] = useState<Pick<EditorDraft, 'text' | 'before'>>({ text: null, before: null });
+  const [{ text, previousText }, setTexts] = useState<Pick<EditorDraft, 'text' | 'previousText'>>({
+    text: null,
+    previousText: null,
+  });
   const [problem, setProblem] = useState('');
   const unsaved = useRef<string | null>(null);
   const flush = useCallback(() => {
@@ -30,25 +33,25 @@ export function useDraft(): EditorDraft {
   }, []);
   const write = (next: string) => {
     unsaved.current = next;
-    setTexts(({ before }) => ({ text: next, before }));
+    setTexts(({ previousText }) => ({ text: next, previousText }));
   };
   const replace = (raw: string) => {
     // Normalize line endings the way a text area does.
     const next = raw.replace(/\r\n?/g, '\n');
     unsaved.current = next;
-    setTexts(({ text, before }) => ({
+    setTexts(({ text, previousText }) => ({
       text: next,
-      before: text === null || text === next ? before : text === SCENARIO_TEMPLATE ? null : text,
+      previousText: text === null || text === next ? previousText : text === SCENARIO_TEMPLATE ? null : text,
     }));
   };
 
   useEffect(() => {
     // A file that was imported while the draft was loading takes priority. The draft can still be restored.
     const applyStoredDraft = (draft: string) =>
-      setTexts(({ text, before }) => {
-        if (text === null) return { text: draft || SCENARIO_TEMPLATE, before };
+      setTexts(({ text, previousText }) => {
+        if (text === null) return { text: draft || SCENARIO_TEMPLATE, previousText };
         const isWorthKeeping = draft !== '' && draft !== SCENARIO_TEMPLATE && draft !== text;
-        return { text, before: before ?? (isWorthKeeping ? draft : null) };
+        return { text, previousText: previousText ?? (isWorthKeeping ? draft : null) };
       });
     actions.fetchDraft().then(applyStoredDraft, () => applyStoredDraft(''));
   }, []);
@@ -63,5 +66,5 @@ export function useDraft(): EditorDraft {
       flush();
     };
   }, [flush]);
-  return { text, before, problem, write, replace };
+  return { text, previousText, problem, write, replace };
 }

@@ -69,12 +69,12 @@ export function ExperimentPlot() {
             {lines.map(({ setting }) => (
               <path key={setting.id} className={styles.published} d={straightCurve(setting.published, plane)} />
             ))}
-            {curves.map(({ times, of }, i) => (
+            {curves.map(({ times, trialCount }, i) => (
               <path
                 key={lines[i]!.setting.id}
                 className={styles.curve}
                 strokeDasharray={SERIES_DASHES[i]}
-                d={stepCurve(times, of, plane)}
+                d={stepCurve(times, trialCount, plane)}
               />
             ))}
           </svg>
@@ -97,7 +97,7 @@ type Plane = ReturnType<typeof curvePlane>;
 
 /** Returns the times of the finished trials, and the total number of trials. */
 function timesOf({ trials }: TrialSeries) {
-  return { times: trials.flatMap(({ elapsed }) => elapsed ?? []), of: trials.length };
+  return { times: trials.flatMap(({ elapsed }) => elapsed ?? []), trialCount: trials.length };
 }
 
 function Axes({ plane }: { readonly plane: Plane }) {

@@ -34,7 +34,7 @@ export function HeadlineBar() {
       ) : event < 0 ? (
         clusterHeadline
       ) : (
-        <EventHeadline event={event} otherwise={clusterHeadline} fallback={clusterHeadline} />
+        <EventHeadline event={event} placeholder={clusterHeadline} fallback={clusterHeadline} />
       )}
       <Navigation />
     </header>

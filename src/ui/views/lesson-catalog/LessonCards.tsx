@@ -33,7 +33,7 @@ export function LessonCards({ group, numberOf, progress, open, terms, onOpen }: 
         <span className={cards.count}>
           {minutes === undefined
             ? pageText.done(countCompletedLessons(lessons, progress), lessons.length)
-            : lessonCatalogText.inPlan(
+            : lessonCatalogText.planSummary(
                 lessons.length,
                 minutes,
                 sum(lessons, (lesson) => lesson.minutes),
@@ -138,7 +138,7 @@ function LessonCard({ lesson, number, progress, isOpen, terms, onOpen }: CardPro
             <span className={cards.misconception}>
               <b>{pageText.misconception}:</b> <HighlightedText text={asSentence(misconception)} terms={terms} />
             </span>
-            <LessonProgressBar standing={completion} />
+            <LessonProgressBar completion={completion} />
           </span>
         </span>
       </button>

@@ -151,7 +151,7 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
           onBack={toList}
         />
       )}
-      {!lesson && !narrow && <aside className={styles.none} aria-label={lessonCatalogText.opened} />}
+      {!lesson && !narrow && <aside className={styles.none} aria-label={lessonCatalogText.details} />}
     </div>
   );
 }

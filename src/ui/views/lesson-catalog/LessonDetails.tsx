@@ -36,7 +36,7 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
   const predictions = steps.flatMap(({ question }) => question ?? []);
   const tasks = steps.flatMap(({ task }) => task ?? []);
   return (
-    <aside className={open.open} aria-label={lessonCatalogText.opened} data-page={isPage || undefined}>
+    <aside className={open.open} aria-label={lessonCatalogText.details} data-page={isPage || undefined}>
       {isPage && (
         <Button ref={back} className={open.back} onClick={onBack}>
           ← {lessonCatalogText.toList}
@@ -50,13 +50,13 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
         </h2>
         <p className={open.facts}>{lessonCatalogText.facts(minutes, sections, part)}</p>
         <p className={styles.completion}>
-          <LessonProgressBar standing={completion} />
+          <LessonProgressBar completion={completion} />
         </p>
         <dl>
           <Fact term={lessonCatalogText.goal} text={asSentence(goal)} />
           {misconception !== '' && <Fact term={pageText.misconception} text={asSentence(misconception)} />}
           <Fact
-            term={lessonCatalogText.inIt}
+            term={lessonCatalogText.contents}
             text={asSentence(lessonCatalogText.counts(steps.length, predictions.length, tasks.length))}
           />
         </dl>
@@ -69,7 +69,7 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
             ),
             task && (
               <li key={`${id}-does`}>
-                <b>{lessonCatalogText.act}</b> <SubscriptText text={proseToPlainText(task.instruction)} />
+                <b>{lessonCatalogText.task}</b> <SubscriptText text={proseToPlainText(task.instruction)} />
               </li>
             ),
           ])}

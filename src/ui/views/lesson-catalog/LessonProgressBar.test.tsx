@@ -28,17 +28,17 @@ describe('completionOf', () => {
   const completion = (saved: LessonProgress['lessons'][string]) => completionOf(one, progress({ one: saved }));
 
   test('a lesson with no saved progress is not started', () => {
-    expect(completionOf(one, progress({}))).toEqual({ isDone: false, step: 0, of: 3 });
+    expect(completionOf(one, progress({}))).toEqual({ isDone: false, step: 0, stepCount: 3 });
   });
   test('a lesson that was left at its first step counts as started', () => {
-    expect(completion({ step: 'a', done: false })).toEqual({ isDone: false, step: 1, of: 3 });
+    expect(completion({ step: 'a', done: false })).toEqual({ isDone: false, step: 1, stepCount: 3 });
   });
   test('a completed lesson has no current step until it is restarted', () => {
-    expect(completion({ step: 'a', done: true })).toEqual({ isDone: true, step: 0, of: 3 });
-    expect(completion({ step: 'b', done: true })).toEqual({ isDone: true, step: 2, of: 3 });
+    expect(completion({ step: 'a', done: true })).toEqual({ isDone: true, step: 0, stepCount: 3 });
+    expect(completion({ step: 'b', done: true })).toEqual({ isDone: true, step: 2, stepCount: 3 });
   });
   test('falls back to the first step if the saved step no longer exists', () => {
-    expect(completion({ step: 'gone', done: false })).toEqual({ isDone: false, step: 1, of: 3 });
+    expect(completion({ step: 'gone', done: false })).toEqual({ isDone: false, step: 1, stepCount: 3 });
   });
 });
 

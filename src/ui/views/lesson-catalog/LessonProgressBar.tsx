@@ -10,7 +10,7 @@ export interface LessonCompletion {
   readonly isDone: boolean;
   /** The step to continue from, or 0 if the lesson is not started or was just completed. */
   readonly step: number;
-  readonly of: number;
+  readonly stepCount: number;
 }
 
 export function completionOf({ id, steps }: Lesson, { lessons }: LessonProgress): LessonCompletion {
@@ -22,17 +22,17 @@ export function completionOf({ id, steps }: Lesson, { lessons }: LessonProgress)
   return {
     isDone,
     step: saved === undefined || (isDone && stepIndex <= 0) ? 0 : Math.max(stepIndex, 0) + 1,
-    of: steps.length,
+    stepCount: steps.length,
   };
 }
 
 /** Shows a box for each step, as in the lesson's headline, followed by a status label. */
-export function LessonProgressBar({ standing }: { readonly standing: LessonCompletion }) {
-  const { isDone, step, of } = standing;
+export function LessonProgressBar({ completion }: { readonly completion: LessonCompletion }) {
+  const { isDone, step, stepCount } = completion;
   return (
     <span className={styles.progress}>
-      <svg className={styles.steps} width={of * 13 - 3} height="10" aria-hidden="true">
-        {range(of).map((i) => (
+      <svg className={styles.steps} width={stepCount * 13 - 3} height="10" aria-hidden="true">
+        {range(stepCount).map((i) => (
           <rect
             key={i}
             x={i * 13 + 0.75}
@@ -49,14 +49,14 @@ export function LessonProgressBar({ standing }: { readonly standing: LessonCompl
           <path d="M2.5 8.5l3.6 3.8L13.5 4" />
         </svg>
       )}
-      <span>{textOf(standing)}</span>
+      <span>{textOf(completion)}</span>
     </span>
   );
 }
 
-function textOf({ isDone, step, of }: LessonCompletion): string {
-  if (isDone) return step > 0 ? lessonCatalogText.doneAt(step, of) : lessonCatalogText.isDone;
-  return step > 0 ? lessonCatalogText.at(step, of) : lessonCatalogText.isNew;
+function textOf({ isDone, step, stepCount }: LessonCompletion): string {
+  if (isDone) return step > 0 ? lessonCatalogText.doneAt(step, stepCount) : lessonCatalogText.isDone;
+  return step > 0 ? lessonCatalogText.at(step, stepCount) : lessonCatalogText.isNew;
 }
 
 export const countCompletedLessons = (lessons: readonly Lesson[], progress: LessonProgress): number =>

@@ -32,7 +32,7 @@ export const lessonCatalogText = {
   allDoneWhy: 'Take the quiz to review what you have learned.',
 
   /** `minutes` is the duration of the whole plan, and `lessonMinutes` is the total duration of its lessons. */
-  inPlan: (n: number, minutes: number, lessonMinutes: number) =>
+  planSummary: (n: number, minutes: number, lessonMinutes: number) =>
     lessonMinutes < minutes
       ? `${lessons(n)}: ${lessonMinutes} min, plus ${minutes - lessonMinutes} min for polls and discussion`
       : `${lessons(n)}, ${pluralize(minutes, 'minute', 'minutes')}`,
@@ -47,12 +47,12 @@ export const lessonCatalogText = {
   at: (step: number, total: number) => `On step ${step} of ${total}`,
   doneAt: (step: number, total: number) => `Completed, now on step ${step} of ${total}`,
 
-  opened: 'Lesson details',
+  details: 'Lesson details',
   toList: 'All lessons',
   facts: (minutes: number, sections: readonly string[], topic: string) =>
     [pluralize(minutes, 'minute', 'minutes'), sections.join(', '), topic].filter(Boolean).join(' · '),
   goal: 'Goal',
-  inIt: 'In this lesson',
+  contents: 'In this lesson',
   counts: (steps: number, predictions: number, tasks: number) =>
     [
       pluralize(steps, 'step', 'steps'),
@@ -62,7 +62,7 @@ export const lessonCatalogText = {
       .filter(Boolean)
       .join(', '),
   predict: 'Predict:',
-  act: 'Task:',
+  task: 'Task:',
   start: 'Start',
   continueAt: (step: number) => `Continue from step ${step}`,
   again: 'Start over',

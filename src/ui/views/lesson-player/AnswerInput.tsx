@@ -83,10 +83,14 @@ const chooseServer = (id: number, several: boolean) =>
 const chooseOption = (option: number) => actions.draftAnswer({ kind: 'choice', option });
 
 /** A group of answer buttons below a line of instructions. */
-function AnswerButtons(props: { readonly how: string; readonly inRow?: boolean; readonly children: ReactNode }) {
+function AnswerButtons(props: {
+  readonly instructions: string;
+  readonly inRow?: boolean;
+  readonly children: ReactNode;
+}) {
   return (
     <>
-      <p className={styles.instructions}>{props.how}</p>
+      <p className={styles.instructions}>{props.instructions}</p>
       <div role="group" aria-label={questionText.options} className={props.inRow ? styles.row : styles.column}>
         {props.children}
       </div>
@@ -100,7 +104,7 @@ function Servers({ several }: { readonly several: boolean }) {
   const draft = useStore(selectDraft);
   const chosen = draft?.kind === 'server' ? draft.servers : [];
   return (
-    <AnswerButtons how={lessonPlayerText.servers(several)} inRow>
+    <AnswerButtons instructions={lessonPlayerText.servers(several)} inRow>
       {range(1, size + 1).map((id) => (
         <Button
           key={id}
@@ -120,7 +124,7 @@ function Messages() {
   const messages = selectableMessages(useStore((state) => state.messages));
   const draft = useStore(selectDraft);
   return (
-    <AnswerButtons how={messages.length === 0 ? lessonPlayerText.noMessages : lessonPlayerText.messages}>
+    <AnswerButtons instructions={messages.length === 0 ? lessonPlayerText.noMessages : lessonPlayerText.messages}>
       {messages.map((inFlight) => {
         const message = messageRefOf(inFlight);
         return (
@@ -148,7 +152,7 @@ function Entries() {
   const logs = useStore((state) => state.logs);
   const draft = useStore(selectDraft);
   return (
-    <AnswerButtons how={logs.longest === 0 ? lessonPlayerText.noEntries : lessonPlayerText.entries}>
+    <AnswerButtons instructions={logs.longest === 0 ? lessonPlayerText.noEntries : lessonPlayerText.entries}>
       {range(1, size + 1).map((server) => (
         <div key={server} className={styles.log}>
           <b>{lessonPlayerText.server(server)}</b>

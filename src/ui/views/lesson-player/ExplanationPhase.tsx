@@ -66,7 +66,7 @@ function Outcome({ open: { position, grade }, question }: AnsweredProps) {
   if (answer.kind === 'hands')
     return (
       <>
-        <h3 className={styles.question}>{lessonPlayerText.counted}</h3>
+        <h3 className={styles.question}>{lessonPlayerText.classResults}</h3>
         <HandsHistogram prompt={prompt} hands={answer.hands} />
         {correctAnswer}
       </>

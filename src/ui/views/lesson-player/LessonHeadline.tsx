@@ -84,21 +84,29 @@ function StepBoxes({ open: { lesson, position } }: { readonly open: OpenLesson }
     ? lesson.steps.length - 1
     : lesson.steps.findIndex(({ id }) => id === progress?.step);
   const [reached, setReached] = useState({ lesson: lesson.id, step: 0 });
-  const seen = Math.max(savedStep, position.step, reached.lesson === lesson.id ? reached.step : 0);
-  if (reached.lesson !== lesson.id || reached.step < seen) setReached({ lesson: lesson.id, step: seen });
+  const isReached = Math.max(savedStep, position.step, reached.lesson === lesson.id ? reached.step : 0);
+  if (reached.lesson !== lesson.id || reached.step < isReached) setReached({ lesson: lesson.id, step: isReached });
   return (
     <ol className={styles.boxes} aria-label={lessonPlayerText.steps}>
       {lesson.steps.map(({ id }, i) => (
         <li key={id}>
-          <Box step={i} here={i === position.step} seen={i <= seen} />
+          <Box step={i} isCurrent={i === position.step} isReached={i <= isReached} />
         </li>
       ))}
     </ol>
   );
 }
 
-function Box({ step, here, seen }: { readonly step: number; readonly here: boolean; readonly seen: boolean }) {
-  const name = lessonPlayerText.step(step + 1, here, seen);
+function Box({
+  step,
+  isCurrent,
+  isReached,
+}: {
+  readonly step: number;
+  readonly isCurrent: boolean;
+  readonly isReached: boolean;
+}) {
+  const name = lessonPlayerText.step(step + 1, isCurrent, isReached);
   const { handlers, tip } = useTooltip(name);
   const go = () => {
     requestPanelFocus();
@@ -110,10 +118,10 @@ function Box({ step, here, seen }: { readonly step: number; readonly here: boole
         type="button"
         className={styles.box}
         aria-label={name}
-        aria-current={here ? 'step' : undefined}
-        data-seen={seen || undefined}
+        aria-current={isCurrent ? 'step' : undefined}
+        data-seen={isReached || undefined}
         {...handlers}
-        {...(seen ? { onClick: go } : { 'aria-disabled': true })}
+        {...(isReached ? { onClick: go } : { 'aria-disabled': true })}
       >
         <i />
       </button>

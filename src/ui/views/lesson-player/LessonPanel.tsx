@@ -168,7 +168,7 @@ export function lessonAnnouncement(open: OpenLesson): string {
         : `${questionText.wrong}. ${yourAnswer} ${correctAnswer} ${feedbackText(wrong)} ${question.because}`;
     }
     case 'ended':
-      if (question?.ungraded) return `${heading} ${lessonPlayerText.notTold} ${lessonPlayerText.tryIt}`;
+      if (question?.ungraded) return `${heading} ${lessonPlayerText.noCorrectAnswer} ${lessonPlayerText.tryIt}`;
       return `${heading} ${lessonPlayerText.goal} ${lesson.goal}`;
   }
 }

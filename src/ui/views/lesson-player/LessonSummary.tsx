@@ -34,13 +34,13 @@ export function LessonSummary({ open: { lesson, fromScenario }, children }: Less
   return (
     <>
       {/* The review question comes first, so that all its options fit on a laptop screen. */}
-      {!fromScenario && <ReviewQuestions own={lesson.quiz} />}
+      {!fromScenario && <ReviewQuestions lessonQuizIds={lesson.quiz} />}
       {lesson.goal !== '' && (
         <p className={styles.text}>
           <b>{lessonPlayerText.goal}</b> <Prose text={lesson.goal} />
         </p>
       )}
-      {given.size > 0 && <p className={styles.note}>{lessonPlayerText.seen(right, given.size)}</p>}
+      {given.size > 0 && <p className={styles.note}>{lessonPlayerText.score(right, given.size)}</p>}
       {plan && <p className={styles.note}>{lessonPlayerText.inPlan(plan)}</p>}
       {children}
       <StepFooter first>
@@ -60,32 +60,32 @@ export function LessonSummary({ open: { lesson, fromScenario }, children }: Less
  * Asks the quiz questions that are due, starting with this lesson's. The list is fetched only once, because a question
  * is no longer due after it is answered.
  */
-function ReviewQuestions({ own }: { readonly own: readonly string[] }) {
+function ReviewQuestions({ lessonQuizIds }: { readonly lessonQuizIds: readonly string[] }) {
   const [due] = useLoaded(actions.fetchDueQuizItems);
-  const rank = ({ item }: DueQuizItem) => (own.includes(item.id) ? 0 : 1);
+  const rank = ({ item }: DueQuizItem) => (lessonQuizIds.includes(item.id) ? 0 : 1);
   const [index, setIndex] = useState(0);
   const questions = [...(due ?? [])].sort((a, b) => rank(a) - rank(b)).slice(0, MAX_REVIEW_QUESTIONS);
   const current = questions[index];
   // Show one question at a time, so that none is hidden below the panel's footer.
   const showNext = index < questions.length - 1 ? () => setIndex(index + 1) : null;
-  return current && <QuizQuestion key={current.item.id} due={current} follows={index > 0} onGoOn={showNext} />;
+  return current && <QuizQuestion key={current.item.id} due={current} takesFocus={index > 0} onNext={showNext} />;
 }
 
 interface QuestionProps {
   readonly due: DueQuizItem;
   /** Whether to take the focus, because the "Next question" button that had it is gone. */
-  readonly follows: boolean;
+  readonly takesFocus: boolean;
   /** Advances to the next question. Null for the last question. */
-  readonly onGoOn: (() => void) | null;
+  readonly onNext: (() => void) | null;
 }
 
 /** An inline quiz question that shows its explanation as soon as it is answered. */
-function QuizQuestion({ due, follows, onGoOn }: QuestionProps) {
+function QuizQuestion({ due, takesFocus, onNext }: QuestionProps) {
   const [given, setGiven] = useState<number | null>(null);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    if (follows || given !== null) heading.current?.focus();
-  }, [follows, given]);
+    if (takesFocus || given !== null) heading.current?.focus();
+  }, [takesFocus, given]);
   const { text, answers } = due.variant;
   const chosen = given === null ? undefined : answers[given];
   const wrong = chosen && gradeOption(chosen).wrong;
@@ -94,8 +94,8 @@ function QuizQuestion({ due, follows, onGoOn }: QuestionProps) {
     actions.answerQuiz(due, option);
   };
   return (
-    <section className={styles.quiz} aria-label={lessonPlayerText.again}>
-      <p className={styles.kicker}>{lessonPlayerText.again}</p>
+    <section className={styles.quiz} aria-label={lessonPlayerText.reviewQuestion}>
+      <p className={styles.kicker}>{lessonPlayerText.reviewQuestion}</p>
       <h3 ref={heading} tabIndex={-1}>
         <Prose text={text} />
       </h3>
@@ -113,7 +113,7 @@ function QuizQuestion({ due, follows, onGoOn }: QuestionProps) {
       </div>
       {chosen && (
         <div className={styles.proofs}>
-          {onGoOn && <Button onClick={onGoOn}>{lessonPlayerText.another}</Button>}
+          {onNext && <Button onClick={onNext}>{lessonPlayerText.nextQuestion}</Button>}
           <Button onClick={() => void actions.openQuizProof(due.item.id)}>{lessonPlayerText.quizProof}</Button>
         </div>
       )}

@@ -74,7 +74,7 @@ export function ShowOfHands({ prompt }: { readonly prompt: AnswerPrompt }) {
         <Button look="primary" unavailable={total === 0} onClick={reveal}>
           {lessonPlayerText.hands.reveal}
         </Button>
-        <Button onClick={clear}>{total === 0 ? lessonPlayerText.hands.fold : lessonPlayerText.hands.clear}</Button>
+        <Button onClick={clear}>{total === 0 ? lessonPlayerText.hands.close : lessonPlayerText.hands.clear}</Button>
         <span role="status">{lessonPlayerText.hands.total(total)}</span>
       </p>
     </section>

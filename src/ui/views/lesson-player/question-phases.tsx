@@ -35,7 +35,7 @@ export function QuestionPhase({ open: { position, draft }, step: { text, questio
           <b>{lessonPlayerText.hint}</b> <Prose text={hint} />
         </p>
       )}
-      <p className={styles.note}>{ungraded ? lessonPlayerText.staysHere : lessonPlayerText.notGraded}</p>
+      <p className={styles.note}>{ungraded ? lessonPlayerText.answerIsPrivate : lessonPlayerText.notGraded}</p>
       {!ungraded && <ShowOfHands prompt={prompt} />}
       {children}
       <StepFooter first={position.step === 0}>
@@ -74,11 +74,11 @@ export function AnsweredPhase({ open: { position }, step: { question } }: Lesson
           </b>
         </p>
       </div>
-      <p className={styles.text}>{lessonPlayerText.notTold}</p>
+      <p className={styles.text}>{lessonPlayerText.noCorrectAnswer}</p>
       <p className={styles.text}>{lessonPlayerText.tryIt}</p>
       <StepFooter first={position.step === 0}>
         <Button look="primary" onClick={continueRun}>
-          {lessonPlayerText.playOn}
+          {lessonPlayerText.continueRun}
         </Button>
       </StepFooter>
     </>
@@ -115,7 +115,7 @@ export function PlayingPhase({ open: { position }, step: { question }, children 
       )}
       <p className={styles.note}>
         {isApproaching
-          ? lessonPlayerText.going
+          ? lessonPlayerText.approaching
           : phase === 'watching'
             ? lessonPlayerText.watching
             : lessonPlayerText.replaying}
@@ -134,7 +134,7 @@ export function PlayingPhase({ open: { position }, step: { question }, children 
       {(isApproaching || !playing) && (
         <StepFooter first>
           <Button onClick={actions.continueLesson}>
-            {isApproaching ? lessonPlayerText.arrive : lessonPlayerText.next}
+            {isApproaching ? lessonPlayerText.skipAhead : lessonPlayerText.next}
           </Button>
         </StepFooter>
       )}

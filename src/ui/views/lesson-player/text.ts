@@ -37,18 +37,18 @@ export const lessonPlayerText = {
   back: 'Back',
   finish: 'Finish',
 
-  going: 'The simulation is running to the next step.',
-  arrive: 'Skip ahead',
+  approaching: 'The simulation is running to the next step.',
+  skipAhead: 'Skip ahead',
   watching: 'Your answer has been submitted. Watch what happens.',
   replaying: 'That is not what happened. Watch it again in slow motion.',
 
   submit: 'Submit answer',
   question: 'Question',
-  staysHere: 'Your answer stays on this device.',
+  answerIsPrivate: 'Your answer stays on this device.',
   submitted: 'Answer submitted',
-  notTold: 'This link does not include the correct answer. Ask the person who shared it.',
+  noCorrectAnswer: 'This link does not include the correct answer. Ask the person who shared it.',
   tryIt: 'You can also continue the simulation from here to see what happens.',
-  playOn: 'Continue the simulation',
+  continueRun: 'Continue the simulation',
   answerFirst: 'Choose an answer first.',
   pages: { experiment: 'Open the experiment' },
   showHint: 'Show hint',
@@ -81,7 +81,7 @@ export const lessonPlayerText = {
   more: 'Increase by 1',
 
   lookAgain: 'Now that you have seen the replay, try again.',
-  counted: 'Class results',
+  classResults: 'Class results',
   chosen: 'Selected',
   yourAnswer: 'Your answer',
   correctAnswer: 'Correct answer',
@@ -97,10 +97,10 @@ export const lessonPlayerText = {
   skip: 'Skip task',
 
   goal: 'Lesson goal:',
-  seen: (right: number, total: number) =>
+  score: (right: number, total: number) =>
     total === 0 ? '' : `You got ${right} of ${pluralize(total, 'prediction', 'predictions')} right.`,
-  again: 'Review question',
-  another: 'Next question',
+  reviewQuestion: 'Review question',
+  nextQuestion: 'Next question',
   nextLesson: (title: string) => `Next: ${title}`,
   inPlan: ({ title, position, total }: { readonly title: string; readonly position: number; readonly total: number }) =>
     `This is lesson ${position} of ${total} in the lesson plan “${title}”.`,
@@ -125,7 +125,7 @@ export const lessonPlayerText = {
     how: 'Count the votes, then reveal the answer.',
     reveal: 'Reveal',
     clear: 'Clear',
-    fold: 'Close',
+    close: 'Close',
     total: (n: number) => `${pluralize(n, 'vote', 'votes')} counted so far.`,
     bar: (option: string, n: number, total: number, right: boolean) =>
       `${option}: ${n} of ${pluralize(total, 'vote', 'votes')}${right ? ', correct' : ''}`,

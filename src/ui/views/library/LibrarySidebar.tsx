@@ -20,20 +20,20 @@ const openEmptyScenario = () => openFileInEditor(new File([SCENARIO_TEMPLATE], l
 /** The search field, the topics (packs), the filters, and buttons that open scenarios from other sources. */
 export function LibrarySidebar(props: {
   readonly library: ScenarioLibrary;
-  readonly wanted: LibraryFilter;
+  readonly filter: LibraryFilter;
   /** Each pack, with only the scenarios that match the search and the filters. */
   readonly packs: readonly ScenarioCardGroup[];
   /** The id of the selected pack, `SAVED_SCENARIOS_GROUP_ID` for saved scenarios, or '' for all packs. */
   readonly pack: string;
   readonly saved: readonly SavedScenario[];
   readonly field: RefObject<HTMLInputElement | null>;
-  readonly onWant: (change: Partial<LibraryFilter>) => void;
+  readonly onFilterChange: (change: Partial<LibraryFilter>) => void;
   readonly onPack: (id: string) => void;
 }) {
-  const { library, wanted, packs, pack, saved, field, onWant, onPack } = props;
-  const searching = wanted.text.trim() !== '';
+  const { library, filter, packs, pack, saved, field, onFilterChange, onPack } = props;
+  const searching = filter.text.trim() !== '';
   const sizes = [...new Set(library.cards.map(({ servers }) => servers))].sort((a, b) => a - b);
-  const { servers, minutes } = wanted;
+  const { servers, minutes } = filter;
   const filters = [
     {
       title: libraryText.servers,
@@ -41,7 +41,7 @@ export function LibrarySidebar(props: {
         label: String(size),
         name: libraryText.serversName(size),
         on: servers.includes(size),
-        want: { servers: servers.includes(size) ? servers.filter((other) => other !== size) : [...servers, size] },
+        change: { servers: servers.includes(size) ? servers.filter((other) => other !== size) : [...servers, size] },
       })),
     },
     {
@@ -50,13 +50,13 @@ export function LibrarySidebar(props: {
         label: libraryText.atMost(limit),
         name: libraryText.atMostName(limit),
         on: minutes === limit,
-        want: { minutes: minutes === limit ? Infinity : limit },
+        change: { minutes: minutes === limit ? Infinity : limit },
       })),
     },
   ];
   return (
     <nav className={styles.sidebar} aria-label={libraryText.sidebar}>
-      <SearchField field={field} text={wanted.text} onSearch={(text) => onWant({ text })} />
+      <SearchField field={field} text={filter.text} onSearch={(text) => onFilterChange({ text })} />
 
       <div className={styles.rows}>
         <h2>{libraryText.packs}</h2>
@@ -88,14 +88,14 @@ export function LibrarySidebar(props: {
         <div key={title} className={styles.filter} role="group" aria-label={title}>
           <h2>{title}</h2>
           <div className={styles.chips}>
-            {chips.map(({ label, name, on, want }) => (
+            {chips.map(({ label, name, on, change }) => (
               <button
                 key={name}
                 type="button"
                 className={styles.chip}
                 aria-label={name}
                 aria-pressed={on}
-                onClick={() => onWant(want)}
+                onClick={() => onFilterChange(change)}
               >
                 {label}
               </button>
@@ -106,7 +106,7 @@ export function LibrarySidebar(props: {
 
       <div className={styles.others}>
         <Button onClick={actions.openRandomScenario}>{libraryText.surprise}</Button>
-        <Button onClick={() => actions.openModelChecker()}>{libraryText.ask}</Button>
+        <Button onClick={() => actions.openModelChecker()}>{libraryText.modelChecker}</Button>
         <FileButton label={libraryText.openFile} />
         <Button onClick={openEmptyScenario}>{libraryText.empty}</Button>
       </div>

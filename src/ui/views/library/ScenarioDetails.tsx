@@ -14,13 +14,13 @@ import styles from '../../components/page/card-details.module.css';
 export function ScenarioDetails(props: {
   readonly card: LibraryCard;
   /** The scenario's position in the library, such as "Leader election, scenario 3". */
-  readonly place: string;
+  readonly position: string;
   /** Whether the details fill the whole page, as they do on narrow screens. */
   readonly isPage: boolean;
   readonly onStart: (name: string, playing: boolean) => void;
   readonly onBack: () => void;
 }) {
-  const { card, place, isPage, onStart, onBack } = props;
+  const { card, position, isPage, onStart, onBack } = props;
   const { name, title, goal, misconception, correction, tasks, teacher, minutes, sections, rules, servers } = card;
   const picture = useRef<HTMLDivElement>(null);
   const back = useRef<HTMLButtonElement>(null);
@@ -29,7 +29,7 @@ export function ScenarioDetails(props: {
     if (isPage) back.current?.focus();
   }, [isPage]);
   return (
-    <aside className={styles.open} aria-label={libraryText.opened} data-page={isPage || undefined}>
+    <aside className={styles.open} aria-label={libraryText.details} data-page={isPage || undefined}>
       {isPage && (
         <Button ref={back} className={styles.back} onClick={onBack}>
           ← {libraryText.toList}
@@ -42,7 +42,7 @@ export function ScenarioDetails(props: {
         <h2>
           <SubscriptText text={title} />
         </h2>
-        <p className={styles.facts}>{libraryText.facts(servers, minutes, sections, place)}</p>
+        <p className={styles.facts}>{libraryText.facts(servers, minutes, sections, position)}</p>
         <dl>
           {goal !== '' && <Fact term={libraryText.goal} text={asSentence(goal)} />}
           {misconception !== '' && <Fact term={pageText.misconception} text={asSentence(misconception)} />}

@@ -126,12 +126,12 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
         <>
           <LibrarySidebar
             library={library}
-            wanted={filter}
+            filter={filter}
             packs={packs}
             pack={shownPack}
             saved={saved}
             field={field}
-            onWant={updateFilter}
+            onFilterChange={updateFilter}
             onPack={choosePack}
           />
           <div className={styles.middle}>
@@ -153,7 +153,7 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
               <div className={styles.empty}>
                 <p>
                   {hasTextMatch(library, filter.text)
-                    ? libraryText.nothingLeft
+                    ? libraryText.noFilterMatches
                     : libraryText.nothing(filter.text.trim())}
                 </p>
                 <Button onClick={() => updateFilter(NO_FILTER)}>{libraryText.showAll}</Button>
@@ -165,7 +165,7 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
       {card && (!narrow || shownAsPage) && (
         <ScenarioDetails
           card={card}
-          place={positionText(library, card)}
+          position={positionText(library, card)}
           isPage={shownAsPage}
           onStart={start}
           onBack={toList}

@@ -35,17 +35,17 @@ export const libraryText = {
   empty: 'New scenario',
   /** The file name that the editor reports when it opens the template. */
   emptyName: 'Untitled scenario',
-  ask: 'Can this happen?',
+  modelChecker: 'Can this happen?',
   surprise: 'Surprise me',
 
   inOrder: (n: number) => `${scenarios(n)}, in teaching order`,
   hits: (n: number) => pluralize(n, 'result', 'results'),
   nothing: (text: string) => `No scenarios match “${text}”. Try “vote”, “snapshot” or “5.4.2”.`,
-  nothingLeft: 'No scenarios match these filters.',
+  noFilterMatches: 'No scenarios match these filters.',
   showAll: 'Show all',
   isDone: 'completed',
 
-  opened: 'Scenario details',
+  details: 'Scenario details',
   toList: 'All scenarios',
   facts: (servers: number, minutes: number, sections: readonly string[], position: string) =>
     [pluralize(servers, 'server', 'servers'), pluralize(minutes, 'minute', 'minutes'), sections.join(', '), position]

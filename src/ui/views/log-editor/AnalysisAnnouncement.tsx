@@ -8,9 +8,9 @@ const ANNOUNCE_DELAY_MS = 1000;
 /** Returns the whole analysis as one paragraph, for screen readers. */
 export function analysisSummary({ answer, problems }: DraftAnalysis): string {
   if (answer === null) return problems.map(({ text }) => text).join(' ');
-  const { electable, stretches } = answer;
-  const safetyLines = analysisLines(stretches).map(
-    (range) => `${logEditorText.fate[range.fate]}: ${logEditorText.about(range)}`,
+  const { electable, ranges } = answer;
+  const safetyLines = analysisLines(ranges).map(
+    (range) => `${logEditorText.fate[range.fate]}: ${logEditorText.describeRange(range)}`,
   );
   return [
     `${logEditorText.winners(electable)}.`,

@@ -10,18 +10,18 @@ import styles from './LogEditor.module.css';
 export function DraftCell(props: {
   readonly term: Term;
   /** The analyzed range that contains the entry, or undefined if there is no analysis. */
-  readonly stretch: Pick<EntrySafetyRange, 'fate' | 'majority'> | undefined;
+  readonly range: Pick<EntrySafetyRange, 'fate' | 'majority'> | undefined;
   /** Whether this entry makes the logs impossible. */
   readonly wrong?: boolean;
 }) {
-  const { term, stretch, wrong = false } = props;
+  const { term, range, wrong = false } = props;
   return (
     <EntryBox
       className={styles.cell}
       term={term}
-      state={stretch && (stretch.majority ? 'majority' : 'open')}
-      doomed={stretch?.fate === 'removed'}
-      data-fate={stretch?.fate}
+      state={range && (range.majority ? 'majority' : 'open')}
+      doomed={range?.fate === 'removed'}
+      data-fate={range?.fate}
       data-wrong={wrong || undefined}
     />
   );

@@ -13,29 +13,29 @@ import styles from './LogAnalysis.module.css';
  * explains the problem instead.
  */
 export function LogAnalysis(props: {
-  readonly judgement: DraftAnalysis;
+  readonly analysis: DraftAnalysis;
   readonly ref: Ref<HTMLElement>;
   /** Notices to show above the analysis. */
   readonly children: ReactNode;
 }) {
-  const { answer, problems, holders } = props.judgement;
+  const { answer, problems, logs } = props.analysis;
   return (
-    <section ref={props.ref} className={styles.analysis} aria-label={logEditorText.answers} tabIndex={-1}>
+    <section ref={props.ref} className={styles.analysis} aria-label={logEditorText.analysis} tabIndex={-1}>
       {props.children}
       {problems.length > 0 && <InvalidLogs problems={problems} />}
       {answer && (
         <>
           <h2>{logEditorText.winners(answer.electable)}</h2>
           <p className={styles.support}>{logEditorText.when(answer.electable)}</p>
-          <Votes electable={answer.electable} holders={holders} />
-          <h3>{logEditorText.fates}</h3>
-          <EntrySafetyList stretches={answer.stretches} />
-          {answer.stretches.length > 0 && (
+          <Votes electable={answer.electable} logs={logs} />
+          <h3>{logEditorText.safetyHeading}</h3>
+          <EntrySafetyList ranges={answer.ranges} />
+          {answer.ranges.length > 0 && (
             <Button
               className={styles.checkReachable}
-              onClick={() => actions.openModelChecker({ start: { kind: 'logs', logs: holders.map(({ log }) => log) } })}
+              onClick={() => actions.openModelChecker({ start: { kind: 'logs', logs: logs.map(({ log }) => log) } })}
             >
-              {logEditorText.comeAbout}
+              {logEditorText.checkReachable}
             </Button>
           )}
         </>
@@ -51,7 +51,7 @@ function InvalidLogs({ problems }: { readonly problems: readonly DraftProblem[] 
   return (
     <>
       <h2>{logEditorText.noAnswer}</h2>
-      {unreadable.length > 0 && <p className={styles.support}>{logEditorText.unread(unreadable)}</p>}
+      {unreadable.length > 0 && <p className={styles.support}>{logEditorText.unreadable(unreadable)}</p>}
       {violated.length > 0 && <p className={styles.support}>{logEditorText.impossible}</p>}
       {violated.map((kind) => (
         <p key={kind} className={styles.rule}>
@@ -67,11 +67,11 @@ function InvalidLogs({ problems }: { readonly problems: readonly DraftProblem[] 
  * A table with a row for each candidate and a column for each voter. Each row is followed by the reasons for its denied
  * votes.
  */
-function Votes({ electable, holders }: { readonly electable: Electability; readonly holders: readonly ServerLog[] }) {
+function Votes({ electable, logs }: { readonly electable: Electability; readonly logs: readonly ServerLog[] }) {
   const { candidates, needed } = electable;
   const isUp = (id: number) => candidates.some((candidate) => candidate.id === id);
   const vote = (voters: readonly number[], id: number) => (!isUp(id) ? 'isDown' : voters.includes(id) ? 'yes' : 'no');
-  const denyingVoters = (voters: readonly number[]) => holders.filter(({ id }) => vote(voters, id) === 'no');
+  const denyingVoters = (voters: readonly number[]) => logs.filter(({ id }) => vote(voters, id) === 'no');
   if (candidates.length === 0) return null;
   return (
     <>
@@ -80,7 +80,7 @@ function Votes({ electable, holders }: { readonly electable: Electability; reado
         <thead>
           <tr>
             <td />
-            {holders.map(({ id }) => (
+            {logs.map(({ id }) => (
               <th key={id} scope="col" data-down={!isUp(id) || undefined}>
                 S{id}
               </th>
@@ -94,8 +94,8 @@ function Votes({ electable, holders }: { readonly electable: Electability; reado
           {candidates.map(({ id, voters }) => (
             <Fragment key={id}>
               <tr>
-                <th scope="row">{logEditorText.asks(id)}</th>
-                {holders.map((voter) => (
+                <th scope="row">{logEditorText.candidate(id)}</th>
+                {logs.map((voter) => (
                   <td key={voter.id}>
                     <Vote is={vote(voters, voter.id)} />
                   </td>
@@ -108,7 +108,7 @@ function Votes({ electable, holders }: { readonly electable: Electability; reado
               </tr>
               {denyingVoters(voters).length > 0 && (
                 <tr className={styles.why}>
-                  <td colSpan={holders.length + 2}>{voteRejectionText(holders[id - 1]!, denyingVoters(voters))}</td>
+                  <td colSpan={logs.length + 2}>{voteRejectionText(logs[id - 1]!, denyingVoters(voters))}</td>
                 </tr>
               )}
             </Fragment>
@@ -142,24 +142,24 @@ const Vote = ({ is }: { readonly is: keyof typeof STROKES }) => (
   </svg>
 );
 
-function EntrySafetyList({ stretches }: { readonly stretches: readonly EntrySafetyRange[] }) {
-  if (stretches.length === 0) return <p className={styles.support}>{logEditorText.noEntries}</p>;
+function EntrySafetyList({ ranges }: { readonly ranges: readonly EntrySafetyRange[] }) {
+  if (ranges.length === 0) return <p className={styles.support}>{logEditorText.noEntries}</p>;
   return (
     <>
       <ul className={styles.safetyList}>
-        {analysisLines(stretches).map((range) => (
+        {analysisLines(ranges).map((range) => (
           <li key={`${range.first} ${range.holders.join(' ')}`}>
             <span aria-hidden="true">
-              <DraftCell term={range.term} stretch={range} />
+              <DraftCell term={range.term} range={range} />
             </span>
             <p>
-              <b>{logEditorText.fate[range.fate]}:</b> {logEditorText.about(range)}
+              <b>{logEditorText.fate[range.fate]}:</b> {logEditorText.describeRange(range)}
             </p>
           </li>
         ))}
       </ul>
       <p className={styles.legend} aria-hidden="true">
-        {logEditorText.drawn}
+        {logEditorText.legend}
       </p>
     </>
   );

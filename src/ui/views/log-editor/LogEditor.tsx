@@ -25,8 +25,8 @@ import { logEditorText } from './text.ts';
 import styles from './LogEditor.module.css';
 
 const EXAMPLES = Object.keys(exampleDrafts) as (keyof typeof exampleDrafts)[];
-const CHOICES = Array.from({ length: DRAFT_SIZES.most - DRAFT_SIZES.least + 1 }, (_, i) =>
-  String(DRAFT_SIZES.least + i),
+const CHOICES = Array.from({ length: DRAFT_SIZES.max - DRAFT_SIZES.min + 1 }, (_, i) =>
+  String(DRAFT_SIZES.min + i),
 ).map((size) => ({
   value: size,
   label: size,
@@ -41,7 +41,7 @@ export function LogEditor() {
   const { draft, firstIndex } = form;
   const [lastPaste, setLastPaste] = useState<PastedLogs | null>(null);
   const analysis = useMemo(() => analyzeDraft(draft, firstIndex), [draft, firstIndex]);
-  const { holders, problems, notes } = analysis;
+  const { logs, problems, notes } = analysis;
   const formElement = useRef<HTMLElement>(null);
   const analysisElement = useRef<HTMLElement>(null);
   /** The number of servers up to the last non-empty log. Later servers also vote, so a notice points them out. */
@@ -75,7 +75,7 @@ export function LogEditor() {
           className={styles.shortSummary}
           onClick={() => scrollToAndFocus(analysisElement.current!)}
         >
-          {logEditorText.inShort(analysis.answer?.electable)} <span>{logEditorText.why}</span>
+          {logEditorText.shortSummary(analysis.answer?.electable)} <span>{logEditorText.why}</span>
         </button>
         <section
           ref={formElement}
@@ -84,8 +84,8 @@ export function LogEditor() {
           data-many={draft.length >= 7 || undefined}
         >
           <div className={styles.presets}>
-            <span aria-hidden="true">{logEditorText.beginWith}</span>
-            <span role="group" aria-label={logEditorText.beginWith}>
+            <span aria-hidden="true">{logEditorText.startWith}</span>
+            <span role="group" aria-label={logEditorText.startWith}>
               {EXAMPLES.map((name) => (
                 <Button key={name} onClick={() => change(createEditorForm(exampleDrafts[name]))}>
                   {logEditorText.examples[name]}
@@ -106,14 +106,14 @@ export function LogEditor() {
           <PasteNotice paste={lastPaste} onChoose={chooseAlternative} />
           <LogTable
             firstIndex={firstIndex}
-            columns={Math.max(6, ...holders.map(({ log }) => log.length - firstIndex + 1))}
+            columns={Math.max(6, ...logs.map(({ log }) => log.length - firstIndex + 1))}
           >
-            {holders.map((serverLog, i) => (
+            {logs.map((serverLog, i) => (
               <ServerRow
                 key={serverLog.id}
                 row={draft[i]!}
-                holder={serverLog}
-                stretches={analysis.answer?.stretches ?? []}
+                serverLog={serverLog}
+                ranges={analysis.answer?.ranges ?? []}
                 firstIndex={firstIndex}
                 problem={problems.find(({ server }) => server === serverLog.id)}
                 note={notes[i]!}
@@ -123,16 +123,16 @@ export function LogEditor() {
             ))}
           </LogTable>
           <div className={styles.help}>
-            <p>{logEditorText.how}</p>
+            <p>{logEditorText.help}</p>
             <NumberField label={logEditorText.firstIndex} value={firstIndex} onCommit={setFirstIndex} />
           </div>
         </section>
-        <LogAnalysis ref={analysisElement} judgement={analysis}>
+        <LogAnalysis ref={analysisElement} analysis={analysis}>
           {firstIndex > 1 && <p className={styles.notice}>{omittedEntriesText(firstIndex)}</p>}
           {typedCount > 1 && typedCount < draft.length && (
             <p className={styles.notice}>
               {logEditorText.empty(
-                holders.slice(typedCount).map(({ id }) => id),
+                logs.slice(typedCount).map(({ id }) => id),
                 firstIndex,
               )}
               <Button onClick={() => change(resizeForm(form, typedCount))}>
@@ -153,7 +153,7 @@ export function LogEditor() {
           <p id="start-note">
             {problems.length > 0
               ? logEditorText.changeFirst(problems.map(({ server }) => server))
-              : logEditorText.startNote(holders.some(({ currentTerm }) => currentTerm > 0))}
+              : logEditorText.startNote(logs.some(({ currentTerm }) => currentTerm > 0))}
           </p>
         </footer>
       </div>
@@ -169,8 +169,8 @@ function scrollToAndFocus(section: HTMLElement): void {
 }
 
 /** Starts a run from the logs, and closes the editor once the run has loaded. */
-async function start(draft: LogsDraft, { holders }: DraftAnalysis): Promise<void> {
-  await actions.startWithLogs(holders.map(({ currentTerm, log }, i) => ({ currentTerm, log, down: draft[i]!.down })));
+async function start(draft: LogsDraft, { logs }: DraftAnalysis): Promise<void> {
+  await actions.startWithLogs(logs.map(({ currentTerm, log }, i) => ({ currentTerm, log, down: draft[i]!.down })));
   actions.setPage('run');
 }
 

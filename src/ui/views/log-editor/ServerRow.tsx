@@ -11,8 +11,8 @@ import styles from './LogEditor.module.css';
 
 interface Props {
   readonly row: DraftRow;
-  readonly holder: ServerLog;
-  readonly stretches: readonly EntrySafetyRange[];
+  readonly serverLog: ServerLog;
+  readonly ranges: readonly EntrySafetyRange[];
   /** Entries before this index are not drawn. */
   readonly firstIndex: number;
   readonly problem: DraftProblem | undefined;
@@ -29,8 +29,8 @@ const STATES = [
 ] as const;
 
 /** The form row for one server: its log as text and as cells, its current term, and whether it is down. */
-export function ServerRow({ row, holder, stretches, firstIndex, problem, note, onChange, onPaste }: Props) {
-  const { id, currentTerm, log } = holder;
+export function ServerRow({ row, serverLog, ranges, firstIndex, problem, note, onChange, onPaste }: Props) {
+  const { id, currentTerm, log } = serverLog;
   const messageId = `problem-${id}`;
   const message = problem?.text ?? note;
   const paste = (event: ClipboardEvent<HTMLInputElement>) => {
@@ -72,7 +72,7 @@ export function ServerRow({ row, holder, stretches, firstIndex, problem, note, o
           <DraftCell
             key={i}
             term={term}
-            stretch={rangeAt(stretches, id, firstIndex + i)}
+            range={rangeAt(ranges, id, firstIndex + i)}
             wrong={problem?.index === firstIndex + i}
           />
         ))}
@@ -92,8 +92,8 @@ export function ServerRow({ row, holder, stretches, firstIndex, problem, note, o
   );
 }
 
-const rangeAt = (stretches: readonly EntrySafetyRange[], id: number, index: number) =>
-  stretches.find(({ first, last, holders }) => first <= index && index <= last && holders.includes(id));
+const rangeAt = (ranges: readonly EntrySafetyRange[], id: number, index: number) =>
+  ranges.find(({ first, last, holders }) => first <= index && index <= last && holders.includes(id));
 
 /** The input for a server's current term. Clearing the field restores the default, which is derived from the logs. */
 function TermField(props: {

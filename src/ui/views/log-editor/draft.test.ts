@@ -47,7 +47,7 @@ test('a server that is down is neither a candidate nor a voter', () => {
 
 test('derives each current term from the logs unless the user sets it', () => {
   const draft = withLogs('1 3', '1', '1');
-  expect(analyzeDraft(draft).holders.map(({ currentTerm }) => currentTerm)).toEqual([3, 3, 3]);
+  expect(analyzeDraft(draft).logs.map(({ currentTerm }) => currentTerm)).toEqual([3, 3, 3]);
   const [first, ...others] = draft;
   expect(analyzeDraft([{ ...first!, term: 2 }, ...others]).problems).toEqual([
     { kind: 'ahead', server: 1, index: 2, text: 'S1 has not reached term 3, so its entry 2 can’t be from that term.' },
@@ -55,9 +55,9 @@ test('derives each current term from the logs unless the user sets it', () => {
 });
 
 test('raises the default current term if the logs are possible only with a later term', () => {
-  const { holders, answer, problems } = analyzeDraft(withLogs('1 2 2', '1 2', '1 3'));
+  const { logs, answer, problems } = analyzeDraft(withLogs('1 2 2', '1 2', '1 3'));
   expect(problems).toEqual([]);
-  expect(holders.map(({ currentTerm }) => currentTerm)).toEqual([4, 4, 4]);
+  expect(logs.map(({ currentTerm }) => currentTerm)).toEqual([4, 4, 4]);
   expect(answer?.electable).toMatchObject({ term: 5, winners: [1, 3] });
 });
 

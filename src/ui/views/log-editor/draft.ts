@@ -30,7 +30,7 @@ export interface DraftRow {
 export type LogsDraft = readonly DraftRow[];
 
 /** The same limits as for a new run. */
-export const DRAFT_SIZES = { least: 1, most: 9 };
+export const DRAFT_SIZES = { min: 1, max: 9 };
 /** The number of entries that fit in a row. */
 export const MAX_DRAFT_ENTRIES = 12;
 
@@ -77,8 +77,8 @@ export function resizeForm({ draft, spare, firstIndex }: LogEditorForm, size: nu
 
 /** The analysis of the logs, or the problems that prevent an analysis. */
 export interface DraftAnalysis {
-  readonly holders: readonly ServerLog[];
-  readonly answer: { readonly electable: Electability; readonly stretches: readonly EntrySafetyRange[] } | null;
+  readonly logs: readonly ServerLog[];
+  readonly answer: { readonly electable: Electability; readonly ranges: readonly EntrySafetyRange[] } | null;
   /** At most one problem for each server, in server order. `answer` is null unless this list is empty. */
   readonly problems: readonly DraftProblem[];
   /** For each server, a note on how ambiguous text was interpreted, or ''. */
@@ -100,7 +100,7 @@ export function analyzeDraft(draft: LogsDraft, firstIndex: Index = 1): DraftAnal
     draft.map(({ text }) => text),
     { maxEntries: MAX_DRAFT_ENTRIES, firstIndex, currentTerms },
   );
-  const holders = withCurrentTerms(
+  const logs = withCurrentTerms(
     parsed.map(({ log }) => log),
     currentTerms,
   );
@@ -108,7 +108,7 @@ export function analyzeDraft(draft: LogsDraft, firstIndex: Index = 1): DraftAnal
   // Partly parsed logs are enough to find conflicts, but checking whether a term could have been won needs the complete
   // logs.
   const isReadable = parsed.every(({ problem }) => problem === '');
-  const impossible = findLogProblems(holders)
+  const impossible = findLogProblems(logs)
     .filter(({ kind }) => isReadable || kind !== 'unwon')
     .map(toLogProblem);
   const problems = parsed.flatMap(({ problem: text }, i): readonly DraftProblem[] =>
@@ -116,9 +116,9 @@ export function analyzeDraft(draft: LogsDraft, firstIndex: Index = 1): DraftAnal
       ? impossible.filter(({ server }) => server === i + 1)
       : [{ kind: 'text', text, server: i + 1, index: 0 }],
   );
-  if (problems.length > 0) return { holders, answer: null, problems, notes };
-  const electable = electabilityOf(holders, (id) => draft[id - 1]!.down);
-  return { holders, answer: { electable, stretches: entrySafetyRanges(holders) }, problems, notes };
+  if (problems.length > 0) return { logs, answer: null, problems, notes };
+  const electable = electabilityOf(logs, (id) => draft[id - 1]!.down);
+  return { logs, answer: { electable, ranges: entrySafetyRanges(logs) }, problems, notes };
 }
 
 /** A conflict between two logs is reported on the second server's row. */

@@ -22,7 +22,7 @@ test('offers to treat the first row as a header if it could be a list of indexes
   expect(texts(paste.form)).toEqual(['7 8 9', '2', '2 2 3', '2 2 4']);
   const { form } = paste.alternative!.paste;
   expect([texts(form), form.firstIndex, winners(form)]).toEqual([['2', '2 2 3', '2 2 4'], 7, [2, 3]]);
-  expect(analyzeDraft(form.draft, form.firstIndex).answer!.stretches.at(-1)).toMatchObject({ first: 9, term: 4 });
+  expect(analyzeDraft(form.draft, form.firstIndex).answer!.ranges.at(-1)).toMatchObject({ first: 9, term: 4 });
   expect(pasteAtS1('1 1\n1 1\n1', form).form.firstIndex).toBe(1);
 });
 
@@ -37,8 +37,8 @@ test('splits a single line into logs the way the CLI does', () => {
   expect(texts(pasteAtS1('1,1,2; 1,1,2; 1').form)).toEqual(['1 1 2', '1 1 2', '1']);
   const paste = pasteAtS1('12, 12, 13');
   expect(texts(paste.form)).toEqual(['12 12 13', '', '']);
-  const { holders } = analyzeDraft(paste.alternative!.paste.form.draft);
-  expect(holders.map(({ log }) => log.join(' '))).toEqual(['1 2', '1 2', '1 3']);
+  const { logs } = analyzeDraft(paste.alternative!.paste.form.draft);
+  expect(logs.map(({ log }) => log.join(' '))).toEqual(['1 2', '1 2', '1 3']);
 });
 
 test('leaves a single log or a fragment for the text field to insert', () => {

@@ -58,7 +58,7 @@ const rejected = (form: LogEditorForm, problem: string): PastedLogs => ({
 function applyTable(form: LogEditorForm, table: ParsedLogTable): PastedLogs {
   const { rows, firstServer, notes } = table;
   const lastServer = firstServer + rows.length - 1;
-  if (lastServer > DRAFT_SIZES.most) return rejected(form, logEditorText.tooManyRows(lastServer, DRAFT_SIZES.most));
+  if (lastServer > DRAFT_SIZES.max) return rejected(form, logEditorText.tooManyRows(lastServer, DRAFT_SIZES.max));
   const firstIndex = table.firstIndex ?? (firstServer === 1 && rows.length > 1 ? 1 : form.firstIndex);
   const { draft, spare } = resizeForm(form, Math.max(form.draft.length, lastServer));
   const pasted = draft.map((row, i) => {

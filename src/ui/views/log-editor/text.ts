@@ -17,7 +17,7 @@ const entries = ({ first, last, term }: Pick<EntrySafetyRange, 'first' | 'last' 
 export const logEditorText = {
   title: 'Log editor',
   sentence: 'Type the term of each entry. The analysis updates as you type.',
-  beginWith: 'Start with',
+  startWith: 'Start with',
   examples: { figure7: 'Figure 7', figure8: 'Figure 8(c)' },
   emptyLogs: 'Empty logs',
   servers: 'Servers',
@@ -32,7 +32,7 @@ export const logEditorText = {
   stateOf: (id: number) => `State of S${id}`,
   lower: (id: number) => `Decrease the current term of S${id}`,
   raise: (id: number) => `Increase the current term of S${id}`,
-  how: '“1 2 2” means three entries: one with term 1, then two with term 2. You can also paste a table, with or without row labels and an index row.',
+  help: '“1 2 2” means three entries: one with term 1, then two with term 2. You can also paste a table, with or without row labels and an index row.',
   firstIndex: 'First index',
   firstIndexRange: (max: number) => `The first index must be a whole number from 1 to ${max}.`,
 
@@ -45,7 +45,7 @@ export const logEditorText = {
     `The pasted text is ambiguous. It was treated as S${id}’s log, but it could also be a list of logs, one for each server.`,
   splitIntoLogs: (count: number) => `Split into ${count} logs`,
 
-  comeAbout: 'Can Raft produce these logs?',
+  checkReachable: 'Can Raft produce these logs?',
   start: 'Start from here',
   /** `voted` is false if every server is in term 0, which has no election. */
   startNote: (voted: boolean) =>
@@ -60,7 +60,8 @@ export const logEditorText = {
   },
   onlyTyped: (servers: number) => `Use only ${servers} servers`,
   noAnswer: 'No analysis yet',
-  unread: (ids: readonly number[]) => `The ${plural(ids.length, 'log', 'logs')} of ${serverNames(ids)} cannot be read.`,
+  unreadable: (ids: readonly number[]) =>
+    `The ${plural(ids.length, 'log', 'logs')} of ${serverNames(ids)} cannot be read.`,
   impossible: 'Raft can’t produce these logs and current terms.',
   rules: {
     falls: [
@@ -87,7 +88,7 @@ export const logEditorText = {
     return `${winners.length === 1 ? 'Only ' : ''}${serverNames(winners)} can win an election now`;
   },
   /** The one-line summary that stays visible on narrow screens while the user types. */
-  inShort: (electable: Electability | undefined) => {
+  shortSummary: (electable: Electability | undefined) => {
     if (electable === undefined) return logEditorText.noAnswer;
     const { winners } = electable;
     if (winners.length === 0) return 'No server can win';
@@ -104,7 +105,7 @@ export const logEditorText = {
       .filter(({ id }) => winners.includes(id))
       .map(({ id, voters }) => `S${id} can get votes from ${serverNames(voters)}.`)
       .join(' '),
-  asks: (id: number) => `Candidate S${id}`,
+  candidate: (id: number) => `Candidate S${id}`,
   votesFor: 'Votes',
   yes: 'yes',
   no: 'no',
@@ -117,13 +118,13 @@ export const logEditorText = {
   restriction:
     'Election restriction (§5.4.1): a server doesn’t vote for a candidate whose log is less up-to-date than its own.',
 
-  answers: 'Analysis',
-  fates: 'Which entries are safe',
+  analysis: 'Analysis',
+  safetyHeading: 'Which entries are safe',
   fate: { safe: 'Safe', open: 'May be lost', removed: 'Will be deleted' } satisfies Record<EntrySafetyStatus, string>,
-  drawn:
+  legend:
     'An entry is safe if no future leader can overwrite it. A colored base marks an entry that is stored on a majority, and a dashed border marks an entry that is not.',
   noEntries: 'There are no entries yet.',
-  about: (range: EntrySafetyRange) => {
+  describeRange: (range: EntrySafetyRange) => {
     const { fate, first, last, holders, majority, rivals } = range;
     if (fate === 'safe')
       return `${entries(range)}. Every future leader will have ${first === last ? 'this entry' : 'these entries'}.`;
@@ -143,8 +144,8 @@ export const logEditorText = {
  * Returns one range for each line of the analysis. The safe entries are a prefix of one log, so they are merged into
  * one line.
  */
-export function analysisLines(stretches: readonly EntrySafetyRange[]): readonly EntrySafetyRange[] {
-  const withStatus = (fate: EntrySafetyStatus) => stretches.filter((range) => range.fate === fate);
+export function analysisLines(ranges: readonly EntrySafetyRange[]): readonly EntrySafetyRange[] {
+  const withStatus = (fate: EntrySafetyStatus) => ranges.filter((range) => range.fate === fate);
   const [safe, last] = [withStatus('safe')[0], withStatus('safe').at(-1)];
   return [...(safe && last ? [{ ...last, first: safe.first }] : []), ...withStatus('open'), ...withStatus('removed')];
 }

@@ -39,7 +39,7 @@ export function ModelCheckerPage() {
       onEscape={modelCheckResults.stopAll}
     >
       <div ref={page} className={styles.page}>
-        <div className={styles.side}>{form && <QueryForm form={form} isAgain={id !== 0} />}</div>
+        <div className={styles.side}>{form && <QueryForm form={form} hasSearched={id !== 0} />}</div>
         <section ref={answer} className={styles.main} aria-label={modelCheckerText.answer} tabIndex={-1}>
           <Content shown={shown} />
           <PreviousSearches except={id} />
@@ -66,7 +66,7 @@ function Content({ shown }: { readonly shown: ModelCheckOutput }) {
     case 'waiting':
       return <p role="status">{modelCheckerText.waiting}</p>;
     case 'nothing':
-      return <ResultHeading title={modelCheckerText.intro} detail={modelCheckerText.how} />;
+      return <ResultHeading title={modelCheckerText.intro} detail={modelCheckerText.introDetail} />;
     case 'problem':
       return (
         <div role="alert">

@@ -11,7 +11,7 @@ import styles from './model-checker.module.css';
 export function NextSteps({ start, prospects, chosen }: Extract<ModelCheckOutput, { kind: 'next' }>) {
   return (
     <>
-      <ResultHeading kicker={modelCheckerText.next} title={modelCheckerText.prospects(prospects.length)}>
+      <ResultHeading kicker={modelCheckerText.next} title={modelCheckerText.changeCount(prospects.length)}>
         {chosen && <RunActions start={start} run={chosen.run} title={chosen.prospect.change} />}
       </ResultHeading>
       {chosen && <RunPicture run={chosen.run} isOpen />}

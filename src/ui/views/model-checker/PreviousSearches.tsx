@@ -20,8 +20,8 @@ export function PreviousSearches({ except }: { readonly except: number }) {
   if (others.length === 0) return null;
   return (
     <div className={styles.part}>
-      <h3>{modelCheckerText.before}</h3>
-      <ul className={styles.cards} aria-label={modelCheckerText.before}>
+      <h3>{modelCheckerText.previousSearches}</h3>
+      <ul className={styles.cards} aria-label={modelCheckerText.previousSearches}>
         {others.map((answer) => (
           <Card key={answer.id} answer={answer} />
         ))}
@@ -52,7 +52,7 @@ function Card({ answer }: { readonly answer: ModelCheckEntry }) {
       </small>
       <div className={styles.buttons}>
         <Button onClick={() => void queryFormActions.recall(answer)}>{modelCheckerText.show}</Button>
-        {followUp && <Button onClick={followUp.act}>{followUp.label}</Button>}
+        {followUp && <Button onClick={followUp.run}>{followUp.label}</Button>}
       </div>
     </li>
   );

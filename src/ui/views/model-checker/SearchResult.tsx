@@ -35,8 +35,8 @@ export function SearchResult({ id }: { readonly id: number }) {
         ) : (
           <div className={styles.actions}>
             {/* The buttons are keyed by position, so that the focus stays when Stop changes to Continue. */}
-            {followUpsFor(answer).map(({ label, act }, i) => (
-              <Button key={i} onClick={act}>
+            {followUpsFor(answer).map(({ label, run }, i) => (
+              <Button key={i} onClick={run}>
                 {label}
               </Button>
             ))}

@@ -5,20 +5,20 @@ import { modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
 const SUGGESTIONS = [
-  { label: modelCheckerText.next, act: queryFormActions.lookAhead },
+  { label: modelCheckerText.next, run: queryFormActions.lookAhead },
   {
     label: 'Can a term have two leaders?',
-    act: () => queryFormActions.ask({ question: { kind: 'breaks', property: 'electionSafety' } }),
+    run: () => queryFormActions.ask({ question: { kind: 'breaks', property: 'electionSafety' } }),
   },
   {
     label: 'Is the commit rule from Figure 8 needed?',
-    act: () => queryFormActions.ask({ start: { kind: 'rule', rule: 'commitsByCount' } }),
+    run: () => queryFormActions.ask({ start: { kind: 'rule', rule: 'commitsByCount' } }),
   },
   {
     label: 'Check the safety of a three-server cluster',
-    act: () => queryFormActions.ask({ start: { kind: 'small' } }),
+    run: () => queryFormActions.ask({ start: { kind: 'small' } }),
   },
-  { label: 'Play “Break it”', act: () => actions.setPage('game') },
+  { label: 'Play “Break it”', run: () => actions.setPage('game') },
 ];
 
 /** Example questions that start with one click. */
@@ -26,8 +26,8 @@ export const SuggestedQueries = () => (
   <div className={styles.part}>
     <h3>{modelCheckerText.suggestions}</h3>
     <div className={styles.buttons}>
-      {SUGGESTIONS.map(({ label, act }) => (
-        <Button key={label} onClick={() => void act()}>
+      {SUGGESTIONS.map(({ label, run }) => (
+        <Button key={label} onClick={() => void run()}>
           {label}
         </Button>
       ))}

@@ -10,7 +10,7 @@ import { modelCheckerText } from './text.ts';
 
 export interface SearchFollowUp {
   readonly label: string;
-  readonly act: () => void;
+  readonly run: () => void;
 }
 
 export function followUpsFor(answer: ModelCheckEntry): readonly SearchFollowUp[] {
@@ -18,14 +18,14 @@ export function followUpsFor(answer: ModelCheckEntry): readonly SearchFollowUp[]
   const { bounds } = query;
   const searchAgainWith = (label: string, changes: Partial<ModelCheckBounds>): SearchFollowUp => ({
     label,
-    act: () => void queryFormActions.recall(answer, { ...bounds, ...changes }),
+    run: () => void queryFormActions.recall(answer, { ...bounds, ...changes }),
   });
   const raised = (name: keyof ModelCheckBounds, by: number) =>
     Math.max(bounds[name], Math.min(bounds[name] + by, BOUNDS.find((bound) => bound.id === name)!.max));
   const lower = progress.depth > 0 ? [searchAgainWith(modelCheckerText.lower, { steps: progress.depth })] : [];
-  if (phase === 'searching') return [{ label: modelCheckerText.stop, act: () => modelCheckResults.stop(id) }];
+  if (phase === 'searching') return [{ label: modelCheckerText.stop, run: () => modelCheckResults.stop(id) }];
   if (phase === 'stopped')
-    return [{ label: modelCheckerText.resume, act: () => modelCheckResults.resume(id) }, ...lower];
+    return [{ label: modelCheckerText.resume, run: () => modelCheckResults.resume(id) }, ...lower];
   if (phase === 'released') return [searchAgainWith(modelCheckerText.startOver, {}), ...lower];
   if (progress.result?.kind === 'found') return [];
   if (progress.result?.kind !== 'none') return lower;

@@ -23,8 +23,9 @@ export const modelCheckerText = {
   waiting: 'Loading the cluster state…',
   noSearch: 'The model checker cannot answer this question.',
   intro: 'A run shows one possible order of events. The model checker explores all of them.',
-  how: 'The model checker runs the same Raft code as the simulation. The search tries shorter runs first, so it finds the shortest example. You can then play or share the example run.',
-  before: 'Previous searches',
+  introDetail:
+    'The model checker runs the same Raft code as the simulation. The search tries shorter runs first, so it finds the shortest example. You can then play or share the example run.',
+  previousSearches: 'Previous searches',
   stop: 'Stop',
   resume: 'Continue',
   startOver: 'Start over',
@@ -49,7 +50,7 @@ export const modelCheckerText = {
   withoutIt: (why: string) => `Without this rule: ${why}`,
   scenario: 'Play an example scenario',
   next: 'What could happen next?',
-  prospects: (count: number) =>
+  changeCount: (count: number) =>
     count === 0
       ? 'Nothing can change within two steps.'
       : `${pluralize(count, 'change is', 'changes are')} possible within two steps.`,

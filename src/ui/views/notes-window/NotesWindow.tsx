@@ -28,13 +28,13 @@ export function connectNotesWindow(presentation: string): ReactNode {
   const connection = createNotesConnection(channel, () => performance.now());
   window.setInterval(connection.tick, POLL_INTERVAL_MS);
   window.addEventListener('pagehide', connection.leave);
-  return <NotesWindow speaking={connection} />;
+  return <NotesWindow connection={connection} />;
 }
 
 /**
  * The speaker's private view: notes, the next step, clocks and poll counts, plus remote controls for the presentation.
  */
-function NotesWindow({ speaking: connection }: { readonly speaking: NotesConnection }) {
+function NotesWindow({ connection }: { readonly connection: NotesConnection }) {
   const { presentation, note } = useSyncExternalStore(connection.onChange, connection.getState);
   useEffect(() => {
     document.title = notesWindowText.documentTitle(note?.title ?? '');
@@ -54,7 +54,7 @@ function NotesWindow({ speaking: connection }: { readonly speaking: NotesConnect
         </p>
       )}
       {note ? (
-        <Notes note={note} speaking={connection} open={presentation === 'open'} />
+        <Notes note={note} connection={connection} open={presentation === 'open'} />
       ) : (
         <h1>{notesWindowText.title}</h1>
       )}
@@ -64,12 +64,12 @@ function NotesWindow({ speaking: connection }: { readonly speaking: NotesConnect
 
 interface Props {
   readonly note: SpeakerNotes;
-  readonly speaking: NotesConnection;
+  readonly connection: NotesConnection;
   /** Whether the presentation is open and accepts commands. */
   readonly open: boolean;
 }
 
-function Notes({ note, speaking: connection, open }: Props) {
+function Notes({ note, connection, open }: Props) {
   const {
     title,
     step,
@@ -91,7 +91,7 @@ function Notes({ note, speaking: connection, open }: Props) {
           <SubscriptText text={title || notesWindowText.title} />
         </h1>
         <p>{notesWindowText.step(step, stepCount)}</p>
-        <Clocks note={note} speaking={connection} open={open} />
+        <Clocks note={note} connection={connection} open={open} />
       </header>
       <div className={styles.columns}>
         <div>
@@ -120,7 +120,7 @@ function Notes({ note, speaking: connection, open }: Props) {
               )}
               {nextQuestion !== '' && (
                 <p>
-                  <SubscriptText text={notesWindowText.asks(nextQuestion)} />
+                  <SubscriptText text={notesWindowText.nextQuestion(nextQuestion)} />
                 </p>
               )}
             </section>
@@ -135,7 +135,7 @@ function Notes({ note, speaking: connection, open }: Props) {
           )}
         </div>
         <div>
-          {question && <QuestionNotes {...{ question, seen: observation, phase, speaking: connection, open }} />}
+          {question && <QuestionNotes {...{ question, seen: observation, phase, connection, open }} />}
           <section className={styles.card} aria-label={notesWindowText.presentation}>
             <h2>{notesWindowText.presentation}</h2>
             <p>
@@ -174,7 +174,7 @@ function Notes({ note, speaking: connection, open }: Props) {
  * The time of day and the talk's elapsed time. The presentation owns the timer, so it keeps running if this window
  * closes.
  */
-function Clocks({ note: { talk }, speaking: connection, open }: Props) {
+function Clocks({ note: { talk }, connection, open }: Props) {
   const now = useNow();
   const { since, before } = talk;
   const next = since === null ? 'start' : 'stop';

@@ -9,7 +9,7 @@ import { notesWindowText } from './text.ts';
 
 interface Props extends Pick<SpeakerNotes, 'phase' | 'seen'> {
   readonly question: NonNullable<SpeakerNotes['question']>;
-  readonly speaking: NotesConnection;
+  readonly connection: NotesConnection;
   /** Whether the presentation is open and accepts commands. */
   readonly open: boolean;
 }
@@ -26,7 +26,7 @@ const namesOf = (options: Options): readonly string[] => {
  * Shows the question with its correct answer, which the class can't see yet, the votes for each option, and the
  * follow-up question.
  */
-export function QuestionNotes({ question: { ask, options, hands }, seen, phase, speaking, open }: Props) {
+export function QuestionNotes({ question: { ask, options, hands }, seen, phase, connection, open }: Props) {
   const names = namesOf(options);
   const isCounting = phase === 'asking' && open;
   return (
@@ -37,9 +37,9 @@ export function QuestionNotes({ question: { ask, options, hands }, seen, phase, 
       <OptionList options={options} names={names} hands={isCounting || sum(hands) === 0 ? null : hands} />
       {isCounting && (
         <>
-          <VoteSteppers options={names} hands={hands} onSet={speaking.setHandCount} />
+          <VoteSteppers options={names} hands={hands} onSet={connection.setHandCount} />
           <p className={styles.row}>
-            <Button look="primary" onClick={() => speaking.sendCommand('reveal')}>
+            <Button look="primary" onClick={() => connection.sendCommand('reveal')}>
               {notesWindowText.reveal}
             </Button>
             {options.length > 0 && <span role="status">{notesWindowText.total(sum(hands))}</span>}
@@ -48,7 +48,7 @@ export function QuestionNotes({ question: { ask, options, hands }, seen, phase, 
       )}
       {seen && (
         <>
-          <h2>{notesWindowText.seen}</h2>
+          <h2>{notesWindowText.followUp}</h2>
           <p>
             <SubscriptText text={seen.ask} />
           </p>

@@ -14,7 +14,7 @@ export const notesWindowText = {
   now: 'Current step',
   notes: 'Notes for this step',
   teacher: 'Notes for the whole lesson',
-  asks: (question: string) => `Question: ${question}`,
+  nextQuestion: (question: string) => `Question: ${question}`,
   next: 'Up next',
   clocks: 'Clocks',
   time: 'Time',
@@ -37,7 +37,7 @@ export const notesWindowText = {
     explaining: 'The answer and the poll results are on screen.',
     ended: 'The lesson is over.',
   },
-  seen: 'Follow-up question',
+  followUp: 'Follow-up question',
   hands: (n: number) => `${n} ${n === 1 ? 'vote' : 'votes'}`,
   total: (n: number) =>
     `${n} ${n === 1 ? 'vote' : 'votes'}. The class sees only this total until you reveal the answer.`,

@@ -22,7 +22,7 @@ export function AnswerSheet({ title, about, steps, link, opens }: HandoutProps) 
   ] as const;
   return (
     <>
-      <p className={styles.newPage}>{handoutText.between}</p>
+      <p className={styles.newPage}>{handoutText.blankPage}</p>
       <section className={styles.newPage}>
         <h1>{handoutText.answers}</h1>
         <p>

@@ -37,7 +37,7 @@ function sheets(steps: readonly HandoutStep[], about: HandoutSubject = emptySubj
       opens="start"
     />,
   );
-  const [students = '', teacher = ''] = markup.split(handoutText.between);
+  const [students = '', teacher = ''] = markup.split(handoutText.blankPage);
   return { students: textOf(students), teacher: textOf(teacher), marks: students.includes('<svg') };
 }
 

@@ -38,12 +38,12 @@ export function Handout(props: HandoutProps) {
   const { title, about, steps } = props;
   const { minutes, sections } = about;
   const sheet = studentSheetOf(steps);
-  const hasQuestions = sheet.asked.length > 0;
+  const hasQuestions = sheet.questions.length > 0;
   return (
     <article className={styles.handout}>
       <p className={styles.kind}>
         <span>
-          {[...sections, ...(minutes > 0 ? [handoutText.minutes(minutes)] : [])].join(' · ') || handoutText.made}
+          {[...sections, ...(minutes > 0 ? [handoutText.minutes(minutes)] : [])].join(' · ') || handoutText.productName}
         </span>
         <span className={styles.name}>{handoutText.name}</span>
       </p>
@@ -53,7 +53,7 @@ export function Handout(props: HandoutProps) {
       {hasQuestions ? (
         <QuestionSheet {...sheet} logs={props.logs} />
       ) : (
-        <ExplanationSheet {...props} told={sheet.told} />
+        <ExplanationSheet {...props} notes={sheet.notes} />
       )}
       {hasQuestions && <AnswerSheet {...props} />}
     </article>
@@ -61,15 +61,15 @@ export function Handout(props: HandoutProps) {
 }
 
 /** Omits the goal, the misconception and the link, because they would reveal the answers. */
-function QuestionSheet({ told, asked, logs }: StudentSheet & Pick<HandoutProps, 'logs'>) {
+function QuestionSheet({ notes, questions, logs }: StudentSheet & Pick<HandoutProps, 'logs'>) {
   return (
     <>
-      <StepList told={told} />
+      <StepList notes={notes} />
       {logs && <PrintedLogs {...logs} />}
-      {asked.map(({ text, options }, i) => (
+      {questions.map(({ text, options }, i) => (
         <section key={i} className={styles.question}>
           {i === 1 && <p>{handoutText.runContinues}</p>}
-          <h2>{handoutText.question(i + 1, asked.length)}</h2>
+          <h2>{handoutText.question(i + 1, questions.length)}</h2>
           <p>
             <b>
               <SubscriptText text={text} />
@@ -96,10 +96,10 @@ function ExplanationSheet({
   cluster,
   diagram,
   logs,
-  told,
+  notes,
   link,
   opens,
-}: HandoutProps & Pick<StudentSheet, 'told'>) {
+}: HandoutProps & Pick<StudentSheet, 'notes'>) {
   const { goal, misconception, correction } = about;
   return (
     <>
@@ -125,20 +125,20 @@ function ExplanationSheet({
         {diagram ? <PrintedPicture picture={diagram} /> : <PrintedCluster {...cluster} />}
       </figure>
       {logs && <PrintedLogs {...logs} />}
-      <StepList told={told} />
+      <StepList notes={notes} />
       <HandoutFooter link={link} opens={opens} />
       <WritingLines title={handoutText.notes} lines={6} />
     </>
   );
 }
 
-function StepList({ told }: Pick<StudentSheet, 'told'>) {
-  if (told.length === 0) return null;
+function StepList({ notes }: Pick<StudentSheet, 'notes'>) {
+  if (notes.length === 0) return null;
   return (
     <>
       <h2>{handoutText.steps}</h2>
       <ol className={styles.steps}>
-        {told.map(({ time, note }, i) => (
+        {notes.map(({ time, note }, i) => (
           <li key={i}>
             {time !== '' && <span className={styles.at}>{time}</span>}
             <p>

@@ -26,16 +26,16 @@ export interface HandoutQuestion {
 /** The content for students, which must not reveal any answer. */
 export interface StudentSheet {
   /** The notes up to the first question. Later notes would reveal its answer. */
-  readonly told: readonly Pick<HandoutStep, 'time' | 'note'>[];
-  readonly asked: readonly Pick<HandoutQuestion, 'text' | 'options'>[];
+  readonly notes: readonly Pick<HandoutStep, 'time' | 'note'>[];
+  readonly questions: readonly Pick<HandoutQuestion, 'text' | 'options'>[];
 }
 
 export function studentSheetOf(steps: readonly HandoutStep[]): StudentSheet {
   const first = steps.findIndex(({ question }) => question !== null);
   const visibleSteps = first === -1 ? steps : steps.slice(0, first + 1);
   return {
-    told: visibleSteps.filter(({ note }) => note !== '').map(({ time, note }) => ({ time, note })),
-    asked: steps.flatMap(({ question }) => (question ? [{ text: question.text, options: question.options }] : [])),
+    notes: visibleSteps.filter(({ note }) => note !== '').map(({ time, note }) => ({ time, note })),
+    questions: steps.flatMap(({ question }) => (question ? [{ text: question.text, options: question.options }] : [])),
   };
 }
 

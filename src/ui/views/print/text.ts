@@ -1,7 +1,7 @@
 import { pluralize, formatUpTo } from '../../../narration/index.ts';
 
 export const handoutText = {
-  made: 'Raftarium',
+  productName: 'Raftarium',
   cluster: (servers: number) => `Raft, ${pluralize(servers, 'server', 'servers')}`,
   minutes: (minutes: number) => pluralize(minutes, 'minute', 'minutes'),
   name: 'Name',
@@ -35,7 +35,7 @@ export const handoutText = {
   otherwise: 'Any other answer.',
   notes: 'Notes',
   /** The only text on the page before the answer key. */
-  between: 'This page is intentionally blank, so that the answer key is not printed on the back of a student sheet.',
+  blankPage: 'This page is intentionally blank, so that the answer key is not printed on the back of a student sheet.',
   answers: 'Answer key',
   opens: {
     start: 'This link opens the scenario from the beginning.',

@@ -41,11 +41,11 @@ function Next({ unavailable = false, children }: { readonly unavailable?: boolea
 function NextStep({ open }: { readonly open: OpenLesson | null }) {
   const stopped = useStopped();
   const justAsked = useStore((state) => state.questionJustOpened);
-  const { does, plays, waits } = nextProjectorAction(open, stopped);
+  const { label, isPlaying, isDisabled } = nextProjectorAction(open, stopped);
   return (
-    <Next unavailable={waits || justAsked}>
-      {plays && <small>{stopped ? projectorText.next.stopped : projectorText.next.plays}</small>}
-      {does}
+    <Next unavailable={isDisabled || justAsked}>
+      {isPlaying && <small>{stopped ? projectorText.next.stopped : projectorText.next.plays}</small>}
+      {label}
     </Next>
   );
 }

@@ -67,7 +67,11 @@ function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; reado
       )}
       <h2>
         <Prose
-          text={position.phase === 'observing' ? (question.observation?.text ?? projectorText.whatSeen) : question.text}
+          text={
+            position.phase === 'observing'
+              ? (question.observation?.text ?? projectorText.observationPrompt)
+              : question.text
+          }
           plain
         />
       </h2>
@@ -185,7 +189,7 @@ function VoteButtons({ choices, open, total }: VoteButtonsProps) {
               <Button onClick={() => actions.setTypingHands(true)}>{projectorText.type}</Button>
             )}
             {total > 0 && (
-              <Button aria-label={projectorText.uncount} onClick={actions.undoLastHand}>
+              <Button aria-label={projectorText.undoVote} onClick={actions.undoLastHand}>
                 −1
               </Button>
             )}

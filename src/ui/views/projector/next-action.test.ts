@@ -15,18 +15,26 @@ test.each<[LessonPhase, string]>([
   ['explaining', 'Next step'],
 ])('in the %s phase, the next button is labeled "%s"', (phase, label) =>
   expect(nextProjectorAction(lessonAt(phase), false)).toMatchObject({
-    does: label,
-    plays: phase === 'going',
-    waits: false,
+    label,
+    isPlaying: phase === 'going',
+    isDisabled: false,
   }),
 );
 
 test('the label is "Finish" on the last step, and "Next event" outside of lessons', () => {
-  expect(nextProjectorAction(lessonAt('explaining', 1), false).does).toBe('Finish');
-  expect(nextProjectorAction(null, false).does).toBe('Next event');
+  expect(nextProjectorAction(lessonAt('explaining', 1), false).label).toBe('Finish');
+  expect(nextProjectorAction(null, false).label).toBe('Next event');
 });
 
 test("while a question's outcome plays, the next button is disabled unless playback was stopped", () => {
-  expect(nextProjectorAction(lessonAt('watching'), false)).toEqual({ does: 'Watch', plays: true, waits: true });
-  expect(nextProjectorAction(lessonAt('watching'), true)).toEqual({ does: 'Continue', plays: true, waits: false });
+  expect(nextProjectorAction(lessonAt('watching'), false)).toEqual({
+    label: 'Watch',
+    isPlaying: true,
+    isDisabled: true,
+  });
+  expect(nextProjectorAction(lessonAt('watching'), true)).toEqual({
+    label: 'Continue',
+    isPlaying: true,
+    isDisabled: false,
+  });
 });

@@ -3,16 +3,16 @@ import type { OpenLesson } from '../../store/index.ts';
 import { projectorText } from './text.ts';
 
 interface NextAction {
-  readonly does: string;
+  readonly label: string;
   /** Whether the lesson is in a playback phase. */
-  readonly plays: boolean;
+  readonly isPlaying: boolean;
   /** Whether a press is ignored, because the class should watch the question's outcome. */
-  readonly waits: boolean;
+  readonly isDisabled: boolean;
 }
 
 /** `stopped` is true if the presenter has stopped playback. */
 export function nextProjectorAction(open: OpenLesson | null, stopped: boolean): NextAction {
-  const whilePaused = (label: string): NextAction => ({ does: label, plays: false, waits: false });
+  const whilePaused = (label: string): NextAction => ({ label, isPlaying: false, isDisabled: false });
   if (open === null) return whilePaused(projectorText.next.event);
   const { lesson, position } = open;
   switch (position.phase) {
@@ -28,10 +28,14 @@ export function nextProjectorAction(open: OpenLesson | null, stopped: boolean): 
     case 'observing':
       return whilePaused(projectorText.continue);
     case 'going':
-      return { does: projectorText.next.skipAhead, plays: true, waits: false };
+      return { label: projectorText.next.skipAhead, isPlaying: true, isDisabled: false };
     case 'watching':
     case 'replaying':
-      return { does: stopped ? projectorText.next.playOn : projectorText.next.watch, plays: true, waits: !stopped };
+      return {
+        label: stopped ? projectorText.next.resume : projectorText.next.watch,
+        isPlaying: true,
+        isDisabled: !stopped,
+      };
     case 'ended':
       return whilePaused(projectorText.next.lesson);
   }

@@ -39,7 +39,7 @@ const ALL = 'all';
 /** The quiz page, with review questions and the user's results. */
 export function Quiz() {
   const [content, retry] = useLoaded(fetchContent);
-  const wanted = useStore((state) => state.quizPreset);
+  const preset = useStore((state) => state.quizPreset);
   useEffect(dismissReturnNotice, []);
   const lessonsButton = (
     <Button look="headline" className={page.roomy} onClick={toLessons}>
@@ -49,7 +49,7 @@ export function Quiz() {
   return (
     <OverlayPage title={quizText.title} sentence={quizText.sentence} navigation={lessonsButton}>
       {content ? (
-        <Questions key={wanted ? `${wanted.item}/${wanted.form}` : ''} {...content} wanted={wanted} />
+        <Questions key={preset ? `${preset.item}/${preset.form}` : ''} {...content} preset={preset} />
       ) : (
         <PageLoadStatus
           text={content === null ? quizText.failed : quizText.loading}
@@ -65,10 +65,10 @@ export function Quiz() {
  * Returns the initial view: the one saved before showing an example run, a requested question, the first due question,
  * or otherwise the overview.
  */
-function initialView({ syllabus, due }: Content, wanted: State['quizPreset']): QuizViewState {
+function initialView({ syllabus, due }: Content, preset: State['quizPreset']): QuizViewState {
   const saved = takeSavedQuizView();
   if (saved) return saved;
-  const requested = wanted ? positionOfQuestion(quizSections(syllabus, due), wanted.item, wanted.form) : null;
+  const requested = preset ? positionOfQuestion(quizSections(syllabus, due), preset.item, preset.form) : null;
   const first = requested ?? (due.length > 0 ? { section: DUE_SECTION_ID, at: 0 } : null);
   return { due, visits: first ? [{ ...first, given: -1 }] : [] };
 }
@@ -76,15 +76,15 @@ function initialView({ syllabus, due }: Content, wanted: State['quizPreset']): Q
 /**
  * Lays out the topics on the left, the current question in the middle, and the question list and results on the right.
  */
-function Questions({ wanted, ...content }: Content & { readonly wanted: State['quizPreset'] }) {
+function Questions({ preset, ...content }: Content & { readonly preset: State['quizPreset'] }) {
   const { syllabus } = content;
   const progress = useStore((state) => state.progress);
-  const [view, setView] = useState(() => initialView(content, wanted));
+  const [view, setView] = useState(() => initialView(content, preset));
   const { due, visits } = view;
   const sections = useMemo(() => quizSections(syllabus, due), [syllabus, due]);
   const visit = visits.at(-1);
   const section = sections.find(({ id }) => id === visit?.section);
-  const question = visit && section?.asked[visit.at];
+  const question = visit && section?.questions[visit.at];
   const next = nextQuestionAfter(sections, visit ?? { section: ALL, at: -1 }, progress);
 
   const go = ({ section: to, at }: QuizPosition) =>
@@ -102,14 +102,14 @@ function Questions({ wanted, ...content }: Content & { readonly wanted: State['q
           <QuizQuestionCard
             key={visits.length}
             question={question}
-            place={quizText.place(visit.at + 1, section.asked.length)}
+            position={quizText.position(visit.at + 1, section.questions.length)}
             given={visit.given}
             note={
-              visit.given >= 0 && section.id === DUE_SECTION_ID && visit.at === section.asked.length - 1
+              visit.given >= 0 && section.id === DUE_SECTION_ID && visit.at === section.questions.length - 1
                 ? quizText.dueDone
                 : ''
             }
-            next={quizText.next[next.how](sections.find(({ id }) => id === next.section)!.title)}
+            next={quizText.next[next.kind](sections.find(({ id }) => id === next.section)!.title)}
             onAnswer={(given) => {
               setView({ due, visits: [...visits.slice(0, -1), { ...visit, given }] });
               actions.answerQuiz(question, given);
@@ -120,11 +120,11 @@ function Questions({ wanted, ...content }: Content & { readonly wanted: State['q
           />
         ) : (
           <div className={styles.topics}>
-            {sections.map(({ id, title, asked }) => (
+            {sections.map(({ id, title, questions }) => (
               <QuestionList
                 key={id}
                 title={title}
-                asked={asked}
+                questions={questions}
                 progress={progress}
                 onGo={(at) => go({ section: id, at })}
               />
@@ -136,8 +136,8 @@ function Questions({ wanted, ...content }: Content & { readonly wanted: State['q
         {section && (
           <QuestionList
             title={quizText.list}
-            asked={section.asked}
-            place={visit?.at}
+            questions={section.questions}
+            currentIndex={visit?.at}
             progress={progress}
             onGo={(at) => go({ section: section.id, at })}
           />
@@ -174,7 +174,7 @@ function QuizSidebar({ sections, chosen, onChoose }: SidebarProps) {
         {due && (
           <>
             <h2>{quizText.now}</h2>
-            <ul className={sidebar.packs}>{row(DUE_SECTION_ID, due.title, due.asked.length)}</ul>
+            <ul className={sidebar.packs}>{row(DUE_SECTION_ID, due.title, due.questions.length)}</ul>
           </>
         )}
         <h2>{quizText.topics}</h2>
@@ -182,9 +182,9 @@ function QuizSidebar({ sections, chosen, onChoose }: SidebarProps) {
           {row(
             ALL,
             quizText.all,
-            sum(topics, ({ asked }) => asked.length),
+            sum(topics, ({ questions }) => questions.length),
           )}
-          {topics.map(({ id, title, asked }) => row(id, title, asked.length))}
+          {topics.map(({ id, title, questions }) => row(id, title, questions.length))}
         </ul>
       </div>
     </nav>

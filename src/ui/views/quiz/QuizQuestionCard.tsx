@@ -19,7 +19,7 @@ import styles from './Quiz.module.css';
 interface Props {
   readonly question: DueQuizItem;
   /** The question's position, such as "Question 2 of 6". */
-  readonly place: string;
+  readonly position: string;
   /** The index of the submitted option, or -1 before submission. */
   readonly given: number;
   /** A note to show below the buttons, or ''. */
@@ -37,7 +37,17 @@ interface Props {
  * Shows one question, and its explanation after submission. Digit keys choose an option, and Enter submits or
  * continues.
  */
-export function QuizQuestionCard({ question, place, given, note, next, onAnswer, onNext, onPrevious, onProof }: Props) {
+export function QuizQuestionCard({
+  question,
+  position,
+  given,
+  note,
+  next,
+  onAnswer,
+  onNext,
+  onPrevious,
+  onProof,
+}: Props) {
   const [chosen, setChosen] = useState(-1);
   const isSubmitted = given >= 0;
   const heading = useRef<HTMLHeadingElement>(null);
@@ -58,7 +68,7 @@ export function QuizQuestionCard({ question, place, given, note, next, onAnswer,
   };
   return (
     <section className={styles.question} aria-labelledby="question" onKeyDown={onKeyDown}>
-      <p className={styles.position}>{place}</p>
+      <p className={styles.position}>{position}</p>
       <h2 ref={heading} id="question" tabIndex={-1}>
         <Prose text={text} plain />
       </h2>

@@ -9,38 +9,38 @@ import styles from './Quiz.module.css';
 
 interface ListProps {
   readonly title: string;
-  readonly asked: readonly DueQuizItem[];
+  readonly questions: readonly DueQuizItem[];
   /** The index of the current question, or undefined in the overview. */
-  readonly place?: number | undefined;
+  readonly currentIndex?: number | undefined;
   readonly progress: LessonProgress;
-  readonly onGo: (place: number) => void;
+  readonly onGo: (currentIndex: number) => void;
 }
 
 /** Lists questions with the user's record on each. The list has one tab stop, and the arrow keys move within it. */
-export function QuestionList({ title, asked, place, progress, onGo }: ListProps) {
+export function QuestionList({ title, questions, currentIndex, progress, onGo }: ListProps) {
   const heading = useId();
   return (
     <section aria-labelledby={heading}>
       <h2 id={heading}>{title}</h2>
       <ol className={styles.list} onKeyDown={(event) => void moveRovingFocus(event, 'button', 'vertical')}>
-        {asked.map((question, i) => {
-          const { right, of } = tallyForQuestion(question, progress);
+        {questions.map((question, i) => {
+          const { right, total } = tallyForQuestion(question, progress);
           return (
             <li key={`${question.item.id}/${question.variantIndex}`}>
               <button
                 type="button"
-                aria-current={i === place}
-                tabIndex={i === (place ?? 0) ? 0 : -1}
+                aria-current={i === currentIndex}
+                tabIndex={i === (currentIndex ?? 0) ? 0 : -1}
                 onClick={() => onGo(i)}
               >
                 <span>
                   <Prose text={question.variant.text} plain />
                 </span>
                 {/* The overview omits "Not answered yet", because repeating it for every question would be noise. */}
-                {of > 0 ? (
-                  <small>{quizText.times(right, of)}</small>
+                {total > 0 ? (
+                  <small>{quizText.times(right, total)}</small>
                 ) : (
-                  place !== undefined && <small>{quizText.notYet}</small>
+                  currentIndex !== undefined && <small>{quizText.notYet}</small>
                 )}
               </button>
             </li>
@@ -71,9 +71,9 @@ export function QuizResults(props: { readonly items: readonly string[]; readonly
   return (
     <section className={styles.results} aria-labelledby="results">
       <h2 id="results">{quizText.results}</h2>
-      <p>{quizText.answered(quiz.right, quiz.of)}</p>
-      <p>{quizText.predictions(lessons.right, lessons.of)}</p>
-      <p className={styles.small}>{quizText.kept}</p>
+      <p>{quizText.answered(quiz.right, quiz.total)}</p>
+      <p>{quizText.predictions(lessons.right, lessons.total)}</p>
+      <p className={styles.small}>{quizText.storageNote}</p>
       {!isEmpty && (
         <div className={styles.actions}>
           <Button onClick={() => void exportResults()}>{quizText.export}</Button>
@@ -82,7 +82,7 @@ export function QuizResults(props: { readonly items: readonly string[]; readonly
       )}
       {isConfirming && (
         <div role="group" aria-labelledby="erase-what" className={styles.erase}>
-          <p id="erase-what">{quizText.eraseWhat(startedLessons, progress.answers.length)}</p>
+          <p id="erase-what">{quizText.eraseWarning(startedLessons, progress.answers.length)}</p>
           <Button look="danger" onClick={erase}>
             {quizText.eraseNow}
           </Button>

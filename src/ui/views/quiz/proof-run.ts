@@ -32,7 +32,7 @@ export async function openProofRun({ item }: DueQuizItem, view: QuizViewState): 
     savedView = view;
     actions.setPage('quiz');
   };
-  actions.showNotice(PROOF_CAPTIONS[item.id]!, { label: quizText.wayBack, run });
+  actions.showNotice(PROOF_CAPTIONS[item.id]!, { label: quizText.backToQuiz, run });
 }
 
 /** Returns the view that was saved for returning from an example run, and clears it. */
@@ -45,5 +45,5 @@ export function takeSavedQuizView(): QuizViewState | null {
 /** Dismisses the notice with the Back button, which is not needed once the quiz is open again. */
 export function dismissReturnNotice(): void {
   const { notices } = useStore.getState();
-  for (const { id, button } of notices) if (button?.label === quizText.wayBack) actions.dismissNotice(id);
+  for (const { id, button } of notices) if (button?.label === quizText.backToQuiz) actions.dismissNotice(id);
 }

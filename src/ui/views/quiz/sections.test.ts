@@ -41,16 +41,19 @@ const due = (id: string, variantIndex: number): DueQuizItem => ({
 const sections = quizSections(syllabus, []);
 
 describe('quiz sections', () => {
-  const asked = (due: readonly DueQuizItem[]) =>
-    quizSections(syllabus, due).map(({ id, asked }) => [id, asked.map(({ variant }) => variant.text).join(', ')]);
+  const listSections = (due: readonly DueQuizItem[]) =>
+    quizSections(syllabus, due).map(({ id, questions }) => [
+      id,
+      questions.map(({ variant }) => variant.text).join(', '),
+    ]);
   const topics = [
     ['elections', 'q01 one, q02 one, q01 two, q02 two'],
     ['safety', 'q05 one, q05 two'],
     ['other', 'q18 one, q18 two'],
   ];
-  test('list every variant of every question, by topic', () => expect(asked([])).toEqual(topics));
+  test('list every variant of every question, by topic', () => expect(listSections([])).toEqual(topics));
   test('start with the questions that are due', () =>
-    expect(asked([due('q05', 1)])).toEqual([['due', 'q05 two'], ...topics]));
+    expect(listSections([due('q05', 1)])).toEqual([['due', 'q05 two'], ...topics]));
   test('can be searched for a specific variant of a question', () => {
     expect(positionOfQuestion(sections, 'q02', 1)).toEqual({ section: 'elections', at: 3 });
     expect(positionOfQuestion(sections, 'q99', 0)).toBeNull();
@@ -61,14 +64,14 @@ describe('the next question', () => {
   const first = [answer('q01/1', false), answer('q02/1', true)];
   const elections = [...first, answer('q01/2', true), answer('q02/2', false)];
   const after = (at: number, progress: LessonProgress, section = 'elections') => {
-    const { how, ...position } = nextQuestionAfter(sections, { section, at }, progress);
-    return `${how}: ${position.section} ${position.at}`;
+    const { kind, ...position } = nextQuestionAfter(sections, { section, at }, progress);
+    return `${kind}: ${position.section} ${position.at}`;
   };
   test('is an unanswered question of the same topic, wrapping around at its end', () => {
     expect(after(1, answered(...first))).toBe('new: elections 2');
     expect(after(3, answered(...first))).toBe('new: elections 2');
   });
-  test('is a missed question once the topic has no new ones, but never the one just asked', () => {
+  test('is a missed question once the topic has no new ones, but never the one just questions', () => {
     expect(after(3, answered(...elections))).toBe('wrong: elections 0');
     expect(after(0, answered(...elections))).toBe('wrong: elections 3');
   });
@@ -83,7 +86,7 @@ describe('the next question', () => {
     let progress = answered();
     const seen: string[] = [];
     for (let i = 0; i < 24; i++) {
-      const { item, variantIndex } = sections.find(({ id }) => id === position.section)!.asked[position.at]!;
+      const { item, variantIndex } = sections.find(({ id }) => id === position.section)!.questions[position.at]!;
       seen.push(`${item.id}/${variantIndex + 1}`);
       progress = answered(...progress.answers, answer(seen.at(-1)!, true));
       position = nextQuestionAfter(sections, position, progress);
@@ -113,7 +116,10 @@ test('answers are counted for each variant, and lesson predictions are counted s
     answer('q010/1', true),
     answer('q01/2', true),
   );
-  expect(tallyForQuestion(due('q01', 0), progress)).toEqual({ right: 0, of: 1 });
-  expect(tallyForQuestion(due('q01', 1), progress)).toEqual({ right: 1, of: 1 });
-  expect(tallyAnswers(['q01', 'q02'], progress)).toEqual({ quiz: { right: 1, of: 2 }, lessons: { right: 2, of: 2 } });
+  expect(tallyForQuestion(due('q01', 0), progress)).toEqual({ right: 0, total: 1 });
+  expect(tallyForQuestion(due('q01', 1), progress)).toEqual({ right: 1, total: 1 });
+  expect(tallyAnswers(['q01', 'q02'], progress)).toEqual({
+    quiz: { right: 1, total: 2 },
+    lessons: { right: 2, total: 2 },
+  });
 });

@@ -7,7 +7,7 @@ import { quizText } from './text.ts';
 export interface QuizSection {
   readonly id: string;
   readonly title: string;
-  readonly asked: readonly DueQuizItem[];
+  readonly questions: readonly DueQuizItem[];
 }
 
 /** A question's section, and its zero-based index in that section. */
@@ -25,9 +25,11 @@ export function quizSections({ parts, lessons, quiz }: Syllabus, due: readonly D
   const topics = [...parts, { id: OTHER, title: quizText.other }].map(({ id, title }) => ({
     id,
     title,
-    asked: variantsOf(quiz.filter((item) => partOf(item) === id)),
+    questions: variantsOf(quiz.filter((item) => partOf(item) === id)),
   }));
-  return [{ id: DUE_SECTION_ID, title: quizText.due, asked: due }, ...topics].filter(({ asked }) => asked.length > 0);
+  return [{ id: DUE_SECTION_ID, title: quizText.due, questions: due }, ...topics].filter(
+    ({ questions }) => questions.length > 0,
+  );
 }
 
 /** Lists each variant as a separate question, ordered so that the variants of one item are far apart. */
@@ -45,8 +47,8 @@ export function positionOfQuestion(
   variantIndex: number,
 ): QuizPosition | null {
   const matches = (question: DueQuizItem) => question.item.id === item && question.variantIndex === variantIndex;
-  const section = sections.find(({ id, asked }) => id !== DUE_SECTION_ID && asked.some(matches));
-  return section ? { section: section.id, at: section.asked.findIndex(matches) } : null;
+  const section = sections.find(({ id, questions }) => id !== DUE_SECTION_ID && questions.some(matches));
+  return section ? { section: section.id, at: section.questions.findIndex(matches) } : null;
 }
 
 /** The kinds of next question, in order of priority. */
@@ -57,7 +59,7 @@ export interface NextQuizQuestion extends QuizPosition {
    * `new` is unanswered, `wrong` was missed last time, `topic` is unanswered and in another topic, and `again` was
    * already answered correctly.
    */
-  readonly how: (typeof PRIORITIES)[number];
+  readonly kind: (typeof PRIORITIES)[number];
 }
 
 /** Returns the question to ask next, which always exists. Pass -1 as `at` to get a section's first question. */
@@ -67,16 +69,16 @@ export function nextQuestionAfter(
   { answers }: LessonProgress,
 ): NextQuizQuestion {
   const due = sections.find(({ id }) => id === DUE_SECTION_ID);
-  if (section === DUE_SECTION_ID && due && at + 1 < due.asked.length) return { section, at: at + 1, how: 'new' };
+  if (section === DUE_SECTION_ID && due && at + 1 < due.questions.length) return { section, at: at + 1, kind: 'new' };
   const topics = sections.filter(({ id }) => id !== DUE_SECTION_ID);
   const topicIndex = topics.findIndex(({ id }) => id === section);
   const others = [...topics.slice(topicIndex + 1), ...topics.slice(0, Math.max(0, topicIndex))];
   const candidatesIn = (topic: QuizSection) =>
-    topic.asked.map((question, i) => {
+    topic.questions.map((question, i) => {
       const last = answers.findLastIndex(isAnswerTo(question));
       const unseen = topic.id === section ? 'new' : 'topic';
-      const how: NextQuizQuestion['how'] = last < 0 ? unseen : answers[last]!.right ? 'again' : 'wrong';
-      return { section: topic.id, at: i, how, last };
+      const kind: NextQuizQuestion['kind'] = last < 0 ? unseen : answers[last]!.right ? 'again' : 'wrong';
+      return { section: topic.id, at: i, kind, last };
     });
   const currentTopic = topicIndex < 0 ? [] : candidatesIn(topics[topicIndex]!);
   const all = [
@@ -85,7 +87,7 @@ export function nextQuestionAfter(
     ...others.flatMap(candidatesIn),
   ];
   // Among answered questions, prefer the one that was answered longest ago.
-  all.sort((a, b) => PRIORITIES.indexOf(a.how) - PRIORITIES.indexOf(b.how) || a.last - b.last);
+  all.sort((a, b) => PRIORITIES.indexOf(a.kind) - PRIORITIES.indexOf(b.kind) || a.last - b.last);
   return all[0]!;
 }
 
@@ -95,7 +97,7 @@ export const firstQuestionOf = (section: QuizSection, progress: LessonProgress):
 
 export interface AnswerTally {
   readonly right: number;
-  readonly of: number;
+  readonly total: number;
 }
 
 /**
@@ -109,7 +111,7 @@ const isAnswerTo =
 
 const count = (answers: readonly GivenAnswer[]): AnswerTally => ({
   right: answers.filter(({ right }) => right).length,
-  of: answers.length,
+  total: answers.length,
 });
 
 export const tallyForQuestion = (question: DueQuizItem, { answers }: LessonProgress): AnswerTally =>

@@ -17,7 +17,7 @@ export const quizText = {
   sectionName: (title: string, n: number) => `${title}, ${questions(n)}`,
   all: 'All questions',
 
-  place: (n: number, total: number) => `Question ${n} of ${total}`,
+  position: (n: number, total: number) => `Question ${n} of ${total}`,
   submit: 'Submit answer',
   chooseFirst: 'Choose an answer first.',
   thenSubmit: 'Submit your answer to see whether it is correct.',
@@ -32,7 +32,7 @@ export const quizText = {
   correctAnswer: 'Correct answer',
   proof: 'Show an example run',
   /** The label of the button that returns from an example run to the quiz. */
-  wayBack: 'Back',
+  backToQuiz: 'Back',
   closeRule: 'Close rule',
   dueDone: 'You have finished this review. After a few more lessons, you will get new questions on the same material.',
 
@@ -51,11 +51,11 @@ export const quizText = {
       : `Lesson predictions: ${right} of ${total} correct.`,
   answered: (right: number, total: number) =>
     total === 0 ? 'You have not answered any quiz questions yet.' : `Quiz questions: ${right} of ${total} correct.`,
-  kept: 'Your results are stored only on this device.',
+  storageNote: 'Your results are stored only on this device.',
   export: 'Export as CSV',
   fileName: 'raftarium-results.csv',
   erase: 'Delete progress…',
-  eraseWhat: (lessons: number, answers: number) =>
+  eraseWarning: (lessons: number, answers: number) =>
     `This will delete ${pluralize(answers, 'answer', 'answers')} and your progress in ${pluralize(lessons, 'lesson', 'lessons')}. You cannot undo this action.`,
   eraseNow: 'Delete',
   cancel: 'Cancel',

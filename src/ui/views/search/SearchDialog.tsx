@@ -23,10 +23,10 @@ const MIN_ROWS = 5;
 
 /** Searches the lessons, scenarios, quiz questions, rules and actions, using the glossary for synonyms. */
 export function SearchDialog({
-  acts,
+  searchableActions,
   onClose,
 }: {
-  readonly acts: readonly SearchableAction[];
+  readonly searchableActions: readonly SearchableAction[];
   readonly onClose: () => void;
 }) {
   const [content, retry] = useLoaded(fetchContent);
@@ -39,8 +39,8 @@ export function SearchDialog({
 
   const find = useMemo(() => {
     const { lesson } = useStore.getState();
-    return content ? createSearch(buildSearchEntries({ ...content, acts, lesson }), GLOSSARY) : null;
-  }, [content, acts]);
+    return content ? createSearch(buildSearchEntries({ ...content, searchableActions, lesson }), GLOSSARY) : null;
+  }, [content, searchableActions]);
   const typed = text.trim();
   const results = useMemo(() => (find && typed !== '' ? find(typed) : null), [find, typed]);
   const { row, around } = SIZES[useNarrow() ? 'narrow' : 'wide'];

@@ -28,12 +28,17 @@ export const topicOptions = (concepts: readonly GlossarySection[]): readonly Sea
 
 /** Builds the list from at most `maxRows` results. If `only` is set, it lists all results of that kind instead. */
 export function optionsForResults(
-  { groups, topic, near }: SearchResults,
+  { groups, topic, suggestions }: SearchResults,
   maxRows: number,
   only: SearchEntryKind | null,
 ): readonly SearchOptionGroup[] {
   if (groups.length === 0 && !topic)
-    return [{ title: searchText.near, choices: (near.length > 0 ? near : searchText.examples).map(word) }];
+    return [
+      {
+        title: searchText.suggestions,
+        choices: (suggestions.length > 0 ? suggestions : searchText.examples).map(word),
+      },
+    ];
   const rowCounts = rowsPerGroup(groups, maxRows);
   return groups.flatMap(({ kind, hits }, i) => {
     if (only !== null && only !== kind) return [];
@@ -112,7 +117,13 @@ function Group({
 }
 
 /** A result's title, and the line that shows why it matched. */
-function Hit({ hit: { entry, why, topic }, terms }: { readonly hit: SearchHit; readonly terms: readonly string[] }) {
+function Hit({
+  hit: { entry, excerpt, topic },
+  terms,
+}: {
+  readonly hit: SearchHit;
+  readonly terms: readonly string[];
+}) {
   return (
     <>
       <span className={styles.head}>
@@ -122,8 +133,8 @@ function Hit({ hit: { entry, why, topic }, terms }: { readonly hit: SearchHit; r
         {entry.aside !== '' && <span>{entry.aside}</span>}
       </span>
       <span className={styles.why}>
-        {topic !== '' && <b>{why === '' ? topic : `${topic}: `}</b>}
-        <HighlightedText text={why} terms={terms} />
+        {topic !== '' && <b>{excerpt === '' ? topic : `${topic}: `}</b>}
+        <HighlightedText text={excerpt} terms={terms} />
       </span>
     </>
   );

@@ -9,19 +9,19 @@ import styles from './SearchDialog.module.css';
  */
 export function SearchSummary({ typed, results }: { readonly typed: string; readonly results: SearchResults | null }) {
   if (results === null) return <div role="status" />;
-  const { topic, instead, isPartly, groups } = results;
+  const { topic, correctedQuery, isPartialMatch, groups } = results;
   const found = groups.reduce((sum, { hits }) => sum + hits.length, 0);
   return (
     <div role="status">
-      {instead !== '' && <p className={styles.instead}>{searchText.instead(typed, instead)}</p>}
-      {isPartly && <p className={styles.instead}>{searchText.partly}</p>}
+      {correctedQuery !== '' && <p className={styles.instead}>{searchText.corrected(typed, correctedQuery)}</p>}
+      {isPartialMatch && <p className={styles.instead}>{searchText.partialMatch}</p>}
       {topic && (
         <div className={styles.topic}>
           <b>{topic.name}</b>
           <p>
             <SubscriptText text={topic.definition} />
           </p>
-          <p className={styles.section}>{searchText.readIn(topic.section)}</p>
+          <p className={styles.section}>{searchText.citation(topic.section)}</p>
         </div>
       )}
       {found > 0 && <p className="visually-hidden">{searchText.found(found)}</p>}

@@ -20,7 +20,7 @@ export interface SearchEntry {
   /**
    * The id of the lesson or quiz item that the entry belongs to. One result for each id is listed before any repeats.
    */
-  readonly of: string;
+  readonly parentId: string;
   readonly open: () => void;
 }
 
@@ -37,12 +37,17 @@ export interface SearchableAction {
 interface Content {
   readonly syllabus: Syllabus;
   readonly library: ScenarioLibrary;
-  readonly acts: readonly SearchableAction[];
+  readonly searchableActions: readonly SearchableAction[];
   /** The open lesson. Its steps after the current one are not indexed, to avoid spoilers. */
   readonly lesson: OpenLesson | null;
 }
 
-export const buildSearchEntries = ({ syllabus, library, acts, lesson }: Content): readonly SearchEntry[] => [
+export const buildSearchEntries = ({
+  syllabus,
+  library,
+  searchableActions,
+  lesson,
+}: Content): readonly SearchEntry[] => [
   ...syllabus.lessons.flatMap((candidate) =>
     lessonEntries(candidate, lesson?.lesson.id === candidate.id ? lesson.position.step : Infinity),
   ),
@@ -60,17 +65,25 @@ export const buildSearchEntries = ({ syllabus, library, acts, lesson }: Content)
         title: ruleLabel(id),
         aside: box,
         texts: [line, section],
-        of: id,
+        parentId: id,
         open,
       };
     }),
   ),
-  ...acts.map(({ id, title, help, key, run }): SearchEntry => {
+  ...searchableActions.map(({ id, title, help, key, run }): SearchEntry => {
     const open = () => {
       actions.setPage('run');
       run();
     };
-    return { kind: 'act', id: `act/${id}`, title, aside: key, texts: [searchText.acts[id] ?? help], of: id, open };
+    return {
+      kind: 'act',
+      id: `act/${id}`,
+      title,
+      aside: key,
+      texts: [searchText.actionDescriptions[id] ?? help],
+      parentId: id,
+      open,
+    };
   }),
 ];
 
@@ -87,7 +100,7 @@ function lessonEntries({ id, title, goal, minutes, sections, steps }: Lesson, up
     title,
     aside: searchText.minutes(minutes),
     texts: [goal, sections.join(', ')],
-    of: id,
+    parentId: id,
     open: () => void actions.openLesson(id),
   };
   const stepEntries = steps.slice(0, upTo + 1).map((step, i): SearchEntry => ({
@@ -96,7 +109,7 @@ function lessonEntries({ id, title, goal, minutes, sections, steps }: Lesson, up
     title,
     aside: searchText.step(i + 1, steps.length),
     texts: [...sentencesOf(step.text), ...(step.question ? [step.question.text] : [])],
-    of: id,
+    parentId: id,
     open: () => void actions.openLesson(id, step.id),
   }));
   return [lesson, ...stepEntries];
@@ -108,7 +121,7 @@ const scenarioEntry = ({ name, title, goal, minutes, correction, sections, rules
   title,
   aside: searchText.minutes(minutes),
   texts: [goal, ...sentencesOf(correction), [...sections, ...rules].join(', ')],
-  of: name,
+  parentId: name,
   open: () => void actions.openScenario(name, { playing: true }),
 });
 
@@ -120,7 +133,7 @@ const questionEntries = ({ id, variants }: QuizItem): readonly SearchEntry[] =>
     title: text,
     aside: '',
     texts: [],
-    of: id,
+    parentId: id,
     open: () => actions.openQuizItem(id, form),
   }));
 

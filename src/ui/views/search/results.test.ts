@@ -11,8 +11,17 @@ let find: SearchFunction;
 
 beforeAll(async () => {
   const syllabus = { parts: SYLLABUS_PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
-  const acts = ['setLogs', 'crash'].map((id) => ({ id, title: id, help: '', key: '', run: () => undefined }));
-  find = createSearch(buildSearchEntries({ syllabus, library: await loadLibrary(), acts, lesson: null }), GLOSSARY);
+  const searchableActions = ['setLogs', 'crash'].map((id) => ({
+    id,
+    title: id,
+    help: '',
+    key: '',
+    run: () => undefined,
+  }));
+  find = createSearch(
+    buildSearchEntries({ syllabus, library: await loadLibrary(), searchableActions, lesson: null }),
+    GLOSSARY,
+  );
 });
 
 /** Returns the ids of the results in the order in which the dialog lists them. */
@@ -34,7 +43,7 @@ describe('an exam question', () => {
     ['How many servers can fail in a cluster of seven?', 'lesson/sizes'],
     ['Explain why a leader may not commit entries from previous terms by counting replicas.', 'lesson/figure-8-rule'],
   ])('finds the entries that match most of its keywords: %s', (typed, id) => {
-    expect(find(typed).isPartly).toBe(true);
+    expect(find(typed).isPartialMatch).toBe(true);
     expect(shownFor(typed)).toContain(id);
     expect(shownFor(typed)).not.toContain('act/setLogs');
   });
@@ -44,6 +53,6 @@ test('ignores quotes and punctuation around words', () =>
   expect(shownFor('“Buying a sixth”?')).toEqual(shownFor('buying a sixth')));
 
 test('does not match on stop words', () => {
-  expect(find('pizza with the cheese')).toMatchObject({ groups: [], near: [], isPartly: false });
+  expect(find('pizza with the cheese')).toMatchObject({ groups: [], suggestions: [], isPartialMatch: false });
   expect(find('pizza and snapshots').topic?.name).toBe('Snapshot');
 });

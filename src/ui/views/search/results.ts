@@ -16,7 +16,7 @@ import { rankByKeywords, keywordsOf } from './keywords.ts';
 export interface SearchHit {
   readonly entry: SearchEntry;
   /** The sentence that matches the query, or otherwise the entry's description. */
-  readonly why: string;
+  readonly excerpt: string;
   /** The glossary topic that links to the entry, if the query isn't in the title or the sentence. Otherwise ''. */
   readonly topic: string;
 }
@@ -29,15 +29,15 @@ export interface SearchResultGroup {
 
 export interface SearchResults {
   /** The query after spelling correction, or '' if nothing was corrected. */
-  readonly instead: string;
+  readonly correctedQuery: string;
   /** Whether no entry contains all the terms, so that the results are only the closest matches. */
-  readonly isPartly: boolean;
+  readonly isPartialMatch: boolean;
   /** The terms to highlight. */
   readonly terms: readonly string[];
   readonly topic: GlossaryEntry | null;
   readonly groups: readonly SearchResultGroup[];
   /** Similar terms to suggest when there are no results. */
-  readonly near: readonly string[];
+  readonly suggestions: readonly string[];
   /** The server that the query names, as in "Remove S2", or 0 for none. An action applies to this server. */
   readonly server: ServerId;
 }
@@ -59,8 +59,8 @@ export function createSearch(entries: readonly SearchEntry[], concepts: readonly
   return (typed) => {
     const asTyped = searchTermsOf(typed).map(stripPunctuation);
     // In a whole question, an unknown word is ignored instead of corrected.
-    const terms = asTyped.length > MAX_CORRECTED_TERMS ? asTyped : asTyped.map(spelling.corrected);
-    const instead = terms.join(' ') === asTyped.join(' ') ? '' : terms.join(' ');
+    const terms = asTyped.length > MAX_CORRECTED_TERMS ? asTyped : asTyped.map(spelling.correct);
+    const correctedQuery = terms.join(' ') === asTyped.join(' ') ? '' : terms.join(' ');
     const topic = topicOf(topics, terms);
     // Also search for the topic's standard name, because the query may be a synonym.
     const phrasings = topic ? [terms, searchTermsOf(topic.name)] : [terms];
@@ -92,15 +92,23 @@ export function createSearch(entries: readonly SearchEntry[], concepts: readonly
     const groups = KINDS.map((kind) => {
       const ofKind = ranked.filter(({ entry }) => entry.kind === kind);
       const hits = ofKind.map(({ entry }): SearchHit => {
-        const why = excerptOf(entry, isPartly ? [keywords] : phrasings);
-        const showsTerm = highlighted.some((term) => containsAllTerms([entry.title, why], [term]));
-        return { entry, why, topic: showsTerm || !topic ? '' : topic.name };
+        const excerpt = excerptOf(entry, isPartly ? [keywords] : phrasings);
+        const showsTerm = highlighted.some((term) => containsAllTerms([entry.title, excerpt], [term]));
+        return { entry, excerpt, topic: showsTerm || !topic ? '' : topic.name };
       });
       return { kind, hits: repeatsLast(hits), rank: ofKind[0]?.rank ?? Infinity };
     });
     const found = groups.filter(({ hits }) => hits.length > 0).sort((a, b) => a.rank - b.rank);
-    const near = found.length === 0 && !topic ? spelling.near(terms.join(' ')) : [];
-    return { instead, isPartly: isPartly && found.length > 0, terms: highlighted, topic, groups: found, near, server };
+    const suggestions = found.length === 0 && !topic ? spelling.suggest(terms.join(' ')) : [];
+    return {
+      correctedQuery,
+      isPartialMatch: isPartly && found.length > 0,
+      terms: highlighted,
+      topic,
+      groups: found,
+      suggestions,
+      server,
+    };
   };
 }
 
@@ -165,7 +173,8 @@ function excerptOf({ title, texts }: SearchEntry, phrasings: Phrasings): string 
 
 /** Lists the first hit of each lesson or question before any further hits of the same one. */
 function repeatsLast(hits: readonly SearchHit[]): readonly SearchHit[] {
-  const isFirst = ({ entry }: SearchHit, i: number) => hits.findIndex((hit) => hit.entry.of === entry.of) === i;
+  const isFirst = ({ entry }: SearchHit, i: number) =>
+    hits.findIndex((hit) => hit.entry.parentId === entry.parentId) === i;
   return [...hits.filter(isFirst), ...hits.filter((hit, i) => !isFirst(hit, i))];
 }
 

@@ -7,9 +7,9 @@ const MAX_SUGGESTIONS = 3;
 
 export interface Speller {
   /** Returns the closest known word, or the term itself if it is known or nothing is close. */
-  corrected(term: string): string;
+  correct(term: string): string;
   /** Returns the names closest to the query, or an empty list if none is close. */
-  near(typed: string): readonly string[];
+  suggest(typed: string): readonly string[];
 }
 
 /** `names` are the terms that may be suggested. `texts` supply the known words, and earlier texts win ties. */
@@ -20,16 +20,16 @@ export function createSpeller(names: readonly string[], texts: readonly string[]
   const nearestOf = (words: readonly string[], typed: string, maxDistance: number) =>
     words
       .filter((word) => Math.abs(word.length - typed.length) <= maxDistance)
-      .map((word) => ({ word, far: distance(typed, word) }))
-      .filter(({ far }) => far <= maxDistance)
-      .sort((a, b) => a.far - b.far)
+      .map((word) => ({ word, distance: distance(typed, word) }))
+      .filter(({ distance }) => distance <= maxDistance)
+      .sort((a, b) => a.distance - b.distance)
       .map(({ word }) => word);
   return {
-    corrected(term) {
+    correct(term) {
       if (!/^\p{L}{4,40}$/u.test(term) || containsAllTerms([corpus], [term])) return term;
       return nearestOf(known, term, term.length < 8 ? 1 : 2)[0] ?? term;
     },
-    near(typed) {
+    suggest(typed) {
       const near = nearestOf(names, typed.slice(0, 40), Math.max(1, Math.floor(typed.length / 3)));
       return [...new Set(near)].slice(0, MAX_SUGGESTIONS);
     },

@@ -9,7 +9,7 @@ export const searchText = {
   results: 'Results',
   kinds: { lesson: 'Lessons', scenario: 'Scenarios', question: 'Questions', rule: 'Rules', act: 'Actions' },
   /** Descriptions that replace an action's help text, by action id. */
-  acts: {
+  actionDescriptions: {
     setLogs: 'Enter the logs from an exam question and see which servers can win the next election.',
   } as Readonly<Record<string, string>>,
   minutes: (n: number) => `${n} min`,
@@ -17,15 +17,15 @@ export const searchText = {
   all: (n: number) => `Show all ${n}`,
   everything: 'Back to all results',
   found: (n: number) => pluralize(n, 'result', 'results'),
-  instead: (typed: string, corrected: string) =>
+  corrected: (typed: string, corrected: string) =>
     `No results for “${typed}”. Showing results for “${corrected}” instead.`,
-  partly: 'No result contains all of your search terms. Showing the closest matches.',
+  partialMatch: 'No result contains all of your search terms. Showing the closest matches.',
   nothing: (typed: string) => `No results for “${typed}”.`,
-  near: 'Suggestions',
+  suggestions: 'Suggestions',
   /** Suggested when no known term is close to the query. */
   examples: ['Quorum', 'Partition', 'Heartbeat'],
   /** Spells out a citation such as "§5.4.1, diss. §3.6.1". */
-  readIn: (section: string) => {
+  citation: (section: string) => {
     const [paper = '', dissertation] = section.split(/(?:^|, )diss\. /);
     const part = dissertation?.replace(/^§(\d+)$/, 'chapter $1');
     const sources = [

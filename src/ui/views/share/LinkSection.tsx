@@ -54,7 +54,7 @@ export function LinkSection(props: {
           )}
         </div>
         <p id={`${id}-note`} className={styles.note} data-problem={link?.tooLong || undefined}>
-          {link ? shareText.inLink(link, opensAt) : waits ? shareText.making : shareText.noLink}
+          {link ? shareText.describeLink(link, opensAt) : waits ? shareText.creating : shareText.noLink}
         </p>
         {link?.tooLong && <DownloadFallback />}
         <CopyFeedback copied={copied} />
@@ -74,7 +74,7 @@ export function LinkTargetPicker(props: {
     <ToggleGroup
       label={shareText.opensAt}
       className={styles.targets}
-      choices={targets.map((value) => ({ value, label: shareText.places[value](clock) }))}
+      choices={targets.map((value) => ({ value, label: shareText.targets[value](clock) }))}
       value={props.opensAt}
       onChange={props.onOpensAt}
     />
@@ -163,7 +163,7 @@ export function BaseUrlSection({
 export function CopyFeedback({ copied }: { readonly copied: ReturnType<typeof useCopy>['copied'] }) {
   return (
     <p role="status" className={copied === 'refused' ? styles.copyHint : 'visually-hidden'}>
-      {copied === 'refused' ? shareText.press(isMac()) : copied === 'yes' ? shareText.copied : ''}
+      {copied === 'refused' ? shareText.copyManually(isMac()) : copied === 'yes' ? shareText.copied : ''}
     </p>
   );
 }

@@ -36,7 +36,7 @@ export function QrCodeSection({ link, opensAt }: { readonly link: string; readon
         {code ? <QrPicture code={code} /> : link !== '' && <p>{shareText.noCode}</p>}
       </div>
       <Button unavailable={unavailable} aria-keyshortcuts="A" onClick={() => showLarge(opensAt)}>
-        {shareText.project}
+        {shareText.showFullScreen}
         <kbd className={styles.key} aria-hidden>
           A
         </kbd>

@@ -69,7 +69,7 @@ test('offers the scenario file when the link is too long', () => {
 });
 
 test('disables copying while there is no link', () => {
-  expect(renderLinkSection(null, true)).toHaveTextContent(shareText.making);
+  expect(renderLinkSection(null, true)).toHaveTextContent(shareText.creating);
   expect(renderLinkSection(null)).toHaveTextContent(shareText.noLink);
   expect(screen.getByRole('button', { name: 'Copy link' })).toHaveAttribute('aria-disabled', 'true');
 });

@@ -14,7 +14,7 @@ export const shareText = {
   close: 'Close',
 
   opensAt: 'Opens at',
-  places: {
+  targets: {
     step: () => 'This lesson step',
     question: () => 'The question, unanswered',
     moment: (clock: string) => `Current time (${clock} s)`,
@@ -25,12 +25,12 @@ export const shareText = {
   link: 'Link',
   copyLink: 'Copy link',
   copied: 'Copied',
-  press: manualCopyHint,
+  copyManually: manualCopyHint,
   send: 'Send…',
-  making: 'Creating the link…',
+  creating: 'Creating the link…',
   noLink: 'There is no run yet.',
   /** Describes what the link contains. */
-  inLink: ({ link, hash, servers, commands, branches, tooLong }: ShareLink, opensAt: LinkStart) => {
+  describeLink: ({ link, hash, servers, commands, branches, tooLong }: ShareLink, opensAt: LinkStart) => {
     const length = countText(link.length, 'character', 'characters');
     if (tooLong)
       return `This link has ${length}, which is too long for some chat apps. Send the scenario file instead.`;
@@ -70,7 +70,7 @@ export const shareText = {
   copyMarkdown: 'Copy Markdown link',
 
   code: 'QR code for the link',
-  project: 'Show full screen',
+  showFullScreen: 'Show full screen',
   dense:
     'This QR code is too dense to scan from across a room. For a simpler code, link to the start of the run or to a run with fewer actions.',
   noCode: 'The link is too long for a QR code. Share the scenario file instead.',

@@ -156,7 +156,7 @@ function arrange(props: AnnotationsProps, size: number) {
       reach: item.id === chain?.event?.id ? bullet * 1.8 : bullet,
       ...horizontal,
     }));
-  const gaps = transferGaps(props.diagram.marks, (server) => props.diagram.lives.get(server) ?? []);
+  const gaps = transferGaps(props.diagram.marks, (server) => props.diagram.lifelines.get(server) ?? []);
   const labeledEvents = new Set(rows.map(({ id }) => id));
   const markLabels = props.diagram.marks
     .filter((mark) => mark.at >= seenFrom && mark.at <= Math.min(seenTo, at) && !labeledEvents.has(mark.event))
@@ -194,7 +194,7 @@ function arrange(props: AnnotationsProps, size: number) {
     placeLabels(
       ignoredRequests.map(({ stroke, b }) => ({
         key: `ignored ${stroke.id}`,
-        text: spaceTimeText.noAnswer,
+        text: spaceTimeText.noReply,
         at: b,
         reach: 6,
         strong: false,
@@ -249,7 +249,7 @@ function bulletsOf({ diagram, ids, layout, base, scale }: AnnotationsProps): rea
   const rowY = (server: number) => (ids.includes(server) ? diagramRowY(ids.indexOf(server), layout.row) : undefined);
   const preVotes = preVoteSigns(diagram.strokes, (at) => (at - base) * scale, rowY);
   const terms = ids.flatMap((id, i) => {
-    const pieces = diagram.lives.get(id) ?? [];
+    const pieces = diagram.lifelines.get(id) ?? [];
     return pieces.flatMap((piece, j) =>
       j > 0 && pieces[j - 1]!.term !== piece.term && piece.status !== 'down'
         ? [{ x: (piece.at - base) * scale, y: diagramRowY(i, layout.row) }]

@@ -73,7 +73,7 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, letters
   const name = (dot: TimelineEvent): string => {
     const row = eventRows.get(dot.event);
     return row
-      ? spaceTimeText.told(plainText(spokenSentence(sentenceOf(row))), row.at)
+      ? spaceTimeText.describedEvent(plainText(spokenSentence(sentenceOf(row))), row.at)
       : spaceTimeText.event(dot.event, dot.server, dot.at);
   };
   return (

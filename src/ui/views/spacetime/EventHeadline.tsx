@@ -7,11 +7,11 @@ import { spaceTimeText } from './text.ts';
 
 const selectTerm = (server: number) => (state: State) => state.servers[server]?.currentTerm ?? state.headline.term;
 
-/** Shows the selected event in the headline, or `otherwise` until the event has loaded. */
-export function EventHeadline({ event, otherwise }: { readonly event: number; readonly otherwise: ReactNode }) {
+/** Shows the selected event in the headline, or `placeholder` until the event has loaded. */
+export function EventHeadline({ event, placeholder }: { readonly event: number; readonly placeholder: ReactNode }) {
   const row = useEventRow(event);
   const term = useStore(useMemo(() => selectTerm(row?.server ?? 0), [row]));
-  if (!row) return otherwise;
+  if (!row) return placeholder;
   return (
     <HeadlineText
       term={term}

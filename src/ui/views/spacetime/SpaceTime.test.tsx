@@ -160,7 +160,7 @@ describe('merging adjacent tiles', () => {
   });
 
   test("joins each server's role history into one lifeline", () => {
-    expect(diagram.lives.get(4)?.map(({ role }) => role)).toEqual(['follower', 'candidate']);
+    expect(diagram.lifelines.get(4)?.map(({ role }) => role)).toEqual(['follower', 'candidate']);
     expect(diagram).toMatchObject({ from: 1250 * MS, to: 1290 * MS });
   });
 });

@@ -167,9 +167,9 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
       {!bare && <MiniMap ids={ids} gutter={layout.gutter} width={width} span={visibleSpan} />}
       <p className={styles.hintLine} role="status">
         {diagram.messagesOmitted
-          ? spaceTimeText.tooMany
+          ? spaceTimeText.tooManyMessages
           : diagram.eventsOmitted
-            ? spaceTimeText.walkedOnly
+            ? spaceTimeText.tooManyEvents
             : !collapsed && placed.rounds.ticks.length + placed.rounds.brackets.length > 0
               ? spaceTimeText.folded
               : ''}

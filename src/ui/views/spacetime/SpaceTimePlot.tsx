@@ -127,7 +127,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           width={width}
           behind={behind}
           compact={compact}
-          room={(seenTo - at) * scale > NOTE_WIDTH}
+          hasRoomForNote={(seenTo - at) * scale > NOTE_WIDTH}
         />
       </div>
       <svg className={lines.still} width={1} height={layout.height}>
@@ -182,11 +182,11 @@ interface NowLineProps extends Pick<SpaceTimePlotProps, 'layout' | 'ids' | 'comp
   readonly clientY: number | null;
   readonly behind: boolean;
   /** Whether the note fits to the right of the playhead. */
-  readonly room: boolean;
+  readonly hasRoomForNote: boolean;
 }
 
 /** Draws the playhead, the dotted rows after it, and a note that explains them. */
-function NowLine({ layout, ids, clientY, width, behind, compact, room }: NowLineProps) {
+function NowLine({ layout, ids, clientY, width, behind, compact, hasRoomForNote }: NowLineProps) {
   const { header, row, height } = layout;
   const clock = useStore((state) => formatClock(state.clock));
   const manual = useStore((state) => state.manual);
@@ -202,7 +202,7 @@ function NowLine({ layout, ids, clientY, width, behind, compact, room }: NowLine
       <text className={styles.flagText} x={flagWidth / 2 - 2} y={compact ? 14 : 24} fontSize={compact ? 13 : 15}>
         {compact ? spaceTimeText.now('').replace(/ +s$/, '') : spaceTimeText.now(clock)}
       </text>
-      {!compact && room && (
+      {!compact && hasRoomForNote && (
         <text className={styles.note} x="18" y={header + 12}>
           {(behind ? spaceTimeText.known : manual ? spaceTimeText.chosen : spaceTimeText.ahead).map((text, i) => (
             <tspan key={text} x="18" dy={i * 18}>

@@ -30,7 +30,7 @@ export interface SpaceTimeData {
   readonly from: Micros;
   readonly to: Micros;
   /** Each server's history of roles, by server id. */
-  readonly lives: ReadonlyMap<number, readonly RolePiece[]>;
+  readonly lifelines: ReadonlyMap<number, readonly RolePiece[]>;
   readonly strokes: readonly TimelineMessage[];
   readonly marks: readonly TimelineMark[];
   readonly cuts: readonly LinkCutInterval[];
@@ -101,7 +101,7 @@ export function diagramOf(timelines: readonly TimelineData[]): SpaceTimeData {
   return {
     from: timelines[0]?.from ?? 0,
     to: timelines.at(-1)?.to ?? 0,
-    lives: new Map([...parts].map(([server, pieces]) => [server, joinPieces(pieces)])),
+    lifelines: new Map([...parts].map(([server, pieces]) => [server, joinPieces(pieces)])),
     strokes: [...strokes.values()],
     marks: [...marks.values()],
     cuts: [...cuts.values()],

@@ -29,13 +29,13 @@ interface LifelinesProps extends Omit<DiagramLayerProps, 'layout'> {
 /** Draws each server's roles over time. */
 export const Lifelines = memo(function Lifelines(props: LifelinesProps) {
   const { diagram, ids, layout, base, scale, until, viewAs } = props;
-  const { from, lives } = diagram;
+  const { from, lifelines } = diagram;
   const heights = { ...layout, paused: layout.candidate / 2 };
   return (
     <g className={styles.lifelines} transform={`translate(${(from - base) * scale} 0)`}>
       {ids.map((id, i) => (
         <g key={id} {...dimIfUnknown(id, viewAs)}>
-          {layOutRow(lives.get(id) ?? [], { from, to: until, scale }).bars.map((bar, j) => (
+          {layOutRow(lifelines.get(id) ?? [], { from, to: until, scale }).bars.map((bar, j) => (
             <Lifeline key={j} bar={bar} y={diagramRowY(i, layout.row)} heights={heights} />
           ))}
         </g>
@@ -53,7 +53,7 @@ export const LifelineMarks = memo(function LifelineMarks({
   scale,
   viewAs,
 }: DiagramLayerProps) {
-  const { from, to, lives, marks, strokes } = diagram;
+  const { from, to, lifelines, marks, strokes } = diagram;
   const { bullet, row } = layout;
   const x = (at: Micros) => (at - base) * scale;
   const snapshots = marks.filter(isSnapshot);
@@ -66,11 +66,15 @@ export const LifelineMarks = memo(function LifelineMarks({
       <CompactionMarks
         snapshots={snapshots
           .filter(({ server }) => server === id)
-          .map(({ at }) => ({ x: x(at), y: diagramRowY(i, row), term: pieceAt(lives.get(id) ?? [], at)?.term ?? 0 }))}
+          .map(({ at }) => ({
+            x: x(at),
+            y: diagramRowY(i, row),
+            term: pieceAt(lifelines.get(id) ?? [], at)?.term ?? 0,
+          }))}
         unit={bullet * 0.8}
       />
       <RowMarks
-        row={layOutRow(lives.get(id) ?? [], { from, to, scale })}
+        row={layOutRow(lifelines.get(id) ?? [], { from, to, scale })}
         x={(from - base) * scale}
         y={diagramRowY(i, row)}
         radius={bullet}
@@ -149,7 +153,7 @@ export const EdgeTerms = memo(function EdgeTerms(props: Omit<DiagramLayerProps, 
   return (
     <svg className={lines.still} width={EDGE_INSET * 4} height={height}>
       {ids.map((id, i) => {
-        const pieces = diagram.lives.get(id) ?? [];
+        const pieces = diagram.lifelines.get(id) ?? [];
         const piece = pieceAt(pieces, edge);
         const next = pieceAfter(pieces, edge);
         const crowded = next && (next.at - edge) * scale < 2.2 * bullet;

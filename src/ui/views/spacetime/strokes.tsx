@@ -58,7 +58,7 @@ interface Timer {
   readonly server: number;
   readonly setAt: Micros;
   readonly endsAt: Micros;
-  readonly ran: boolean;
+  readonly expired: boolean;
 }
 
 const selectServer = (state: State) => (state.selection.kind === 'server' ? state.selection.server : 0);
@@ -79,13 +79,13 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
   );
   return timers
     .filter(({ server }) => ids.includes(server))
-    .map(({ server, setAt, endsAt, ran }) => {
+    .map(({ server, setAt, endsAt, expired }) => {
       const y = diagramRowY(ids.indexOf(server), layout.row) + layout.row * 0.3;
       const [x0, x1] = [(setAt - base) * scale, (endsAt - base) * scale];
       return (
         <g key={`${server} ${setAt}`} className={styles.timer}>
           <path d={`M${x0},${y - 5}v5H${Math.max(x0, Math.min(x1, (at - base) * scale))}`} />
-          {!ran && <path className={styles.timerAhead} d={`M${Math.max(x0, (at - base) * scale)},${y}H${x1}`} />}
+          {!expired && <path className={styles.timerAhead} d={`M${Math.max(x0, (at - base) * scale)},${y}H${x1}`} />}
           <path d={`M${x1},${y}v-7m-3,4l3,-4l3,4`} />
           {layout.row >= 60 && chain === null && (
             <>
@@ -93,7 +93,7 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
                 {x1 - x0 > 160 ? spaceTimeText.timerSet : ''}
               </text>
               <text x={x1 - 6} y={y + 14} textAnchor="end">
-                {ran ? spaceTimeText.timerRanOut : spaceTimeText.runsOut(endsAt)}
+                {expired ? spaceTimeText.timerExpired : spaceTimeText.expiresAt(endsAt)}
               </text>
             </>
           )}
@@ -106,7 +106,7 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
 function expiredTimers({ happenings, server, at }: EventRow): readonly Timer[] {
   return happenings.flatMap((happening) =>
     happening.what === 'startsElection' && happening.waited > 0
-      ? [{ server, setAt: at - happening.waited, endsAt: at, ran: true }]
+      ? [{ server, setAt: at - happening.waited, endsAt: at, expired: true }]
       : [],
   );
 }
@@ -119,7 +119,7 @@ function useRunningTimer(server: number, at: Micros): Timer | null {
       const [setAt, endsAt] = [live.timers[2 * (server - 1)], live.timers[2 * (server - 1) + 1]];
       const isRunning =
         setAt !== undefined && endsAt !== undefined && Number.isFinite(setAt) && Number.isFinite(endsAt);
-      setTimer(isRunning ? { server, setAt, endsAt, ran: false } : null);
+      setTimer(isRunning ? { server, setAt, endsAt, expired: false } : null);
     });
     return () => cancelAnimationFrame(frame);
   }, [server, at]);

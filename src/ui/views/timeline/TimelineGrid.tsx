@@ -43,7 +43,7 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, letters, o
   const choose = ({ row, column }: RovingCell) => {
     const cell = cells[row]?.[column - 1];
     const server = ids[row - 1];
-    if (cell) cell.act();
+    if (cell) cell.activate();
     else if (server !== undefined) actions.select({ kind: 'server', server });
   };
   const { at, focused, gridProps, cellProps } = useRovingGrid(
@@ -116,7 +116,7 @@ interface GridCell {
   readonly at: Micros;
   /** The end time, for a cell that covers a period. */
   readonly until?: Micros;
-  readonly act: () => void;
+  readonly activate: () => void;
 }
 
 /** Returns the cells of the first row: the marks, followed by the user's bookmarks. */
@@ -125,13 +125,13 @@ const headerCells = (tiles: readonly TimelineTile[], bookmarks: readonly Bookmar
     key: `mark ${i}`,
     name: timelineText.mark(markLabel(mark), mark.at),
     at: mark.at,
-    act: () => actions.seekEvent(mark.event),
+    activate: () => actions.seekEvent(mark.event),
   })),
   ...bookmarks.map(({ id, note, moment }) => ({
     key: `bookmark ${id}`,
     name: timelineText.bookmark(note, moment.now),
     at: moment.now,
-    act: () => actions.goToBookmark(id),
+    activate: () => actions.goToBookmark(id),
   })),
 ];
 
@@ -144,7 +144,7 @@ function serverCells(tiles: readonly TimelineTile[], id: number, maxCommits: num
     name: timelineText.piece(id, role, status, term, at),
     at: Math.max(at, from),
     until: pieces[i + 1]?.at ?? to,
-    act: () => {
+    activate: () => {
       actions.select({ kind: 'server', server: id });
       actions.seek(at);
     },
@@ -156,7 +156,7 @@ function serverCells(tiles: readonly TimelineTile[], id: number, maxCommits: num
       key: `commit ${event}`,
       name: timelineText.commit(id, index, at),
       at,
-      act: () => actions.seekEvent(event),
+      activate: () => actions.seekEvent(event),
     }));
   return sort<GridCell>([...periods, ...commits], (a, b) => a.at - b.at);
 }

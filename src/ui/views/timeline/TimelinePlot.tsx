@@ -118,7 +118,7 @@ export const TimelinePlot = memo(function TimelinePlot({
   // From one server's perspective, the other rows are dimmed, so don't draw marks on top of them.
   const overlayTiles = useStore((state) => state.viewAs !== 0) ? [] : tiles;
   const until = Number.isNaN(pausedTime) ? Infinity : pausedTime;
-  const yields = useMemo(
+  const flagMovesAside = useMemo(
     () =>
       [...marksOf(tiles), ...configurationSpansOf(tiles)].some(
         ({ at }) => at <= pausedTime && at > pausedTime - FLAG_CLEARANCE / scale,
@@ -129,8 +129,8 @@ export const TimelinePlot = memo(function TimelinePlot({
     const nowX = (pausedTime - base) * scale;
     return Number.isNaN(pausedTime)
       ? null
-      : { from: nowX - 2, to: nowX + nowFlagOffset(yields) + nowFlagWidth(layout) };
-  }, [pausedTime, base, scale, layout, yields]);
+      : { from: nowX - 2, to: nowX + nowFlagOffset(flagMovesAside) + nowFlagWidth(layout) };
+  }, [pausedTime, base, scale, layout, flagMovesAside]);
   const ruler = axis >= 20 && <TimeTicks base={base} from={from} to={to} scale={scale} y={bottom} />;
   const hatching = (
     <g transform={`translate(${x(from)} 0)`}>
@@ -204,7 +204,7 @@ export const TimelinePlot = memo(function TimelinePlot({
       )}
       <EdgeTermBullets layout={layout} edgeTerms={edgeTerms} />
       <DimmedRows layout={layout} ids={ids} width={width} />
-      <NowLine layout={layout} box={strips.nowLine} yields={yields} />
+      <NowLine layout={layout} box={strips.nowLine} flagMovesAside={flagMovesAside} />
       <div
         className={styles.part}
         ref={strips.just}

@@ -71,21 +71,21 @@ interface Props {
   readonly layout: RowLayout;
   readonly box: RefCallback<HTMLElement>;
   /** Whether a mark is at the playhead, so that the flag must move aside. */
-  readonly yields: boolean;
+  readonly flagMovesAside: boolean;
 }
 
 /** The gap between the playhead and its flag that leaves room for a mark. */
 const FLAG_GAP = 13;
 /** Returns the x offset of the flag from the playhead. */
-export const nowFlagOffset = (yields: boolean): number => (yields ? FLAG_GAP - 2 : -2);
+export const nowFlagOffset = (flagMovesAside: boolean): number => (flagMovesAside ? FLAG_GAP - 2 : -2);
 export const nowFlagWidth = ({ screen }: RowLayout): number => (screen === 'phone' ? 44 : 52);
 
 /** Draws the playhead at x = 0, as a vertical line with a flag. */
-export function NowLine({ layout, box, yields }: Props) {
+export function NowLine({ layout, box, flagMovesAside }: Props) {
   const { header, screen, axis, height } = layout;
   const bottom = header + allRowsHeight(layout) + (axis > 0 ? 6 : 0);
-  const gap = yields ? FLAG_GAP : 0;
-  const [x, width] = [nowFlagOffset(yields), nowFlagWidth(layout)];
+  const gap = flagMovesAside ? FLAG_GAP : 0;
+  const [x, width] = [nowFlagOffset(flagMovesAside), nowFlagWidth(layout)];
   const [y, flagHeight] = screen === 'phone' ? [0, 19] : [1, 22];
   return (
     <div ref={box} className={styles.nowLine}>

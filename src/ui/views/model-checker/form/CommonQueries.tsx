@@ -59,7 +59,7 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
       value={String(server)}
       onChange={(to) => void queryFormActions.setQuestion(queryFor(Number(to)))}
     >
-      <SelectOptions of={cluster.servers.map(({ id }) => [String(id), `S${id}`])} />
+      <SelectOptions options={cluster.servers.map(({ id }) => [String(id), `S${id}`])} />
     </SelectField>
   );
   const outcome = isAboutEntry(question) ? question.kind : 'entryLost';
@@ -87,7 +87,7 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
       value={outcome}
       onChange={(to) => void queryFormActions.setQuestion(entry(index, to as EntryQuery['kind']))}
     >
-      <SelectOptions of={Object.entries(queryFormText.outcomes)} />
+      <SelectOptions options={Object.entries(queryFormText.outcomes)} />
     </SelectField>
   );
   const termField = (withTerm: (term: number) => ModelCheckQuery) =>
@@ -98,7 +98,9 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
           value={String(term)}
           onChange={(to) => void queryFormActions.setQuestion(withTerm(Number(to)))}
         >
-          <SelectOptions of={termsAt(cluster, index).map((option) => [String(option), queryFormText.ofTerm(option)])} />
+          <SelectOptions
+            options={termsAt(cluster, index).map((option) => [String(option), queryFormText.ofTerm(option)])}
+          />
         </SelectField>
       </div>
     );
@@ -112,7 +114,7 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
           <ul className={styles.other}>
             {start.logs.map((log, i) => (
               <li key={i} className="mono">
-                {queryFormText.wanted(i + 1, log)}
+                {queryFormText.targetLog(i + 1, log)}
               </li>
             ))}
           </ul>
@@ -150,7 +152,7 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
             }}
           >
             <option value="">{queryFormText.defaultReadMode}</option>
-            <SelectOptions of={READ_MODES.map(({ id, how }) => [id, how])} />
+            <SelectOptions options={READ_MODES.map(({ id, how }) => [id, how])} />
           </SelectField>
         </div>
       )}

@@ -13,70 +13,66 @@ import styles from './Form.module.css';
 const EXAMPLE = { leader: 'S2' };
 const CONDITIONS = OFFERED_CONDITIONS.map((option) => ({
   label: option.label,
-  sought: { kind: 'condition', condition: buildCondition(option) } as const,
-})).filter(({ sought }) => whyUnsupported(sought) === null);
-const GROUPS: Readonly<Record<string, readonly { readonly label: string; readonly sought: QueryGoal }[]>> = {
+  goal: { kind: 'condition', condition: buildCondition(option) } as const,
+})).filter(({ goal }) => whyUnsupported(goal) === null);
+const GROUPS: Readonly<Record<string, readonly { readonly label: string; readonly goal: QueryGoal }[]>> = {
   [queryFormText.properties]: [
-    { label: queryFormText.anyProperty, sought: { kind: 'breaks', property: 'any' } },
+    { label: queryFormText.anyProperty, goal: { kind: 'breaks', property: 'any' } },
     ...catalog.checks.map(({ id }) => ({
       label: queryFormText.violated(checkName(id)),
-      sought: { kind: 'breaks', property: id } as const,
+      goal: { kind: 'breaks', property: id } as const,
     })),
   ],
   [queryFormText.conditions]: CONDITIONS,
   [queryFormText.expectation]: [
-    { label: queryFormText.holds, sought: { kind: 'expect', expect: EXAMPLE } },
-    { label: queryFormText.fails, sought: { kind: 'expect', expect: EXAMPLE, not: true } },
+    { label: queryFormText.holds, goal: { kind: 'expect', expect: EXAMPLE } },
+    { label: queryFormText.fails, goal: { kind: 'expect', expect: EXAMPLE, not: true } },
   ],
 };
 
-function keyOf(sought: QueryGoal): string {
-  if (sought.kind === 'breaks') return sought.property;
-  if (sought.kind === 'condition') return sought.condition.name;
-  return sought.kind === 'expect' && sought.not ? 'not' : sought.kind;
+function keyOf(goal: QueryGoal): string {
+  if (goal.kind === 'breaks') return goal.property;
+  if (goal.kind === 'condition') return goal.condition.name;
+  return goal.kind === 'expect' && goal.not ? 'not' : goal.kind;
 }
 const goalByKey = (key: string): QueryGoal =>
   Object.values(GROUPS)
     .flat()
-    .find(({ sought }) => keyOf(sought) === key)!.sought;
+    .find(({ goal }) => keyOf(goal) === key)!.goal;
 
 /**
  * The form for a custom question: a safety property, a "Run until" condition or a scenario expectation, with an
  * optional condition that excludes runs.
  */
 export function CustomQuery({ question, size }: { readonly question: ModelCheckQuery; readonly size: number }) {
-  const { without, ...sought } = question;
+  const { without, ...goal } = question;
   const set = (to: QueryGoal, excluded: NamedCondition | undefined) =>
     void queryFormActions.setQuestion({ ...to, ...(excluded && { without: excluded }) });
   return (
     <div className={styles.other}>
       <label>
         {queryFormText.goal}
-        <SelectField label={queryFormText.goal} value={keyOf(sought)} onChange={(key) => set(goalByKey(key), without)}>
+        <SelectField label={queryFormText.goal} value={keyOf(goal)} onChange={(key) => set(goalByKey(key), without)}>
           {Object.entries(GROUPS).map(([group, all]) => (
             <optgroup key={group} label={group}>
-              <SelectOptions of={all.map((option) => [keyOf(option.sought), option.label])} />
+              <SelectOptions options={all.map((option) => [keyOf(option.goal), option.label])} />
             </optgroup>
           ))}
         </SelectField>
       </label>
-      {sought.kind === 'condition' && (
-        <Params
-          condition={sought.condition}
-          size={size}
-          onChange={(condition) => set({ ...sought, condition }, without)}
-        />
+      {goal.kind === 'condition' && (
+        <Params condition={goal.condition} size={size} onChange={(condition) => set({ ...goal, condition }, without)} />
       )}
-      {sought.kind === 'expect' && (
+      {goal.kind === 'expect' && (
         <ParsedField
           label={queryFormText.expectation}
           className="mono"
-          text={JSON.stringify(sought.expect)}
-          take={(text) => {
+          text={JSON.stringify(goal.expect)}
+          apply={(text) => {
             const parsed = parseJson(text);
             if (!parsed.ok || typeof parsed.value !== 'object' || Array.isArray(parsed.value))
               return queryFormText.notJson;
-            set({ ...sought, expect: { ...parsed.value } }, without);
+            set({ ...goal, expect: { ...parsed.value } }, without);
             return '';
           }}
         />
@@ -86,13 +82,13 @@ export function CustomQuery({ question, size }: { readonly question: ModelCheckQ
         <SelectField
           label={queryFormText.without}
           value={without?.name ?? ''}
-          onChange={(key) => set(sought, CONDITIONS.find((option) => keyOf(option.sought) === key)?.sought.condition)}
+          onChange={(key) => set(goal, CONDITIONS.find((option) => keyOf(option.goal) === key)?.goal.condition)}
         >
           <option value="">{queryFormText.noExclusions}</option>
-          <SelectOptions of={CONDITIONS.map((option) => [keyOf(option.sought), option.label])} />
+          <SelectOptions options={CONDITIONS.map((option) => [keyOf(option.goal), option.label])} />
         </SelectField>
       </label>
-      {without && <Params condition={without} size={size} onChange={(condition) => set(sought, condition)} />}
+      {without && <Params condition={without} size={size} onChange={(condition) => set(goal, condition)} />}
     </div>
   );
 }
@@ -123,7 +119,7 @@ function Params(props: {
             value={String(args[param.name])}
             onChange={(value) => set(param.type === 'choice' ? value : Number(value))}
           >
-            <SelectOptions of={parameterOptions(param, props.size) ?? []} />
+            <SelectOptions options={parameterOptions(param, props.size) ?? []} />
           </SelectField>
         )}
       </label>

@@ -20,7 +20,7 @@ const LOGS_WIDTH = 245;
 const SMALL = { kind: 'small' } as const;
 
 /** The form for the starting state, the question and the bounds. Enter starts the search. */
-export function QueryForm({ form, isAgain }: { readonly form: ModelCheckForm; readonly isAgain: boolean }) {
+export function QueryForm({ form, hasSearched }: { readonly form: ModelCheckForm; readonly hasSearched: boolean }) {
   const { start, cluster, unsafe } = form;
   const starts = { moment: queryFormText.thisMoment, small: startText(SMALL), [start.kind]: startText(start) };
   return (
@@ -34,7 +34,7 @@ export function QueryForm({ form, isAgain }: { readonly form: ModelCheckForm; re
               value={start.kind}
               onChange={(kind) => void queryFormActions.setStart(kind === 'small' ? SMALL : undefined)}
             >
-              <SelectOptions of={Object.entries(starts)} />
+              <SelectOptions options={Object.entries(starts)} />
             </SelectField>
           </label>
           <div className={styles.cluster}>
@@ -56,7 +56,7 @@ export function QueryForm({ form, isAgain }: { readonly form: ModelCheckForm; re
       </div>
       <div className={styles.foot}>
         <Button look="primary" type="submit">
-          {isAgain ? queryFormText.again : queryFormText.search}
+          {hasSearched ? queryFormText.again : queryFormText.search}
         </Button>
         {start.kind !== 'rule' && (
           <SelectField
@@ -65,7 +65,7 @@ export function QueryForm({ form, isAgain }: { readonly form: ModelCheckForm; re
             onChange={(off) => void queryFormActions.setRuleOff(RULES.find((id) => id === off))}
           >
             <option value="">{start.off ? queryFormText.ruleOn : queryFormText.noRuleOff}</option>
-            <SelectOptions of={RULES.map((id) => [id, ruleName(id)])} />
+            <SelectOptions options={RULES.map((id) => [id, ruleName(id)])} />
           </SelectField>
         )}
       </div>

@@ -8,14 +8,14 @@ interface ParsedFieldProps extends Pick<ComponentProps<'input'>, 'className' | '
   readonly label: string;
   readonly text: string;
   /** Applies the typed text. Returns an error message, or '' if the text is valid. */
-  readonly take: (text: string) => string;
+  readonly apply: (text: string) => string;
 }
 
 /**
  * A text field that validates as the user types. Invalid text stays in the field with an error message, and blocks
  * submitting the form.
  */
-export function ParsedField({ label, text, take, ...input }: ParsedFieldProps) {
+export function ParsedField({ label, text, apply, ...input }: ParsedFieldProps) {
   const id = useId();
   const [draft, setDraft] = useState<{ readonly text: string; readonly problem: string } | null>(null);
   const problem = draft?.problem ?? '';
@@ -31,7 +31,7 @@ export function ParsedField({ label, text, take, ...input }: ParsedFieldProps) {
         aria-describedby={problem ? id : undefined}
         value={draft?.text ?? text}
         onFocus={({ currentTarget }) => currentTarget.select()}
-        onChange={({ currentTarget: { value } }) => setDraft({ text: value, problem: take(value) })}
+        onChange={({ currentTarget: { value } }) => setDraft({ text: value, problem: apply(value) })}
         onBlur={() => problem === '' && setDraft(null)}
       />
       {problem && (
@@ -54,7 +54,7 @@ interface IntegerFieldProps {
 }
 
 export function IntegerField({ label, value, min, max, mayBeEmpty = false, onChange }: IntegerFieldProps) {
-  const take = (text: string): string => {
+  const apply = (text: string): string => {
     const isEmpty = mayBeEmpty && ['', queryFormText.any].includes(text.trim().toLowerCase());
     const number = parseTypedNumber(text);
     if (!isEmpty && !(Number.isInteger(number) && number >= min && number <= max))
@@ -66,7 +66,7 @@ export function IntegerField({ label, value, min, max, mayBeEmpty = false, onCha
     <ParsedField
       label={label}
       text={value === Infinity ? '' : String(value)}
-      take={take}
+      apply={apply}
       className={styles.integer}
       inputMode="numeric"
       placeholder={mayBeEmpty ? queryFormText.any : ''}
@@ -91,8 +91,12 @@ export function SelectField(props: {
   );
 }
 
-export const SelectOptions = ({ of }: { readonly of: readonly (readonly [value: string, label: string])[] }) =>
-  of.map(([value, label]) => (
+export const SelectOptions = ({
+  options,
+}: {
+  readonly options: readonly (readonly [value: string, label: string])[];
+}) =>
+  options.map(([value, label]) => (
     <option key={value} value={value}>
       {label}
     </option>

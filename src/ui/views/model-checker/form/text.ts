@@ -10,7 +10,7 @@ export const queryFormText = {
   outcomes: { entryLost: 'lost', entryOverwritten: 'overwritten', entryCommitted: 'committed' },
   whichEntry: 'Term of the entry',
   ofTerm: (term: number) => `the entry from term ${term}`,
-  wanted: (server: number, log: readonly number[]) => `S${server}: ${log.join(' ') || 'empty'}`,
+  targetLog: (server: number, log: readonly number[]) => `S${server}: ${log.join(' ') || 'empty'}`,
   server: 'Server',
   lacking: 'Missing entry',
   readMode: 'Read mode',

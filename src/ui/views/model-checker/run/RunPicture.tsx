@@ -25,9 +25,9 @@ interface RunPictureProps {
  */
 export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
   const { before, steps } = run;
-  const [selection, setSelection] = useState<{ readonly of: RunDiagram; readonly step: number } | null>(null);
-  const selectedStep = selection?.of === run ? selection.step : null;
-  const selectStep = (step: number) => setSelection({ of: run, step });
+  const [selection, setSelection] = useState<{ readonly run: RunDiagram; readonly step: number } | null>(null);
+  const selectedStep = selection?.run === run ? selection.step : null;
+  const selectStep = (step: number) => setSelection({ run, step });
   const decisive = isOpen ? null : run.decisive;
   const explainedStep = selectedStep ?? decisive?.step ?? (isOpen || steps.length === 0 ? steps.length - 1 : 0);
   const clusters = [before, ...steps.map(({ after }) => after)];

@@ -91,7 +91,7 @@ export function StepDiagram(props: {
       {after.servers.map(
         ({ id, term }) => hasNewTerm(id) && mark(changesAt(id), id, <TermBulletShape term={term} radius={10.5} />),
       )}
-      {'server' in choice && mark(ARRIVES, choice.server, <StepAction act={choice.do} />)}
+      {'server' in choice && mark(ARRIVES, choice.server, <StepAction action={choice.do} />)}
     </svg>
   );
 }
@@ -124,9 +124,9 @@ function StepLifeline({
 }
 
 /** Marks an action on a server. A timeout needs no mark, because its effects are already drawn. */
-function StepAction({ act }: { readonly act: ModelChoice['do'] }) {
-  if (act === 'timeout') return null;
-  if (act !== 'crash' && act !== 'restart') return <path className={styles.actionMark} d="M-7,-20h14l-7,11z" />;
+function StepAction({ action }: { readonly action: ModelChoice['do'] }) {
+  if (action === 'timeout') return null;
+  if (action !== 'crash' && action !== 'restart') return <path className={styles.actionMark} d="M-7,-20h14l-7,11z" />;
   return (
     <g transform="translate(-22 0)">
       <FaultShape kind="stop" unit={10} />
