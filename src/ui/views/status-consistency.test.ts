@@ -54,10 +54,10 @@ const isQuiet = (world: World): boolean =>
 function expectReach(view: PageView, world: World): void {
   const up = world.nodes.filter(({ status }) => status === 'up').map(({ id }) => id);
   for (const { id } of world.nodes) {
-    const there = up.filter((other) => plainly.isLinkOpen(world, id, other));
+    const reached = up.filter((other) => plainly.isLinkOpen(world, id, other));
     expect(serverReachability(view, id)).toEqual({
-      there,
-      back: there.filter((other) => plainly.isLinkOpen(world, other, id)),
+      reached,
+      responding: reached.filter((other) => plainly.isLinkOpen(world, other, id)),
     });
   }
 }
