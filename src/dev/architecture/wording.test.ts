@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isTestFile } from './imports.ts';
 import { parseSource, sourceFiles, textFiles } from './testing/repository.ts';
-import { findNonstandardPhrases, proseStringsIn } from './wording.ts';
+import { commentsAndTitlesIn, findNonstandardPhrases, proseStringsIn, withoutCode } from './wording.ts';
 
 /** These files list what users may type, or values that the package exports, so they keep the released wording. */
 const EXEMPT = [
@@ -23,6 +23,25 @@ test('user-facing text has no nonstandard phrases', () => {
   expect(files.flatMap(({ texts }) => texts).length).toBeGreaterThan(5000);
   expect(files.flatMap(({ path, texts }) => findNonstandardPhrases(path, texts))).toEqual([]);
 });
+
+test('comments and test titles have no nonstandard phrases', () => {
+  const files = textFiles
+    .filter(({ path }) => /\.(tsx?|mjs|css)$/.test(path) && !path.endsWith('architecture/wording.test.ts'))
+    .map(({ path, text }) => ({ path, texts: commentsAndTitlesIn(text) }));
+  expect(files.flatMap(({ texts }) => texts).length).toBeGreaterThan(5000);
+  expect(files.flatMap(({ path, texts }) => findNonstandardPhrases(path, texts))).toEqual([]);
+});
+
+test('the documentation has no nonstandard phrases', () => {
+  const pages = textFiles.filter(({ path }) => path.endsWith('.md'));
+  expect(pages).not.toEqual([]);
+  expect(pages.flatMap(({ path, text }) => findNonstandardPhrases(path, withoutCode(text).split('\n')))).toEqual([]);
+});
+
+test('reads comments and test titles, without the code in them', () =>
+  expect(
+    commentsAndTitlesIn("/**\n * One `dial`\n * two. */\ntest.each([1])('three', () => get('https://a')); // Four."),
+  ).toEqual(['One S1 two.', 'Four.', 'three']));
 
 const findIn = (path: string, code: string) => findNonstandardPhrases(path, proseStringsIn(parseSource(path, code)));
 
