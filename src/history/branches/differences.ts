@@ -85,13 +85,11 @@ function diffMembership(a: World, b: World): BranchDifference[] {
   const [inA, inB] = [a, b].map((world) => configurationText(currentConfiguration(world)));
   const changed = inA === inB ? [] : [{ what: 'members', servers: [], a: inA!, b: inB! } as const];
   const larger = a.nodes.length > b.nodes.length ? a : b;
-  const extraServers = larger.nodes
-    .slice(Math.min(a.nodes.length, b.nodes.length))
-    .map(({ id, status }) => ({
-      server: id,
-      a: larger === a ? status : NOT_ADDED,
-      b: larger === b ? status : NOT_ADDED,
-    }));
+  const extraServers = larger.nodes.slice(Math.min(a.nodes.length, b.nodes.length)).map(({ id, status }) => ({
+    server: id,
+    a: larger === a ? status : NOT_ADDED,
+    b: larger === b ? status : NOT_ADDED,
+  }));
   return [...changed, ...groupByValues('status', extraServers)];
 }
 const NOT_ADDED = 'not added';

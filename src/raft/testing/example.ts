@@ -35,7 +35,7 @@ const input: Input = {
 
 const { server, effects, fired } = step(s1, input, options);
 export const commitIndex = server.volatile.commitIndex; // 1
-export const reasons = fired.map(({ rule, verdict }) => `${rule} ${verdict}`); // 'LR-4 acted', 'CM-1 refused'
+export const reasons = fired.map(({ rule, verdict }) => `${rule} ${verdict}`); // `['LR-4 acted', 'CM-1 refused']`
 export const effectCount = effects.length; // 0: there is nothing to send
 
 // The same step, without the rule that a leader counts replicas only for entries from its current term.

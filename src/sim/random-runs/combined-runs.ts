@@ -1,6 +1,6 @@
 /**
  * Random runs that use all features together: starting logs, busy clients, faults, options that are switched mid-run, and
- * membership changes that add several servers at once. Besides safety and linearizability, they check that every
+ * membership changes that add several servers together. Besides safety and linearizability, they check that every
  * membership change finishes or is aborted once the faults stop, and that a paused server does nothing.
  */
 import { entriesFrom } from '../../raft/core/log.ts';

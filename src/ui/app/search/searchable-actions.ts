@@ -22,7 +22,7 @@ const PANEL_SHORTCUTS: readonly Shortcut['does'][] = [
   'safety',
   'network',
   'clientSettings',
-  'notes',
+  'writeNotes',
   'events',
   'panel',
 ];

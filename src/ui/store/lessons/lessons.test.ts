@@ -253,7 +253,7 @@ test.each(['{', '[]', '{"lessons":{"a":1},"answers":[]}', '{"lessons":{},"answer
 
 test('a scenario whose text has comments, curly quotes and trailing commas can be opened as a lesson', async () => {
   const { actions, state } = await startTestStore();
-  const text = `{ // Of a lecture
+  const text = `{ // For a lecture
     "raftarium": 1, "title": “Three”, "goal": "See it.", "cluster": { "servers": 3, "seed": 1 },
     "steps": [{ "at": 500, "note": "Look." },],
   }`;
