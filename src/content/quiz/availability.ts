@@ -39,7 +39,7 @@ export const availability: readonly QuizItem[] = [
         answers: [
           {
             text: 'S1, still in term 4',
-            misconception: 'A leader keeps its term as long as a majority follows it.',
+            misconception: 'A leader stays in its current term as long as a majority follows it.',
             because: 'S3 rejects S1’s heartbeat and replies with term 30, so S1 steps down.',
           },
           {

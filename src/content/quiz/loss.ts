@@ -70,7 +70,7 @@ export const loss: readonly QuizItem[] = [
             text: 'No, because the entry is committed',
             misconception: 'A committed entry survives any disk failure.',
             because:
-              'The commit depended on S2’s replica. Without that replica, S2 and S3 form a majority that does not have the entry.',
+              'The entry was committed only because S2 had stored it. Without that replica, S2 and S3 form a majority that does not have the entry.',
           },
           {
             text: 'No, because S1 will send the entry again',

@@ -167,7 +167,7 @@ export const membership: readonly QuizItem[] = [
             text: 'One full election timeout must elapse',
             misconception: 'An unfinished change from an earlier term expires after a while.',
             because:
-              'An uncommitted configuration entry can resurface after any amount of time. The new leader prevents this by waiting until an entry from its own term is committed.',
+              'A server with an uncommitted configuration entry could still be elected, no matter how much time has passed. The new leader prevents this by waiting until an entry from its own term is committed.',
           },
         ],
       },

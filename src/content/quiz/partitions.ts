@@ -201,7 +201,7 @@ export const partitions: readonly QuizItem[] = [
           },
           {
             text: 'No server’s entries',
-            misconception: 'A server that voted for a losing candidate sits out the rest of the term.',
+            misconception: 'A server that voted for a losing candidate accepts no entries for the rest of the term.',
             because: 'S2 accepts entries from the leader of its current term, no matter which candidate it voted for.',
           },
         ],

@@ -64,7 +64,7 @@ export const replication: readonly QuizItem[] = [
             text: 'Yes, three replicas are enough',
             misconception: 'Three replicas are enough in a cluster of any size.',
             because:
-              'Three of seven servers is not a majority. The other four servers could elect a leader that does not have the entry.',
+              'Three of seven servers are not a majority. The other four servers could elect a leader that does not have the entry.',
           },
           {
             text: 'No, one more replica is needed',

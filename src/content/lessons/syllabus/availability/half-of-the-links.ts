@@ -102,7 +102,7 @@ export const halfOfTheLinks: Lesson = {
       id: 'restless',
       at: 'more-leaders',
       jump: true,
-      text: 'No matter which server is the leader, either S4 or S5 misses its heartbeats, so the elections keep coming. Three seconds into the run, every server is in term 12 or term 13.',
+      text: 'No matter which server is the leader, either S4 or S5 misses its heartbeats, so elections keep occurring. Three seconds into the run, every server is in term 12 or term 13.',
     },
     {
       id: 'with-prevote',

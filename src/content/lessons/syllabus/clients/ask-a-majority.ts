@@ -85,7 +85,7 @@ export const askAMajority: Lesson = {
           answers: [
             {
               text: 'The old value, after S2 replies',
-              misconception: 'One follower’s acknowledgment is enough to confirm the leader.',
+              misconception: 'One follower’s acknowledgment is enough to confirm leadership.',
               because:
                 'The other three servers elected S3 without S2’s vote. S1 needs acknowledgments from a majority to rule out such an election.',
             },

@@ -142,7 +142,7 @@ export const normalElection: Lesson = {
             },
           ],
         },
-        hint: 'Watch what happens to a follower’s ring when a heartbeat arrives.',
+        hint: 'Watch what happens to a follower’s election timer ring when a heartbeat arrives.',
         until: 'quiet',
         observation: {
           text: 'Which term are the servers in now?',

@@ -36,7 +36,8 @@ export const anOrderedLog: Lesson = {
               text: 'x=1, then x=2, on every server',
               detail: 'x=1 was sent first.',
               misconception: 'Writes are ordered by the time they were sent.',
-              because: 'x=2 arrived first, so S1 put it at index 1. A request does not say when it was sent.',
+              because:
+                'x=2 arrived first, so S1 put it at index 1. A request does not include the time at which it was sent.',
               proof: 'x2-arrives',
             },
             { text: 'x=2, then x=1, on every server', detail: 'x=2 arrives at S1 first.', right: true },

@@ -39,7 +39,7 @@ export const losingALeaderLesson: Lesson = {
             {
               answer: 1,
               misconception: 'The leader notices immediately when it loses contact with its followers.',
-              because: 'A leader sends heartbeats but does not wait to receive any, so S1 continues as before.',
+              because: 'A leader sends heartbeats but does not expect to receive any, so S1 continues as before.',
             },
             {
               answer: [1, 2],
@@ -49,7 +49,7 @@ export const losingALeaderLesson: Lesson = {
             {
               answer: [1, 3, 4, 5],
               misconception: 'A leader also waits for heartbeats.',
-              because: 'S1 is the server that sends the heartbeats. A leader does not wait to receive heartbeats.',
+              because: 'S1 is the server that sends the heartbeats. A leader does not expect to receive any.',
             },
           ],
           otherwise: {

@@ -11,7 +11,7 @@ export const severalCopies: Lesson = {
   minutes: 4,
   sections: ['§2'],
   teacher:
-    'Start by asking what a crash costs: the data, or the availability of the service? Listen for the word ' +
+    'Start by asking what is lost in a crash: the data, or the availability of the service? Listen for the word ' +
     '“backup”. In Raft, every server keeps a replica during normal operation, not just after a crash. Allow four ' +
     'minutes. Next: Majorities and quorums.',
   runs: { one: { text: oneServer }, three: { text: threeCopies } },

@@ -104,7 +104,8 @@ export const theWholeLog: Lesson = {
             {
               answer: [4, 5],
               misconception: 'The candidate’s log has to be longer than the voter’s.',
-              because: 'An identical log is good enough. S3’s log is the same as S2’s, and S3 votes for S2.',
+              because:
+                'The candidate’s log only has to be at least as up-to-date as the voter’s. S3’s log is the same as S2’s, and S3 votes for S2.',
             },
             {
               answer: 3,

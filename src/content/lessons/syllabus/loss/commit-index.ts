@@ -128,7 +128,7 @@ export const commitIndex: Lesson = {
           otherwise: {
             misconception: 'A new leader advances commitIndex by counting the replicas of entries from earlier terms.',
             because:
-              'A leader counts replicas only for entries from its current term (§5.4.2, rule CM-1). When commitIndex advances to such an entry, it covers all the earlier entries too.',
+              'A leader counts replicas only for entries from its current term (§5.4.2, rule CM-1). When commitIndex advances to such an entry, all the earlier entries are committed too.',
           },
         },
         hint: 'Which entry is from S2’s current term?',

@@ -46,7 +46,7 @@ export const lostPromises: Lesson = {
             },
           ],
           otherwise: {
-            misconception: 'Losing a vote does no harm.',
+            misconception: 'Losing votedFor in a crash does no harm.',
             because: 'S2 votes a second time, so S1 and S3 each get two of the three votes in term 1.',
           },
         },

@@ -130,7 +130,7 @@ export const bugOf2015: Lesson = {
           wrong: [
             {
               answer: 2,
-              misconception: 'S2 can already count majorities in the new configuration.',
+              misconception: 'S2 already uses the new configuration to determine a majority.',
               because:
                 'The new configuration is not in S2’s log yet. S2 still uses {S1, S2, S3, S4}, and two of four servers are not a majority.',
             },

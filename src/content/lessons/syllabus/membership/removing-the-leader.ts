@@ -43,7 +43,7 @@ export const removingTheLeader: Lesson = {
           ],
           otherwise: {
             misconception: 'The replica on S2 does not count yet.',
-            because: 'S2 is in C_new, so its replica counts. The replica that is still missing is S3’s.',
+            because: 'S2 is in C_new, so its replica counts. S3 still has to store the entry.',
           },
         },
         hint: 'Which servers are in C_new?',
@@ -109,7 +109,7 @@ export const removingTheLeader: Lesson = {
           kind: 'server',
           right: [1],
           otherwise: {
-            misconception: 'A server that has been removed stays quiet.',
+            misconception: 'A server that has been removed stops sending messages.',
             because:
               'S3 and S4 still receive heartbeats, so they do not time out. S1 receives no heartbeats and does not know that it has been removed.',
           },

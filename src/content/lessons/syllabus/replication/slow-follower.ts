@@ -33,7 +33,7 @@ export const slowFollower: Lesson = {
             },
             {
               text: 'Replies from all three running followers',
-              detail: 'S5 is left out of the count.',
+              detail: 'S1 does not wait for S5.',
               misconception: 'A write has to wait for every server that is up.',
               because: 'S1 needed only its own copy and replies from two followers, which make three out of five.',
             },
