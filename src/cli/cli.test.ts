@@ -257,7 +257,7 @@ describe('invalid input', () => {
     [['swarm', '--minutes', '0'], 'from 1'],
     [['swarm', '--options', 'preVot'], 'Did you mean “preVote”'],
     [['swarm', '--unsafe', 'commitByCount'], 'Did you mean “commitsByCount”'],
-    [['swarm', '--unsafe', 'losesTail,forgetsVote'], 'the same decision'],
+    [['swarm', '--unsafe', 'losesTail,forgetsVote'], 'the same part of the protocol'],
     [['rum'], 'run, check, swarm'],
     [['constructor'], 'run, check, swarm'],
   ])('exits with code 2 for %j', async (args, part) => {

@@ -66,7 +66,7 @@ describe('broken rules in a run’s options', () => {
     ],
     [
       ['losesTail', 'forgetsVote'],
-      /^The option “unsafe” cannot list both losesTail and forgetsVote, because they change the same decision\.$/,
+      /^The option “unsafe” cannot list both losesTail and forgetsVote, because they replace the same part of the protocol\.$/,
     ],
   ])('%j is rejected with a message', (unsafe, sentence) => {
     expect(problem(unsafe)).toMatch(sentence);
@@ -114,7 +114,7 @@ describe('switching a rule during a run', () => {
     executeCommand(world, 'setRule', { rule: 'comparesTerm', state: 'off' });
     const { refusal } = executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
     expect(commandRejectionText(refusal!)).toBe(
-      'The comparison of log lengths (RV-3) is already off and affects the same decision. Turn that rule back on first.',
+      'The comparison of log lengths (RV-3) is already off, and these two rules cannot be off at the same time. Turn that rule back on first.',
     );
     expect(world.unsafe).toEqual(['comparesTerm']);
   });

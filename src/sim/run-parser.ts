@@ -112,7 +112,7 @@ function readUnsafe(raw: unknown): readonly MutantId[] {
     const conflicting = conflictingMutant(id, ids);
     if (conflicting !== undefined)
       throw new Problem(
-        `The option “unsafe” cannot list both ${id} and ${conflicting}, because they change the same decision.`,
+        `The option “unsafe” cannot list both ${id} and ${conflicting}, because they replace the same part of the protocol.`,
       );
   }
   return sortMutants(ids);

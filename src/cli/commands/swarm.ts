@@ -66,7 +66,7 @@ ${optionsFlagHelp(90, 'Turn on these protocol options and turn off all others (d
                         follower. "safe" selects the last four.
   --retries <mode>      Set how clients retry writes: none, sessions, or blind (retry
                         without a session)
-  --clocks <mode>       Set the servers' clocks to good or bad. With "bad", clocks can
+  --clocks <mode>       Set the clock behavior: "good" or "bad". With "bad", clocks can
                         drift, stop or jump even in runs that use lease reads.
   --page <url>          Set the base URL of links (default: ${DEFAULT_PAGE_URL})
   -h, --help            Print help

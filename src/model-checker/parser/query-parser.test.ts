@@ -176,6 +176,6 @@ test.each([
   ['entry 0 be lost', 'numbered from 1'],
   ['{leader: S3}', 'expectation is not valid'],
   ['{"leader": "S1", "leader": "S2"}', 'twice'],
-  ['{"leader": "S1"} twice', 'Ask about one expectation'],
+  ['{"leader": "S1"} twice', 'with a single JSON object'],
   ['S3 win '.repeat(2000), 'too long'],
 ])('explains why it rejects question %#', (text, reason) => expect(rejection(text).problem).toContain(reason));

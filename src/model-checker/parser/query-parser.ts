@@ -74,5 +74,8 @@ function readExpectation(typed: string): ParsedQuery {
   const query = matchQuery(normalize(`${typed.slice(0, start)} {} ${typed.slice(end)}`), matchMain);
   if (query !== null) return { ok: true, query };
   const forms = ['{...}', 'not {...}', '{...} before S1 crashes'].map((form) => `“${form}”`);
-  return { ok: false, problem: `${rejection(typed)} Ask about one expectation, as in ${formatList(forms, 'or')}.` };
+  return {
+    ok: false,
+    problem: `${rejection(typed)} Write the question as ${formatList(forms, 'or')}, with a single JSON object in place of {...}.`,
+  };
 }

@@ -135,7 +135,7 @@ describe('the explanation of a read', () => {
     const { missing, story } = explainToText(
       scriptedHistory([...LEASES, ISOLATE_LEADER, slow, 450, set('2', 3, 2), 70, get('lease', 1), 30]),
     );
-    expect(missing.at(-1)).toMatch(/^S\d was elected while S1 still trusted its lease\.$/);
+    expect(missing.at(-1)).toMatch(/^S\d was elected while S1 still considered its lease valid\.$/);
     expect(story).toMatch(/S1 now holds a lease until.*clock to run at 10%/s);
   });
 

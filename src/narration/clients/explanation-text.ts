@@ -52,7 +52,7 @@ function waitText(wait: OperationWait, now: Micros): RichText {
 function whyBehind(server: ServerId, newLeader: ServerId, { by }: StaleReadDiagnosis['answer']): readonly RichText[] {
   if (newLeader === 0) return [];
   return by === 'lease'
-    ? [say`${S(newLeader)} was elected while ${S(server)} still trusted its lease.`]
+    ? [say`${S(newLeader)} was elected while ${S(server)} still considered its lease valid.`]
     : [say`${S(server)} had not learned that ${S(newLeader)} was elected in a later term.`];
 }
 

@@ -162,12 +162,12 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
     acted: template(['leaderCommit', 'commitIndex'], (me, leaderCommit, commitIndex) =>
       leaderCommit === commitIndex
         ? say`${S(me)} advances its commitIndex to ${leaderCommit} to match leaderCommit.`
-        : say`Although leaderCommit is ${leaderCommit}, ${S(me)} advances commitIndex only to ${commitIndex}, the last entry that this request confirms.`,
+        : say`Although leaderCommit is ${leaderCommit}, ${S(me)} advances commitIndex only to ${commitIndex}, the last entry that this request shows to match the leader's log.`,
     ),
     broken: template(
       ['verified', 'commitIndex'],
       (me, verified, commitIndex) =>
-        say`${S(me)} advances commitIndex to ${commitIndex}, although the request confirms ${verified === 0 ? 'none of its entries' : `its log only through entry ${verified}`}. ${ruleIsOff('commitsOwnEnd')}`,
+        say`${S(me)} advances commitIndex to ${commitIndex}, although the request ${verified === 0 ? "does not show that any of its entries match the leader's" : `shows that its log matches the leader's only through entry ${verified}`}. ${ruleIsOff('commitsOwnEnd')}`,
     ),
     decides: ['learnsCommit'],
   },

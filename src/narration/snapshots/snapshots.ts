@@ -139,7 +139,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
     broken: template(
       ['lastIncludedIndex'],
       (me, last) =>
-        say`${S(me)} lets the snapshot replace its entire log, although the log contains entry ${last}, the last entry in the snapshot. ${ruleIsOff('dropsLogForSnapshot')}`,
+        say`${S(me)} replaces its entire log with the snapshot, although the log contains entry ${last}, the last entry in the snapshot. ${ruleIsOff('dropsLogForSnapshot')}`,
     ),
     decides: ['receivesChunk', 'installs'],
   },

@@ -50,7 +50,7 @@ export const FIGURE_2_RULES = {
     'Stale request',
     '§5.1, diss. §3.3',
     'A server rejects a request from an earlier term and includes its currentTerm in the reply.',
-    'These rejections are reported under Stale RequestVote (RV-1) and Stale AppendEntries (AE-1).',
+    'The simulator lists these rejections under the rules Stale RequestVote (RV-1) and Stale AppendEntries (AE-1).',
   ),
   'TM-3': defineServerRule(
     'Stale reply',

@@ -5,7 +5,7 @@ export const AVAILABILITY_MUTANTS = {
   preVoteNamesOwnTerm: {
     rule: 'PV-3',
     number: 'M36',
-    short: 'term rule for pre-votes',
+    short: 'use of the proposed term in granted pre-votes',
     label: 'A granted pre-vote carries the voter’s own term',
     help: 'A granted pre-vote carries the proposed term. If it carried the voter’s own term, it could look stale and would not be counted.',
     change: { termOfPreVote: (_asked, currentTerm) => currentTerm },
@@ -13,7 +13,7 @@ export const AVAILABILITY_MUTANTS = {
   timerHearsPreVotes: {
     rule: 'PV-4',
     number: 'M37',
-    short: 'timer rule for pre-votes',
+    short: 'rule that PreVote does not reset the election timer',
     label: 'Replying to PreVote resets the election timer',
     help: 'A PreVote request does not reset the receiver’s election timer. Otherwise, a server that cannot win can keep the other servers from timing out.',
     change: { restartsTimerOnPreVote: () => true },
@@ -29,7 +29,7 @@ export const AVAILABILITY_MUTANTS = {
   ignoresSuccessor: {
     rule: 'CQ-3',
     number: 'M38',
-    short: 'transfer exception to leader stickiness',
+    short: 'rule that leadership transfers bypass leader stickiness',
     label: 'Leader stickiness blocks even the target of a leadership transfer',
     help: 'Leader stickiness does not apply to an election started by TimeoutNow. Otherwise, a leadership transfer is as disruptive as a leader crash.',
     change: { staysLoyal: () => true },

@@ -36,7 +36,7 @@ export const FIGURE_2_MUTANTS = {
   countsUnwrittenCopy: {
     rule: 'PS-3',
     number: 'M18',
-    short: 'disk check for the leader’s own replica',
+    short: 'rule that a leader counts its own replica only once it is on disk',
     label: 'A leader counts its own replica before writing it to disk',
     help: 'A leader counts its own replica only after the entry is on its disk. Otherwise, a crash can destroy a replica that was already counted.',
     change: { ownCopy: (_durable, last) => last },
@@ -44,7 +44,7 @@ export const FIGURE_2_MUTANTS = {
   ignoresTermOfReplies: {
     rule: 'TM-1',
     number: 'M33',
-    short: 'higher-term check on replies',
+    short: 'check for a higher term in replies',
     label: 'A leader ignores higher terms in replies',
     help: 'A leader must step down when it sees a higher term, even in a reply. Otherwise, a stale leader keeps acting as the leader.',
     change: {
@@ -114,7 +114,7 @@ export const FIGURE_2_MUTANTS = {
   timerHearsRefusals: {
     rule: 'RV-5',
     number: 'M31',
-    short: 'timer rule for denied votes',
+    short: 'rule that denying a vote does not reset the election timer',
     label: 'Denying a vote resets the election timer',
     help: 'A server does not reset its election timer when it denies a vote. Otherwise, a candidate that cannot win can keep the other servers from timing out.',
     change: { restartsTimerOnVote: () => true },
@@ -138,7 +138,7 @@ export const FIGURE_2_MUTANTS = {
   acceptsOldLeader: {
     rule: 'AE-1',
     number: 'M14',
-    short: 'stale leader check',
+    short: 'rejection of AppendEntries from earlier terms',
     label: 'A follower accepts entries from the leader of an earlier term',
     help: 'A follower rejects AppendEntries from an earlier term. Otherwise, a stale leader can overwrite a newer leader’s entries.',
     change: { refusesOldLeader: () => false },
@@ -170,7 +170,7 @@ export const FIGURE_2_MUTANTS = {
   truncatesAlways: {
     rule: 'AE-4',
     number: 'M15',
-    short: 'retention of matching entries',
+    short: 'rule that a follower keeps matching entries',
     label: 'A follower truncates its log even when there is no conflict',
     help: 'A follower truncates its log only at a conflict. Otherwise, a delayed AppendEntries can delete entries that the follower has already acknowledged.',
     change: { conflict: (log, { prevLogIndex }) => (prevLogIndex < lastIndex(log) ? prevLogIndex + 1 : 0) },
@@ -178,7 +178,7 @@ export const FIGURE_2_MUTANTS = {
   commitsOwnEnd: {
     rule: 'AE-5',
     number: 'M12',
-    short: 'limit on a follower’s commitIndex',
+    short: 'rule that a follower’s commitIndex stops at the last new entry',
     label: 'A follower advances commitIndex over unchecked entries',
     help: 'A follower advances commitIndex only over entries that the current AppendEntries has confirmed to match the leader’s log.',
     change: {

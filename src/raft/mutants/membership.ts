@@ -38,7 +38,7 @@ export const MEMBERSHIP_MUTANTS = {
   changesBeforeCommit: {
     rule: 'MC-5',
     number: 'M23',
-    short: 'commit-before-reconfiguring rule',
+    short: 'rule that a new leader commits an entry before changing membership',
     label: 'A new leader changes the configuration before committing an entry from its term',
     help: 'A leader must commit an entry from its current term before it changes the configuration. Otherwise, an earlier leader’s uncommitted change can still take effect.',
     change: { mayChangeIn: () => true },
@@ -54,7 +54,7 @@ export const MEMBERSHIP_MUTANTS = {
   resignsEarly: {
     rule: 'MC-8',
     number: 'M39',
-    short: 'step-down rule for a removed leader',
+    short: 'rule that a leader stays until its removal is committed',
     label: 'A removed leader steps down before its removal is committed',
     help: 'A removed leader continues to lead until its removal is committed. Otherwise, it can be reelected and step down again indefinitely.',
     change: { leadsOnRemoved: () => false },

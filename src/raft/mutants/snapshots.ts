@@ -14,7 +14,7 @@ export const SNAPSHOT_MUTANTS = {
   dropsLogForSnapshot: {
     rule: 'SN-7',
     number: 'M29b',
-    short: 'retention of entries after a snapshot',
+    short: 'rule that a follower keeps the entries after a snapshot',
     label: 'A snapshot replaces the entire log, even if the log matches',
     help: 'If a follower has a snapshot’s last entry, it keeps the later entries, because the leader may have counted them toward a majority.',
     change: { keepsLog: () => false },
@@ -22,7 +22,7 @@ export const SNAPSHOT_MUTANTS = {
   refusesBelowSnapshot: {
     rule: 'SN-9',
     number: 'M35',
-    short: 'snapshot exception to the consistency check',
+    short: 'rule that compacted entries pass the consistency check',
     label: 'A follower rejects AppendEntries that overlaps its snapshot',
     help: 'The entries in a snapshot are committed, so they match the leader’s log. Rejecting them makes the leader decrease nextIndex for no reason.',
     change: { consistent: (log, { prevLogIndex, prevLogTerm }) => termAt(log, prevLogIndex) === prevLogTerm },

@@ -36,7 +36,8 @@ const SENTENCES = {
   manualClock: () => 'With the manual clock, every message waits until you deliver it. Choose Deliver instead.',
   clockIsSo: ({ clock }) => `The clock is already ${clock === 'manual' ? 'manual' : 'automatic'}.`,
   ruleIsSo: ({ rule, state }) => `The ${rule} is already ${state}.`,
-  ruleHasRival: ({ rule }) => `The ${rule} is already off and affects the same decision. Turn that rule back on first.`,
+  ruleHasRival: ({ rule }) =>
+    `The ${rule} is already off, and these two rules cannot be off at the same time. Turn that rule back on first.`,
   optionIsSo: ({ option, state }) => `The ${option} option is already ${state}.`,
   presetIsSo: ({ preset }) => `The options already match the ${preset} preset.`,
   notApplied: ({ server, index, applied }) =>

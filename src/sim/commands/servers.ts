@@ -172,7 +172,7 @@ export const SERVER_COMMANDS = [
     sentence: ({ server }) => `You make the minimum election timeout expire at S${server}.`,
     summary: ({ server }) => `S${server}’s minimum timeout expires`,
     consequence:
-      'A follower can now vote for a candidate. A leader that is adding a server allows another catch-up round or aborts the change.',
+      'A follower can now vote for a candidate. A leader that is adding a server treats the current catch-up round as too slow.',
     verb: 'Expire',
     isOffered: ({ server }) => server?.status === 'up' && server.hearsLeader === true,
   }),

@@ -25,7 +25,7 @@ history, add "linearizable": true to the scenario's expectations.
 Arguments:
   <scenario>        A scenario file, a link, or the name of a built-in scenario
   <submission>      A link, a file that contains links, or a directory of such files.
-                    Only the part of the run up to where the link opens is graded.
+                    The run is graded only up to the point at which the link opens it.
 
   Put links in quotes, because the shell treats # as the start of a comment.
 

@@ -137,7 +137,7 @@ const commonFields = {
   ask: optional(askSchema),
   label: optional(
     described(
-      'A name for the point just after this step, such as "third-vote". Lessons and “until” refer to it.',
+      'A name for the point just after this step, such as "third-vote". Lessons and the “until” field of a question use this name to refer to that point.',
       labelSchema('A label'),
     ),
   ),

@@ -38,7 +38,7 @@ export const dialogText = {
   keyEvents: {
     title: 'Key events',
     note: '“Next key event” stops at',
-    none: 'Select at least one kind of event. Otherwise, “Next key event” has nowhere to stop.',
+    none: 'Select at least one kind of event. Otherwise, “Next key event” has no events to stop at.',
     interests: {
       role: 'role changes, such as becoming a candidate or stepping down',
       vote: 'granted votes',

@@ -122,7 +122,7 @@ export const logEditorText = {
   safetyHeading: 'Which entries are safe',
   fate: { safe: 'Safe', open: 'May be lost', removed: 'Will be deleted' } satisfies Record<EntrySafetyStatus, string>,
   legend:
-    'An entry is safe if no future leader can overwrite it. A colored base marks an entry that is stored on a majority, and a dashed border marks an entry that is not.',
+    'An entry is safe if no future leader can overwrite it. A colored bottom edge marks an entry that is stored on a majority, and a dashed border marks an entry that is not.',
   noEntries: 'There are no entries yet.',
   describeRange: (range: EntrySafetyRange) => {
     const { fate, first, last, holders, majority, rivals } = range;

@@ -44,7 +44,7 @@ export const modelCheckerText = {
       : `Runs in which more than ${pluralize(flights, 'message is', 'messages are')} delayed at the same time.`,
   needed: (rule: MutantId) => `Is the ${ruleName(rule)} needed?`,
   need: {
-    progress: 'Yes. The five safety properties hold without this rule, but the cluster behaves worse in other ways.',
+    progress: 'Yes. The five safety properties hold without this rule, but turning it off causes other problems.',
     beyond: 'Yes. The rule is needed for safety, but only in runs that the model checker does not cover.',
   },
   withoutIt: (why: string) => `Without this rule: ${why}`,

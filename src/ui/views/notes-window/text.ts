@@ -10,7 +10,9 @@ export const notesWindowText = {
   presentation: 'On screen',
   blank: 'The screen is blank.',
   step: (step: number, total: number) =>
-    total === 0 ? 'This run has no steps, so the clicker moves between key events.' : `Step ${step} of ${total}`,
+    total === 0
+      ? 'This run has no steps, so the presentation moves from one key event to the next.'
+      : `Step ${step} of ${total}`,
   now: 'Current step',
   notes: 'Notes for this step',
   teacher: 'Notes for the whole lesson',

@@ -72,15 +72,15 @@ export const shareText = {
   code: 'QR code for the link',
   showFullScreen: 'Show full screen',
   dense:
-    'This QR code is too dense to scan from across a room. For a simpler code, link to the start of the run or to a run with fewer actions.',
+    'This QR code is too dense to scan from across a room. For a simpler QR code, link to the start of the run or to a run with fewer actions.',
   noCode: 'The link is too long for a QR code. Share the scenario file instead.',
   codeTitle: 'Scan to open',
   codeOpens: {
-    step: () => 'The code opens this lesson step, so that students can answer on their own devices.',
-    question: () => 'The code opens this question, so that students can answer on their own devices.',
-    moment: (clock: string) => `The code opens this run, paused at ${clock} s.`,
-    start: () => 'The code opens this run from the start.',
-    blank: () => 'The code opens a new cluster.',
+    step: () => 'The QR code opens this lesson step, so that students can answer on their own devices.',
+    question: () => 'The QR code opens this question, so that students can answer on their own devices.',
+    moment: (clock: string) => `The QR code opens this run, paused at ${clock} s.`,
+    start: () => 'The QR code opens this run from the start.',
+    blank: () => 'The QR code opens a new cluster.',
   } satisfies Record<LinkStart, (clock: string) => string>,
 
   export: 'Export',

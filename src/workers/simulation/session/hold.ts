@@ -41,7 +41,8 @@ export function setHold(session: SimulationSession, at: Moment | null, exhausted
 
 const isMoment = ({ events, now }: Moment): boolean =>
   [events, now].every((number) => Number.isSafeInteger(number) && number >= 0);
-const INVALID_MOMENT = 'The hold position must have an event count and a time in microseconds, both 0 or more.';
+const INVALID_MOMENT =
+  'The point at which playback stops must have an event count and a time in microseconds, both 0 or more.';
 
 function simulateTo(history: History, { events, now }: Moment, exhausted: () => boolean): void {
   const at = { events, now: Math.min(now, latestReachableTime(history)) };

@@ -80,7 +80,7 @@ const MISSING_TEXT = {
   server: 'This server does not exist in this run.',
   client: 'This client does not exist at this point in the run.',
   message: 'This message is no longer in flight.',
-  link: 'This link does not exist in this run.',
+  link: 'This network link does not exist in this run.',
   entry: 'This entry is no longer in any log.',
   event: 'This event is no longer in the recorded history.',
 } satisfies Record<Selection['kind'], string>;

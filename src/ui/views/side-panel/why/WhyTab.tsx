@@ -28,7 +28,7 @@ const labels = {
   latest: 'Nothing is selected, so here is the latest key event:',
   link: 'There is nothing to explain about a link, so here is the latest key event:',
   nothing: 'Nothing has happened yet.',
-  unknown: 'Nothing in this run answers that question.',
+  unknown: 'No explanation is available for that question in this run.',
   gone: {
     event: 'This event is not part of the current branch.',
     message: 'This message is no longer in flight.',
