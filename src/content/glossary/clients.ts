@@ -138,7 +138,7 @@ export const clients: GlossarySection = {
       name: 'Monotonic reads',
       aliases: ['read your writes', 'sequential consistency', 'back in time'],
       definition:
-        'Monotonic reads guarantee that a client never sees older state than it has already seen. The client sends the highest log index that it has seen with each request, but it can still miss recent writes by other clients.',
+        'Monotonic reads guarantee that a client never sees older state than it has already seen. With each request, the client sends the highest log index that it has seen. The client can still miss recent writes by other clients.',
       section: 'diss. §6.4.1',
       links: [
         'lesson/reading-at-followers',

@@ -161,7 +161,8 @@ export const elections: readonly QuizItem[] = [
           },
           {
             text: 'A new leader is elected after one split vote',
-            misconception: 'After a split vote, one candidate gets ahead even if all timeouts are equal.',
+            misconception:
+              'After a split vote, one candidate times out before the others even if all timeouts are equal.',
             because: 'The candidates all time out at the same time again, so the next term also has a split vote.',
           },
           {
@@ -229,7 +230,7 @@ export const elections: readonly QuizItem[] = [
           },
           {
             text: 'A committed entry is overwritten',
-            misconception: 'In a rushed election, a server with an outdated log can win.',
+            misconception: 'If election timeouts are too short, a server with an outdated log can win.',
             because:
               'The election restriction does not depend on timing: a server always denies its vote to a candidate whose log is less up-to-date than its own (§5.4.1, rule RV-3).',
           },

@@ -334,7 +334,7 @@ export const membership: readonly QuizItem[] = [
             text: 'It shuts itself down',
             misconception: 'A removed server is notified of its removal.',
             because:
-              'The leader has stopped sending to the removed server, so that server does not know that it was removed.',
+              'The leader has stopped sending AppendEntries to the removed server, so that server does not know that it was removed.',
           },
           {
             text: 'It starts elections',

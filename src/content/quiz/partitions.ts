@@ -38,7 +38,7 @@ export const partitions: readonly QuizItem[] = [
           },
           {
             text: 'Yes, but S2 may overwrite the entry',
-            misconception: 'A new leader can be missing an entry that is committed in an earlier term.',
+            misconception: 'A new leader can be missing an entry that was committed in an earlier term.',
             because:
               'The majority that stores the entry overlaps the majority that elected S2, so the election restriction guarantees that S2 has the entry.',
           },

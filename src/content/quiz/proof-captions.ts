@@ -33,7 +33,7 @@ export const PROOF_CAPTIONS: Readonly<Record<string, string>> = {
   q31: 'Disjoint majorities have elected two leaders in term 2.',
   q32: 'S2 has only one of the two votes it needs, because S3 is no longer a member.',
   q33: 'S1 was removed and receives no heartbeats, so it starts an election in term 2.',
-  q34: 'The read that overlapped the write x=1 missed it, but the next read returned 1.',
+  q34: 'The read that overlapped the write x=1 did not see that write, but the next read returned 1.',
   q35: 'The write x=2 completed on S3, and then S1 returned the stale value 1.',
   q36: 'Only S2 replies to S1’s new heartbeats, so C1’s read keeps waiting.',
   q37: 'After C1 read 2, C3 still read 1 from S3, but C1’s next read waited for S3 to catch up.',

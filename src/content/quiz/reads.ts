@@ -214,7 +214,7 @@ export const reads: readonly QuizItem[] = [
             text: 'Up to its own current commitIndex',
             misconception: 'A follower’s commitIndex covers every committed entry.',
             because:
-              'A follower learns that an entry is committed later than the leader does, so its commitIndex can be out of date.',
+              'The leader is the first to learn that an entry is committed, so a follower’s commitIndex can be out of date.',
           },
           {
             text: 'Up to the highest index that the client has seen',

@@ -75,7 +75,7 @@ export const safety: readonly QuizItem[] = [
           },
           {
             text: 'Responding to the client that sent the command',
-            misconception: 'Responding to the client protects an entry.',
+            misconception: 'An entry cannot be overwritten once the leader has responded to the client.',
             because:
               'A response does not make an entry safe. The leader must wait until the entry is committed before it responds.',
           },

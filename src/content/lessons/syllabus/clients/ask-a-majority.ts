@@ -169,7 +169,7 @@ export const askAMajority: Lesson = {
     {
       id: 'summary',
       text:
-        'Both read modes make the leader hear from a majority after the read arrives (§8). Replies to earlier ' +
+        'In both read modes, the leader must hear from a majority after the read arrives (§8). Replies to earlier ' +
         'heartbeats are not enough, because a new leader may have been elected since then. Neither read mode ' +
         'depends on clocks.',
     },

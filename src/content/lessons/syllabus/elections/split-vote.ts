@@ -108,7 +108,7 @@ export const splitVote: Lesson = {
             {
               answer: 3,
               misconception: 'After a split vote, it is the other candidate’s turn.',
-              because: 'Candidates do not take turns. S3’s election timer simply had longer to run than S1’s.',
+              because: 'Candidates do not take turns. S3 simply had more time left on its election timer than S1 did.',
             },
             {
               answer: [1, 3],
@@ -121,7 +121,7 @@ export const splitVote: Lesson = {
             because: 'S1’s election timer expired first, so S1 was the only candidate in term 2.',
           },
         },
-        hint: 'Which server’s ring is almost empty?',
+        hint: 'Which server’s election timer ring is almost empty?',
         until: 'term-2-led',
         observation: {
           text: 'In which term did S1 become leader?',

@@ -93,7 +93,7 @@ export const losingALeaderLesson: Lesson = {
           answers: [
             {
               text: 'x=8 is committed',
-              detail: 'S1 is still a leader, so its writes still count.',
+              detail: 'S1 is still a leader, so it can still get writes committed.',
               misconception: 'Every write that a leader accepts is committed.',
               because:
                 'A write has to be stored on a majority to be committed. S1 can reach only S2, so x=8 is stored on just two of the five servers.',
@@ -182,7 +182,7 @@ export const losingALeaderLesson: Lesson = {
           text: 'What happened to x=8 in S1’s log?',
           answers: [
             { text: 'S1 deleted it.', right: true },
-            { text: 'S1 moved it after x=9.' },
+            { text: 'S1 moved it to the index after x=9.' },
             { text: 'S1 kept it at index 2.' },
           ],
         },

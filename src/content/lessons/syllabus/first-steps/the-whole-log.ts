@@ -110,7 +110,7 @@ export const theWholeLog: Lesson = {
             {
               answer: 3,
               misconception:
-                'A server that voted in one term cannot vote in the next, or it votes only for a candidate with an identical log.',
+                'A server cannot vote in two consecutive terms, or can vote only for a candidate whose log is identical to its own.',
               because:
                 'S4 and S5 can vote again in term 3. Their logs are empty, so S2’s log is more up-to-date than theirs.',
             },

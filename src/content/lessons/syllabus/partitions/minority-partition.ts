@@ -124,7 +124,7 @@ export const minorityPartition: Lesson = {
           answers: [{ text: 'Two: S3 and S4.' }, { text: 'Three: S3, S4 and S5.', right: true }, { text: 'All five.' }],
         },
         because:
-          'S5 acknowledged the third copy of x=2, so S3 advanced commitIndex to 1 (§5.3, rule CM-1). S1 cannot replicate x=1 on a majority.',
+          'S5 was the third server to store x=2 and acknowledged it, so S3 advanced commitIndex to 1 (§5.3, rule CM-1). S1 cannot replicate x=1 on a majority.',
       },
       claims: ['stale-leader-cannot-commit-new-entries', 'commits-with-a-majority', 'followers-learn-of-commits'],
     },

@@ -11,7 +11,7 @@ export const threeServers: Lesson = {
   sections: ['§5.4.2'],
   teacher:
     'Before the first step, ask the class to plan which server must be the leader in each term. The problem ' +
-    'takes four successful elections, counting the election of the leader that creates the lost entry. Afterward, you can let volunteers try to reproduce the problem with fewer. The second ' +
+    'takes four successful elections, counting the election of the leader that creates the lost entry. Afterward, you can let volunteers try to reproduce the problem with fewer elections. The second ' +
     'run asks whether four replicas out of five are safe, with every rule turned on. Allow 7 minutes. Next: ' +
     'the topic “Network partitions”.',
   runs: { three: { scenario: 'figure-8-three-servers' }, four: { text: fourCopies } },
