@@ -3,11 +3,11 @@ import { TIMEOUT_RANGES } from './random-timeouts/settings.ts';
 import { measureTrial, buildTrialScenario } from './random-timeouts/trial.ts';
 import type { ExperimentId, TrialRunner } from './types.ts';
 
-const rangeOf = (setting: string) => TIMEOUT_RANGES.find(({ id }) => id === setting)!;
+const rangeOf = (settingId: string) => TIMEOUT_RANGES.find(({ id }) => id === settingId)!;
 
 export const TRIAL_RUNNERS: Readonly<Record<ExperimentId, TrialRunner>> = {
   'random-timeouts': {
-    measure: (setting, seed) => measureTrial(rangeOf(setting), seed),
-    open: (setting, seed) => buildTrialScenario(rangeOf(setting), seed),
+    measure: (settingId, seed) => measureTrial(rangeOf(settingId), seed),
+    open: (settingId, seed) => buildTrialScenario(rangeOf(settingId), seed),
   },
 };

@@ -22,6 +22,7 @@ export interface ExperimentSetting {
 
 export interface PublishedPoint {
   readonly at: Micros;
+  /** The fraction of trials (0 to 1) that finished by the time `at`. */
   readonly share: number;
 }
 

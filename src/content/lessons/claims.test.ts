@@ -10,8 +10,10 @@ import { QUIZ } from '../quiz/index.ts';
 test.each([...LESSONS, tour].map((lesson) => [lesson.id, lesson] as const))(
   'lesson %s lists the claims behind its general statements',
   (_, { steps, ...description }) => {
-    const unsupported = steps.filter(({ claims }) => claims === undefined).flatMap((step) => generalSentences(step));
-    expect(unsupported).toEqual([]);
+    const unsupportedSentences = steps
+      .filter(({ claims }) => claims === undefined)
+      .flatMap((step) => generalSentences(step));
+    expect(unsupportedSentences).toEqual([]);
     // A general statement in the lesson's description must be backed by a claim of one of its steps.
     if (generalSentences(description).length > 0) expect(steps.flatMap(({ claims = [] }) => claims)).not.toEqual([]);
   },

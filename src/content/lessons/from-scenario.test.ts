@@ -10,9 +10,9 @@ import { stepMarker, lessonFromScenario } from './from-scenario.ts';
 
 function loadAsLesson(name: string) {
   const { text } = findLibraryScenario(name)!;
-  const read = readScenario(text);
-  if (!read.ok) throw new Error(name);
-  const { result } = runScenarioWithHistory(read.scenario);
+  const parseResult = readScenario(text);
+  if (!parseResult.ok) throw new Error(name);
+  const { result } = runScenarioWithHistory(parseResult.scenario);
   const { story, markers, end } = result;
   const moments = new Map<string, Moment>([...Object.entries(markers), ['end', end]]);
   story.forEach(({ moment }, i) => moments.set(stepMarker(i), moment));

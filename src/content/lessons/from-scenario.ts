@@ -40,10 +40,10 @@ const withoutGrading = (step: LessonStep): LessonStep =>
   step.question === undefined ? step : { ...step, question: { ...step.question, ungraded: true } };
 
 /** Returns null if the scenario has no notes and no questions. */
-export function lessonFromScenario(metadata: ScenarioMetadata, text: string, played: PlayedStory): Lesson | null {
-  const { story } = played;
+export function lessonFromScenario(metadata: ScenarioMetadata, text: string, playedStory: PlayedStory): Lesson | null {
+  const { story } = playedStory;
   if (story.length === 0) return null;
-  const { title, goal, misconception, minutes, sections, teacher, shows } = metadata;
+  const { title, goal, misconception, minutes, sections, teacher, shows: view } = metadata;
   return {
     id: 'scenario',
     part: 'first-steps',
@@ -55,7 +55,7 @@ export function lessonFromScenario(metadata: ScenarioMetadata, text: string, pla
     teacher,
     runs: { scenario: { text } },
     steps: story.flatMap((step, i) =>
-      isSkipped(i, played) ? [] : toLessonStep(step, i, decidingMarker(i, played), shows),
+      isSkipped(i, playedStory) ? [] : toLessonStep(step, i, decidingMarker(i, playedStory), view),
     ),
     quiz: [],
   };
@@ -63,8 +63,8 @@ export function lessonFromScenario(metadata: ScenarioMetadata, text: string, pla
 
 /** Returns the marker of the event that decides the question of step `i`. */
 function decidingMarker(i: number, { story, markers }: PlayedStory): RunMarker {
-  const until = story[i]?.question?.until ?? '';
-  if (until === 'end' || until in markers) return until;
+  const decidingPoint = story[i]?.question?.until ?? '';
+  if (decidingPoint === 'end' || decidingPoint in markers) return decidingPoint;
   return i === story.length - 1 ? 'end' : stepMarker(i + 1);
 }
 
@@ -74,22 +74,28 @@ function decidingMarker(i: number, { story, markers }: PlayedStory): RunMarker {
 function isSkipped(i: number, { story, markers }: PlayedStory): boolean {
   const { moment, question } = story[i]!;
   const lastQuestionStep = story.slice(0, i).findLast((step) => step.question !== null);
-  const until = markers[lastQuestionStep?.question?.until ?? ''];
-  return question === null && until !== undefined && isBefore(moment, until);
+  const decidingPoint = markers[lastQuestionStep?.question?.until ?? ''];
+  return question === null && decidingPoint !== undefined && isBefore(moment, decidingPoint);
 }
 
 function toLessonStep(
   { note, question }: Pick<StoryStep, 'note' | 'question'>,
   i: number,
-  until: RunMarker,
-  shows: ScenarioMetadata['shows'],
+  decidingPoint: RunMarker,
+  view: ScenarioMetadata['shows'],
 ): LessonStep {
-  const step: LessonStep = { id: stepMarker(i), text: note, at: stepMarker(i), shows };
-  return question === null ? step : { ...step, question: toLessonQuestion(question, until) };
+  const step: LessonStep = { id: stepMarker(i), text: note, at: stepMarker(i), shows: view };
+  return question === null ? step : { ...step, question: toLessonQuestion(question, decidingPoint) };
 }
 
 /** A scenario's question has no follow-up question about what the student saw. */
-function toLessonQuestion(question: MultipleChoiceQuestion, until: RunMarker): LessonQuestion {
+function toLessonQuestion(question: MultipleChoiceQuestion, decidingPoint: RunMarker): LessonQuestion {
   const { text, answers } = question;
-  return { text, prompt: { kind: 'choice', answers }, until, observation: null, because: correctExplanation(question) };
+  return {
+    text,
+    prompt: { kind: 'choice', answers },
+    until: decidingPoint,
+    observation: null,
+    because: correctExplanation(question),
+  };
 }

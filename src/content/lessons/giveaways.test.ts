@@ -30,32 +30,34 @@ const MULTIPLE_CHOICE: readonly NamedQuestion[] = [
 
 const namesOf = (questions: readonly { readonly name: string }[]): string[] => questions.map(({ name }) => name);
 
-function lengthsOf({ answers }: NamedQuestion, right: boolean): number[] {
-  return answers.filter((option) => gradeOption(option).right === right).map((option) => optionText(option).length);
+function lengthsOf({ answers }: NamedQuestion, isCorrect: boolean): number[] {
+  return answers.filter((option) => gradeOption(option).right === isCorrect).map((option) => optionText(option).length);
 }
 
 test('either every option has a second line, or none does', () => {
-  const mixed = MULTIPLE_CHOICE.filter(({ answers }) => new Set(answers.map(({ detail }) => !detail)).size > 1);
-  expect(namesOf(mixed)).toEqual([]);
+  const inconsistentQuestions = MULTIPLE_CHOICE.filter(
+    ({ answers }) => new Set(answers.map(({ detail }) => !detail)).size > 1,
+  );
+  expect(namesOf(inconsistentQuestions)).toEqual([]);
 });
 
 test('the correct option is not much longer than every wrong option', () => {
-  const revealing = MULTIPLE_CHOICE.filter((question) => {
-    const longestWrong = Math.max(...lengthsOf(question, false));
-    return Math.max(...lengthsOf(question, true)) > Math.max(longestWrong * 1.3, longestWrong + 10);
+  const revealingQuestions = MULTIPLE_CHOICE.filter((question) => {
+    const longestWrongLength = Math.max(...lengthsOf(question, false));
+    return Math.max(...lengthsOf(question, true)) > Math.max(longestWrongLength * 1.3, longestWrongLength + 10);
   });
-  expect(namesOf(revealing)).toEqual([]);
+  expect(namesOf(revealingQuestions)).toEqual([]);
 });
 
 test('the correct option is not a single short word among longer phrases', () => {
-  const revealing = MULTIPLE_CHOICE.filter(
+  const revealingQuestions = MULTIPLE_CHOICE.filter(
     (question) => Math.min(...lengthsOf(question, true)) <= 4 && Math.min(...lengthsOf(question, false)) >= 12,
   );
-  expect(namesOf(revealing)).toEqual([]);
+  expect(namesOf(revealingQuestions)).toEqual([]);
 });
 
 test('a step does not highlight exactly the servers or entries that answer its question', () => {
-  const revealing = LESSON_QUESTIONS.filter(({ step: { highlight = [] }, prompt }) => {
+  const revealingQuestions = LESSON_QUESTIONS.filter(({ step: { highlight = [] }, prompt }) => {
     if (prompt.kind === 'server') {
       const servers = new Set(highlight.flatMap((target) => ('server' in target ? target.server : [])));
       return servers.size === prompt.right.length && prompt.right.every((server) => servers.has(server));
@@ -66,5 +68,5 @@ test('a step does not highlight exactly the servers or entries that answer its q
       prompt.right.some((right) => right.server === server && right.index === index);
     return entries.length > 0 && entries.every(isAnswer);
   });
-  expect(namesOf(revealing)).toEqual([]);
+  expect(namesOf(revealingQuestions)).toEqual([]);
 });

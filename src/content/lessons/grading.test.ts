@@ -3,7 +3,7 @@ import type { LessonAnswer, LessonStep, AnswerPrompt } from './types.ts';
 import type { WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 import { isCompleteAnswer, gradeAnswer } from './grading.ts';
 
-const otherwise: WrongAnswerFeedback = { misconception: 'Anything goes.', because: 'It does not.' };
+const defaultFeedback: WrongAnswerFeedback = { misconception: 'Anything goes.', because: 'It does not.' };
 const specificFeedback: WrongAnswerFeedback = { misconception: 'The first wins.', because: 'It did not.' };
 
 function grade(prompt: AnswerPrompt, answer: LessonAnswer | null) {
@@ -21,13 +21,13 @@ test('a server answer must contain exactly the correct servers, in any order', (
       { answer: 1, ...specificFeedback },
       { answer: [1, 2], ...specificFeedback },
     ],
-    otherwise,
+    otherwise: defaultFeedback,
   };
-  const servers = (...servers: number[]) => grade(prompt, { kind: 'server', servers });
-  expect(servers(3, 1)).toBe('right');
-  expect(servers(1)).toBe('The first wins.');
-  expect(servers(2, 1)).toBe('The first wins.');
-  expect(servers(1, 2, 3)).toBe('Anything goes.');
+  const gradeServers = (...servers: number[]) => grade(prompt, { kind: 'server', servers });
+  expect(gradeServers(3, 1)).toBe('right');
+  expect(gradeServers(1)).toBe('The first wins.');
+  expect(gradeServers(2, 1)).toBe('The first wins.');
+  expect(gradeServers(1, 2, 3)).toBe('Anything goes.');
 });
 
 test('grades choices, messages, entries, logs and numbers', () => {
@@ -38,43 +38,49 @@ test('grades choices, messages, entries, logs and numbers', () => {
   expect(grade({ kind: 'choice', answers: options }, { kind: 'choice', option: 0 })).toBe('right');
   expect(grade({ kind: 'choice', answers: options }, { kind: 'choice', option: 1 })).toBe('The first wins.');
   const message = { type: 'AppendEntries', from: 1, to: 2 } as const;
-  const messages: AnswerPrompt = { kind: 'message', right: [message], otherwise };
-  expect(grade(messages, { kind: 'message', message })).toBe('right');
-  expect(grade(messages, { kind: 'message', message: { ...message, to: 3 } })).toBe('Anything goes.');
-  const entries: AnswerPrompt = { kind: 'entry', right: [{ server: 1, index: 2 }], otherwise };
-  expect(grade(entries, { kind: 'entry', server: 1, index: 2 })).toBe('right');
-  expect(grade(entries, { kind: 'entry', server: 2, index: 2 })).toBe('Anything goes.');
-  const log: AnswerPrompt = {
+  const messagePrompt: AnswerPrompt = { kind: 'message', right: [message], otherwise: defaultFeedback };
+  expect(grade(messagePrompt, { kind: 'message', message })).toBe('right');
+  expect(grade(messagePrompt, { kind: 'message', message: { ...message, to: 3 } })).toBe('Anything goes.');
+  const entryPrompt: AnswerPrompt = { kind: 'entry', right: [{ server: 1, index: 2 }], otherwise: defaultFeedback };
+  expect(grade(entryPrompt, { kind: 'entry', server: 1, index: 2 })).toBe('right');
+  expect(grade(entryPrompt, { kind: 'entry', server: 2, index: 2 })).toBe('Anything goes.');
+  const logPrompt: AnswerPrompt = {
     kind: 'log',
     server: 1,
     right: '1 1 4',
     wrong: [{ answer: '1 1', ...specificFeedback }],
-    otherwise,
+    otherwise: defaultFeedback,
   };
-  expect(grade(log, { kind: 'log', log: '  1 1   4 ' })).toBe('right');
-  expect(grade(log, { kind: 'log', log: '1  1' })).toBe('The first wins.');
-  expect(grade(log, { kind: 'log', log: '11 4' })).toBe('Anything goes.');
-  const number: AnswerPrompt = { kind: 'number', right: 3, unit: 'votes', otherwise };
-  expect(grade(number, { kind: 'number', number: 3 })).toBe('right');
-  expect(grade(number, { kind: 'number', number: 4 })).toBe('Anything goes.');
+  expect(grade(logPrompt, { kind: 'log', log: '  1 1   4 ' })).toBe('right');
+  expect(grade(logPrompt, { kind: 'log', log: '1  1' })).toBe('The first wins.');
+  expect(grade(logPrompt, { kind: 'log', log: '11 4' })).toBe('Anything goes.');
+  const numberPrompt: AnswerPrompt = { kind: 'number', right: 3, unit: 'votes', otherwise: defaultFeedback };
+  expect(grade(numberPrompt, { kind: 'number', number: 3 })).toBe('right');
+  expect(grade(numberPrompt, { kind: 'number', number: 4 })).toBe('Anything goes.');
 });
 
 test('gives no grade for a missing answer, a class poll, or an answer of the wrong kind', () => {
-  const prompt: AnswerPrompt = { kind: 'number', right: 3, unit: 'votes', otherwise };
+  const prompt: AnswerPrompt = { kind: 'number', right: 3, unit: 'votes', otherwise: defaultFeedback };
   expect(grade(prompt, null)).toBe('none');
+  // A `hands` answer is a class poll, with the number of votes for each option.
   expect(grade(prompt, { kind: 'hands', hands: [1, 2] })).toBe('none');
   expect(grade(prompt, { kind: 'server', servers: [3] })).toBe('none');
 });
 
 test('an answer is incomplete if it is empty, malformed or of the wrong kind', () => {
-  const log: AnswerPrompt = { kind: 'log', server: 1, right: '1', otherwise };
-  expect(isCompleteAnswer(log, null)).toBe(false);
-  expect(isCompleteAnswer(log, { kind: 'log', log: ' ' })).toBe(false);
-  expect(isCompleteAnswer(log, { kind: 'log', log: '1 x' })).toBe(false);
-  expect(isCompleteAnswer(log, { kind: 'log', log: '1 2' })).toBe(true);
-  expect(isCompleteAnswer(log, { kind: 'number', number: 1 })).toBe(false);
-  expect(isCompleteAnswer({ kind: 'server', right: [1], otherwise }, { kind: 'server', servers: [] })).toBe(false);
-  expect(isCompleteAnswer({ kind: 'number', right: 1, unit: '', otherwise }, { kind: 'number', number: NaN })).toBe(
-    false,
-  );
+  const logPrompt: AnswerPrompt = { kind: 'log', server: 1, right: '1', otherwise: defaultFeedback };
+  expect(isCompleteAnswer(logPrompt, null)).toBe(false);
+  expect(isCompleteAnswer(logPrompt, { kind: 'log', log: ' ' })).toBe(false);
+  expect(isCompleteAnswer(logPrompt, { kind: 'log', log: '1 x' })).toBe(false);
+  expect(isCompleteAnswer(logPrompt, { kind: 'log', log: '1 2' })).toBe(true);
+  expect(isCompleteAnswer(logPrompt, { kind: 'number', number: 1 })).toBe(false);
+  expect(
+    isCompleteAnswer({ kind: 'server', right: [1], otherwise: defaultFeedback }, { kind: 'server', servers: [] }),
+  ).toBe(false);
+  expect(
+    isCompleteAnswer(
+      { kind: 'number', right: 1, unit: '', otherwise: defaultFeedback },
+      { kind: 'number', number: NaN },
+    ),
+  ).toBe(false);
 });

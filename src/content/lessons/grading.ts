@@ -5,8 +5,8 @@ import { type AnswerGrade, gradeOption, type WrongAnswerFeedback } from '../../f
 /** Returns null if no answer was submitted, if the answer is a class poll, or if the question is ungraded. */
 export function gradeAnswer({ question }: LessonStep, answer: LessonAnswer | null): AnswerGrade | null {
   if (question === undefined || question.ungraded || answer === null || answer.kind === 'hands') return null;
-  const wrong = feedbackFor(question.prompt, answer);
-  return wrong === undefined ? null : { right: wrong === null, wrong };
+  const feedback = feedbackFor(question.prompt, answer);
+  return feedback === undefined ? null : { right: feedback === null, wrong: feedback };
 }
 
 /** Whether the answer can be submitted: it is of the kind that the prompt expects, and it isn't empty. */
@@ -32,14 +32,14 @@ export function isCompleteAnswer(prompt: AnswerPrompt, answer: LessonAnswer | nu
 function feedbackFor(prompt: AnswerPrompt, answer: LessonAnswer): WrongAnswerFeedback | null | undefined {
   switch (prompt.kind) {
     case 'choice': {
-      const chosen = answer.kind === 'choice' ? prompt.answers[answer.option] : undefined;
-      return chosen && gradeOption(chosen).wrong;
+      const chosenOption = answer.kind === 'choice' ? prompt.answers[answer.option] : undefined;
+      return chosenOption && gradeOption(chosenOption).wrong;
     }
     case 'server':
       if (answer.kind !== 'server') return undefined;
       if (isSameSet(answer.servers, prompt.right)) return null;
       return (
-        prompt.wrong?.find((anticipated) => isSameSet(answer.servers, [anticipated.answer].flat())) ?? prompt.otherwise
+        prompt.wrong?.find((wrongAnswer) => isSameSet(answer.servers, [wrongAnswer.answer].flat())) ?? prompt.otherwise
       );
     case 'message': {
       if (answer.kind !== 'message') return undefined;
@@ -56,14 +56,16 @@ function feedbackFor(prompt: AnswerPrompt, answer: LessonAnswer): WrongAnswerFee
     }
     case 'log': {
       if (answer.kind !== 'log') return undefined;
-      const given = normalizeLogAnswer(answer.log);
-      if (given === normalizeLogAnswer(prompt.right)) return null;
-      return prompt.wrong?.find((anticipated) => normalizeLogAnswer(anticipated.answer) === given) ?? prompt.otherwise;
+      const typedLog = normalizeLogAnswer(answer.log);
+      if (typedLog === normalizeLogAnswer(prompt.right)) return null;
+      return (
+        prompt.wrong?.find((wrongAnswer) => normalizeLogAnswer(wrongAnswer.answer) === typedLog) ?? prompt.otherwise
+      );
     }
     case 'number':
       if (answer.kind !== 'number') return undefined;
       if (answer.number === prompt.right) return null;
-      return prompt.wrong?.find((anticipated) => anticipated.answer === answer.number) ?? prompt.otherwise;
+      return prompt.wrong?.find((wrongAnswer) => wrongAnswer.answer === answer.number) ?? prompt.otherwise;
   }
 }
 

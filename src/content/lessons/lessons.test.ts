@@ -18,7 +18,7 @@ import {
 } from './testing/lesson-runs.ts';
 
 const ALL_LESSONS = [...LESSONS, tour];
-const ID = /^[a-z0-9]+(-[a-z0-9]+)*$/;
+const ID_PATTERN = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 
 function wrongFeedbackOf({ prompt }: LessonQuestion): readonly WrongAnswerFeedback[] {
   if (prompt.kind === 'choice') return prompt.answers.flatMap((option) => gradeOption(option).wrong ?? []);
@@ -29,8 +29,8 @@ test('lessons have unique ids and are ordered by topic', () => {
   expect(LESSONS.length).toBeGreaterThanOrEqual(6);
   expect(new Set(ALL_LESSONS.map(({ id }) => id)).size).toBe(ALL_LESSONS.length);
   const parts = SYLLABUS_PARTS.map(({ id }) => id);
-  const order = LESSONS.map(({ part }) => parts.indexOf(part));
-  expect(order).toEqual([...order].sort((a, b) => a - b));
+  const partIndexes = LESSONS.map(({ part }) => parts.indexOf(part));
+  expect(partIndexes).toEqual([...partIndexes].sort((a, b) => a - b));
 });
 
 test('playlists list existing lessons and allow enough time for them', () => {
@@ -52,7 +52,7 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
   const steps = lesson.steps.map((step, i) => ({ step, i, name: `${id}/${step.id}` }));
 
   test('has a valid id and complete metadata', () => {
-    expect(id).toMatch(ID);
+    expect(id).toMatch(ID_PATTERN);
     if (id !== 'tour') {
       expect(lesson.minutes).toBeGreaterThanOrEqual(2);
       expect(lesson.minutes).toBeLessThanOrEqual(8);
@@ -69,7 +69,7 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
   test('its steps have unique, valid ids', () => {
     expect(new Set(lesson.steps.map((step) => step.id)).size).toBe(lesson.steps.length);
     for (const { step, name } of steps) {
-      expect(step.id, name).toMatch(ID);
+      expect(step.id, name).toMatch(ID_PATTERN);
     }
   });
 
@@ -94,7 +94,7 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
         observed: [],
       });
       const lastVisibleEvent = limit === null ? Infinity : lessonRun.worldAt(limit).events;
-      for (const proof of [question.proof, ...wrongFeedbackOf(question).map((wrong) => wrong.proof)]) {
+      for (const proof of [question.proof, ...wrongFeedbackOf(question).map((feedback) => feedback.proof)]) {
         if (proof === undefined) continue;
         expect(
           lessonRun.worldAt(proof).events,
@@ -177,8 +177,8 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
   });
 
   test('its quiz items exist', () => {
-    const known = QUIZ.map((item) => item.id);
-    for (const item of lesson.quiz) expect(known, id).toContain(item);
+    const quizItemIds = QUIZ.map((item) => item.id);
+    for (const item of lesson.quiz) expect(quizItemIds, id).toContain(item);
   });
 
   test('can be completed with correct answers', () => {
@@ -198,16 +198,16 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
         step.question === undefined ? 0 : wrongAnswers(step.question.prompt, runOfStep(i).servers).length,
       ),
     );
-    for (let nth = 0; nth < maxWrongAnswers; nth++) {
+    for (let answerIndex = 0; answerIndex < maxWrongAnswers; answerIndex++) {
       const path = playThrough(lesson, {
         answer({ prompt }, servers) {
           const answers = wrongAnswers(prompt, servers);
-          return answers[nth % answers.length] ?? rightAnswer(prompt);
+          return answers[answerIndex % answers.length] ?? rightAnswer(prompt);
         },
         observe: wrongObservation,
       });
-      const questions = lesson.steps.filter(({ question }) => question !== undefined).length;
-      expect(path.filter(({ phase }) => phase === 'replaying')).toHaveLength(questions);
+      const questionCount = lesson.steps.filter(({ question }) => question !== undefined).length;
+      expect(path.filter(({ phase }) => phase === 'replaying')).toHaveLength(questionCount);
       for (const { step, phase, answer } of path) {
         if (phase !== 'explaining') continue;
         const { prompt } = lesson.steps[step]!.question!;

@@ -18,14 +18,14 @@ interface LessonsAndPlaylists {
   readonly playlists: readonly Playlist[];
 }
 
-/** `plan` is the id of the active lesson plan, or '' if there is none. */
-export function findNextLesson({ lessons, playlists }: LessonsAndPlaylists, id: string, plan: string): NextLesson {
-  const activePlan = playlists.find((playlist) => playlist.id === plan && playlist.lessons.includes(id));
-  const order = activePlan?.lessons ?? lessons.map((lesson) => lesson.id);
-  const index = order.indexOf(id);
-  const next = index < 0 && id !== TOUR_ID ? undefined : lessons.find((lesson) => lesson.id === order[index + 1]);
+/** `planId` is the id of the active lesson plan, or '' if there is none. */
+export function findNextLesson({ lessons, playlists }: LessonsAndPlaylists, id: string, planId: string): NextLesson {
+  const activePlan = playlists.find((playlist) => playlist.id === planId && playlist.lessons.includes(id));
+  const lessonIds = activePlan?.lessons ?? lessons.map((lesson) => lesson.id);
+  const index = lessonIds.indexOf(id);
+  const next = index < 0 && id !== TOUR_ID ? undefined : lessons.find((lesson) => lesson.id === lessonIds[index + 1]);
   return {
     next: next ?? null,
-    plan: activePlan ? { title: activePlan.title, position: index + 1, total: order.length } : null,
+    plan: activePlan ? { title: activePlan.title, position: index + 1, total: lessonIds.length } : null,
   };
 }

@@ -51,9 +51,9 @@ test('a wrong answer is explained only after the student has watched and answere
   expect(positionAfter(lesson, ARRIVED, submit)).toMatchObject({ phase: 'watching', answer: submit.answer });
   expect(positionAfter(lesson, ARRIVED, submit, CONTINUE)).toMatchObject({ phase: 'watching' });
   expect(positionAfter(lesson, ARRIVED, submit, ARRIVED)).toMatchObject({ phase: 'observing' });
-  const right = [ARRIVED, submit, ARRIVED, observe(1)];
-  expect(positionAfter(lesson, ...right)).toMatchObject({ phase: 'explaining', observed: [1] });
-  expect(positionAfter(lesson, ...right, CONTINUE)).toMatchObject({
+  const correctObservationEvents = [ARRIVED, submit, ARRIVED, observe(1)];
+  expect(positionAfter(lesson, ...correctObservationEvents)).toMatchObject({ phase: 'explaining', observed: [1] });
+  expect(positionAfter(lesson, ...correctObservationEvents, CONTINUE)).toMatchObject({
     step: 1,
     phase: 'going',
     answer: null,
@@ -63,10 +63,16 @@ test('a wrong answer is explained only after the student has watched and answere
 
 test('a wrong observation starts a replay, and a second one leads to the explanation', () => {
   const lesson = lessonOf({ at: 'a', question });
-  const wrong = [ARRIVED, submit, ARRIVED, observe(0)];
-  expect(positionAfter(lesson, ...wrong)).toMatchObject({ phase: 'replaying', observed: [0] });
-  expect(positionAfter(lesson, ...wrong, ARRIVED, observe(1))).toMatchObject({ phase: 'explaining', observed: [0, 1] });
-  expect(positionAfter(lesson, ...wrong, ARRIVED, observe(0))).toMatchObject({ phase: 'explaining', observed: [0, 0] });
+  const wrongObservationEvents = [ARRIVED, submit, ARRIVED, observe(0)];
+  expect(positionAfter(lesson, ...wrongObservationEvents)).toMatchObject({ phase: 'replaying', observed: [0] });
+  expect(positionAfter(lesson, ...wrongObservationEvents, ARRIVED, observe(1))).toMatchObject({
+    phase: 'explaining',
+    observed: [0, 1],
+  });
+  expect(positionAfter(lesson, ...wrongObservationEvents, ARRIVED, observe(0))).toMatchObject({
+    phase: 'explaining',
+    observed: [0, 0],
+  });
   expect(positionAfter(lesson, ARRIVED, submit, ARRIVED, observe(7)), 'there is no such option').toMatchObject({
     phase: 'observing',
     observed: [],

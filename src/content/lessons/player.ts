@@ -9,6 +9,7 @@ export type LessonPhase =
   /** The run is moving to the step's marker. */
   | 'going'
   | 'reading'
+  /** The student is carrying out the step's task. */
   | 'doing'
   | 'asking'
   /** The answer was submitted, and the run is playing to the deciding event. */
@@ -115,10 +116,10 @@ function continueLesson({ steps }: Lesson, position: LessonPosition): LessonPosi
 
 /** The first wrong observation starts a replay. The second leads to the explanation, so that no student gets stuck. */
 function observe({ question }: LessonStep, position: LessonPosition, option: number): LessonPosition {
-  const chosen = question?.observation?.answers[option];
-  if (position.phase !== 'observing' || chosen === undefined) return position;
+  const chosenOption = question?.observation?.answers[option];
+  if (position.phase !== 'observing' || chosenOption === undefined) return position;
   const observed = [...position.observed, option];
-  return { ...position, phase: chosen.right || observed.length === 2 ? 'explaining' : 'replaying', observed };
+  return { ...position, phase: chosenOption.right || observed.length === 2 ? 'explaining' : 'replaying', observed };
 }
 
 /** Returns the name of the run that a step uses. */
@@ -142,9 +143,9 @@ export function playbackTargetFor(lesson: Lesson, position: LessonPosition): Pla
   switch (phase) {
     case 'going': {
       const entersNewRun = step === 0 || runNameOfStep(lesson, step - 1) !== run;
-      const stays = at === undefined && !jumped && !entersNewRun;
+      const staysInPlace = at === undefined && !jumped && !entersNewRun;
       const mode = jumped || jump || at === undefined ? 'jump' : 'play';
-      return { run, to: stays ? null : stepStart, mode, from: null, limit: playbackLimit(lesson, step) };
+      return { run, to: staysInPlace ? null : stepStart, mode, from: null, limit: playbackLimit(lesson, step) };
     }
     case 'watching':
     case 'replaying':

@@ -42,6 +42,7 @@ export interface Lesson {
   readonly misconception: string;
   /** The estimated duration, from 2 to 8 minutes. */
   readonly minutes: number;
+  /** The related sections of the paper and the dissertation, such as "§5.2". */
   readonly sections: readonly string[];
   /** Notes for the teacher. */
   readonly teacher: string;

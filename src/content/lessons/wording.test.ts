@@ -14,32 +14,32 @@ test('every "Needs:" and "Next:" in a scenario names scenarios of the library', 
   // "Figure 11" is short for "Figure 11: ...". Longer titles go first, because a title can contain another one.
   const titles = SCENARIOS.flatMap(({ title }) => [title, title.split(':')[0]!]).sort((a, b) => b.length - a.length);
   const references = SCENARIOS.flatMap(({ teacher }) => teacher.split(/(?:Needs|Next): /).slice(1));
-  const unresolved = references.filter(
+  const unresolvedReferences = references.filter(
     (reference) => !/^(?:[\s,.]|and)*$/.test(titles.reduce((rest, title) => rest.replace(title, ''), reference)),
   );
   expect(references).not.toEqual([]);
-  expect(unresolved).toEqual([]);
+  expect(unresolvedReferences).toEqual([]);
 });
 
 test('every "Next:" in a lesson names the lesson or the topic that follows it', () => {
   const references = LESSONS.flatMap(({ id, teacher }, i) => {
-    const [, named] = teacher.split('Next: ');
-    return named === undefined ? [] : [{ id, named, next: LESSONS[i + 1]! }];
+    const [, mention] = teacher.split('Next: ');
+    return mention === undefined ? [] : [{ id, mention, next: LESSONS[i + 1]! }];
   });
-  const wrong = references.filter(({ named, next }) => {
+  const wrongReferences = references.filter(({ mention, next }) => {
     const part = SYLLABUS_PARTS.find(({ id }) => id === next.part)!;
-    return named.startsWith('the topic ')
-      ? !named.toLowerCase().includes(part.title.toLowerCase())
-      : !named.startsWith(next.title);
+    return mention.startsWith('the topic ')
+      ? !mention.toLowerCase().includes(part.title.toLowerCase())
+      : !mention.startsWith(next.title);
   });
   expect(references).not.toEqual([]);
-  expect(wrong.map(({ id, named }) => `${id}: ${named}`)).toEqual([]);
+  expect(wrongReferences.map(({ id, mention }) => `${id}: ${mention}`)).toEqual([]);
 });
 
 test('every lesson that a step names in quotes exists', () => {
-  const named = JSON.stringify(LESSONS).match(/lesson “[^”]+”/g) ?? [];
-  expect(named).not.toEqual([]);
-  for (const reference of named) expect(LESSONS.map(({ title }) => `lesson “${title}”`)).toContain(reference);
+  const quotedLessons = JSON.stringify(LESSONS).match(/lesson “[^”]+”/g) ?? [];
+  expect(quotedLessons).not.toEqual([]);
+  for (const reference of quotedLessons) expect(LESSONS.map(({ title }) => `lesson “${title}”`)).toContain(reference);
 });
 
 // An entry is committed once the leader that created it has replicated it on a majority (§5.3). A server learns that

@@ -9,10 +9,10 @@ import { PROOF_CAPTIONS } from './proof-captions.ts';
 test('every item has a unique id and belongs to a lesson', () => {
   expect(QUIZ.length).toBeGreaterThan(10);
   expect(new Set(QUIZ.map(({ id }) => id)).size).toBe(QUIZ.length);
-  const asked = new Set(LESSONS.flatMap(({ quiz }) => quiz));
+  const listedItemIds = new Set(LESSONS.flatMap(({ quiz }) => quiz));
   for (const { id } of QUIZ) {
     expect(id).toMatch(/^q\d\d$/);
-    expect(asked, 'no lesson lists this item').toContain(id);
+    expect(listedItemIds, 'no lesson lists this item').toContain(id);
   }
 });
 

@@ -17,6 +17,7 @@ const lessons = ['a', 'b', 'c', 'd', 'e', 'f'].map(
 );
 
 interface Progress {
+  /** The ids of the completed lessons, one letter each. */
   readonly done: string;
   /**
    * Answers separated by spaces. "q01/1" is a correct answer, "!q01/1" is a wrong one, and "a/x" is an answer in lesson
@@ -24,40 +25,40 @@ interface Progress {
    */
   readonly answers: string;
 }
-function due({ done, answers }: Progress, hard = false): readonly string[] {
-  const given = answers
+function dueVariantKeys({ done, answers }: Progress, hard = false): readonly string[] {
+  const parsedAnswers = answers
     .split(' ')
     .filter(Boolean)
     .map((answer) => ({ question: answer.replace('!', ''), right: !answer.startsWith('!') }));
-  return dueQuizItems([item('q01', hard)], lessons, { done: [...done], answers: given }).map(({ item, variantIndex }) =>
-    quizVariantKey(item.id, variantIndex),
+  return dueQuizItems([item('q01', hard)], lessons, { done: [...done], answers: parsedAnswers }).map(
+    ({ item, variantIndex }) => quizVariantKey(item.id, variantIndex),
   );
 }
 
 test('an item is first due when a lesson that lists it is completed', () => {
-  expect(due({ done: '', answers: '' })).toEqual([]);
-  expect(due({ done: 'b', answers: '' })).toEqual([]);
-  expect(due({ done: 'a', answers: 'a/x' })).toEqual(['q01/1']);
+  expect(dueVariantKeys({ done: '', answers: '' })).toEqual([]);
+  expect(dueVariantKeys({ done: 'b', answers: '' })).toEqual([]);
+  expect(dueVariantKeys({ done: 'a', answers: 'a/x' })).toEqual(['q01/1']);
 });
 
 test('an item returns once, two lessons later, as another variant', () => {
-  expect(due({ done: 'a', answers: 'a/x q01/1' })).toEqual([]);
-  expect(due({ done: 'ab', answers: 'a/x q01/1 b/x b/y' })).toEqual([]);
-  expect(due({ done: 'abc', answers: 'a/x q01/1 b/x c/x' })).toEqual(['q01/2']);
-  expect(due({ done: 'abcdef', answers: 'a/x q01/1 b/x c/x q01/2 d/x e/x f/x' })).toEqual([]);
+  expect(dueVariantKeys({ done: 'a', answers: 'a/x q01/1' })).toEqual([]);
+  expect(dueVariantKeys({ done: 'ab', answers: 'a/x q01/1 b/x b/y' })).toEqual([]);
+  expect(dueVariantKeys({ done: 'abc', answers: 'a/x q01/1 b/x c/x' })).toEqual(['q01/2']);
+  expect(dueVariantKeys({ done: 'abcdef', answers: 'a/x q01/1 b/x c/x q01/2 d/x e/x f/x' })).toEqual([]);
 });
 
 test('a hard item is asked three times', () => {
   const answers = 'q01/1 b/x c/x q01/2 d/x';
-  expect(due({ done: 'abcd', answers }, true)).toEqual([]);
-  expect(due({ done: 'abcde', answers: `${answers} e/x` }, true)).toEqual(['q01/1']);
+  expect(dueVariantKeys({ done: 'abcd', answers }, true)).toEqual([]);
+  expect(dueVariantKeys({ done: 'abcde', answers: `${answers} e/x` }, true)).toEqual(['q01/1']);
 });
 
 test('a wrong answer does not count, and brings the item back after one lesson', () => {
-  expect(due({ done: 'ab', answers: '!q01/1 b/x' })).toEqual(['q01/2']);
-  expect(due({ done: 'abcd', answers: '!q01/1 b/x q01/2 c/x d/x' })).toEqual(['q01/1']);
+  expect(dueVariantKeys({ done: 'ab', answers: '!q01/1 b/x' })).toEqual(['q01/2']);
+  expect(dueVariantKeys({ done: 'abcd', answers: '!q01/1 b/x q01/2 c/x d/x' })).toEqual(['q01/1']);
 });
 
 test('an unfinished lesson does not count toward the review interval', () => {
-  expect(due({ done: 'ab', answers: 'q01/1 b/x c/x' })).toEqual([]);
+  expect(dueVariantKeys({ done: 'ab', answers: 'q01/1 b/x c/x' })).toEqual([]);
 });

@@ -25,28 +25,32 @@ interface AnswerHistory {
   readonly answers: readonly { readonly question: string; readonly right: boolean }[];
 }
 
-const LESSONS_BETWEEN = 2;
-const LESSONS_AFTER_WRONG = 1;
+const LESSONS_BETWEEN_REVIEWS = 2;
+const LESSONS_AFTER_WRONG_ANSWER = 1;
 
 export function dueQuizItems(
   items: readonly QuizItem[],
   lessons: readonly Lesson[],
   history: AnswerHistory,
 ): readonly DueQuizItem[] {
-  const introduced = new Set(lessons.filter(({ id }) => history.done.includes(id)).flatMap(({ quiz }) => quiz));
-  return items.flatMap((item) => (introduced.has(item.id) ? dueVariant(item, history) : []));
+  const introducedItemIds = new Set(lessons.filter(({ id }) => history.done.includes(id)).flatMap(({ quiz }) => quiz));
+  return items.flatMap((item) => (introducedItemIds.has(item.id) ? dueVariant(item, history) : []));
 }
 
 function dueVariant(item: QuizItem, { done, answers }: AnswerHistory): readonly DueQuizItem[] {
   const itemAnswers = answers.filter(({ question }) => lessonOrItemId(question) === item.id);
   if (itemAnswers.filter(({ right }) => right).length >= (item.hard ? 3 : 2)) return [];
   const variantIndex = itemAnswers.length % item.variants.length;
-  const due: readonly DueQuizItem[] = [{ item, variantIndex, variant: item.variants[variantIndex]! }];
-  const last = itemAnswers.at(-1);
-  if (last === undefined) return due;
-  const since = answers.slice(answers.lastIndexOf(last) + 1).map(({ question }) => lessonOrItemId(question));
-  const lessonsSince = done.filter((id) => since.includes(id)).length;
-  return lessonsSince >= (last.right ? LESSONS_BETWEEN : LESSONS_AFTER_WRONG) ? due : [];
+  const dueItems: readonly DueQuizItem[] = [{ item, variantIndex, variant: item.variants[variantIndex]! }];
+  const lastAnswer = itemAnswers.at(-1);
+  if (lastAnswer === undefined) return dueItems;
+  const idsAnsweredSince = answers
+    .slice(answers.lastIndexOf(lastAnswer) + 1)
+    .map(({ question }) => lessonOrItemId(question));
+  const lessonsSinceLastAnswer = done.filter((id) => idsAnsweredSince.includes(id)).length;
+  return lessonsSinceLastAnswer >= (lastAnswer.right ? LESSONS_BETWEEN_REVIEWS : LESSONS_AFTER_WRONG_ANSWER)
+    ? dueItems
+    : [];
 }
 
 const lessonOrItemId = (question: string): string => question.split('/')[0]!;

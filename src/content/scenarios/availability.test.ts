@@ -18,12 +18,12 @@ interface File {
 const fileOf = (name: string): File => JSON.parse(findLibraryScenario(name)!.text) as File;
 
 /** Returns the world just after the scenario's last link failure, with only these options turned on. */
-function worldAfterFaults(name: string, enabled: readonly OptionId[], seed: number): World {
+function worldAfterFaults(name: string, enabledOptions: readonly OptionId[], seed: number): World {
   const { cluster, steps } = fileOf(name);
-  const fault = steps.findLastIndex((step) => step.do === 'cut' || step.do === 'cutOneWay');
-  const stepsWithoutChecks = steps.slice(0, fault + 1).map(({ expect: _, ask: __, ...step }) => step);
+  const lastFaultIndex = steps.findLastIndex((step) => step.do === 'cut' || step.do === 'cutOneWay');
+  const stepsWithoutChecks = steps.slice(0, lastFaultIndex + 1).map(({ expect: _, ask: __, ...step }) => step);
   const options = { preVote: false, checkQuorum: false, stickiness: false, noop: true };
-  const switches = { ...options, ...Object.fromEntries(enabled.map((id) => [id, true])) };
+  const switches = { ...options, ...Object.fromEntries(enabledOptions.map((id) => [id, true])) };
   const { result } = play({ ...cluster, ...switches, seed }, stepsWithoutChecks);
   expect(result.failures).toEqual([]);
   const world = createWorld(result.run);
@@ -51,75 +51,76 @@ type Outcome =
   /** No more writes are committed. */
   | 'stuck'
   /** The leader keeps changing while the links are down. */
-  | 'restless'
+  | 'leader churn'
   /** One leader serves its clients, and remains the leader when the links are healed. */
-  | 'quiet'
+  | 'stable'
   /** One leader serves its clients, but healing the links causes an election. */
   | 'one more election';
 
-function outcomeOf(name: string, enabled: readonly OptionId[], seed: number): Outcome {
-  const world = worldAfterFaults(name, enabled, seed);
+function outcomeOf(name: string, enabledOptions: readonly OptionId[], seed: number): Outcome {
+  const world = worldAfterFaults(name, enabledOptions, seed);
   runAndCollectLeaderTerms(world, 5);
-  const before = highestCommitIndex(world);
+  const commitIndexBefore = highestCommitIndex(world);
   const leaderTerms = runAndCollectLeaderTerms(world, 5);
-  if (leaderTerms.size > 2) return 'restless';
-  if (highestCommitIndex(world) === before) return 'stuck';
+  if (leaderTerms.size > 2) return 'leader churn';
+  if (highestCommitIndex(world) === commitIndexBefore) return 'stuck';
   executeCommand(world, 'healAll', {});
-  return runAndCollectLeaderTerms(world, 3).size > 1 ? 'one more election' : 'quiet';
+  return runAndCollectLeaderTerms(world, 3).size > 1 ? 'one more election' : 'stable';
 }
 
 describe.each([
   {
     name: 'deaf-leader',
-    fates: {
+    outcomeByOptions: {
       nothing: 'stuck',
       preVote: 'stuck',
       stickiness: 'stuck',
       'preVote stickiness': 'stuck',
-      checkQuorum: 'restless',
+      checkQuorum: 'leader churn',
       'checkQuorum stickiness': 'one more election',
-      'checkQuorum preVote': 'quiet',
-      'checkQuorum preVote stickiness': 'quiet',
+      'checkQuorum preVote': 'stable',
+      'checkQuorum preVote stickiness': 'stable',
     },
   },
   {
     name: 'few-links',
-    fates: {
-      nothing: 'restless',
-      checkQuorum: 'restless',
+    outcomeByOptions: {
+      nothing: 'leader churn',
+      checkQuorum: 'leader churn',
       stickiness: 'one more election',
       'checkQuorum stickiness': 'one more election',
-      preVote: 'quiet',
-      'preVote stickiness': 'quiet',
-      'checkQuorum preVote': 'quiet',
-      'checkQuorum preVote stickiness': 'quiet',
+      preVote: 'stable',
+      'preVote stickiness': 'stable',
+      'checkQuorum preVote': 'stable',
+      'checkQuorum preVote stickiness': 'stable',
     },
   },
   {
     name: 'prevote-alone',
-    fates: {
-      nothing: 'quiet',
-      checkQuorum: 'quiet',
+    outcomeByOptions: {
+      nothing: 'stable',
+      checkQuorum: 'stable',
       preVote: 'stuck',
       stickiness: 'stuck',
       'preVote stickiness': 'stuck',
       // S2 becomes the leader, and every running server receives its heartbeats.
-      'checkQuorum stickiness': 'quiet',
-      'checkQuorum preVote': 'quiet',
-      'checkQuorum preVote stickiness': 'quiet',
+      'checkQuorum stickiness': 'stable',
+      'checkQuorum preVote': 'stable',
+      'checkQuorum preVote stickiness': 'stable',
     },
   },
-])('$name', ({ name, fates }) => {
-  test.each(Object.entries(fates))('with %s: %s', (enabled, outcome) => {
-    const options = enabled === 'nothing' ? [] : (enabled.split(' ') as OptionId[]);
+])('$name', ({ name, outcomeByOptions }) => {
+  test.each(Object.entries(outcomeByOptions))('with %s: %s', (enabledOptions, outcome) => {
+    const options = enabledOptions === 'nothing' ? [] : (enabledOptions.split(' ') as OptionId[]);
     expect(SEEDS.map((seed) => outcomeOf(name, options, seed))).toEqual(SEEDS.map(() => outcome));
   });
 });
 
 /** Returns the expectations that fail when these rules are turned off. */
-function failuresWithout(name: string, unsafe: readonly MutantId[]): readonly ScenarioFailure[] {
+function failuresWithout(name: string, brokenRules: readonly MutantId[]): readonly ScenarioFailure[] {
   const file = fileOf(name);
-  return runScenario(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } }))).failures;
+  return runScenario(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe: brokenRules } })))
+    .failures;
 }
 
 const DETECTING_SCENARIOS: readonly (readonly [MutantId, string])[] = [

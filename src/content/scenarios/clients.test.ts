@@ -22,9 +22,9 @@ const playByName = (name: string): ScenarioResult => runScenario(scenarioOf(find
  * Returns the linearizability verdict and the last result. The result matters because never responding is linearizable
  * too.
  */
-function outcomeOf(name: string, changed: Partial<Run['options']> = {}): [verdict: string, last: string] {
+function outcomeOf(name: string, optionOverrides: Partial<Run['options']> = {}): [verdict: string, lastResult: string] {
   const { run, end } = playByName(name);
-  const history = createHistory({ ...run, options: { ...run.options, ...changed } });
+  const history = createHistory({ ...run, options: { ...run.options, ...optionOverrides } });
   advance(history, end.now + 2000 * MS);
   const { operations, recorded } = clientHistory(history.world);
   const verdict = checkHistory(recorded);
@@ -38,22 +38,44 @@ function worldAt(name: string, label: string): World {
   return history.world;
 }
 
-const ANOMALIES: Record<keyof typeof CLIENT_MUTANTS, { name: string; anomaly: string; wrong: string; right: string }> =
-  {
-    readsUnconfirmed: { name: 'read-unconfirmed', anomaly: 'staleRead', wrong: '1', right: '2' },
-    readsBeforeCommit: { name: 'new-leader-reads-early', anomaly: 'staleRead', wrong: '1', right: '2' },
-    leasesWithoutLoyalty: { name: 'lease-without-loyalty', anomaly: 'staleRead', wrong: '1', right: '2' },
-    // With the rule on, S3 is not elected, so the write x=2 is still pending when C1 reads.
-    votesAfterRestart: { name: 'lease-restarted-voter', anomaly: 'staleRead', wrong: '1', right: '1' },
-    executesRepeats: { name: 'sessions-ignored', anomaly: 'executedTwice', wrong: '2', right: '1' },
-  };
+const ANOMALIES: Record<
+  keyof typeof CLIENT_MUTANTS,
+  { name: string; anomaly: string; resultWithRuleOff: string; resultWithRuleOn: string }
+> = {
+  readsUnconfirmed: { name: 'read-unconfirmed', anomaly: 'staleRead', resultWithRuleOff: '1', resultWithRuleOn: '2' },
+  readsBeforeCommit: {
+    name: 'new-leader-reads-early',
+    anomaly: 'staleRead',
+    resultWithRuleOff: '1',
+    resultWithRuleOn: '2',
+  },
+  leasesWithoutLoyalty: {
+    name: 'lease-without-loyalty',
+    anomaly: 'staleRead',
+    resultWithRuleOff: '1',
+    resultWithRuleOn: '2',
+  },
+  // With the rule on, S3 is not elected, so the write x=2 is still pending when C1 reads.
+  votesAfterRestart: {
+    name: 'lease-restarted-voter',
+    anomaly: 'staleRead',
+    resultWithRuleOff: '1',
+    resultWithRuleOn: '1',
+  },
+  executesRepeats: {
+    name: 'sessions-ignored',
+    anomaly: 'executedTwice',
+    resultWithRuleOff: '2',
+    resultWithRuleOn: '1',
+  },
+};
 
 test.each(Object.entries(ANOMALIES))(
   'the broken rule %s causes a client anomaly, which disappears with the rule on',
   (rule, expected) => {
     expect(playByName(expected.name).run.options.unsafe).toEqual([rule]);
-    expect(outcomeOf(expected.name)).toEqual([expected.anomaly, expected.wrong]);
-    expect(outcomeOf(expected.name, { unsafe: [] })).toEqual(['linearizable', expected.right]);
+    expect(outcomeOf(expected.name)).toEqual([expected.anomaly, expected.resultWithRuleOff]);
+    expect(outcomeOf(expected.name, { unsafe: [] })).toEqual(['linearizable', expected.resultWithRuleOn]);
   },
 );
 
@@ -90,8 +112,8 @@ test.each([
   ['lease-fast-voters', 's2-leads', [1]],
   ['lease-without-loyalty', 's3-leads', [1]],
   ['lease-restarted-voter', 's3-leads', [1]],
-])('in %s at %s, the servers %j consider their lease valid', (name, label, holders) => {
+])('in %s at %s, the servers %j consider their lease valid', (name, label, expectedHolders) => {
   const world = worldAt(name, label);
-  const holding = world.nodes.filter((node) => serverTime(world, node) < roundsOf(node.server).leaseUntil);
-  expect(holding.map(({ id }) => id)).toEqual(holders);
+  const leaseHolders = world.nodes.filter((node) => serverTime(world, node) < roundsOf(node.server).leaseUntil);
+  expect(leaseHolders.map(({ id }) => id)).toEqual(expectedHolders);
 });

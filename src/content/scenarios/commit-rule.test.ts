@@ -8,9 +8,9 @@ import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
 const figure8 = JSON.parse(findLibraryScenario('figure-8')!.text) as { cluster: object; steps: { label?: string }[] };
 
 /** Plays Figure 8 up to and including the step with this label, then the further steps. */
-function playTo(label: string, ...more: readonly object[]) {
+function playTo(label: string, ...extraSteps: readonly object[]) {
   const steps = figure8.steps.slice(0, figure8.steps.findIndex((step) => step.label === label) + 1);
-  const file = { raftarium: 1, title: 'Figure 8', cluster: figure8.cluster, steps: [...steps, ...more] };
+  const file = { raftarium: 1, title: 'Figure 8', cluster: figure8.cluster, steps: [...steps, ...extraSteps] };
   const { history, result } = runScenarioWithHistory(scenarioOf(JSON.stringify(file)));
   return {
     world: history.world,
@@ -34,18 +34,19 @@ test('the election at (d) does not claim that entry 2 was committed', () => {
 });
 
 test('State Machine Safety is broken when S5 applies a different entry', () => {
-  const broken = (label: string) => playTo(label).violations.filter(({ check }) => check === 'stateMachineSafety');
-  expect(broken('s2-overwritten')).toEqual([]);
-  expect(broken('applied-twice').map(violationSentence)).toEqual([
+  const safetyViolationsAt = (label: string) =>
+    playTo(label).violations.filter(({ check }) => check === 'stateMachineSafety');
+  expect(safetyViolationsAt('s2-overwritten')).toEqual([]);
+  expect(safetyViolationsAt('applied-twice').map(violationSentence)).toEqual([
     'S5 applies a different entry at index 2 than S1 did.',
   ]);
 });
 
 test('an entry that was treated as committed becomes committed with a later entry of the same log', () => {
-  const replicas = ['S2', 'S3'].map((to) => ({ do: 'replicate', from: 'S1', to }));
+  const replicationSteps = ['S2', 'S3'].map((to) => ({ do: 'replicate', from: 'S1', to }));
   const write = { do: 'client', target: 'S1', key: 'x', value: 'C' };
   expect(commitmentAt(playTo('counted').world, 1, 2)).toMatchObject({ known: true, committed: false });
-  expect(commitmentAt(playTo('counted', write, ...replicas).world, 1, 2)).toMatchObject({ committed: true });
+  expect(commitmentAt(playTo('counted', write, ...replicationSteps).world, 1, 2)).toMatchObject({ committed: true });
 });
 
 test('an entry that is committed after the election of a later leader is reported in that order', () => {

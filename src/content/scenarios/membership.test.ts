@@ -11,10 +11,10 @@ interface File {
 }
 
 /** The properties that the scenario violates when exactly these rules are turned off. */
-function brokenBy(name: string, unsafe: readonly MutantId[]): readonly string[] {
+function violatedProperties(name: string, brokenRules: readonly MutantId[]): readonly string[] {
   const file = JSON.parse(findLibraryScenario(name)!.text) as File;
   const { history } = runScenarioWithHistory(
-    scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } })),
+    scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe: brokenRules } })),
   );
   return [...new Set(toArray(history.world.violations).map(({ check }) => check))];
 }
@@ -29,10 +29,10 @@ describe.each<readonly [name: string, rule: MutantId, property: string]>([
   ['removed-leader-counts', 'countsRemovedLeader', 'leaderCompleteness'],
 ])('%s with the broken rule %s', (name, rule, property) => {
   test(`breaks ${property}`, () => {
-    expect(brokenBy(name, [rule])).toContain(property);
+    expect(violatedProperties(name, [rule])).toContain(property);
   });
   test('breaks nothing with all rules on', () => {
-    expect(brokenBy(name, [])).toEqual([]);
+    expect(violatedProperties(name, [])).toEqual([]);
   });
 });
 
@@ -51,19 +51,19 @@ test.each<readonly [name: string, rule: MutantId]>([
   ['three-in-a-row', 'addsBehind'],
 ])('%s meets its expectations only with the broken rule %s', (name, rule) => {
   const file = JSON.parse(findLibraryScenario(name)!.text) as File;
-  const failures = (unsafe: readonly MutantId[]) =>
-    runScenarioWithHistory(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } }))).result
-      .failures;
+  const failures = (brokenRules: readonly MutantId[]) =>
+    runScenarioWithHistory(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe: brokenRules } })))
+      .result.failures;
   expect(failures([rule])).toEqual([]);
   expect(failures([])).not.toEqual([]);
 });
 
 test('every membership rule that can be broken has a scenario', () => {
   const rules = MUTANT_IDS.filter((id) => /^(MC|JC|LN)-/.test(MUTANT_RULES[id]));
-  const covered = new Set(
+  const coveredRules = new Set(
     ['figure-10', 'second-change-too-early', 'bug-of-2015', 'removed-leader-counts'].flatMap((name) =>
-      rules.filter((rule) => brokenBy(name, [rule]).length > 0),
+      rules.filter((rule) => violatedProperties(name, [rule]).length > 0),
     ),
   );
-  expect([...covered, 'resignsEarly', 'addsBehind'].sort()).toEqual([...rules].sort());
+  expect([...coveredRules, 'resignsEarly', 'addsBehind'].sort()).toEqual([...rules].sort());
 });

@@ -11,10 +11,10 @@ function problemsAfter(name: string, label: string, steps: readonly Step[], clus
     readonly cluster: object;
     readonly steps: readonly Step[];
   };
-  const last = file.steps.findIndex((step) => step.label === label);
-  if (last < 0) throw new Error(`${name} has no step labeled ${label}.`);
-  const opening = file.steps.slice(0, last + 1).map(({ ask: _, ...step }) => step);
-  return problemsOf(play({ ...file.cluster, ...cluster }, [...opening, ...steps]));
+  const labelIndex = file.steps.findIndex((step) => step.label === label);
+  if (labelIndex < 0) throw new Error(`${name} has no step labeled ${label}.`);
+  const openingSteps = file.steps.slice(0, labelIndex + 1).map(({ ask: _, ...step }) => step);
+  return problemsOf(play({ ...file.cluster, ...cluster }, [...openingSteps, ...steps]));
 }
 
 describe('membership changes', () => {
@@ -40,6 +40,7 @@ describe('membership changes', () => {
   ];
 
   test('the removal of S6 is not appended while its addition is uncommitted', () => {
+    // `refuses` lists the rules that must have rejected something.
     const outcome = { log: { S1: '1 1 1 1' }, commitIndex: { S1: 3 }, refuses: ['MC-4'] };
     expect(problemsAfter('three-in-a-row', 'stuck', [REMOVE_S6[0]!, { expect: outcome }])).toEqual([]);
   });
@@ -65,6 +66,7 @@ describe('membership changes', () => {
   });
 
   test('a configuration takes effect when it is appended, before it is committed', () => {
+    // `goesBy` is the configuration that each server uses.
     const outcome = { committed: '1 1', goesBy: { S1: 'S1-S5', S2: 'S1-S3 -> S1-S5' } };
     expect(problemsAfter('figure-11', 'agreed', [{ expect: outcome }])).toEqual([]);
   });
@@ -96,7 +98,7 @@ describe('PreVote', () => {
   });
 
   test('lets a server with a delayed pre-vote start an election that it loses', () => {
-    const played = play({ servers: 3, clock: 'manual', preVote: true, noop: false }, [
+    const scenarioRun = play({ servers: 3, clock: 'manual', preVote: true, noop: false }, [
       { do: 'elect', server: 'S1', via: ['S2', 'S3'] },
       { do: 'deliverAll' },
       { do: 'silence', server: 'S2' },
@@ -112,7 +114,7 @@ describe('PreVote', () => {
       },
       { do: 'deliverAll', expect: { leader: null, role: { S1: 'follower' } } },
     ]);
-    expect(problemsOf(played)).toEqual([]);
+    expect(problemsOf(scenarioRun)).toEqual([]);
   });
 });
 

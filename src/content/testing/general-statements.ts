@@ -1,5 +1,5 @@
 /** Words that suggest a statement about all runs, and not just about the run shown. */
-const GENERAL = /\b(always|never|at most|only|cannot|can[’']t)\b/i;
+const GENERALIZING_WORDS = /\b(always|never|at most|only|cannot|can[’']t)\b/i;
 
 /** Every sentence in a piece of data, at any depth, except for the ids of claims. */
 export function sentencesIn(data: unknown): readonly string[] {
@@ -10,4 +10,4 @@ export function sentencesIn(data: unknown): readonly string[] {
 
 /** The sentences in a piece of data that make a statement about all runs. */
 export const generalSentences = (data: unknown): readonly string[] =>
-  sentencesIn(data).filter((sentence) => GENERAL.test(sentence));
+  sentencesIn(data).filter((sentence) => GENERALIZING_WORDS.test(sentence));

@@ -11,13 +11,13 @@ import type { BranchInfo } from './types.ts';
  * `end` of the shown branch may be out of date.
  */
 export function branchInfos(branches: Branches): readonly BranchInfo[] {
-  const { list, shown, infoCache } = branches;
-  if (infoCache !== null && infoCache.list === list && infoCache.shown === shown) {
-    const position = list.findIndex(({ id }) => id === shown);
+  const { list, shown: shownId, infoCache } = branches;
+  if (infoCache !== null && infoCache.list === list && infoCache.shown === shownId) {
+    const position = list.findIndex(({ id }) => id === shownId);
     if ((infoCache.infos[position]!.leader === null) === (leaderOf(list[position]!) === null)) return infoCache.infos;
   }
   const infos = list.map(infoOf);
-  branches.infoCache = { list, shown, infos };
+  branches.infoCache = { list, shown: shownId, infos };
   return infos;
 }
 
@@ -30,10 +30,10 @@ function infoOf(branch: Branch): BranchInfo {
 /** Returns the first leader elected after the fork, or null if there is none. */
 function leaderOf({ history, fork }: Branch): BranchInfo['leader'] {
   const { timeline } = history;
-  const { items } = timeline.marks.leader;
-  const elected = items[countWhile(items, ({ event }) => event < fork.events)];
-  if (elected === undefined) return null;
-  const { server, at, event } = elected;
+  const { items: leaderMarks } = timeline.marks.leader;
+  const electionMark = leaderMarks[countWhile(leaderMarks, ({ event }) => event < fork.events)];
+  if (electionMark === undefined) return null;
+  const { server, at, event } = electionMark;
   const points = timeline.tracks[server - 1]!.items;
   // In a long run, the oldest points of a server's track have been dropped, so the term may have to come from the
   // event.

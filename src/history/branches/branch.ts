@@ -88,8 +88,8 @@ interface RemovedBranch {
 
 export function createBranches(history: History): Branches {
   const fork = { events: 0, now: 0 };
-  const first: Branch = { id: 1, name: '', parent: NO_BRANCH, fork, firstCommand: null, history };
-  return { list: [first], shown: 1, nextId: 2, undone: [], removed: [], infoCache: null };
+  const rootBranch: Branch = { id: 1, name: '', parent: NO_BRANCH, fork, firstCommand: null, history };
+  return { list: [rootBranch], shown: 1, nextId: 2, undone: [], removed: [], infoCache: null };
 }
 
 export const branchById = ({ list }: Branches, id: BranchId): Branch | undefined =>
@@ -115,11 +115,15 @@ export function lineageOf(branches: Branches, branch: Branch): readonly Branch[]
 export function divergenceOf(branches: Branches, a: Branch, b: Branch): Moment | null {
   const lineageA = lineageOf(branches, a);
   const lineageB = lineageOf(branches, b);
-  const common = lineageA.findIndex((branch) => lineageB.includes(branch));
-  const forks = [lineageA[common - 1], lineageB[lineageB.indexOf(lineageA[common]!) - 1]].flatMap(
-    (branch) => branch?.fork ?? [],
+  const commonAncestorIndex = lineageA.findIndex((branch) => lineageB.includes(branch));
+  const forks = [
+    lineageA[commonAncestorIndex - 1],
+    lineageB[lineageB.indexOf(lineageA[commonAncestorIndex]!) - 1],
+  ].flatMap((branch) => branch?.fork ?? []);
+  return forks.reduce<Moment | null>(
+    (earliestFork, fork) => (earliestFork === null || isBefore(fork, earliestFork) ? fork : earliestFork),
+    null,
   );
-  return forks.reduce<Moment | null>((first, fork) => (first === null || isBefore(fork, first) ? fork : first), null);
 }
 
 /** Frees the caches and surplus checkpoints of a branch that is no longer shown. Both can be recomputed. */
@@ -132,12 +136,12 @@ export const sortById = (list: readonly Branch[]): readonly Branch[] => [...list
 
 /** Adds a branch that forks from the shown branch, and shows it. Like any command, this clears the redo stack. */
 export function openBranch(branches: Branches, fields: Omit<Branch, 'id' | 'name' | 'parent'>): void {
-  const shown = shownBranch(branches);
-  releaseBranch(branches, shown);
+  const currentBranch = shownBranch(branches);
+  releaseBranch(branches, currentBranch);
   const child: Branch = {
     id: branches.nextId++,
     name: '',
-    parent: owningBranch(branches, shown, fields.fork).id,
+    parent: owningBranch(branches, currentBranch, fields.fork).id,
     ...fields,
   };
   branches.undone = [];

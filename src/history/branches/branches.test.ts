@@ -45,7 +45,8 @@ function crash(branches: Branches, server: number): void {
   expect(issueOnBranch(branches, 'crash', { server }).ok).toBe(true);
 }
 
-const shape = (branches: Branches) =>
+/** Returns the id, the parent id and the first command of each branch. */
+const branchTree = (branches: Branches) =>
   branchInfos(branches).map(({ id, parent, firstCommand }) => [id, parent, firstCommand?.name ?? '']);
 const state = (branches: Branches) => [stateHash(shownHistory(branches).world), currentMoment(shownHistory(branches))];
 const commandNames = (branches: Branches) => shownHistory(branches).world.run.commands.map(({ name }) => name);
@@ -56,7 +57,7 @@ describe('issuing a command', () => {
     crash(branches, 1);
     runFor(branches, 500);
     issueOnBranch(branches, 'restart', { server: 1 });
-    expect(shape(branches)).toEqual([[1, 0, '']]);
+    expect(branchTree(branches)).toEqual([[1, 0, '']]);
   });
 
   test('in the past creates a branch and leaves the old branch unchanged', () => {
@@ -64,12 +65,12 @@ describe('issuing a command', () => {
     runFor(branches, 1000);
     crash(branches, 2);
     runFor(branches, 1000);
-    const old = state(branches);
+    const originalState = state(branches);
     seekTime(shownHistory(branches), 1500 * MS);
     const fork = currentMoment(shownHistory(branches));
     crash(branches, 1);
     runFor(branches, 500);
-    expect(shape(branches)).toEqual([
+    expect(branchTree(branches)).toEqual([
       [1, 0, ''],
       [2, 1, 'crash'],
     ]);
@@ -79,7 +80,7 @@ describe('issuing a command', () => {
     showBranch(branches, 1);
     expect(currentMoment(shownHistory(branches)).now).toBe(2000 * MS);
     seek(shownHistory(branches), endMoment(shownHistory(branches)));
-    expect(state(branches)).toEqual(old);
+    expect(state(branches)).toEqual(originalState);
   });
 
   test('after the last event extends the current branch, even if idle time is discarded', () => {
@@ -88,7 +89,7 @@ describe('issuing a command', () => {
     seek(shownHistory(branches), { events: count, now: 0 });
     expect(currentMoment(shownHistory(branches)).now).toBeLessThan(1000 * MS);
     crash(branches, 1);
-    expect(shape(branches)).toEqual([[1, 0, '']]);
+    expect(branchTree(branches)).toEqual([[1, 0, '']]);
     expect(isAtEnd(shownHistory(branches))).toBe(true);
   });
 
@@ -116,7 +117,7 @@ describe('issuing a command', () => {
     runFor(branches, 1000);
     seekTime(shownHistory(branches), 1200 * MS);
     crash(branches, 2);
-    expect(shape(branches)[2]).toEqual([3, 1, 'crash']);
+    expect(branchTree(branches)[2]).toEqual([3, 1, 'crash']);
   });
 
   test(`is rejected if it would exceed the limit of ${MAX_BRANCHES} branches`, () => {
@@ -135,9 +136,9 @@ describe('issuing a command', () => {
   test('advances the manual clock by 1 ms, even in the past', () => {
     const branches = createBranches(createHistory({ ...defaultRun(1), clock: 'manual' }));
     for (const server of [1, 2]) issueOnBranch(branches, 'timeout', { server });
-    const [first] = listEvents(shownHistory(branches), { filter: 'key', limit: 1 }).rows;
-    expect(first!.at).toBe(2 * MS);
-    seek(shownHistory(branches), { events: first!.id, now: 0 });
+    const [firstKeyEvent] = listEvents(shownHistory(branches), { filter: 'key', limit: 1 }).rows;
+    expect(firstKeyEvent!.at).toBe(2 * MS);
+    seek(shownHistory(branches), { events: firstKeyEvent!.id, now: 0 });
     issueOnBranch(branches, 'timeout', { server: 3 });
     expect(commandNames(branches)).toEqual(['timeout', 'timeout']);
     expect(currentMoment(shownHistory(branches)).now).toBe(2 * MS);
@@ -154,12 +155,12 @@ describe('undo and redo', () => {
     const after = state(branches);
     expect(canUndo(branches)).toMatchObject({ kind: 'command', command: { name: 'write', at: 1000 * MS } });
     expect(undo(branches)).toBe(true);
-    expect([state(branches), shape(branches)]).toEqual([before, [[1, 0, '']]]);
+    expect([state(branches), branchTree(branches)]).toEqual([before, [[1, 0, '']]]);
     expect(shownHistory(branches).world.run.commands).toEqual([]);
     expect([canUndo(branches), undo(branches)]).toEqual([null, false]);
     expect(canRedo(branches)).toMatchObject({ kind: 'command', command: { name: 'write' } });
     expect(redo(branches)).toBe(true);
-    expect([state(branches), shape(branches)]).toEqual([after, [[1, 0, '']]]);
+    expect([state(branches), branchTree(branches)]).toEqual([after, [[1, 0, '']]]);
     expect([canRedo(branches), redo(branches)]).toEqual([null, false]);
   });
 
@@ -170,13 +171,13 @@ describe('undo and redo', () => {
     runFor(branches, 1000);
     const end = endMoment(shownHistory(branches));
     undo(branches);
-    expect(shape(branches)).toEqual([
+    expect(branchTree(branches)).toEqual([
       [1, 0, ''],
       [2, 1, 'crash'],
     ]);
     expect(branchInfos(branches)[1]!.end).toEqual(end);
     redo(branches);
-    expect([shape(branches), state(branches)]).toEqual([[[1, 0, '']], after]);
+    expect([branchTree(branches), state(branches)]).toEqual([[[1, 0, '']], after]);
     expect(endMoment(shownHistory(branches))).toEqual(end);
   });
 
@@ -185,15 +186,15 @@ describe('undo and redo', () => {
     crash(branches, 1);
     undo(branches);
     runFor(branches, 700);
-    const without = endMoment(shownHistory(branches));
+    const endWithoutCrash = endMoment(shownHistory(branches));
     redo(branches);
-    expect(shape(branches)).toEqual([
+    expect(branchTree(branches)).toEqual([
       [1, 0, ''],
       [2, 1, ''],
     ]);
     undo(branches);
-    expect(shape(branches)).toEqual([[1, 0, '']]);
-    expect(endMoment(shownHistory(branches))).toEqual(without);
+    expect(branchTree(branches)).toEqual([[1, 0, '']]);
+    expect(endMoment(shownHistory(branches))).toEqual(endWithoutCrash);
   });
 
   test('undoing the command that created a branch returns to its parent', () => {
@@ -203,12 +204,12 @@ describe('undo and redo', () => {
     crash(branches, 1);
     const after = state(branches);
     undo(branches);
-    expect([branches.shown, shape(branches), state(branches)]).toEqual([1, [[1, 0, '']], before]);
+    expect([branches.shown, branchTree(branches), state(branches)]).toEqual([1, [[1, 0, '']], before]);
     redo(branches);
     expect([branches.shown, state(branches)]).toEqual([2, after]);
     runFor(branches, 500);
     undo(branches);
-    expect([branches.shown, shape(branches).length, state(branches)]).toEqual([1, 2, before]);
+    expect([branches.shown, branchTree(branches).length, state(branches)]).toEqual([1, 2, before]);
   });
 
   test('undo in the past reverts the preceding command, and later branches move with that command', () => {
@@ -219,17 +220,17 @@ describe('undo and redo', () => {
     crash(branches, 2);
     runFor(branches, 1000);
     seekTime(shownHistory(branches), 1200 * MS);
-    const before = shape(branches);
+    const before = branchTree(branches);
     undo(branches);
     expect(branches.shown).toBe(1);
     expect(shownHistory(branches).world.nodes.every(({ status }) => status === 'up')).toBe(true);
-    expect(shape(branches)).toEqual([
+    expect(branchTree(branches)).toEqual([
       [1, 0, ''],
       [2, 3, 'crash'],
       [3, 1, 'crash'],
     ]);
     redo(branches);
-    expect(shape(branches)).toEqual(before);
+    expect(branchTree(branches)).toEqual(before);
   });
 
   test('a new command clears the redo stack', () => {
@@ -255,6 +256,7 @@ describe('undo and redo', () => {
 
   test('redoing a partition also drops the messages that the partition dropped', () => {
     const branches = createBranches(createHistory(defaultRun(1)));
+    // With this seed, messages are in flight at 168 ms.
     runFor(branches, 168);
     issueOnBranch(branches, 'partition', { sides: [[1], [2], [3], [4], [5]] });
     const after = state(branches);
@@ -267,21 +269,24 @@ describe('undo and redo', () => {
     const branches = createBranches(busyHistory(seed, 25));
     const { commands } = shownHistory(branches).world.run;
     const end = state(branches);
-    for (let kept = commands.length - 1; kept >= 0; kept--) {
+    for (let keptCommandCount = commands.length - 1; keptCommandCount >= 0; keptCommandCount--) {
       undo(branches);
-      const { at, after } = commands[kept]!;
-      const replayed = createWorld({ ...shownHistory(branches).world.run, commands: commands.slice(0, kept) });
-      advanceTo(replayed, at - 1);
-      while (replayed.now < at || replayed.takenNow < after) if (advanceTo(replayed, at, 1) === 0) break;
+      const { at, after } = commands[keptCommandCount]!;
+      const replayedWorld = createWorld({
+        ...shownHistory(branches).world.run,
+        commands: commands.slice(0, keptCommandCount),
+      });
+      advanceTo(replayedWorld, at - 1);
+      while (replayedWorld.now < at || replayedWorld.takenNow < after) if (advanceTo(replayedWorld, at, 1) === 0) break;
       const { world } = shownHistory(branches);
-      expect(world.events).toBe(replayed.events);
+      expect(world.events).toBe(replayedWorld.events);
       // With the manual clock, undo also reverts the time that the command took, so the hashes differ.
-      if (!world.manual) expect(stateHash(world)).toBe(stateHash(replayed));
+      if (!world.manual) expect(stateHash(world)).toBe(stateHash(replayedWorld));
     }
     expect(shownHistory(branches).world.run.commands).toEqual([]);
     while (redo(branches));
     seek(shownHistory(branches), endMoment(shownHistory(branches)));
-    expect([state(branches), shape(branches)]).toEqual([end, [[1, 0, '']]]);
+    expect([state(branches), branchTree(branches)]).toEqual([end, [[1, 0, '']]]);
   });
 });
 
@@ -301,7 +306,7 @@ describe('branches', () => {
 
   test('are listed with their name, parent and first leader, in an array that is reused until they change', () => {
     const branches = threeBranches();
-    expect(shape(branches)).toEqual([
+    expect(branchTree(branches)).toEqual([
       [1, 0, ''],
       [2, 1, 'crash'],
       [3, 2, 'crash'],
@@ -337,15 +342,15 @@ describe('branches', () => {
   test('are removed together with their descendants, and restored by undo', () => {
     const branches = threeBranches();
     renameBranch(branches, 3, 'late');
-    const before = [shape(branches), state(branches)];
+    const before = [branchTree(branches), state(branches)];
     expect(removeBranch(branches, 2)).toBe(true);
-    expect([branches.shown, shape(branches)]).toEqual([1, [[1, 0, '']]]);
+    expect([branches.shown, branchTree(branches)]).toEqual([1, [[1, 0, '']]]);
     expect(canUndo(branches)).toEqual({ kind: 'removal', branch: 2 });
     undo(branches);
-    expect([shape(branches), state(branches), branchById(branches, 3)!.name]).toEqual([...before, 'late']);
+    expect([branchTree(branches), state(branches), branchById(branches, 3)!.name]).toEqual([...before, 'late']);
     expect(canRedo(branches)).toMatchObject({ kind: 'removal', branch: 2 });
     redo(branches);
-    expect(shape(branches)).toEqual([[1, 0, '']]);
+    expect(branchTree(branches)).toEqual([[1, 0, '']]);
     expect(removeBranch(branches, 1)).toBe(false);
   });
 
@@ -353,8 +358,8 @@ describe('branches', () => {
     const branches = threeBranches();
     seekTime(shownHistory(branches), 2100 * MS);
     const before = state(branches);
-    const compared = compareBranches(branches, 1)!;
-    expect(compared).toMatchObject({
+    const comparison = compareBranches(branches, 1)!;
+    expect(comparison).toMatchObject({
       a: 3,
       b: 1,
       at: 2100 * MS,
@@ -362,8 +367,9 @@ describe('branches', () => {
       aEndsAt: null,
       bEndsAt: 2000 * MS,
     });
-    expect(compared.differences).toContainEqual(expect.objectContaining({ what: 'status', servers: [1, 2] }));
-    expect(compared.same.length + new Set(compared.differences.map(({ what }) => what)).size).toBe(12);
+    expect(comparison.differences).toContainEqual(expect.objectContaining({ what: 'status', servers: [1, 2] }));
+    // Each of the 12 compared fields is reported as either equal or different.
+    expect(comparison.same.length + new Set(comparison.differences.map(({ what }) => what)).size).toBe(12);
     expect(compareBranches(branches, 2)).toMatchObject({ divergesAt: 1600 * MS, bEndsAt: null });
     expect([compareBranches(branches, 3), compareBranches(branches, 9)]).toEqual([null, null]);
     expect(state(branches)).toEqual(before);
@@ -371,12 +377,12 @@ describe('branches', () => {
 
   test('have no differences before their fork point, even between two events with the same timestamp', () => {
     const branches = settledBranches();
-    const { events: first } = currentMoment(shownHistory(branches));
+    const { events: eventsBeforeCrashes } = currentMoment(shownHistory(branches));
     for (const server of [1, 2]) crash(branches, server);
     runFor(branches, 1000);
     seekTime(shownHistory(branches), 1500 * MS);
     crash(branches, 3);
-    seek(shownHistory(branches), { events: first + 1, now: 0 });
+    seek(shownHistory(branches), { events: eventsBeforeCrashes + 1, now: 0 });
     expect(compareBranches(branches, 1)).toMatchObject({ at: 1000 * MS, differences: [] });
   });
 

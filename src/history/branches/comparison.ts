@@ -22,10 +22,10 @@ const COMPARED_FIELDS = [
   'violations',
 ] as const satisfies readonly BranchDifference['what'][];
 
-/** Compares the shown branch with `other`. Returns null if `other` does not exist or is the shown branch. */
-export function compareBranches(branches: Branches, other: BranchId): BranchComparisonResult | null {
+/** Compares the shown branch with another one. Returns null if `otherId` does not exist or is the shown branch. */
+export function compareBranches(branches: Branches, otherId: BranchId): BranchComparisonResult | null {
   const a = shownBranch(branches);
-  const b = branchById(branches, other);
+  const b = branchById(branches, otherId);
   if (b === undefined || b === a) return null;
   const { world } = a.history;
   const at = world.now;
@@ -33,17 +33,17 @@ export function compareBranches(branches: Branches, other: BranchId): BranchComp
   const divergence = divergenceOf(branches, a, b);
   // Several events can share a timestamp. Before the branches diverge, the event count identifies the exact position.
   const hasDiverged = divergence === null || isBefore(divergence, moment);
-  const found = diffWorlds(world, hasDiverged ? worldAtTime(b.history, at) : worldAt(b.history, moment));
-  const end = endMoment(b.history).now;
+  const differences = diffWorlds(world, hasDiverged ? worldAtTime(b.history, at) : worldAt(b.history, moment));
+  const otherEndTime = endMoment(b.history).now;
   return {
     a: a.id,
     b: b.id,
     at,
-    differences: found,
-    same: COMPARED_FIELDS.filter((what) => found.every((difference) => difference.what !== what)),
+    differences,
+    same: COMPARED_FIELDS.filter((what) => differences.every((difference) => difference.what !== what)),
     divergesAt: divergence?.now ?? 0,
     aEndsAt: null,
-    bEndsAt: end < at ? end : null,
+    bEndsAt: otherEndTime < at ? otherEndTime : null,
     atEnds: diffWorlds(a.history.end, b.history.end),
   };
 }

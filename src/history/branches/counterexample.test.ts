@@ -30,29 +30,29 @@ function runningBranches() {
   return createBranches(history);
 }
 
-const issuedOneByOne = runningBranches();
-for (const { name, args } of COMMANDS) issueOnBranch(issuedOneByOne, name, args);
-const { commands } = shownHistory(issuedOneByOne).end.run;
-const end = endMoment(shownHistory(issuedOneByOne));
+const referenceBranches = runningBranches();
+for (const { name, args } of COMMANDS) issueOnBranch(referenceBranches, name, args);
+const { commands } = shownHistory(referenceBranches).end.run;
+const end = endMoment(shownHistory(referenceBranches));
 
 test('opens a branch at the present that ends in the same state as issuing the commands one by one', () => {
   const branches = runningBranches();
   const { events } = shownHistory(branches).world;
   openCounterexample(branches, commands, end);
   expect([branches.shown, shownHistory(branches).world.events]).toEqual([2, events]);
-  expect(stateHash(shownHistory(branches).end)).toBe(stateHash(shownHistory(issuedOneByOne).end));
-  const restored = restoreBranches(defaultRun(1, 3), serializeBranches(branches), () => false)!;
-  expect(stateHash(shownHistory(restored.branches).end)).toBe(stateHash(shownHistory(issuedOneByOne).end));
+  expect(stateHash(shownHistory(branches).end)).toBe(stateHash(shownHistory(referenceBranches).end));
+  const restoreResult = restoreBranches(defaultRun(1, 3), serializeBranches(branches), () => false)!;
+  expect(stateHash(shownHistory(restoreResult.branches).end)).toBe(stateHash(shownHistory(referenceBranches).end));
 });
 
 test('is reverted by a single undo and restored by a single redo', () => {
   const branches = runningBranches();
-  const before = stateHash(shownHistory(branches).world);
+  const hashBefore = stateHash(shownHistory(branches).world);
   openCounterexample(branches, commands, end);
   seek(shownHistory(branches), endMoment(shownHistory(branches)));
   expect(canUndo(branches)).toEqual({ kind: 'replay', turnedOn: null });
   undo(branches);
-  expect([branches.list.length, stateHash(shownHistory(branches).world)]).toEqual([1, before]);
+  expect([branches.list.length, stateHash(shownHistory(branches).world)]).toEqual([1, hashBefore]);
   redo(branches);
   expect(shownHistory(branches).world.nextCommand).toBe(COMMANDS.length);
 });

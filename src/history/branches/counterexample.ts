@@ -10,14 +10,14 @@ import { type Branches, openBranch, shownBranch } from './branch.ts';
 /** Records the new branch up to `end` and shows it at the fork point. Returns false if the branch limit is reached. */
 export function openCounterexample(branches: Branches, commands: readonly RunCommand[], end: Moment): boolean {
   if (branches.list.length >= MAX_BRANCHES) return false;
-  const shown = shownBranch(branches);
-  const fork = currentMoment(shown.history);
-  const history = forkHistory(shown.history);
+  const currentBranch = shownBranch(branches);
+  const fork = currentMoment(currentBranch.history);
+  const history = forkHistory(currentBranch.history);
   const { world } = history;
   world.run = { ...world.run, commands: [...world.run.commands, ...commands] };
   catchUp(history, end, () => false);
   seek(history, fork);
-  const replay = { turnedOn: null, from: shown.id, at: fork, commands: history.end.run.commands.length };
+  const replay = { turnedOn: null, from: currentBranch.id, at: fork, commands: history.end.run.commands.length };
   openBranch(branches, { fork, firstCommand: commands[0] ?? null, history, replay });
   return true;
 }

@@ -15,14 +15,14 @@ function twoWorlds(): { a: World; b: World; leader: number; others: number[] } {
 test('counts each violated safety property once, however often it is violated', () => {
   const { a, b } = twoWorlds();
   const violation = { against: -1, servers: [1], term: 2, facts: {} } as const;
-  const broken = [
+  const violations = [
     { ...violation, check: 'leaderCompleteness', event: 8, index: 1 },
     { ...violation, check: 'stateMachineSafety', event: 8, index: 1 },
     { ...violation, check: 'stateMachineSafety', event: 9, index: 2 },
   ] as const;
-  b.violations = broken.reduce(appendItem<Violation>, b.violations);
+  b.violations = violations.reduce(appendItem<Violation>, b.violations);
   expect(diffWorlds(a, b)).toEqual([{ what: 'violations', servers: [], a: 0, b: 2 }]);
-  a.violations = broken.slice(0, 2).reduce(appendItem<Violation>, a.violations);
+  a.violations = violations.slice(0, 2).reduce(appendItem<Violation>, a.violations);
   expect(diffWorlds(a, b)).toEqual([]);
 });
 
@@ -35,18 +35,18 @@ test('lists role differences first, and groups servers that differ in the same w
   const { a, b, leader } = twoWorlds();
   executeCommand(b, 'crash', { server: leader });
   for (const world of [a, b]) advanceTo(world, 2000 * MS);
-  const found = diffWorlds(a, b);
-  const next = leaderOf(b);
-  const followers = [1, 2, 3, 4, 5].filter((id) => id !== leader && id !== next);
-  expect(found[0]).toEqual({ what: 'role', servers: [next], a: 'follower', b: 'leader' });
-  expect(found).toContainEqual({ what: 'currentTerm', servers: [...followers, next].sort(), a: 1, b: 2 });
-  expect(found).toContainEqual({ what: 'status', servers: [leader], a: 'up', b: 'down' });
-  expect(found).toContainEqual({ what: 'log', servers: [...followers, next].sort(), a: '1', b: '1 2' });
+  const differences = diffWorlds(a, b);
+  const newLeader = leaderOf(b);
+  const followers = [1, 2, 3, 4, 5].filter((id) => id !== leader && id !== newLeader);
+  expect(differences[0]).toEqual({ what: 'role', servers: [newLeader], a: 'follower', b: 'leader' });
+  expect(differences).toContainEqual({ what: 'currentTerm', servers: [...followers, newLeader].sort(), a: 1, b: 2 });
+  expect(differences).toContainEqual({ what: 'status', servers: [leader], a: 'up', b: 'down' });
+  expect(differences).toContainEqual({ what: 'log', servers: [...followers, newLeader].sort(), a: '1', b: '1 2' });
   const order = ['role', 'currentTerm', 'votedFor', 'leaderId', 'status', 'log', 'commitIndex', 'lastApplied'];
-  const kinds = [...new Set(found.map(({ what }) => what))].filter((what) => order.includes(what));
+  const kinds = [...new Set(differences.map(({ what }) => what))].filter((what) => order.includes(what));
   expect(kinds).toEqual(order);
   // The volatile state of a crashed server is not compared.
-  expect(found.filter(({ what, servers }) => what === 'commitIndex' && servers.includes(leader))).toEqual([]);
+  expect(differences.filter(({ what, servers }) => what === 'commitIndex' && servers.includes(leader))).toEqual([]);
 });
 
 test('gives the same differences with the values swapped when the worlds are swapped', () => {
@@ -54,13 +54,17 @@ test('gives the same differences with the values swapped when the worlds are swa
   executeCommand(b, 'crash', { server: leader });
   advanceTo(b, 2000 * MS);
   write(a, 'x', '1');
-  const swapped = diffWorlds(b, a).map((found) => ({ ...found, a: found.b, b: found.a }));
-  expect(swapped).toEqual(diffWorlds(a, b));
+  const swappedDifferences = diffWorlds(b, a).map((difference) => ({
+    ...difference,
+    a: difference.b,
+    b: difference.a,
+  }));
+  expect(swappedDifferences).toEqual(diffWorlds(a, b));
 });
 
 test('reports the vote count of a candidate', () => {
-  const { a, b, others } = twoWorlds();
-  const [candidate] = others as [number];
+  const { a, b, others: followerIds } = twoWorlds();
+  const [candidate] = followerIds as [number];
   executeCommand(b, 'timeout', { server: candidate });
   const votes = diffWorlds(a, b).find(({ what }) => what === 'votes');
   expect(votes).toEqual({ what: 'votes', servers: [candidate], a: 0, b: 1 });
@@ -77,16 +81,16 @@ describe('messages', () => {
 
   test('are reported by kind, sender and receiver when the counts are equal', () => {
     const { a, b, leader } = twoWorlds();
-    const other = leader === 1 ? 2 : 1;
+    const follower = leader === 1 ? 2 : 1;
     write(a, 'x', '1', leader);
-    write(b, 'x', '1', other);
+    write(b, 'x', '1', follower);
     expect(diffWorlds(a, b)).toEqual([
-      { what: 'messages', servers: [], a: `clientRequest client-S${leader}`, b: `clientRequest client-S${other}` },
+      { what: 'messages', servers: [], a: `clientRequest client-S${leader}`, b: `clientRequest client-S${follower}` },
     ]);
-    executeCommand(a, 'timeout', { server: other });
+    executeCommand(a, 'timeout', { server: follower });
     executeCommand(b, 'heartbeat', { server: leader });
     expect(diffWorlds(a, b).find(({ what }) => what === 'messages')).toMatchObject({
-      a: expect.stringContaining(`voteRequest S${other}-S`),
+      a: expect.stringContaining(`voteRequest S${follower}-S`),
       b: expect.stringContaining(`heartbeat S${leader}-S`),
     });
   });

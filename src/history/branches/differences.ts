@@ -36,7 +36,7 @@ const SERVER_FIELDS: readonly {
 
 /** Servers that differ in the same way are grouped into one difference. */
 export function diffWorlds(a: World, b: World): readonly BranchDifference[] {
-  const found = SERVER_FIELDS.flatMap(({ what, volatile, value }) =>
+  const differences = SERVER_FIELDS.flatMap(({ what, volatile, value }) =>
     groupByValues(
       what,
       a.nodes.flatMap((node, i) => {
@@ -50,7 +50,7 @@ export function diffWorlds(a: World, b: World): readonly BranchDifference[] {
   return [
     ...diffResponses(a, b),
     ...diffMembership(a, b),
-    ...found,
+    ...differences,
     ...diffLists('messages', messagesOf(a), messagesOf(b)),
     ...diffCuts(a, b),
     ...diffLists('violations', violationsOf(a), violationsOf(b)),
@@ -66,9 +66,9 @@ function diffResponses(a: World, b: World): BranchDifference[] {
   const isPlain = ({ client, way, retries }: SimOperation) => client === FIRST_CLIENT && way === null && retries === 0;
   if (inA.every(isPlain) && inB.every(isPlain)) return [];
   const [textsA, textsB] = [inA.map(responseText), inB.map(responseText)];
-  const [onlyA, onlyB] = [without(textsA, textsB), without(textsB, textsA)];
+  const [onlyA, onlyB] = [subtractItems(textsA, textsB), subtractItems(textsB, textsA)];
   if (onlyA.length === 0 && onlyB.length === 0) return [];
-  return [{ what: 'answers', servers: [], a: shortened(onlyA.reverse()), b: shortened(onlyB.reverse()) }];
+  return [{ what: 'answers', servers: [], a: abbreviateList(onlyA.reverse()), b: abbreviateList(onlyB.reverse()) }];
 }
 
 const operationsOf = ({ clients }: World): SimOperation[] => [...toArray(clients.closed), ...clients.open];
@@ -76,21 +76,21 @@ const operationsOf = ({ clients }: World): SimOperation[] => [...toArray(clients
 /** Formats an operation and its outcome, such as "C2 get x: 1". */
 function responseText({ client, command, outcome, result, remark }: SimOperation): string {
   const value = remark === 'noValue' ? 'no value' : result || 'empty';
-  const done = command['op'] === 'get' || command['op'] === 'increment' ? value : 'done';
-  return `C${client} ${clientCommandText(command)}: ${{ done, pending: 'pending', unknown: 'unknown', gaveUp: 'not executed' }[outcome]}`;
+  const completedText = command['op'] === 'get' || command['op'] === 'increment' ? value : 'done';
+  return `C${client} ${clientCommandText(command)}: ${{ done: completedText, pending: 'pending', unknown: 'unknown', gaveUp: 'not executed' }[outcome]}`;
 }
 
 /** Compares the configurations, and lists the servers that exist in only one of the worlds. */
 function diffMembership(a: World, b: World): BranchDifference[] {
   const [inA, inB] = [a, b].map((world) => configurationText(currentConfiguration(world)));
-  const changed = inA === inB ? [] : [{ what: 'members', servers: [], a: inA!, b: inB! } as const];
-  const larger = a.nodes.length > b.nodes.length ? a : b;
-  const extraServers = larger.nodes.slice(Math.min(a.nodes.length, b.nodes.length)).map(({ id, status }) => ({
+  const memberDifferences = inA === inB ? [] : [{ what: 'members', servers: [], a: inA!, b: inB! } as const];
+  const largerWorld = a.nodes.length > b.nodes.length ? a : b;
+  const extraServers = largerWorld.nodes.slice(Math.min(a.nodes.length, b.nodes.length)).map(({ id, status }) => ({
     server: id,
-    a: larger === a ? status : NOT_ADDED,
-    b: larger === b ? status : NOT_ADDED,
+    a: largerWorld === a ? status : NOT_ADDED,
+    b: largerWorld === b ? status : NOT_ADDED,
   }));
-  return [...changed, ...groupByValues('status', extraServers)];
+  return [...memberDifferences, ...groupByValues('status', extraServers)];
 }
 const NOT_ADDED = 'not added';
 
@@ -98,13 +98,13 @@ function groupByValues(
   what: BranchDifference['what'],
   perServer: readonly { readonly server: ServerId; readonly a: Value; readonly b: Value }[],
 ): BranchDifference[] {
-  const found: BranchDifference[] = [];
+  const differences: BranchDifference[] = [];
   for (const { server, a, b } of perServer) {
-    const position = found.findIndex((other) => other.a === a && other.b === b);
-    if (position < 0) found.push({ what, servers: [server], a, b });
-    else found[position] = { what, servers: [...found[position]!.servers, server], a, b };
+    const position = differences.findIndex((other) => other.a === a && other.b === b);
+    if (position < 0) differences.push({ what, servers: [server], a, b });
+    else differences[position] = { what, servers: [...differences[position]!.servers, server], a, b };
   }
-  return found;
+  return differences;
 }
 
 /** Returns 0 for a server that is not a candidate. */
@@ -121,26 +121,26 @@ function termsOf(world: World, log: Log): string {
 
 /** Reports the lengths of the lists if they differ, and otherwise the items that only one list has. */
 function diffLists(what: BranchDifference['what'], a: readonly string[], b: readonly string[]): BranchDifference[] {
-  const [onlyA, onlyB] = [without(a, b), without(b, a)];
+  const [onlyA, onlyB] = [subtractItems(a, b), subtractItems(b, a)];
   if (onlyA.length === 0 && onlyB.length === 0) return [];
   if (a.length !== b.length) return [{ what, servers: [], a: a.length, b: b.length }];
-  return [{ what, servers: [], a: shortened(onlyA), b: shortened(onlyB) }];
+  return [{ what, servers: [], a: abbreviateList(onlyA), b: abbreviateList(onlyB) }];
 }
 
-/** Multiset difference: each item of `taken` removes one equal item from `list`. */
-function without(list: readonly string[], taken: readonly string[]): string[] {
+/** Multiset difference: each item of `itemsToRemove` removes one equal item from `list`. */
+function subtractItems(list: readonly string[], itemsToRemove: readonly string[]): string[] {
   const counts = new Map<string, number>();
-  for (const item of taken) counts.set(item, (counts.get(item) ?? 0) + 1);
+  for (const item of itemsToRemove) counts.set(item, (counts.get(item) ?? 0) + 1);
   return list.filter((item) => {
-    const left = counts.get(item) ?? 0;
-    if (left > 0) counts.set(item, left - 1);
-    return left === 0;
+    const remainingCount = counts.get(item) ?? 0;
+    if (remainingCount > 0) counts.set(item, remainingCount - 1);
+    return remainingCount === 0;
   });
 }
 
-const MAX_NAMED = 3;
-const shortened = (list: readonly string[]): string =>
-  list.length > MAX_NAMED ? `${list.slice(0, MAX_NAMED).join(', ')}, ...` : list.join(', ');
+const MAX_LISTED_ITEMS = 3;
+const abbreviateList = (list: readonly string[]): string =>
+  list.length > MAX_LISTED_ITEMS ? `${list.slice(0, MAX_LISTED_ITEMS).join(', ')}, ...` : list.join(', ');
 
 /**
  * Describes each message in flight by kind, sender, receiver and term, because message ids differ between branches.
@@ -163,8 +163,9 @@ const violationsOf = ({ violations }: World): string[] => [...new Set(toArray(vi
  */
 function diffCuts(a: World, b: World): BranchDifference[] {
   const ids = [CLIENT, ...(a.nodes.length < b.nodes.length ? a : b).nodes.map(({ id }) => id)];
-  const isAlike = (from: ServerId, to: ServerId) => a.cut[linkIndex(a, from, to)] === b.cut[linkIndex(b, from, to)];
-  if (ids.every((from) => ids.every((to) => isAlike(from, to)))) return [];
+  const isSameInBoth = (from: ServerId, to: ServerId) =>
+    a.cut[linkIndex(a, from, to)] === b.cut[linkIndex(b, from, to)];
+  if (ids.every((from) => ids.every((to) => isSameInBoth(from, to)))) return [];
   const [sidesA, sidesB] = [sidesText(a), sidesText(b)];
   const [cutA, cutB] =
     sidesA === sidesB ? [linksText(a), linksText(b)] : [sidesA || linksText(a), sidesB || linksText(b)];
@@ -184,5 +185,5 @@ function linksText(world: World): Value {
       return [isCut(world, to, from) ? `S${from}-S${to}` : `S${from} to S${to}`];
     }),
   );
-  return links.length === 0 ? 0 : shortened(links);
+  return links.length === 0 ? 0 : abbreviateList(links);
 }

@@ -31,7 +31,7 @@ import { isBefore } from '../record/moment.ts';
 import { branchById } from './branch.ts';
 import { cases } from '../../dev/testing/cases.ts';
 
-const shape = (branches: Branches) => branchInfos(branches).map(({ id, parent, name }) => [id, parent, name]);
+const branchTree = (branches: Branches) => branchInfos(branches).map(({ id, parent, name }) => [id, parent, name]);
 
 function expectConsistentLineage(branches: Branches): void {
   const infos = branchInfos(branches);
@@ -41,10 +41,11 @@ function expectConsistentLineage(branches: Branches): void {
     expect(isBefore(endMoment(history), fork)).toBe(false);
     if (id === 1) expect(parent).toBe(0);
     else {
-      const from = branchById(branches, parent)!;
-      expect(endMoment(from.history).events).toBeGreaterThanOrEqual(fork.events);
-      expect(isBefore(fork, from.fork)).toBe(false);
-      expect(worldAt(from.history, fork).trail).toBe(worldAt(history, fork).trail);
+      const parentBranch = branchById(branches, parent)!;
+      expect(endMoment(parentBranch.history).events).toBeGreaterThanOrEqual(fork.events);
+      expect(isBefore(fork, parentBranch.fork)).toBe(false);
+      // `trail` is a running hash of all events so far.
+      expect(worldAt(parentBranch.history, fork).trail).toBe(worldAt(history, fork).trail);
     }
   }
 }
@@ -83,10 +84,10 @@ test.each(Array.from({ length: cases(4) }, (_, i) => 1 + i))(
     const branches = createBranches(createHistory({ ...run, clock: random(2) === 0 ? 'manual' : 'auto' }));
     for (let i = 0; i < 300; i++) {
       applyRandomOperation(branches, random);
-      const before = shape(branches);
+      const before = branchTree(branches);
       if (random(5) === 0 && branches.removed.length === 0 && undo(branches)) {
         redo(branches);
-        expect(shape(branches)).toEqual(before);
+        expect(branchTree(branches)).toEqual(before);
       }
       expectConsistentLineage(branches);
     }
@@ -95,7 +96,7 @@ test.each(Array.from({ length: cases(4) }, (_, i) => 1 + i))(
 
 describe('parents, ids and names of branches', () => {
   /** Returns a run of 2 s in which S1 crashes at 1 s. */
-  function crashed(): Branches {
+  function runWithCrash(): Branches {
     const branches = createBranches(createHistory(defaultRun(1)));
     advance(shownHistory(branches), 1000 * MS);
     issueOnBranch(branches, 'crash', { server: 1 });
@@ -105,13 +106,14 @@ describe('parents, ids and names of branches', () => {
 
   test('undoing a partition keeps its branch if a child forks between the partition and the messages it drops', () => {
     const branches = createBranches(createHistory(defaultRun(1)));
+    // With this seed, messages are in flight at 168 ms.
     advance(shownHistory(branches), 168 * MS);
     issueOnBranch(branches, 'partition', { sides: [[1], [2], [3], [4], [5]] });
     stepBack(shownHistory(branches));
     issueOnBranch(branches, 'crash', { server: 1 });
     showBranch(branches, 1);
     undo(branches);
-    expect(shape(branches)).toEqual([
+    expect(branchTree(branches)).toEqual([
       [1, 0, ''],
       [2, 3, ''],
       [3, 1, ''],
@@ -119,14 +121,14 @@ describe('parents, ids and names of branches', () => {
   });
 
   test('two branches with the same fork point have the same parent', () => {
-    const branches = crashed();
+    const branches = runWithCrash();
     seekTime(shownHistory(branches), 1500 * MS);
     const fork = currentMoment(shownHistory(branches));
     issueOnBranch(branches, 'crash', { server: 2 });
     advance(shownHistory(branches), 2000 * MS);
     seek(shownHistory(branches), fork);
     issueOnBranch(branches, 'crash', { server: 3 });
-    expect(shape(branches)).toEqual([
+    expect(branchTree(branches)).toEqual([
       [1, 0, ''],
       [2, 1, ''],
       [3, 1, ''],
@@ -134,23 +136,23 @@ describe('parents, ids and names of branches', () => {
   });
 
   test('a branch keeps its name and id across undo and redo', () => {
-    const branches = crashed();
+    const branches = runWithCrash();
     undo(branches);
     advance(shownHistory(branches), 3000 * MS);
     seekTime(shownHistory(branches), 1500 * MS);
     redo(branches);
-    const [, [id] = []] = shape(branches);
+    const [, [id] = []] = branchTree(branches);
     renameBranch(branches, id as number, 'without the crash');
     undo(branches);
     redo(branches);
-    expect(shape(branches)).toEqual([
+    expect(branchTree(branches)).toEqual([
       [1, 0, ''],
       [id, 1, 'without the crash'],
     ]);
   });
 
   test('redo entries for a removed branch become available again when the branch is restored', () => {
-    const branches = crashed();
+    const branches = runWithCrash();
     seekTime(shownHistory(branches), 1500 * MS);
     issueOnBranch(branches, 'crash', { server: 2 });
     advance(shownHistory(branches), 1800 * MS);

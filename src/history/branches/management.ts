@@ -20,9 +20,9 @@ export const MAX_BRANCH_NAME_LENGTH = 60;
  * event position is kept. Returns false if there is no such branch.
  */
 export function showBranch(branches: Branches, id: BranchId): boolean {
-  const next = branchById(branches, id);
-  if (next === undefined) return false;
-  show(branches, shownBranch(branches), next);
+  const targetBranch = branchById(branches, id);
+  if (targetBranch === undefined) return false;
+  show(branches, shownBranch(branches), targetBranch);
   return true;
 }
 
@@ -41,11 +41,11 @@ export function removeBranch(branches: Branches, id: BranchId): boolean {
   const isInSubtree = (other: Branch) => lineageOf(branches, other).some((ancestor) => ancestor.id === id);
   const subtree = branches.list.filter(isInSubtree);
   if (branch === undefined || subtree.length === branches.list.length) return false;
-  const shown = shownBranch(branches);
-  const { undone } = branches;
-  if (subtree.includes(shown)) show(branches, shown, branchById(branches, branch.parent)!);
+  const currentBranch = shownBranch(branches);
+  const { undone: redoStack } = branches;
+  if (subtree.includes(currentBranch)) show(branches, currentBranch, branchById(branches, branch.parent)!);
   branches.list = branches.list.filter((other) => !subtree.includes(other));
-  branches.removed = [...branches.removed, { branch: id, subtree, shown: shown.id, undone }];
+  branches.removed = [...branches.removed, { branch: id, subtree, shown: currentBranch.id, undone: redoStack }];
   branches.undone = [];
   return true;
 }

@@ -36,49 +36,58 @@ export function parseBranches(raw: unknown, run: Run): ParsedBranches {
     if (problem !== '') problems.push(problem);
     return problem === '';
   });
-  const shown = list.find(({ id }) => id === raw['shown'])?.id;
-  if (shown === undefined)
+  const shownId = list.find(({ id }) => id === raw['shown'])?.id;
+  if (shownId === undefined)
     return { kept: null, problems: [...problems, 'The selected branch is missing from the saved branches.'] };
-  const next = list.reduce((max, { id }) => Math.max(max, id), 0) + 1;
-  return { kept: { list, shown, next: isInteger(raw['next'], next, MAX_BRANCH_ID) ? raw['next'] : next }, problems };
+  const minNextId = list.reduce((max, { id }) => Math.max(max, id), 0) + 1;
+  return {
+    kept: { list, shown: shownId, next: isInteger(raw['next'], minNextId, MAX_BRANCH_ID) ? raw['next'] : minNextId },
+    problems,
+  };
 }
 
 /** Returns the branch, or an error message if it is invalid. */
 function readBranch(raw: unknown, run: Run): StoredBranch | string {
   if (!isRecord(raw) || !isInteger(raw['id'], 1, MAX_BRANCH_ID)) return 'A saved branch has no valid number.';
-  const { id, name, parent, acted, shared } = raw;
-  const errorMessage = (what: string) => `Branch ${id}: ${what}`;
-  if (typeof name !== 'string' || typeof acted !== 'boolean' || !isInteger(parent, NO_BRANCH, MAX_BRANCH_ID)) {
+  // The stored fields say whether a command created the branch, and how many commands it shares with its parent.
+  const { id, name, parent, acted: startsWithCommand, shared: sharedCommandCount } = raw;
+  const errorMessage = (detail: string) => `Branch ${id}: ${detail}`;
+  if (
+    typeof name !== 'string' ||
+    typeof startsWithCommand !== 'boolean' ||
+    !isInteger(parent, NO_BRANCH, MAX_BRANCH_ID)
+  ) {
     return errorMessage('its name, parent or first action is invalid.');
   }
   const fork = parseMoment(raw['fork']);
   const end = parseMoment(raw['end']);
   if (fork === null || end === null || isBefore(end, fork))
     return errorMessage('its fork point and end point must be valid times, with the fork first.');
-  const parsed = parseRun({ ...run, commands: raw['commands'] });
-  if (!parsed.ok) return errorMessage(parsed.problem);
-  const { commands } = parsed.run;
-  const hasValidStart = parent === NO_BRANCH ? !acted && shared === 0 : !acted || commands.length > 0;
-  if (!isInteger(shared, 0, MAX_BRANCH_ID) || !hasValidStart || commands.some(({ at }) => at < fork.now)) {
+  const parseResult = parseRun({ ...run, commands: raw['commands'] });
+  if (!parseResult.ok) return errorMessage(parseResult.problem);
+  const { commands } = parseResult.run;
+  const hasValidStart =
+    parent === NO_BRANCH ? !startsWithCommand && sharedCommandCount === 0 : !startsWithCommand || commands.length > 0;
+  if (!isInteger(sharedCommandCount, 0, MAX_BRANCH_ID) || !hasValidStart || commands.some(({ at }) => at < fork.now)) {
     return errorMessage('its commands are inconsistent with its fork point.');
   }
   const trimmedName = [...name.trim()].slice(0, MAX_BRANCH_NAME_LENGTH).join('');
-  return { id, name: trimmedName, parent, fork, acted, end, shared, commands };
+  return { id, name: trimmedName, parent, fork, acted: startsWithCommand, end, shared: sharedCommandCount, commands };
 }
 
 /** Returns an error message if the branch does not descend from the root, and '' if it does. */
-function lineageProblem(all: readonly StoredBranch[], branch: StoredBranch): string {
-  const seen = new Set<BranchId>();
+function lineageProblem(storedBranches: readonly StoredBranch[], branch: StoredBranch): string {
+  const visitedIds = new Set<BranchId>();
   for (let ancestor: StoredBranch | undefined = branch; ancestor !== undefined;) {
-    if (seen.has(ancestor.id)) return `Branch ${branch.id} has a cycle among its parent branches.`;
-    seen.add(ancestor.id);
+    if (visitedIds.has(ancestor.id)) return `Branch ${branch.id} has a cycle among its parent branches.`;
+    visitedIds.add(ancestor.id);
     const { parent }: StoredBranch = ancestor;
     if (parent === NO_BRANCH)
-      return ancestor === rootOf(all) ? '' : `Branch ${branch.id} does not descend from the original run.`;
-    ancestor = all.find(({ id }) => id === parent);
+      return ancestor === rootOf(storedBranches) ? '' : `Branch ${branch.id} does not descend from the original run.`;
+    ancestor = storedBranches.find(({ id }) => id === parent);
   }
   return `Branch ${branch.id} descends from a branch that is missing.`;
 }
 
 /** A run has only one root. Any further branch without a parent is invalid. */
-const rootOf = (all: readonly StoredBranch[]) => all.find(({ parent }) => parent === NO_BRANCH);
+const rootOf = (storedBranches: readonly StoredBranch[]) => storedBranches.find(({ parent }) => parent === NO_BRANCH);

@@ -23,42 +23,42 @@ export interface RestoredBranches {
  */
 export function restoreBranches(
   run: Run,
-  { list: all, shown, next }: StoredBranches,
+  { list: storedBranches, shown: shownId, next: nextId }: StoredBranches,
   exhausted: () => boolean,
   options: HistoryOptions = {},
 ): RestoredBranches | null {
-  const restored = new Map<BranchId, Branch>();
-  const lost: BranchId[] = [];
-  const shortened: BranchId[] = [];
-  for (const branch of inReplayOrder(all, shown)) {
-    const history = historyAtFork(run, restored.get(branch.parent), branch, options);
+  const restoredById = new Map<BranchId, Branch>();
+  const lostIds: BranchId[] = [];
+  const shortenedIds: BranchId[] = [];
+  for (const branch of inReplayOrder(storedBranches, shownId)) {
+    const history = historyAtFork(run, restoredById.get(branch.parent), branch, options);
     if (history === null) {
-      lost.push(branch.id);
+      lostIds.push(branch.id);
       continue;
     }
     const { id, name, parent, fork, commands } = branch;
-    if (!catchUp(history, branch.end, exhausted)) shortened.push(id);
-    if (id !== shown) dropCaches(history);
-    restored.set(id, { id, name, parent, fork, firstCommand: branch.acted ? commands[0]! : null, history });
+    if (!catchUp(history, branch.end, exhausted)) shortenedIds.push(id);
+    if (id !== shownId) dropCaches(history);
+    restoredById.set(id, { id, name, parent, fork, firstCommand: branch.acted ? commands[0]! : null, history });
   }
-  if (!restored.has(shown)) return null;
-  const list = sortById([...restored.values()]);
+  if (!restoredById.has(shownId)) return null;
+  const list = sortById([...restoredById.values()]);
   thinSharedCheckpoints(list.map(({ history }) => history));
-  const branches: Branches = { list, shown, nextId: next, undone: [], removed: [], infoCache: null };
-  return { branches, lost, shortened };
+  const branches: Branches = { list, shown: shownId, nextId, undone: [], removed: [], infoCache: null };
+  return { branches, lost: lostIds, shortened: shortenedIds };
 }
 
 /** Sorts parents before their children, with the shown branch and its ancestors first. */
-function inReplayOrder(all: readonly StoredBranch[], shown: BranchId): readonly StoredBranch[] {
-  const ordered: StoredBranch[] = [];
+function inReplayOrder(storedBranches: readonly StoredBranch[], shownId: BranchId): readonly StoredBranch[] {
+  const orderedBranches: StoredBranch[] = [];
   function add(id: BranchId): void {
-    const branch = all.find((candidate) => candidate.id === id);
-    if (branch === undefined || ordered.includes(branch)) return;
+    const branch = storedBranches.find((candidate) => candidate.id === id);
+    if (branch === undefined || orderedBranches.includes(branch)) return;
     add(branch.parent);
-    ordered.push(branch);
+    orderedBranches.push(branch);
   }
-  for (const id of [shown, ...all.map((branch) => branch.id)]) add(id);
-  return ordered;
+  for (const id of [shownId, ...storedBranches.map((branch) => branch.id)]) add(id);
+  return orderedBranches;
 }
 
 /**
@@ -71,12 +71,12 @@ function historyAtFork(
   branch: StoredBranch,
   options: HistoryOptions,
 ): History | null {
-  const { fork, shared, commands } = branch;
+  const { fork, shared: sharedCommandCount, commands } = branch;
   if (branch.parent === NO_BRANCH) return createHistory({ ...run, commands }, options);
   if (parent === undefined || endMoment(parent.history).events < fork.events) return null;
   const history = forkHistory(parent.history, fork);
   const { world } = history;
-  if (world.nextCommand !== shared) return null;
+  if (world.nextCommand !== sharedCommandCount) return null;
   world.run = { ...world.run, commands: [...world.run.commands, ...commands] };
   return history;
 }

@@ -42,17 +42,17 @@ function partsOf(world: World): Record<string, unknown> {
   );
   const { open, closed } = world.clients;
   return {
-    digest: stateHash(world),
+    stateHash: stateHash(world),
     ...Object.fromEntries(servers),
     // Commands are left out, because on the first visit to this moment the later commands had not been issued yet.
-    due: nextEventTime({ ...world, run: { ...world.run, commands: [] }, nextCommand: 0 }),
-    flights: messagesInFlight(world).map(({ id, deliverAt, fate, body }) => [id, deliverAt, fate, body.type]),
+    nextEventTime: nextEventTime({ ...world, run: { ...world.run, commands: [] }, nextCommand: 0 }),
+    messages: messagesInFlight(world).map(({ id, deliverAt, fate, body }) => [id, deliverAt, fate, body.type]),
     clients: [open, closed.length],
     violations: toArray(world.violations),
-    ledger: world.ghost!.ledger.length,
-    cut: [...world.cut],
-    dials: world.dials,
-    manual: world.manual,
+    committedCount: world.ghost!.ledger.length,
+    cutLinks: [...world.cut],
+    settings: world.dials,
+    isClockManual: world.manual,
   };
 }
 
@@ -63,9 +63,9 @@ function fingerprintOf(world: World): string {
     .join(' ');
 }
 
-/** Returns the parts of a world that differ from the fingerprint `before`. */
-function differences(world: World, before: string): Record<string, unknown> {
-  const expectedHashes = before.split(' ').map(Number);
+/** Returns the parts of a world that differ from an earlier fingerprint. */
+function differences(world: World, earlierFingerprint: string): Record<string, unknown> {
+  const expectedHashes = earlierFingerprint.split(' ').map(Number);
   const parts = Object.entries(partsOf(world));
   return Object.fromEntries(parts.filter(([, part], i) => hash(JSON.stringify(part)) !== expectedHashes[i]));
 }
@@ -106,21 +106,22 @@ function issueRandomCommand(branches: Branches, random: RandomSource): void {
 describe('revisiting a moment gives the same state as the first visit', () => {
   const seeds = Array.from({ length: cases(2) }, (_, i) => 1 + i);
   test.each(seeds)('across seeks, steps, commands in the past, undo, redo and branch switches (seed %i)', (seed) => {
-    const [events, moves] = seed % 2 === 1 ? [2000, 1500] : [1000, 1500];
+    const [events, moveCount] = seed % 2 === 1 ? [2000, 1500] : [1000, 1500];
     const random = createRandomSource(seed);
-    const seen = new Map<string, string>();
-    let compared = 0;
+    const fingerprintsByPosition = new Map<string, string>();
+    let comparisonCount = 0;
     const visit = (world: World) => {
       const position = positionOf(world);
-      const before = seen.get(position);
+      const earlierFingerprint = fingerprintsByPosition.get(position);
       const fingerprint = fingerprintOf(world);
-      if (before === undefined) seen.set(position, fingerprint);
-      else if (before !== fingerprint) expect(differences(world, before), `differs at ${position}`).toEqual({});
-      else compared++;
+      if (earlierFingerprint === undefined) fingerprintsByPosition.set(position, fingerprint);
+      else if (earlierFingerprint !== fingerprint)
+        expect(differences(world, earlierFingerprint), `differs at ${position}`).toEqual({});
+      else comparisonCount++;
     };
     const branches = recordRandomRun(seed, events, random, visit);
     let maxBranches = 1;
-    for (let i = 0; i < moves; i++) {
+    for (let i = 0; i < moveCount; i++) {
       const history = shownHistory(branches);
       const end = endMoment(history);
       switch (random(19)) {
@@ -167,7 +168,7 @@ describe('revisiting a moment gives the same state as the first visit', () => {
         endMoment(shownHistory(branches)).events,
       );
     }
-    expect(compared).toBeGreaterThan(moves / 2);
+    expect(comparisonCount).toBeGreaterThan(moveCount / 2);
     expect(maxBranches).toBeGreaterThan(3);
   });
 });

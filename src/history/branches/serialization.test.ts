@@ -27,16 +27,16 @@ import { serializeBranches } from './serialization.ts';
 import { parseBranches } from './parse.ts';
 import { restoreBranches } from './restore.ts';
 
-const never = () => false;
+const neverExhausted = () => false;
 const runOf = (branches: Branches): Run => ({ ...shownHistory(branches).end.run, commands: [] });
 /** Serializes through JSON, as the browser's storage does. */
-const stored = (branches: Branches): unknown => JSON.parse(JSON.stringify(serializeBranches(branches)));
+const toStoredJson = (branches: Branches): unknown => JSON.parse(JSON.stringify(serializeBranches(branches)));
 
-function restored(branches: Branches, exhausted = never) {
+function saveAndRestore(branches: Branches, exhausted = neverExhausted) {
   const run = runOf(branches);
-  const { kept, problems } = parseBranches(stored(branches), run);
+  const { kept: validBranches, problems } = parseBranches(toStoredJson(branches), run);
   expect(problems).toEqual([]);
-  return restoreBranches(run, kept!, exhausted)!;
+  return restoreBranches(run, validBranches!, exhausted)!;
 }
 
 /** Returns a tree of branches built by random commands, seeks, undos and redos. */
@@ -65,8 +65,8 @@ describe('saving and restoring branches', () => {
     'preserves every branch, its final state and the result of each undo (seed %i)',
     (seed) => {
       const before = busyBranches(seed);
-      const { branches: after, lost, shortened } = restored(before);
-      expect([lost, shortened]).toEqual([[], []]);
+      const { branches: after, lost: lostIds, shortened: shortenedIds } = saveAndRestore(before);
+      expect([lostIds, shortenedIds]).toEqual([[], []]);
       expect(after).toMatchObject({ shown: before.shown, nextId: before.nextId });
       expect(branchInfos(after)).toEqual(branchInfos(before));
       expect(branchInfos(after).length).toBeGreaterThan(1);
@@ -79,14 +79,14 @@ describe('saving and restoring branches', () => {
         });
         expect(b).toEqual(a);
       }
-      for (let undone = true; undone;) {
+      for (let didUndo = true; didUndo;) {
         const [a, b] = [before, after].map((branches) => [
           undo(branches),
           stateHash(shownHistory(branches).world),
           branchInfos(branches),
         ]);
         expect(b).toEqual(a);
-        undone = a![0] === true;
+        didUndo = a![0] === true;
       }
     },
   );
@@ -98,8 +98,8 @@ describe('saving and restoring branches', () => {
     issueOnBranch(before, 'crash', { server: 1 });
     advance(shownHistory(before), 60_000 * MS);
     issueOnBranch(before, 'crash', { server: 2 });
-    const { branches: after, shortened } = restored(before, () => true);
-    expect(shortened).toEqual([1, 2]);
+    const { branches: after, shortened: shortenedIds } = saveAndRestore(before, () => true);
+    expect(shortenedIds).toEqual([1, 2]);
     expect(endMoment(shownHistory(after)).now).toBeLessThan(60_000 * MS);
     expect(shownHistory(after).world.run.commands).toHaveLength(2);
     advance(shownHistory(after), 60_000 * MS);
@@ -115,11 +115,11 @@ describe('saving and restoring branches', () => {
     seekTime(shownHistory(before), 55_000 * MS);
     issueOnBranch(before, 'crash', { server: 2 });
     showBranch(before, 1);
-    const { branches: after, lost } = restored(before, () => true);
-    expect([lost, branchInfos(after).map(({ id }) => id), after.nextId]).toEqual([[2, 3], [1], 4]);
+    const { branches: after, lost: lostIds } = saveAndRestore(before, () => true);
+    expect([lostIds, branchInfos(after).map(({ id }) => id), after.nextId]).toEqual([[2, 3], [1], 4]);
     showBranch(before, 3);
-    const { kept } = parseBranches(stored(before), runOf(before));
-    expect(restoreBranches(runOf(before), kept!, () => true)).toBeNull();
+    const { kept: validBranches } = parseBranches(toStoredJson(before), runOf(before));
+    expect(restoreBranches(runOf(before), validBranches!, () => true)).toBeNull();
   });
 });
 
@@ -132,7 +132,7 @@ describe('invalid stored branches', () => {
     showBranch(branches, 1);
     return serializeBranches(branches);
   }
-  const changed = (changes: object): unknown => {
+  const withChangedBranch = (changes: object): unknown => {
     const { list, ...rest } = twoBranches();
     return { ...rest, list: [list[0], { ...list[1], ...changes }] };
   };
@@ -153,8 +153,8 @@ describe('invalid stored branches', () => {
     ],
     [{ commands: [{ at: 0, after: 0, name: 'explode', args: {} }] }, 'Branch 2: Command 1: Unknown command'],
   ])('%j drops only that branch, with a message', (changes, problem) => {
-    const { kept, problems } = parseBranches(changed(changes), defaultRun(1));
-    expect(kept?.list.map(({ id }) => id)).toEqual([1]);
+    const { kept: validBranches, problems } = parseBranches(withChangedBranch(changes), defaultRun(1));
+    expect(validBranches?.list.map(({ id }) => id)).toEqual([1]);
     expect(problems).toHaveLength(1);
     expect(problems[0]).toMatch(problem);
   });
@@ -162,8 +162,8 @@ describe('invalid stored branches', () => {
   test.each([null, 7, [], {}, { list: {} }, { list: [] }, { list: [null] }, { ...twoBranches(), shown: 3 }])(
     'rejects %j, which has no branch to show',
     (raw) => {
-      const { kept, problems } = parseBranches(raw, defaultRun(1));
-      expect(kept).toBeNull();
+      const { kept: validBranches, problems } = parseBranches(raw, defaultRun(1));
+      expect(validBranches).toBeNull();
       expect(problems.length).toBeGreaterThan(0);
       for (const problem of problems) expect(problem).toMatch(/^[A-Z].*\.$/);
     },
@@ -171,7 +171,7 @@ describe('invalid stored branches', () => {
 
   test('a branch whose shared commands do not match its parent is reported as lost', () => {
     const run = defaultRun(1);
-    const { kept } = parseBranches(changed({ shared: 3 }), run);
-    expect(restoreBranches(run, kept!, never)!.lost).toEqual([2]);
+    const { kept: validBranches } = parseBranches(withChangedBranch({ shared: 3 }), run);
+    expect(restoreBranches(run, validBranches!, neverExhausted)!.lost).toEqual([2]);
   });
 });

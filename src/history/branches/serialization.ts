@@ -10,7 +10,17 @@ export function serializeBranches({ list, shown, nextId }: Branches): StoredBran
 }
 
 function serializeBranch({ id, name, parent, fork, firstCommand, history }: Branch): StoredBranch {
-  const shared = parent === NO_BRANCH ? 0 : countWhile(history.commandEvents, (event) => event < fork.events);
-  const commands = history.end.run.commands.slice(shared);
-  return { id, name, parent, fork, acted: firstCommand !== null, end: endMoment(history), shared, commands };
+  const sharedCommandCount =
+    parent === NO_BRANCH ? 0 : countWhile(history.commandEvents, (event) => event < fork.events);
+  const commands = history.end.run.commands.slice(sharedCommandCount);
+  return {
+    id,
+    name,
+    parent,
+    fork,
+    acted: firstCommand !== null,
+    end: endMoment(history),
+    shared: sharedCommandCount,
+    commands,
+  };
 }

@@ -18,11 +18,12 @@ import { defaultRun } from '../../sim/index.ts';
 
 test.each([0, 3, 5])(
   'switching to the manual clock after %i servers have booted offers all five election timers',
-  (n) => {
+  (bootedCount) => {
     const branches = createBranches(createHistory(defaultRun(1)));
     advance(shownHistory(branches), 1000 * MS);
-    seek(shownHistory(branches), { events: n, now: 0 });
+    seek(shownHistory(branches), { events: bootedCount, now: 0 });
     expect(issueOnBranch(branches, 'setClock', { clock: 'manual' }).ok).toBe(true);
+    // The six events are the five boots and the command.
     expect(currentMoment(shownHistory(branches))).toEqual({ events: 6, now: 0 });
     expect(listChoices(shownHistory(branches).world)).toHaveLength(5);
     expect(undo(branches)).toBe(true);

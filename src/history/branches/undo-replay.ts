@@ -24,12 +24,12 @@ export function undoableReplay(branches: Branches): BranchReplay | null {
 /** Returns to the position before the replay. The replay's branch is removed unless it has children. */
 export function undoReplay(branches: Branches, { turnedOn, from, at }: BranchReplay): void {
   const undoneBranch = shownBranch(branches);
-  const undone: RedoEntry = { kind: 'replay', turnedOn, undoneBranch, at: currentMoment(undoneBranch.history) };
+  const redoEntry: RedoEntry = { kind: 'replay', turnedOn, undoneBranch, at: currentMoment(undoneBranch.history) };
   if (branches.list.every(({ parent }) => parent !== undoneBranch.id))
     branches.list = branches.list.filter(({ id }) => id !== undoneBranch.id);
   dropCaches(undoneBranch.history);
   show(branches, branchById(branches, from)!, at);
-  branches.undone = [...branches.undone, undone];
+  branches.undone = [...branches.undone, redoEntry];
 }
 
 export function redoReplay(branches: Branches, { undoneBranch, at }: Extract<RedoEntry, { kind: 'replay' }>): void {

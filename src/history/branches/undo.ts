@@ -23,8 +23,8 @@ export type Undoable =
 type UndoneCommand = Extract<RedoEntry, { kind: 'command' }>;
 
 export function canUndo(branches: Branches): Undoable | null {
-  const removed = branches.removed.at(-1);
-  if (removed !== undefined) return { kind: 'removal', branch: removed.branch };
+  const lastRemoval = branches.removed.at(-1);
+  if (lastRemoval !== undefined) return { kind: 'removal', branch: lastRemoval.branch };
   const replay = undoableReplay(branches);
   if (replay !== null) return { kind: 'replay', turnedOn: replay.turnedOn };
   const { world, commandEvents, timeline } = shownBranch(branches).history;
@@ -33,11 +33,11 @@ export function canUndo(branches: Branches): Undoable | null {
   return { kind: 'command', command, ...messageOfCommand(timeline, command, commandEvents[world.nextCommand - 1]!) };
 }
 
-export function canRedo({ undone }: Branches): Undoable | null {
-  const last = undone.at(-1);
-  if (last?.kind === 'replay') return { kind: 'replay', turnedOn: last.turnedOn };
-  if (last?.kind !== 'command') return last ?? null;
-  const { command, undoneBranch } = last;
+export function canRedo({ undone: redoStack }: Branches): Undoable | null {
+  const redoEntry = redoStack.at(-1);
+  if (redoEntry?.kind === 'replay') return { kind: 'replay', turnedOn: redoEntry.turnedOn };
+  if (redoEntry?.kind !== 'command') return redoEntry ?? null;
+  const { command, undoneBranch } = redoEntry;
   return {
     kind: 'command',
     command,
@@ -56,63 +56,63 @@ export function undo(branches: Branches): boolean {
     undoReplay(branches, replay);
     return true;
   }
-  const shown = shownBranch(branches);
-  const { world, commandEvents } = shown.history;
+  const currentBranch = shownBranch(branches);
+  const { world, commandEvents } = currentBranch.history;
   const command = world.run.commands[world.nextCommand - 1];
   if (command === undefined) return false;
   const id = commandEvents[world.nextCommand - 1]!;
-  const owner = branchOfEvent(branches, shown, id);
+  const owner = branchOfEvent(branches, currentBranch, id);
   const after = momentAfterCommand(owner.history, id);
-  const entry = { kind: 'command', command, shown: shown.id, after } as const;
-  const undone =
+  const entry = { kind: 'command', command, shown: currentBranch.id, after } as const;
+  const undoneCommand =
     owner.firstCommand === command
       ? returnToParent(branches, owner, { ...entry, undoneBranch: owner, continuedAs: NO_BRANCH, replaced: null })
       : splitOffCommand(branches, owner, entry, id);
-  if (undone === null) return false;
-  branches.undone = [...branches.undone, undone];
+  if (undoneCommand === null) return false;
+  branches.undone = [...branches.undone, undoneCommand];
   return true;
 }
 
 /** Reverses the last undo. Returns false if there is nothing to redo or the branch limit would be exceeded. */
 export function redo(branches: Branches): boolean {
-  const last = branches.undone.at(-1);
-  if (last === undefined) return false;
-  if (last.kind === 'command' && !hasRoomToRedo(branches, last)) return false;
-  if (last.kind === 'replay' && isFull(branches) && branchById(branches, last.undoneBranch.id) === undefined)
+  const redoEntry = branches.undone.at(-1);
+  if (redoEntry === undefined) return false;
+  if (redoEntry.kind === 'command' && !hasRoomToRedo(branches, redoEntry)) return false;
+  if (redoEntry.kind === 'replay' && isFull(branches) && branchById(branches, redoEntry.undoneBranch.id) === undefined)
     return false;
   branches.undone = branches.undone.slice(0, -1);
   // The remaining redo entries may refer to the removed branches, so `removeBranch` saves and restores them together.
-  if (last.kind === 'removal') return removeBranch(branches, last.branch);
-  if (last.kind === 'replay') {
-    redoReplay(branches, last);
+  if (redoEntry.kind === 'removal') return removeBranch(branches, redoEntry.branch);
+  if (redoEntry.kind === 'replay') {
+    redoReplay(branches, redoEntry);
     return true;
   }
-  if (last.continuedAs === NO_BRANCH) addToList(branches, last.undoneBranch);
-  else rejoinCommand(branches, last);
-  branches.shown = (branchById(branches, last.shown) ?? shownBranch(branches)).id;
-  seek(shownBranch(branches).history, last.after);
+  if (redoEntry.continuedAs === NO_BRANCH) addToList(branches, redoEntry.undoneBranch);
+  else rejoinCommand(branches, redoEntry);
+  branches.shown = (branchById(branches, redoEntry.shown) ?? shownBranch(branches)).id;
+  seek(shownBranch(branches).history, redoEntry.after);
   return true;
 }
 
 /** Restores the branches that were removed last. Returns false if none were removed since the last command. */
 function undoRemoval(branches: Branches): boolean {
-  const last = branches.removed.at(-1);
-  if (last === undefined) return false;
+  const lastRemoval = branches.removed.at(-1);
+  if (lastRemoval === undefined) return false;
   branches.removed = branches.removed.slice(0, -1);
-  branches.list = sortById([...branches.list, ...last.subtree]);
-  if (last.subtree.some(({ id }) => id === last.shown)) branches.shown = last.shown;
-  branches.undone = [...last.undone, { kind: 'removal', branch: last.branch }];
+  branches.list = sortById([...branches.list, ...lastRemoval.subtree]);
+  if (lastRemoval.subtree.some(({ id }) => id === lastRemoval.shown)) branches.shown = lastRemoval.shown;
+  branches.undone = [...lastRemoval.undone, { kind: 'removal', branch: lastRemoval.branch }];
   return true;
 }
 
 /** Undoes a command that created its branch, by returning to the fork point in the parent. */
-function returnToParent(branches: Branches, branch: Branch, undone: UndoneCommand): UndoneCommand {
-  if (!isWorthKeeping(branches, branch, undone.after, branch.fork))
+function returnToParent(branches: Branches, branch: Branch, undoneCommand: UndoneCommand): UndoneCommand {
+  if (!isWorthKeeping(branches, branch, undoneCommand.after, branch.fork))
     branches.list = branches.list.filter(({ id }) => id !== branch.id);
   dropCaches(branch.history);
   branches.shown = branch.parent;
   seek(shownBranch(branches).history, branch.fork);
-  return undone;
+  return undoneCommand;
 }
 
 /**
@@ -126,12 +126,12 @@ function splitOffCommand(
   id: EventId,
 ): UndoneCommand | null {
   const before = momentBeforeCommand(branch.history, id);
-  const existing = branches.list.find(
+  const siblingBranch = branches.list.find(
     ({ parent, firstCommand, fork }) => parent === branch.id && firstCommand === null && fork.events === id,
   );
   const isListed = isWorthKeeping(branches, branch, entry.after, before);
-  if (isListed && existing === undefined && isFull(branches)) return null;
-  const history = existing?.history ?? forkWithoutCommand(branch.history, id);
+  if (isListed && siblingBranch === undefined && isFull(branches)) return null;
+  const history = siblingBranch?.history ?? forkWithoutCommand(branch.history, id);
   const undoneBranch: Branch = {
     id: isListed ? branches.nextId++ : NO_BRANCH,
     name: '',
@@ -141,13 +141,13 @@ function splitOffCommand(
     history: branch.history,
   };
   if (isListed) reparentChildren(branches, branch.id, undoneBranch.id, before);
-  if (existing !== undefined) mergeBranch(branches, existing.id, branch.id);
+  if (siblingBranch !== undefined) mergeBranch(branches, siblingBranch.id, branch.id);
   replace(branches, { ...branch, history });
   dropCaches(undoneBranch.history);
   if (isListed) addToList(branches, undoneBranch);
   branches.shown = branch.id;
   seek(history, before);
-  return { ...entry, undoneBranch, continuedAs: branch.id, replaced: existing ?? null };
+  return { ...entry, undoneBranch, continuedAs: branch.id, replaced: siblingBranch ?? null };
 }
 
 /**

@@ -23,7 +23,7 @@ import { defaultRun, messagesInFlight, type Run, stateHash } from '../../sim/ind
 import { replayWith } from './what-if.ts';
 import { restoreBranches } from './restore.ts';
 
-const never = () => false;
+const neverExhausted = () => false;
 const manualRun: Run = { ...defaultRun(1, 3), clock: 'manual' };
 const brokenRulesRun: Run = {
   ...manualRun,
@@ -44,18 +44,15 @@ function manualDriver(run: Run) {
   return { history, issue, deliver };
 }
 
-/**
- * Has S1 and S3 both request S2's vote in term 1, so both win if S2 can vote twice. `before` runs before the
- * deliveries.
- */
+/** Has S1 and S3 both request S2's vote in term 1, so both win if S2 can vote twice. */
 function twoLeaders(
   run: Run,
-  before: (issue: typeof issueCommand, history: History) => void = () => undefined,
+  beforeDeliveries: (issue: typeof issueCommand, history: History) => void = () => undefined,
 ): History {
   const { history, issue, deliver } = manualDriver(run);
   issueCommand(history, 'timeout', { server: 1 });
   issueCommand(history, 'timeout', { server: 3 });
-  before(issue, history);
+  beforeDeliveries(issue, history);
   deliver(1, 2);
   deliver(2, 1);
   deliver(3, 2);
@@ -63,7 +60,8 @@ function twoLeaders(
   return history;
 }
 
-const namesOf = (history: History) =>
+/** Formats each command as its name, its arguments and "time.position", where the position orders events at one time. */
+const commandSummaries = (history: History) =>
   history.end.run.commands.map(
     ({ name, args, at, after }) => `${name} ${Object.values(args).join(' ')} ${at}.${after}`,
   );
@@ -73,16 +71,16 @@ test('turns on a rule that was off from the start, repeats the same commands and
   expect(history.world.violations.length).toBe(1);
   const branches = createBranches(history);
   seekTime(history, 2 * MS);
-  expect(replayWith(branches, 'votesTwice', never)).toEqual({ ok: true });
-  const replayed = shownHistory(branches);
-  expect(replayed.world.unsafe).toEqual(['commitsByCount']);
-  expect(replayed.end.violations.length).toBe(0);
-  expect(replayed.world.now).toBe(2 * MS);
-  expect(endMoment(replayed).now).toBe(endMoment(history).now);
+  expect(replayWith(branches, 'votesTwice', neverExhausted)).toEqual({ ok: true });
+  const replayedHistory = shownHistory(branches);
+  expect(replayedHistory.world.unsafe).toEqual(['commitsByCount']);
+  expect(replayedHistory.end.violations.length).toBe(0);
+  expect(replayedHistory.world.now).toBe(2 * MS);
+  expect(endMoment(replayedHistory).now).toBe(endMoment(history).now);
   // Commands at the same time as the added setRule move one event later. All other commands keep their positions.
-  const [first, second, third, ...others] = namesOf(replayed);
+  const [first, second, third, ...laterCommands] = commandSummaries(replayedHistory);
   expect([first, second, third]).toEqual(['setRule votesTwice on 0.3', 'timeout 1 0.4', 'timeout 3 0.5']);
-  expect(others).toEqual(namesOf(history).slice(2));
+  expect(laterCommands).toEqual(commandSummaries(history).slice(2));
   expect(branchInfos(branches)[1]).toMatchObject({
     id: 2,
     parent: 1,
@@ -100,11 +98,11 @@ test('forks where the rule was turned off, and omits that command', () => {
   });
   expect(history.world.violations.length).toBe(1);
   const branches = createBranches(history);
-  expect(replayWith(branches, 'votesTwice', never)).toEqual({ ok: true });
-  const replayed = shownHistory(branches);
-  expect(replayed.end.violations.length).toBe(0);
-  expect(namesOf(replayed)).toEqual(
-    namesOf(history)
+  expect(replayWith(branches, 'votesTwice', neverExhausted)).toEqual({ ok: true });
+  const replayedHistory = shownHistory(branches);
+  expect(replayedHistory.end.violations.length).toBe(0);
+  expect(commandSummaries(replayedHistory)).toEqual(
+    commandSummaries(history)
       .filter((name) => !name.startsWith('setRule'))
       .map((name) =>
         name.endsWith(`${MS}.1`) || name.endsWith(`${MS}.2`) ? name.replace(/\d$/, (d) => `${+d - 1}`) : name,
@@ -114,12 +112,12 @@ test('forks where the rule was turned off, and omits that command', () => {
 });
 
 /** Isolates S3 for two seconds, and turns PreVote on or off at the given times. */
-function isolateAndHeal(change: readonly (readonly [ms: number, state: 'on' | 'off'])[]): History {
+function isolateAndHeal(preVoteChanges: readonly (readonly [ms: number, state: 'on' | 'off'])[]): History {
   const history = createHistory(defaultRun(2, 3));
   const commands = [
     [400, 'partition', { sides: [[1, 2], [3]] }],
     [2400, 'healAll', {}],
-    ...change.map(([ms, state]) => [ms, 'setOption', { option: 'preVote', state }] as const),
+    ...preVoteChanges.map(([ms, state]) => [ms, 'setOption', { option: 'preVote', state }] as const),
   ] as const;
   for (const [ms, name, args] of [...commands].sort((a, b) => a[0] - b[0])) {
     advance(history, ms * MS);
@@ -134,7 +132,7 @@ test('replays with an option on, from the start or from where the option was tur
   const history = isolateAndHeal([]);
   expect(Math.min(...termsAtEnd(history))).toBeGreaterThan(5);
   const branches = createBranches(history);
-  expect(replayWith(branches, 'preVote', never)).toEqual({ ok: true });
+  expect(replayWith(branches, 'preVote', neverExhausted)).toEqual({ ok: true });
   expect(termsAtEnd(shownHistory(branches))).toEqual([1, 1, 1]);
   expect(branchInfos(branches)[1]!.firstCommand).toMatchObject({
     name: 'setOption',
@@ -142,23 +140,23 @@ test('replays with an option on, from the start or from where the option was tur
   });
   expect(canUndo(branches)).toEqual({ kind: 'replay', turnedOn: 'preVote' });
 
-  const turnedOffLater = createBranches(
+  const laterOffBranches = createBranches(
     isolateAndHeal([
       [100, 'on'],
       [300, 'off'],
     ]),
   );
-  expect(replayWith(turnedOffLater, 'preVote', never)).toEqual({ ok: true });
-  expect(branchInfos(turnedOffLater)[1]).toMatchObject({ fork: { now: 300 * MS }, firstCommand: null });
-  expect(termsAtEnd(shownHistory(turnedOffLater))).toEqual([1, 1, 1]);
-  expect(replayWith(turnedOffLater, 'preVote', never)).toEqual({ ok: false, problem: 'isOn' });
+  expect(replayWith(laterOffBranches, 'preVote', neverExhausted)).toEqual({ ok: true });
+  expect(branchInfos(laterOffBranches)[1]).toMatchObject({ fork: { now: 300 * MS }, firstCommand: null });
+  expect(termsAtEnd(shownHistory(laterOffBranches))).toEqual([1, 1, 1]);
+  expect(replayWith(laterOffBranches, 'preVote', neverExhausted)).toEqual({ ok: false, problem: 'isOn' });
 });
 
 test('a replayed branch can be saved and restored', () => {
   const branches = createBranches(twoLeaders(brokenRulesRun));
-  replayWith(branches, 'votesTwice', never);
-  const restored = restoreBranches(brokenRulesRun, serializeBranches(branches), never)!.branches;
-  expect(stateHash(shownHistory(restored).end)).toBe(stateHash(shownHistory(branches).end));
+  replayWith(branches, 'votesTwice', neverExhausted);
+  const restoredBranches = restoreBranches(brokenRulesRun, serializeBranches(branches), neverExhausted)!.branches;
+  expect(stateHash(shownHistory(restoredBranches).end)).toBe(stateHash(shownHistory(branches).end));
 });
 
 test.each(['manual', 'auto'] as const)(
@@ -177,21 +175,21 @@ test.each(['manual', 'auto'] as const)(
       branches.shown,
       branchInfos(branches).map(({ id }) => id),
     ];
-    const before = snapshot();
-    replayWith(branches, 'votesTwice', never);
+    const stateBefore = snapshot();
+    replayWith(branches, 'votesTwice', neverExhausted);
     seekTime(shownHistory(branches), 2 * MS);
-    const replayed = snapshot();
+    const replayedState = snapshot();
     expect(canUndo(branches)).toEqual({ kind: 'replay', turnedOn: 'votesTwice' });
-    expect([undo(branches), snapshot()]).toEqual([true, before]);
+    expect([undo(branches), snapshot()]).toEqual([true, stateBefore]);
     expect(canRedo(branches)).toEqual({ kind: 'replay', turnedOn: 'votesTwice' });
-    expect([redo(branches), snapshot()]).toEqual([true, replayed]);
+    expect([redo(branches), snapshot()]).toEqual([true, replayedState]);
     expect(canRedo(branches)).toBe(null);
   },
 );
 
 test('undo reverts later commands before the replay itself, and keeps a replay that has children', () => {
   const branches = createBranches(twoLeaders(brokenRulesRun));
-  replayWith(branches, 'votesTwice', never);
+  replayWith(branches, 'votesTwice', neverExhausted);
   issueOnBranch(branches, 'crash', { server: 2 });
   expect(canUndo(branches)).toMatchObject({ kind: 'command', command: { name: 'crash' } });
   undo(branches);
@@ -212,8 +210,8 @@ test('undo reverts later commands before the replay itself, and keeps a replay t
 
 test('fails if the rule is already on or the branch limit is reached', () => {
   const branches = createBranches(twoLeaders(manualRun, () => undefined));
-  expect(replayWith(branches, 'votesTwice', never)).toEqual({ ok: false, problem: 'isOn' });
-  const many = createBranches(twoLeaders(brokenRulesRun));
-  many.list = Array.from({ length: MAX_BRANCHES }, (_, i) => ({ ...many.list[0]!, id: i + 1 }));
-  expect(replayWith(many, 'votesTwice', never)).toEqual({ ok: false, problem: 'tooManyBranches' });
+  expect(replayWith(branches, 'votesTwice', neverExhausted)).toEqual({ ok: false, problem: 'isOn' });
+  const fullBranches = createBranches(twoLeaders(brokenRulesRun));
+  fullBranches.list = Array.from({ length: MAX_BRANCHES }, (_, i) => ({ ...fullBranches.list[0]!, id: i + 1 }));
+  expect(replayWith(fullBranches, 'votesTwice', neverExhausted)).toEqual({ ok: false, problem: 'tooManyBranches' });
 });

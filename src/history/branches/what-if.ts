@@ -23,16 +23,16 @@ export type ReplayResult = { readonly ok: true } | { readonly ok: false; readonl
  */
 export function replayWith(branches: Branches, id: WhatIfSwitch, exhausted: () => boolean): ReplayResult {
   if (branches.list.length >= MAX_BRANCHES) return { ok: false, problem: 'tooManyBranches' };
-  const shown = shownBranch(branches);
-  const { history } = shown;
+  const currentBranch = shownBranch(branches);
+  const { history } = currentBranch;
   const at = currentMoment(history);
   const whatIf = forkWithSwitch(history, id);
   if (whatIf === null) return { ok: false, problem: 'isOn' };
-  const { fork, firstCommand, history: forked } = whatIf;
-  catchUp(forked, { events: Infinity, now: endMoment(history).now }, exhausted);
-  seekTime(forked, history.world.now);
-  const replay = { turnedOn: id, from: shown.id, at, commands: forked.end.run.commands.length };
-  openBranch(branches, { fork, firstCommand, history: forked, replay });
+  const { fork, firstCommand, history: forkedHistory } = whatIf;
+  catchUp(forkedHistory, { events: Infinity, now: endMoment(history).now }, exhausted);
+  seekTime(forkedHistory, history.world.now);
+  const replay = { turnedOn: id, from: currentBranch.id, at, commands: forkedHistory.end.run.commands.length };
+  openBranch(branches, { fork, firstCommand, history: forkedHistory, replay });
   // A branch without a first command would get a default label that does not mention the read mode.
   const { name, args } = switchOn(id);
   if (firstCommand === null && isReadModeId(id))
@@ -47,14 +47,17 @@ export function forkWithSwitch(
 ): { fork: Moment; firstCommand: RunCommand | null; history: History } | null {
   const fork = forkPointOf(history, id);
   if (fork === null) return null;
-  const forked = forkHistory(history, fork);
-  const isOff = isOffIn(forked.world, id);
+  const forkedHistory = forkHistory(history, fork);
+  const isOff = isOffIn(forkedHistory.world, id);
   const { name, args } = switchOn(id);
-  const firstCommand = isOff ? issueCommand(forked, name, args).command : null;
-  const { world } = forked;
-  const rest = history.end.run.commands.slice(world.nextCommand - (isOff ? 1 : 0));
-  world.run = { ...world.run, commands: [...world.run.commands, ...withoutSwitches(id, rest, isOff ? fork.now : -1)] };
-  return { fork, firstCommand, history: forked };
+  const firstCommand = isOff ? issueCommand(forkedHistory, name, args).command : null;
+  const { world } = forkedHistory;
+  const laterCommands = history.end.run.commands.slice(world.nextCommand - (isOff ? 1 : 0));
+  world.run = {
+    ...world.run,
+    commands: [...world.run.commands, ...withoutSwitches(id, laterCommands, isOff ? fork.now : -1)],
+  };
+  return { fork, firstCommand, history: forkedHistory };
 }
 
 /**
@@ -67,14 +70,14 @@ function forkPointOf(history: History, id: WhatIfSwitch): Moment | null {
   const start = { events: Math.min(world.nodes.length, end.events), now: 0 };
   const switches = commandEvents.flatMap((event, position) => {
     const command = end.run.commands[position]!;
-    const off = isReadModeId(id)
+    const turnsOff = isReadModeId(id)
       ? namesOtherReadMode(command, id)
       : isSwitch(command, id) && command.args['state'] === 'off';
-    return off || isSwitch(command, id) ? [{ event, off }] : [];
+    return turnsOff || isSwitch(command, id) ? [{ event, off: turnsOff }] : [];
   });
   if (isOffIn(world, id) && switches[0]?.event !== start.events) return start;
-  const off = switches.find((candidate) => candidate.off);
-  return off === undefined ? null : momentBefore(history, off.event);
+  const turnOffEvent = switches.find((candidate) => candidate.off);
+  return turnOffEvent === undefined ? null : momentBefore(history, turnOffEvent.event);
 }
 
 function isOffIn({ unsafe, options, clients }: World, id: WhatIfSwitch): boolean {
@@ -101,21 +104,21 @@ const namesOtherReadMode = ({ args: { way } }: RunCommand, id: WhatIfSwitch): bo
  * commands that were added (at `addedAt`) or removed at the same timestamp.
  */
 function withoutSwitches(id: WhatIfSwitch, commands: readonly RunCommand[], addedAt: number): RunCommand[] {
-  const kept: RunCommand[] = [];
-  let shift = 1;
-  let instant = addedAt;
+  const keptCommands: RunCommand[] = [];
+  let positionShift = 1;
+  let currentTime = addedAt;
   for (const command of commands) {
-    if (command.at !== instant) {
-      instant = command.at;
-      shift = 0;
+    if (command.at !== currentTime) {
+      currentTime = command.at;
+      positionShift = 0;
     }
-    if (isSwitch(command, id)) shift--;
+    if (isSwitch(command, id)) positionShift--;
     else
-      kept.push({
+      keptCommands.push({
         ...command,
         args: namesOtherReadMode(command, id) ? { ...command.args, way: id } : command.args,
-        after: Math.max(0, command.after + shift),
+        after: Math.max(0, command.after + positionShift),
       });
   }
-  return kept;
+  return keptCommands;
 }

@@ -27,29 +27,29 @@ const labelOf = ({ what }: NextEventChoice): string =>
 
 describe.each([1, 2, 3, 4, 5, 6, 7, 8])('in a random run with seed %i', (seed) => {
   const { world } = busyHistory(seed, 40);
-  const manual = forkWorld(world);
-  executeCommand(manual, 'setClock', { clock: 'manual' });
+  const manualWorld = forkWorld(world);
+  executeCommand(manualWorld, 'setClock', { clock: 'manual' });
   // Messages that queued up at a paused server are still processed after the switch to the manual clock.
-  advanceTo(manual, manual.now);
+  advanceTo(manualWorld, manualWorld.now);
 
   test.each([
     ['auto', world],
-    ['manual', manual],
+    ['manual', manualWorld],
   ] as const)(
     'every choice is valid and matches its preview, and listing choices does not change the world (%s)',
-    (_, subject) => {
-      const before = stateHash(subject);
-      const found = listChoices(subject);
-      expect(stateHash(subject)).toBe(before);
-      expect(listChoices(subject)).toEqual(found);
-      expect(found.length).toBeGreaterThan(0);
-      for (const { acts, then } of found) {
-        for (const { name, args } of acts) expect(commandRejection(subject, name, args)).toBeNull();
-        const trial = forkWorld(subject);
-        if (trial.manual) advanceTo(trial, trial.now + MANUAL_STEP_TIME);
-        const event = executeCommand(trial, acts[0]!.name, acts[0]!.args);
-        expect({ ...describeEvent(event), happenings: then.happenings }).toEqual(then);
-        expect(then.id).toBe(subject.events);
+    (_, testWorld) => {
+      const hashBefore = stateHash(testWorld);
+      const choices = listChoices(testWorld);
+      expect(stateHash(testWorld)).toBe(hashBefore);
+      expect(listChoices(testWorld)).toEqual(choices);
+      expect(choices.length).toBeGreaterThan(0);
+      for (const { acts: choiceCommands, then: preview } of choices) {
+        for (const { name, args } of choiceCommands) expect(commandRejection(testWorld, name, args)).toBeNull();
+        const trialWorld = forkWorld(testWorld);
+        if (trialWorld.manual) advanceTo(trialWorld, trialWorld.now + MANUAL_STEP_TIME);
+        const event = executeCommand(trialWorld, choiceCommands[0]!.name, choiceCommands[0]!.args);
+        expect({ ...describeEvent(event), happenings: preview.happenings }).toEqual(preview);
+        expect(preview.id).toBe(testWorld.events);
       }
     },
   );
@@ -58,8 +58,8 @@ describe.each([1, 2, 3, 4, 5, 6, 7, 8])('in a random run with seed %i', (seed) =
 test('lists messages by arrival time, then timers by deadline', () => {
   const world = settledWorld();
   executeCommand(world, 'heartbeat', { server: leaderOf(world) });
-  const found = listChoices(world);
-  expect(found.map(({ dueAt }) => dueAt)).toEqual([
+  const choices = listChoices(world);
+  expect(choices.map(({ dueAt }) => dueAt)).toEqual([
     ...messagesInFlight(world)
       .map(({ deliverAt }) => deliverAt)
       .sort((a, b) => a - b),
@@ -69,19 +69,19 @@ test('lists messages by arrival time, then timers by deadline', () => {
       .sort((a, b) => a - b),
   ]);
   // The earliest choice is the event that the automatic clock would run next.
-  const first = found.reduce((a, b) => (b.dueAt < a.dueAt ? b : a));
-  expect(takeEvent(forkWorld(world))).toMatchObject({ at: first.dueAt, server: first.then.server });
+  const earliestChoice = choices.reduce((a, b) => (b.dueAt < a.dueAt ? b : a));
+  expect(takeEvent(forkWorld(world))).toMatchObject({ at: earliestChoice.dueAt, server: earliestChoice.then.server });
 });
 
 test('offers a heartbeat for the leader and a timeout for the others, with the remaining share of each timer', () => {
   const world = settledWorld();
   const leader = leaderOf(world);
-  for (const { what, acts: commands, then } of listChoices(world)) {
+  for (const { what, acts: commands, then: preview } of listChoices(world)) {
     if (what.kind !== 'timer') continue;
     expect(commands).toEqual([
       { name: what.server === leader ? 'heartbeat' : 'timeout', args: { server: what.server } },
     ]);
-    expect(then.happenings.map((happening) => happening.what)).toContain(
+    expect(preview.happenings.map((happening) => happening.what)).toContain(
       what.server === leader ? 'sendsHeartbeats' : 'startsElection',
     );
     const { setAt, deadline } = world.nodes[what.server - 1]![what.timer];
@@ -121,9 +121,9 @@ test('offers no timers for crashed or paused servers', () => {
 
 test('ignores later commands of the run when listing choices in the past', () => {
   const world = settledWorld();
-  const later = { at: world.now, after: world.takenNow, name: 'crash', args: { server: 1 } } as const;
+  const laterCommand = { at: world.now, after: world.takenNow, name: 'crash', args: { server: 1 } } as const;
   const fork = forkWorld(world);
-  fork.run = { ...world.run, commands: [later] };
+  fork.run = { ...world.run, commands: [laterCommand] };
   expect(listChoices(fork)).toEqual(listChoices(world));
 });
 
@@ -132,27 +132,27 @@ test('omits messages rather than timers when there are too many choices', () => 
   executeCommand(world, 'heartbeat', { server: leaderOf(world) });
   for (let i = 0; i < 100; i++) write(world, 'x', String(i), leaderOf(world));
   advanceTo(world, world.now + 12 * MS);
-  const found = listChoices(world);
+  const choices = listChoices(world);
   expect(messagesInFlight(world).length).toBeGreaterThan(MAX_CHOICES);
-  expect(found.length).toBe(MAX_CHOICES);
-  expect(found.filter(({ what }) => what.kind === 'timer').length).toBe(50);
+  expect(choices.length).toBe(MAX_CHOICES);
+  expect(choices.filter(({ what }) => what.kind === 'timer').length).toBe(50);
 });
 
 test('a random choice is deterministic, is one of the listed choices and never drops a message', () => {
   const world = createWorld({ ...defaultRun(4), clock: 'manual' });
   advanceTo(world, 0);
-  const done = new Set<string>();
+  const commandNames = new Set<string>();
   let stepsWithLeader = 0;
   for (let i = 0; i < 300; i++) {
-    const drawn = randomChoice(world)!;
-    expect(randomChoice(forkWorld(world))).toEqual(drawn);
-    expect(listChoices(world).map(({ acts }) => acts[0])).toContainEqual(drawn);
-    done.add(drawn.name);
+    const randomCommand = randomChoice(world)!;
+    expect(randomChoice(forkWorld(world))).toEqual(randomCommand);
+    expect(listChoices(world).map(({ acts: choiceCommands }) => choiceCommands[0])).toContainEqual(randomCommand);
+    commandNames.add(randomCommand.name);
     advanceTo(world, world.now + MANUAL_STEP_TIME);
-    expect(executeCommand(world, drawn.name, drawn.args).refusal).toBeNull();
+    expect(executeCommand(world, randomCommand.name, randomCommand.args).refusal).toBeNull();
     if (leaderOf(world) > 0) stepsWithLeader++;
   }
-  expect([...done].sort()).toEqual(['deliver', 'heartbeat', 'timeout']);
+  expect([...commandNames].sort()).toEqual(['deliver', 'heartbeat', 'timeout']);
   // The cluster has a leader for most of the run.
   expect(stepsWithLeader).toBeGreaterThan(150);
   expect(world.violations.length).toBe(0);

@@ -14,16 +14,16 @@ export interface NextEventChoice extends EnabledChoice {
 }
 
 export function listChoices(world: World): readonly NextEventChoice[] {
-  const trial = forkWorld(world);
+  const baseWorld = forkWorld(world);
   // After seeking back, the run's later commands must not execute before the choice does.
-  trial.run = { ...world.run, commands: [] };
-  trial.nextCommand = 0;
-  return enabledChoices(world).map((choice) => ({ ...choice, then: outcomeOf(trial, choice) }));
+  baseWorld.run = { ...world.run, commands: [] };
+  baseWorld.nextCommand = 0;
+  return enabledChoices(world).map((choice) => ({ ...choice, then: outcomeOf(baseWorld, choice) }));
 }
 
 /** Executes the default command on a copy of the world. */
-function outcomeOf(trial: World, { acts: [defaultCommand] }: EnabledChoice): EventRow {
-  const world = forkWorld(trial);
+function outcomeOf(baseWorld: World, { acts: [defaultCommand] }: EnabledChoice): EventRow {
+  const world = forkWorld(baseWorld);
   if (world.manual) advanceTo(world, world.now + MANUAL_STEP_TIME);
   const event = executeCommand(world, defaultCommand!.name, defaultCommand!.args);
   return describeEvent(

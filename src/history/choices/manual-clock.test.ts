@@ -19,26 +19,31 @@ import type { TimerKind } from '../../raft/core/types.ts';
 import { toRunOptions } from '../../sim/settings/options.ts';
 import { leaderOf } from '../../sim/testing/fixtures.ts';
 
-function manualWorld(servers: number, diskLatency = 0, on: readonly OptionId[] = ['noop', 'fastBacktrack']): World {
+function manualWorld(
+  servers: number,
+  diskLatency = 0,
+  enabledOptions: readonly OptionId[] = ['noop', 'fastBacktrack'],
+): World {
   const run = defaultRun(1, servers);
   const settings = { ...run.options.dials, diskLatency };
-  const options = { ...run.options, ...toRunOptions(on), dials: settings };
+  const options = { ...run.options, ...toRunOptions(enabledOptions), dials: settings };
   const world = createWorld({ ...run, options, clock: 'manual' });
   advanceTo(world, 0);
   return world;
 }
 
-/** Executes the choice that matches `wanted`, and throws unless exactly one matches. */
-function choose(world: World, wanted: (choice: NextEventChoice) => boolean): NextEventChoice {
-  const [found, ...others] = listChoices(world).filter(wanted);
-  if (found === undefined || others.length > 0) throw new Error(`${others.length + 1} choices instead of one`);
+/** Executes the choice that `matches` accepts, and throws unless there is exactly one. */
+function choose(world: World, matches: (choice: NextEventChoice) => boolean): NextEventChoice {
+  const [matchingChoice, ...otherMatches] = listChoices(world).filter(matches);
+  if (matchingChoice === undefined || otherMatches.length > 0)
+    throw new Error(`${otherMatches.length + 1} choices instead of one`);
   advanceTo(world, world.now + MANUAL_STEP_TIME);
-  const event = executeCommand(world, found.acts[0]!.name, found.acts[0]!.args);
-  expect([event.refusal, event.id]).toEqual([null, found.then.id]);
-  return found;
+  const event = executeCommand(world, matchingChoice.acts[0]!.name, matchingChoice.acts[0]!.args);
+  expect([event.refusal, event.id]).toEqual([null, matchingChoice.then.id]);
+  return matchingChoice;
 }
 
-function fire(world: World, server: number, timer: TimerKind = 'election'): NextEventChoice {
+function fireTimer(world: World, server: number, timer: TimerKind = 'election'): NextEventChoice {
   return choose(world, ({ what }) => what.kind === 'timer' && what.server === server && what.timer === timer);
 }
 
@@ -50,12 +55,13 @@ function deliver(world: World, kind: MessageKind, from: number, to: number): Nex
   });
 }
 
-function complete(world: World, server: number): NextEventChoice {
+function completeWrite(world: World, server: number): NextEventChoice {
   return choose(world, ({ what }) => what.kind === 'write' && what.server === server);
 }
 
-const happeningsOf = ({ then }: NextEventChoice): readonly string[] => then.happenings.map(({ what }) => what);
-const kinds = (world: World): string[] =>
+const happeningsOf = ({ then: preview }: NextEventChoice): readonly string[] =>
+  preview.happenings.map(({ what }) => what);
+const choiceKinds = (world: World): string[] =>
   listChoices(world).map(({ what }) =>
     what.kind === 'message' ? messageKind(messageInFlight(world, what.message)!) : what.kind,
   );
@@ -63,14 +69,14 @@ const kinds = (world: World): string[] =>
 test('offers only timers once the servers have booted', () => {
   const world = manualWorld(5);
   expect(world.events).toBe(5);
-  expect(kinds(world)).toEqual(Array(5).fill('timer'));
+  expect(choiceKinds(world)).toEqual(Array(5).fill('timer'));
   expect(listChoices(world).every(({ dueAt }) => dueAt === Infinity)).toBe(true);
 });
 
 test('elects a leader when the user delivers a majority of votes', () => {
   const world = manualWorld(5);
-  expect(happeningsOf(fire(world, 1))).toContain('startsElection');
-  expect(kinds(world)).toEqual([...Array<string>(4).fill('voteRequest'), ...Array<string>(5).fill('timer')]);
+  expect(happeningsOf(fireTimer(world, 1))).toContain('startsElection');
+  expect(choiceKinds(world)).toEqual([...Array<string>(4).fill('voteRequest'), ...Array<string>(5).fill('timer')]);
   for (const voter of [2, 3, 4, 5]) expect(happeningsOf(deliver(world, 'voteRequest', 1, voter))).toContain('votes');
   expect(happeningsOf(deliver(world, 'voteGranted', 2, 1))).toContain('countsVote');
   expect(leaderOf(world)).toBe(0);
@@ -80,8 +86,8 @@ test('elects a leader when the user delivers a majority of votes', () => {
 
 test('produces a split vote when two candidates get two votes each and the fifth server receives no request', () => {
   const world = manualWorld(5);
-  fire(world, 1);
-  fire(world, 5);
+  fireTimer(world, 1);
+  fireTimer(world, 5);
   deliver(world, 'voteRequest', 1, 2);
   deliver(world, 'voteRequest', 5, 4);
   deliver(world, 'voteGranted', 2, 1);
@@ -99,7 +105,7 @@ test('produces a split vote when two candidates get two votes each and the fifth
   expect(s3!.persistent.currentTerm).toBe(0);
   advanceTo(world, world.now + MANUAL_STEP_TIME);
   executeCommand(world, 'crash', { server: 3 });
-  expect(happeningsOf(fire(world, 5))).toContain('startsElection');
+  expect(happeningsOf(fireTimer(world, 5))).toContain('startsElection');
   for (const voter of [2, 4]) {
     choose(world, ({ what }) => {
       const envelope = what.kind === 'message' ? messageInFlight(world, what.message)! : null;
@@ -118,13 +124,13 @@ describe('committing an entry when disk writes are completed manually', () => {
   const world = manualWorld(3, 10_000);
 
   test('a vote is sent only after it is persisted', () => {
-    fire(world, 1);
+    fireTimer(world, 1);
     // The candidate must persist its own term and vote before it sends RequestVote (PS-1).
-    expect(kinds(world)).toEqual(['write', 'timer', 'timer', 'timer']);
-    complete(world, 1);
+    expect(choiceKinds(world)).toEqual(['write', 'timer', 'timer', 'timer']);
+    completeWrite(world, 1);
     deliver(world, 'voteRequest', 1, 2);
-    expect(kinds(world)).not.toContain('voteGranted');
-    complete(world, 2);
+    expect(choiceKinds(world)).not.toContain('voteGranted');
+    completeWrite(world, 2);
     deliver(world, 'voteGranted', 2, 1);
     expect(leaderOf(world)).toBe(1);
   });
@@ -134,7 +140,7 @@ describe('committing an entry when disk writes are completed manually', () => {
     executeCommand(world, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
     deliver(world, 'clientRequest', 0, 1);
     const index = world.nodes[0]!.server.persistent.log.length;
-    while (world.nodes[0]!.writes.length > 0) complete(world, 1);
+    while (world.nodes[0]!.writes.length > 0) completeWrite(world, 1);
     while (world.nodes[1]!.server.persistent.log.length < index) {
       const request = listChoices(world).find(({ what }) => {
         const envelope = what.kind === 'message' ? messageInFlight(world, what.message)! : null;
@@ -143,10 +149,10 @@ describe('committing an entry when disk writes are completed manually', () => {
       choose(world, ({ what }) => sameMessage(what, request.what));
     }
     expect(world.nodes[0]!.server.volatile.commitIndex).toBeLessThan(index);
-    expect(kinds(world)).not.toContain('stored');
-    while (world.nodes[1]!.writes.length > 0) complete(world, 2);
-    while (kinds(world).includes('stored')) {
-      const response = listChoices(world)[kinds(world).indexOf('stored')]!;
+    expect(choiceKinds(world)).not.toContain('stored');
+    while (world.nodes[1]!.writes.length > 0) completeWrite(world, 2);
+    while (choiceKinds(world).includes('stored')) {
+      const response = listChoices(world)[choiceKinds(world).indexOf('stored')]!;
       choose(world, ({ what }) => sameMessage(what, response.what));
     }
     expect(world.nodes[0]!.server.volatile.commitIndex).toBe(index);
@@ -154,19 +160,19 @@ describe('committing an entry when disk writes are completed manually', () => {
   });
 
   test('replaying the recorded choices gives the same state', () => {
-    const replayed = createWorld(world.run);
-    advanceTo(replayed, world.now);
-    while (replayed.events < world.events) takeEvent(replayed);
-    expect(stateHash(replayed)).toBe(stateHash(world));
+    const replayedWorld = createWorld(world.run);
+    advanceTo(replayedWorld, world.now);
+    while (replayedWorld.events < world.events) takeEvent(replayedWorld);
+    expect(stateHash(replayedWorld)).toBe(stateHash(world));
   });
 });
 
 describe('availability extensions', () => {
   /** Returns three servers with S1 as the leader, after both followers have received its first heartbeat. */
-  function worldWithLeader(on: readonly OptionId[]): World {
-    const world = manualWorld(3, 0, on);
-    fire(world, 1);
-    if (on.includes('preVote')) {
+  function worldWithLeader(enabledOptions: readonly OptionId[]): World {
+    const world = manualWorld(3, 0, enabledOptions);
+    fireTimer(world, 1);
+    if (enabledOptions.includes('preVote')) {
       deliver(world, 'preVoteRequest', 1, 2);
       expect(happeningsOf(deliver(world, 'preVoteGranted', 2, 1))).toContain('startsElection');
     }
@@ -179,30 +185,32 @@ describe('availability extensions', () => {
 
   test('with PreVote, a server denies pre-votes until the user expires its leader-contact timer', () => {
     const world = worldWithLeader(['preVote']);
-    expect(happeningsOf(fire(world, 3))).toContain('startsPreVote');
+    expect(happeningsOf(fireTimer(world, 3))).toContain('startsPreVote');
     expect(happeningsOf(deliver(world, 'preVoteRequest', 3, 2))).toContain('deniesPreVote');
-    expect(happeningsOf(fire(world, 2, 'silence'))).toContain('losesLeaderContact');
-    fire(world, 3);
-    const granted = listChoices(world).filter(({ then }) => then.happenings.some(({ what }) => what === 'wouldVote'));
-    expect(granted.length).toBeGreaterThan(0);
+    expect(happeningsOf(fireTimer(world, 2, 'silence'))).toContain('losesLeaderContact');
+    fireTimer(world, 3);
+    const grantingChoices = listChoices(world).filter(({ then: preview }) =>
+      preview.happenings.some(({ what }) => what === 'wouldVote'),
+    );
+    expect(grantingChoices.length).toBeGreaterThan(0);
   });
 
   test('with CheckQuorum, a leader that gets no more responses steps down at its second check', () => {
     const world = worldWithLeader(['checkQuorum']);
     deliver(world, 'stored', 2, 1);
-    expect(happeningsOf(fire(world, 1))).toContain('checksQuorum');
-    expect(happeningsOf(fire(world, 1))).toContain('resigns');
+    expect(happeningsOf(fireTimer(world, 1))).toContain('checksQuorum');
+    expect(happeningsOf(fireTimer(world, 1))).toContain('resigns');
     expect(leaderOf(world)).toBe(0);
   });
 
   test.each([[[]], [['checkQuorum']]] as const)(
     'the leader aborts a transfer that times out, with options %j',
-    (on) => {
-      const world = worldWithLeader(on);
+    (enabledOptions) => {
+      const world = worldWithLeader(enabledOptions);
       deliver(world, 'stored', 2, 1);
       advanceTo(world, world.now + MANUAL_STEP_TIME);
       executeCommand(world, 'transfer', { server: 1, to: 3 });
-      expect(happeningsOf(fire(world, 1))).toContain('abortsTransfer');
+      expect(happeningsOf(fireTimer(world, 1))).toContain('abortsTransfer');
       expect(leaderOf(world)).toBe(1);
     },
   );
@@ -220,19 +228,19 @@ describe('availability extensions', () => {
 
 test('the user can time out a new server’s catch-up, or complete it by delivering messages', () => {
   const world = manualWorld(1);
-  fire(world, 1);
+  fireTimer(world, 1);
   advanceTo(world, world.now + MANUAL_STEP_TIME);
   expect(executeCommand(world, 'addServer', { as: 'voter', leader: 0 }).refusal).toBeNull();
   // The new server boots by itself, so booting is not offered as a choice.
-  expect(kinds(world)).toEqual(['heartbeat', 'timer', 'timer']);
+  expect(choiceKinds(world)).toEqual(['heartbeat', 'timer', 'timer']);
   expect(world.nodes[1]!.booted).toBe(false);
   deliver(world, 'heartbeat', 1, 2);
   expect(world.nodes[1]!.booted).toBe(true);
   const leaderRole = () => world.nodes[0]!.server.volatile.role;
   // No response has arrived since the catch-up round began, so the leader aborts the change.
-  fire(world, 1, 'silence');
+  fireTimer(world, 1, 'silence');
   expect(leaderRole()).toMatchObject({ name: 'leader', extras: { changes: [], catchUp: null } });
-  expect(kinds(world)).not.toContain('silence');
+  expect(choiceKinds(world)).not.toContain('silence');
   advanceTo(world, world.now + MANUAL_STEP_TIME);
   executeCommand(world, 'promote', { server: 2, leader: 0 });
   for (const [kind, from, to] of [
@@ -241,18 +249,18 @@ test('the user can time out a new server’s catch-up, or complete it by deliver
     ['append', 1, 2],
     ['stored', 2, 1],
   ] as const) {
-    const held = world.held.filter((envelope) => {
+    const heldMessages = world.held.filter((envelope) => {
       return envelope.from === from && envelope.to === to && messageKind(envelope) === kind;
     });
     advanceTo(world, world.now + MANUAL_STEP_TIME);
-    executeCommand(world, 'deliver', { message: held.at(-1)!.id });
+    executeCommand(world, 'deliver', { message: heldMessages.at(-1)!.id });
   }
   expect(world.nodes[0]!.server.persistent.log.change?.payload).toMatchObject({ configuration: { voters: [1, 2] } });
 });
 
 test('transfers a snapshot chunk by chunk', () => {
   const world = manualWorld(3);
-  fire(world, 1);
+  fireTimer(world, 1);
   deliver(world, 'voteRequest', 1, 2);
   deliver(world, 'voteGranted', 2, 1);
   // The first AppendEntries carries the no-op entry.
@@ -260,9 +268,9 @@ test('transfers a snapshot chunk by chunk', () => {
   deliver(world, 'stored', 2, 1);
   advanceTo(world, world.now + MANUAL_STEP_TIME);
   expect(executeCommand(world, 'compact', { server: 1, upTo: 0 }).refusal).toBeNull();
-  const lost = world.held.find(({ to, body }) => to === 3 && body.type === 'AppendEntriesRequest')!;
-  executeCommand(world, 'drop', { message: lost.id });
-  fire(world, 1, 'heartbeat');
+  const requestToDrop = world.held.find(({ to, body }) => to === 3 && body.type === 'AppendEntriesRequest')!;
+  executeCommand(world, 'drop', { message: requestToDrop.id });
+  fireTimer(world, 1, 'heartbeat');
   // An empty state machine serializes to two characters, so the snapshot has two chunks.
   expect(happeningsOf(deliver(world, 'snapshot', 1, 3))).toContain('receivesChunk');
   expect(happeningsOf(deliver(world, 'snapshotPart', 3, 1))).toContain('sendsChunk');

@@ -14,9 +14,16 @@ import {
 } from '../../sim/index.ts';
 
 /** Returns a world with the manual clock, so that the test chooses every event. */
-function manualWorld(initial: { id: number; currentTerm: number; votedFor: number; log: number[] }[] = []): World {
+function manualWorld(
+  initialStates: { id: number; currentTerm: number; votedFor: number; log: number[] }[] = [],
+): World {
   const run = defaultRun(1, 3);
-  const world = createWorld({ ...run, clock: 'manual', options: { ...run.options, noop: false }, initial });
+  const world = createWorld({
+    ...run,
+    clock: 'manual',
+    options: { ...run.options, noop: false },
+    initial: initialStates,
+  });
   advanceTo(world, MS);
   return world;
 }
@@ -27,10 +34,10 @@ function execute(world: World, name: CommandName, args: Record<string, number | 
 }
 
 function deliver(world: World, kind: MessageKind, from: number, to: number): readonly Happening[] {
-  const found = messagesInFlight(world).find(
+  const envelope = messagesInFlight(world).find(
     (message) => messageKind(message) === kind && message.from === from && message.to === to,
   );
-  return execute(world, 'deliver', { message: found!.id });
+  return execute(world, 'deliver', { message: envelope!.id });
 }
 
 test('describes each event of an election', () => {
@@ -138,8 +145,10 @@ test('MC-9: a removed leader responds to the last command it commits before step
   replicateTo(2);
   // S3 acknowledges all three entries with one response.
   for (let i = 0; i < 3; i++) deliver(world, 'append', 1, 3);
-  const last = messagesInFlight(world).findLast((message) => messageKind(message) === 'stored' && message.from === 3);
-  expect(execute(world, 'deliver', { message: last!.id })).toEqual(
+  const lastResponse = messagesInFlight(world).findLast(
+    (message) => messageKind(message) === 'stored' && message.from === 3,
+  );
+  expect(execute(world, 'deliver', { message: lastResponse!.id })).toEqual(
     expect.arrayContaining([
       { what: 'stepsDownAfterRemoval', index: 2 },
       { what: 'answersClient', client: 1, command: 'x=2', status: 'applied', result: '2' },

@@ -14,15 +14,15 @@ import { chunkHappenings } from './snapshots/snapshots.ts';
 /** Returns one row of the Events list. `violations` are the safety violations that this event caused. */
 export function describeEvent(event: SimEvent, violations: readonly Violation[] = []): EventRow {
   const { id, at, kind, server, cause, previous, envelope, marks } = event;
-  const violated = bySeverity(violations).map((violation): Happening => ({ what: 'violates', violation }));
-  const happenings = [...violated, ...happeningsOf(event)];
+  const violationHappenings = bySeverity(violations).map((violation): Happening => ({ what: 'violates', violation }));
+  const happenings = [...violationHappenings, ...happeningsOf(event)];
   const fired = firedWithFacts(event, happenings);
   return { id, at, kind, server, cause, previous, message: envelope?.id ?? 0, marks, happenings, fired };
 }
 
 /** Returns the event's happenings, most important first. There is always at least one. */
 function happeningsOf(event: SimEvent): readonly Happening[] {
-  const found = [
+  const happenings = [
     ...commandHappenings(event),
     ...lossHappenings(event),
     ...inputHappenings(event),
@@ -30,11 +30,11 @@ function happeningsOf(event: SimEvent): readonly Happening[] {
     ...consequenceHappenings(event),
     ...servingHappenings(event),
   ];
-  return found.sort((a, b) => RANK.indexOf(a.what) - RANK.indexOf(b.what));
+  return happenings.sort((a, b) => DISPLAY_ORDER.indexOf(a.what) - DISPLAY_ORDER.indexOf(b.what));
 }
 
 /** The display order of happenings, from most to least important. */
-const RANK: readonly Happening['what'][] = [
+const DISPLAY_ORDER: readonly Happening['what'][] = [
   'violates',
   'commanded',
   'becomesLeader',

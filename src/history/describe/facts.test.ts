@@ -29,8 +29,8 @@ const factsOf = (world: World, name: CommandName, args: Record<string, number | 
   Object.fromEntries(describeEvent(executeCommand(world, name, args)).fired.map(({ rule, facts }) => [rule, facts]));
 
 function deliver(world: World, kind: MessageKind, from: number, to: number): FactsByRule {
-  const found = messagesInFlight(world).find((m) => messageKind(m) === kind && m.from === from && m.to === to);
-  return factsOf(world, 'deliver', { message: found!.id });
+  const envelope = messagesInFlight(world).find((m) => messageKind(m) === kind && m.from === from && m.to === to);
+  return factsOf(world, 'deliver', { message: envelope!.id });
 }
 
 test('reports the deciding values for an election, replication and commitment', () => {
@@ -77,21 +77,26 @@ test('leaves the original rule reports of the event unchanged', () => {
 
 test('a leader that writes a snapshot does not count its own replica before it is on disk', () => {
   const world = createWorld(runWith({ diskLatency: 10 * MS, writeRate: 50, compactAfter: 1 }, 3));
-  let counted = 0;
+  let ownReplicaReports = 0;
   while (world.now < 2000 * MS) {
     const row = describeEvent(takeEvent(world)!);
-    expect(row.fired.filter(({ off }) => off)).toEqual([]);
-    counted += row.fired.filter(({ rule, facts }) => rule === 'PS-3' && facts['matchIndex'] !== undefined).length;
+    expect(row.fired.filter(({ off: isBroken }) => isBroken)).toEqual([]);
+    ownReplicaReports += row.fired.filter(
+      ({ rule, facts }) => rule === 'PS-3' && facts['matchIndex'] !== undefined,
+    ).length;
   }
-  expect(counted).toBeGreaterThan(20);
+  expect(ownReplicaReports).toBeGreaterThan(20);
 });
 
 test('reports the new target, not a timeout, when one transfer replaces another', () => {
   const world = settledWorld(runWith({}, 3));
   const server = leaderOf(world);
-  const [first, second] = [1, 2, 3].filter((id) => id !== server);
-  factsOf(world, 'transfer', { server, to: first! });
-  expect(factsOf(world, 'transfer', { server, to: second! })['LT-4']).toEqual({ transferee: first, successor: second });
+  const [firstTarget, secondTarget] = [1, 2, 3].filter((id) => id !== server);
+  factsOf(world, 'transfer', { server, to: firstTarget! });
+  expect(factsOf(world, 'transfer', { server, to: secondTarget! })['LT-4']).toEqual({
+    transferee: firstTarget,
+    successor: secondTarget,
+  });
 });
 
 test('reports the actual time since the last leader contact when the user expires that timer early', () => {

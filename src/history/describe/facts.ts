@@ -54,16 +54,18 @@ export function firedWithFacts(event: SimEvent, happenings: readonly Happening[]
   if (before === null || after === null || fired.length === 0) return fired;
   const scene = { before, after, uncompacted, envelope, command, written, fired, happenings, options };
   const brokenRules = brokenRulesIn(scene);
-  const obeyed = fired
+  const obeyedRules = fired
     .filter(
       ({ rule }) =>
-        !brokenRules.some((broken) => broken.rule === rule || RULE_READERS[broken.rule]!.reportedAs === rule),
+        !brokenRules.some(
+          (brokenRule) => brokenRule.rule === rule || RULE_READERS[brokenRule.rule]!.reportedAs === rule,
+        ),
     )
     .map((report): Fired => {
       const facts = RULE_READERS[report.rule]?.[report.verdict]?.(scene, report.facts);
       return facts === undefined ? report : { ...report, facts: { ...report.facts, ...facts } };
     });
-  return [...brokenRules, ...obeyed];
+  return [...brokenRules, ...obeyedRules];
 }
 
 /**
@@ -71,11 +73,13 @@ export function firedWithFacts(event: SimEvent, happenings: readonly Happening[]
  * published rule would have decided the same event differently.
  */
 function brokenRulesIn(scene: EventScene): readonly RuleReport[] {
-  return BREAKABLE.flatMap((rule) => {
+  return BREAKABLE_RULES.flatMap((rule) => {
     const report = reportOf(scene, rule);
     const facts = RULE_READERS[rule]!.broken!(scene, report?.facts ?? {});
     return facts === undefined ? [] : [{ rule, verdict: report?.verdict ?? 'acted', facts, off: true as const }];
   });
 }
 
-const BREAKABLE = (Object.keys(RULE_READERS) as RuleId[]).filter((rule) => RULE_READERS[rule]!.broken !== undefined);
+const BREAKABLE_RULES = (Object.keys(RULE_READERS) as RuleId[]).filter(
+  (rule) => RULE_READERS[rule]!.broken !== undefined,
+);

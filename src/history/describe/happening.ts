@@ -22,7 +22,10 @@ export interface QuorumCheck extends CountedGroup {
   readonly without?: true;
 }
 
-/** One thing that happened in an event, as plain data. Every event has one or more, most important first. */
+/**
+ * One thing that happened in an event, as plain data. Every event has one or more, most important first. `first` and
+ * `last` are log indexes, `needed` is the size of a majority, and `of` is the total number of voters or chunks.
+ */
 export type Happening =
   | { readonly what: 'boots' }
   /**

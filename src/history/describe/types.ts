@@ -18,10 +18,15 @@ export interface EventRow {
   readonly at: Micros;
   readonly kind: EventKind;
   readonly server: ServerId;
+  /** The event that sent the message, set the timer or issued the disk write. */
   readonly cause: EventId;
+  /** The previous event at the same server. */
   readonly previous: EventId;
+  /** The id of the event's message, or 0 if it has none. */
   readonly message: MessageId;
+  /** A bit set of `EventMark` values. */
   readonly marks: number;
   readonly happenings: readonly Happening[];
+  /** The rules that fired in the event. */
   readonly fired: readonly RuleReport[];
 }

@@ -8,7 +8,8 @@ import { summarizeCauses, stepUntil } from '../testing/explanations.ts';
 import { explain } from './index.ts';
 import type { Diagnosis } from './types.ts';
 
-const ETCD = { preVote: true, checkQuorum: true, stickiness: true };
+/** The availability extensions that etcd uses together. */
+const ETCD_OPTIONS = { preVote: true, checkQuorum: true, stickiness: true };
 
 function settledCluster(options: Partial<RunOptions>) {
   const run = defaultRun(1);
@@ -18,36 +19,37 @@ function settledCluster(options: Partial<RunOptions>) {
   return { history, leader, others: [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number, number, number] };
 }
 
+/** Returns one line for each cause, oldest first, in the form "server happening: how it led to the next line". */
 const chainOf = (history: History, event: number): string[] =>
   summarizeCauses(explain(history, { about: 'event', event }));
 const wait = (history: History, time: number) => advance(history, history.world.now + time);
 
 describe('the causal chain', () => {
   test('of an election includes its pre-vote', () => {
-    const { history, leader } = settledCluster(ETCD);
+    const { history, leader } = settledCluster(ETCD_OPTIONS);
     issueCommand(history, 'partition', { sides: [[leader]] });
     const preVote = stepUntil(history, 'startsPreVote', ({ server }) => server !== leader);
-    const s = preVote.server;
-    expect(chainOf(history, preVote.id)).toEqual(['partition: silence', `S${s} startsPreVote: self`]);
+    const timedOutServer = preVote.server;
+    expect(chainOf(history, preVote.id)).toEqual(['partition: silence', `S${timedOutServer} startsPreVote: self`]);
     const election = stepUntil(history, 'startsElection');
     expect(chainOf(history, election.id)).toEqual([
       'partition: silence',
-      `S${s} startsPreVote: message`,
+      `S${timedOutServer} startsPreVote: message`,
       `S${election.envelope!.from} wouldVote: message`,
-      `S${s} startsElection: self`,
+      `S${timedOutServer} startsElection: self`,
     ]);
   });
 
   test('of a leader that steps down includes every fault that blocked a response', () => {
-    const { history, leader, others } = settledCluster({ preVote: true, checkQuorum: true });
-    const [down, cut, ...connected] = others;
-    issueCommand(history, 'crash', { server: down });
-    issueCommand(history, 'cut', { a: leader, b: cut });
+    const { history, leader, others: followers } = settledCluster({ preVote: true, checkQuorum: true });
+    const [crashedServer, disconnectedServer, ...connectedFollowers] = followers;
+    issueCommand(history, 'crash', { server: crashedServer });
+    issueCommand(history, 'cut', { a: leader, b: disconnectedServer });
     wait(history, 400 * MS);
-    issueCommand(history, 'cutOneWay', { from: connected[0], to: leader });
+    issueCommand(history, 'cutOneWay', { from: connectedFollowers[0], to: leader });
     const { id } = stepUntil(history, 'resigns');
     expect(chainOf(history, id)).toEqual([
-      `S${down} crash: state`,
+      `S${crashedServer} crash: state`,
       'cut: state',
       'cutOneWay: silence',
       `S${leader} resigns: self`,
@@ -55,36 +57,36 @@ describe('the causal chain', () => {
   });
 
   test('of a leader that steps down omits faults that were healed before the last quorum check', () => {
-    const { history, leader, others } = settledCluster({ preVote: true, checkQuorum: true });
+    const { history, leader, others: followers } = settledCluster({ preVote: true, checkQuorum: true });
     issueCommand(history, 'partition', { sides: [[leader]] });
     wait(history, 20 * MS);
     issueCommand(history, 'healAll', {});
     wait(history, 400 * MS);
-    for (const server of others.slice(0, 3)) issueCommand(history, 'pause', { server });
+    for (const server of followers.slice(0, 3)) issueCommand(history, 'pause', { server });
     const { id } = stepUntil(history, 'resigns');
     expect(chainOf(history, id)).toEqual([
-      ...others.slice(0, 2).map((server) => `S${server} pause: state`),
-      `S${others[2]} pause: silence`,
+      ...followers.slice(0, 2).map((server) => `S${server} pause: state`),
+      `S${followers[2]} pause: silence`,
       `S${leader} resigns: self`,
     ]);
   });
 
   test('of an ignored pre-vote includes the heartbeat that the voter just received', () => {
-    const { history, leader, others } = settledCluster(ETCD);
-    const [unreachable] = others;
-    issueCommand(history, 'cutOneWay', { from: leader, to: unreachable });
+    const { history, leader, others: followers } = settledCluster(ETCD_OPTIONS);
+    const [unreachableFollower] = followers;
+    issueCommand(history, 'cutOneWay', { from: leader, to: unreachableFollower });
     const { id, server } = stepUntil(history, 'ignoresCandidate', (event) => event.server !== leader);
     expect(chainOf(history, id)).toEqual([
       `S${leader} sendsHeartbeats: message`,
       `S${server} hearsHeartbeat: state`,
-      `S${unreachable} startsPreVote: message`,
+      `S${unreachableFollower} startsPreVote: message`,
       `S${server} ignoresCandidate: self`,
     ]);
   });
 
   test('of a transfer’s election, and of a client redirected during it, starts at the transfer', () => {
-    const { history, leader, others } = settledCluster(ETCD);
-    const [to] = others;
+    const { history, leader, others: followers } = settledCluster(ETCD_OPTIONS);
+    const [to] = followers;
     issueCommand(history, 'transfer', { server: leader, to });
     issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: leader });
     const redirect = stepUntil(history, 'redirectsClient');
@@ -101,8 +103,8 @@ describe('the causal chain', () => {
   });
 
   test('of a transfer that times out starts at the transfer', () => {
-    const { history, leader, others } = settledCluster({});
-    const [to] = others;
+    const { history, leader, others: followers } = settledCluster({});
+    const [to] = followers;
     issueCommand(history, 'pause', { server: to });
     issueCommand(history, 'transfer', { server: leader, to });
     const { id } = stepUntil(history, 'abortsTransfer');
@@ -112,8 +114,8 @@ describe('the causal chain', () => {
 
 describe('the diagnosis', () => {
   test('of a leader in a transfer names the lagging target, until the target is elected', () => {
-    const { history, leader, others } = settledCluster(ETCD);
-    const [to] = others;
+    const { history, leader, others: followers } = settledCluster(ETCD_OPTIONS);
+    const [to] = followers;
     issueCommand(history, 'cut', { a: leader, b: to });
     issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: leader });
     wait(history, 40 * MS);
@@ -134,19 +136,19 @@ describe('the diagnosis', () => {
   });
 
   test('of a failed pre-vote says that the other servers still hear from their leader', () => {
-    for (const options of [ETCD, { preVote: true }]) {
-      const { history, leader, others } = settledCluster(options);
-      const [unreachable, ...connected] = others;
-      issueCommand(history, 'cutOneWay', { from: leader, to: unreachable });
+    for (const options of [ETCD_OPTIONS, { preVote: true }]) {
+      const { history, leader, others: followers } = settledCluster(options);
+      const [unreachableFollower, ...connectedFollowers] = followers;
+      issueCommand(history, 'cutOneWay', { from: leader, to: unreachableFollower });
       stepUntil(history, 'startsPreVote');
       wait(history, 30 * MS);
-      const { diagnosis } = explain(history, { about: 'role', server: unreachable });
-      const sticky = { because: 'sticky', at: Infinity, votedFor: 0, leader };
+      const { diagnosis } = explain(history, { about: 'role', server: unreachableFollower });
+      const stickyReason = { because: 'sticky', at: Infinity, votedFor: 0, leader };
       expect(diagnosis).toMatchObject({ kind: 'noLeader', leader, stickyVoters: [] });
       expect((diagnosis as Extract<Diagnosis, { kind: 'noLeader' }>).candidates).toEqual([
         {
-          ...{ server: unreachable, isPreVote: true, term: 2, votes: 1, needed: 3, mayWin: false },
-          missing: [leader, ...connected].sort((a, b) => a - b).map((server) => ({ server, ...sticky })),
+          ...{ server: unreachableFollower, isPreVote: true, term: 2, votes: 1, needed: 3, mayWin: false },
+          missing: [leader, ...connectedFollowers].sort((a, b) => a - b).map((server) => ({ server, ...stickyReason })),
         },
       ]);
       expect(explain(history, { about: 'leader' }).diagnosis).toBeNull();
@@ -155,10 +157,10 @@ describe('the diagnosis', () => {
 
   /** One follower still hears from a leader that cannot commit, so it denies pre-votes to the other servers. */
   test('names a leader without a majority as blocking elections, until CheckQuorum is turned on', () => {
-    const { history, leader, others } = settledCluster({ preVote: true });
-    const [connectedFollower, first, second, down] = others;
-    issueCommand(history, 'crash', { server: down });
-    for (const b of [first, second]) issueCommand(history, 'cut', { a: leader, b });
+    const { history, leader, others: followers } = settledCluster({ preVote: true });
+    const [connectedFollower, followerA, followerB, crashedServer] = followers;
+    issueCommand(history, 'crash', { server: crashedServer });
+    for (const b of [followerA, followerB]) issueCommand(history, 'cut', { a: leader, b });
     wait(history, 1500 * MS);
     const diagnose = () => explain(history, { about: 'leader' }).diagnosis;
     expect(diagnose()).toMatchObject({
@@ -168,7 +170,7 @@ describe('the diagnosis', () => {
       checksQuorum: 'off',
     });
     const { candidates } = diagnose() as Extract<Diagnosis, { kind: 'noLeader' }>;
-    expect(candidates.map(({ server, votes }) => [server, votes])).toEqual([first, second].map((id) => [id, 2]));
+    expect(candidates.map(({ server, votes }) => [server, votes])).toEqual([followerA, followerB].map((id) => [id, 2]));
     issueCommand(history, 'setOption', { option: 'checkQuorum', state: 'on' });
     expect(diagnose()).toMatchObject({ checksQuorum: 'on' });
     wait(history, 1000 * MS);
@@ -176,20 +178,20 @@ describe('the diagnosis', () => {
   });
 
   test('says that a blocking leader will step down if it can reach a server in a newer term', () => {
-    const { history, leader, others } = settledCluster({ stickiness: true });
-    const [first, second, ...down] = others;
-    for (const server of down) issueCommand(history, 'crash', { server });
+    const { history, leader, others: followers } = settledCluster({ stickiness: true });
+    const [followerA, followerB, ...crashedServers] = followers;
+    for (const server of crashedServers) issueCommand(history, 'crash', { server });
     expect(explain(history, { about: 'leader' }).diagnosis).toBeNull();
-    issueCommand(history, 'cut', { a: leader, b: second! });
+    issueCommand(history, 'cut', { a: leader, b: followerB! });
     expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({
       leader,
-      stickyVoters: [first],
+      stickyVoters: [followerA],
       checksQuorum: 'off',
     });
     issueCommand(history, 'healAll', {});
-    issueCommand(history, 'timeout', { server: second! });
+    issueCommand(history, 'timeout', { server: followerB! });
     expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({
-      stickyVoters: [first],
+      stickyVoters: [followerA],
       checksQuorum: 'newerTerm',
     });
     wait(history, 100 * MS);

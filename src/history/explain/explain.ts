@@ -75,6 +75,7 @@ function diagnose(history: History, query: ExplanationQuery, event: SimEvent | n
     case 'role': {
       const node = nodeOf(world, query.server);
       if (node.status !== 'up') return null;
+      // The pattern matches both `candidate` and `preCandidate`.
       return /andidate$/.test(node.server.volatile.role.name)
         ? diagnoseElection(world, node)
         : diagnoseTransfer(world, node);
@@ -87,6 +88,7 @@ function diagnose(history: History, query: ExplanationQuery, event: SimEvent | n
       // fail too.
       if (event?.operation === null && findElectionDeadlock(world) !== null) return diagnoseElection(world);
       // Only reads are diagnosed here. A pending write has a log entry, which the user can ask about instead.
+      // `way` is the read mode, which is null for a write.
       const operation = event && operationIn(history, event);
       return diagnoseClient(
         history,
@@ -106,6 +108,8 @@ function diagnoseClient(
   event: SimEvent | null,
 ): Diagnosis | null {
   const response = event && serverResponseOf(history, event);
-  const stale = response && explainStaleRead(history, response);
-  return stale?.diagnosis ?? (operation?.outcome === 'pending' ? diagnosePendingOperation(history, operation) : null);
+  const staleRead = response && explainStaleRead(history, response);
+  return (
+    staleRead?.diagnosis ?? (operation?.outcome === 'pending' ? diagnosePendingOperation(history, operation) : null)
+  );
 }

@@ -20,14 +20,17 @@ const lastHeardFrom = (others: readonly LastHeard[], server: number) =>
 test('a follower knows the leader’s state, and nothing about the other followers', () => {
   const { history, leader, others } = settledCluster();
   const [follower, otherFollower] = others as [number, number];
-  const known = serverKnowledge(history, follower);
-  expect(known.server).toBe(follower);
-  expect(known.others.map(({ server }) => server)).toEqual([1, 2, 3, 4, 5].filter((id) => id !== follower));
-  const heard = lastHeardFrom(known.others, leader);
-  expect(heard).toMatchObject({ term: 1, role: 'leader', lastIndex: 1 });
-  expect(eventById(history, heard.event)).toMatchObject({ at: heard.at, envelope: { from: leader, to: follower } });
+  const knowledge = serverKnowledge(history, follower);
+  expect(knowledge.server).toBe(follower);
+  expect(knowledge.others.map(({ server }) => server)).toEqual([1, 2, 3, 4, 5].filter((id) => id !== follower));
+  const lastHeard = lastHeardFrom(knowledge.others, leader);
+  expect(lastHeard).toMatchObject({ term: 1, role: 'leader', lastIndex: 1 });
+  expect(eventById(history, lastHeard.event)).toMatchObject({
+    at: lastHeard.at,
+    envelope: { from: leader, to: follower },
+  });
   // Followers do not send messages to each other.
-  expect(lastHeardFrom(known.others, otherFollower)).toMatchObject({ event: -1, role: 'unknown', lastIndex: 0 });
+  expect(lastHeardFrom(knowledge.others, otherFollower)).toMatchObject({ event: -1, role: 'unknown', lastIndex: 0 });
 });
 
 test('a leader knows the term and last index of every follower', () => {
@@ -39,11 +42,11 @@ test('a leader knows the term and last index of every follower', () => {
 
 test('an isolated server keeps its outdated knowledge', () => {
   const { history, leader, others } = settledCluster();
-  const [isolated] = others as [number];
-  issueCommand(history, 'partition', { sides: [[isolated]] });
+  const [isolatedServer] = others as [number];
+  issueCommand(history, 'partition', { sides: [[isolatedServer]] });
   issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: leader });
   advance(history, 1100 * MS);
-  expect(lastHeardFrom(serverKnowledge(history, isolated).others, leader)).toMatchObject({
+  expect(lastHeardFrom(serverKnowledge(history, isolatedServer).others, leader)).toMatchObject({
     role: 'leader',
     lastIndex: 1,
   });
@@ -74,17 +77,18 @@ test('skipping quiet periods gives the same result as scanning every event', () 
     const history = busyHistory(seed, 60);
     advance(history, history.world.now + 20_000 * MS);
     for (const { id, status } of history.world.nodes) {
-      const expected = new Map<number, number>();
+      const expectedEvents = new Map<number, number>();
       for (let event = 0; event < history.world.events; event++) {
+        // 4096 is the mark of a message that is only queued at a paused server (`EventMark.waits`).
         const { server, envelope, lost, kind, command, marks, refusal: rejection, before } = eventById(history, event)!;
         if (server !== id) continue;
-        if (kind === 'boot' || (command?.name === 'restart' && rejection === null)) expected.clear();
+        if (kind === 'boot' || (command?.name === 'restart' && rejection === null)) expectedEvents.clear();
         else if (envelope !== null && envelope.from > 0 && lost === null && before !== null && (marks & 4096) === 0)
-          expected.set(envelope.from, event);
+          expectedEvents.set(envelope.from, event);
       }
-      const heard = serverKnowledge(history, id).others.filter(({ event }) => event >= 0);
-      if (status === 'down') expect(heard).toEqual([]);
-      else expect(new Map(heard.map(({ server, event }) => [server, event]))).toEqual(expected);
+      const lastHeard = serverKnowledge(history, id).others.filter(({ event }) => event >= 0);
+      if (status === 'down') expect(lastHeard).toEqual([]);
+      else expect(new Map(lastHeard.map(({ server, event }) => [server, event]))).toEqual(expectedEvents);
     }
   }
 });

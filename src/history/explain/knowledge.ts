@@ -18,30 +18,39 @@ const TURNING_POINT_MARKS = EventMark.role | EventMark.act;
 /** Messages that were in flight at a role change or command arrive within this many events. */
 const SETTLING_EVENTS = 300;
 /** The most events that are scanned. In a very long run, an older message may be missed. */
-const MAX_SCANNED = 6000;
+const MAX_SCANNED_EVENTS = 6000;
 
 /** Returns the last message that the server received from each other server. A crashed server knows nothing. */
 export function serverKnowledge(history: History, server: ServerId): ServerKnowledge {
   const { nodes } = history.world;
   const node = nodes[server - 1];
-  const heard = new Map<ServerId, LastHeard>();
-  const others = nodes.filter(({ id }) => id !== server).map(({ id }) => id);
-  if (node !== undefined && node.status !== 'down') collectLastMessages(history, node.previous, others.length, heard);
-  return { server, others: others.map((id) => heard.get(id) ?? nothingHeard(id)) };
+  const lastHeardById = new Map<ServerId, LastHeard>();
+  const peerIds = nodes.filter(({ id }) => id !== server).map(({ id }) => id);
+  if (node !== undefined && node.status !== 'down')
+    collectLastMessages(history, node.previous, peerIds.length, lastHeardById);
+  return { server, others: peerIds.map((id) => lastHeardById.get(id) ?? nothingHeard(id)) };
 }
 
-/** Scans the server's events backward from `last`, until its last start or until every other server has been found. */
-function collectLastMessages(history: History, last: EventId, others: number, heard: Map<ServerId, LastHeard>): void {
-  let event = eventOf(history, last);
-  for (let scanned = 1; event !== null && scanned <= MAX_SCANNED; scanned++) {
+/**
+ * Scans the server's events backward from `lastEventId`, until its last start or until every other server has been
+ * found.
+ */
+function collectLastMessages(
+  history: History,
+  lastEventId: EventId,
+  peerCount: number,
+  lastHeardById: Map<ServerId, LastHeard>,
+): void {
+  let event = eventOf(history, lastEventId);
+  for (let scannedCount = 1; event !== null && scannedCount <= MAX_SCANNED_EVENTS; scannedCount++) {
     const { envelope, kind, lost, marks, refusal: rejection } = event;
     if (kind === 'boot' || isCommand(event, 'restart')) return;
-    const reached = envelope !== null && lost === null && rejection === null && (marks & EventMark.waits) === 0;
-    if (reached && event.before !== null && envelope.from !== 0 && !heard.has(envelope.from)) {
-      heard.set(envelope.from, toLastHeard(event, envelope));
+    const wasReceived = envelope !== null && lost === null && rejection === null && (marks & EventMark.waits) === 0;
+    if (wasReceived && event.before !== null && envelope.from !== 0 && !lastHeardById.has(envelope.from)) {
+      lastHeardById.set(envelope.from, toLastHeard(event, envelope));
     }
-    if (heard.size === others) return;
-    event = scanned % SCAN_BATCH === 0 ? skipToTurningPoint(history, event) : eventOf(history, event.previous);
+    if (lastHeardById.size === peerCount) return;
+    event = scannedCount % SCAN_BATCH === 0 ? skipToTurningPoint(history, event) : eventOf(history, event.previous);
   }
 }
 

@@ -17,9 +17,10 @@ const MAX_BARS = 200;
  * Up to this many operations, those after a conflict get linearization points too, which requires checking the whole
  * history.
  */
-const SHORT_HISTORY = 150;
-const MAX_LISTED = 8;
-const MAX_WAITING = 3;
+const SHORT_HISTORY_LENGTH = 150;
+/** The limits for the linearization list. */
+const MAX_LISTED_OPERATIONS = 8;
+const MAX_PENDING_OPERATIONS = 3;
 
 /** Returns the bars of `clients` that overlap the time range, in order of their start; null if there are too many. */
 export function operationBarsIn(
@@ -28,18 +29,18 @@ export function operationBarsIn(
   clients: readonly number[],
 ): OperationBar[] | null {
   const { world } = history;
-  const ended = endedOperations(world, ({ returnedAt }) => returnedAt < from);
-  const all = [...ended, ...world.clients.open].filter(({ invokedAt }) => invokedAt <= to);
-  const shown = all.filter(({ client }) => clients.includes(client)).sort((a, b) => a.id - b.id);
-  if (shown.length > MAX_BARS) return null;
-  if (shown.length === 0) return [];
+  const closedOperations = endedOperations(world, ({ returnedAt }) => returnedAt < from);
+  const allOperations = [...closedOperations, ...world.clients.open].filter(({ invokedAt }) => invokedAt <= to);
+  const shownOperations = allOperations.filter(({ client }) => clients.includes(client)).sort((a, b) => a.id - b.id);
+  if (shownOperations.length > MAX_BARS) return null;
+  if (shownOperations.length === 0) return [];
   const lastEvent = Math.max(
-    ...shown.map((operation) => (operation.outcome === 'done' ? operation.returnedBy : world.events - 1)),
+    ...shownOperations.map((operation) => (operation.outcome === 'done' ? operation.returnedBy : world.events - 1)),
   );
-  const points = pointsBetween(history, shown[0]!.invokedBy, lastEvent + 1);
-  const timeOf = pointToTimeConverter(history, all);
+  const points = pointsBetween(history, shownOperations[0]!.invokedBy, lastEvent + 1);
+  const timeOf = pointToTimeConverter(history, allOperations);
   const conflictEvent = history.conflict?.event ?? Infinity;
-  return shown.map((operation): OperationBar => {
+  return shownOperations.map((operation): OperationBar => {
     if (operation.returnedBy > conflictEvent && isStale(world, operation))
       return { ...toOperationBar(operation), stale: true };
     const point = hasEffect(operation) ? points.get(operation.id) : undefined;
@@ -56,26 +57,26 @@ const hasEffect = (operation: SimOperation): boolean => isWrite(operation) || op
  */
 function requiredLength(order: readonly LinearizedCall[], { events, clients }: World): number {
   const isCompleted = ({ id, recorded }: LinearizedCall): boolean =>
-    recorded.return !== undefined && clients.open.every((waiting) => waiting.id !== id);
+    recorded.return !== undefined && clients.open.every((pendingOperation) => pendingOperation.id !== id);
   let end = countLinearizedBefore(order, events);
   while (end > 0 && !isCompleted(order[end - 1]!)) end--;
   return end;
 }
 
 /** Returns the linearization points in the given range of events, by operation id. */
-function pointsBetween(history: History, first: EventId, before: EventId): Map<number, number> {
+function pointsBetween(history: History, firstEvent: EventId, before: EventId): Map<number, number> {
   const { world, linearization } = history;
-  if (checkLinearizability(history).kind === 'notLinearizable' && world.clients.nextOperation <= SHORT_HISTORY) {
+  if (checkLinearizability(history).kind === 'notLinearizable' && world.clients.nextOperation <= SHORT_HISTORY_LENGTH) {
     const { verdict, calls } = checkTimeRange(world, { from: 0, to: world.now });
     return new Map(verdict.points.flatMap((point, i) => (point === null ? [] : [[calls[i]!.id, point]])));
   }
-  const placed = [...linearization.keys.values()].flatMap(({ order }) =>
+  const linearizedCalls = [...linearization.keys.values()].flatMap(({ order }) =>
     order.slice(
-      countLinearizedBefore(order, first),
+      countLinearizedBefore(order, firstEvent),
       Math.min(countLinearizedBefore(order, before), requiredLength(order, world)),
     ),
   );
-  return new Map(placed.map(({ id, point }) => [id, point]));
+  return new Map(linearizedCalls.map(({ id, point }) => [id, point]));
 }
 
 /**
@@ -83,7 +84,7 @@ function pointsBetween(history: History, first: EventId, before: EventId): Map<n
  * stays inside its bar and in order.
  */
 function pointToTimeConverter({ world }: History, operations: readonly SimOperation[]): (point: number) => Micros {
-  const known = operations
+  const knownTimes = operations
     .flatMap(({ invokedBy, invokedAt, returnedBy, returnedAt, outcome }) => [
       { event: invokedBy, at: invokedAt },
       ...(outcome === 'pending' ? [] : [{ event: returnedBy, at: returnedAt }]),
@@ -91,8 +92,8 @@ function pointToTimeConverter({ world }: History, operations: readonly SimOperat
     .concat({ event: world.events, at: world.now })
     .sort((a, b) => a.event - b.event);
   return (point) => {
-    const next = countWhile(known, ({ event }) => event <= point);
-    const [a, b] = [known[next - 1]!, known[next]!];
+    const nextPosition = countWhile(knownTimes, ({ event }) => event <= point);
+    const [a, b] = [knownTimes[nextPosition - 1]!, knownTimes[nextPosition]!];
     return a.at + ((b.at - a.at) * (point - a.event)) / (b.event - a.event);
   };
 }
@@ -100,20 +101,22 @@ function pointToTimeConverter({ world }: History, operations: readonly SimOperat
 export function linearizationTail(history: History): LinearizationTail {
   updateLinearization(history);
   const { world, linearization, conflict } = history;
-  const waiting = new Map(world.clients.open.map((operation) => [operation.id, operation]));
+  const pendingById = new Map(world.clients.open.map((operation) => [operation.id, operation]));
   const orders = [...linearization.keys.values()].map(({ order }) => ({ order, end: requiredLength(order, world) }));
-  const ends = orders.flatMap(({ order, end }) => order.slice(Math.max(0, end - MAX_LISTED - waiting.size), end));
-  const listed = ends
+  const tailCalls = orders.flatMap(({ order, end }) =>
+    order.slice(Math.max(0, end - MAX_LISTED_OPERATIONS - pendingById.size), end),
+  );
+  const listedOperations = tailCalls
     .sort((a, b) => a.point - b.point)
-    .flatMap(({ id, operation }) => waiting.get(id) ?? operation ?? [])
+    .flatMap(({ id, operation }) => pendingById.get(id) ?? operation ?? [])
     .filter(hasEffect);
-  const earlier = orders.reduce((sum, { end }) => sum + end, -ends.length);
+  const earlierCount = orders.reduce((sum, { end }) => sum + end, -tailCalls.length);
   return {
-    last: listed.slice(-MAX_LISTED).map(toOperationBar),
-    length: earlier + listed.length,
+    last: listedOperations.slice(-MAX_LISTED_OPERATIONS).map(toOperationBar),
+    length: earlierCount + listedOperations.length,
     waiting: world.clients.open
-      .filter((operation) => !listed.includes(operation))
-      .slice(0, MAX_WAITING)
+      .filter((operation) => !listedOperations.includes(operation))
+      .slice(0, MAX_PENDING_OPERATIONS)
       .map(toOperationBar),
     nextViolation: conflict !== null && conflict.event >= world.events ? conflict.event : null,
   };

@@ -24,18 +24,18 @@ function conflictIn(history: History): LinearizabilityConflict | null {
   return result.kind === 'notLinearizable' ? result.conflict : null;
 }
 
-const on = (option: OptionId): ScriptStep => ['setOption', { option, state: 'on' }];
-const LEASE: ScriptStep = ['setReads', { way: 'lease' }];
-const underLease = (before: ScriptStep, ...after: ScriptStep[]): ScriptStep[] => [
-  LEASE,
+const turnOn = (option: OptionId): ScriptStep => ['setOption', { option, state: 'on' }];
+const USE_LEASE_READS: ScriptStep = ['setReads', { way: 'lease' }];
+const leaseReadScript = (stepBeforeElection: ScriptStep, ...stepsBeforeRead: ScriptStep[]): ScriptStep[] => [
+  USE_LEASE_READS,
   set('1', 1),
   120,
   ISOLATE_LEADER,
-  before,
+  stepBeforeElection,
   450,
   set('2', 3, 2),
   100,
-  ...after,
+  ...stepsBeforeRead,
   get('usual', 1),
   30,
 ];
@@ -43,7 +43,7 @@ const underLease = (before: ScriptStep, ...after: ScriptStep[]): ScriptStep[] =>
 const forcedElection = (
   ...names: readonly ('crash' | 'restart' | 'pause' | 'stall' | 'resume' | 'silence')[]
 ): ScriptStep[] => [
-  LEASE,
+  USE_LEASE_READS,
   set('1', 1),
   120,
   ISOLATE_LEADER,
@@ -67,7 +67,7 @@ test.each<[string, readonly ScriptStep[], object, WhatIfSwitch]>([
   ],
   [
     'a lease without leader stickiness',
-    [on('leases'), ruleOff('leasesWithoutLoyalty'), ...forcedElection().slice(1, -2), get('lease', 1), 30],
+    [turnOn('leases'), ruleOff('leasesWithoutLoyalty'), ...forcedElection().slice(1, -2), get('lease', 1), 30],
     { rule: 'leasesWithoutLoyalty' },
     'leasesWithoutLoyalty',
   ],
@@ -77,10 +77,10 @@ test.each<[string, readonly ScriptStep[], object, WhatIfSwitch]>([
     { rule: 'votesAfterRestart' },
     'votesAfterRestart',
   ],
-  ['a slow clock', underLease(['drift', { server: 1, rate: 10 }]), { command: { name: 'drift' } }, 'readIndex'],
+  ['a slow clock', leaseReadScript(['drift', { server: 1, rate: 10 }]), { command: { name: 'drift' } }, 'readIndex'],
   [
     'a stopped clock',
-    underLease(['pause', { server: 1 }], ['resume', { server: 1 }]),
+    leaseReadScript(['pause', { server: 1 }], ['resume', { server: 1 }]),
     { command: { name: 'pause' } },
     'readIndex',
   ],
@@ -88,7 +88,7 @@ test.each<[string, readonly ScriptStep[], object, WhatIfSwitch]>([
   ['a retry without a session', INCREMENT_AGAIN, { kind: 'noSession' }, 'sessions'],
   [
     'sessions that execute duplicates',
-    [on('sessions'), ruleOff('executesRepeats'), ...INCREMENT_AGAIN],
+    [turnOn('sessions'), ruleOff('executesRepeats'), ...INCREMENT_AGAIN],
     { rule: 'executesRepeats' },
     'executesRepeats',
   ],
@@ -97,10 +97,10 @@ test.each<[string, readonly ScriptStep[], object, WhatIfSwitch]>([
   expect(conflictIn(shownHistory(branches))?.cause).toMatchObject({ server: 1, reason });
 
   expect(replayWith(branches, fix, () => false).ok).toBe(true);
-  const fixed = shownHistory(branches);
-  const restored = restoreBranches(fixed.end.run, serializeBranches(branches), () => false)!;
-  expect(stateHash(shownHistory(restored.branches).end)).toBe(stateHash(fixed.end));
-  expect(conflictIn(playScript(fixed, [300]))).toBeNull();
+  const fixedHistory = shownHistory(branches);
+  const restoreResult = restoreBranches(fixedHistory.end.run, serializeBranches(branches), () => false)!;
+  expect(stateHash(shownHistory(restoreResult.branches).end)).toBe(stateHash(fixedHistory.end));
+  expect(conflictIn(playScript(fixedHistory, [300]))).toBeNull();
 
   undo(branches);
   expect(conflictIn(shownHistory(branches))).not.toBeNull();

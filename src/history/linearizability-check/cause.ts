@@ -25,7 +25,7 @@ interface Write {
 }
 
 /** The most entries that are traced back to their operations. Each may require a replay. */
-const MAX_TRACED = 400;
+const MAX_TRACED_ENTRIES = 400;
 
 /**
  * Finds a read among `operations` whose server was missing a write that some client had seen before the read started.
@@ -36,9 +36,9 @@ export function findStaleReadCause(
 ): { read: SimOperation; cause: AnomalyCause } | null {
   for (const read of operations.toReversed()) {
     if (isWrite(read) || read.way === 'log') continue;
-    const initial = initialWrites(history.end, read.invokedBy).length;
-    const ahead = operationsAheadOf(history.end, toServedRead(read));
-    const seenIndex = ahead.reduce((highest, { index }) => Math.max(highest, index), initial);
+    const initialWriteCount = initialWrites(history.end, read.invokedBy).length;
+    const newerOperations = operationsAheadOf(history.end, toServedRead(read));
+    const seenIndex = newerOperations.reduce((highest, { index }) => Math.max(highest, index), initialWriteCount);
     const missedEntry = writesTo(history, operationKey(read), read.index, seenIndex).at(-1)?.entry;
     if (missedEntry === undefined) continue;
     const response = eventOf(history, read.answeredBy)!;
@@ -51,29 +51,29 @@ export function findStaleReadCause(
 
 function newerLeaderOf({ end }: History, { id, after }: SimEvent): number {
   if (after?.volatile.role.name !== 'leader') return NOBODY;
-  const later = [...allLeaders(end.ghost!)].filter(
+  const laterLeaders = [...allLeaders(end.ghost!)].filter(
     (leader) => leader.term > after.persistent.currentTerm && leader.electedBy < id,
   );
-  return later.sort((a, b) => b.term - a.term)[0]?.server ?? NOBODY;
+  return laterLeaders.sort((a, b) => b.term - a.term)[0]?.server ?? NOBODY;
 }
 
 /** Finds a write with two log entries that affected the results of `operations`. */
 export function findDuplicateExecution(history: History, operations: readonly SimOperation[]): AnomalyCause | null {
-  const last = operations.at(-1)!;
-  const writes = writesTo(history, operationKey(last), 0, Math.max(...operations.map(({ index }) => index)));
+  const lastOperation = operations.at(-1)!;
+  const writes = writesTo(history, operationKey(lastOperation), 0, Math.max(...operations.map(({ index }) => index)));
   const laterCopies = new Map<number, Write>();
   for (const write of suspectedDuplicates(writes, operations)) {
     const operation = operationOfEntry(history, write.entry);
     if (operation === null) continue;
-    const second = laterCopies.get(operation.id);
+    const laterCopy = laterCopies.get(operation.id);
     laterCopies.set(operation.id, write);
     // Two entries that both carry a session and sequence number are executed only once (CL-3).
-    if (second === undefined || (serialOf(write.command) && serialOf(second.command))) continue;
+    if (laterCopy === undefined || (serialOf(write.command) && serialOf(laterCopy.command))) continue;
     return {
       kind: 'twice',
-      ...locationOf(eventOf(history, itemAt(history.end.ghost!.applied, second.entry.index - 1)!.event)!),
+      ...locationOf(eventOf(history, itemAt(history.end.ghost!.applied, laterCopy.entry.index - 1)!.event)!),
       write: toOperationBar(operation),
-      entries: [write.entry.index, second.entry.index],
+      entries: [write.entry.index, laterCopy.entry.index],
       reason: operation.clientId === 0 ? { kind: 'noSession' } : { kind: 'rule', rule: 'executesRepeats' },
     };
   }
@@ -84,7 +84,7 @@ export function findDuplicateExecution(history: History, operations: readonly Si
  * Returns the entries whose command equals one that determined a result, newest first. Other duplicates are harmless.
  */
 function suspectedDuplicates(writes: readonly Write[], operations: readonly SimOperation[]): Write[] {
-  const texts = new Set<string>();
+  const commandTexts = new Set<string>();
   for (const { index, command } of operations) {
     if (command['op'] === 'set') continue;
     // A value is determined by the last `set` or `delete` and the increments since.
@@ -93,13 +93,13 @@ function suspectedDuplicates(writes: readonly Write[], operations: readonly SimO
       i >= 0;
       i--
     ) {
-      texts.add(clientCommandText(writes[i]!.command));
+      commandTexts.add(clientCommandText(writes[i]!.command));
       if (writes[i]!.command['op'] !== 'increment') break;
     }
   }
   return writes
-    .filter(({ command }) => texts.has(clientCommandText(command)))
-    .slice(-MAX_TRACED)
+    .filter(({ command }) => commandTexts.has(clientCommandText(command)))
+    .slice(-MAX_TRACED_ENTRIES)
     .reverse();
 }
 
@@ -112,9 +112,9 @@ function operationOfEntry(history: History, { index, term }: Entry): SimOperatio
   return event?.operation ?? null;
 }
 
-/** Returns the committed writes to `key` after index `after`, up to `last`. */
-function writesTo({ end: { ghost } }: History, key: string, after: Index, last: Index): Write[] {
-  const rows = ghost?.ledger.items.slice(after, Math.min(last, ghost.ledger.length)) ?? [];
+/** Returns the committed writes to `key` after `afterIndex`, up to `lastIndex`. */
+function writesTo({ end: { ghost } }: History, key: string, afterIndex: Index, lastIndex: Index): Write[] {
+  const rows = ghost?.ledger.items.slice(afterIndex, Math.min(lastIndex, ghost.ledger.length)) ?? [];
   return rows.flatMap(({ entry, entry: { payload } }) =>
     payload.kind === 'command' && payload.command['key'] === key && payload.command['op'] !== 'get'
       ? { entry, command: payload.command }

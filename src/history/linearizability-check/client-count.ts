@@ -12,8 +12,8 @@ const countCache = new WeakMap<Run, number>();
 export function countClientsToCheck({ end: { run }, timeline }: History): number {
   const count = countCache.get(run) ?? clientsIn(run);
   countCache.set(run, count);
-  const { items } = timeline.marks.command;
-  return count || Number(items.some(({ name, message }) => name === 'duplicate' && message?.from === CLIENT));
+  const { items: commandMarks } = timeline.marks.command;
+  return count || Number(commandMarks.some(({ name, message }) => name === 'duplicate' && message?.from === CLIENT));
 }
 
 function clientsIn({ options, commands }: Run): number {
@@ -24,7 +24,9 @@ function clientsIn({ options, commands }: Run): number {
   return count;
 }
 
-function clientsImpliedBy({ client = 0, dial, value }: CommandArgs): number {
-  const highest = Number(dial === 'clients' ? value : client);
-  return highest > 1 ? highest : Number((dial === 'readRate' || dial === 'retries') && value !== 0);
+function clientsImpliedBy({ client = 0, dial: settingId, value }: CommandArgs): number {
+  const highestClient = Number(settingId === 'clients' ? value : client);
+  return highestClient > 1
+    ? highestClient
+    : Number((settingId === 'readRate' || settingId === 'retries') && value !== 0);
 }

@@ -7,29 +7,32 @@ import type { LinearizabilityConflict } from '../client-verdict.ts';
 import type { Refutation } from '../../sim/linearization/incremental-check.ts';
 
 /** Keeps the worker's reply small, and the numbers that label the operations to one digit. */
-const MAX_REPORTED = 9;
+const MAX_REPORTED_OPERATIONS = 9;
 
 export function explainRefutation(
   history: History,
   { kind, minimal, operations, withInitial }: Refutation,
 ): LinearizabilityConflict {
-  const last = operations.at(-1)!;
+  const lastOperation = operations.at(-1)!;
   // A read that looks stale to clients may be caused by a write that executed twice, so the log decides which it is.
   // After a safety violation, there is no single log to consult.
-  const hasOneLog = (itemAt(history.end.violations, 0)?.event ?? Infinity) > last.returnedBy;
-  const stale = hasOneLog ? findStaleReadCause(history, operations) : null;
-  const wrong = stale?.read ?? last;
-  const returnedOldValue = wrong === last && (kind === 'staleRead' || kind === 'backInTime');
-  const other = operations.at(-2);
+  const hasOneLog = (itemAt(history.end.violations, 0)?.event ?? Infinity) > lastOperation.returnedBy;
+  const staleRead = hasOneLog ? findStaleReadCause(history, operations) : null;
+  const wrongOperation = staleRead?.read ?? lastOperation;
+  const returnedOldValue = wrongOperation === lastOperation && (kind === 'staleRead' || kind === 'backInTime');
+  const previousOperation = operations.at(-2);
   return {
-    event: last.returnedBy,
-    operations: operations.slice(-MAX_REPORTED).map(toOperationBar),
+    event: lastOperation.returnedBy,
+    operations: operations.slice(-MAX_REPORTED_OPERATIONS).map(toOperationBar),
     size: operations.length,
     minimal,
     withInitial,
-    wrong: toOperationBar(wrong),
-    missed: returnedOldValue && other !== undefined && other.returnedBy < last.invokedBy ? toOperationBar(other) : null,
+    wrong: toOperationBar(wrongOperation),
+    missed:
+      returnedOldValue && previousOperation !== undefined && previousOperation.returnedBy < lastOperation.invokedBy
+        ? toOperationBar(previousOperation)
+        : null,
     newer: null,
-    cause: stale?.cause ?? (hasOneLog ? findDuplicateExecution(history, operations) : null),
+    cause: staleRead?.cause ?? (hasOneLog ? findDuplicateExecution(history, operations) : null),
   };
 }

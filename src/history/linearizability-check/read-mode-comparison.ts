@@ -28,14 +28,14 @@ export function compareReadModes(history: History, exhausted: () => boolean): Re
   const read = readToCompare(history);
   const outcomes: ReadModeOutcome[] = [];
   for (const readMode of READ_MODE_IDS) {
-    const switched = forkWithSwitch(history, readMode)?.history;
-    const replay = switched ?? forkUnchanged(history);
+    const switchedHistory = forkWithSwitch(history, readMode)?.history;
+    const replay = switchedHistory ?? forkUnchanged(history);
     if (!catchUp(replay, { events: Infinity, now: until }, exhausted)) return null;
-    outcomes.push({ way: readMode, isShown: switched === undefined, ...outcomeIn(replay.world, read) });
+    outcomes.push({ way: readMode, isShown: switchedHistory === undefined, ...outcomeIn(replay.world, read) });
   }
   // Automatic clients issue different operations when responses come earlier or later, so the read may not recur.
-  const isInAll = read !== undefined && outcomes.every((outcome) => outcome.read !== null);
-  return { until, read: isInAll ? toOperationBar(read) : null, outcomes };
+  const occursInAllReplays = read !== undefined && outcomes.every((outcome) => outcome.read !== null);
+  return { until, read: occursInAllReplays ? toOperationBar(read) : null, outcomes };
 }
 
 function forkUnchanged(history: History): History {
@@ -59,14 +59,17 @@ function outcomeIn(world: World, comparedRead: SimOperation | undefined): Omit<R
   const latencies = reads.flatMap(({ outcome, invokedAt, returnedAt }) =>
     outcome === 'done' ? returnedAt - invokedAt : [],
   );
-  const same = reads.findLast(
+  const matchingRead = reads.findLast(
     (read) =>
       read.client === comparedRead?.client &&
       read.invokedAt === comparedRead.invokedAt &&
       operationKey(read) === operationKey(comparedRead),
   );
   return {
-    read: same === undefined ? null : { ...toOperationBar(same), ...(isStale(world, same) && { stale: true }) },
+    read:
+      matchingRead === undefined
+        ? null
+        : { ...toOperationBar(matchingRead), ...(isStale(world, matchingRead) && { stale: true }) },
     reads: reads.length,
     answered: latencies.length,
     stale: reads.filter((read) => isStale(world, read)).length,

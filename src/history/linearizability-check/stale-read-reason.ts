@@ -27,9 +27,11 @@ export function findStaleReadReason(
   const world = worldAfter(history, response);
   // The entry is not from a later term, so the server had it but did not know that it was committed.
   if (missedEntry.term <= response.after!.persistent.currentTerm) {
-    return ifOff(world, 'readsBeforeCommit') ?? ifOff(world, 'readsUnconfirmed');
+    return reasonIfRuleOff(world, 'readsBeforeCommit') ?? reasonIfRuleOff(world, 'readsUnconfirmed');
   }
-  return response.fired.some(isLeaseRead) ? whyLeaseFailed(history, world, response) : ifOff(world, 'readsUnconfirmed');
+  return response.fired.some(isLeaseRead)
+    ? whyLeaseFailed(history, world, response)
+    : reasonIfRuleOff(world, 'readsUnconfirmed');
 }
 
 /** Finds why another leader could be elected while the lease was valid (LL-1, LL-2). */
@@ -37,31 +39,37 @@ function whyLeaseFailed(history: History, world: World, response: SimEvent): Ano
   if (!world.options.stickiness) return { kind: 'rule', rule: 'leasesWithoutLoyalty' };
   let renewal = response;
   while (!renewal.fired.some(isLeaseRenewal)) renewal = eventOf(history, renewal.previous)!;
-  const atRenewal = worldAfter(history, renewal);
-  const leaseStart = renewal.at - leaseDuration(atRenewal.dials);
+  const worldAtRenewal = worldAfter(history, renewal);
+  const leaseStart = renewal.at - leaseDuration(worldAtRenewal.dials);
   const commands = history.commandEvents
     .map((event, position) => ({ ...history.end.run.commands[position]!, event }))
     .filter(({ event }) => event < response.id);
   const findLastCommand = (matches: (command: RunCommand) => boolean) =>
     commands.findLast((command) => matches(command) && eventOf(history, command.event)!.refusal === null);
-  const atLeader = ({ args }: RunCommand): boolean => args['server'] === response.server;
+  const targetsLeader = ({ args }: RunCommand): boolean => args['server'] === response.server;
 
   const exceedsDriftBound = (command: RunCommand): boolean => {
     const rate = Number(command.args['rate']);
     const isInEffect =
-      command.at >= leaseStart || atRenewal.nodes[Number(command.args['server']) - 1]?.clock.rate === rate;
-    const [slow, fast] = atLeader(command)
+      command.at >= leaseStart || worldAtRenewal.nodes[Number(command.args['server']) - 1]?.clock.rate === rate;
+    const [leaderRate, voterRate] = targetsLeader(command)
       ? [rate, ACCURATE_CLOCK.rate]
       : [nodeOf(world, response.server).clock.rate, rate];
-    return isInEffect && rate !== ACCURATE_CLOCK.rate && 1000 * fast > (1000 + atRenewal.dials.driftBound) * slow;
+    // The drift bound is in thousandths.
+    return (
+      isInEffect &&
+      rate !== ACCURATE_CLOCK.rate &&
+      1000 * voterRate > (1000 + worldAtRenewal.dials.driftBound) * leaderRate
+    );
   };
   const clockFault =
-    findLastCommand((command) => command.name === 'pause' && atLeader(command) && command.at >= leaseStart) ??
-    findLastCommand((command) => command.name === 'drift' && atLeader(command) && exceedsDriftBound(command)) ??
+    findLastCommand((command) => command.name === 'pause' && targetsLeader(command) && command.at >= leaseStart) ??
+    findLastCommand((command) => command.name === 'drift' && targetsLeader(command) && exceedsDriftBound(command)) ??
     findLastCommand((command) => command.name === 'drift' && exceedsDriftBound(command));
   if (clockFault !== undefined) return { kind: 'lease', command: clockFault };
   const restartReason =
-    findLastCommand(({ name, at }) => name === 'restart' && at >= leaseStart) && ifOff(world, 'votesAfterRestart');
+    findLastCommand(({ name, at }) => name === 'restart' && at >= leaseStart) &&
+    reasonIfRuleOff(world, 'votesAfterRestart');
   return (
     restartReason ?? {
       kind: 'lease',
@@ -77,5 +85,5 @@ const endsStickiness = ({ name, args }: RunCommand): boolean =>
   (args['option'] === 'stickiness' && args['state'] === 'off');
 
 const worldAfter = (history: History, { id, at }: SimEvent): World => worldAt(history, { events: id + 1, now: at });
-const ifOff = ({ unsafe }: World, rule: MutantId): AnomalyReason | null =>
+const reasonIfRuleOff = ({ unsafe }: World, rule: MutantId): AnomalyReason | null =>
   unsafe.includes(rule) ? { kind: 'rule', rule } : null;

@@ -32,25 +32,25 @@ const WHOLE_RUN = { from: 0, to: Infinity };
  * single sequential store.
  */
 function expectValidLinearization({ end, linearization }: History): void {
-  const done = toArray(end.clients.closed).filter(
+  const completedOperations = toArray(end.clients.closed).filter(
     (operation) => operation.outcome === 'done' && operation.returnedBy < linearization.events,
   );
   for (const [key, { order }] of linearization.keys) {
-    const unplaced = new Map(
-      done
+    const unplacedCalls = new Map(
+      completedOperations
         .filter((operation) => operationKey(operation) === key)
         .map((operation) => [operation.id, toCheckerCall(operation).recorded]),
     );
     let value: RegisterValue = null;
-    const misplaced = order.filter(({ id, point, recorded }, i) => {
-      const call = unplaced.get(id) ?? recorded;
+    const misplacedCalls = order.filter(({ id, point, recorded }, i) => {
+      const call = unplacedCalls.get(id) ?? recorded;
       const isInTime = point >= Math.max(call.call, order[i - 1]?.point ?? 0) && point <= (call.return ?? Infinity);
-      const fits = matchesRecordedResult(call, value);
+      const hasRightResult = matchesRecordedResult(call, value);
       value = valueAfter(call, value);
-      unplaced.delete(id);
-      return !(isInTime && fits);
+      unplacedCalls.delete(id);
+      return !(isInTime && hasRightResult);
     });
-    expect([...misplaced, ...unplaced]).toEqual([]);
+    expect([...misplacedCalls, ...unplacedCalls]).toEqual([]);
     expect(new Set(order.map(({ id }) => id)).size).toBe(order.length);
   }
 }
@@ -61,27 +61,27 @@ test.each<[ReadModeId, number, string[]]>([
   ['any', 0, ['stale']],
   ['log', 3, ['twice']],
 ])('the incremental check agrees with a full check for read mode %s with %i retries', (readMode, retries, causes) => {
-  const found = new Set();
+  const causeKinds = new Set();
   for (const seed of [1, 2, 3, 4]) {
-    const complete = scriptedHistory(busyClients(readMode, retries), seed);
-    const growing = createHistory(complete.end.run);
-    for (let to = 0; to <= complete.end.now; to += 9 * MS) {
-      advance(growing, to);
-      checkLinearizability(growing);
+    const completeHistory = scriptedHistory(busyClients(readMode, retries), seed);
+    const growingHistory = createHistory(completeHistory.end.run);
+    for (let to = 0; to <= completeHistory.end.now; to += 9 * MS) {
+      advance(growingHistory, to);
+      checkLinearizability(growingHistory);
     }
-    for (const history of [complete, growing]) {
+    for (const history of [completeHistory, growingHistory]) {
       expect(checkLinearizability(history).kind).toBe(fullCheck(history));
       expectValidLinearization(history);
       const { conflict } = history;
       if (conflict === null) continue;
-      found.add(conflict.cause?.kind);
+      causeKinds.add(conflict.cause?.kind);
       seek(history, momentAfter(history, conflict.event));
       expect([checkLinearizability(history).kind, fullCheck(history)]).toEqual(['notLinearizable', 'notLinearizable']);
       seek(history, momentAfter(history, conflict.event - 1));
       expect([checkLinearizability(history).kind, fullCheck(history)]).toEqual(['linearizable', 'linearizable']);
     }
   }
-  expect([...found]).toEqual(causes);
+  expect([...causeKinds]).toEqual(causes);
 });
 
 test('a fork inherits the linearization of its past, without later responses', () => {
@@ -99,9 +99,9 @@ test('a fork inherits the linearization of its past, without later responses', (
 test('a new response does not move earlier operations', () => {
   const history = scriptedHistory([set('1', 1), 60, get('log', 1), 60]);
   checkLinearizability(history);
-  const before = [...history.linearization.keys.get('x')!.order];
+  const orderBefore = [...history.linearization.keys.get('x')!.order];
   checkLinearizability(playScript(history, [set('2', 1), 60]));
-  expect(history.linearization.keys.get('x')!.order.map((placed) => before.includes(placed))).toEqual([
+  expect(history.linearization.keys.get('x')!.order.map((call) => orderBefore.includes(call))).toEqual([
     true,
     true,
     false,
@@ -115,16 +115,16 @@ test('reports an undecided result when the budget runs out', () => {
 });
 
 test('accepts a read of a value from the starting logs', () => {
-  const initial = [1, 2, 3].map((id) => ({ id, currentTerm: 1, votedFor: 0, log: [1, 1] }));
-  const history = playScript(createHistory({ ...defaultRun(1, 3), initial }), [500, get('log', 0), 200]);
+  const initialStates = [1, 2, 3].map((id) => ({ id, currentTerm: 1, votedFor: 0, log: [1, 1] }));
+  const history = playScript(createHistory({ ...defaultRun(1, 3), initial: initialStates }), [500, get('log', 0), 200]);
   expect(checkLinearizability(history).kind).toBe('linearizable');
   expect(linearizationTail(history)).toMatchObject({ length: 1, last: [{ op: 'get', value: '2' }] });
 });
 
 describe('runs with starting logs', () => {
   const startFromLogs = (logs: number[][], steps: ScriptStep[]) => {
-    const initial = logs.map((log, i) => ({ id: i + 1, currentTerm: 2, votedFor: 0, log }));
-    return playScript(createHistory({ ...defaultRun(1, logs.length), initial }), [1, ...steps]);
+    const initialStates = logs.map((log, i) => ({ id: i + 1, currentTerm: 2, votedFor: 0, log }));
+    return playScript(createHistory({ ...defaultRun(1, logs.length), initial: initialStates }), [1, ...steps]);
   };
   const verdicts = (history: History) => [
     checkLinearizability(history).kind,
@@ -170,16 +170,16 @@ describe('runs with starting logs', () => {
   test.each(['log', 'follower', 'any'] as const)(
     'get the same verdict from every check for read mode %s',
     (readMode) => {
-      const whole = startFromLogs([[1, 1, 2], [1, 1], [1], [1, 1, 1, 1], []], busyClients(readMode, 0));
-      const growing = createHistory(whole.end.run);
-      for (let to = 0; to <= whole.end.now; to += 9 * MS) {
-        advance(growing, to);
-        checkLinearizability(growing);
+      const completeHistory = startFromLogs([[1, 1, 2], [1, 1], [1], [1, 1, 1, 1], []], busyClients(readMode, 0));
+      const growingHistory = createHistory(completeHistory.end.run);
+      for (let to = 0; to <= completeHistory.end.now; to += 9 * MS) {
+        advance(growingHistory, to);
+        checkLinearizability(growingHistory);
       }
-      expect(new Set([...verdicts(whole), ...verdicts(growing)])).toEqual(
+      expect(new Set([...verdicts(completeHistory), ...verdicts(growingHistory)])).toEqual(
         new Set([readMode === 'any' ? ALL_VIOLATED[0] : 'linearizable']),
       );
-      expectValidLinearization(growing);
+      expectValidLinearization(growingHistory);
     },
   );
 });
@@ -195,9 +195,9 @@ test('checks a time range independently of conflicts outside it', () => {
 
 test('a write that executed twice affects a later time range only if a read observes it there', () => {
   const history = scriptedHistory(INCREMENT_AGAIN);
-  const later = { from: history.world.now, to: Infinity };
-  expect(checkLinearizabilityIn(history, later).kind).toBe('linearizable');
-  expect(checkLinearizabilityIn(playScript(history, [get('log', 1), 60]), later)).toMatchObject({
+  const laterRange = { from: history.world.now, to: Infinity };
+  expect(checkLinearizabilityIn(history, laterRange).kind).toBe('linearizable');
+  expect(checkLinearizabilityIn(playScript(history, [get('log', 1), 60]), laterRange)).toMatchObject({
     conflict: { cause: { kind: 'twice' } },
   });
 });
@@ -208,16 +208,17 @@ test('shows operations as of the present, with each linearization point inside i
   const bars = operationBarsIn(history, WHOLE_RUN, [1, 2, 3])!;
   expect(new Set(bars.map(({ client }) => client))).toEqual(new Set([1, 2, 3]));
   expect(bars.filter(({ to }) => to > 900 * MS && to < Infinity)).toEqual([]);
-  const done = bars.filter(({ outcome }) => outcome === 'done');
-  expect(done.length).toBeGreaterThan(10);
-  expect(done.filter(({ from, point, to }) => !(from <= point! && point! <= to))).toEqual([]);
+  const completedOperations = bars.filter(({ outcome }) => outcome === 'done');
+  expect(completedOperations.length).toBeGreaterThan(10);
+  expect(completedOperations.filter(({ from, point, to }) => !(from <= point! && point! <= to))).toEqual([]);
 });
 
 test('a pending write gets no linearization point from a response after the present', () => {
+  // Reuses the retry script, with a longer final wait and a `set` in place of the increment.
   const history = scriptedHistory(INCREMENT_AGAIN.with(-1, 300).with(4, set('2', 1)));
-  const completed = operationBarsIn(history, WHOLE_RUN, [1])!.at(-1)!;
-  expect(completed).toMatchObject({ outcome: 'done', retries: 1 });
-  seekTime(history, completed.to - 1);
+  const completedWrite = operationBarsIn(history, WHOLE_RUN, [1])!.at(-1)!;
+  expect(completedWrite).toMatchObject({ outcome: 'done', retries: 1 });
+  seekTime(history, completedWrite.to - 1);
   expect(operationBarsIn(history, WHOLE_RUN, [1])!.map(({ point }) => point !== undefined)).toEqual([true, false]);
 });
 

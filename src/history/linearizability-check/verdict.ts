@@ -30,10 +30,10 @@ export function checkLinearizability(history: History): LinearizabilityResult {
   return { kind: 'linearizable' };
 }
 
-function newerValue({ nodes, ghost }: World, { missed }: LinearizabilityConflict): string | null {
-  const newest = nodes.find(({ machine }) => machine.applied === ghost?.applied.length);
-  if (!missed?.value || missed.op === 'delete' || newest === undefined) return null;
-  return readKey(newest.machine, missed.key).result === missed.value ? missed.value : null;
+function newerValue({ nodes, ghost }: World, { missed: missedWrite }: LinearizabilityConflict): string | null {
+  const upToDateNode = nodes.find(({ machine }) => machine.applied === ghost?.applied.length);
+  if (!missedWrite?.value || missedWrite.op === 'delete' || upToDateNode === undefined) return null;
+  return readKey(upToDateNode.machine, missedWrite.key).result === missedWrite.value ? missedWrite.value : null;
 }
 
 /**
@@ -52,25 +52,31 @@ export function checkTimeRange(
   { from, to }: CheckedTimeRange,
 ): { verdict: LinearizabilityVerdict; calls: CheckerCall[] } {
   const { clients } = world;
-  const ended = toArray(clients.closed);
-  const firstLate = ended.find(({ returnedAt }) => returnedAt > to)?.returnedBy;
-  const calls = [...ended, ...clients.open]
+  const closedOperations = toArray(clients.closed);
+  const firstEventAfterRange = closedOperations.find(({ returnedAt }) => returnedAt > to)?.returnedBy;
+  const calls = [...closedOperations, ...clients.open]
     .filter(
       (operation) =>
         operation.outcome !== 'gaveUp' &&
         operation.invokedAt <= to &&
         (isWrite(operation) || operation.returnedAt >= from),
     )
-    .map((operation) => toCheckerCall(operation, firstLate))
+    .map((operation) => toCheckerCall(operation, firstEventAfterRange))
     .map((call) => (call.operation!.returnedAt < from ? withoutResult(call) : call))
-    .concat(initialCheckerCalls(world, firstLate));
-  return { verdict: checkHistory(calls.map(({ recorded }) => recorded)), calls };
+    .concat(initialCheckerCalls(world, firstEventAfterRange));
+  return { verdict: checkHistory(calls.map(({ recorded: recordedCall }) => recordedCall)), calls };
 }
 
-function withoutResult({ recorded, ...rest }: CheckerCall): CheckerCall {
-  const { client, key, call, return: returned } = recorded;
+function withoutResult({ recorded: recordedCall, ...rest }: CheckerCall): CheckerCall {
+  const { client, key, call, return: returnEvent } = recordedCall;
   return {
     ...rest,
-    recorded: { client, key, call, ...requestOf(recorded), ...(returned !== undefined && { return: returned }) },
+    recorded: {
+      client,
+      key,
+      call,
+      ...requestOf(recordedCall),
+      ...(returnEvent !== undefined && { return: returnEvent }),
+    },
   };
 }

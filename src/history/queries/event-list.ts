@@ -32,8 +32,8 @@ export interface EventPage {
 export function listEvents(history: History, query: EventQuery): EventPage {
   const { filter, server = 0, before = Infinity, after = -1, limit } = query;
   const matches = (event: SimEvent) => passesFilter(event, filter) && concernsServer(event, server);
-  const hasAny = (segment: number) => countBetween(history, filter, server, segment) > 0;
-  const rows = listRowsNewestFirst(history, { before, after, limit }, hasAny, matches);
+  const segmentHasMatch = (segment: number) => countBetween(history, filter, server, segment) > 0;
+  const rows = listRowsNewestFirst(history, { before, after, limit }, segmentHasMatch, matches);
   return { rows, matching: countEvents(history, filter, server), total: history.world.events };
 }
 
@@ -43,18 +43,19 @@ export function countEvents(history: History, filter: EventFilter, server: Serve
   if (filter === 'all' && server === 0) return world.events;
   const segment = segmentOf(history, world.events);
   let count = talliedEvents(tallies[segment]!, filter, server);
-  const rest = world.events % segmentSize;
-  if (rest === 0) return count;
+  const untalliedCount = world.events % segmentSize;
+  if (untalliedCount === 0) return count;
   const events = segmentEvents(history, segment);
-  for (let i = 0; i < rest; i++) if (passesFilter(events[i]!, filter) && concernsServer(events[i]!, server)) count++;
+  for (let i = 0; i < untalliedCount; i++)
+    if (passesFilter(events[i]!, filter) && concernsServer(events[i]!, server)) count++;
   return count;
 }
 
-/** Returns the rows of matching events up to the present, skipping segments that `hasAny` rules out. */
+/** Returns the rows of matching events up to the present, skipping segments that `segmentHasMatch` rules out. */
 export function listRowsNewestFirst(
   history: History,
   { before, after, limit }: { readonly before: EventId; readonly after: EventId; readonly limit: number },
-  hasAny: (segment: number) => boolean,
+  segmentHasMatch: (segment: number) => boolean,
   matches: (event: SimEvent) => boolean,
 ): EventRow[] {
   const rows: EventRow[] = [];
@@ -62,20 +63,20 @@ export function listRowsNewestFirst(
   let id = Math.min(before, history.world.events) - 1;
   while (id > after && rows.length < limit) {
     const segment = segmentOf(history, id);
-    const first = segment * segmentSize;
-    if (segment === tallies.length - 1 || hasAny(segment)) {
+    const segmentStart = segment * segmentSize;
+    if (segment === tallies.length - 1 || segmentHasMatch(segment)) {
       const events = segmentEvents(history, segment);
-      for (; id >= first && id > after && rows.length < limit; id--) {
-        const event = events[id - first]!;
+      for (; id >= segmentStart && id > after && rows.length < limit; id--) {
+        const event = events[id - segmentStart]!;
         if (matches(event)) rows.push(cachedEventRow(history, event));
       }
-    } else id = first - 1;
+    } else id = segmentStart - 1;
   }
   return rows;
 }
 
 function countBetween(history: History, filter: EventFilter, server: ServerId, segment: number): number {
   const { tallies } = history;
-  const upTo = (boundary: number) => talliedEvents(tallies[boundary]!, filter, server);
-  return upTo(segment + 1) - upTo(segment);
+  const countUpTo = (boundary: number) => talliedEvents(tallies[boundary]!, filter, server);
+  return countUpTo(segment + 1) - countUpTo(segment);
 }

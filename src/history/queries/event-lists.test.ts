@@ -32,10 +32,10 @@ const MARKS: Record<EventFilter, number> = {
 const FILTERS = Object.keys(MARKS) as EventFilter[];
 
 /** Whether the event happened at the server, or happened at no server and ended a message from or to it. */
-function isAbout({ server, envelope, kind, lost, command }: SimEvent, wanted: number): boolean {
-  if (wanted === 0 || server === wanted) return true;
-  const ended = lost !== null || kind === 'deliver' || command?.name === 'deliver';
-  return server === CLIENT && ended && envelope !== null && [envelope.from, envelope.to].includes(wanted);
+function isAbout({ server, envelope, kind, lost, command }: SimEvent, serverId: number): boolean {
+  if (serverId === 0 || server === serverId) return true;
+  const endsMessage = lost !== null || kind === 'deliver' || command?.name === 'deliver';
+  return server === CLIENT && endsMessage && envelope !== null && [envelope.from, envelope.to].includes(serverId);
 }
 const isListed = (event: SimEvent, filter: EventFilter, server: number) =>
   (filter === 'all' || (event.marks & MARKS[filter]) !== 0) && isAbout(event, server);
@@ -43,15 +43,15 @@ const isListed = (event: SimEvent, filter: EventFilter, server: number) =>
 /** Returns a run with a busy start and a long quiet end, so that some segments have no faults or rejections. */
 function recordLongRun(): { history: History; seen: SimEvent[] } {
   const history = createHistory(runWith({ loss: 10 }), { unsafe: ['halfIsEnough'] });
-  const seen: SimEvent[] = [];
+  const allEvents: SimEvent[] = [];
   const runFor = (ms: number) => {
     const until = history.world.now + ms * MS;
-    while (history.world.now < until) seen.push(stepEvent(history)!);
+    while (history.world.now < until) allEvents.push(stepEvent(history)!);
   };
   const issue = (name: CommandName, args: Parameters<typeof issueCommand>[2]) => {
-    const first = history.world.events;
+    const firstEventId = history.world.events;
     issueCommand(history, name, args);
-    seen.push(...eventsFrom(history, first));
+    allEvents.push(...eventsFrom(history, firstEventId));
   };
   runFor(2000);
   issue('write', WRITE);
@@ -64,48 +64,48 @@ function recordLongRun(): { history: History; seen: SimEvent[] } {
   runFor(35_000);
   issue('write', WRITE);
   runFor(500);
-  return { history, seen };
+  return { history, seen: allEvents };
 }
 
 describe('event queries in a long run', () => {
   let history: History;
-  let seen: SimEvent[];
+  let allEvents: SimEvent[];
   /** The positions to query from: at the start and end, at a segment boundary, and inside segments. */
   let positions: number[];
   beforeAll(() => {
-    ({ history, seen } = recordLongRun());
-    positions = [seen.length, 0, 1, 999, 1000, 1001, 2345];
-    expect(seen.length).toBeGreaterThan(4000);
+    ({ history, seen: allEvents } = recordLongRun());
+    positions = [allEvents.length, 0, 1, 999, 1000, 1001, 2345];
+    expect(allEvents.length).toBeGreaterThan(4000);
   });
 
   test.each(FILTERS)('list the same events as a full scan, with filter %s', (filter) => {
-    for (const now of positions) {
-      seek(history, { events: now, now: 0 });
+    for (const eventCount of positions) {
+      seek(history, { events: eventCount, now: 0 });
       for (const server of [0, 1, 2, 3, 4, 5]) {
-        const wanted = seen.slice(0, now).filter((event) => isListed(event, filter, server));
+        const expectedItems = allEvents.slice(0, eventCount).filter((event) => isListed(event, filter, server));
         const { rows, matching, total } = listEvents(history, { filter, server, limit: 1e6 });
-        expect([matching, total]).toEqual([wanted.length, now]);
-        expect(rows.map(({ id }) => id)).toEqual(wanted.map(({ id }) => id).reverse());
+        expect([matching, total]).toEqual([expectedItems.length, eventCount]);
+        expect(rows.map(({ id }) => id)).toEqual(expectedItems.map(({ id }) => id).reverse());
         const [before, after] = [1500, 700];
         const page = listEvents(history, { filter, server, before, after, limit: 5 }).rows.map(({ id }) => id);
-        const inside = wanted.map(({ id }) => id).filter((id) => id < before && id > after);
-        expect(page).toEqual(inside.reverse().slice(0, 5));
+        const idsInRange = expectedItems.map(({ id }) => id).filter((id) => id < before && id > after);
+        expect(page).toEqual(idsInRange.reverse().slice(0, 5));
       }
     }
   });
 
   test('describe replayed events exactly as they were first described', () => {
-    seek(history, { events: seen.length, now: 0 });
+    seek(history, { events: allEvents.length, now: 0 });
     const { rows } = listEvents(history, { filter: 'all', limit: 1e6 });
-    expect(rows.toReversed()).toEqual(seen.map((event) => describeRecordedEvent(history, event)));
+    expect(rows.toReversed()).toEqual(allEvents.map((event) => describeRecordedEvent(history, event)));
   });
 
   test('iterate over recorded events forward and backward', () => {
     seek(history, { events: 10, now: 0 });
-    const ids = (walk: Iterable<SimEvent>) => [...walk].map(({ id }) => id);
-    expect(ids(eventsFrom(history, 990))).toEqual(seen.slice(990).map(({ id }) => id));
+    const ids = (events: Iterable<SimEvent>) => [...events].map(({ id }) => id);
+    expect(ids(eventsFrom(history, 990))).toEqual(allEvents.slice(990).map(({ id }) => id));
     expect(ids(eventsBackFrom(history, 1010))).toEqual(
-      seen
+      allEvents
         .slice(0, 1011)
         .map(({ id }) => id)
         .reverse(),
@@ -124,50 +124,52 @@ describe('event queries in a long run', () => {
       KEY_EVENT_MARKS,
     ]) {
       for (const server of [0, 1, 5]) {
-        const wanted = seen.filter((event) => (event.marks & marks) !== 0 && isAbout(event, server));
-        for (const position of [0, 1, 700, 999, 1000, 2500, seen.length - 1, seen.length]) {
-          const next = wanted.find(({ id }) => id >= position);
-          const last = wanted.findLast(({ id }) => id < position);
-          expect(findNextEvent(history, position, marks, server)?.id).toBe(next?.id);
-          expect(findLastEvent(history, position, marks, server)?.id).toBe(last?.id);
+        const expectedItems = allEvents.filter((event) => (event.marks & marks) !== 0 && isAbout(event, server));
+        for (const position of [0, 1, 700, 999, 1000, 2500, allEvents.length - 1, allEvents.length]) {
+          const nextEvent = expectedItems.find(({ id }) => id >= position);
+          const previousEvent = expectedItems.findLast(({ id }) => id < position);
+          expect(findNextEvent(history, position, marks, server)?.id).toBe(nextEvent?.id);
+          expect(findLastEvent(history, position, marks, server)?.id).toBe(previousEvent?.id);
         }
       }
     }
   });
 
   test('count and list the firings of every rule', () => {
-    for (const now of positions) {
-      seek(history, { events: now, now: 0 });
-      const fired = seen.slice(0, now).flatMap((event) => event.fired.map((report) => ({ ...report, id: event.id })));
+    for (const eventCount of positions) {
+      seek(history, { events: eventCount, now: 0 });
+      const fired = allEvents
+        .slice(0, eventCount)
+        .flatMap((event) => event.fired.map((report) => ({ ...report, id: event.id })));
       const counts = countRuleFirings(history);
       expect(new Set(counts.map(({ rule }) => rule))).toEqual(new Set(fired.map(({ rule }) => rule)));
       for (const { rule, ...count } of counts) {
         for (const verdict of ['acted', 'refused'] as const) {
-          const wanted = fired
+          const expectedItems = fired
             .filter((report) => report.rule === rule && report.verdict === verdict)
             .map(({ id }) => id);
-          expect(count[verdict]).toBe(wanted.length);
+          expect(count[verdict]).toBe(expectedItems.length);
           const rows = listRuleFirings(history, { rule, verdict, before: Infinity, limit: 20 }).map(({ id }) => id);
-          expect(rows).toEqual([...new Set(wanted.reverse())].slice(0, 20));
+          expect(rows).toEqual([...new Set(expectedItems.reverse())].slice(0, 20));
         }
       }
-      const both = fired.filter(({ rule }) => rule === 'AE-2').map(({ id }) => id);
+      const firingIds = fired.filter(({ rule }) => rule === 'AE-2').map(({ id }) => id);
       const rows = listRuleFirings(history, { rule: 'AE-2', verdict: 'both', before: 1200, limit: 1e6 }).map(
         ({ id }) => id,
       );
-      expect(rows).toEqual([...new Set(both.filter((id) => id < 1200))].reverse());
+      expect(rows).toEqual([...new Set(firingIds.filter((id) => id < 1200))].reverse());
     }
     expect(listRuleFirings(history, { rule: 'EL-7', verdict: 'both', before: Infinity, limit: 5 })).toEqual([]);
   });
 
   test('replay the recorded events when advancing from the past', () => {
     seek(history, { events: 1234, now: 0 });
-    const { taken, stopped } = advance(history, Infinity, { stopOnKey: true });
-    const next = seen.findIndex(({ id, marks }) => id >= 1234 && (marks & KEY_EVENT_MARKS) !== 0);
-    expect([stopped, 1234 + taken]).toEqual(['key', next + 1]);
-    expect(advance(history, seen.at(-1)!.at, { maxEvents: 30 })).toEqual({ taken: 30, stopped: 'events' });
-    expect(stepEvent(history)!.id).toBe(next + 31);
-    expect(advance(history, seen.at(-1)!.at + 1).stopped).toBe('time');
+    const { taken: eventsRun, stopped } = advance(history, Infinity, { stopOnKey: true });
+    const nextKeyEventId = allEvents.findIndex(({ id, marks }) => id >= 1234 && (marks & KEY_EVENT_MARKS) !== 0);
+    expect([stopped, 1234 + eventsRun]).toEqual(['key', nextKeyEventId + 1]);
+    expect(advance(history, allEvents.at(-1)!.at, { maxEvents: 30 })).toEqual({ taken: 30, stopped: 'events' });
+    expect(stepEvent(history)!.id).toBe(nextKeyEventId + 31);
+    expect(advance(history, allEvents.at(-1)!.at + 1).stopped).toBe('time');
     expect(history.world).toBe(history.end);
   });
 });

@@ -38,9 +38,9 @@ export function countRuleFirings(history: History): RuleCount[] {
     count.acted = talliedFirings(tally, ruleNumber, 'acted');
     count.refused = talliedFirings(tally, ruleNumber, 'refused');
   }
-  const rest = world.events % segmentSize;
-  const events = rest === 0 ? [] : segmentEvents(history, segment);
-  for (let i = 0; i < rest; i++) for (const { rule, verdict } of events[i]!.fired) countFor(rule)[verdict]++;
+  const untalliedCount = world.events % segmentSize;
+  const events = untalliedCount === 0 ? [] : segmentEvents(history, segment);
+  for (let i = 0; i < untalliedCount; i++) for (const { rule, verdict } of events[i]!.fired) countFor(rule)[verdict]++;
   return [...counts.values()].filter(({ acted, refused }) => acted + refused > 0);
 }
 
@@ -48,11 +48,11 @@ export function countRuleFirings(history: History): RuleCount[] {
 export function listRuleFirings(history: History, { rule, verdict, before, limit }: RuleFiringsQuery): EventRow[] {
   const { tallies, ruleNumbers } = history;
   const ruleNumber = ruleNumbers.get(rule);
-  const upTo = (boundary: number, kind: 'acted' | 'refused') =>
+  const countUpTo = (boundary: number, kind: 'acted' | 'refused') =>
     ruleNumber === undefined || (verdict !== 'both' && verdict !== kind)
       ? 0
       : talliedFirings(tallies[boundary]!, ruleNumber, kind);
-  const count = (boundary: number) => upTo(boundary, 'acted') + upTo(boundary, 'refused');
+  const count = (boundary: number) => countUpTo(boundary, 'acted') + countUpTo(boundary, 'refused');
   const matches = ({ fired }: SimEvent) =>
     fired.some((report) => report.rule === rule && (verdict === 'both' || report.verdict === verdict));
   return listRowsNewestFirst(

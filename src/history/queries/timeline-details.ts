@@ -20,29 +20,29 @@ const MAX_LOOKAHEAD = 2000;
 export function messagesBetween(history: History, from: Micros, to: Micros, limit: number): TimelineMessage[] | null {
   if (minDeliveries(history, from, to) > limit) return null;
   const messages = new Map<MessageId, TimelineMessage>();
-  const first = firstEvent(history, from);
-  let scanned = 0;
-  let last = NO_EVENT;
-  for (const event of eventsFrom(history, first)) {
+  const firstEventId = firstEvent(history, from);
+  let scannedCount = 0;
+  let lastEventId = NO_EVENT;
+  for (const event of eventsFrom(history, firstEventId)) {
     if (event.at > to) break;
-    last = event.id;
+    lastEventId = event.id;
     const { envelope } = event;
     if (envelope === null || !endsMessage(event) || event.at < from) continue;
     // A message that was queued at a paused server is drawn at its arrival, not when it is handled.
     if (event.kind === 'deliver' && event.at !== envelope.deliverAt) continue;
     if (!messages.has(envelope.id)) messages.set(envelope.id, toTimelineMessage(envelope, event));
-    if (messages.size > limit || ++scanned > MAX_EVENTS) return null;
+    if (messages.size > limit || ++scannedCount > MAX_EVENTS) return null;
   }
-  addMessagesInFlight(history, messages, Math.max(last + 1, first), to);
+  addMessagesInFlight(history, messages, Math.max(lastEventId + 1, firstEventId), to);
   return messages.size > limit ? null : [...messages.values()];
 }
 
 /** Returns the events at servers and clients; null if there are more than `limit`. */
 export function eventsBetween(history: History, from: Micros, to: Micros, limit: number): TimelineEvent[] | null {
   const events: TimelineEvent[] = [];
-  const first = firstEvent(history, from);
-  if (firstEvent(history, to) - first > limit + 2 * history.segmentSize) return null;
-  for (const event of eventsFrom(history, first)) {
+  const firstEventId = firstEvent(history, from);
+  if (firstEvent(history, to) - firstEventId > limit + 2 * history.segmentSize) return null;
+  for (const event of eventsFrom(history, firstEventId)) {
     const { id, at, server, marks, operation } = event;
     if (at > to) break;
     if (at < from || (server === CLIENT && operation === null)) continue;
@@ -58,19 +58,19 @@ export function eventsBetween(history: History, from: Micros, to: Micros, limit:
 function addMessagesInFlight(
   history: History,
   messages: Map<MessageId, TimelineMessage>,
-  next: EventId,
+  nextEventId: EventId,
   to: Micros,
 ): void {
   const { end } = history;
   const world: World = to >= end.now ? end : worldAtTime(history, to);
   const inFlight = new Map<MessageId, Envelope>();
   for (const envelope of messagesInFlight(world)) inFlight.set(envelope.id, envelope);
-  let scanned = 0;
+  let scannedCount = 0;
   if (world !== end && inFlight.size > 0) {
-    for (const event of eventsFrom(history, next)) {
+    for (const event of eventsFrom(history, nextEventId)) {
       const { envelope } = event;
       if (envelope === null || !inFlight.has(envelope.id) || !endsMessage(event)) {
-        if (++scanned > MAX_LOOKAHEAD) break;
+        if (++scannedCount > MAX_LOOKAHEAD) break;
         continue;
       }
       messages.set(envelope.id, toTimelineMessage(envelope, event));
@@ -81,35 +81,35 @@ function addMessagesInFlight(
   for (const envelope of inFlight.values()) messages.set(envelope.id, toTimelineMessage(envelope, null));
 }
 
-function toTimelineMessage(envelope: Envelope, end: SimEvent | null): TimelineMessage {
+function toTimelineMessage(envelope: Envelope, endEvent: SimEvent | null): TimelineMessage {
   const { id, from, to, sentAt, sentBy, deliverAt, body } = envelope;
   return {
     id,
     from,
     to,
     sentAt,
-    endAt: end === null ? deliverAt : end.at,
+    endAt: endEvent === null ? deliverAt : endEvent.at,
     kind: messageKind(envelope),
     term: messageTerm(envelope),
     count: body.type === 'AppendEntriesRequest' ? body.entries.length : 0,
-    end: end === null ? 'flying' : (end.lost ?? 'arrived'),
+    end: endEvent === null ? 'flying' : (endEvent.lost ?? 'arrived'),
     sentBy,
-    endedBy: end === null ? NO_EVENT : end.id,
+    endedBy: endEvent === null ? NO_EVENT : endEvent.id,
     ...('client' in body && { client: body.client }),
-    ...(end?.fired.some(isIgnoredVoteRequest) && { ignored: true }),
+    ...(endEvent?.fired.some(isIgnoredVoteRequest) && { ignored: true }),
   };
 }
 
 /** Returns the first event of the last checkpoint before `time`, as a starting point for a scan. */
 function firstEvent({ checkpoints }: History, time: Micros): EventId {
-  const before = countWhile(checkpoints, ({ world }) => world.now < time);
-  return before === 0 ? 0 : checkpoints[before - 1]!.world.events;
+  const earlierCheckpoints = countWhile(checkpoints, ({ world }) => world.now < time);
+  return earlierCheckpoints === 0 ? 0 : checkpoints[earlierCheckpoints - 1]!.world.events;
 }
 
 /** Returns a lower bound on the messages delivered between servers in the range, computed from checkpoints only. */
 function minDeliveries({ checkpoints, end }: History, from: Micros, to: Micros): number {
-  const first = checkpoints[countWhile(checkpoints, ({ world }) => world.now < from)]?.world ?? end;
-  const after = countWhile(checkpoints, ({ world }) => world.now <= to);
-  const last = to >= end.now ? end : (checkpoints[after - 1]?.world ?? first);
-  return last.deliveries - first.deliveries;
+  const startWorld = checkpoints[countWhile(checkpoints, ({ world }) => world.now < from)]?.world ?? end;
+  const checkpointCount = countWhile(checkpoints, ({ world }) => world.now <= to);
+  const endWorld = to >= end.now ? end : (checkpoints[checkpointCount - 1]?.world ?? startWorld);
+  return endWorld.deliveries - startWorld.deliveries;
 }

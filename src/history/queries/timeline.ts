@@ -110,14 +110,14 @@ export function queryTimeline(history: History, { from, to, maxMessages, maxEven
   const messages = maxMessages === 0 ? null : messagesBetween(history, from, to, maxMessages);
   const events = maxEvents === 0 ? [] : eventsBetween(history, from, to, maxEvents);
   const limit = Math.floor(MAX_PIECES / tracks.length);
-  const recorded = Object.values(marks).flatMap(({ items }) =>
+  const recordedMarks = Object.values(marks).flatMap(({ items }) =>
     sampleEvenly(timeOf(items), items.length, from, to, MAX_MARKS).map((position) => items[position]!),
   );
   return {
     from,
     to,
     tracks: tracks.map(({ items }, i) => ({ server: i + 1, pieces: piecesIn(items, from, to, limit) })),
-    marks: [...recorded, ...operationsIn(history, from, to)].sort((a, b) => a.event - b.event),
+    marks: [...recordedMarks, ...operationsIn(history, from, to)].sort((a, b) => a.event - b.event),
     commits: commitsBetween(commits, from, to, MAX_COMMITS),
     messages: messages ?? [],
     messagesOmitted: messages === null,
@@ -135,14 +135,14 @@ const timeOf =
 
 /** Returns the pieces in the range, starting with the one in effect at `from`. */
 function piecesIn(points: readonly TrackPiece[], from: Micros, to: Micros, limit: number): TrackPiece[] {
-  const first =
+  const firstPosition =
     Math.max(
       1,
       countWhile(points, ({ at }) => at <= from),
     ) - 1;
-  const since = points[first]!.at;
-  const later = sampleEvenly(timeOf(points), points.length, Math.max(from, since + 1), to, limit);
-  return [first, ...later].map((position) => {
+  const firstStartTime = points[firstPosition]!.at;
+  const laterPositions = sampleEvenly(timeOf(points), points.length, Math.max(from, firstStartTime + 1), to, limit);
+  return [firstPosition, ...laterPositions].map((position) => {
     const { at, role, term, status } = points[position]!;
     return { at, role, term, status };
   });
@@ -152,16 +152,21 @@ function piecesIn(points: readonly TrackPiece[], from: Micros, to: Micros, limit
 function operationsIn({ end, commandEvents }: History, from: Micros, to: Micros): TimelineMark[] {
   const { commands } = end.run;
   const marks: TimelineMark[] = [];
-  let before = -1;
+  let previousPosition = -1;
   for (const position of sampleEvenly(timeOf(commands), commandEvents.length, from, to, MAX_MARKS)) {
     // A sample stands for several neighboring commands. Use the last client operation among them, if there is one.
-    let last = position;
-    while (last > before && !isClientCommand(commands[last]!.name) && commands[last]!.at >= from) last--;
-    if (last > before && isClientCommand(commands[last]!.name)) {
-      const { at, name, args } = commands[last]!;
-      marks.push({ at, event: commandEvents[last]!, server: CLIENT, kind: 'client', name, args });
+    let commandPosition = position;
+    while (
+      commandPosition > previousPosition &&
+      !isClientCommand(commands[commandPosition]!.name) &&
+      commands[commandPosition]!.at >= from
+    )
+      commandPosition--;
+    if (commandPosition > previousPosition && isClientCommand(commands[commandPosition]!.name)) {
+      const { at, name, args } = commands[commandPosition]!;
+      marks.push({ at, event: commandEvents[commandPosition]!, server: CLIENT, kind: 'client', name, args });
     }
-    before = position;
+    previousPosition = position;
   }
   return marks;
 }
@@ -172,36 +177,36 @@ function configurationsBetween(
   to: Micros,
 ): readonly TimelineConfiguration[] {
   if (points.length === 1) return [];
-  const first =
+  const firstPosition =
     Math.max(
       1,
       countWhile(points, ({ at }) => at <= from),
     ) - 1;
-  const since = points[first]!.at;
-  const later = sampleEvenly(timeOf(points), points.length, Math.max(from, since + 1), to, MAX_MARKS);
-  return [first, ...later].map((position, i, positions) => {
+  const firstStartTime = points[firstPosition]!.at;
+  const laterPositions = sampleEvenly(timeOf(points), points.length, Math.max(from, firstStartTime + 1), to, MAX_MARKS);
+  return [firstPosition, ...laterPositions].map((position, i, positions) => {
     const { at, configuration } = points[position]!;
-    const next = points[positions[i + 1] ?? position + 1];
-    return { at, until: next?.at ?? Infinity, configuration };
+    const nextPoint = points[positions[i + 1] ?? position + 1];
+    return { at, until: nextPoint?.at ?? Infinity, configuration };
   });
 }
 
 /** Includes the last partition that began before `from` if it lasts into the range. */
 function partitionsBetween(points: readonly PartitionPoint[], from: Micros, to: Micros): TimelinePartition[] {
-  const first =
+  const firstPosition =
     Math.max(
       1,
       countWhile(points, ({ at }) => at <= from),
     ) - 1;
-  const cuts: TimelinePartition[] = [];
-  const since = points[first]?.at ?? 0;
+  const partitions: TimelinePartition[] = [];
+  const firstStartTime = points[firstPosition]?.at ?? 0;
   for (const position of [
-    first,
-    ...sampleEvenly(timeOf(points), points.length, Math.max(from, since + 1), to, MAX_MARKS),
+    firstPosition,
+    ...sampleEvenly(timeOf(points), points.length, Math.max(from, firstStartTime + 1), to, MAX_MARKS),
   ]) {
     const { at, sides } = points[position] ?? { at: 0, sides: [] };
     const until = points[position + 1]?.at ?? Infinity;
-    if (sides.length > 0 && at <= to && until >= from) cuts.push({ at, until, sides });
+    if (sides.length > 0 && at <= to && until >= from) partitions.push({ at, until, sides });
   }
-  return cuts;
+  return partitions;
 }

@@ -93,9 +93,9 @@ describe('a run that adds servers', () => {
   });
 
   test('replays from its commands, and adding a server to a fork leaves the original unchanged', () => {
-    const replayed = createWorld(history.world.run);
-    while (replayed.events < history.world.events) takeEvent(replayed);
-    expect(replayed.nodes.length).toBe(7);
+    const replayedWorld = createWorld(history.world.run);
+    while (replayedWorld.events < history.world.events) takeEvent(replayedWorld);
+    expect(replayedWorld.nodes.length).toBe(7);
     const fork = forkWorld(history.world);
     executeCommand(fork, 'addServer', { as: 'voter', leader: 0 });
     expect([fork.nodes.length, history.world.nodes.length]).toEqual([8, 7]);
@@ -105,11 +105,11 @@ describe('a run that adds servers', () => {
   test('counts the events of added servers correctly', () => {
     for (const server of [1, 4, 7]) {
       for (const filter of ['all', 'key', 'refused'] as const satisfies readonly EventFilter[]) {
-        const listed: number[] = [];
+        const listedIds: number[] = [];
         let page = listEvents(history, { filter, server, limit: 500 });
         const { matching } = page;
         while (page.rows.length > 0) {
-          listed.push(...page.rows.map(({ id }) => id));
+          listedIds.push(...page.rows.map(({ id }) => id));
           page = listEvents(history, {
             filter,
             server,
@@ -117,11 +117,11 @@ describe('a run that adds servers', () => {
             before: Math.min(...page.rows.map(({ id }) => id)),
           });
         }
-        expect([server, filter, new Set(listed).size]).toEqual([server, filter, matching]);
+        expect([server, filter, new Set(listedIds).size]).toEqual([server, filter, matching]);
       }
     }
-    const first = [...eventsFrom(history, 0)].find(({ server }) => server === 7)!;
-    expect(first.kind).toBe('boot');
+    const firstEventOfS7 = [...eventsFrom(history, 0)].find(({ server }) => server === 7)!;
+    expect(firstEventOfS7.kind).toBe('boot');
   });
 
   test('shows added servers in the timeline’s tracks, partitions and configurations', () => {
@@ -137,8 +137,8 @@ describe('a run that adds servers', () => {
       [[1], [2, 3, 4]],
       [[1], [2, 3, 4, 5, 6]],
     ]);
-    const settled = configurations.filter(({ configuration }) => configuration.outgoing.length === 0);
-    expect(settled.map(({ configuration }) => configurationText(configuration))).toEqual([
+    const nonJointPeriods = configurations.filter(({ configuration }) => configuration.outgoing.length === 0);
+    expect(nonJointPeriods.map(({ configuration }) => configurationText(configuration))).toEqual([
       'S1–3',
       'S1–4',
       'S1–6',
@@ -152,18 +152,18 @@ describe('a run that adds servers', () => {
 test('two branches can each add a different server with the same id', () => {
   const branches: Branches = createBranches(createHistory(runWith({}, 3)));
   advance(shownHistory(branches), 1000 * MS);
-  const before = currentMoment(shownHistory(branches));
-  const [first] = [branches.shown];
+  const forkPoint = currentMoment(shownHistory(branches));
+  const [voterBranch] = [branches.shown];
   issueOnBranch(branches, 'addServer', { as: 'voter', leader: 0 });
   advance(shownHistory(branches), 2000 * MS);
-  seek(shownHistory(branches), before);
+  seek(shownHistory(branches), forkPoint);
   issueOnBranch(branches, 'addServer', { as: 'learner', leader: 0 });
   advance(shownHistory(branches), 2000 * MS);
-  const second = branches.shown;
-  expect(second).not.toBe(first);
+  const learnerBranch = branches.shown;
+  expect(learnerBranch).not.toBe(voterBranch);
   expect(configurationText(currentConfiguration(shownHistory(branches).world))).toBe('S1–3, learner S4');
-  expect(compareBranches(branches, first)).not.toBeNull();
-  showBranch(branches, first);
+  expect(compareBranches(branches, voterBranch)).not.toBeNull();
+  showBranch(branches, voterBranch);
   expect(configurationText(currentConfiguration(shownHistory(branches).world))).toBe('S1–4');
   expect(leaderOf(shownHistory(branches).world)).toBeGreaterThan(0);
 });

@@ -41,29 +41,29 @@ describe('checkpoints', () => {
   test('store the same state hash that a replay produces', () => {
     const history = longHistory();
     expect(history.checkpoints.length).toBeGreaterThan(3);
-    for (const [i, { world, hash: kept }] of history.checkpoints.entries()) {
+    for (const [i, { world, hash: storedHash }] of history.checkpoints.entries()) {
       if (i === 0) continue;
       // Seek to just before the checkpoint and step across it.
       seek(history, { events: world.events - 3, now: 0 });
       for (let step = 0; step < 3; step++) stepEvent(history);
-      expect([history.world.events, stateHash(history.world)]).toEqual([world.events, kept]);
+      expect([history.world.events, stateHash(history.world)]).toEqual([world.events, storedHash]);
     }
   });
 
   test('are added after a restarted server applies a long log', () => {
     const history = createHistory(defaultRun(1));
     advance(history, 1000 * MS);
-    const victim = 1 + (leaderOf(history.world) % 5);
+    const follower = 1 + (leaderOf(history.world) % 5);
     for (let i = 0; i < 700; i++) issueCommand(history, 'write', WRITE);
     advance(history, 3000 * MS);
-    issueCommand(history, 'crash', { server: victim });
-    issueCommand(history, 'restart', { server: victim });
+    issueCommand(history, 'crash', { server: follower });
+    issueCommand(history, 'restart', { server: follower });
     advance(history, 4000 * MS);
-    const long = [...eventsFrom(history, 0)].filter(
+    const bulkApplyEvents = [...eventsFrom(history, 0)].filter(
       ({ before, after }) => after !== null && after.volatile.lastApplied - before!.volatile.lastApplied > 500,
     );
-    expect(long.map(({ server }) => server)).toEqual([victim]);
-    expect(history.checkpoints.map(({ world }) => world.events)).toContain(long[0]!.id + 1);
+    expect(bulkApplyEvents.map(({ server }) => server)).toEqual([follower]);
+    expect(history.checkpoints.map(({ world }) => world.events)).toContain(bulkApplyEvents[0]!.id + 1);
   });
 
   test('store no commands, so that old command lists can be garbage collected', () => {
@@ -73,41 +73,42 @@ describe('checkpoints', () => {
   test('can be thinned without making any moment unreachable', () => {
     const history = longHistory();
     const moments = Array.from({ length: 40 }, (_, i) => ({ events: i * 97, now: 0 }));
-    const digests = moments.map((moment) => stateHash(worldAt(history, moment)));
+    const stateHashes = moments.map((moment) => stateHash(worldAt(history, moment)));
     const { rows } = listEvents(history, { filter: 'all', limit: 1e6 });
     history.checkpoints = history.checkpoints.filter((_, i) => i % 3 === 0);
     history.segmentCache.clear();
     history.rowCache.clear();
-    expect(moments.map((moment) => stateHash(worldAt(history, moment)))).toEqual(digests);
+    expect(moments.map((moment) => stateHash(worldAt(history, moment)))).toEqual(stateHashes);
     expect(listEvents(history, { filter: 'all', limit: 1e6 }).rows).toEqual(rows);
   });
 
   test('are thinned evenly in the older half, and the first is always kept', () => {
     const { world } = longHistory().checkpoints[0]!;
-    let kept: Checkpoint[] = [];
+    let keptCheckpoints: Checkpoint[] = [];
     for (let events = 0; events < 20_000_000; events += 1000) {
-      kept = thinCheckpoints([...kept, { world: { ...world, events }, hash: 0 }], 1000);
+      keptCheckpoints = thinCheckpoints([...keptCheckpoints, { world: { ...world, events }, hash: 0 }], 1000);
     }
-    const positions = kept.map(({ world: { events } }) => events);
+    const positions = keptCheckpoints.map(({ world: { events } }) => events);
     expect(positions[0]).toBe(0);
     expect(positions.length).toBeLessThanOrEqual(2000);
     // No gap is more than eight times the gap of a perfectly even spacing.
     const gaps = positions.slice(1).map((position, i) => position - positions[i]!);
     expect(Math.max(...gaps)).toBeLessThanOrEqual((8 * 20_000_000) / 2000);
-    expect(thinCheckpoints(kept, 1000)).toBe(kept);
+    expect(thinCheckpoints(keptCheckpoints, 1000)).toBe(keptCheckpoints);
   });
 
   test('are thinned identically in branches that share them', () => {
     const { world } = longHistory().checkpoints[0]!;
-    const makeBranch = (own: number) => ({
+    const makeBranch = (ownCount: number) => ({
       segmentSize: 1000,
-      checkpoints: [...shared, ...makeCheckpoints(1500, own)],
+      checkpoints: [...sharedCheckpoints, ...makeCheckpoints(1500, ownCount)],
     });
     const makeCheckpoints = (from: number, count: number): Checkpoint[] =>
       Array.from({ length: count }, (_, i) => ({ world: { ...world, events: (from + i) * 1000 }, hash: 0 }));
-    const shared = makeCheckpoints(0, 1500);
+    const sharedCheckpoints = makeCheckpoints(0, 1500);
     const branches = [makeBranch(1200), makeBranch(1200), makeBranch(1200)];
     thinSharedCheckpoints(branches);
+    // Every second checkpoint is dropped, which leaves each branch with 750 shared checkpoints and 600 of its own.
     expect(branches.map(({ checkpoints }) => checkpoints.length)).toEqual([1350, 1350, 1350]);
     expect(new Set(branches.flatMap(({ checkpoints }) => checkpoints)).size).toBe(750 + 3 * 600);
   });
@@ -118,19 +119,19 @@ describe('seeking', () => {
     const history = longHistory();
     const end = endMoment(history);
     const { at } = momentAfterOf(history, 1500);
-    for (const [wanted, now] of [
+    for (const [requestedTime, now] of [
       [0, at],
       [at, at],
       [1e15, momentBefore(history, 1501).now],
     ] as const) {
-      seek(history, { events: 1501, now: wanted });
+      seek(history, { events: 1501, now: requestedTime });
       expect(currentMoment(history)).toEqual({ events: 1501, now });
     }
-    for (const beyond of [
+    for (const momentPastEnd of [
       { events: 1e9, now: 0 },
       { ...end, now: 1e15 },
     ]) {
-      seek(history, beyond);
+      seek(history, momentPastEnd);
       expect(history.world).toBe(history.end);
     }
     expect([momentAfter(history, -1), momentAfter(history, 1e9)]).toEqual([{ events: 0, now: 0 }, end]);
@@ -140,11 +141,14 @@ describe('seeking', () => {
 
   test('by time includes every event up to that time', () => {
     const history = longHistory();
-    const seen = [...eventsFrom(history, 0)];
-    for (const at of [0, 1, 12_345_678, seen[1000]!.at, seen[2000]!.at, -7]) {
+    const allEvents = [...eventsFrom(history, 0)];
+    for (const at of [0, 1, 12_345_678, allEvents[1000]!.at, allEvents[2000]!.at, -7]) {
       seekTime(history, at);
       const time = Math.max(0, at);
-      expect(currentMoment(history)).toEqual({ events: seen.filter((event) => event.at <= time).length, now: time });
+      expect(currentMoment(history)).toEqual({
+        events: allEvents.filter((event) => event.at <= time).length,
+        now: time,
+      });
       expect(stateHash(worldAtTime(history, at))).toBe(stateHash(history.world));
     }
     seekTime(history, 1e15);
@@ -153,17 +157,17 @@ describe('seeking', () => {
 
   test('steps back to the start and forward to the end through the same states', () => {
     const history = createHistory(defaultRun(1));
-    const digests = [stateHash(history.world)];
+    const stateHashes = [stateHash(history.world)];
     while (history.world.events < 150) {
       stepEvent(history);
-      digests.push(stateHash(history.world));
+      stateHashes.push(stateHash(history.world));
     }
     for (let i = 149; i >= 0; i--) {
       expect(stepBack(history)).toBe(true);
-      expect(stateHash(history.world)).toBe(digests[i]);
+      expect(stateHash(history.world)).toBe(stateHashes[i]);
     }
     for (let i = 1; i <= 150; i++) expect(stepEvent(history)!.id).toBe(i - 1);
-    expect(stateHash(history.world)).toBe(digests[150]);
+    expect(stateHash(history.world)).toBe(stateHashes[150]);
     expect(history.world).toBe(history.end);
   });
 
@@ -187,14 +191,14 @@ test('a fork continues exactly like a fresh run with the same commands', () => {
   for (const moment of [{ events: 0, now: 0 }, { events: 1000, now: 0 }, momentBefore(history, 2345)]) {
     const fork = forkHistory(history, moment);
     const { commands } = fork.world.run;
-    const fresh = createHistory({ ...history.end.run, commands });
-    advance(fresh, moment.now);
-    for (const branch of [fork, fresh]) advance(branch, 40_000 * MS);
-    expect(stateHash(fork.world)).toBe(stateHash(fresh.world));
-    const list = (branch: History) => listEvents(branch, { filter: 'key', server: 2, limit: 1e6 });
-    expect(list(fork)).toEqual(list(fresh));
-    expect([fork.commandEvents, fork.timeline]).toEqual([fresh.commandEvents, fresh.timeline]);
-    expect(fork.tallies.length).toBe(fresh.tallies.length);
+    const freshHistory = createHistory({ ...history.end.run, commands });
+    advance(freshHistory, moment.now);
+    for (const branch of [fork, freshHistory]) advance(branch, 40_000 * MS);
+    expect(stateHash(fork.world)).toBe(stateHash(freshHistory.world));
+    const keyEventsOf = (branch: History) => listEvents(branch, { filter: 'key', server: 2, limit: 1e6 });
+    expect(keyEventsOf(fork)).toEqual(keyEventsOf(freshHistory));
+    expect([fork.commandEvents, fork.timeline]).toEqual([freshHistory.commandEvents, freshHistory.timeline]);
+    expect(fork.tallies.length).toBe(freshHistory.tallies.length);
   }
 });
 

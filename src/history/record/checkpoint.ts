@@ -27,14 +27,15 @@ const LARGEST_GAP = 1e9;
 export function thinCheckpoints(checkpoints: Checkpoint[], interval: number): Checkpoint[] {
   const limit = maxCheckpoints(checkpoints);
   if (checkpoints.length <= limit) return checkpoints;
-  const half = checkpoints.length >> 1;
-  let kept = checkpoints;
-  for (let spacing = 2 * interval; 4 * kept.length > 3 * limit && spacing <= LARGEST_GAP; spacing *= 2) {
-    kept = checkpoints.filter(
-      ({ world: { events } }, i) => i >= half || events % interval !== 0 || events % spacing === 0,
+  const middleIndex = checkpoints.length >> 1;
+  let keptCheckpoints = checkpoints;
+  // Doubles the spacing until at most three quarters of the limit remain.
+  for (let spacing = 2 * interval; 4 * keptCheckpoints.length > 3 * limit && spacing <= LARGEST_GAP; spacing *= 2) {
+    keptCheckpoints = checkpoints.filter(
+      ({ world: { events } }, i) => i >= middleIndex || events % interval !== 0 || events % spacing === 0,
     );
   }
-  return kept;
+  return keptCheckpoints;
 }
 
 /**
@@ -44,19 +45,20 @@ export function thinCheckpoints(checkpoints: Checkpoint[], interval: number): Ch
 export function thinSharedCheckpoints(
   histories: readonly { checkpoints: Checkpoint[]; readonly segmentSize: number }[],
 ): void {
-  const [first] = histories;
-  if (first === undefined) return;
-  const limit = 2 * maxCheckpoints(first.checkpoints);
+  const [firstHistory] = histories;
+  if (firstHistory === undefined) return;
+  const limit = 2 * maxCheckpoints(firstHistory.checkpoints);
   const count = () => new Set(histories.flatMap(({ checkpoints }) => checkpoints)).size;
   // Every branch keeps the same shared checkpoints, which always include the start.
-  for (let spacing = 2 * first.segmentSize; count() > limit; spacing *= 2) {
+  for (let spacing = 2 * firstHistory.segmentSize; count() > limit; spacing *= 2) {
     for (const history of histories)
       history.checkpoints = history.checkpoints.filter(({ world }) => world.events % spacing === 0);
   }
 }
 
 function maxCheckpoints(checkpoints: readonly Checkpoint[]): number {
-  const servers = checkpoints.at(-1)!.world.nodes.length;
-  const bytesEach = BYTES_PER_WORLD + BYTES_PER_SERVER * servers + BYTES_PER_LINK * (servers + 1) * (servers + 1);
-  return Math.min(MAX_CHECKPOINTS, Math.floor(MAX_BYTES / bytesEach));
+  const serverCount = checkpoints.at(-1)!.world.nodes.length;
+  const bytesPerCheckpoint =
+    BYTES_PER_WORLD + BYTES_PER_SERVER * serverCount + BYTES_PER_LINK * (serverCount + 1) * (serverCount + 1);
+  return Math.min(MAX_CHECKPOINTS, Math.floor(MAX_BYTES / bytesPerCheckpoint));
 }

@@ -18,17 +18,20 @@ test.each([1, 2, 3, 4, 5, 6])('finds the first event that differs between two br
   const fork = Math.floor(events / 2);
   seek(history, { events: fork, now: 0 });
   issueOnBranch(branches, 'setDial', { dial: 'loss', value: 7 });
-  const other = shownHistory(branches);
-  const divergence = firstDivergentEvent(history, other);
-  expect(divergence).toBe(firstDivergentEvent(other, history));
-  for (let id = 0; id < divergence; id++) expect(summaryOf(other, id)).toEqual(summaryOf(history, id));
-  expect(summaryOf(other, divergence)).not.toEqual(summaryOf(history, divergence));
+  const forkedHistory = shownHistory(branches);
+  const divergence = firstDivergentEvent(history, forkedHistory);
+  expect(divergence).toBe(firstDivergentEvent(forkedHistory, history));
+  for (let id = 0; id < divergence; id++) expect(summaryOf(forkedHistory, id)).toEqual(summaryOf(history, id));
+  expect(summaryOf(forkedHistory, divergence)).not.toEqual(summaryOf(history, divergence));
 });
 
 test('finds no divergence if one history has only been recorded further', () => {
   const history = busyHistory(3);
   const { events } = endMoment(history);
-  const shorter = forkHistory(history, { events: Math.floor(events / 2), now: 0 });
-  shorter.end.run = history.end.run;
-  expect([firstDivergentEvent(history, shorter), firstDivergentEvent(shorter, history)]).toEqual([Infinity, Infinity]);
+  const shorterHistory = forkHistory(history, { events: Math.floor(events / 2), now: 0 });
+  shorterHistory.end.run = history.end.run;
+  expect([firstDivergentEvent(history, shorterHistory), firstDivergentEvent(shorterHistory, history)]).toEqual([
+    Infinity,
+    Infinity,
+  ]);
 });

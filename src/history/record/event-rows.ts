@@ -20,8 +20,8 @@ export function describeRecordedEvent({ end }: History, event: SimEvent): EventR
 /** Like `describeRecordedEvent`, but returns the same object for as long as the row is cached. */
 export function cachedEventRow(history: History, event: SimEvent): EventRow {
   const { rowCache } = history;
-  const cached = rowCache.get(event.id);
-  if (cached !== undefined) return cached;
+  const cachedRow = rowCache.get(event.id);
+  if (cachedRow !== undefined) return cachedRow;
   const row = describeRecordedEvent(history, event);
   if (rowCache.size >= MAX_ROWS) rowCache.clear();
   rowCache.set(event.id, row);

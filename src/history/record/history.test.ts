@@ -28,9 +28,9 @@ describe('advancing', () => {
   test('stops at the requested time, or earlier at an event limit or a key event', () => {
     const history = createHistory(defaultRun(1));
     expect(advance(history, 500 * MS, { maxEvents: 7 })).toEqual({ taken: 7, stopped: 'events' });
-    const { stopped, taken } = advance(history, 500 * MS, { stopOnKey: true });
-    expect(stopped).toBe('key');
-    expect(eventById(history, 6 + taken)!.marks & KEY_EVENT_MARKS).not.toBe(0);
+    const { stopped: stopReason, taken: eventsRun } = advance(history, 500 * MS, { stopOnKey: true });
+    expect(stopReason).toBe('key');
+    expect(eventById(history, 6 + eventsRun)!.marks & KEY_EVENT_MARKS).not.toBe(0);
     expect(advance(history, 500 * MS).stopped).toBe('time');
     expect(history.world.now).toBe(500 * MS);
   });
@@ -45,11 +45,12 @@ describe('advancing', () => {
 
 test('a cut drops its messages immediately, without advancing the clock', () => {
   const history = createHistory(defaultRun(1));
+  // With this seed, a message is in flight on the link at 168 ms.
   advance(history, 168 * MS);
   const [from, to] = [leaderOf(history.world) || 5, 1];
   const { id } = issueCommand(history, 'cut', { a: from, b: to });
-  const lost = listEvents(history, { filter: 'all', after: id, limit: 10 }).rows;
-  expect(lost.map(({ kind, cause, at }) => [kind, cause, at])).toEqual([['lost', id, 168 * MS]]);
+  const lossRows = listEvents(history, { filter: 'all', after: id, limit: 10 }).rows;
+  expect(lossRows.map(({ kind, cause, at }) => [kind, cause, at])).toEqual([['lost', id, 168 * MS]]);
 });
 
 describe('the event list', () => {
@@ -57,16 +58,20 @@ describe('the event list', () => {
     const history = settledHistory();
     issueCommand(history, 'crash', { server: leaderOf(history.world) });
     advance(history, 3000 * MS);
-    const all = listEvents(history, { filter: 'all', limit: 1e6 });
-    expect(all.rows.map(({ id }) => id)).toEqual(Array.from({ length: all.total }, (_, i) => all.total - 1 - i));
-    const key = listEvents(history, { filter: 'key', limit: 1e6 });
-    expect(key.rows.map(({ id }) => id)).toEqual(
-      all.rows.filter(({ marks }) => (marks & KEY_EVENT_MARKS) !== 0).map(({ id }) => id),
+    const allEvents = listEvents(history, { filter: 'all', limit: 1e6 });
+    expect(allEvents.rows.map(({ id }) => id)).toEqual(
+      Array.from({ length: allEvents.total }, (_, i) => allEvents.total - 1 - i),
     );
-    expect([key.matching, key.total]).toEqual([key.rows.length, all.total]);
-    const page = listEvents(history, { filter: 'key', before: key.rows[3]!.id, limit: 2 });
-    expect(page.rows).toEqual(key.rows.slice(4, 6));
-    expect(listEvents(history, { filter: 'key', after: key.rows[3]!.id, limit: 9 }).rows).toEqual(key.rows.slice(0, 3));
+    const keyEvents = listEvents(history, { filter: 'key', limit: 1e6 });
+    expect(keyEvents.rows.map(({ id }) => id)).toEqual(
+      allEvents.rows.filter(({ marks }) => (marks & KEY_EVENT_MARKS) !== 0).map(({ id }) => id),
+    );
+    expect([keyEvents.matching, keyEvents.total]).toEqual([keyEvents.rows.length, allEvents.total]);
+    const page = listEvents(history, { filter: 'key', before: keyEvents.rows[3]!.id, limit: 2 });
+    expect(page.rows).toEqual(keyEvents.rows.slice(4, 6));
+    expect(listEvents(history, { filter: 'key', after: keyEvents.rows[3]!.id, limit: 9 }).rows).toEqual(
+      keyEvents.rows.slice(0, 3),
+    );
     const faults = listEvents(history, { filter: 'faults', limit: 1e6 });
     expect(faults.rows.at(-1)!.happenings[0]).toMatchObject({ what: 'commanded', name: 'crash' });
     const eventsAtS2 = listEvents(history, { filter: 'all', server: 2, limit: 1e6 });
@@ -78,12 +83,12 @@ describe('the event list', () => {
     const history = settledHistory();
     issueCommand(history, 'write', WRITE);
     advance(history, 120_000 * MS);
-    const all = listEvents(history, { filter: 'all', limit: 1e6 });
-    expect(all.rows.length).toBe(history.world.events);
-    const key = listEvents(history, { filter: 'key', limit: 1e6 });
-    expect(key.rows.length).toBe(key.matching);
-    expect(key.rows.at(-1)!.happenings[0]!.what).toBe('startsElection');
-    expect(eventById(history, key.rows.at(-1)!.id)!.at).toBe(key.rows.at(-1)!.at);
+    const allEvents = listEvents(history, { filter: 'all', limit: 1e6 });
+    expect(allEvents.rows.length).toBe(history.world.events);
+    const keyEvents = listEvents(history, { filter: 'key', limit: 1e6 });
+    expect(keyEvents.rows.length).toBe(keyEvents.matching);
+    expect(keyEvents.rows.at(-1)!.happenings[0]!.what).toBe('startsElection');
+    expect(eventById(history, keyEvents.rows.at(-1)!.id)!.at).toBe(keyEvents.rows.at(-1)!.at);
     for (const id of [-1, 0.5, NaN, history.world.events]) expect(eventById(history, id)).toBeUndefined();
   });
 
@@ -100,8 +105,8 @@ describe('the event list', () => {
   test('returns the requested rows when paging far back', () => {
     const history = settledHistory();
     advance(history, 150_000 * MS);
-    const last = history.world.events - 2000;
-    for (let before = last; before > last - 6000; before -= 100) {
+    const startId = history.world.events - 2000;
+    for (let before = startId; before > startId - 6000; before -= 100) {
       const { rows } = listEvents(history, { filter: 'all', before, limit: 150 });
       expect(rows.map(({ id }) => id)).toEqual(Array.from({ length: 150 }, (_, i) => before - 1 - i));
     }
@@ -130,8 +135,8 @@ describe('the event list', () => {
       while (findResponse() === undefined) stepEvent(history);
       const { id } = issueCommand(history, name, { message: findResponse()!.id });
       const { happenings } = listEvents(history, { filter: 'all', after: id - 1, limit: 1 }).rows[0]!;
-      const heard = happenings.filter(({ what }) => what === 'clientHears' || what === 'clientEnds');
-      expect(heard.length).toBe(name === 'deliver' ? 1 : 0);
+      const receiptHappenings = happenings.filter(({ what }) => what === 'clientHears' || what === 'clientEnds');
+      expect(receiptHappenings.length).toBe(name === 'deliver' ? 1 : 0);
     },
   );
 });
@@ -143,17 +148,17 @@ describe('the timeline', () => {
     advance(history, 2000 * MS);
     issueCommand(history, 'healAll', {});
     advance(history, 2200 * MS);
-    const drawn = queryTimeline(history, { from: 900 * MS, to: 2100 * MS, maxMessages: 10_000, maxEvents: 0 });
-    expect(drawn.tracks.map(({ server }) => server)).toEqual([1, 2, 3, 4, 5]);
-    expect(drawn.tracks.flatMap(({ pieces }) => pieces).filter(({ role }) => role === 'leader').length).toBeGreaterThan(
-      0,
-    );
-    for (const { pieces } of drawn.tracks) expect(pieces[0]!.at).toBeLessThanOrEqual(900 * MS);
-    expect(drawn.marks.filter(({ kind }) => kind === 'command').map(({ name }) => name)).toEqual([
+    const timeline = queryTimeline(history, { from: 900 * MS, to: 2100 * MS, maxMessages: 10_000, maxEvents: 0 });
+    expect(timeline.tracks.map(({ server }) => server)).toEqual([1, 2, 3, 4, 5]);
+    expect(
+      timeline.tracks.flatMap(({ pieces }) => pieces).filter(({ role }) => role === 'leader').length,
+    ).toBeGreaterThan(0);
+    for (const { pieces } of timeline.tracks) expect(pieces[0]!.at).toBeLessThanOrEqual(900 * MS);
+    expect(timeline.marks.filter(({ kind }) => kind === 'command').map(({ name }) => name)).toEqual([
       'partition',
       'healAll',
     ]);
-    expect(drawn.partitions).toEqual([
+    expect(timeline.partitions).toEqual([
       {
         at: 1000 * MS,
         until: 2000 * MS,
@@ -163,8 +168,8 @@ describe('the timeline', () => {
         ],
       },
     ]);
-    expect(new Set(drawn.messages.map(({ end }) => end))).toEqual(new Set(['arrived', 'cut']));
-    for (const { sentAt, endAt } of drawn.messages) expect(sentAt <= 2100 * MS && endAt >= 900 * MS).toBe(true);
+    expect(new Set(timeline.messages.map(({ end }) => end))).toEqual(new Set(['arrived', 'cut']));
+    for (const { sentAt, endAt } of timeline.messages) expect(sentAt <= 2100 * MS && endAt >= 900 * MS).toBe(true);
     expect(queryTimeline(history, { from: 0, to: 2200 * MS, maxMessages: 10, maxEvents: 0 })).toMatchObject({
       messages: [],
       messagesOmitted: true,
@@ -174,11 +179,14 @@ describe('the timeline', () => {
   test('draws a message in flight up to its scheduled arrival', () => {
     const history = createHistory(runWith({ latency: 100 * MS }));
     advance(history, 200 * MS);
-    const flying = queryTimeline(history, { from: 0, to: 200 * MS, maxMessages: 100, maxEvents: 0 }).messages.filter(
-      ({ end }) => end === 'flying',
-    );
-    expect(flying.length).toBeGreaterThan(0);
-    for (const { endAt } of flying) expect(endAt).toBeGreaterThan(200 * MS);
+    const messagesInFlight = queryTimeline(history, {
+      from: 0,
+      to: 200 * MS,
+      maxMessages: 100,
+      maxEvents: 0,
+    }).messages.filter(({ end }) => end === 'flying');
+    expect(messagesInFlight.length).toBeGreaterThan(0);
+    for (const { endAt } of messagesInFlight) expect(endAt).toBeGreaterThan(200 * MS);
   });
 });
 
@@ -188,8 +196,8 @@ test('stopOnViolation stops at a safety violation, and the event’s row reports
   // With the broken rule, each half of the cluster counts as a majority.
   issueCommand(history, 'partition', { sides: [[1, 2]] });
   for (const server of [1, 3]) issueCommand(history, 'timeout', { server });
-  const { stopped } = advance(history, 60_000 * MS, { stopOnViolation: true });
-  expect(stopped).toBe('violation');
+  const { stopped: stopReason } = advance(history, 60_000 * MS, { stopOnViolation: true });
+  expect(stopReason).toBe('violation');
   const [row] = listEvents(history, { filter: 'key', limit: 1 }).rows;
   expect(row!.marks & EventMark.violation).toBe(EventMark.violation);
   expect(row!.happenings[0]).toMatchObject({ what: 'violates' });

@@ -46,9 +46,9 @@ export interface History {
 export type HistoryOptions = WorldOptions;
 
 /** Clusters of this size have larger checkpoints, so their segments are twice as long. */
-const BIG_CLUSTER = 25;
+const BIG_CLUSTER_SIZE = 25;
 /** An event that applies more entries than this is followed by an extra checkpoint. */
-const MAX_APPLIED = 500;
+const MAX_APPLIED_ENTRIES = 500;
 
 export function createHistory(run: Run, options: HistoryOptions = {}): History {
   const world = createWorld(run, options);
@@ -56,7 +56,7 @@ export function createHistory(run: Run, options: HistoryOptions = {}): History {
     world,
     end: world,
     closed: false,
-    segmentSize: run.options.servers < BIG_CLUSTER ? 1000 : 2000,
+    segmentSize: run.options.servers < BIG_CLUSTER_SIZE ? 1000 : 2000,
     checkpoints: [],
     tallies: [emptyTally()],
     ruleNumbers: new Map(),
@@ -75,17 +75,17 @@ export function createHistory(run: Run, options: HistoryOptions = {}): History {
 /** Records the event that was just simulated at the end of the history. */
 export function recordEvent(history: History): void {
   const { end, openSegment, timeline, commandEvents } = history;
-  const { draft } = end;
-  openSegment.push(draft);
-  if (draft.marks !== 0) addToTimeline(timeline, end, draft);
-  if (draft.command !== null) commandEvents.push(draft.id);
+  const { draft: event } = end;
+  openSegment.push(event);
+  if (event.marks !== 0) addToTimeline(timeline, end, event);
+  if (event.command !== null) commandEvents.push(event.id);
   if (openSegment.length === history.segmentSize) closeSegment(history);
-  else if ((draft.marks & EventMark.apply) !== 0 && isSlowToReplay(draft)) addCheckpoint(history);
+  else if ((event.marks & EventMark.apply) !== 0 && isSlowToReplay(event)) addCheckpoint(history);
 }
 
 /** A restarted server applies its whole log again. A checkpoint after that event spares later replays the cost. */
 function isSlowToReplay({ before, after }: SimEvent): boolean {
-  return after!.volatile.lastApplied - before!.volatile.lastApplied > MAX_APPLIED;
+  return after!.volatile.lastApplied - before!.volatile.lastApplied > MAX_APPLIED_ENTRIES;
 }
 
 /**

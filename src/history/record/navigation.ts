@@ -24,13 +24,13 @@ export interface AdvanceResult {
 export function advance(history: History, to: Micros, options: AdvanceOptions = {}): AdvanceResult {
   const { maxEvents = Infinity, stopOnKey = false, stopOnViolation = false } = options;
   const stopMarks = (stopOnKey ? KEY_EVENT_MARKS : 0) | (stopOnViolation ? EventMark.violation : 0);
-  for (let taken = 0; ; taken++) {
-    if (taken === maxEvents && nextEventTime(history.world) <= to) return { taken, stopped: 'events' };
-    const event = takeOne(history, to);
-    if (event === null) return { taken, stopped: 'time' };
+  for (let eventsRun = 0; ; eventsRun++) {
+    if (eventsRun === maxEvents && nextEventTime(history.world) <= to) return { taken: eventsRun, stopped: 'events' };
+    const event = runNextEvent(history, to);
+    if (event === null) return { taken: eventsRun, stopped: 'time' };
     if ((event.marks & stopMarks) !== 0) {
       const isViolation = stopOnViolation && (event.marks & EventMark.violation) !== 0;
-      return { taken: taken + 1, stopped: isViolation ? 'violation' : 'key' };
+      return { taken: eventsRun + 1, stopped: isViolation ? 'violation' : 'key' };
     }
   }
 }
@@ -87,8 +87,8 @@ export function seek(history: History, moment: Moment): void {
     history.world = end;
     return;
   }
-  const from = nearestWorld(history, moment);
-  history.world = replayTo(history, from === world ? world : forkWorld(from), moment);
+  const startWorld = nearestWorld(history, moment);
+  history.world = replayTo(history, startWorld === world ? world : forkWorld(startWorld), moment);
   rejoinEnd(history);
 }
 
@@ -122,7 +122,7 @@ export function momentAfter(history: History, id: EventId): Moment {
 /**
  * Runs one recorded or new event that is due by `to`. If there is none, advances the clock to `to` and returns null.
  */
-function takeOne(history: History, to: Micros): SimEvent | null {
+function runNextEvent(history: History, to: Micros): SimEvent | null {
   const { world, end } = history;
   if (world !== end && world.events === end.events) {
     // Only idle time remains between the present and the end.

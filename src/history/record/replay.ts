@@ -14,11 +14,11 @@ export { describeRecordedEvent } from './event-rows.ts';
 export function segmentEvents(history: History, segment: number): readonly SimEvent[] {
   const { segmentCache, tallies, openSegment } = history;
   if (segment === tallies.length - 1) return openSegment;
-  const cached = cachedSegment(segmentCache, segment);
-  if (cached !== undefined) return cached;
-  const replayed = replayEvents(history, segment * history.segmentSize, (segment + 1) * history.segmentSize);
-  cacheSegment(segmentCache, segment, replayed);
-  return replayed;
+  const cachedEvents = cachedSegment(segmentCache, segment);
+  if (cachedEvents !== undefined) return cachedEvents;
+  const replayedEvents = replayEvents(history, segment * history.segmentSize, (segment + 1) * history.segmentSize);
+  cacheSegment(segmentCache, segment, replayedEvents);
+  return replayedEvents;
 }
 
 export const segmentOf = ({ segmentSize }: History, id: EventId): number => Math.floor(id / segmentSize);
@@ -31,17 +31,17 @@ export function eventById(history: History, id: EventId): SimEvent | undefined {
 
 /** Yields every recorded event from `id` on, oldest first. */
 export function* eventsFrom(history: History, id: EventId): Generator<SimEvent> {
-  for (let next = Math.max(0, id); next < history.end.events;) {
-    const events = segmentEvents(history, segmentOf(history, next));
-    for (let i = next % history.segmentSize; i < events.length; i++, next++) yield events[i]!;
+  for (let nextId = Math.max(0, id); nextId < history.end.events;) {
+    const events = segmentEvents(history, segmentOf(history, nextId));
+    for (let i = nextId % history.segmentSize; i < events.length; i++, nextId++) yield events[i]!;
   }
 }
 
 /** Yields every recorded event from `id` back to the start, newest first. */
 export function* eventsBackFrom(history: History, id: EventId): Generator<SimEvent> {
-  for (let next = Math.min(id, history.end.events - 1); next >= 0;) {
-    const events = segmentEvents(history, segmentOf(history, next));
-    for (let i = next % history.segmentSize; i >= 0; i--, next--) yield events[i]!;
+  for (let nextId = Math.min(id, history.end.events - 1); nextId >= 0;) {
+    const events = segmentEvents(history, segmentOf(history, nextId));
+    for (let i = nextId % history.segmentSize; i >= 0; i--, nextId--) yield events[i]!;
   }
 }
 
@@ -78,8 +78,8 @@ export function worldAtTime(history: History, at: Micros): World {
 export function replayTo(history: History, world: World, { events, now }: Moment): World {
   attachRun(history, world);
   while (world.events < events && takeEventDueBy(world, Infinity));
-  const latest = world.events < history.end.events ? nextEventTime(world) : history.end.now;
-  passTimeTo(world, Math.min(now, latest));
+  const latestTime = world.events < history.end.events ? nextEventTime(world) : history.end.now;
+  passTimeTo(world, Math.min(now, latestTime));
   return world;
 }
 

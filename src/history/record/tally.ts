@@ -27,34 +27,40 @@ const MARKS_COLUMN = FILTERS.length;
 
 export const emptyTally = (): Tally => ({ servers: new Int32Array(ROW_WIDTH), rules: new Int32Array() });
 
-/** Returns the tally that results from adding `events` to `before`. `servers` is the current number of servers. */
-export function extendTally(before: Tally, events: readonly SimEvent[], servers: number, numbers: RuleNumbers): Tally {
+/** Returns the tally that results from adding `events` to `previousTally`. */
+export function extendTally(
+  previousTally: Tally,
+  events: readonly SimEvent[],
+  serverCount: number,
+  ruleNumbers: RuleNumbers,
+): Tally {
   for (const { fired } of events) {
-    for (const { rule } of fired) if (!numbers.has(rule)) numbers.set(rule, numbers.size);
+    for (const { rule } of fired) if (!ruleNumbers.has(rule)) ruleNumbers.set(rule, ruleNumbers.size);
   }
-  const counts = new Int32Array(ROW_WIDTH * (servers + 1));
-  counts.set(before.servers);
-  for (let server = 0; server <= servers; server++) counts[ROW_WIDTH * server + MARKS_COLUMN] = 0;
-  const rules = new Int32Array(2 * numbers.size);
-  rules.set(before.rules);
+  const counts = new Int32Array(ROW_WIDTH * (serverCount + 1));
+  counts.set(previousTally.servers);
+  for (let server = 0; server <= serverCount; server++) counts[ROW_WIDTH * server + MARKS_COLUMN] = 0;
+  const rules = new Int32Array(2 * ruleNumbers.size);
+  rules.set(previousTally.rules);
   for (const event of events) {
     const { marks, fired } = event;
     const { envelope } = event;
-    count(counts, 0, marks);
-    if (event.server !== CLIENT) count(counts, event.server, marks);
+    countEvent(counts, 0, marks);
+    if (event.server !== CLIENT) countEvent(counts, event.server, marks);
     else if (envelope !== null && endsMessage(event)) {
-      if (envelope.from !== CLIENT) count(counts, envelope.from, marks);
-      if (envelope.to !== CLIENT && envelope.to !== envelope.from) count(counts, envelope.to, marks);
+      if (envelope.from !== CLIENT) countEvent(counts, envelope.from, marks);
+      if (envelope.to !== CLIENT && envelope.to !== envelope.from) countEvent(counts, envelope.to, marks);
     }
-    for (const { rule, verdict } of fired) rules[2 * numbers.get(rule)! + (verdict === 'acted' ? 0 : 1)]!++;
+    for (const { rule, verdict } of fired) rules[2 * ruleNumbers.get(rule)! + (verdict === 'acted' ? 0 : 1)]!++;
   }
   return { servers: counts, rules };
 }
 
-function count(counts: Int32Array, server: ServerId, marks: number): void {
+function countEvent(counts: Int32Array, server: ServerId, marks: number): void {
   const offset = ROW_WIDTH * server;
   counts[offset]!++;
   if (marks === 0) return;
+  // The columns are in the order of `FILTERS`.
   if ((marks & KEY_EVENT_MARKS) !== 0) counts[offset + 1]!++;
   if ((marks & FAULT_MARKS) !== 0) counts[offset + 2]!++;
   if ((marks & EventMark.refusal) !== 0) counts[offset + 3]!++;

@@ -110,10 +110,10 @@ function createTrack({ nodes, now }: World, { server, status }: SimNode, event: 
 /** Adds an event that has marks. */
 export function addToTimeline(timeline: TimelineRecord, world: World, event: SimEvent): void {
   const { marks, at, id, kind, command, refusal: rejection } = event;
-  const added = world.nodes.slice(timeline.tracks.length);
-  for (const node of added) timeline.tracks.push(createTrack(world, node, id));
+  const addedNodes = world.nodes.slice(timeline.tracks.length);
+  for (const node of addedNodes) timeline.tracks.push(createTrack(world, node, id));
   // A new server joins one side of any existing partition.
-  if (added.length > 0) addPartition(timeline, { at, event: id, sides: partitionSides(world) });
+  if (addedNodes.length > 0) addPartition(timeline, { at, event: id, sides: partitionSides(world) });
   if (event.server !== 0 && (marks & (EventMark.role | EventMark.term | EventMark.act)) !== 0)
     addToTrack(timeline, world, event);
   if (mayChangeConfiguration(timeline, event)) addConfiguration(timeline, world, event);
@@ -156,16 +156,16 @@ function mayChangeConfiguration({ configurations }: TimelineRecord, { before, af
 
 function addConfiguration({ configurations }: TimelineRecord, world: World, { at, id }: SimEvent): void {
   const configuration = currentConfiguration(world);
-  const last = configurations.items.at(-1)!;
-  if (!sameConfiguration(last.configuration, configuration))
+  const lastPoint = configurations.items.at(-1)!;
+  if (!sameConfiguration(lastPoint.configuration, configuration))
     pushBounded(configurations, { at, event: id, configuration });
 }
 
 /** Returns the last index that the server compacted in this event (SN-1), or 0 if it took no snapshot. */
 function compactedIndex({ before, after, fired }: SimEvent): Index {
-  const base = after?.persistent.log.base;
-  if (base === undefined || base === before?.persistent.log.base) return 0;
-  return fired.some(({ rule, verdict }) => rule === 'SN-1' && verdict === 'acted') ? base.index : 0;
+  const snapshotBase = after?.persistent.log.base;
+  if (snapshotBase === undefined || snapshotBase === before?.persistent.log.base) return 0;
+  return fired.some(({ rule, verdict }) => rule === 'SN-1' && verdict === 'acted') ? snapshotBase.index : 0;
 }
 
 /**
@@ -183,13 +183,16 @@ export function messageOfCommand(
   return message === undefined ? {} : { message };
 }
 
-/** Returns a copy of the record up to event `id`, at which point there were `servers` servers. */
+/** Returns a copy of the record up to event `id`, at which point there were `serverCount` servers. */
 export function forkTimeline(
   { tracks, marks, partitions, configurations, commits }: TimelineRecord,
   id: EventId,
-  servers: number,
+  serverCount: number,
 ): TimelineRecord {
-  const before = <T extends { readonly event: EventId }>({ items, capacity }: BoundedList<T>): BoundedList<T> => ({
+  const copyBeforeFork = <T extends { readonly event: EventId }>({
+    items,
+    capacity,
+  }: BoundedList<T>): BoundedList<T> => ({
     items: items.slice(
       0,
       countWhile(items, ({ event }) => event < id),
@@ -197,16 +200,16 @@ export function forkTimeline(
     capacity,
   });
   return {
-    tracks: tracks.slice(0, servers).map(before),
+    tracks: tracks.slice(0, serverCount).map(copyBeforeFork),
     marks: {
-      command: before(marks.command),
-      timeout: before(marks.timeout),
-      leader: before(marks.leader),
-      violation: before(marks.violation),
-      snapshot: before(marks.snapshot),
+      command: copyBeforeFork(marks.command),
+      timeout: copyBeforeFork(marks.timeout),
+      leader: copyBeforeFork(marks.leader),
+      violation: copyBeforeFork(marks.violation),
+      snapshot: copyBeforeFork(marks.snapshot),
     },
-    partitions: before(partitions),
-    configurations: before(configurations),
+    partitions: copyBeforeFork(partitions),
+    configurations: copyBeforeFork(configurations),
     commits: forkCommits(commits, id),
   };
 }
@@ -223,16 +226,18 @@ function changesLinks(name: CommandName): boolean {
 
 function addPartition({ partitions }: TimelineRecord, point: PartitionPoint): void {
   const sides = partitions.items.at(-1)?.sides ?? [];
-  const same = sides.length === point.sides.length && sides.every((side, i) => side.join() === point.sides[i]!.join());
-  if (!same) pushBounded(partitions, point);
+  const isUnchanged =
+    sides.length === point.sides.length && sides.every((side, i) => side.join() === point.sides[i]!.join());
+  if (!isUnchanged) pushBounded(partitions, point);
 }
 
 function addToTrack(timeline: TimelineRecord, world: World, { at, id, server, after }: SimEvent): void {
   const track = timeline.tracks[server - 1]!;
-  const last = track.items[track.items.length - 1];
+  const lastPoint = track.items[track.items.length - 1];
   const { status } = nodeOf(world, server);
   const role = after!.volatile.role.name;
   const term = after!.persistent.currentTerm;
-  if (last !== undefined && last.role === role && last.term === term && last.status === status) return;
+  if (lastPoint !== undefined && lastPoint.role === role && lastPoint.term === term && lastPoint.status === status)
+    return;
   pushBounded(track, { at, event: id, role, term, status });
 }

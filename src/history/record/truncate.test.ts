@@ -38,46 +38,46 @@ describe('a truncated history', () => {
     const history = createHistory(defaultRun(1));
     while (endMoment(history).events < count)
       advance(history, Infinity, { maxEvents: count - endMoment(history).events });
-    const before = observe(history);
+    const stateBefore = observe(history);
     const moment = currentMoment(history);
     advance(history, history.world.now + 8000 * MS);
     expect(eventById(history, count)).toBeDefined();
     expect(truncateHistory(history, moment)).toBe(true);
-    expect(observe(history)).toEqual(before);
+    expect(observe(history)).toEqual(stateBefore);
     expect(eventById(history, count)).toBeUndefined();
   });
 
   test('continues identically, and accepts commands at its new end', () => {
     const history = busyHistory(3);
-    const cut: Moment = endMoment(history);
-    advance(history, cut.now + 3000 * MS);
-    const after = stateHash(history.world);
+    const cutPoint: Moment = endMoment(history);
+    advance(history, cutPoint.now + 3000 * MS);
+    const finalHash = stateHash(history.world);
     seek(history, { events: 10, now: 0 });
-    truncateHistory(history, cut);
-    expect(currentMoment(history)).toEqual(cut);
-    advance(history, cut.now + 3000 * MS);
-    expect(stateHash(history.world)).toBe(after);
-    truncateHistory(history, cut);
+    truncateHistory(history, cutPoint);
+    expect(currentMoment(history)).toEqual(cutPoint);
+    advance(history, cutPoint.now + 3000 * MS);
+    expect(stateHash(history.world)).toBe(finalHash);
+    truncateHistory(history, cutPoint);
     issueCommand(history, 'setDial', { dial: 'loss', value: 5 });
-    expect(history.end.run.commands.at(-1)!.at).toBe(cut.now);
+    expect(history.end.run.commands.at(-1)!.at).toBe(cutPoint.now);
   });
 
   test('keeps later commands as pending', () => {
     const history = busyHistory(2);
     const end = endMoment(history);
-    const after = stateHash(history.world);
+    const finalHash = stateHash(history.world);
     const { run } = history.end;
     truncateHistory(history, { events: end.events >> 1, now: 0 });
     expect(history.end.run).toBe(run);
     advance(history, end.now, { maxEvents: end.events - history.world.events });
-    expect([endMoment(history), stateHash(history.world)]).toEqual([end, after]);
+    expect([endMoment(history), stateHash(history.world)]).toEqual([end, finalHash]);
   });
 
   test('is unchanged if the moment is at or past its end', () => {
     const history = busyHistory(1);
-    const before = observe(history);
+    const stateBefore = observe(history);
     expect(truncateHistory(history, endMoment(history))).toBe(false);
     expect(truncateHistory(history, { events: 1e9, now: 1e15 })).toBe(false);
-    expect(observe(history)).toEqual(before);
+    expect(observe(history)).toEqual(stateBefore);
   });
 });

@@ -34,13 +34,18 @@ const COMMAND_NAMES: readonly CommandName[] = [
 /** Consecutive seeds cycle through the read modes. `watch` is called before every command. */
 export function randomClientHistory(seed: number, watch?: (history: History) => void): History {
   const random = createRandomSource(seed);
-  const reads = READ_MODE_IDS[seed % READ_MODE_IDS.length]!;
-  const leases = reads === 'lease';
-  const clients = { clients: 3, readRate: 12, writeRate: 8, clientTimeout: 120 * MS, retries: 2 * random(1) };
-  const settings = { ...clients, mostSessions: 2 + random(1), loss: random(80), diskLatency: random(1) * 3 * MS };
+  const readMode = READ_MODE_IDS[seed % READ_MODE_IDS.length]!;
+  const usesLeases = readMode === 'lease';
+  const clientSettings = { clients: 3, readRate: 12, writeRate: 8, clientTimeout: 120 * MS, retries: 2 * random(1) };
+  const settings = {
+    ...clientSettings,
+    mostSessions: 2 + random(1),
+    loss: random(80),
+    diskLatency: random(1) * 3 * MS,
+  };
   const run = runWith(settings, seed % 7 === 0 ? 1 : 3 + 2 * random(1), seed);
-  const drawn = { sessions: random(2) > 0, monotonicReads: random(1) === 0, preVote: random(2) === 0 };
-  const options = { ...run.options, ...drawn, reads, leases, stickiness: leases };
+  const randomOptions = { sessions: random(2) > 0, monotonicReads: random(1) === 0, preVote: random(2) === 0 };
+  const options = { ...run.options, ...randomOptions, reads: readMode, leases: usesLeases, stickiness: usesLeases };
   const history = createHistory({ ...run, options });
   for (let i = 0; i < 30; i++) {
     advance(history, history.world.now + random(200 * MS));

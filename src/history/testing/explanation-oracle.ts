@@ -16,8 +16,9 @@ export function allEntries(
   { ghost, violations }: World,
   { base, entries, length }: Log,
 ): readonly (OracleEntry | undefined)[] {
-  const committed = violations.length === 0 ? ghost!.ledger.items.map(({ entry }) => entry) : [];
-  return [...Array.from({ length: base.index }, (_, i) => committed[i]), ...entries.slice(0, length)];
+  // The safety checker (`ghost`) lists the committed entries in its `ledger`.
+  const committedEntries = violations.length === 0 ? ghost!.ledger.items.map(({ entry }) => entry) : [];
+  return [...Array.from({ length: base.index }, (_, i) => committedEntries[i]), ...entries.slice(0, length)];
 }
 
 const termIn = (world: World, log: Log, index: number): number => allEntries(world, log)[index - 1]?.term ?? 0;
@@ -27,10 +28,10 @@ export const termOf = (node: Node): number => node.server.persistent.currentTerm
 /** Returns the configuration that a server uses: the latest in its log, or the latest applied if that option is on. */
 export function configurationAt(world: World, { server }: Node): Members {
   const { log } = server.persistent;
-  const counts =
+  const lastEffectiveIndex =
     world.options.membersAtApply === true ? Math.max(server.volatile.lastApplied, log.applied ?? 0) : Infinity;
   const changes = log.entries.slice(0, log.length).flatMap(({ index, payload }) => {
-    return payload.kind === 'configuration' && index <= counts ? [payload.configuration] : [];
+    return payload.kind === 'configuration' && index <= lastEffectiveIndex ? [payload.configuration] : [];
   });
   const voters = Array.from({ length: world.run.options.servers }, (_, i) => i + 1);
   return changes.at(-1) ?? log.base.lastConfig ?? { voters, outgoing: [] };
@@ -58,12 +59,15 @@ export function isMajority(members: Members, ids: readonly number[]): boolean {
 export function clusterConfiguration(world: World): Members {
   const [leader] = runningLeaders(world).sort((a, b) => termOf(b) - termOf(a));
   if (leader !== undefined) return configurationAt(world, leader);
-  const since = ({ server: { persistent } }: Node) =>
+  const configurationEntryOf = ({ server: { persistent } }: Node) =>
     persistent.log.change ?? (persistent.log.base.lastConfig ? persistent.log.base : { index: 0, term: 0 });
-  const [newest] = world.nodes.toSorted((a, b) => {
-    return since(b).term - since(a).term || since(b).index - since(a).index;
+  const [newestNode] = world.nodes.toSorted((a, b) => {
+    return (
+      configurationEntryOf(b).term - configurationEntryOf(a).term ||
+      configurationEntryOf(b).index - configurationEntryOf(a).index
+    );
   });
-  return configurationAt({ ...world, options: { ...world.options, membersAtApply: false } }, newest!);
+  return configurationAt({ ...world, options: { ...world.options, membersAtApply: false } }, newestNode!);
 }
 
 export const entryOf = (world: World, index: number, term: number): OracleEntry =>
@@ -106,24 +110,25 @@ export const hearsLeader = (world: World, id: number): boolean =>
 
 /** Whether a majority can exchange messages with this leader and is not in a newer term. */
 export function canCommit(world: World, leader: Node): boolean {
-  const following = connectedServers(world, leader.id).filter((node) => termOf(node) <= termOf(leader));
+  const followers = connectedServers(world, leader.id).filter((node) => termOf(node) <= termOf(leader));
   return isMajority(
     configurationAt(world, leader),
-    following.map(({ id }) => id),
+    followers.map(({ id }) => id),
   );
 }
 
 /** Describes how a server's log compares with the leader's. */
 export function compareWithLeader(world: World, leader: Node, { server, durable }: Node) {
-  const own = allEntries(world, server.persistent.log);
-  const all = allEntries(world, leader.server.persistent.log);
-  if (!own.every((entry, i) => entry?.term === all[i]?.term)) return 'differs';
-  if (own.length < all.length) return `${all.length - own.length} behind`;
-  return termIn(world, durable.log, all.length) === (all.at(-1)?.term ?? 0) ? 'stored' : 'writing';
+  const serverEntries = allEntries(world, server.persistent.log);
+  const leaderEntries = allEntries(world, leader.server.persistent.log);
+  if (!serverEntries.every((entry, i) => entry?.term === leaderEntries[i]?.term)) return 'differs';
+  if (serverEntries.length < leaderEntries.length) return `${leaderEntries.length - serverEntries.length} behind`;
+  return termIn(world, durable.log, leaderEntries.length) === (leaderEntries.at(-1)?.term ?? 0) ? 'stored' : 'writing';
 }
 
 /** Returns the term of the entry that is actually committed at an index, or 0 if there is none. */
 export function committedAt({ ghost }: World, index: number): number {
+  // A `claimed` entry was treated as committed by a server, but is not really committed.
   const row = ghost!.ledger.items.slice(0, ghost!.ledger.length)[index - 1];
   return row === undefined || row.claimed ? 0 : row.entry.term;
 }
@@ -133,9 +138,9 @@ export function leadersKnowingCommit(world: World, id: number, index: number): n
   const listener = nodeOf(world, id);
   return runningLeaders(world)
     .filter((leader) => {
-      const talks = isLinkOpen(world, leader.id, id) && isLinkOpen(world, id, leader.id);
-      const isHeard = leader.status === 'up' && listener.status === 'up' && termOf(listener) <= termOf(leader);
-      return leader.server.volatile.commitIndex >= index && talks && isHeard;
+      const isConnected = isLinkOpen(world, leader.id, id) && isLinkOpen(world, id, leader.id);
+      const acceptsLeader = leader.status === 'up' && listener.status === 'up' && termOf(listener) <= termOf(leader);
+      return leader.server.volatile.commitIndex >= index && isConnected && acceptsLeader;
     })
     .map((leader) => leader.id);
 }
@@ -147,12 +152,12 @@ export function commitRequirement(world: World, leader: Node) {
   const { server } = leader;
   const { log } = server.persistent;
   const { commitIndex } = server.volatile;
-  const open = allEntries(world, log).slice(commitIndex);
-  if (open.length === 0) return { needs: 'nothing', own: 0, copies: 0, needed: 0 };
-  const own = open.find((entry) => entry?.term === server.persistent.currentTerm);
-  if (own === undefined) return { needs: 'ownEntry', own: 0, copies: 0, needed: 0 };
-  const { agreed: copies, needed } = countIn(configurationAt(world, leader), serversStoring(world, own));
-  return { needs: copies < needed ? 'copies' : 'answers', own: own.index, copies, needed };
+  const uncommittedEntries = allEntries(world, log).slice(commitIndex);
+  if (uncommittedEntries.length === 0) return { needs: 'nothing', own: 0, copies: 0, needed: 0 };
+  const ownTermEntry = uncommittedEntries.find((entry) => entry?.term === server.persistent.currentTerm);
+  if (ownTermEntry === undefined) return { needs: 'ownEntry', own: 0, copies: 0, needed: 0 };
+  const { agreed: copies, needed } = countIn(configurationAt(world, leader), serversStoring(world, ownTermEntry));
+  return { needs: copies < needed ? 'copies' : 'answers', own: ownTermEntry.index, copies, needed };
 }
 
 /** A message that was sent, and whether it was lost. */
@@ -181,39 +186,39 @@ export function carries({ envelope: { body } }: SentAppend, index: number, term:
 }
 
 /**
- * Whether the reason given for a missing replica, response or vote is true. `asker` is the server that is waiting for
- * it.
+ * Whether the reason given for a missing replica, response or vote is true. `waitingId` is the server that is waiting
+ * for it.
  */
-export function reasonHolds(world: World, because: string, id: number, asker: number): boolean {
+export function reasonHolds(world: World, reason: string, id: number, waitingId: number): boolean {
   const node = nodeOf(world, id);
-  const waiting = nodeOf(world, asker);
-  const [there, back] = [isLinkOpen(world, asker, id), isLinkOpen(world, id, asker)];
+  const waitingNode = nodeOf(world, waitingId);
+  const [canReachServer, canReply] = [isLinkOpen(world, waitingId, id), isLinkOpen(world, id, waitingId)];
   // A pre-candidate requests votes for the term after its own.
-  const term = termOf(waiting) + (waiting.server.volatile.role.name === 'preCandidate' ? 1 : 0);
-  const voted = node.server.persistent.votedFor === asker && termOf(node) === term;
-  switch (because) {
+  const term = termOf(waitingNode) + (waitingNode.server.volatile.role.name === 'preCandidate' ? 1 : 0);
+  const hasVoted = node.server.persistent.votedFor === waitingId && termOf(node) === term;
+  switch (reason) {
     case 'down':
     case 'paused':
-      return node.status === because;
+      return node.status === reason;
     case 'cut':
-      return !there;
+      return !canReachServer;
     case 'unheard':
-      return there && !back;
+      return canReachServer && !canReply;
     case 'newerTerm':
       return termOf(node) > term;
     case 'writing':
       return node.writes.length > 0;
     case 'votedFor':
-      return termOf(node) === term && !voted && node.server.persistent.votedFor !== 0;
+      return termOf(node) === term && !hasVoted && node.server.persistent.votedFor !== 0;
     case 'votedUnheard':
-      return voted && !back;
+      return hasVoted && !canReply;
     case 'voteLost':
-      return voted && back;
+      return hasVoted && canReply;
     case 'sticky':
       return node.server.volatile.role.name === 'leader' || node.server.volatile.leaderId !== 0;
     case 'snapshotFirst':
-      return there && back && waiting.server.persistent.log.base.index > 0;
+      return canReachServer && canReply && waitingNode.server.persistent.log.base.index > 0;
     default:
-      return node.status === 'up' || because === 'answerOnItsWay';
+      return node.status === 'up' || reason === 'answerOnItsWay';
   }
 }

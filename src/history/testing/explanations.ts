@@ -18,9 +18,11 @@ export function stepUntil(
 
 /** Formats each link as its server, its main happening and its link kind, such as `S1 crash: silence`. */
 export const summarizeCauses = ({ causes }: Explanation): string[] =>
-  causes.map(({ row, by }) => `${row.server === 0 ? '' : `S${row.server} `}${mainHappeningOf(row)}: ${by}`);
+  causes.map(
+    ({ row, by: linkKind }) => `${row.server === 0 ? '' : `S${row.server} `}${mainHappeningOf(row)}: ${linkKind}`,
+  );
 
 function mainHappeningOf({ happenings }: EventRow): string {
-  const first = happenings.find((happening) => happening.what !== 'commanded' || happening.name !== 'deliver')!;
-  return first.what === 'commanded' ? first.name : first.what;
+  const mainHappening = happenings.find((happening) => happening.what !== 'commanded' || happening.name !== 'deliver')!;
+  return mainHappening.what === 'commanded' ? mainHappening.name : mainHappening.what;
 }

@@ -53,11 +53,11 @@ export function simulateLeaderChurn(
   lose: CommandInput<'restart'>['lose'] = 'none',
 ): void {
   const random = createRandomSource(seed);
-  const servers = 3 + 2 * (seed % 2);
+  const serverCount = 3 + 2 * (seed % 2);
   const logs = STARTING_LOGS[random(STARTING_LOGS.length - 1)]!;
   const settings = { diskLatency: [0, 0, 4, 100][random(3)]! * MS, loss: random(1) * random(150) };
   const hasExtensions = seed % 4 === 0;
-  const run = runWith({ ...settings, compactAfter: hasExtensions ? 2 : 0 }, servers, seed);
+  const run = runWith({ ...settings, compactAfter: hasExtensions ? 2 : 0 }, serverCount, seed);
   const options = hasExtensions
     ? { preVote: seed % 8 === 0, checkQuorum: seed % 3 === 0, stickiness: seed % 5 > 1 }
     : {};
@@ -65,29 +65,29 @@ export function simulateLeaderChurn(
     ...run,
     options: { ...run.options, ...options, noop: false },
     clock: random(1) === 0 ? 'manual' : 'auto',
-    initial: logs.slice(0, servers).map((log, i) => ({ id: i + 1, currentTerm: 3, votedFor: 0, log })),
+    initial: logs.slice(0, serverCount).map((log, i) => ({ id: i + 1, currentTerm: 3, votedFor: 0, log })),
   });
   advance(history, 0);
   for (let step = 0; step < steps; step++) {
     const { world } = history;
-    const [server, other] = [1 + random(servers - 1), 1 + random(servers - 2)];
+    const [server, otherServer] = [1 + random(serverCount - 1), 1 + random(serverCount - 2)];
     const commands: readonly CommandCall[] = [
       ['timeout', { server }],
       ['crash', { server }],
       ['restart', { server, lose }],
       ['pause', { server }],
       ['resume', { server }],
-      ['cutOneWay', { from: server, to: other < server ? other : other + 1 }],
+      ['cutOneWay', { from: server, to: otherServer < server ? otherServer : otherServer + 1 }],
       ['partition', { sides: [[server]] }],
       ['healAll', {}],
       ['write', { op: 'set', key: 'x', value: '1', target: 0 }],
       ['drop', { message: messagesInFlight(world)[random(5)]?.id ?? 1 }],
     ];
     // Half of the steps issue no command.
-    const chosen = commands[random(2 * commands.length - 1)];
-    if (chosen !== undefined) issueCommand(history, chosen[0], chosen[1]);
+    const chosenCommand = commands[random(2 * commands.length - 1)];
+    if (chosenCommand !== undefined) issueCommand(history, chosenCommand[0], chosenCommand[1]);
     if (!world.manual) advance(history, world.now + random(random(1) === 0 ? 20 * MS : 200 * MS));
-    for (let choices = world.manual ? random(14) : 0; choices > 0; choices--) {
+    for (let choicesLeft = world.manual ? random(14) : 0; choicesLeft > 0; choicesLeft--) {
       const choice = randomChoice(history.world);
       if (choice !== null) issueCommand(history, choice.name, choice.args);
     }

@@ -10,11 +10,11 @@ import { EventMark, type SimEvent } from '../../sim/state/types.ts';
 export function deviatesFromStandardRules(event: SimEvent): boolean | null {
   const input = inputOf(event);
   if (input === null || event.before === null || event.uncompacted !== null) return null;
-  const actual = repeatStep(event, input, event.options);
-  const published = repeatStep(event, input, { ...event.options, rules });
+  const actualSteps = repeatStep(event, input, event.options);
+  const publishedSteps = repeatStep(event, input, { ...event.options, rules });
   return (
-    !sameServer(actual.at(-1)!.server, published.at(-1)!.server) ||
-    serializeOutput(actual) !== serializeOutput(published)
+    !sameServer(actualSteps.at(-1)!.server, publishedSteps.at(-1)!.server) ||
+    serializeOutput(actualSteps) !== serializeOutput(publishedSteps)
   );
 }
 
@@ -43,11 +43,11 @@ function inputOf({
 
 /** Repeats the step, and also the disk completion that follows in the same event if the disk has no latency. */
 function repeatStep({ before, after }: SimEvent, input: Input, options: Options): Step[] {
-  const first = step(before!, input, options);
-  const persist = first.effects.find((effect) => effect.type === 'persist');
-  if (persist === undefined || after!.volatile.writes.written < persist.write) return [first];
-  const { write, lastIndex: last } = persist;
-  return [first, step(first.server, { type: 'written', write, lastIndex: last }, options)];
+  const firstStep = step(before!, input, options);
+  const persistEffect = firstStep.effects.find((effect) => effect.type === 'persist');
+  if (persistEffect === undefined || after!.volatile.writes.written < persistEffect.write) return [firstStep];
+  const { write, lastIndex: lastLogIndex } = persistEffect;
+  return [firstStep, step(firstStep.server, { type: 'written', write, lastIndex: lastLogIndex }, options)];
 }
 
 /**
@@ -60,16 +60,16 @@ const serializeOutput = (steps: readonly Step[]): string =>
 const isOutput = ({ type }: Effect): boolean => type === 'send' || type === 'answer';
 
 function sameServer(a: Server, b: Server): boolean {
-  const [p, q] = [a.persistent, b.persistent];
-  const [v, w] = [a.volatile, b.volatile];
+  const [persistentA, persistentB] = [a.persistent, b.persistent];
+  const [volatileA, volatileB] = [a.volatile, b.volatile];
   return (
-    p.currentTerm === q.currentTerm &&
-    p.votedFor === q.votedFor &&
-    sameLog(p.log, q.log) &&
-    v.commitIndex === w.commitIndex &&
-    v.lastApplied === w.lastApplied &&
-    v.leaderId === w.leaderId &&
-    JSON.stringify(v.role) === JSON.stringify(w.role)
+    persistentA.currentTerm === persistentB.currentTerm &&
+    persistentA.votedFor === persistentB.votedFor &&
+    sameLog(persistentA.log, persistentB.log) &&
+    volatileA.commitIndex === volatileB.commitIndex &&
+    volatileA.lastApplied === volatileB.lastApplied &&
+    volatileA.leaderId === volatileB.leaderId &&
+    JSON.stringify(volatileA.role) === JSON.stringify(volatileB.role)
   );
 }
 

@@ -25,6 +25,7 @@ export const set = (value: string, target: number, client = 1): ScriptStep => [
   'write',
   { op: 'set', key: 'x', value, target, ...(client > 1 && { client }) },
 ];
+/** Reads the key x. The mode 'usual' means the run's default read mode. */
 export const get = (readMode: ReadModeId | 'usual', target: number): ScriptStep => [
   'read',
   { key: 'x', way: readMode, target },

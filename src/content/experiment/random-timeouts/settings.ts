@@ -12,7 +12,7 @@ const curve = (...milliseconds: readonly number[]): readonly PublishedPoint[] =>
   milliseconds.map((at, i) => ({ at: at * MS, share: QUANTILES[i]! }));
 
 /** Creates the setting for timeouts from 150 ms to `maxMs`. The mean is in milliseconds too. */
-function setting(maxMs: number, published: readonly PublishedPoint[], mean: number): TimeoutRangeSetting {
+function setting(maxMs: number, publishedCurve: readonly PublishedPoint[], meanMs: number): TimeoutRangeSetting {
   const hasEqualTimeouts = maxMs === 150;
   return {
     id: `150-${maxMs}`,
@@ -21,8 +21,8 @@ function setting(maxMs: number, published: readonly PublishedPoint[], mean: numb
     trials: hasEqualTimeouts ? 100 : 1000,
     timeLimit: 200_000 * MS,
     timerJitter: hasEqualTimeouts ? 50 : 0,
-    published,
-    publishedMean: mean * MS,
+    published: publishedCurve,
+    publishedMean: meanMs * MS,
     meanIsLowerBound: hasEqualTimeouts,
   };
 }

@@ -16,16 +16,16 @@ function medianOf(id: string, trials: number): number {
 describe('elections take as long as the paper has measured (Figure 16)', () => {
   // `docs/performance.md` has the full comparison, with more trials.
   test.each(['150-175', '150-200', '150-300'])('%s ms: the median is within 10%% of the published one', (id) => {
-    const published = settingOf(id).published.find(({ share }) => share === 0.5)!.at / MS;
+    const publishedMedianMs = settingOf(id).published.find(({ share }) => share === 0.5)!.at / MS;
     const median = medianOf(id, 400);
-    expect(median).toBeGreaterThan(0.9 * published);
-    expect(median).toBeLessThan(1.1 * published);
+    expect(median).toBeGreaterThan(0.9 * publishedMedianMs);
+    expect(median).toBeLessThan(1.1 * publishedMedianMs);
   });
   test.each(['150-151', '150-155'])('%s ms: the median is within a factor of 1.5 of the published one', (id) => {
-    const published = settingOf(id).published.find(({ share }) => share === 0.5)!.at / MS;
+    const publishedMedianMs = settingOf(id).published.find(({ share }) => share === 0.5)!.at / MS;
     const median = medianOf(id, 200);
-    expect(median).toBeGreaterThan(published / 1.5);
-    expect(median).toBeLessThan(published * 1.5);
+    expect(median).toBeGreaterThan(publishedMedianMs / 1.5);
+    expect(median).toBeLessThan(publishedMedianMs * 1.5);
   });
   test('150-150 ms: an election takes tens of seconds with slightly imprecise timers', () => {
     const median = medianOf('150-150', 15);
@@ -44,14 +44,14 @@ test.each(TIMEOUT_RANGES)('a trial of $id is a valid run', (setting) => {
 
 test('a trial opens just before its crash, and lasts as long as it was measured to last', () => {
   const setting = settingOf('150-200');
-  const { text, from } = buildTrialScenario(setting, 7);
-  const read = readScenario(text);
-  if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  const { result } = runScenarioWithHistory(read.scenario, {});
+  const { text, from: measurementStart } = buildTrialScenario(setting, 7);
+  const parseResult = readScenario(text);
+  if (!parseResult.ok) throw new Error(JSON.stringify(parseResult.problems));
+  const { result } = runScenarioWithHistory(parseResult.scenario, {});
   expect(result.failures).toEqual([]);
   expect(result.run.options).toEqual(createTrialRun(setting, 7).options);
-  expect(result.run.commands.at(-1)).toMatchObject({ at: from.now, name: 'crash', args: { server: 1 } });
-  expect(result.end.now - from.now).toBe(measureTrial(setting, 7));
+  expect(result.run.commands.at(-1)).toMatchObject({ at: measurementStart.now, name: 'crash', args: { server: 1 } });
+  expect(result.end.now - measurementStart.now).toBe(measureTrial(setting, 7));
   expect(result.story.map(({ note }) => note)).toEqual([
     expect.stringMatching(/^S1 crashes\./),
     expect.stringMatching(/^All three followers have heard from the new leader, \d+ ms after the crash\.$/),
@@ -61,9 +61,9 @@ test('a trial opens just before its crash, and lasts as long as it was measured 
 test('only S4 or S5, which have the longest logs, can win', () => {
   for (let seed = 1; seed <= 30; seed++) {
     const { text } = buildTrialScenario(settingOf('150-155'), seed);
-    const read = readScenario(text);
-    if (!read.ok) throw new Error(JSON.stringify(read.problems));
-    const { history } = runScenarioWithHistory(read.scenario, {});
+    const parseResult = readScenario(text);
+    if (!parseResult.ok) throw new Error(JSON.stringify(parseResult.problems));
+    const { history } = runScenarioWithHistory(parseResult.scenario, {});
     const leaders = history.world.nodes.filter(
       ({ status, server }) => status === 'up' && server.volatile.role.name === 'leader',
     );

@@ -20,10 +20,10 @@ import type { TrialScenario } from '../types.ts';
 import type { TimeoutRangeSetting } from './settings.ts';
 import { trialText } from './text.ts';
 
-const SERVERS = 5;
-const LEADER = 1;
+const SERVER_COUNT = 5;
+const FIRST_LEADER = 1;
 /** The heartbeat interval is half of the minimum election timeout, as in the paper. */
-const HEARTBEAT = 75 * MS;
+const HEARTBEAT_INTERVAL = 75 * MS;
 /** The id of the random stream that picks the time of the crash. The simulator uses no stream with this id. */
 const CRASH_STREAM = 0x7fff_0000;
 
@@ -35,17 +35,17 @@ const CRASH_STREAM = 0x7fff_0000;
 const LOGS: readonly (readonly number[])[] = [[1], [1], [1], [1, 1], [1, 1, 1]];
 
 export function createTrialRun({ maxTimeout, timerJitter }: TimeoutRangeSetting, seed: number): Run {
-  const { options, ...run } = defaultRun(seed, SERVERS);
+  const { options, ...run } = defaultRun(seed, SERVER_COUNT);
   return {
     ...run,
     options: {
       ...options,
       noop: false,
-      // The paper measured a local network with SSDs. Here a candidate sends RequestVote while its own disk write is
-      // still in progress.
+      // The paper measured a local network with SSDs. A disk write takes up to `writeJitter` longer than usual, and a
+      // candidate sends RequestVote within `askWithin`, even if its own disk write is still in progress.
       writeJitter: 5 * MS,
       askWithin: 6 * MS,
-      // The settings of the simulator.
+      // `dials` holds the simulator's settings. The times are in microseconds.
       dials: {
         ...options.dials,
         latency: 300,
@@ -53,12 +53,12 @@ export function createTrialRun({ maxTimeout, timerJitter }: TimeoutRangeSetting,
         diskLatency: 5 * MS,
         electionTimeoutMin: 150 * MS,
         electionTimeoutMax: maxTimeout,
-        heartbeatInterval: HEARTBEAT,
+        heartbeatInterval: HEARTBEAT_INTERVAL,
         timerJitter,
       },
     },
     initial: LOGS.map((log, i) => ({ id: i + 1, currentTerm: 1, votedFor: 0, log })),
-    commands: [{ at: 0, after: SERVERS, name: 'timeout', args: { server: LEADER } }],
+    commands: [{ at: 0, after: SERVER_COUNT, name: 'timeout', args: { server: FIRST_LEADER } }],
   };
 }
 
@@ -68,21 +68,22 @@ export function createTrialRun({ maxTimeout, timerJitter }: TimeoutRangeSetting,
  */
 export function measureTrial(setting: TimeoutRangeSetting, seed: number): Micros | null {
   const world = worldBeforeCrash(setting, seed);
-  const from = world.now;
-  executeCommand(world, 'crash', { server: LEADER });
-  return runUntilLeaderIsKnown(world, from + setting.timeLimit) ? world.now - from : null;
+  const crashTime = world.now;
+  executeCommand(world, 'crash', { server: FIRST_LEADER });
+  return runUntilLeaderIsKnown(world, crashTime + setting.timeLimit) ? world.now - crashTime : null;
 }
 
 /** Returns the same trial as a scenario file, with notes at the start and the end of the measurement. */
 export function buildTrialScenario(setting: TimeoutRangeSetting, seed: number): TrialScenario {
   const world = worldBeforeCrash(setting, seed);
   const from = { events: world.events, now: world.now };
-  executeCommand(world, 'crash', { server: LEADER });
-  const crash = { at: world.now, after: world.takenNow };
+  executeCommand(world, 'crash', { server: FIRST_LEADER });
+  // A position is a time and the number of events that have already run at that time.
+  const crashPosition = { at: world.now, after: world.takenNow };
   const hasLeader = runUntilLeaderIsKnown(world, from.now + setting.timeLimit);
   const end = { at: world.now, after: world.takenNow };
   const notes = [
-    { ...crash, note: trialText.crash },
+    { ...crashPosition, note: trialText.crash },
     { ...end, note: hasLeader ? trialText.leaderKnown(world.now - from.now) : trialText.timedOut(setting.timeLimit) },
   ];
   const title = trialText.title(setting.label, seed);
@@ -95,15 +96,18 @@ export function buildTrialScenario(setting: TimeoutRangeSetting, seed: number): 
 function worldBeforeCrash(setting: TimeoutRangeSetting, seed: number): World {
   const world = createWorld(createTrialRun(setting, seed), { checks: false });
   while (takeEvent(world)!.timer !== 'heartbeat');
-  advanceTo(world, world.now + scaleRandom(drawRandom(seed, CRASH_STREAM, 0), HEARTBEAT - 1));
+  advanceTo(world, world.now + scaleRandom(drawRandom(seed, CRASH_STREAM, 0), HEARTBEAT_INTERVAL - 1));
   return world;
 }
 
-/** Runs until three servers follow the same leader. Returns false if that hasn't happened by `deadline`. */
+/**
+ * Runs until every server except the crashed leader and the new leader follows the new leader. Returns false if that
+ * hasn't happened by `deadline`.
+ */
 function runUntilLeaderIsKnown(world: World, deadline: Micros): boolean {
   let leader = 0;
   let term = 0;
-  let followers = 0;
+  let followerCount = 0;
   while (true) {
     const event = takeEvent(world)!;
     if (world.now > deadline) return false;
@@ -111,8 +115,8 @@ function runUntilLeaderIsKnown(world: World, deadline: Micros): boolean {
     if (becomesLeader(event)) {
       leader = event.server;
       term = event.after.persistent.currentTerm;
-      followers = 0;
-    } else if (startsFollowing(event, leader, term) && ++followers === SERVERS - 2) return true;
+      followerCount = 0;
+    } else if (startsFollowing(event, leader, term) && ++followerCount === SERVER_COUNT - 2) return true;
   }
   return false;
 }

@@ -18,26 +18,26 @@ export function rightAnswer(prompt: AnswerPrompt): LessonAnswer {
   }
 }
 
-/**
- * Returns the wrong answers that have their own feedback, followed by some that don't. `servers` is the cluster size.
- */
-export function wrongAnswers(prompt: AnswerPrompt, servers: number): readonly LessonAnswer[] {
-  const all = Array.from({ length: servers }, (_, i) => i + 1);
+/** Returns the wrong answers that have their own feedback, followed by some that don't. */
+export function wrongAnswers(prompt: AnswerPrompt, clusterSize: number): readonly LessonAnswer[] {
+  const serverIds = Array.from({ length: clusterSize }, (_, i) => i + 1);
   switch (prompt.kind) {
     case 'choice':
       return prompt.answers.flatMap(({ right }, option) => (right ? [] : [{ kind: 'choice', option }]));
     case 'server': {
-      const anticipated = (prompt.wrong ?? []).map(({ answer }) => [answer].flat());
-      const others = [...all.map((server) => [server]), all].filter((ids) => !isSameSet(ids, prompt.right));
-      return [...anticipated, ...others].map((ids) => ({ kind: 'server', servers: ids }));
+      const anticipatedAnswers = (prompt.wrong ?? []).map(({ answer }) => [answer].flat());
+      const otherAnswers = [...serverIds.map((server) => [server]), serverIds].filter(
+        (ids) => !isSameSet(ids, prompt.right),
+      );
+      return [...anticipatedAnswers, ...otherAnswers].map((ids) => ({ kind: 'server', servers: ids }));
     }
     case 'message':
-      return all
-        .map((from) => ({ type: 'AppendEntries' as const, from, to: (from % servers) + 1 }))
+      return serverIds
+        .map((from) => ({ type: 'AppendEntries' as const, from, to: (from % clusterSize) + 1 }))
         .filter((message) => !prompt.right.some((right) => right.from === message.from && right.to === message.to))
         .map((message) => ({ kind: 'message', message }));
     case 'entry':
-      return all
+      return serverIds
         .filter((server) => !prompt.right.some((entry) => entry.server === server && entry.index === 1))
         .map((server) => ({ kind: 'entry', server, index: 1 }));
     case 'log':

@@ -21,9 +21,9 @@ export interface LessonRun {
 export function playLessonRun(source: LessonRunSource): LessonRun {
   const text = 'text' in source ? source.text : findLibraryScenario(source.scenario)?.text;
   if (text === undefined) throw new Error(`There is no scenario “${'scenario' in source ? source.scenario : ''}”.`);
-  const read = readScenario(text);
-  if (!read.ok) throw new Error(read.problems.map(({ problem }) => problem).join(' '));
-  return toLessonRun(runScenarioWithHistory(read.scenario));
+  const parseResult = readScenario(text);
+  if (!parseResult.ok) throw new Error(parseResult.problems.map(({ problem }) => problem).join(' '));
+  return toLessonRun(runScenarioWithHistory(parseResult.scenario));
 }
 
 function toLessonRun({ result, history }: ScenarioWithHistory): LessonRun {
@@ -72,7 +72,7 @@ export function countAcknowledgedCopies(world: World, leader: number, index: num
   const node = world.nodes[leader - 1]!;
   const role = node.status === 'down' ? undefined : node.server.volatile.role;
   if (role?.name !== 'leader') throw new Error(`S${leader} is not a leader.`);
-  return role.matchIndex.filter((match, id) => id === leader || match >= index).length;
+  return role.matchIndex.filter((matchedIndex, id) => id === leader || matchedIndex >= index).length;
 }
 
 export const isInFlight = (world: World, { type, from, to }: MessageRef): boolean =>

@@ -4,7 +4,7 @@ import type { LessonAnswer, Lesson, LessonQuestion } from '../types.ts';
 import { playLessonRuns } from './lesson-runs.ts';
 
 export interface ScriptedReader {
-  answer(question: LessonQuestion, servers: number): LessonAnswer;
+  answer(question: LessonQuestion, clusterSize: number): LessonAnswer;
   /** Returns the option to choose for the observation question. `attempt` counts from 0. */
   observe(question: LessonQuestion, attempt: number): number;
 }
@@ -18,7 +18,7 @@ export function playThrough(lesson: Lesson, reader: ScriptedReader): readonly Le
   const path: LessonPosition[] = [];
   let position = startLesson(lesson);
   let currentEvent = -1;
-  let run = '';
+  let runName = '';
   while (position.phase !== 'ended') {
     path.push(position);
     if (path.length > 50 * lesson.steps.length)
@@ -27,12 +27,12 @@ export function playThrough(lesson: Lesson, reader: ScriptedReader): readonly Le
     const lessonRun = runs.get(target.run)!;
     const eventsAt = (marker: string) => lessonRun.worldAt(marker).events;
     const limit = target.limit === null ? Infinity : eventsAt(target.limit);
-    const from = target.run === run ? currentEvent : -1;
-    run = target.run;
+    const previousEvent = target.run === runName ? currentEvent : -1;
+    runName = target.run;
     if (target.from !== null) currentEvent = eventsAt(target.from);
     if (target.to !== null) {
       const targetEvent = eventsAt(target.to);
-      if (target.mode !== 'jump' && target.from === null && targetEvent < from) {
+      if (target.mode !== 'jump' && target.from === null && targetEvent < previousEvent) {
         throw new Error(
           `${describePosition(lesson, position)}: “${target.to}” is before the current event, so the step needs a jump.`,
         );
@@ -57,7 +57,7 @@ function nextPosition(
   lesson: Lesson,
   position: LessonPosition,
   reader: ScriptedReader,
-  servers: number,
+  clusterSize: number,
 ): LessonPosition {
   const { question } = lesson.steps[position.step]!;
   const { observed } = position;
@@ -69,7 +69,7 @@ function nextPosition(
     case 'doing':
       return reduceLesson(lesson, position, { kind: 'done' });
     case 'asking':
-      return reduceLesson(lesson, position, { kind: 'lock', answer: reader.answer(question!, servers) });
+      return reduceLesson(lesson, position, { kind: 'lock', answer: reader.answer(question!, clusterSize) });
     case 'observing':
       return reduceLesson(lesson, position, { kind: 'observe', option: reader.observe(question!, observed.length) });
     default:

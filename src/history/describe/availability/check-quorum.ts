@@ -11,10 +11,12 @@ export function quorumCheckHappenings(event: SimEvent): Happening[] {
   if (report === undefined) return [];
   const { heard = 0, needed = 0 } = report.facts;
   const group = quorumGroupOf(event, report.facts);
-  const withoutLeader = group.counted.includes(event.server) ? {} : { without: true as const };
-  const count = { heard, needed, ...groupField(group), ...withoutLeader };
+  const leaderExcludedField = group.counted.includes(event.server) ? {} : { without: true as const };
+  const countFields = { heard, needed, ...groupField(group), ...leaderExcludedField };
   const term = event.after!.persistent.currentTerm;
-  return [report.verdict === 'acted' ? { what: 'checksQuorum', ...count } : { what: 'resigns', ...count, term }];
+  return [
+    report.verdict === 'acted' ? { what: 'checksQuorum', ...countFields } : { what: 'resigns', ...countFields, term },
+  ];
 }
 
 /** The responses that a leader counted in the event; null if it did not check its quorum. */
@@ -22,19 +24,21 @@ export function responseTally(scene: EventScene): QuorumTally | null {
   const { before, after } = scene;
   const leader = leaderRoleIn(after) ?? leaderRoleIn(before);
   if (leader === null || reportOf(scene, 'CQ-1') === undefined) return null;
-  const { heard } = extrasIn(leaderRoleIn(before)!);
-  const slots = leader.matchIndex.map((_, id) => (id === before.id || heard.includes(id) ? 1 : 0));
-  return { slots, least: 1, index: 0 };
+  const { heard: respondingServers } = extrasIn(leaderRoleIn(before)!);
+  const responsesById = leader.matchIndex.map((_, id) => (id === before.id || respondingServers.includes(id) ? 1 : 0));
+  // A server counts if its slot is at least 1. `index` is 0, because no log entry is involved.
+  return { slots: responsesById, least: 1, index: 0 };
 }
 
 /** Notes that a leader that is no longer a voter does not count itself (MC-9). */
-const leaderNotCounted: FactReader = (scene, reported) =>
-  quorumGroupOf(scene, reported).counted.includes(scene.before.id) ? undefined : { without: 1 };
+const leaderNotCounted: FactReader = (scene, reportedFacts) =>
+  quorumGroupOf(scene, reportedFacts).counted.includes(scene.before.id) ? undefined : { without: 1 };
 
 export const CHECK_QUORUM_READERS: RuleReaders = {
   'CQ-1': {
     acted: leaderNotCounted,
     refused: leaderNotCounted,
-    broken: (scene, reported) => (didRuleAct(scene, 'CQ-1') ? lacksMajority(scene, reported, 'heard') : undefined),
+    broken: (scene, reportedFacts) =>
+      didRuleAct(scene, 'CQ-1') ? lacksMajority(scene, reportedFacts, 'heard') : undefined,
   },
 };

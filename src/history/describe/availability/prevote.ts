@@ -41,12 +41,12 @@ export function preVoteResponseHappenings(
   delivery: MessageDelivery,
   { voteGranted: granted }: PreVoteResponse,
 ): Happening[] {
-  const count = delivery.fired.find(({ rule }) => rule === 'PV-4');
+  const countReport = delivery.fired.find(({ rule }) => rule === 'PV-4');
   const { role } = delivery.before.volatile;
-  if (count === undefined || role.name !== 'preCandidate') return ignoredMessageHappenings(delivery);
-  const { votes, needed } = count.facts as { votes: number; needed: number };
+  if (countReport === undefined || role.name !== 'preCandidate') return ignoredMessageHappenings(delivery);
+  const { votes, needed } = countReport.facts as { votes: number; needed: number };
   const term = delivery.before.persistent.currentTerm + 1;
-  const group = quorumGroupOf(delivery, count.facts);
+  const group = quorumGroupOf(delivery, countReport.facts);
   return [
     { what: 'countsPreVote', from: delivery.from, granted, votes, needed, of: group.of, term, ...groupField(group) },
   ];
@@ -57,7 +57,7 @@ const requestFacts = onMessage('PreVoteRequest', ({ candidateId, term }) => ({ c
 export const PREVOTE_READERS: RuleReaders = {
   'PV-1': { acted: ({ before }) => ({ term: before.persistent.currentTerm + 1 }) },
   'PV-2': {
-    acted: (scene, reported) => requestFacts(scene, reported) ?? silentLeader(scene, reported),
+    acted: (scene, reportedFacts) => requestFacts(scene, reportedFacts) ?? silentLeader(scene, reportedFacts),
     refused: senderFactReader('candidateId'),
     broken: onMessage('PreVoteRequest', ({ candidateId, term }, scene) => {
       const { currentTerm, votedFor } = scene.before.persistent;
@@ -76,10 +76,10 @@ export const PREVOTE_READERS: RuleReaders = {
     }),
   },
   'PV-4': {
-    broken: (scene, reported) => {
+    broken: (scene, reportedFacts) => {
       if (!didRuleAct(scene, 'PV-4')) return undefined;
       if (scene.envelope?.body.type === 'PreVoteRequest') return { candidateId: scene.envelope.from };
-      return lacksMajority(scene, reported, 'votes');
+      return lacksMajority(scene, reportedFacts, 'votes');
     },
   },
 };

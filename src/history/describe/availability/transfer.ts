@@ -14,8 +14,8 @@ import type { Happening } from '../happening.ts';
 export function transferStartHappenings({ fired, command }: SimEvent): Happening[] {
   if (command?.name !== 'transfer') return [];
   const to = Number(command.args['to']);
-  const started: Happening = { what: 'transfersLeadership', to };
-  return fired.some(({ rule }) => rule === 'LT-3') ? [started, { what: 'sendsTimeoutNow', to }] : [started];
+  const transferStart: Happening = { what: 'transfersLeadership', to };
+  return fired.some(({ rule }) => rule === 'LT-3') ? [transferStart, { what: 'sendsTimeoutNow', to }] : [transferStart];
 }
 
 /** Describes the TimeoutNow that the leader sends when a response shows that the target is up to date (LT-3). */
@@ -61,9 +61,9 @@ export const TRANSFER_READERS: RuleReaders = {
   },
   'LT-3': {
     // This rule fires both at the leader that sends TimeoutNow and at the target that receives it.
-    acted: (scene, reported) =>
+    acted: (scene, reportedFacts) =>
       scene.envelope?.body.type === 'TimeoutNowRequest'
-        ? senderFactReader('leaderId')(scene, reported)
+        ? senderFactReader('leaderId')(scene, reportedFacts)
         : { transferee: targetOf(scene) },
     refused: senderFactReader('leaderId'),
     rejectedFor: () => 'role',

@@ -12,6 +12,7 @@ export function clientHappenings(event: SimEvent): ClientHappening[] {
   if (event.command?.name === 'duplicate') return [];
   if (operation === null) return responseHappenings(event, () => 'tooLate');
   const { outcome, returnedBy } = operation;
+  // While `search` is 'looks', the client is pausing before it tries another server, and sends nothing.
   if (outcome === 'pending')
     return [
       ...(operation.search === 'looks' ? [] : [sendHappening(event, operation)]),
@@ -43,24 +44,42 @@ function classifyResponse({ answer: { status }, remark }: ClientResponse): Respo
 }
 
 function sendHappening({ kind, at, since }: SimEvent, operation: SimOperation): ClientHappening {
-  const { client, asked: to, attempts: attempt, way: readMode, search, registers, clientId } = operation;
+  const {
+    client,
+    asked: to,
+    attempts: attempt,
+    way: readMode,
+    search: clientPhase,
+    registers: isRegistering,
+    clientId,
+  } = operation;
   const command = clientCommandText(operation.command);
-  if (search === 'queued') return { what: 'clientQueues', client, command };
-  if (registers) return { what: 'clientRegisters', client, to, command };
-  if (search === 'repeats' && operation.retries > 0) {
-    const as = readMode !== null ? 'read' : clientId === 0 ? 'unnumbered' : 'numbered';
-    return { what: 'clientRetries', client, to, command, waited: kind === 'client' ? at - since : 0, as };
+  if (clientPhase === 'queued') return { what: 'clientQueues', client, command };
+  if (isRegistering) return { what: 'clientRegisters', client, to, command };
+  if (clientPhase === 'repeats' && operation.retries > 0) {
+    const requestKind = readMode !== null ? 'read' : clientId === 0 ? 'unnumbered' : 'numbered';
+    return { what: 'clientRetries', client, to, command, waited: kind === 'client' ? at - since : 0, as: requestKind };
   }
   if (readMode !== null)
     return { what: 'clientReads', client, to, key: String(operation.command['key']), way: readMode, attempt };
   // The earlier request for a session does not count as an attempt to send the command.
-  return { what: 'clientSends', client, to, command, attempt: search === 'asks' ? 1 : attempt };
+  return { what: 'clientSends', client, to, command, attempt: clientPhase === 'asks' ? 1 : attempt };
 }
 
 function endHappening(operation: SimOperation, outcome: Exclude<SimOperation['outcome'], 'pending'>): ClientHappening {
-  const { client, command, way: readMode, result, remark, asked: from, index, attempts, registers } = operation;
+  const {
+    client,
+    command,
+    way: readMode,
+    result,
+    remark,
+    asked: from,
+    index,
+    attempts,
+    registers: isRegistering,
+  } = operation;
   if (readMode === null) {
-    const session = remark === 'repeated' || remark === 'expired' ? remark : registers && 'none';
+    const session = remark === 'repeated' || remark === 'expired' ? remark : isRegistering && 'none';
     return {
       what: 'clientEnds',
       client,

@@ -39,11 +39,13 @@ export function readIndexResponseHappenings(
 
 /** Describes a read that started waiting or changed phase. If several did, only the last is described. */
 function waitingReadHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
-  const read = waitingReadsOf(after).findLast((waiting) => !waitingReadsOf(before).includes(waiting));
+  const read = waitingReadsOf(after).findLast((waitingRead) => !waitingReadsOf(before).includes(waitingRead));
   if (read === undefined) return [];
-  const { request: _, ...wait } = read;
+  const { request: _, ...waitFields } = read;
   const client = event.envelope === null ? 0 : clientOfEnvelope(event.envelope);
-  return [{ what: 'holdsRead', client, leader: after.volatile.leaderId, noLease: noLeaseReasonOf(event), ...wait }];
+  return [
+    { what: 'holdsRead', client, leader: after.volatile.leaderId, noLease: noLeaseReasonOf(event), ...waitFields },
+  ];
 }
 
 function roundCountHappenings(event: SimEvent, after: Server): Happening[] {
@@ -52,13 +54,13 @@ function roundCountHappenings(event: SimEvent, after: Server): Happening[] {
   if (read === undefined || envelope?.body.type !== 'AppendEntriesResponse') return [];
   const { term, round = 0 } = envelope.body;
   if (term !== after.persistent.currentTerm || didRuleAct(event, 'RI-2') || didRuleAct(event, 'RI-3')) return [];
-  const { agreed, needed } = countRound(after, read.round, options);
+  const { agreed: responseCount, needed } = countRound(after, read.round, options);
   return [
     {
       what: 'countsRound',
       from: envelope.from,
       round: read.round,
-      lacking: needed - agreed,
+      lacking: needed - responseCount,
       isOld: round < read.round,
     },
   ];
@@ -68,13 +70,13 @@ function roundCountHappenings(event: SimEvent, after: Server): Happening[] {
  * Describes the leader's replies to followers: each ReadIndex request that is no longer waiting got a reply (RI-5).
  */
 function followerReplyHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
-  const ended = [...waitingReadsOf(before), ...readIndexRequestIn(event)];
+  const finishedReads = [...waitingReadsOf(before), ...readIndexRequestIn(event)];
   for (const { request, follower } of waitingReadsOf(after)) {
     // The network may have duplicated a request. The leader replies to the older copy first.
-    const position = ended.findLastIndex((read) => read.request === request && read.follower === follower);
-    if (position >= 0) ended.splice(position, 1);
+    const position = finishedReads.findLastIndex((read) => read.request === request && read.follower === follower);
+    if (position >= 0) finishedReads.splice(position, 1);
   }
-  return ended
+  return finishedReads
     .filter(({ follower }) => follower !== NOBODY)
     .map(({ follower, waitsFor, readIndex }) => {
       const savedIndex = waitsFor === 'round' ? readIndex : after.volatile.commitIndex;
@@ -97,8 +99,8 @@ export const READ_READERS: RuleReaders = {
     rejectedFor: () => 'election',
   },
   'RI-3': {
-    broken: (scene, { heard = 0, needed = 0 }) =>
-      didRuleAct(scene, 'RI-3') && !rules.stillLeads(heard, needed) ? { needed } : undefined,
+    broken: (scene, { heard: responseCount = 0, needed = 0 }) =>
+      didRuleAct(scene, 'RI-3') && !rules.stillLeads(responseCount, needed) ? { needed } : undefined,
   },
   'RI-5': { refused: senderFactReader('follower') },
 };

@@ -10,20 +10,22 @@ import type { SimEvent } from '../../../sim/state/types.ts';
 type HappeningOf<What extends ServingHappening['what']> = Extract<ServingHappening, { what: What }>;
 
 export const responseHappenings = (event: SimEvent): ServingHappening[] =>
-  event.served.map((served) => describeResponse(event, served));
+  event.served.map((servedRequest) => describeResponse(event, servedRequest));
 
-function describeResponse(event: SimEvent, served: ServedRequest): ServingHappening {
-  const { client, command, way: readMode } = served.asked;
-  const { answer, result, remark } = served.told;
+function describeResponse(event: SimEvent, servedRequest: ServedRequest): ServingHappening {
+  // `asked` is the client's request, and `told` is the server's response.
+  const { client, command, way: readMode } = servedRequest.asked;
+  const { answer, result, remark } = servedRequest.told;
   const text = clientCommandText(command);
   if (answer.status === 'notLeader') {
     const leader = answer.leaderId;
-    if (readMode !== undefined) return { what: 'rejectsRead', client, leader, because: rejectionReason(event, served) };
+    if (readMode !== undefined)
+      return { what: 'rejectsRead', client, leader, because: rejectionReason(event, servedRequest) };
     const transferee = blockingTransferTarget(event);
     return { what: 'redirectsClient', client, leader, command: text, ...(transferee !== undefined && { transferee }) };
   }
   if (answer.status === 'unknown' || command['op'] !== 'get')
-    return { what: 'answersClient', client, command: text, status: statusOf(served), result };
+    return { what: 'answersClient', client, command: text, status: statusOf(servedRequest), result };
   const value = remark === 'noValue' ? null : result;
   return {
     what: 'answersRead',
@@ -31,7 +33,7 @@ function describeResponse(event: SimEvent, served: ServedRequest): ServingHappen
     key: String(command['key']),
     value,
     index: answer.index,
-    by: servedBy(event, served),
+    by: servedBy(event, servedRequest),
   };
 }
 
@@ -42,22 +44,22 @@ function statusOf({ asked, told: { answer, remark } }: ServedRequest): Happening
 }
 
 /** Returns what the read was waiting for before this event, or undefined if the read has just arrived. */
-function waitedFor({ before, envelope }: SimEvent, { asked }: ServedRequest) {
+function previousWaitOf({ before, envelope }: SimEvent, { asked }: ServedRequest) {
   if (envelope?.body === asked) return undefined;
   return waitingReadsOf(before!).find(({ request }) => request === asked.request)?.waitsFor;
 }
 
-function servedBy(event: SimEvent, served: ServedRequest): HappeningOf<'answersRead'>['by'] {
-  const { way: readMode = 'log' } = served.asked;
-  const waited = waitedFor(event, served);
-  if (waited === 'apply') return 'applying';
-  if (waited === 'leader') return 'follower';
+function servedBy(event: SimEvent, servedRequest: ServedRequest): HappeningOf<'answersRead'>['by'] {
+  const { way: readMode = 'log' } = servedRequest.asked;
+  const previousWait = previousWaitOf(event, servedRequest);
+  if (previousWait === 'apply') return 'applying';
+  if (previousWait === 'leader') return 'follower';
   // A leader falls back to ReadIndex when it receives a follower read or has no valid lease.
   return readMode === 'follower' || (readMode === 'lease' && !event.fired.some(isLeaseRead)) ? 'readIndex' : readMode;
 }
 
-function rejectionReason(event: SimEvent, served: ServedRequest): HappeningOf<'rejectsRead'>['because'] {
-  const waited = waitedFor(event, served);
-  if (waited !== undefined && waitingReadsOf(event.after!).length === MAX_WAITING_READS) return 'tooMany';
-  return waited === 'leader' ? 'noReadIndex' : 'notLeader';
+function rejectionReason(event: SimEvent, servedRequest: ServedRequest): HappeningOf<'rejectsRead'>['because'] {
+  const previousWait = previousWaitOf(event, servedRequest);
+  if (previousWait !== undefined && waitingReadsOf(event.after!).length === MAX_WAITING_READS) return 'tooMany';
+  return previousWait === 'leader' ? 'noReadIndex' : 'notLeader';
 }

@@ -8,25 +8,33 @@ import type { RuleReaders } from '../core/rule-reader.ts';
 import { didRuleAct, onMessage } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 
-/** Relies on one rule report, in log order, for each command from `first` to `last` that has a sequence number. */
-export function sessionHappenings({ fired }: SimEvent, log: Log, first: Index, last: Index): Happening[] {
-  const commands = numberedCommands(log, first, last);
+/** Relies on one rule report, in log order, for each command in the index range that has a sequence number. */
+export function sessionHappenings({ fired }: SimEvent, log: Log, firstIndex: Index, lastIndex: Index): Happening[] {
+  const commands = numberedCommands(log, firstIndex, lastIndex);
   return fired.flatMap(({ rule, verdict, facts: { clientId: session = 0 } }): Happening[] => {
     if (rule === 'CL-2') return [{ what: 'opensSession', session }];
     if (rule === 'CL-5') return [{ what: 'expiresSession', session }];
     if (rule !== 'CL-3' && rule !== 'CL-4' && rule !== 'CL-7') return [];
-    const { value } = commands.next();
-    if (verdict === 'acted' || value === undefined) return [];
-    return [{ what: 'skipsCommand', index: value.index, command: clientCommandText(value.command), session, rule }];
+    const { value: nextCommand } = commands.next();
+    if (verdict === 'acted' || nextCommand === undefined) return [];
+    return [
+      {
+        what: 'skipsCommand',
+        index: nextCommand.index,
+        command: clientCommandText(nextCommand.command),
+        session,
+        rule,
+      },
+    ];
   });
 }
 
 export function* numberedCommands(
   log: Log,
-  first: Index,
-  last: Index,
+  firstIndex: Index,
+  lastIndex: Index,
 ): Generator<{ index: Index; command: Command }, undefined> {
-  for (let index = first; index <= last; index++) {
+  for (let index = firstIndex; index <= lastIndex; index++) {
     const payload = entryAt(log, index)?.payload;
     if (payload?.kind === 'command' && serialOf(payload.command) !== null) yield { index, command: payload.command };
   }

@@ -36,12 +36,12 @@ export function quorumGroupOf(event: ServerTransition, { outgoing }: Facts, inde
   // off, it can even begin and end within one event.
   const members =
     groups[outgoing ?? 0] ?? rules.groups(configurationOf(event.after!, event.options))[outgoing!] ?? groups[0]!;
-  const found = {
+  const quorumGroup = {
     counted: rules.counted(members, event.before!.id),
     of: members.length,
     needed: rules.quorum(members),
   };
-  return outgoing === undefined ? found : { ...found, group: outgoing === 1 ? 'old' : 'new' };
+  return outgoing === undefined ? quorumGroup : { ...quorumGroup, group: outgoing === 1 ? 'old' : 'new' };
 }
 
 /** Returns the `group` field for a happening, or an empty object outside joint consensus. */
@@ -62,15 +62,16 @@ export function nonVoterField(
 }
 
 /**
- * Returns the facts if fewer than a majority agreed, and otherwise undefined. `name` is the fact that holds the count.
+ * Returns the facts if fewer than a majority agreed, and otherwise undefined. `countFact` names the fact that holds the
+ * count.
  */
 export function lacksMajority(
   event: ServerTransition,
-  reported: Facts,
-  name: string,
+  reportedFacts: Facts,
+  countFact: string,
   index: Index = 0,
 ): Facts | undefined {
-  const { of: groupSize } = quorumGroupOf(event, reported, index);
-  const agreed = reported[name] ?? 0;
-  return agreed < majorityOf({ length: groupSize }) ? { [name]: agreed, of: groupSize } : undefined;
+  const { of: groupSize } = quorumGroupOf(event, reportedFacts, index);
+  const agreedCount = reportedFacts[countFact] ?? 0;
+  return agreedCount < majorityOf({ length: groupSize }) ? { [countFact]: agreedCount, of: groupSize } : undefined;
 }

@@ -5,7 +5,7 @@ import type { Persistent } from '../../../raft/core/types.ts';
 import type { FactReader } from './scene.ts';
 
 export interface RuleReader {
-  /** The values that the rule looked at, beyond those in its report. */
+  /** These read the values that a report omits, for a rule that took effect or that rejected something. */
   readonly acted?: FactReader;
   readonly refused?: FactReader;
   /** The facts that show that a server broke the rule; undefined if the published rule would have done the same. */
@@ -18,7 +18,10 @@ export interface RuleReader {
 
 export type RuleReaders = Readonly<Partial<Record<RuleId, RuleReader>>>;
 
-/** `prevEntry`: the entry at prevLogIndex. `election`: the server's own. `transfer`: a leadership transfer under way. */
+/**
+ * The part of a server's state that a rule checked. `prevEntry` is the entry at prevLogIndex, `election` is the server's
+ * own election, and `transfer` is a leadership transfer in progress.
+ */
 export type DecidingState =
   | 'term'
   | 'role'

@@ -25,7 +25,7 @@ export interface EventScene {
   readonly options: Options;
 }
 
-export type FactReader = (scene: EventScene, reported: Facts) => Facts | undefined;
+export type FactReader = (scene: EventScene, reportedFacts: Facts) => Facts | undefined;
 type Body<Type extends Envelope['body']['type']> = Extract<Envelope['body'], { type: Type }>;
 
 /** Returns the rule's report, or undefined if the rule did not fire. */
@@ -67,10 +67,10 @@ export function recipientsOf(
 /** Returns a reader that runs only for messages of the given type. */
 export function onMessage<Type extends Envelope['body']['type']>(
   type: Type,
-  read: (body: Body<Type>, scene: EventScene, reported: Facts) => Facts | undefined,
+  read: (body: Body<Type>, scene: EventScene, reportedFacts: Facts) => Facts | undefined,
 ): FactReader {
-  return (scene, reported) =>
-    scene.envelope?.body.type === type ? read(scene.envelope.body as Body<Type>, scene, reported) : undefined;
+  return (scene, reportedFacts) =>
+    scene.envelope?.body.type === type ? read(scene.envelope.body as Body<Type>, scene, reportedFacts) : undefined;
 }
 
 export const onRequestVote = (

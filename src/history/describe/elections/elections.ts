@@ -26,8 +26,8 @@ export function voteRequestHappenings(
   if (rejection !== null)
     return [{ what: 'deniesVote', candidate, term, rule: rejection.rule, facts: rejection.facts }];
   const { currentTerm, votedFor } = delivery.before.persistent;
-  const again = votedFor === candidate && currentTerm === delivery.after.persistent.currentTerm;
-  return [{ what: 'votes', candidate, term, again }];
+  const isRepeatedVote = votedFor === candidate && currentTerm === delivery.after.persistent.currentTerm;
+  return [{ what: 'votes', candidate, term, again: isRepeatedVote }];
 }
 
 export function voteResponseHappenings(
@@ -35,25 +35,25 @@ export function voteResponseHappenings(
   { voteGranted: granted, term }: RequestVoteResponse,
 ): Happening[] {
   const { from, before, fired } = delivery;
-  const count = fired.find(({ rule }) => rule === 'EL-3');
+  const countReport = fired.find(({ rule }) => rule === 'EL-3');
   const { role } = before.volatile;
-  if (count === undefined || role.name !== 'candidate') return ignoredMessageHappenings(delivery);
-  const { votes, needed } = count.facts as { votes: number; needed: number };
-  const group = quorumGroupOf(delivery, count.facts);
+  if (countReport === undefined || role.name !== 'candidate') return ignoredMessageHappenings(delivery);
+  const { votes, needed } = countReport.facts as { votes: number; needed: number };
+  const group = quorumGroupOf(delivery, countReport.facts);
   return [{ what: 'countsVote', from, granted, votes, needed, of: group.of, term, ...groupField(group) }];
 }
 
 /** A message brought a higher term or started an election, or a candidate won. */
 export function termAndRoleHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
   const { envelope, fired } = event;
-  const found: Happening[] = [];
+  const happenings: Happening[] = [];
   const { currentTerm: term } = after.persistent;
   const previousRole = before.volatile.role.name;
   if (envelope !== null && term > before.persistent.currentTerm) {
     // A message starts an election if it completes a majority of pre-votes or is a TimeoutNow (LT-3).
     const startsElection = fired.some(({ rule }) => rule === 'EL-1');
     const trigger = envelope.body.type === 'TimeoutNowRequest' ? { asked: envelope.from } : { preVoted: true as const };
-    found.push(
+    happenings.push(
       startsElection
         ? { what: 'startsElection', term, waited: 0, again: false, ...trigger }
         : { what: 'adoptsTerm', term, from: envelope.from, was: previousRole },
@@ -61,12 +61,18 @@ export function termAndRoleHappenings(event: SimEvent, before: Server, after: Se
   }
   const { role } = after.volatile;
   if (role.name === 'leader' && previousRole !== 'leader') {
-    const won = fired.find(({ rule, verdict }) => rule === 'EL-3' && verdict === 'acted');
-    const { of: groupSize, group } = quorumGroupOf(event, won?.facts ?? {});
+    const winReport = fired.find(({ rule, verdict }) => rule === 'EL-3' && verdict === 'acted');
+    const { of: groupSize, group } = quorumGroupOf(event, winReport?.facts ?? {});
     const jointField = group === undefined ? {} : { both: true as const };
-    found.push({ what: 'becomesLeader', term, votes: won?.facts['votes'] ?? 0, of: groupSize, ...jointField });
+    happenings.push({
+      what: 'becomesLeader',
+      term,
+      votes: winReport?.facts['votes'] ?? 0,
+      of: groupSize,
+      ...jointField,
+    });
   }
-  return found;
+  return happenings;
 }
 
 /**
@@ -74,11 +80,11 @@ export function termAndRoleHappenings(event: SimEvent, before: Server, after: Se
  * and the election restriction, because they show why the winner's log was good enough. Otherwise it is the vote count.
  */
 export function findDecisiveElectionEvent(
-  won: SimEvent,
+  winningEvent: SimEvent,
   events: readonly SimEvent[],
 ): { event: SimEvent; rule: RuleId } {
-  const vote = events.find(({ id, server }) => id === won.cause && server !== won.server);
-  return vote === undefined ? { event: won, rule: 'EL-3' } : { event: vote, rule: 'RV-3' };
+  const vote = events.find(({ id, server }) => id === winningEvent.cause && server !== winningEvent.server);
+  return vote === undefined ? { event: winningEvent, rule: 'EL-3' } : { event: vote, rule: 'RV-3' };
 }
 
 /** The votes or pre-votes that were counted in the event; null if none were. */
@@ -95,26 +101,29 @@ function ballotsIn(scene: EventScene): readonly number[] {
   const { before, envelope, options } = scene;
   const { body } = envelope ?? {};
   const response = body?.type === 'RequestVoteResponse' || body?.type === 'PreVoteResponse' ? body : null;
-  const isNew =
+  const isNewCampaign =
     response === null && (['EL-1', 'EL-4', 'PV-1'] as const).some((rule) => reportOf(scene, rule) !== undefined);
   const { role } = before.volatile;
-  const earlier = !isNew && (role.name === 'candidate' || role.name === 'preCandidate') ? role.votes : [];
+  const earlierVotes = !isNewCampaign && (role.name === 'candidate' || role.name === 'preCandidate') ? role.votes : [];
   const from = response === null ? before.id : envelope!.from;
-  const slots = Array.from({ length: Math.max(earlier.length, from + 1) }, (_, id) => (earlier[id] === 1 ? 1 : 0));
-  slots[from] = options.rules.ballot(earlier[from] ?? 0, response === null || response.voteGranted) === 1 ? 1 : 0;
-  return slots;
+  const ballots = Array.from({ length: Math.max(earlierVotes.length, from + 1) }, (_, id) =>
+    earlierVotes[id] === 1 ? 1 : 0,
+  );
+  ballots[from] =
+    options.rules.ballot(earlierVotes[from] ?? 0, response === null || response.voteGranted) === 1 ? 1 : 0;
+  return ballots;
 }
 
-const candidate = senderFactReader('candidateId');
+const candidateReader = senderFactReader('candidateId');
 
 export const ELECTION_READERS: RuleReaders = {
   'RV-1': {
-    refused: candidate,
+    refused: candidateReader,
     rejectedFor: () => 'term',
   },
   'RV-2': {
     acted: onRequestVote(({ candidateId, term }) => ({ candidateId, term })),
-    refused: candidate,
+    refused: candidateReader,
     broken: onRequestVote(({ candidateId, term }, scene) => {
       const { votedFor, currentTerm } = scene.before.persistent;
       const mayVote = term > currentTerm || rules.mayVote(votedFor, candidateId);
@@ -125,29 +134,34 @@ export const ELECTION_READERS: RuleReaders = {
   'RV-3': {
     acted: onRequestVote(({ candidateId, lastLogTerm, lastLogIndex }, { before }) => {
       const { log } = before.persistent;
-      const own = { ownLastLogTerm: lastTerm(log), ownLastLogIndex: lastIndex(log) };
-      return { candidateId, lastLogTerm, lastLogIndex, ...own };
+      const ownLogFacts = { ownLastLogTerm: lastTerm(log), ownLastLogIndex: lastIndex(log) };
+      return { candidateId, lastLogTerm, lastLogIndex, ...ownLogFacts };
     }),
-    refused: candidate,
+    refused: candidateReader,
     broken: (scene) => {
       const { body } = scene.envelope ?? {};
       if (body?.type !== 'RequestVoteRequest' && body?.type !== 'PreVoteRequest') return undefined;
       const { candidateId, lastLogTerm, lastLogIndex } = body;
       const { log } = scene.before.persistent;
-      const own = { ownLastLogTerm: lastTerm(log), ownLastLogIndex: lastIndex(log) };
+      const ownLogFacts = { ownLastLogTerm: lastTerm(log), ownLastLogIndex: lastIndex(log) };
       const wasDenied = reportOf(scene, 'RV-3')?.verdict === 'refused';
       // A server that grants a pre-vote has also compared the logs.
       if (!wasDenied && !didRuleAct(scene, 'RV-3') && !didRuleAct(scene, 'PV-2')) return undefined;
-      const upToDate = rules.upToDate(lastLogTerm, lastLogIndex, own.ownLastLogTerm, own.ownLastLogIndex);
+      const upToDate = rules.upToDate(
+        lastLogTerm,
+        lastLogIndex,
+        ownLogFacts.ownLastLogTerm,
+        ownLogFacts.ownLastLogIndex,
+      );
       if (wasDenied !== upToDate) return undefined;
-      return upToDate ? { candidateId } : { candidateId, lastLogTerm, lastLogIndex, ...own };
+      return upToDate ? { candidateId } : { candidateId, lastLogTerm, lastLogIndex, ...ownLogFacts };
     },
     rejectedFor: () => 'lastEntry',
   },
   'RV-4': { acted: onRequestVote(({ candidateId, term }) => ({ candidateId, term })) },
   'RV-5': {
     acted: onRequestVote(({ candidateId }) => ({ candidateId })),
-    refused: candidate,
+    refused: candidateReader,
     broken: onRequestVote((_, scene) => {
       const deniesVote = scene.happenings.some(({ what }) => what === 'deniesVote');
       return deniesVote && didRuleAct(scene, 'RV-5') ? {} : undefined;
@@ -163,7 +177,8 @@ export const ELECTION_READERS: RuleReaders = {
     },
   },
   'EL-3': {
-    broken: (scene, reported) => (didRuleAct(scene, 'EL-3') ? lacksMajority(scene, reported, 'votes') : undefined),
+    broken: (scene, reportedFacts) =>
+      didRuleAct(scene, 'EL-3') ? lacksMajority(scene, reportedFacts, 'votes') : undefined,
   },
   'EL-4': {
     acted: ({ before, after }) => ({

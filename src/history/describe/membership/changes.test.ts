@@ -13,5 +13,5 @@ test('counts replicas in the new configuration when demoting a voter lets the le
   ]);
   const { happenings, fired } = describeEvent(issueCommand(history, 'demote', { server: 4 }));
   expect(happenings).toContainEqual({ what: 'commits', first: 3, last: 3, copies: 2, of: 3, term: 1 });
-  expect(fired.filter(({ off }) => off)).toEqual([]);
+  expect(fired.filter(({ off: isBroken }) => isBroken)).toEqual([]);
 });

@@ -24,7 +24,7 @@ import type { Happening } from '../happening.ts';
 /** `after` must be the server's state before any log compaction in this event. */
 export function membershipHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
   return [
-    ...event.fired.flatMap((fired) => describeReport(event, fired, before, after)),
+    ...event.fired.flatMap((report) => describeReport(event, report, before, after)),
     ...learnedConfiguration(event, before, after),
   ];
 }
@@ -121,6 +121,7 @@ export const MEMBERSHIP_READERS: RuleReaders = {
       ({ was, is }, scene) => {
         const [newServer] = is.voters.filter((server) => server !== scene.before.id && !was.voters.includes(server));
         const leader = leaderRoleIn(scene.before);
+        // `isLevel` means that the new servers have caught up with the leader's log.
         const isCaughtUp =
           (leader && extrasIn(leader).catchUp?.isLevel) === true || reportOf(scene, 'MC-7') !== undefined;
         return newServer === undefined || isCaughtUp ? undefined : { server: newServer };
@@ -164,14 +165,14 @@ function onConfigurationChange(
       const log = logAt(scene, index);
       const payload = entryAt(log, index)?.payload;
       if (payload?.kind !== 'configuration') continue;
-      const committed = committedBy(scene, report);
+      const commitIndex = committedBy(scene, report);
       const change = {
         index,
         previous: (configurationEntryUpTo(log, index - 1) ?? log.base).index,
         was: configurationAt(log, index - 1, scene.options),
         is: payload.configuration,
-        committed,
-        committedTerm: termAt(log, committed),
+        committed: commitIndex,
+        committedTerm: termAt(log, commitIndex),
       };
       const facts = read(change, scene);
       if (facts !== undefined) return facts;
@@ -187,6 +188,6 @@ const logAt = ({ uncompacted, after }: EventScene, index: Index): Log =>
 
 /** Returns commitIndex at the time of the report, ignoring what the same event committed later. */
 function committedBy({ fired, before }: EventScene, report: Fired): Index {
-  const earlier = fired.slice(0, fired.indexOf(report)).filter(advancesCommit);
-  return earlier.at(-1)?.facts['to'] ?? before.volatile.commitIndex;
+  const earlierCommits = fired.slice(0, fired.indexOf(report)).filter(advancesCommit);
+  return earlierCommits.at(-1)?.facts['to'] ?? before.volatile.commitIndex;
 }

@@ -20,24 +20,25 @@ export const JOINT_QUORUM_READERS: RuleReaders = {
 };
 
 /** Whether the rules count the voters of C_old during joint consensus, either separately or merged with C_new. */
-const countsOldVoters = ({ options }: EventScene): boolean => votersBy(options.rules).includes(OLD_VOTER);
+const countsOldVoters = ({ options }: EventScene): boolean => countedVoters(options.rules).includes(OLD_VOTER);
 
-const votersBy = (ruleSet: Rules): readonly ServerId[] =>
+/** Applies the rules to a sample joint configuration, in which C_old is only `OLD_VOTER` and C_new is only S2. */
+const countedVoters = (ruleSet: Rules): readonly ServerId[] =>
   ruleSet.groups({ voters: [2], outgoing: [OLD_VOTER], learners: [] }).flat();
 const OLD_VOTER = 1;
 
 /**
  * Recounts the event's votes, responses or replicas with the published rule. Returns facts only if the outcome differs.
  */
-function recount(scene: EventScene, published: Partial<Rules>): Facts | undefined {
+function recount(scene: EventScene, publishedRules: Partial<Rules>): Facts | undefined {
   const tally = copyTally(scene) ?? responseTally(scene) ?? voteTally(scene);
   if (tally === null) return undefined;
   const members = configurationUsedFor(scene, tally.index);
   const count = (ruleSet: Rules): QuorumCount =>
     countQuorum(tally.slots, tally.least, ruleSet.groups(members), scene.before.id, ruleSet);
-  const publishedCount = count({ ...scene.options.rules, ...published });
+  const publishedCount = count({ ...scene.options.rules, ...publishedRules });
   if (hasQuorum(count(scene.options.rules)) === hasQuorum(publishedCount)) return undefined;
   if (hasQuorum(publishedCount)) return { enough: 1 };
-  const { agreed, group } = publishedCount;
-  return { agreed, of: (group === 1 ? members.outgoing : members.voters).length, outgoing: group };
+  const { agreed: agreedCount, group } = publishedCount;
+  return { agreed: agreedCount, of: (group === 1 ? members.outgoing : members.voters).length, outgoing: group };
 }

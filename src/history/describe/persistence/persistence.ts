@@ -5,10 +5,11 @@ import type { Server } from '../../../raft/core/types.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { didRuleAct, type EventScene, leaderRoleIn } from '../core/scene.ts';
 
-const lostTail = onRestart(({ persistent, volatile }, after) => {
-  const last = lastIndex(persistent.log);
-  const lost = volatile.writes.log <= volatile.writes.written && lastIndex(after.persistent.log) < last;
-  return lost ? { lost: last } : undefined;
+const lostEntriesReader = onRestart(({ persistent, volatile }, after) => {
+  const lastLogIndex = lastIndex(persistent.log);
+  // `writes` holds the sequence numbers of the last log write, the last term write and the last completed write.
+  const isTailLost = volatile.writes.log <= volatile.writes.written && lastIndex(after.persistent.log) < lastLogIndex;
+  return isTailLost ? { lost: lastLogIndex } : undefined;
 });
 
 export const PERSISTENCE_READERS: RuleReaders = {
@@ -28,8 +29,8 @@ export const PERSISTENCE_READERS: RuleReaders = {
     }),
     broken: onRestart(({ persistent, volatile }, after) => {
       const { currentTerm, votedFor } = persistent;
-      const forgotten = after.persistent.currentTerm === currentTerm && after.persistent.votedFor !== votedFor;
-      return volatile.writes.term <= volatile.writes.written && forgotten ? { votedFor, currentTerm } : undefined;
+      const isVoteLost = after.persistent.currentTerm === currentTerm && after.persistent.votedFor !== votedFor;
+      return volatile.writes.term <= volatile.writes.written && isVoteLost ? { votedFor, currentTerm } : undefined;
     }),
   },
   'PS-3': {
@@ -39,7 +40,7 @@ export const PERSISTENCE_READERS: RuleReaders = {
         ? { lastLogIndex: lastIndex(after.persistent.log) }
         : { matchIndex: leader.matchIndex[after.id] ?? 0 };
     },
-    broken: (scene) => lostTail(scene) ?? unwrittenCopy(scene),
+    broken: (scene) => lostEntriesReader(scene) ?? unwrittenCopy(scene),
   },
   'PS-4': { acted: startupFacts },
 };
@@ -60,9 +61,9 @@ function onRestart(read: (before: Server, after: Server) => Facts | undefined) {
  * entries.
  */
 function unwrittenCopy(scene: EventScene): Facts | undefined {
-  const { after, written } = scene;
+  const { after, written: lastIndexOnDisk } = scene;
   const { writes } = after.volatile;
-  const copy = leaderRoleIn(after)?.matchIndex[after.id] ?? 0;
-  const counted = didRuleAct(scene, 'PS-3') && writes.log > writes.written && copy > written;
-  return counted ? { matchIndex: copy } : undefined;
+  const ownMatchIndex = leaderRoleIn(after)?.matchIndex[after.id] ?? 0;
+  const isCountedEarly = didRuleAct(scene, 'PS-3') && writes.log > writes.written && ownMatchIndex > lastIndexOnDisk;
+  return isCountedEarly ? { matchIndex: ownMatchIndex } : undefined;
 }

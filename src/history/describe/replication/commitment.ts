@@ -44,28 +44,38 @@ export function countsCopy(delivery: MessageDelivery, index: Index): Happening {
  * Returns the last index of a snapshot installed in this event (SN-8), or 0. Its entries are not described as committed
  * or applied here.
  */
-const installedTo = ({ fired }: SimEvent): Index =>
+const installedSnapshotIndex = ({ fired }: SimEvent): Index =>
   fired.find(({ rule }) => rule === 'SN-8')?.facts['lastIncludedIndex'] ?? 0;
 
 export function commitHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
   const { envelope, fired } = event;
-  const first = Math.max(before.volatile.commitIndex, installedTo(event)) + 1;
-  const last = after.volatile.commitIndex;
+  const firstIndex = Math.max(before.volatile.commitIndex, installedSnapshotIndex(event)) + 1;
+  const lastIndex = after.volatile.commitIndex;
   const { role, leaderId } = after.volatile;
-  const counts = fired.filter(({ rule }) => rule === 'CM-1');
-  const counted = (counts.find(({ verdict }) => verdict === 'acted') ?? counts[0])?.facts;
+  const countReports = fired.filter(({ rule }) => rule === 'CM-1');
+  const countFacts = (countReports.find(({ verdict }) => verdict === 'acted') ?? countReports[0])?.facts;
   // A leader may step down in the same event, when it commits its own removal (MC-9).
-  const wasLeader = before.volatile.role.name === 'leader' && counted !== undefined;
-  if (last >= first) {
+  const wasLeader = before.volatile.role.name === 'leader' && countFacts !== undefined;
+  if (lastIndex >= firstIndex) {
     if (role.name !== 'leader' && !wasLeader)
-      return [{ what: 'learnsCommit', first, last, leader: envelope?.from ?? leaderId }];
-    const term = termAt(after.persistent.log, last);
-    const { of: groupSize, group } = quorumGroupOf(event, counted ?? {}, last);
+      return [{ what: 'learnsCommit', first: firstIndex, last: lastIndex, leader: envelope?.from ?? leaderId }];
+    const term = termAt(after.persistent.log, lastIndex);
+    const { of: groupSize, group } = quorumGroupOf(event, countFacts ?? {}, lastIndex);
     const jointField = group === undefined ? {} : { both: true as const };
-    return [{ what: 'commits', first, last, copies: counted?.['copies'] ?? 0, of: groupSize, term, ...jointField }];
+    return [
+      {
+        what: 'commits',
+        first: firstIndex,
+        last: lastIndex,
+        copies: countFacts?.['copies'] ?? 0,
+        of: groupSize,
+        term,
+        ...jointField,
+      },
+    ];
   }
-  if (counted?.['currentTerm'] === undefined) return [];
-  const { index, term: entryTerm, copies } = counted as { index: number; term: number; copies: number };
+  if (countFacts?.['currentTerm'] === undefined) return [];
+  const { index, term: entryTerm, copies } = countFacts as { index: number; term: number; copies: number };
   return [{ what: 'mustNotCommit', index, term: entryTerm, copies }];
 }
 
@@ -73,23 +83,25 @@ export function commitHappenings(event: SimEvent, before: Server, after: Server)
 const MAX_APPLICATIONS = 8;
 
 export function applyHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
-  const last = after.volatile.lastApplied;
-  const alreadyApplied = Math.max(before.volatile.lastApplied, installedTo(event));
-  const first = Math.max(alreadyApplied + 1, last - MAX_APPLICATIONS + 1);
-  const found = sessionHappenings(event, after.persistent.log, alreadyApplied + 1, last);
-  for (let index = first; index <= last; index++) {
+  const lastIndex = after.volatile.lastApplied;
+  const previousLastApplied = Math.max(before.volatile.lastApplied, installedSnapshotIndex(event));
+  const firstIndex = Math.max(previousLastApplied + 1, lastIndex - MAX_APPLICATIONS + 1);
+  const happenings = sessionHappenings(event, after.persistent.log, previousLastApplied + 1, lastIndex);
+  for (let index = firstIndex; index <= lastIndex; index++) {
     if (
-      found.some(
-        (h) => (h.what === 'skipsCommand' && h.index === index) || (h.what === 'opensSession' && h.session === index),
+      happenings.some(
+        (happening) =>
+          (happening.what === 'skipsCommand' && happening.index === index) ||
+          (happening.what === 'opensSession' && happening.session === index),
       )
     )
       continue;
     const entry = entryAt(after.persistent.log, index);
     const { payload } = entry ?? {};
     const members = payload?.kind === 'configuration' ? { members: payload.configuration } : {};
-    found.push({ what: 'applies', index, command: textOf(entry), ...members });
+    happenings.push({ what: 'applies', index, command: textOf(entry), ...members });
   }
-  return found;
+  return happenings;
 }
 
 const textOf = (entry: Entry | undefined): string =>
@@ -97,8 +109,8 @@ const textOf = (entry: Entry | undefined): string =>
 
 /** The replicas of an entry that a leader counted in the event; null if it counted none. */
 export function copyTally(scene: EventScene): QuorumTally | null {
-  const copies = reportOf(scene, 'CM-1')?.facts;
-  const index = copies?.['to'] ?? copies?.['index'];
+  const countFacts = reportOf(scene, 'CM-1')?.facts;
+  const index = countFacts?.['to'] ?? countFacts?.['index'];
   const leader = leaderRoleIn(scene.after) ?? leaderRoleIn(scene.before);
   return leader === null || index === undefined ? null : { slots: matchIndexesIn(scene), least: index, index };
 }
@@ -114,10 +126,10 @@ export const COMMITMENT_READERS: RuleReaders = {
       const term = termAt(log, index);
       return term === currentTerm ? undefined : { term, currentTerm };
     },
-    broken: (scene, reported) => {
+    broken: (scene, reportedFacts) => {
       if (!didRuleAct(scene, 'CM-1')) return undefined;
-      const { to = 0, copies = 0 } = reported;
-      const shortfall = lacksMajority(scene, reported, 'copies', to);
+      const { to = 0, copies = 0 } = reportedFacts;
+      const shortfall = lacksMajority(scene, reportedFacts, 'copies', to);
       if (shortfall !== undefined) return { to, ...shortfall };
       const { currentTerm } = scene.after.persistent;
       const log = logContainingIndex(scene, to);
@@ -137,9 +149,9 @@ export const COMMITMENT_READERS: RuleReaders = {
   'CM-3': {
     refused: onAppendEntries(({ leaderId }) => ({ leaderId })),
     broken: onAppendEntries((_, { before, after }) => {
-      const was = before.volatile.commitIndex;
+      const previousCommitIndex = before.volatile.commitIndex;
       const { commitIndex } = after.volatile;
-      return commitIndex < was ? { was, commitIndex } : undefined;
+      return commitIndex < previousCommitIndex ? { was: previousCommitIndex, commitIndex } : undefined;
     }),
   },
   'AP-1': { acted: ({ before, after }) => ({ from: before.volatile.lastApplied + 1, to: after.volatile.lastApplied }) },

@@ -15,31 +15,36 @@ export function appendRequestHappenings(
 ): Happening[] {
   const { before, after } = delivery;
   const rejection = rejectionBy(delivery, 'AE-1', 'AE-2');
-  const followed = followsLeader(delivery, leader, term);
+  const followHappenings = followsLeader(delivery, leader, term);
   if (rejection !== null)
-    return [...followed, { what: 'rejectsEntries', leader, rule: rejection.rule, facts: rejection.facts }];
+    return [...followHappenings, { what: 'rejectsEntries', leader, rule: rejection.rule, facts: rejection.facts }];
   if (rejectionBy(delivery, 'RO-2') !== null) return ignoredMessageHappenings(delivery);
   // A heartbeat changes the log, or identical entries are rewritten, only if a rule is broken.
   const changes = before.persistent.log === after.persistent.log ? [] : changesOfLog(delivery, leader);
   if (entries.length === 0) {
-    const untimed = canCampaign(after, delivery.options) ? {} : { untimed: true as const };
-    return [...followed, ...changes, { what: 'hearsHeartbeat', leader, term, ...untimed }];
+    const noTimerField = canCampaign(after, delivery.options) ? {} : { untimed: true as const };
+    return [...followHappenings, ...changes, { what: 'hearsHeartbeat', leader, term, ...noTimerField }];
   }
-  if (changes.length > 0) return [...followed, ...changes];
-  return [...followed, { what: 'alreadyHasEntries', leader, last: entries[entries.length - 1]!.index }];
+  if (changes.length > 0) return [...followHappenings, ...changes];
+  return [...followHappenings, { what: 'alreadyHasEntries', leader, last: entries[entries.length - 1]!.index }];
 }
 
 /** Describes the entries that were deleted and stored, starting at the first index where the two logs differ. */
 function changesOfLog({ before, after }: MessageDelivery, leader: ServerId): Happening[] {
   const logBefore = before.persistent.log;
   const logAfter = after.persistent.log;
-  let first = Math.min(lastIndex(logBefore), lastIndex(logAfter)) + 1;
-  while (first > 1 && termAt(logBefore, first - 1) !== termAt(logAfter, first - 1)) first--;
-  const found: Happening[] = [];
-  const terms = logBefore.entries.slice(first - 1 - logBefore.base.index, logBefore.length).map(({ term }) => term);
-  if (terms.length > 0) found.push({ what: 'removes', first, last: lastIndex(logBefore), terms });
-  if (lastIndex(logAfter) >= first) found.push({ what: 'stores', leader, first, last: lastIndex(logAfter) });
-  return found;
+  let firstChangedIndex = Math.min(lastIndex(logBefore), lastIndex(logAfter)) + 1;
+  while (firstChangedIndex > 1 && termAt(logBefore, firstChangedIndex - 1) !== termAt(logAfter, firstChangedIndex - 1))
+    firstChangedIndex--;
+  const happenings: Happening[] = [];
+  const terms = logBefore.entries
+    .slice(firstChangedIndex - 1 - logBefore.base.index, logBefore.length)
+    .map(({ term }) => term);
+  if (terms.length > 0)
+    happenings.push({ what: 'removes', first: firstChangedIndex, last: lastIndex(logBefore), terms });
+  if (lastIndex(logAfter) >= firstChangedIndex)
+    happenings.push({ what: 'stores', leader, first: firstChangedIndex, last: lastIndex(logAfter) });
+  return happenings;
 }
 
 export const FOLLOWER_READERS: RuleReaders = {
@@ -71,15 +76,15 @@ export const FOLLOWER_READERS: RuleReaders = {
   },
   'AE-3': {
     broken: onAppendEntries((request, scene) => {
-      const kept = keptConflict(request, scene);
-      if (kept > 0) return { kept };
+      const conflictIndex = keptConflict(request, scene);
+      if (conflictIndex > 0) return { kept: conflictIndex };
       return deletesMatching(request, scene) ? reportOf(scene, 'AE-3')!.facts : undefined;
     }),
   },
   'AE-4': {
     acted: ({ happenings }) => {
-      const stored = happenings.find((h) => h.what === 'stores');
-      return stored && { from: stored.first, to: stored.last };
+      const storeHappening = happenings.find((happening) => happening.what === 'stores');
+      return storeHappening && { from: storeHappening.first, to: storeHappening.last };
     },
     broken: onAppendEntries((request, scene) =>
       didRuleAct(scene, 'AE-4') && deletesMatching(request, scene) ? { from: request.prevLogIndex + 1 } : undefined,
@@ -91,10 +96,15 @@ export const FOLLOWER_READERS: RuleReaders = {
       commitIndex: after.volatile.commitIndex,
     })),
     broken: onAppendEntries(({ leaderCommit, prevLogIndex, entries }, { before, after }) => {
-      const verified = prevLogIndex + entries.length;
+      const lastVerifiedIndex = prevLogIndex + entries.length;
       const { commitIndex } = after.volatile;
-      const allowed = rules.followerCommitIndex(before.volatile.commitIndex, leaderCommit, verified, verified);
-      return commitIndex > allowed ? { verified, commitIndex } : undefined;
+      const maxCommitIndex = rules.followerCommitIndex(
+        before.volatile.commitIndex,
+        leaderCommit,
+        lastVerifiedIndex,
+        lastVerifiedIndex,
+      );
+      return commitIndex > maxCommitIndex ? { verified: lastVerifiedIndex, commitIndex } : undefined;
     }),
   },
   'AE-8': {
@@ -103,8 +113,8 @@ export const FOLLOWER_READERS: RuleReaders = {
       to: prevLogIndex + entries.length,
     })),
     broken: onAppendEntries((request, scene) => {
-      const kept = keptConflict(request, scene);
-      return kept > 0 && didRuleAct(scene, 'AE-8') ? { kept } : undefined;
+      const conflictIndex = keptConflict(request, scene);
+      return conflictIndex > 0 && didRuleAct(scene, 'AE-8') ? { kept: conflictIndex } : undefined;
     }),
   },
 };

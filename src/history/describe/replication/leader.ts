@@ -17,10 +17,14 @@ export function heartbeatHappenings({ after, options }: SimEvent): Happening[] {
   const { persistent, volatile, id } = after!;
   const { role } = volatile;
   if (role.name !== 'leader') return [];
-  const others = receiversOf(after!, role, options).filter((server) => server !== id);
-  const sent = others.map((server) => role.sentIndex[server]! - role.nextIndex[server]! + 1);
-  const heartbeat = { what: 'sendsHeartbeats', term: persistent.currentTerm, entries: Math.max(0, ...sent) } as const;
-  return [others.length === 0 ? { ...heartbeat, alone: true } : heartbeat];
+  const followers = receiversOf(after!, role, options).filter((server) => server !== id);
+  const entryCounts = followers.map((server) => role.sentIndex[server]! - role.nextIndex[server]! + 1);
+  const heartbeat = {
+    what: 'sendsHeartbeats',
+    term: persistent.currentTerm,
+    entries: Math.max(0, ...entryCounts),
+  } as const;
+  return [followers.length === 0 ? { ...heartbeat, alone: true } : heartbeat];
 }
 
 export function appendResponseHappenings(
@@ -49,11 +53,11 @@ export const LEADER_READERS: RuleReaders = {
       const leader = leaderRoleIn(scene.after);
       if (leader === null) return undefined;
       const { nextIndex, sentIndex } = leader;
-      const sent = recipientsOf(scene, leader).filter((id) => sentIndex[id]! >= nextIndex[id]!);
-      if (sent.length === 0) return undefined;
+      const recipients = recipientsOf(scene, leader).filter((id) => sentIndex[id]! >= nextIndex[id]!);
+      if (recipients.length === 0) return undefined;
       return {
-        nextIndex: Math.min(...sent.map((id) => nextIndex[id]!)),
-        to: Math.max(...sent.map((id) => sentIndex[id]!)),
+        nextIndex: Math.min(...recipients.map((id) => nextIndex[id]!)),
+        to: Math.max(...recipients.map((id) => sentIndex[id]!)),
       };
     },
   },

@@ -15,38 +15,39 @@ import { isFromNonMember } from '../replication/leader.ts';
 
 /** Describes a log compaction, whether automatic or requested by the user (SN-1). */
 export function compactionHappenings({ fired }: SimEvent, after: Server): Happening[] {
-  const compacted = fired.some(({ rule, verdict }) => rule === 'SN-1' && verdict === 'acted');
-  return compacted ? [{ what: 'compacts', last: after.persistent.log.base.index }] : [];
+  const didCompact = fired.some(({ rule, verdict }) => rule === 'SN-1' && verdict === 'acted');
+  return didCompact ? [{ what: 'compacts', last: after.persistent.log.base.index }] : [];
 }
 
 export function snapshotRequestHappenings(delivery: MessageDelivery, request: InstallSnapshotRequest): Happening[] {
-  const { leaderId: leader, lastIncludedIndex: last, term, offset, data } = request;
+  const { leaderId: leader, lastIncludedIndex: snapshotIndex, term, offset, data } = request;
   const { before, fired } = delivery;
   const rejection = rejectionBy(delivery, 'SN-4');
   if (rejection !== null) return [{ what: 'rejectsEntries', leader, rule: rejection.rule, facts: rejection.facts }];
   if (rejectionBy(delivery, 'RO-2') !== null) return ignoredMessageHappenings(delivery);
-  const followed = followsLeader(delivery, leader, term);
-  const needless = fired.find(({ rule }) => rule === 'SN-6' || rule === 'SN-7');
-  if (needless !== undefined) return [...followed, { what: 'needsNoSnapshot', leader, last, rule: needless.rule }];
+  const followHappenings = followsLeader(delivery, leader, term);
+  const skipReport = fired.find(({ rule }) => rule === 'SN-6' || rule === 'SN-7');
+  if (skipReport !== undefined)
+    return [...followHappenings, { what: 'needsNoSnapshot', leader, last: snapshotIndex, rule: skipReport.rule }];
   if (fired.some(({ rule }) => rule === 'SN-8')) {
-    const removed = before.persistent.log.length;
-    return [...followed, { what: 'installs', leader, last, removed }];
+    const removedCount = before.persistent.log.length;
+    return [...followHappenings, { what: 'installs', leader, last: snapshotIndex, removed: removedCount }];
   }
-  if (rejectionBy(delivery, 'SN-5') !== null) return [...followed, ...ignoredMessageHappenings(delivery)];
+  if (rejectionBy(delivery, 'SN-5') !== null) return [...followHappenings, ...ignoredMessageHappenings(delivery)];
   // All chunks have the same length except the last, which was handled above as an installation.
-  return [...followed, { what: 'receivesChunk', leader, last, part: offset / data.length + 1 }];
+  return [...followHappenings, { what: 'receivesChunk', leader, last: snapshotIndex, part: offset / data.length + 1 }];
 }
 
 export function snapshotResponseHappenings(
   delivery: MessageDelivery,
-  { lastIncludedIndex: last, installed }: InstallSnapshotResponse,
+  { lastIncludedIndex: snapshotIndex, installed }: InstallSnapshotResponse,
 ): Happening[] {
   const { role } = delivery.after.volatile;
   if (role.name !== 'leader' || rejectionBy(delivery, 'SN-5') !== null || isFromNonMember(delivery))
     return ignoredMessageHappenings(delivery);
   // The leader sends the next chunk, which `chunkHappenings` describes.
   if (!installed) return [];
-  return [...timeoutNowSent(delivery), countsCopy(delivery, last)];
+  return [...timeoutNowSent(delivery), countsCopy(delivery, snapshotIndex)];
 }
 
 /** Describes the snapshot chunks that a leader sends in an event, whatever triggered the sending (SN-3). */
@@ -55,13 +56,23 @@ export function chunkHappenings(event: SimEvent): Happening[] {
   const leader = after && leaderRoleIn(after);
   if (before === null || leader === null || fired.every(({ rule }) => rule !== 'SN-3')) return [];
   return recipientsOf(event, leader).flatMap((to): Happening[] => {
-    const sending = snapshotInFlightTo(leader.extras, to);
-    if (sending === undefined) return [];
-    const { snapshot, offset, size } = sending;
+    const transfer = snapshotInFlightTo(leader.extras, to);
+    if (transfer === undefined) return [];
+    const { snapshot, offset, size } = transfer;
     const chunkCount = Math.max(1, Math.ceil(snapshot.data.length / size));
-    const again = leaderRoleIn(before)?.extras.sending.includes(sending) === true;
-    const next = leader.nextIndex[to]!;
-    return [{ what: 'sendsChunk', to, next, last: snapshot.index, part: offset / size + 1, of: chunkCount, again }];
+    const isResend = leaderRoleIn(before)?.extras.sending.includes(transfer) === true;
+    const nextIndex = leader.nextIndex[to]!;
+    return [
+      {
+        what: 'sendsChunk',
+        to,
+        next: nextIndex,
+        last: snapshot.index,
+        part: offset / size + 1,
+        of: chunkCount,
+        again: isResend,
+      },
+    ];
   });
 }
 
@@ -80,11 +91,11 @@ export const SNAPSHOT_READERS: RuleReaders = {
   'SN-6': {
     broken: onMessage('InstallSnapshotRequest', ({ lastIncludedIndex }, scene) => {
       const { commitIndex } = scene.before.volatile;
-      const accepted = reportOf(scene, 'SN-4')?.verdict === 'acted' && reportOf(scene, 'SN-6') === undefined;
+      const isAccepted = reportOf(scene, 'SN-4')?.verdict === 'acted' && reportOf(scene, 'SN-6') === undefined;
       // If the log contains the snapshot's last entry, the follower keeps its log anyway (SN-7).
-      const needless =
-        accepted && reportOf(scene, 'SN-7') === undefined && !rules.installs(lastIncludedIndex, commitIndex);
-      return needless ? { lastIncludedIndex, commitIndex } : undefined;
+      const isUnnecessary =
+        isAccepted && reportOf(scene, 'SN-7') === undefined && !rules.installs(lastIncludedIndex, commitIndex);
+      return isUnnecessary ? { lastIncludedIndex, commitIndex } : undefined;
     }),
   },
   'SN-7': {
@@ -111,6 +122,6 @@ export const SNAPSHOT_READERS: RuleReaders = {
 /** One report covers all chunks sent in an event, so it describes the follower that is furthest behind. */
 function chunkFacts(scene: EventScene): Facts | undefined {
   const chunks = scene.happenings.filter((happening) => happening.what === 'sendsChunk');
-  const [last] = chunks.sort((a, b) => a.next - b.next);
-  return last && { follower: last.to, nextIndex: last.next, lastIncludedIndex: last.last };
+  const [chunk] = chunks.sort((a, b) => a.next - b.next);
+  return chunk && { follower: chunk.to, nextIndex: chunk.next, lastIncludedIndex: chunk.last };
 }

@@ -19,47 +19,50 @@ export interface CausalStep extends Pick<CausalLink, 'by' | 'left'> {
 }
 
 /** Commands that only complete something already in progress. Their cause is the event that started it. */
-const CHOICES = ['deliver', 'completeWrite'] as const;
+const COMPLETING_COMMANDS = ['deliver', 'completeWrite'] as const;
 
 /**
- * Returns the cause of `event`, or null if the event starts a chain (a timer, a client, a fault or a command). `next`
- * is the following event in the chain, or null if `event` is the one being explained.
+ * Returns the cause of `event`, or null if the event starts a chain (a timer, a client, a fault or a command).
+ * `nextEvent` is the following event in the chain, or null if `event` is the one being explained.
  */
-export function causeOf(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
+export function causeOf(history: History, event: SimEvent, nextEvent: SimEvent | null): CausalStep | null {
   const { kind, command, lost, timer, written, envelope } = event;
-  if (kind === 'boot' || (command !== null && !isCommand(event, ...CHOICES))) return null;
-  if (lost !== null) return next === null ? causeOfLoss(history, event) : causeOfLostHeartbeat(history, event);
+  if (kind === 'boot' || (command !== null && !isCommand(event, ...COMPLETING_COMMANDS))) return null;
+  if (lost !== null) return nextEvent === null ? causeOfLoss(history, event) : causeOfLostHeartbeat(history, event);
   if (timer === 'silence') return causeOfSilence(history, event);
   if (timer === 'election')
     return event.before?.volatile.role.name === 'leader'
       ? causeOfLeaderTimeout(history, event)
-      : causeOfElectionTimeout(history, event, next);
+      : causeOfElectionTimeout(history, event, nextEvent);
   // `snapshotCauses` explains separately why a snapshot is sent.
-  if (timer === 'heartbeat') return sendsSnapshot(event, next) ? null : causeOfHeartbeatRound(history, event, next);
+  if (timer === 'heartbeat')
+    return sendsSnapshot(event, nextEvent) ? null : causeOfHeartbeatRound(history, event, nextEvent);
   if (kind === 'written' || written > 0) return step(history, event.cause, 'write');
-  if (kind === 'client' || envelope?.to === CLIENT) return causeOfClientEvent(history, event, next);
+  if (kind === 'client' || envelope?.to === CLIENT) return causeOfClientEvent(history, event, nextEvent);
   const type = envelope?.body.type;
   if (type === 'InstallSnapshotRequest') return causeOfSnapshot(history, event);
-  if (/^(AppendEntries|InstallSnapshot)Response$/.test(type ?? '') && next !== null)
-    return causeOfResponse(history, event, next);
+  if (/^(AppendEntries|InstallSnapshot)Response$/.test(type ?? '') && nextEvent !== null)
+    return causeOfResponse(history, event, nextEvent);
   return senderStep(history, event);
 }
 
-function step(history: History, id: EventId, by: CausalLinkKind): CausalStep | null {
+function step(history: History, id: EventId, linkKind: CausalLinkKind): CausalStep | null {
   const event = eventOf(history, id);
-  return event === null ? null : { event, by };
+  return event === null ? null : { event, by: linkKind };
 }
 
-const stepTo = (event: SimEvent | null, by: CausalLinkKind): CausalStep | null =>
-  event === null ? null : { event, by };
+const stepTo = (event: SimEvent | null, linkKind: CausalLinkKind): CausalStep | null =>
+  event === null ? null : { event, by: linkKind };
 
 function senderStep(history: History, { cause }: SimEvent): CausalStep | null {
   const sender = eventOf(history, cause);
   return stepTo(sender, sender !== null && isCommand(sender, 'write', 'read') ? 'act' : 'message');
 }
 
-const sendsSnapshot = ({ fired }: SimEvent, next: SimEvent | null): boolean =>
-  next === null ? fired.some(({ rule }) => rule === 'SN-3') : next.envelope?.body.type === 'InstallSnapshotRequest';
+const sendsSnapshot = ({ fired }: SimEvent, nextEvent: SimEvent | null): boolean =>
+  nextEvent === null
+    ? fired.some(({ rule }) => rule === 'SN-3')
+    : nextEvent.envelope?.body.type === 'InstallSnapshotRequest';
 
 /** Each chunk triggers the next (SN-5), so all chunks are attributed to the event that started the transfer. */
 function causeOfSnapshot(history: History, { cause, server }: SimEvent): CausalStep | null {
@@ -79,10 +82,10 @@ function causeOfLostHeartbeat(history: History, event: SimEvent): CausalStep | n
 }
 
 /** The event that set the timer is a useful cause only if it was not a routine heartbeat or a boot. */
-function causeOfElectionTimeout(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
-  if (wasCampaigning(event)) return causeOfRepeatedElection(history, event, next);
-  const silence = findTimeoutCause(history, event);
-  if (silence !== null) return { event: silence, by: 'silence' };
+function causeOfElectionTimeout(history: History, event: SimEvent, nextEvent: SimEvent | null): CausalStep | null {
+  if (wasCampaigning(event)) return causeOfRepeatedElection(history, event, nextEvent);
+  const blockingFault = findTimeoutCause(history, event);
+  if (blockingFault !== null) return { event: blockingFault, by: 'silence' };
   const timerReset = eventOf(history, event.cause);
   const isRoutine = timerReset?.envelope?.body.type === 'AppendEntriesRequest' || timerReset?.kind === 'boot';
   return isRoutine ? null : stepTo(timerReset, 'timer');
@@ -98,31 +101,32 @@ function causeOfSilence(history: History, event: SimEvent): CausalStep | null {
 /** A leader's election timer expires for a transfer timeout (LT-4) or a quorum check (CQ-1). */
 function causeOfLeaderTimeout(history: History, event: SimEvent): CausalStep | null {
   if (event.fired.some(({ rule }) => rule === 'LT-4')) return step(history, event.cause, 'timer');
-  const [silence] = findMissingResponseCauses(history, event);
-  return silence === undefined ? null : { event: silence, by: 'silence' };
+  const [blockingFault] = findMissingResponseCauses(history, event);
+  return blockingFault === undefined ? null : { event: blockingFault, by: 'silence' };
 }
 
 /** A repeated election (EL-4) leads back to the previous one, and from there directly to the first of the series. */
-function causeOfRepeatedElection(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
-  let first = eventOf(history, event.cause);
-  if (next === null || next.timer !== 'election') return stepTo(first, 'timer');
-  for (let hops = 0; hops < MAX_HOPS && first !== null && wasCampaigning(first); hops++) {
-    const earlier = eventOf(history, first.cause);
-    if (earlier === null) break;
-    first = earlier;
+function causeOfRepeatedElection(history: History, event: SimEvent, nextEvent: SimEvent | null): CausalStep | null {
+  let firstElection = eventOf(history, event.cause);
+  if (nextEvent === null || nextEvent.timer !== 'election') return stepTo(firstElection, 'timer');
+  for (let hops = 0; hops < MAX_HOPS && firstElection !== null && wasCampaigning(firstElection); hops++) {
+    const earlierElection = eventOf(history, firstElection.cause);
+    if (earlierElection === null) break;
+    firstElection = earlierElection;
   }
-  return stepTo(first, 'timer');
+  return stepTo(firstElection, 'timer');
 }
 const MAX_HOPS = 64;
 
-/** Whether the server was already a candidate or a pre-candidate. */
+/** Whether the server was already a candidate or a pre-candidate. The pattern matches the end of both role names. */
 const wasCampaigning = ({ before }: SimEvent): boolean => /andidate$/.test(before?.volatile.role.name ?? '');
 
 /**
  * Heartbeat rounds all look alike (AE-6), so the cause is what this round carried, or otherwise the sender's election.
  */
-function causeOfHeartbeatRound(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
-  const content = next === null ? null : (causeOfContent(history, event, next) ?? waitingReadStep(history, event));
+function causeOfHeartbeatRound(history: History, event: SimEvent, nextEvent: SimEvent | null): CausalStep | null {
+  const content =
+    nextEvent === null ? null : (causeOfContent(history, event, nextEvent) ?? waitingReadStep(history, event));
   return content ?? stepTo(electionOf(history, event.server, termAfter(event), event.id), 'timer');
 }
 
@@ -136,17 +140,19 @@ function waitingReadStep(history: History, { after, previous }: SimEvent): Causa
  * If a response made the leader send another AppendEntries, the cause is what that request carried, as for a heartbeat
  * round.
  */
-function causeOfResponse(history: History, event: SimEvent, next: SimEvent): CausalStep | null {
-  const sentMore = next.envelope?.body.type === 'AppendEntriesRequest';
-  return sentMore ? causeOfHeartbeatRound(history, event, next) : senderStep(history, event);
+function causeOfResponse(history: History, event: SimEvent, nextEvent: SimEvent): CausalStep | null {
+  const sentAnotherRequest = nextEvent.envelope?.body.type === 'AppendEntriesRequest';
+  return sentAnotherRequest ? causeOfHeartbeatRound(history, event, nextEvent) : senderStep(history, event);
 }
 
-/** Returns the event in which the leader appended or committed what `next` received; null for a plain heartbeat. */
-function causeOfContent(history: History, { id, server }: SimEvent, next: SimEvent): CausalStep | null {
-  if (next.envelope?.body.type !== 'AppendEntriesRequest') return null;
-  const { entries, leaderCommit } = next.envelope.body;
-  const { before, after } = next;
-  if (changedLog(next) && entries.length > 0) {
+/**
+ * Returns the event in which the leader appended or committed what `nextEvent` received; null for a plain heartbeat.
+ */
+function causeOfContent(history: History, { id, server }: SimEvent, nextEvent: SimEvent): CausalStep | null {
+  if (nextEvent.envelope?.body.type !== 'AppendEntriesRequest') return null;
+  const { entries, leaderCommit } = nextEvent.envelope.body;
+  const { before, after } = nextEvent;
+  if (changedLog(nextEvent) && entries.length > 0) {
     const { index, term } = entries[entries.length - 1]!;
     const creation = creationOf(history, index, term, id);
     // An entry inherited from an earlier leader is sent because this server was elected, so the caller uses the
@@ -154,9 +160,9 @@ function causeOfContent(history: History, { id, server }: SimEvent, next: SimEve
     return creation?.server === server ? { event: creation, by: 'state' } : null;
   }
   if (before === null || after === null || after.volatile.commitIndex === before.volatile.commitIndex) return null;
-  const commits = (event: SimEvent) =>
+  const reachesLeaderCommit = (event: SimEvent) =>
     event.after!.volatile.commitIndex >= leaderCommit && event.before!.volatile.commitIndex < leaderCommit;
-  return stepTo(lastEventWhere(history, id, EventMark.commit, server, commits), 'state');
+  return stepTo(lastEventWhere(history, id, EventMark.commit, server, reachesLeaderCommit), 'state');
 }
 
 function changedLog({ before, after }: SimEvent): boolean {
@@ -169,8 +175,8 @@ function changedLog({ before, after }: SimEvent): boolean {
 }
 
 /** All attempts of a client lead back directly to the start of their operation. */
-function causeOfClientEvent(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
+function causeOfClientEvent(history: History, event: SimEvent, nextEvent: SimEvent | null): CausalStep | null {
   const { operation, kind, cause } = event;
-  if (next !== null && operation !== null) return step(history, operation.invokedBy, 'act');
+  if (nextEvent !== null && operation !== null) return step(history, operation.invokedBy, 'act');
   return kind === 'client' ? step(history, cause, 'timer') : senderStep(history, event);
 }

@@ -21,6 +21,7 @@ function settledHistory(run: Run = defaultRun(1)): History {
   return history;
 }
 
+/** Returns one line for each cause, oldest first, in the form "server happening: how it led to the next line". */
 const chainOf = (history: History, event: EventId): string[] =>
   summarizeCauses(explain(history, { about: 'event', event }));
 
@@ -30,12 +31,12 @@ describe('the causal chain of an election timeout', () => {
     const leader = leaderOf(history.world);
     issueCommand(history, 'partition', { sides: [[leader]] });
     const timeout = stepUntil(history, 'startsElection');
-    const s = timeout.server;
-    expect(chainOf(history, timeout.id)).toEqual(['partition: silence', `S${s} startsElection: self`]);
-    const vote = stepUntil(history, 'votes', ({ server }) => server !== s);
+    const timedOutServer = timeout.server;
+    expect(chainOf(history, timeout.id)).toEqual(['partition: silence', `S${timedOutServer} startsElection: self`]);
+    const vote = stepUntil(history, 'votes', ({ server }) => server !== timedOutServer);
     expect(chainOf(history, vote.id)).toEqual([
       'partition: silence',
-      `S${s} startsElection: message`,
+      `S${timedOutServer} startsElection: message`,
       `S${vote.server} votes: self`,
     ]);
   });
@@ -51,15 +52,15 @@ describe('the causal chain of an election timeout', () => {
   test('starts at a one-way cut from the leader, not at a cut toward it', () => {
     const history = settledHistory();
     const leader = leaderOf(history.world);
-    const [cannotReceive, cannotSend] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
-    issueCommand(history, 'cutOneWay', { from: cannotSend, to: leader });
-    issueCommand(history, 'cutOneWay', { from: leader, to: cannotReceive });
+    const [nonReceivingServer, nonSendingServer] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
+    issueCommand(history, 'cutOneWay', { from: nonSendingServer, to: leader });
+    issueCommand(history, 'cutOneWay', { from: leader, to: nonReceivingServer });
     const event = stepUntil(history, 'startsElection');
-    expect(event.server).toBe(cannotReceive);
+    expect(event.server).toBe(nonReceivingServer);
     const { causes } = explain(history, { about: 'event', event: event.id });
     expect(causes[0]!.row.happenings[0]).toMatchObject({
       name: 'cutOneWay',
-      args: { from: leader, to: cannotReceive },
+      args: { from: leader, to: nonReceivingServer },
     });
   });
 
@@ -100,11 +101,11 @@ describe('the causal chain of an election timeout', () => {
   test('starts at the crash of the candidate that the server had voted for', () => {
     const history = settledHistory();
     issueCommand(history, 'crash', { server: leaderOf(history.world) });
-    const first = stepUntil(history, 'startsElection').server;
-    stepUntil(history, 'votes', ({ server }) => server !== first);
-    issueCommand(history, 'crash', { server: first });
-    const { id, server } = stepUntil(history, 'startsElection', (event) => event.server !== first);
-    expect(chainOf(history, id)).toEqual([`S${first} crash: silence`, `S${server} startsElection: self`]);
+    const firstCandidate = stepUntil(history, 'startsElection').server;
+    stepUntil(history, 'votes', ({ server }) => server !== firstCandidate);
+    issueCommand(history, 'crash', { server: firstCandidate });
+    const { id, server } = stepUntil(history, 'startsElection', (event) => event.server !== firstCandidate);
+    expect(chainOf(history, id)).toEqual([`S${firstCandidate} crash: silence`, `S${server} startsElection: self`]);
   });
 });
 
@@ -162,17 +163,19 @@ describe('the causal chain of a client write', () => {
   test('leads back to the write when a follower gets the entry in a later round', () => {
     const history = settledHistory();
     const leader = leaderOf(history.world);
-    const lagging = leader === 1 ? 2 : 1;
+    const laggingFollower = leader === 1 ? 2 : 1;
     issueCommand(history, 'write', { ...WRITE, target: leader });
     stepUntil(history, 'appendsCommand');
-    const message = messagesInFlight(history.world).findLast(({ from, to }) => from === leader && to === lagging)!;
+    const message = messagesInFlight(history.world).findLast(
+      ({ from, to }) => from === leader && to === laggingFollower,
+    )!;
     issueCommand(history, 'drop', { message: message.id });
-    const { id } = stepUntil(history, 'stores', ({ server }) => server === lagging);
+    const { id } = stepUntil(history, 'stores', ({ server }) => server === laggingFollower);
     expect(chainOf(history, id)).toEqual([
       'write: act',
       `S${leader} appendsCommand: state`,
       `S${leader} sendsHeartbeats: message`,
-      `S${lagging} stores: self`,
+      `S${laggingFollower} stores: self`,
     ]);
   });
 });
@@ -180,14 +183,14 @@ describe('the causal chain of a client write', () => {
 test('the causal chain of a log repair includes the rejection and the lower nextIndex', () => {
   const history = settledHistory();
   const leader = leaderOf(history.world);
-  const lagging = leader === 1 ? 2 : 1;
-  issueCommand(history, 'crash', { server: lagging });
+  const laggingFollower = leader === 1 ? 2 : 1;
+  issueCommand(history, 'crash', { server: laggingFollower });
   for (const value of ['1', '2']) issueCommand(history, 'write', { ...WRITE, value, target: leader });
   advance(history, 1300 * MS);
   issueCommand(history, 'crash', { server: leader });
   stepUntil(history, 'becomesLeader');
-  issueCommand(history, 'restart', { server: lagging });
-  const { id } = stepUntil(history, 'stores', ({ server }) => server === lagging);
+  issueCommand(history, 'restart', { server: laggingFollower });
+  const { id } = stepUntil(history, 'stores', ({ server }) => server === laggingFollower);
   const lines = chainOf(history, id);
   expect(lines.slice(-3).map((line) => line.split(' ')[1])).toEqual(['rejectsEntries:', 'lowersNextIndex:', 'stores:']);
   expect(lines[0]).toMatch(/crash: silence$/);
@@ -197,21 +200,21 @@ describe('heartbeats and elections', () => {
   test('a heartbeat leads directly back to the election, skipping earlier rounds', () => {
     const history = settledHistory();
     const leader = leaderOf(history.world);
-    const heard = stepUntil(history, 'hearsHeartbeat');
-    expect(chainOf(history, heard.id).slice(-3)).toEqual([
+    const heartbeatEvent = stepUntil(history, 'hearsHeartbeat');
+    expect(chainOf(history, heartbeatEvent.id).slice(-3)).toEqual([
       `S${leader} becomesLeader: timer`,
       `S${leader} sendsHeartbeats: message`,
-      `S${heard.server} hearsHeartbeat: self`,
+      `S${heartbeatEvent.server} hearsHeartbeat: self`,
     ]);
   });
 
   test('the chain of a won election includes every vote of the majority', () => {
     const history = createHistory(defaultRun(1));
-    const won = stepUntil(history, 'becomesLeader');
-    const votes = chainOf(history, won.id).filter((line) => line.includes(' votes: '));
+    const winningEvent = stepUntil(history, 'becomesLeader');
+    const votes = chainOf(history, winningEvent.id).filter((line) => line.includes(' votes: '));
     expect(votes.map((line) => line.split(': ')[1]).sort()).toEqual(['message', 'state']);
-    expect(explain(history, { about: 'leader' }).event!.id).toBe(won.id);
-    expect(explain(history, { about: 'role', server: won.server }).event!.id).toBe(won.id);
+    expect(explain(history, { about: 'leader' }).event!.id).toBe(winningEvent.id);
+    expect(explain(history, { about: 'role', server: winningEvent.server }).event!.id).toBe(winningEvent.id);
   });
 
   test('a follower’s role is explained by its vote, and later by its first contact with the leader', () => {
@@ -220,13 +223,13 @@ describe('heartbeats and elections', () => {
     const vote = stepUntil(history, 'votes', ({ server, timer }) => timer === null && server !== 0);
     expect(roleOf(vote.server)).toBe(vote.id);
     const leader = stepUntil(history, 'becomesLeader').server;
-    const hears = (event: SimEvent | null) =>
+    const isFirstLeaderContact = (event: SimEvent | null) =>
       event?.server === vote.server &&
       event.after?.volatile.leaderId === leader &&
       event.before?.volatile.leaderId !== leader;
-    const heard = Array.from({ length: 200 }, () => stepEvent(history)).find(hears)!;
+    const heartbeatEvent = Array.from({ length: 200 }, () => stepEvent(history)).find(isFirstLeaderContact)!;
     advance(history, 1000 * MS);
-    expect(roleOf(vote.server)).toBe(heard.id);
+    expect(roleOf(vote.server)).toBe(heartbeatEvent.id);
   });
 });
 
@@ -251,14 +254,17 @@ describe('the causal chain of a rejection or loss', () => {
   test('includes the append of the voter’s last entry when the candidate’s log is behind', () => {
     const history = settledHistory();
     const leader = leaderOf(history.world);
-    const behind = leader === 1 ? 2 : 1;
-    issueCommand(history, 'cut', { a: leader, b: behind });
+    const laggingFollower = leader === 1 ? 2 : 1;
+    issueCommand(history, 'cut', { a: leader, b: laggingFollower });
     issueCommand(history, 'write', { ...WRITE, target: leader });
     const rejection = stepUntil(history, 'deniesVote', ({ fired }) => fired.some(({ rule }) => rule === 'RV-3'));
     const lines = chainOf(history, rejection.id);
-    const stored = rejection.server === leader ? 'appendsCommand' : 'stores';
-    expect(lines).toContain(`S${rejection.server} ${stored}: state`);
-    expect(lines.slice(-2)).toEqual([`S${behind} startsElection: message`, `S${rejection.server} deniesVote: self`]);
+    const appendHappening = rejection.server === leader ? 'appendsCommand' : 'stores';
+    expect(lines).toContain(`S${rejection.server} ${appendHappening}: state`);
+    expect(lines.slice(-2)).toEqual([
+      `S${laggingFollower} startsElection: message`,
+      `S${rejection.server} deniesVote: self`,
+    ]);
   });
 
   test('includes the adoption of the newer term when the sender’s term is stale', () => {
@@ -269,21 +275,25 @@ describe('the causal chain of a rejection or loss', () => {
     issueCommand(history, 'healAll', {});
     const rejection = stepUntil(history, 'rejectsEntries', ({ envelope }) => envelope?.from === oldLeader);
     const { causes } = explain(history, { about: 'event', event: rejection.id });
-    const adopted = causes.findLast(({ by }) => by === 'state')!.row;
-    expect(adopted.server).toBe(rejection.server);
-    expect(adopted.happenings.some(({ what }) => what === 'adoptsTerm' || what === 'startsElection')).toBe(true);
+    const termAdoption = causes.findLast(({ by }) => by === 'state')!.row;
+    expect(termAdoption.server).toBe(rejection.server);
+    expect(termAdoption.happenings.some(({ what }) => what === 'adoptsTerm' || what === 'startsElection')).toBe(true);
   });
 
   test('includes the cut or the crash that lost the message', () => {
     const history = settledHistory();
     const leader = leaderOf(history.world);
-    const [down, cut] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
-    issueCommand(history, 'crash', { server: down });
-    issueCommand(history, 'cut', { a: leader, b: cut });
-    const lostAtCut = stepUntil(history, 'lost', ({ lost }) => lost === 'cut');
-    expect(chainOf(history, lostAtCut.id)).toEqual(['cut: act', `S${leader} sendsHeartbeats: message`, 'lost: self']);
-    const lostAtDown = stepUntil(history, 'lost', ({ lost }) => lost === 'down');
-    expect(chainOf(history, lostAtDown.id)).toContain(`S${down} crash: state`);
+    const [crashedServer, disconnectedServer] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
+    issueCommand(history, 'crash', { server: crashedServer });
+    issueCommand(history, 'cut', { a: leader, b: disconnectedServer });
+    const lossOnCutLink = stepUntil(history, 'lost', ({ lost }) => lost === 'cut');
+    expect(chainOf(history, lossOnCutLink.id)).toEqual([
+      'cut: act',
+      `S${leader} sendsHeartbeats: message`,
+      'lost: self',
+    ]);
+    const lossAtCrashedServer = stepUntil(history, 'lost', ({ lost }) => lost === 'down');
+    expect(chainOf(history, lossAtCrashedServer.id)).toContain(`S${crashedServer} crash: state`);
   });
 });
 
@@ -306,18 +316,18 @@ describe('the effects of an event', () => {
     const history = settledHistory();
     const leader = leaderOf(history.world);
     issueCommand(history, 'write', { ...WRITE, target: leader });
-    const appended = stepUntil(history, 'appendsCommand');
-    const query = { about: 'event', event: appended.id } as const;
+    const appendEvent = stepUntil(history, 'appendsCommand');
+    const query = { about: 'event', event: appendEvent.id } as const;
     const { inFlight, effects } = explain(history, query);
     expect(inFlight.map(({ kind, to }) => [kind, to])).toEqual(
       [1, 2, 3, 4, 5].filter((id) => id !== leader).map((id) => ['append', id]),
     );
     expect(effects).toEqual([]);
-    expect(explain(history, { about: 'message', message: inFlight[0]!.message }).event!.id).toBe(appended.id);
+    expect(explain(history, { about: 'message', message: inFlight[0]!.message }).event!.id).toBe(appendEvent.id);
     advance(history, history.world.now + 30 * MS);
-    const later = explain(history, query);
-    expect(later.inFlight).toEqual([]);
-    expect(later.effects.map(({ kind }) => kind)).toEqual(['deliver', 'deliver', 'deliver', 'deliver']);
-    expect(explain(history, { about: 'message', message: inFlight[0]!.message }).event!.id).toBe(appended.id);
+    const laterExplanation = explain(history, query);
+    expect(laterExplanation.inFlight).toEqual([]);
+    expect(laterExplanation.effects.map(({ kind }) => kind)).toEqual(['deliver', 'deliver', 'deliver', 'deliver']);
+    expect(explain(history, { about: 'message', message: inFlight[0]!.message }).event!.id).toBe(appendEvent.id);
   });
 });

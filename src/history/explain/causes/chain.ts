@@ -23,23 +23,25 @@ type Links = Map<EventId, CausalStep>;
 /** Returns the chain oldest first, ending with `event`. It starts at a timer, a client, a fault or a command. */
 export function causalChainOf(history: History, event: SimEvent): CausalLink[] {
   const links: Links = new Map([[event.id, { event, by: 'self' }]]);
-  const contradicted = findViolationCauses(history, event);
+  const conflictingEvents = findViolationCauses(history, event);
   const rejectionCauses = findRejectionCauses(history, event);
-  const clientEvents = contradicted.length > 0 ? [] : relatedClientEvents(history, event);
-  const maxLength = MAX_LINKS - 1 - (contradicted.length > 0 ? contradicted.length + RESERVED_LINKS : 0);
+  const clientEvents = conflictingEvents.length > 0 ? [] : relatedClientEvents(history, event);
+  const maxLength = MAX_LINKS - 1 - (conflictingEvents.length > 0 ? conflictingEvents.length + RESERVED_LINKS : 0);
   const path = mainPath(history, event, rejectionCauses.length > 0 || clientEvents.length > 0, maxLength);
   for (const step of path) links.set(step.event.id, step);
   for (const step of snapshotCauses(history, [event, ...path.map((link) => link.event)]))
     if (!links.has(step.event.id)) links.set(step.event.id, step);
-  for (const other of contradicted) if (!links.has(other.id)) links.set(other.id, { event: other, by: 'state' });
-  for (const other of clientEvents) addIfRoom(links, { event: other, by: 'client' }, 1);
+  for (const relatedEvent of conflictingEvents)
+    if (!links.has(relatedEvent.id)) links.set(relatedEvent.id, { event: relatedEvent, by: 'state' });
+  for (const relatedEvent of clientEvents) addIfRoom(links, { event: relatedEvent, by: 'client' }, 1);
   ensureValidStart(history, links);
-  for (const other of contradicted) addCauses(history, links, other);
-  for (const other of [...rejectionCauses, ...decidingEvents(history, event)]) addBranch(history, links, other);
-  addAside(history, links, event);
+  for (const relatedEvent of conflictingEvents) addCauses(history, links, relatedEvent);
+  for (const relatedEvent of [...rejectionCauses, ...decidingEvents(history, event)])
+    addBranch(history, links, relatedEvent);
+  addContextEvent(history, links, event);
   for (const step of [...links.values()]) {
-    const setting = findDegradationCause(history, step.event);
-    if (setting !== null) addIfRoom(links, { event: setting, by: 'setting' }, 0);
+    const degradation = findDegradationCause(history, step.event);
+    if (degradation !== null) addIfRoom(links, { event: degradation, by: 'setting' }, 0);
   }
   return [...links.values()].sort((a, b) => a.event.id - b.event.id).map((step) => toCausalLink(history, step));
 }
@@ -52,14 +54,14 @@ export const toCausalLink = (history: History, { event, ...details }: CausalStep
 /** Returns the causes of `event`, nearest first. Every cause is older than its effect. */
 function pathTo(history: History, event: SimEvent): CausalStep[] {
   const path: CausalStep[] = [];
-  let next: SimEvent | null = null;
-  let current = event;
+  let nextEvent: SimEvent | null = null;
+  let currentEvent = event;
   while (path.length < MAX_HOPS) {
-    const cause = causeOf(history, current, next);
-    if (cause === null || cause.event.id >= current.id) break;
+    const cause = causeOf(history, currentEvent, nextEvent);
+    if (cause === null || cause.event.id >= currentEvent.id) break;
     path.push(cause);
-    next = current;
-    current = cause.event;
+    nextEvent = currentEvent;
+    currentEvent = cause.event;
   }
   return path;
 }
@@ -97,9 +99,9 @@ function addCauses(history: History, links: Links, event: SimEvent): void {
   addSteps(links, newSteps(links, truncatePath(pathTo(history, event), MAX_LINKS)));
 }
 
-/** `spare` is the number of links that must remain available. */
-function addIfRoom(links: Links, step: CausalStep, spare: number): void {
-  if (!links.has(step.event.id) && links.size + spare < MAX_LINKS) links.set(step.event.id, step);
+/** `reservedCount` is the number of links that must remain available. */
+function addIfRoom(links: Links, step: CausalStep, reservedCount: number): void {
+  if (!links.has(step.event.id) && links.size + reservedCount < MAX_LINKS) links.set(step.event.id, step);
 }
 
 /** Adds all of the steps or none, because a partial path would have no valid start. */
@@ -119,30 +121,36 @@ function newSteps(links: Links, path: readonly CausalStep[]): readonly CausalSte
  * causes are added, or it is dropped if they do not fit.
  */
 function ensureValidStart(history: History, links: Links): void {
-  for (let oldest = oldestOf(links); links.size > 1 && !isChainStart(oldest); oldest = oldestOf(links)) {
-    const path = upToStart(pathTo(history, oldest));
+  for (let oldestEvent = oldestOf(links); links.size > 1 && !isChainStart(oldestEvent); oldestEvent = oldestOf(links)) {
+    const path = upToStart(pathTo(history, oldestEvent));
     if (path.length > 0 && links.size + path.length <= MAX_LINKS) addSteps(links, path);
-    else links.delete(oldest.id);
+    else links.delete(oldestEvent.id);
   }
 }
 
-/** Adds the event from `asideOf` if there is room and it would not become the start of the chain. */
-function addAside(history: History, links: Links, event: SimEvent): void {
-  const aside = asideOf(history, event);
-  if (aside === null || links.size === MAX_LINKS || links.has(aside.id) || aside.id < oldestOf(links).id) return;
-  links.set(aside.id, { event: aside, by: 'message' });
+/** Adds the event from `contextEventOf` if there is room and it would not become the start of the chain. */
+function addContextEvent(history: History, links: Links, event: SimEvent): void {
+  const contextEvent = contextEventOf(history, event);
+  if (
+    contextEvent === null ||
+    links.size === MAX_LINKS ||
+    links.has(contextEvent.id) ||
+    contextEvent.id < oldestOf(links).id
+  )
+    return;
+  links.set(contextEvent.id, { event: contextEvent, by: 'message' });
 }
 
 /**
  * Returns useful context: the sending of a message lost on a cut link, or the rejection that made a leader lower
  * nextIndex.
  */
-function asideOf(history: History, { lost, envelope }: SimEvent): SimEvent | null {
+function contextEventOf(history: History, { lost, envelope }: SimEvent): SimEvent | null {
   const sender = envelope === null ? null : eventOf(history, envelope.sentBy);
   if (lost !== null || sender === null) return lost === 'cut' ? sender : null;
   const { body } = sender.envelope ?? {};
-  const steppedBack = body?.type === 'AppendEntriesResponse' && !body.success;
-  return steppedBack && envelope?.body.type === 'AppendEntriesRequest' ? eventOf(history, sender.cause) : null;
+  const followsRejection = body?.type === 'AppendEntriesResponse' && !body.success;
+  return followsRejection && envelope?.body.type === 'AppendEntriesRequest' ? eventOf(history, sender.cause) : null;
 }
 
 const oldestOf = (links: Links): SimEvent => links.get(Math.min(...links.keys()))!.event;

@@ -31,39 +31,42 @@ const MAX_STEPS = 8;
 export function relatedClientEvents(history: History, event: SimEvent): SimEvent[] {
   const response = serverResponseOf(history, event);
   const operation = response?.operation ?? operationIn(history, event);
-  const atServer = response?.event ?? event;
-  const found = [
+  const serverEvent = response?.event ?? event;
+  const candidates = [
     ...(response === null ? [] : readCauses(history, response)),
-    ...skippedCommandCauses(history, atServer),
+    ...skippedCommandCauses(history, serverEvent),
     ...(isTimeout(event) ? timeoutCauses(history, event) : retryCauses(history, operation, event.id)),
-    lastLeaseRenewal(history, atServer),
+    lastLeaseRenewal(history, serverEvent),
     timeoutNowEvent(history, response?.arrival ?? event),
     ...(operation?.retries ? [response?.arrival ?? null, eventOf(history, operation.invokedBy)] : []),
   ];
-  const earlier = found.filter((other): other is SimEvent => other !== null && other.id < event.id);
-  return [...new Map(earlier.map((other) => [other.id, other])).values()].slice(0, MAX_STEPS);
+  const earlierEvents = candidates.filter((other): other is SimEvent => other !== null && other.id < event.id);
+  return [...new Map(earlierEvents.map((other) => [other.id, other])).values()].slice(0, MAX_STEPS);
 }
 
 function readCauses(history: History, response: ServerResponse): Candidates {
   const { event, arrival, operation } = response;
   if (!operation?.way) return [];
-  const own = [arrival, eventOf(history, operation.invokedBy), writeObservedBy(history, response)];
-  const stale = explainStaleRead(history, response);
-  if (stale === null) return own;
-  const { observed, elected } = stale;
+  const ownEvents = [arrival, eventOf(history, operation.invokedBy), writeObservedBy(history, response)];
+  const staleRead = explainStaleRead(history, response);
+  if (staleRead === null) return ownEvents;
+  const { observed: observation, elected: election } = staleRead;
   const { id, server } = event;
-  const source = elected?.server ?? event.after!.volatile.leaderId;
+  const upToDateServer = election?.server ?? event.after!.volatile.leaderId;
   const separation =
-    source === server ? null : activeSeparation(history, (elected ?? observed ?? event).id, server, source);
-  const lease = elected !== null && event.fired.some(isLeaseRead) ? leaseViolationCauses(history, event, elected) : [];
+    upToDateServer === server
+      ? null
+      : activeSeparation(history, (election ?? observation ?? event).id, server, upToDateServer);
+  const leaseCauses =
+    election !== null && event.fired.some(isLeaseRead) ? leaseViolationCauses(history, event, election) : [];
   return [
-    observed,
-    elected ?? (source === server ? electionOf(history, server, termAfter(event), id) : null),
+    observation,
+    election ?? (upToDateServer === server ? electionOf(history, server, termAfter(event), id) : null),
     separation ??
-      findLinkDegradationEvent(history, id, 'slowLink', source, server) ??
-      findLinkDegradationEvent(history, id, 'flakyLink', source, server),
-    ...lease,
-    ...own,
+      findLinkDegradationEvent(history, id, 'slowLink', upToDateServer, server) ??
+      findLinkDegradationEvent(history, id, 'flakyLink', upToDateServer, server),
+    ...leaseCauses,
+    ...ownEvents,
   ];
 }
 
@@ -71,20 +74,20 @@ function readCauses(history: History, response: ServerResponse): Candidates {
  * Finds what allowed an election during a lease: clock drift, a pause, a forced timeout, or a voter that restarted and
  * did not wait (LL-2).
  */
-function leaseViolationCauses(history: History, read: SimEvent, elected: SimEvent): Candidates {
-  const renewed = lastLeaseRenewal(history, read)?.id ?? 0;
-  const commandEvent = lastCommand(history, elected.id, ({ name, args }) => {
+function leaseViolationCauses(history: History, read: SimEvent, election: SimEvent): Candidates {
+  const renewalEventId = lastLeaseRenewal(history, read)?.id ?? 0;
+  const commandEvent = lastCommand(history, election.id, ({ name, args }) => {
     if (name === 'restart') return !read.options.rules.waitsAfterRestart();
     return name === 'pause' ? args['server'] === read.server : name === 'timeout' || name === 'silence';
   });
-  const drifts = [read.server, elected.server].map((server) => driftOf(history, elected.id, server));
-  return [...drifts, commandEvent !== null && commandEvent.id > renewed ? commandEvent : null];
+  const drifts = [read.server, election.server].map((server) => driftOf(history, election.id, server));
+  return [...drifts, commandEvent !== null && commandEvent.id > renewalEventId ? commandEvent : null];
 }
 
 /** Returns the last renewal of the lease that a read used or found expired (LL-1). */
 function lastLeaseRenewal(history: History, { fired, previous }: SimEvent): SimEvent | null {
-  const until = fired.find(({ facts }) => facts['now'] !== undefined)?.facts['leaseUntil'] ?? 0;
-  return until === 0 ? null : lastEventAtServer(history, previous, (other) => other.fired.some(isLeaseRenewal));
+  const leaseExpiry = fired.find(({ facts }) => facts['now'] !== undefined)?.facts['leaseUntil'] ?? 0;
+  return leaseExpiry === 0 ? null : lastEventAtServer(history, previous, (other) => other.fired.some(isLeaseRenewal));
 }
 
 /** Returns the first TimeoutNow of the term, if it ended the lease that a read asked for (LT-5). */
@@ -97,16 +100,20 @@ function timeoutNowEvent(history: History, arrival: SimEvent): SimEvent | null {
  * For a skipped command, returns the duplicate that was executed (CL-3) or the event that expired its session (CL-4).
  */
 function skippedCommandCauses(history: History, event: SimEvent): Candidates {
-  const skipped = describeEvent(event).happenings.find((happening) => happening.what === 'skipsCommand');
-  if (skipped === undefined) return [];
-  const reason = sessionEventOf({ rule: skipped.rule, verdict: 'refused' });
+  const skipHappening = describeEvent(event).happenings.find((happening) => happening.what === 'skipsCommand');
+  if (skipHappening === undefined) return [];
+  const reason = sessionEventOf({ rule: skipHappening.rule, verdict: 'refused' });
   if (reason === 'refuses') {
-    const expires = ({ fired }: SimEvent) =>
-      fired.some((report) => sessionEventOf(report) === 'expires' && report.facts['clientId'] === skipped.session);
-    return [lastEventWhere(history, event.id + 1, EventMark.apply, event.server, expires)];
+    const expiresSession = ({ fired }: SimEvent) =>
+      fired.some(
+        (report) => sessionEventOf(report) === 'expires' && report.facts['clientId'] === skipHappening.session,
+      );
+    return [lastEventWhere(history, event.id + 1, EventMark.apply, event.server, expiresSession)];
   }
-  const first = reason === 'repeat' ? firstExecutionIndex(logBeforeCompaction(event), skipped.index) : 0;
-  return first === 0 ? [] : [creationOf(history, first, termAt(logBeforeCompaction(event), first), event.id)];
+  const firstIndex = reason === 'repeat' ? firstExecutionIndex(logBeforeCompaction(event), skipHappening.index) : 0;
+  return firstIndex === 0
+    ? []
+    : [creationOf(history, firstIndex, termAt(logBeforeCompaction(event), firstIndex), event.id)];
 }
 
 /** Whether the event is a client's request timeout. */
@@ -126,16 +133,24 @@ function retryCauses(history: History, operation: SimOperation | null, before: E
 
 /** Returns the events that handled a request that timed out, and the fault that stopped it. */
 function timeoutCauses(history: History, { id, cause, operation }: SimEvent): Candidates {
-  const { request, asked } = operationSentIn(history, cause, (sent) => sent.id === operation!.id)!;
-  const steps: SimEvent[] = [];
+  const { request, asked: targetServer } = operationSentIn(
+    history,
+    cause,
+    (sentOperation) => sentOperation.id === operation!.id,
+  )!;
+  const requestEvents: SimEvent[] = [];
   lastEventWhere(history, id, EventMark.client | EventMark.lost | EventMark.waits | EventMark.act, 0, (other) => {
-    if (isAboutRequest(other.envelope, request)) steps.push(other);
+    if (isAboutRequest(other.envelope, request)) requestEvents.push(other);
     return other.id <= cause;
   });
-  const [last] = steps;
-  if (last === undefined) return [];
-  if (last.lost !== null) return [...steps, last.lost === 'cut' ? cutThatDropped(history, last) : null];
-  return [...steps, ...awaitedBy(history, last).map((other) => activeSeparation(history, id, asked, other))];
+  const [latestEvent] = requestEvents;
+  if (latestEvent === undefined) return [];
+  if (latestEvent.lost !== null)
+    return [...requestEvents, latestEvent.lost === 'cut' ? cutThatDropped(history, latestEvent) : null];
+  return [
+    ...requestEvents,
+    ...awaitedBy(history, latestEvent).map((other) => activeSeparation(history, id, targetServer, other)),
+  ];
 }
 
 /** Returns the servers that a request is waiting on: the leader for a follower read, and otherwise all servers. */

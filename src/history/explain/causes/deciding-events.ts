@@ -25,15 +25,15 @@ const MAX_VOTERS = 4;
 /** Returns the events in order of importance. They need not be connected to `event` by any message. */
 export function decidingEvents(history: History, event: SimEvent): SimEvent[] {
   const { envelope, lost, kind, at, id, server } = event;
-  const waited = kind === 'deliver' && envelope !== null && envelope.deliverAt < at;
-  const found = [
+  const wasQueued = kind === 'deliver' && envelope !== null && envelope.deliverAt < at;
+  const events = [
     lost === 'down' ? lastCrash(history, id, envelope!.to) : null,
-    waited ? lastCommand(history, id, ({ name, args }) => name === 'resume' && args['server'] === server) : null,
+    wasQueued ? lastCommand(history, id, ({ name, args }) => name === 'resume' && args['server'] === server) : null,
     ...(becameLeader(event) ? voteEventsOf(history, event).slice(0, MAX_VOTERS) : []),
     committedEntryCreation(history, event),
     ...findMissingResponseCauses(history, event),
   ];
-  return found.filter((other) => other !== null);
+  return events.filter((other) => other !== null);
 }
 
 /** For each rule that rejected something in the event, returns the event that produced the state the rule checked. */
@@ -105,18 +105,18 @@ function writerOf(history: History, { before, id, server }: SimEvent, index: num
 }
 
 /** Returns the events that granted the votes of an election, newest first, without the deciding vote. */
-export function voteEventsOf(history: History, elected: SimEvent): SimEvent[] {
-  const found: SimEvent[] = [];
-  let event = eventOf(history, elected.previous);
+export function voteEventsOf(history: History, election: SimEvent): SimEvent[] {
+  const events: SimEvent[] = [];
+  let event = eventOf(history, election.previous);
   while (event?.after?.volatile.role.name === 'candidate' && event.timer !== 'election') {
     const { body, sentBy } = event.envelope ?? {};
     if (body?.type === 'RequestVoteResponse' && body.voteGranted && (event.marks & EventMark.vote) !== 0) {
-      const granted = eventOf(history, voteGrantEvent(history, sentBy!));
-      if (granted !== null) found.push(granted);
+      const voteEvent = eventOf(history, voteGrantEvent(history, sentBy!));
+      if (voteEvent !== null) events.push(voteEvent);
     }
     event = eventOf(history, event.previous);
   }
-  return found;
+  return events;
 }
 
 /**

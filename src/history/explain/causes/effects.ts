@@ -16,19 +16,19 @@ const MAX_LOOKAHEAD = 5000;
 const MAX_TIMEOUTS = 4;
 
 export function effectsOf(history: History, event: SimEvent): EventRow[] {
-  const found: EventRow[] = [];
+  const effects: EventRow[] = [];
   let timeoutsChecked = (event.marks & (EventMark.act | EventMark.lost)) === 0 ? MAX_TIMEOUTS : 0;
-  for (let id = event.id + 1; id <= event.id + MAX_LOOKAHEAD && found.length < MAX_EFFECTS; id++) {
-    const other = eventOf(history, id);
-    if (other === null) break;
-    let follows = other.cause === event.id;
-    if (!follows && timeoutsChecked < MAX_TIMEOUTS && other.timer === 'election') {
+  for (let id = event.id + 1; id <= event.id + MAX_LOOKAHEAD && effects.length < MAX_EFFECTS; id++) {
+    const laterEvent = eventOf(history, id);
+    if (laterEvent === null) break;
+    let isEffect = laterEvent.cause === event.id;
+    if (!isEffect && timeoutsChecked < MAX_TIMEOUTS && laterEvent.timer === 'election') {
       timeoutsChecked++;
-      follows = findTimeoutCause(history, other)?.id === event.id;
+      isEffect = findTimeoutCause(history, laterEvent)?.id === event.id;
     }
-    if (follows) found.push(cachedEventRow(history, other));
+    if (isEffect) effects.push(cachedEventRow(history, laterEvent));
   }
-  return found;
+  return effects;
 }
 
 /** Returns the messages that the event sent and that are still in flight at the present. */

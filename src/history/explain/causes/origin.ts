@@ -53,22 +53,22 @@ export function originOf(history: History, query: ExplanationQuery): SimEvent | 
 /** An entry may be as old as the run, so a galloping search first finds the segment in which the log gained it. */
 function originOfEntry(history: History, server: ServerId, index: Index, term: Term): SimEvent | null {
   const { world, segmentSize } = history;
-  const has = ({ nodes }: World) => holdsEntry(nodes[server - 1]!.server, index, term);
-  let after = world.events;
-  if (has(world)) {
-    const hadAt = (events: number) => has(worldAt(history, { events, now: 0 }));
-    let before = boundary(after - 1, segmentSize);
-    for (let step = segmentSize; before > 0 && hadAt(before); step *= 2) {
-      after = before;
-      before = Math.max(0, before - step);
+  const hasEntry = ({ nodes }: World) => holdsEntry(nodes[server - 1]!.server, index, term);
+  let upperBound = world.events;
+  if (hasEntry(world)) {
+    const hadAt = (events: number) => hasEntry(worldAt(history, { events, now: 0 }));
+    let lowerBound = roundDownTo(upperBound - 1, segmentSize);
+    for (let step = segmentSize; lowerBound > 0 && hadAt(lowerBound); step *= 2) {
+      upperBound = lowerBound;
+      lowerBound = Math.max(0, lowerBound - step);
     }
-    while (after - before > segmentSize) {
-      const middle = boundary((after + before) / 2, segmentSize);
-      if (hadAt(middle)) after = middle;
-      else before = middle;
+    while (upperBound - lowerBound > segmentSize) {
+      const middle = roundDownTo((upperBound + lowerBound) / 2, segmentSize);
+      if (hadAt(middle)) upperBound = middle;
+      else lowerBound = middle;
     }
   }
-  return lastEventWhere(history, after, EventMark.append, server, (event) => gainedEntry(event, index, term));
+  return lastEventWhere(history, upperBound, EventMark.append, server, (event) => gainedEntry(event, index, term));
 }
 
 const isCompacted = ({ world }: History, server: ServerId, index: Index): boolean =>
@@ -81,11 +81,11 @@ const isCompacted = ({ world }: History, server: ServerId, index: Index): boolea
 function originOfCompacted(history: History, server: ServerId, index: Index): SimEvent | null {
   const { world } = history;
   const { volatile } = nodeOf(world, server).server;
-  const sending = volatile.role.name === 'leader' ? volatile.role.extras.sending : [];
-  const activeTransfer = sending.find(
+  const transfers = volatile.role.name === 'leader' ? volatile.role.extras.sending : [];
+  const activeTransfer = transfers.find(
     ({ to }) => volatile.role.name === 'leader' && volatile.role.nextIndex[to]! <= index,
   );
-  const installed = (event: SimEvent) => {
+  const installsSnapshot = (event: SimEvent) => {
     const { body, from } = event.envelope ?? {};
     const [baseBefore, baseAfter] = [
       event.before?.persistent.log.base.index ?? 0,
@@ -93,16 +93,16 @@ function originOfCompacted(history: History, server: ServerId, index: Index): Si
     ];
     return body?.type === 'InstallSnapshotRequest' && from === server && baseBefore < index && baseAfter >= index;
   };
-  const last =
-    activeTransfer === undefined ? lastEventWhere(history, world.events, EventMark.commit, 0, installed) : null;
+  const installation =
+    activeTransfer === undefined ? lastEventWhere(history, world.events, EventMark.commit, 0, installsSnapshot) : null;
   const transferStart =
     activeTransfer === undefined
-      ? last && snapshotTransferStart(history, eventOf(history, last.cause), last.server)
+      ? installation && snapshotTransferStart(history, eventOf(history, installation.cause), installation.server)
       : snapshotTransferStart(history, eventOf(history, nodeOf(world, server).previous), activeTransfer.to);
   return transferStart ?? compactionOf(history, server, index, world.events);
 }
 
-const boundary = (events: number, interval: number): number => Math.floor(events / interval) * interval;
+const roundDownTo = (events: number, interval: number): number => Math.floor(events / interval) * interval;
 
 /** Returns the last event in which a leader appended a configuration entry or aborted a membership change. */
 function originOfChange(history: History): SimEvent | null {
@@ -125,13 +125,13 @@ function originOfConfiguration(history: History, server: ServerId): SimEvent | n
 /** Returns the event that gave the server its role. For a crashed or paused server, that is the crash or the pause. */
 function originOfRole(history: History, server: ServerId): SimEvent | null {
   const { world } = history;
-  const findLast = (marks: number, changes: (event: SimEvent) => boolean) =>
-    lastEventWhere(history, world.events, marks, server, changes);
+  const findLast = (marks: number, matches: (event: SimEvent) => boolean) =>
+    lastEventWhere(history, world.events, marks, server, matches);
   if (nodeOf(world, server).status !== 'up')
     return findLast(EventMark.act, (event) => stopsServer(event, server)) ?? bootOf(history, server);
   const affectsRole = (event: SimEvent) => (event.marks & ELECTION_MARKS) !== 0 || isCommand(event, 'restart');
-  const last = findLast(ELECTION_MARKS | EventMark.act, affectsRole) ?? bootOf(history, server);
-  return (last && leaderHeardSince(history, last)) ?? last;
+  const roleChange = findLast(ELECTION_MARKS | EventMark.act, affectsRole) ?? bootOf(history, server);
+  return (roleChange && leaderHeardSince(history, roleChange)) ?? roleChange;
 }
 
 /** The marks of events that change a server's role, currentTerm or votedFor. */
@@ -201,14 +201,14 @@ function originOfOperation(history: History, operation: SimOperation | undefined
   if (operation === undefined) return null;
   const { outcome, returnedBy, askedBy, request } = operation;
   if (outcome !== 'pending') return eventOf(history, returnedBy);
-  const last = lastEventWhere(
+  const roleChange = lastEventWhere(
     history,
     history.world.events,
     EventMark.client | EventMark.lost | EventMark.waits,
     0,
     (event) => event.id <= askedBy || isAboutRequest(event.envelope, request),
   );
-  return last !== null && last.id > askedBy ? last : eventOf(history, askedBy);
+  return roleChange !== null && roleChange.id > askedBy ? roleChange : eventOf(history, askedBy);
 }
 
 function originOfLeader(history: History): SimEvent | null {

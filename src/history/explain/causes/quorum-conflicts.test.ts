@@ -59,8 +59,8 @@ test('Figure 10: reports two elections in one term with disjoint majorities', ()
   elect(history, 4, [1, 5]);
   const [violation] = toArray(history.world.violations);
   expect(violation).toMatchObject({ check: 'electionSafety', term: 2 });
-  const [conflict, ...others] = conflictsOf(history, violation!);
-  expect(others).toEqual([]);
+  const [conflict, ...otherConflicts] = conflictsOf(history, violation!);
+  expect(otherConflicts).toEqual([]);
   expect(conflict!.decisions).toMatchObject([
     { kind: 'election', server: 2, term: 2, configuration: configurationWith([1, 2, 3]), agreed: [2, 3] },
     { kind: 'election', server: 4, term: 2, configuration: configurationWith([1, 2, 3, 4, 5]), agreed: [1, 4, 5] },
@@ -77,7 +77,7 @@ test('the 2015 membership bug: reports a commit and an election under competing 
   elect(history, 1, [2, 3]);
   issueCommand(history, 'removeServer', { server: 2, leader: 1 });
   issueCommand(history, 'timeout', { server: 2 });
-  const late = messagesInFlight(history.world).findLast(({ from, to }) => from === 2 && to === 1)!;
+  const delayedRequest = messagesInFlight(history.world).findLast(({ from, to }) => from === 2 && to === 1)!;
   for (const voter of [3, 4]) {
     deliver(history, 2, voter);
     deliver(history, voter, 2);
@@ -85,7 +85,7 @@ test('the 2015 membership bug: reports a commit and an election under competing 
   issueCommand(history, 'removeServer', { server: 1, leader: 2 });
   deliver(history, 2, 4);
   deliver(history, 4, 2);
-  issueCommand(history, 'deliver', { message: late.id });
+  issueCommand(history, 'deliver', { message: delayedRequest.id });
   elect(history, 1, [3]);
   const violation = toArray(history.world.violations).find(({ check }) => check === 'leaderCompleteness')!;
   const [conflict] = conflictsOf(history, violation);
@@ -99,14 +99,14 @@ test('the 2015 membership bug: reports a commit and an election under competing 
 });
 
 /** Checks a vote by scanning the events, independently of the code under test. */
-const voted = (history: History, voter: ServerId, candidate: ServerId, term: number): boolean =>
+const didVote = (history: History, voter: ServerId, candidate: ServerId, term: number): boolean =>
   [...eventsBackFrom(history, history.end.events)].some(({ server, after }) => {
     return server === voter && after?.persistent.currentTerm === term && after.persistent.votedFor === candidate;
   });
 
-const hasMajorities = ({ voters, outgoing }: Configuration, agreed: readonly ServerId[]): boolean =>
+const hasMajorities = ({ voters, outgoing }: Configuration, agreeingServers: readonly ServerId[]): boolean =>
   [voters, outgoing].every((group) => {
-    return group.length === 0 || group.filter((id) => agreed.includes(id)).length >= majorityOf(group);
+    return group.length === 0 || group.filter((id) => agreeingServers.includes(id)).length >= majorityOf(group);
   });
 
 /** The expected reason for each broken rule. `short` means that a decision had fewer servers than a majority. */
@@ -123,20 +123,23 @@ test.each(REASONS)(
   (mutant, reason) => {
     const history = firstViolatingRun(mutant);
     const conflicts = toArray(history.world.violations).flatMap((violation) => conflictsOf(history, violation));
-    const found = conflicts.flatMap(({ decisions, overlap }) => {
-      const enough = decisions.every(({ configuration, agreed }) => hasMajorities(configuration, agreed));
-      const [first, second] = decisions;
-      if (!enough) return ['short'];
-      expect(second).toBeDefined();
-      if (second === undefined) return [];
-      if (sameConfiguration(first!.configuration, second.configuration)) expect(overlap).not.toEqual([]);
+    const reasons = conflicts.flatMap(({ decisions, overlap }) => {
+      const hasQuorums = decisions.every(({ configuration, agreed: agreeingServers }) =>
+        hasMajorities(configuration, agreeingServers),
+      );
+      const [firstDecision, secondDecision] = decisions;
+      if (!hasQuorums) return ['short'];
+      expect(secondDecision).toBeDefined();
+      if (secondDecision === undefined) return [];
+      if (sameConfiguration(firstDecision!.configuration, secondDecision.configuration))
+        expect(overlap).not.toEqual([]);
       for (const { server, because } of overlap) {
         if (because !== 'votedTwice') continue;
-        for (const { server: elected, term } of decisions) expect(voted(history, server, elected, term)).toBe(true);
+        for (const { server: winner, term } of decisions) expect(didVote(history, server, winner, term)).toBe(true);
       }
       return overlap.map(({ because }) => because);
     });
-    expect(found).toContain(reason);
+    expect(reasons).toContain(reason);
   },
   60_000,
 );

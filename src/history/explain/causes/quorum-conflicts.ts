@@ -27,50 +27,53 @@ function quorumConflictOf(history: History, violation: Violation): QuorumConflic
   const decisions = decisionsBehind(history, violation)
     .filter((decision) => decision !== null)
     .sort((a, b) => a.event - b.event);
-  const [first, second] = decisions;
+  const [firstDecision, secondDecision] = decisions;
   // A single decision by a real majority is correct, so the fault lies elsewhere.
-  if (first === undefined || (second === undefined && hasMajority(first))) return null;
-  const sharedServers = second === undefined ? [] : quorumOf(first).filter((id) => quorumOf(second).includes(id));
+  if (firstDecision === undefined || (secondDecision === undefined && hasMajority(firstDecision))) return null;
+  const sharedServers =
+    secondDecision === undefined ? [] : quorumOf(firstDecision).filter((id) => quorumOf(secondDecision).includes(id));
   const toOverlap = (server: ServerId): QuorumOverlap => ({
     server,
-    because: whyOverlapFailed(history, violation, server, first, second!),
+    because: whyOverlapFailed(history, violation, server, firstDecision, secondDecision!),
   });
   return { violation, decisions, overlap: sharedServers.map(toOverlap) };
 }
 
-const quorumOf = ({ agreed, configuration }: QuorumDecision): readonly ServerId[] => votersAmong(configuration, agreed);
+const quorumOf = ({ agreed: agreeingServers, configuration }: QuorumDecision): readonly ServerId[] =>
+  votersAmong(configuration, agreeingServers);
 
-const hasMajority = ({ agreed, configuration }: QuorumDecision): boolean =>
-  isMajority(configuration, (id) => agreed.includes(id));
+const hasMajority = ({ agreed: agreeingServers, configuration }: QuorumDecision): boolean =>
+  isMajority(configuration, (id) => agreeingServers.includes(id));
 
 function decisionsBehind(history: History, violation: Violation): readonly (QuorumDecision | null)[] {
-  const { check, event, against, index, term, facts } = violation;
+  const { check, event, against: conflictingEvent, index, term, facts } = violation;
   switch (check) {
     case 'electionSafety':
-      return [electionIn(history, against), electionIn(history, event)];
+      return [electionIn(history, conflictingEvent), electionIn(history, event)];
     case 'logMatching': {
       // Two leaders of the same term each created a different entry at this index.
+      // `ghost` is the safety checker's record of the run, and its `ledger` lists the committed entries.
       const leaders = history.end.ghost === null ? [] : (termGhost(history.end.ghost, term)?.leaders ?? []);
-      const [first, second] = leaders.map(({ electedBy }) => electionIn(history, electedBy));
-      return second === undefined ? [] : [first!, second];
+      const [firstDecision, secondDecision] = leaders.map(({ electedBy }) => electionIn(history, electedBy));
+      return secondDecision === undefined ? [] : [firstDecision!, secondDecision];
     }
     case 'leaderCompleteness': {
-      const row = history.end.ghost && itemAt(history.end.ghost.ledger, index - 1);
-      if (!row) return [];
-      const elected = row.event === against ? event : against;
-      return [commitOf(history, row.entry, row.event), electionIn(history, elected)];
+      const ledgerRow = history.end.ghost && itemAt(history.end.ghost.ledger, index - 1);
+      if (!ledgerRow) return [];
+      const electionEvent = ledgerRow.event === conflictingEvent ? event : conflictingEvent;
+      return [commitOf(history, ledgerRow.entry, ledgerRow.event), electionIn(history, electionEvent)];
     }
     case 'commitRule':
     case 'stateMachineSafety': {
       if (facts['snapshot'] !== undefined) return [];
       const { ghost } = history.end;
-      const committed = ghost && itemAt(ghost.ledger, index - 1)?.entry;
+      const committedEntry = ghost && itemAt(ghost.ledger, index - 1)?.entry;
       const { uncompacted = null, after = null } = eventOf(history, event) ?? {};
       const log = (uncompacted ?? after)?.persistent.log;
       const localEntry = log && entryAt(log, index);
-      const entries = [committed, localEntry].filter((entry) => entry !== undefined && entry !== null);
-      const different = entries.length === 2 && sameEntry(entries[0]!, entries[1]!) ? entries.slice(1) : entries;
-      return different.map((entry) => commitOf(history, entry, event));
+      const entries = [committedEntry, localEntry].filter((entry) => entry !== undefined && entry !== null);
+      const distinctEntries = entries.length === 2 && sameEntry(entries[0]!, entries[1]!) ? entries.slice(1) : entries;
+      return distinctEntries.map((entry) => commitOf(history, entry, event));
     }
     case 'leaderAppendOnly':
     case 'applyOrder':
@@ -84,17 +87,19 @@ function electionIn(history: History, id: EventId): QuorumDecision | null {
 }
 
 /**
- * Returns the decision by which a leader committed `entry`, rightly or not, up to event `last`; null if there is none.
+ * Returns the decision by which a leader committed `entry`, rightly or not, up to `lastEventId`; null if there is none.
  */
-function commitOf(history: History, entry: Entry, last: EventId): QuorumDecision | null {
-  const row = history.end.ghost && itemAt(history.end.ghost.ledger, entry.index - 1);
-  if (row && !row.claimed && sameEntry(row.entry, entry)) return actualCommitOf(history, entry, row.event);
+function commitOf(history: History, entry: Entry, lastEventId: EventId): QuorumDecision | null {
+  const ledgerRow = history.end.ghost && itemAt(history.end.ghost.ledger, entry.index - 1);
+  // A `claimed` entry was treated as committed by a server, but is not really committed.
+  if (ledgerRow && !ledgerRow.claimed && sameEntry(ledgerRow.entry, entry))
+    return actualCommitOf(history, entry, ledgerRow.event);
   const commitsEntry = (event: SimEvent) =>
     leaderAdvancesCommit(event) &&
     event.before!.volatile.commitIndex < entry.index &&
     event.after!.volatile.commitIndex >= entry.index &&
     hasEntry((event.uncompacted ?? event.after!).persistent, entry.index, entry.term);
-  const event = lastEventWhere(history, last + 1, EventMark.commit, 0, commitsEntry);
+  const event = lastEventWhere(history, lastEventId + 1, EventMark.commit, 0, commitsEntry);
   return event && quorumDecisionIn(event);
 }
 
@@ -104,11 +109,13 @@ function commitOf(history: History, entry: Entry, last: EventId): QuorumDecision
  */
 function actualCommitOf(history: History, entry: Entry, event: EventId): QuorumDecision | null {
   const { ghost } = worldAt(history, { events: event + 1, now: 0 });
-  for (const { server, term, log, committed, acked, configuration } of ghost === null ? [] : allLeaders(ghost)) {
-    const own = entryAt(log, entry.index);
-    if (committed < entry.index || own === undefined || !sameEntry(own, entry)) continue;
-    const agreed = [...acked].flatMap((index, id) => (id > 0 && index >= committed ? [id] : []));
-    return { kind: 'commit', event, server, term, index: entry.index, configuration, agreed };
+  for (const { server, term, log, committed: committedIndex, acked: ackedIndexes, configuration } of ghost === null
+    ? []
+    : allLeaders(ghost)) {
+    const leaderEntry = entryAt(log, entry.index);
+    if (committedIndex < entry.index || leaderEntry === undefined || !sameEntry(leaderEntry, entry)) continue;
+    const agreeingServers = [...ackedIndexes].flatMap((index, id) => (id > 0 && index >= committedIndex ? [id] : []));
+    return { kind: 'commit', event, server, term, index: entry.index, configuration, agreed: agreeingServers };
   }
   return null;
 }
@@ -117,10 +124,10 @@ function whyOverlapFailed(
   history: History,
   { index, term, facts }: Violation,
   server: ServerId,
-  first: QuorumDecision,
-  second: QuorumDecision,
+  firstDecision: QuorumDecision,
+  secondDecision: QuorumDecision,
 ): OverlapFailure {
-  const elections = [first, second].filter(({ kind }) => kind === 'election');
+  const elections = [firstDecision, secondDecision].filter(({ kind }) => kind === 'election');
   const votes = elections.map((election) => voteFor(history, server, election));
   if (votes.includes(null)) return 'notVoted';
   if (elections.length === 2) return 'votedTwice';
@@ -137,8 +144,8 @@ function whyOverlapFailed(
 function voteFor(history: History, voter: ServerId, { event, server, term }: QuorumDecision): SimEvent | null {
   return lastEventWhere(history, event + 1, EventMark.vote, voter, ({ before, after }) => {
     const [stateBefore, stateAfter] = [before?.persistent, after?.persistent];
-    const voted = stateAfter?.votedFor === server && stateAfter.currentTerm === term;
-    return voted && (stateBefore?.votedFor !== server || stateBefore.currentTerm !== term);
+    const hasVoted = stateAfter?.votedFor === server && stateAfter.currentTerm === term;
+    return hasVoted && (stateBefore?.votedFor !== server || stateBefore.currentTerm !== term);
   });
 }
 
@@ -150,10 +157,10 @@ function isUpToDate({ envelope }: SimEvent, { log }: Persistent): boolean {
 }
 
 function gotEntry(history: History, server: ServerId, index: Index, term: Term, before: EventId): boolean {
-  const start = history.checkpoints[0]!.world.nodes[server - 1];
-  if (start !== undefined && hasEntry(start.server.persistent, index, term)) return true;
-  const gets = (event: SimEvent) => event.after !== null && hasEntry(event.after.persistent, index, term);
-  return lastEventWhere(history, before, EventMark.append, server, gets) !== null;
+  const initialNode = history.checkpoints[0]!.world.nodes[server - 1];
+  if (initialNode !== undefined && hasEntry(initialNode.server.persistent, index, term)) return true;
+  const storesEntry = (event: SimEvent) => event.after !== null && hasEntry(event.after.persistent, index, term);
+  return lastEventWhere(history, before, EventMark.append, server, storesEntry) !== null;
 }
 
 /** An entry that a snapshot covers counts as present. */

@@ -28,7 +28,7 @@ function chainOfViolation(history: History): SimEvent[] {
   return causes.map(({ row }) => eventById(history, row.id)!);
 }
 
-const log = (server: SimEvent['before']) => server!.persistent.log;
+const logOf = (server: SimEvent['before']) => server!.persistent.log;
 
 /** Recognizes the faulty step of each broken rule, independently of the rule implementations. */
 const IS_FAULTY_STEP: Partial<Record<MutantId, (event: SimEvent) => boolean>> = {
@@ -42,8 +42,12 @@ const IS_FAULTY_STEP: Partial<Record<MutantId, (event: SimEvent) => boolean>> = 
   },
   halfIsEnough: ({ after, before, fired }) => {
     const majority = ((after?.volatile.role.name === 'leader' ? after.volatile.role.nextIndex.length : 1) + 1) >>> 1;
-    const decided = fired.find(({ rule, verdict }) => (rule === 'EL-3' || rule === 'CM-1') && verdict === 'acted');
-    return before !== after && (decided?.facts['votes'] ?? decided?.facts['copies'] ?? majority) < majority;
+    const decisionReport = fired.find(
+      ({ rule, verdict }) => (rule === 'EL-3' || rule === 'CM-1') && verdict === 'acted',
+    );
+    return (
+      before !== after && (decisionReport?.facts['votes'] ?? decisionReport?.facts['copies'] ?? majority) < majority
+    );
   },
   votesForAnyLog: votesForOlderLog,
   comparesLength: votesForOlderLog,
@@ -53,17 +57,17 @@ const IS_FAULTY_STEP: Partial<Record<MutantId, (event: SimEvent) => boolean>> = 
   commitsByCount: ({ after, before }) =>
     after?.volatile.role.name === 'leader' &&
     after.volatile.commitIndex > before!.volatile.commitIndex &&
-    termAt(log(after), after.volatile.commitIndex) < after.persistent.currentTerm,
+    termAt(logOf(after), after.volatile.commitIndex) < after.persistent.currentTerm,
   appendsUnchecked: ({ envelope, before }) => {
     if (envelope?.body.type !== 'AppendEntriesRequest' || before === null) return false;
-    return termAt(log(before), envelope.body.prevLogIndex) !== envelope.body.prevLogTerm;
+    return termAt(logOf(before), envelope.body.prevLogIndex) !== envelope.body.prevLogTerm;
   },
   keepsConflicts: ({ envelope, after }) => {
     if (envelope?.body.type !== 'AppendEntriesRequest' || after === null) return false;
-    return envelope.body.entries.some(({ index, term }) => termAt(log(after), index) !== term);
+    return envelope.body.entries.some(({ index, term }) => termAt(logOf(after), index) !== term);
   },
   truncatesAlways: ({ before, after, envelope }) =>
-    envelope?.body.type === 'AppendEntriesRequest' && lastIndex(log(after)) < lastIndex(log(before)),
+    envelope?.body.type === 'AppendEntriesRequest' && lastIndex(logOf(after)) < lastIndex(logOf(before)),
   countsUnwrittenCopy: ({ after, before }) =>
     after?.volatile.role.name === 'leader' && after.volatile.commitIndex > before!.volatile.commitIndex,
 };
@@ -71,9 +75,9 @@ const IS_FAULTY_STEP: Partial<Record<MutantId, (event: SimEvent) => boolean>> = 
 function votesForOlderLog({ envelope, before, after }: SimEvent): boolean {
   if (envelope?.body.type !== 'RequestVoteRequest' || before === null) return false;
   const { candidateId, lastLogTerm, lastLogIndex } = envelope.body;
-  const granted = after!.persistent.votedFor === candidateId;
-  const [term, index] = [lastTerm(log(before)), lastIndex(log(before))];
-  return granted && (lastLogTerm < term || (lastLogTerm === term && lastLogIndex < index));
+  const isGranted = after!.persistent.votedFor === candidateId;
+  const [term, index] = [lastTerm(logOf(before)), lastIndex(logOf(before))];
+  return isGranted && (lastLogTerm < term || (lastLogTerm === term && lastLogIndex < index));
 }
 
 describe('the causal chain of a violation includes the faulty step', () => {
@@ -95,13 +99,14 @@ test('the chain of a forgotten vote includes both votes and the restart between 
   issueCommand(history, 'timeout', { server: 1 });
   issueCommand(history, 'timeout', { server: 3 });
   const firstVote = deliver(1, 2);
-  const first = deliver(2, 1);
+  const firstWin = deliver(2, 1);
   issueCommand(history, 'crash', { server: 2 });
   const restart = issueCommand(history, 'restart', { server: 2 }).id;
   const secondVote = deliver(3, 2);
-  const second = deliver(2, 3);
-  const { causes } = explain(history, { about: 'event', event: second });
+  const secondWin = deliver(2, 3);
+  const { causes } = explain(history, { about: 'event', event: secondWin });
   const ids = causes.map(({ row }) => row.id);
-  expect(ids).toEqual([3, 4, firstVote, first, restart, secondVote, second]);
+  // Events 0 to 2 are the boots, and events 3 and 4 are the two timeouts.
+  expect(ids).toEqual([3, 4, firstVote, firstWin, restart, secondVote, secondWin]);
   expect(causes.at(-1)!.row.happenings[0]!.what).toBe('violates');
 });

@@ -19,17 +19,17 @@ const MAX_STEPS = 3;
  */
 export function findRuleDeviations(history: History, roots: readonly EventId[]): SimEvent[] {
   if (!history.world.guaranteesVoid) return [];
-  const found: SimEvent[] = [];
+  const deviations: SimEvent[] = [];
   const causalPast = new Set(roots.filter((id) => id !== NO_EVENT));
-  const newest = Math.max(...causalPast);
-  for (let id = newest; id >= Math.max(0, newest - MAX_LOOKBACK) && found.length < MAX_STEPS; id--) {
+  const newestId = Math.max(...causalPast);
+  for (let id = newestId; id >= Math.max(0, newestId - MAX_LOOKBACK) && deviations.length < MAX_STEPS; id--) {
     if (!causalPast.has(id)) continue;
     const event = eventOf(history, id);
     if (event === null) continue;
     causalPast.add(event.cause).add(event.previous);
-    if (isBroken(event)) found.push(event);
+    if (isBroken(event)) deviations.push(event);
   }
-  return found;
+  return deviations;
 }
 
 /** Whether the command turns a rule off or restarts a server with data loss. */
@@ -38,4 +38,4 @@ const isUnsafe = ({ name, args }: RunCommand): boolean => /^(setRule|restart)$/.
 /** Whether the event is an unsafe command, or has a rule report that deviates from the published rule. */
 const isBroken = (event: SimEvent): boolean =>
   (event.command !== null && event.refusal === null && isUnsafe(event.command)) ||
-  describeEvent(event).fired.some(({ off }) => off);
+  describeEvent(event).fired.some(({ off: deviates }) => deviates);

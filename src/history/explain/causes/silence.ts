@@ -19,29 +19,30 @@ import { driftOf, findLinkDegradationEvent } from '../lookup/degradations.ts';
  */
 export function findTimeoutCause(history: History, timeout: SimEvent): SimEvent | null {
   const { before, server, id } = timeout;
-  const awaited = before === null ? NOBODY : awaitedBy(before);
-  if (awaited === NOBODY || awaited === server) return null;
-  const since = lastContactWith(history, timeout, awaited);
-  const removal = removalOf(history, timeout, since);
+  const awaitedServer = before === null ? NOBODY : awaitedBy(before);
+  if (awaitedServer === NOBODY || awaitedServer === server) return null;
+  const lastContact = lastContactWith(history, timeout, awaitedServer);
+  const removal = removalOf(history, timeout, lastContact);
   if (removal !== null) return removal;
-  const found = { stopped: NONE, single: NONE, deposed: NONE };
+  const faults = { separation: NO_FAULT, messageFault: NO_FAULT, stepDown: NO_FAULT };
   lastEventWhere(history, id, EventMark.act | EventMark.lost | EventMark.role, 0, (event) => {
-    if (event.id <= since) return true;
-    if (stopsServer(event, awaited) || cutsLink(event, awaited, server)) found.stopped = event;
-    else if (stopsMessage(event, awaited, server)) found.single = event;
-    else if (event.server === awaited && wasDeposed(event)) found.deposed = event;
+    if (event.id <= lastContact) return true;
+    if (stopsServer(event, awaitedServer) || cutsLink(event, awaitedServer, server)) faults.separation = event;
+    else if (stopsMessage(event, awaitedServer, server)) faults.messageFault = event;
+    else if (event.server === awaitedServer && wasDeposed(event)) faults.stepDown = event;
     return false;
   });
-  const { stopped, single, deposed } = found;
+  const { separation, messageFault, stepDown } = faults;
   // The link may have been cut before the last message arrived. Such a cut is found through a message that it dropped
   // later.
-  if (stopped === null && single?.lost === 'cut') return lastCut(history, single.id, awaited, server) ?? single;
+  if (separation === null && messageFault?.lost === 'cut')
+    return lastCut(history, messageFault.id, awaitedServer, server) ?? messageFault;
   return (
-    stopped ??
-    single ??
-    deposed ??
-    findLinkDegradationEvent(history, id, 'slowLink', awaited, server) ??
-    slowClock(history, id, awaited) ??
+    separation ??
+    messageFault ??
+    stepDown ??
+    findLinkDegradationEvent(history, id, 'slowLink', awaitedServer, server) ??
+    slowClock(history, id, awaitedServer) ??
     slowSettingChange(history, timeout)
   );
 }
@@ -49,13 +50,19 @@ export function findTimeoutCause(history: History, timeout: SimEvent): SimEvent 
 /**
  * Returns the event in which a leader removed the server and stopped sending to it, even the removal itself (MC-12).
  */
-function removalOf(history: History, { id, server }: SimEvent, since: EventId): SimEvent | null {
-  const last = lastEventWhere(history, id, EventMark.append, 0, ({ id: other, before, after, fired, options }) => {
-    if (other <= since) return true;
-    if (!fired.map(configurationStepOf).some((step) => step === 'single' || step === 'new')) return false;
-    return membersOf(before!, options).includes(server) && !membersOf(after!, options).includes(server);
-  });
-  return last !== null && last.id > since ? last : null;
+function removalOf(history: History, { id, server }: SimEvent, lastContact: EventId): SimEvent | null {
+  const matchingEvent = lastEventWhere(
+    history,
+    id,
+    EventMark.append,
+    0,
+    ({ id: other, before, after, fired, options }) => {
+      if (other <= lastContact) return true;
+      if (!fired.map(configurationStepOf).some((step) => step === 'single' || step === 'new')) return false;
+      return membersOf(before!, options).includes(server) && !membersOf(after!, options).includes(server);
+    },
+  );
+  return matchingEvent !== null && matchingEvent.id > lastContact ? matchingEvent : null;
 }
 
 /**
@@ -63,28 +70,32 @@ function removalOf(history: History, { id, server }: SimEvent, since: EventId): 
  * first. If there are none, returns a message loss since the previous check.
  */
 export function findMissingResponseCauses(history: History, event: SimEvent): readonly SimEvent[] {
-  const { before, server, id, since, fired } = event;
+  const { before, server, id, since: previousCheckAt, fired } = event;
   const role = before?.volatile.role;
   if (role?.name !== 'leader' || !fired.some(isQuorumLoss)) return [];
-  const { heard } = role.extras;
-  const silent = [...role.nextIndex.keys()].filter(
-    (other) => other !== 0 && other !== server && !heard.includes(other),
+  const { heard: respondingServers } = role.extras;
+  const silentServers = [...role.nextIndex.keys()].filter(
+    (other) => other !== 0 && other !== server && !respondingServers.includes(other),
   );
-  const faults = silent.flatMap((other) => {
+  const faults = silentServers.flatMap((other) => {
     const separation = lastCommand(history, id, (command) => separates(command, other, server));
     const reconnection = lastCommand(history, id, (command) => reconnects(command, other, server));
-    const wasHealed = reconnection !== null && reconnection.id > (separation?.id ?? 0) && reconnection.at <= since;
+    const wasHealed =
+      reconnection !== null && reconnection.id > (separation?.id ?? 0) && reconnection.at <= previousCheckAt;
     return separation === null || wasHealed ? [] : [separation];
   });
   if (faults.length > 0)
     return [...new Map(faults.map((fault) => [fault.id, fault])).values()].sort((a, b) => b.id - a.id);
-  const lost = lastEventWhere(history, id, EventMark.lost, 0, ({ at, envelope }) => {
-    return at < since || (envelope !== null && silent.includes(envelope.from) && envelope.to === server);
+  const lossEvent = lastEventWhere(history, id, EventMark.lost, 0, ({ at, envelope }) => {
+    return (
+      at < previousCheckAt || (envelope !== null && silentServers.includes(envelope.from) && envelope.to === server)
+    );
   });
-  return lost === null || lost.at < since ? [] : [lost];
+  return lossEvent === null || lossEvent.at < previousCheckAt ? [] : [lossEvent];
 }
 
-const NONE: SimEvent | null = null as SimEvent | null;
+/** The cast keeps TypeScript from narrowing the fields that a callback assigns later to `null`. */
+const NO_FAULT: SimEvent | null = null as SimEvent | null;
 
 /** Returns the server that this one expects to hear from: its leader, or otherwise the candidate that it voted for. */
 function awaitedBy({ persistent, volatile }: NonNullable<SimEvent['before']>): ServerId {
@@ -94,10 +105,10 @@ function awaitedBy({ persistent, volatile }: NonNullable<SimEvent['before']>): S
 /**
  * Returns the event that sent the last message received from the awaited server. Any fault must be later than that.
  */
-function lastContactWith(history: History, { cause }: SimEvent, awaited: ServerId): EventId {
+function lastContactWith(history: History, { cause }: SimEvent, awaitedServer: ServerId): EventId {
   const timerReset = eventOf(history, cause);
   if (timerReset === null) return NO_EVENT;
-  return timerReset.envelope?.from === awaited ? timerReset.envelope.sentBy : timerReset.id;
+  return timerReset.envelope?.from === awaitedServer ? timerReset.envelope.sentBy : timerReset.id;
 }
 
 /** Whether the event lost, dropped, held or delayed a single message on this link. */
@@ -121,13 +132,13 @@ function slowClock(history: History, before: EventId, sender: ServerId): SimEven
  * Returns the last change to the heartbeat interval, latency or jitter, if its value is at least the time the server
  * waited.
  */
-function slowSettingChange(history: History, { id, at, since }: SimEvent): SimEvent | null {
-  const waited: Micros = at - since;
-  const last = lastCommand(
+function slowSettingChange(history: History, { id, at, since: timerSetAt }: SimEvent): SimEvent | null {
+  const waitTime: Micros = at - timerSetAt;
+  const matchingEvent = lastCommand(
     history,
     id,
     ({ name, args }) => name === 'setDial' && SLOWING_SETTINGS.has(String(args['dial'])),
   );
-  return last !== null && Number(last.command!.args['value']) >= waited ? last : null;
+  return matchingEvent !== null && Number(matchingEvent.command!.args['value']) >= waitTime ? matchingEvent : null;
 }
 const SLOWING_SETTINGS: ReadonlySet<string> = new Set(['heartbeatInterval', 'latency', 'jitter']);

@@ -8,9 +8,10 @@ import { leaderOf, runWith } from '../../../sim/testing/fixtures.ts';
 import { summarizeCauses, stepUntil } from '../../testing/explanations.ts';
 import { explain } from '../index.ts';
 
-const write = (history: History, times: number) => {
+const write = (history: History, writeCount: number) => {
   const target = leaderOf(history.world);
-  for (let i = 0; i < times; i++) issueCommand(history, 'write', { op: 'set', key: 'x', value: String(i), target });
+  for (let i = 0; i < writeCount; i++)
+    issueCommand(history, 'write', { op: 'set', key: 'x', value: String(i), target });
   advance(history, history.world.now + 60 * MS);
 };
 
@@ -29,30 +30,39 @@ describe('explaining an unsent entry', () => {
   test('traces a compacted entry through the partition, the compaction, the healing and the transfer', () => {
     const { history, leader, follower } = laggingFollowerRun();
     issueCommand(history, 'compact', { server: leader, upTo: 8 });
-    const unsent = () => explain(history, { about: 'unsent', server: leader, index: 3 });
-    const compacted = { kind: 'compacted', server: leader, index: 3, last: 8, leads: true };
-    expect(unsent().diagnosis).toEqual({ ...compacted, missing: [{ server: follower, because: 'cut', at: Infinity }] });
-    expect(summarizeCauses(unsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
-    expect(unsent().causes[0]!.left).toEqual({ server: follower, last: 1 });
+    const explainUnsent = () => explain(history, { about: 'unsent', server: leader, index: 3 });
+    const compactedDiagnosis = { kind: 'compacted', server: leader, index: 3, last: 8, leads: true };
+    expect(explainUnsent().diagnosis).toEqual({
+      ...compactedDiagnosis,
+      missing: [{ server: follower, because: 'cut', at: Infinity }],
+    });
+    expect(summarizeCauses(explainUnsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
+    expect(explainUnsent().causes[0]!.left).toEqual({ server: follower, last: 1 });
     issueCommand(history, 'healAll', {});
-    expect(summarizeCauses(unsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
-    const sending = stepUntil(history, 'sendsChunk');
+    expect(summarizeCauses(explainUnsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
+    const sendEvent = stepUntil(history, 'sendsChunk');
     const chain = ['partition: behind', `S${leader} compact: state`, 'healAll: act'];
-    expect(summarizeCauses(unsent())).toEqual([...chain, `S${leader} sendsChunk: self`]);
-    expect(unsent().event!.id).toBe(sending.id);
-    expect(unsent().diagnosis).toEqual({
-      ...compacted,
+    expect(summarizeCauses(explainUnsent())).toEqual([...chain, `S${leader} sendsChunk: self`]);
+    expect(explainUnsent().event!.id).toBe(sendEvent.id);
+    expect(explainUnsent().diagnosis).toEqual({
+      ...compactedDiagnosis,
       missing: [{ server: follower, because: 'snapshotFirst', at: Infinity }],
     });
 
     const { id } = stepUntil(history, 'installs');
-    const installed = [...chain, `S${leader} sendsChunk: message`, `S${follower} installs: self`];
-    expect(summarizeCauses(explain(history, { about: 'event', event: id }))).toEqual(installed);
+    const installChain = [...chain, `S${leader} sendsChunk: message`, `S${follower} installs: self`];
+    expect(summarizeCauses(explain(history, { about: 'event', event: id }))).toEqual(installChain);
     // The explanation stays the same long afterward, and the follower's entry 3 is traced to the installation.
     advance(history, history.world.now + 1000 * MS);
-    expect(unsent()).toMatchObject({ event: { id: sending.id }, diagnosis: { ...compacted, missing: [] } });
-    const atFollower = explain(history, { about: 'entry', server: follower, index: 3, term: 1 });
-    expect(atFollower).toMatchObject({ event: { id }, diagnosis: { kind: 'compacted', leads: false, missing: [] } });
+    expect(explainUnsent()).toMatchObject({
+      event: { id: sendEvent.id },
+      diagnosis: { ...compactedDiagnosis, missing: [] },
+    });
+    const followerExplanation = explain(history, { about: 'entry', server: follower, index: 3, term: 1 });
+    expect(followerExplanation).toMatchObject({
+      event: { id },
+      diagnosis: { kind: 'compacted', leads: false, missing: [] },
+    });
   });
 
   test('has nothing to explain while the leader still has the entry', () => {
@@ -84,6 +94,7 @@ describe('explaining an unsent entry', () => {
 
 test('reports where a lagging follower’s log really ended, regardless of a new leader’s nextIndex', () => {
   const { history, leader, follower } = laggingFollowerRun();
+  // The ids 1, 2 and 3 add up to 6, so this is the third server.
   issueCommand(history, 'transfer', { server: leader, to: 6 - leader - follower });
   advance(history, history.world.now + 100 * MS);
   const newLeader = leaderOf(history.world);
@@ -98,16 +109,17 @@ test('reports where a lagging follower’s log really ended, regardless of a new
 
 test('reports that a follower needs the snapshot before it can store a newer entry', () => {
   const { history, leader, follower } = laggingFollowerRun();
-  const other = 6 - leader - follower;
+  // The ids 1, 2 and 3 add up to 6, so this is the third server.
+  const otherFollower = 6 - leader - follower;
   issueCommand(history, 'compact', { server: leader, upTo: 0 });
-  issueCommand(history, 'pause', { server: other });
+  issueCommand(history, 'pause', { server: otherFollower });
   issueCommand(history, 'healAll', {});
   stepUntil(history, 'sendsChunk');
   issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: leader });
   stepUntil(history, 'appendsCommand');
   const { diagnosis } = explain(history, { about: 'entry', server: leader, index: 11, term: 1 });
   const missing = [
-    { server: other, because: 'paused', at: Infinity },
+    { server: otherFollower, because: 'paused', at: Infinity },
     { server: follower, because: 'snapshotFirst', at: Infinity },
   ];
   expect(diagnosis).toMatchObject({ kind: 'notCommitted', copies: 1 });

@@ -29,10 +29,14 @@ function isSending(server: SimEvent['after'], to: ServerId): boolean {
  * old.
  */
 export function snapshotTransferStart(history: History, event: SimEvent | null, to: ServerId): SimEvent | null {
-  let found = event;
-  for (let scanned = 0; found !== null && isSending(found.after, to) && scanned < MAX_EVENTS; scanned++) {
-    if (!isSending(found.before, to)) return found;
-    found = eventOf(history, found.previous);
+  let currentEvent = event;
+  for (
+    let scannedCount = 0;
+    currentEvent !== null && isSending(currentEvent.after, to) && scannedCount < MAX_EVENTS;
+    scannedCount++
+  ) {
+    if (!isSending(currentEvent.before, to)) return currentEvent;
+    currentEvent = eventOf(history, currentEvent.previous);
   }
   return null;
 }
@@ -44,8 +48,8 @@ export function snapshotTransferStart(history: History, event: SimEvent | null, 
 export function snapshotCauses(history: History, path: readonly SimEvent[]): readonly CausalStep[] {
   for (const [i, event] of path.entries()) {
     const { volatile } = event.after ?? {};
-    const sent = volatile?.role.name === 'leader' ? volatile.role.extras.sending : [];
-    const to = path[i - 1]?.envelope?.to ?? sent.find((transfer) => beginsSending(event, transfer.to))?.to;
+    const transfers = volatile?.role.name === 'leader' ? volatile.role.extras.sending : [];
+    const to = path[i - 1]?.envelope?.to ?? transfers.find((transfer) => beginsSending(event, transfer.to))?.to;
     if (to !== undefined && beginsSending(event, to)) return causesOfTransfer(history, event, to);
   }
   return [];
@@ -54,13 +58,13 @@ export function snapshotCauses(history: History, path: readonly SimEvent[]): rea
 /** Returns the last event before `before` in which the server took or installed a snapshot that covers `index`. */
 export function compactionOf(history: History, server: ServerId, index: Index, before: number): SimEvent | null {
   const marks = EventMark.act | EventMark.commit | EventMark.apply;
-  const base = (state: SimEvent['after']) => state?.persistent.log.base.index ?? 0;
+  const snapshotIndexOf = (state: SimEvent['after']) => state?.persistent.log.base.index ?? 0;
   return lastEventWhere(
     history,
     before,
     marks,
     server,
-    (event) => base(event.before) < index && base(event.after) >= index,
+    (event) => snapshotIndexOf(event.before) < index && snapshotIndexOf(event.after) >= index,
   );
 }
 
@@ -68,37 +72,37 @@ export function compactionOf(history: History, server: ServerId, index: Index, b
 function causesOfTransfer(history: History, { id, server, after }: SimEvent, to: ServerId): readonly CausalStep[] {
   const role = after?.volatile.role;
   if (role?.name !== 'leader') return [];
-  const needed = role.nextIndex[to]!;
-  const compaction = compactionOf(history, server, needed, id + 1);
+  const neededIndex = role.nextIndex[to]!;
+  const compaction = compactionOf(history, server, neededIndex, id + 1);
   const separation = lastCommand(history, id, (command) => separates(command, to, server));
   const reconnection = lastCommand(history, id, (command) => reconnects(command, to, server));
-  const term = entryHeldAt(history.world, after!.persistent.log, needed)?.term ?? 0;
-  const created = creationOf(history, needed, term, id)?.id ?? NO_EVENT;
-  const reconnected =
+  const term = entryHeldAt(history.world, after!.persistent.log, neededIndex)?.term ?? 0;
+  const creationId = creationOf(history, neededIndex, term, id)?.id ?? NO_EVENT;
+  const laterReconnection =
     separation !== null && reconnection !== null && reconnection.id > separation.id ? reconnection : null;
   // If the servers were connected again before the entry was created, this separation is not why the follower missed
   // it.
-  const wasSeparated = reconnected === null || reconnected.id > created;
+  const wasSeparated = laterReconnection === null || laterReconnection.id > creationId;
   // An automatic compaction is traced to the command that changed the compaction setting.
   const settingChange = compaction?.command === null ? lastCommand(history, compaction.id, setsCompaction) : null;
   const steps: readonly (readonly [SimEvent | null, CausalLinkKind])[] = [
     [settingChange, 'act'],
     [compaction, 'state'],
-    [wasSeparated ? reconnected : null, 'act'],
+    [wasSeparated ? laterReconnection : null, 'act'],
   ];
   return [
     ...(wasSeparated && separation !== null ? [fallsBehindStep(history, separation, to)] : []),
-    ...steps.flatMap(([event, by]) => (event === null ? [] : [{ event, by }])),
+    ...steps.flatMap(([event, linkKind]) => (event === null ? [] : [{ event, by: linkKind }])),
   ];
 }
 
-/** Returns the command that kept one of the `lacking` servers away at the time of `compaction`. */
+/** Returns the command that kept one of `laggingServers` disconnected at the time of `compaction`. */
 export function findFaultCausingLag(
   history: History,
   compaction: SimEvent,
-  lacking: readonly MissingCopy[],
+  laggingServers: readonly MissingCopy[],
 ): CausalStep | null {
-  for (const { server } of lacking) {
+  for (const { server } of laggingServers) {
     const separation = lastCommand(history, compaction.id, (command) => separates(command, server, compaction.server));
     const reconnection = lastCommand(history, compaction.id, (command) =>
       reconnects(command, server, compaction.server),

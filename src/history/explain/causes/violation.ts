@@ -13,31 +13,31 @@ const MAX_EVENTS = 6;
 export function findViolationCauses(history: History, event: SimEvent): SimEvent[] {
   if ((event.marks & EventMark.violation) === 0) return [];
   const violations = toArray(history.end.violations).filter((violation) => violation.event === event.id);
-  const against = violations.map((violation) => eventOf(history, violation.against));
-  const roots = violations.flatMap(({ event: id, against: other }) => [id, other]);
-  const found = [
-    ...findRuleDeviations(history, roots),
-    ...violations.flatMap((v) => doubleVotes(history, v)),
-    ...against,
+  const conflictingEvents = violations.map((violation) => eventOf(history, violation.against));
+  const rootIds = violations.flatMap(({ event: id, against: other }) => [id, other]);
+  const candidates = [
+    ...findRuleDeviations(history, rootIds),
+    ...violations.flatMap((violation) => doubleVotes(history, violation)),
+    ...conflictingEvents,
   ];
-  const earlier = found.filter((other): other is SimEvent => other !== null && other.id < event.id);
-  return [...new Map(earlier.map((other) => [other.id, other])).values()].slice(0, MAX_EVENTS);
+  const earlierEvents = candidates.filter((other): other is SimEvent => other !== null && other.id < event.id);
+  return [...new Map(earlierEvents.map((other) => [other.id, other])).values()].slice(0, MAX_EVENTS);
 }
 
 /** For an Election Safety violation, returns both votes of every server that voted in both elections. */
-function doubleVotes(history: History, { check, event, against }: Violation): SimEvent[] {
-  const elections = [eventOf(history, against), eventOf(history, event)];
+function doubleVotes(history: History, { check, event, against: conflictingId }: Violation): SimEvent[] {
+  const elections = [eventOf(history, conflictingId), eventOf(history, event)];
   if (check !== 'electionSafety' || elections.includes(null)) return [];
-  const [first, second] = elections.map((elected) => allVotes(history, elected!));
-  return second!.flatMap((vote) => {
-    const other = first!.find(({ server }) => server === vote.server);
+  const [firstVotes, secondVotes] = elections.map((election) => allVotes(history, election!));
+  return secondVotes!.flatMap((vote) => {
+    const other = firstVotes!.find(({ server }) => server === vote.server);
     return other === undefined ? [] : [vote, other];
   });
 }
 
 /** Returns the events of all votes that an election counted, except the winner's own. */
-function allVotes(history: History, elected: SimEvent): SimEvent[] {
-  const { envelope } = elected;
-  const deciding = envelope === null ? null : eventOf(history, voteGrantEvent(history, envelope.sentBy));
-  return [...(deciding === null ? [] : [deciding]), ...voteEventsOf(history, elected)];
+function allVotes(history: History, election: SimEvent): SimEvent[] {
+  const { envelope } = election;
+  const decidingVote = envelope === null ? null : eventOf(history, voteGrantEvent(history, envelope.sentBy));
+  return [...(decidingVote === null ? [] : [decidingVote]), ...voteEventsOf(history, election)];
 }

@@ -9,8 +9,8 @@ import { entrySafetyOf } from './entry-safety.ts';
 import { explain } from '../index.ts';
 import type { EntrySafety } from '../types.ts';
 
-const EXAM = ['1 1 2', '1 1 1 1', '1 1 2 2', '1 1', '1 1 2'];
-const FIGURE_8_C = ['1 2', '1 2', '1 2', '1', '1 3'];
+const DIVERGENT_LOGS = ['1 1 2', '1 1 1 1', '1 1 2 2', '1 1', '1 1 2'];
+const FIGURE_8C_LOGS = ['1 2', '1 2', '1 2', '1', '1 3'];
 
 function startFrom(logs: readonly string[], seed = 1): History {
   const { options, ...run } = defaultRun(seed, logs.length);
@@ -26,17 +26,17 @@ function safetyAt(history: History, server: number, index: number, term: number)
 }
 
 test('an entry that every electable server holds is safe', () => {
-  expect(safetyAt(startFrom(EXAM), 3, 3, 2)).toBe('safe');
+  expect(safetyAt(startFrom(DIVERGENT_LOGS), 3, 3, 2)).toBe('safe');
 });
 
 test('an entry that an electable server lacks is not safe, even on a majority', () => {
-  expect(safetyAt(startFrom(EXAM), 3, 4, 2)).toBe('unsafe');
-  expect(safetyAt(startFrom(FIGURE_8_C), 1, 2, 2)).toBe('unsafe');
+  expect(safetyAt(startFrom(DIVERGENT_LOGS), 3, 4, 2)).toBe('unsafe');
+  expect(safetyAt(startFrom(FIGURE_8C_LOGS), 1, 2, 2)).toBe('unsafe');
 });
 
 test('nothing is claimed for impossible logs, or after a rule was turned off', () => {
   expect(safetyAt(startFrom(['2 1', '2 1', '1']), 1, 1, 2)).toBe('undecided');
-  const history = startFrom(EXAM);
+  const history = startFrom(DIVERGENT_LOGS);
   issueCommand(history, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
   expect(safetyAt(history, 3, 3, 2)).toBe('undecided');
 });
@@ -44,20 +44,20 @@ test('nothing is claimed for impossible logs, or after a rule was turned off', (
 test('once an entry is called safe, every later leader has it', { tags: ['slow'] }, () => {
   const verdicts = new Set<string>();
   for (let seed = 1; seed <= 40; seed++) {
-    const logs = seed % 2 === 0 ? EXAM : FIGURE_8_C;
+    const logs = seed % 2 === 0 ? DIVERGENT_LOGS : FIGURE_8C_LOGS;
     const entries = serverLogsFrom(logs).flatMap(({ id, log }) => log.map((term, i) => [id, i + 1, term] as const));
     const history = startFrom(logs, seed);
-    const safe = new Set<(typeof entries)[number]>();
+    const safeEntries = new Set<(typeof entries)[number]>();
     for (let step = 1; step <= 300; step++) {
       if (step % 12 === 0) issueCommand(history, 'timeout', { server: ((mixBits(seed * 1000 + step) >>> 0) % 5) + 1 });
       stepEvent(history);
       const { before, after } = history.world.draft;
       if (after?.volatile.role.name === 'leader' && before?.volatile.role.name !== 'leader') {
-        for (const [, index, term] of safe) expect(termAt(after.persistent.log, index)).toBe(term);
+        for (const [, index, term] of safeEntries) expect(termAt(after.persistent.log, index)).toBe(term);
       }
-      for (const entry of step % 5 === 1 ? entries.filter((candidate) => !safe.has(candidate)) : []) {
+      for (const entry of step % 5 === 1 ? entries.filter((candidate) => !safeEntries.has(candidate)) : []) {
         const safety = entrySafetyOf(history.world, entry[1], entry[2]);
-        if (safety === 'safe') safe.add(entry);
+        if (safety === 'safe') safeEntries.add(entry);
         verdicts.add(`${safety} ${step === 1 ? 'at the start' : 'later'}`);
       }
     }

@@ -10,12 +10,13 @@ import type { EntrySafety } from '../types.ts';
 
 export function entrySafetyOf(world: World, index: Index, term: Term): EntrySafety {
   if (world.guaranteesVoid) return 'undecided';
-  const holds = ({ log }: ServerLog): boolean => log[index - 1] === term;
+  const hasEntry = ({ log }: ServerLog): boolean => log[index - 1] === term;
   // An entry that was safe at the start stays safe.
-  if (isOnEveryServer(world, index, term) || futureLeadersAmong(startingLogs(world.run))?.every(holds)) return 'safe';
+  if (isOnEveryServer(world, index, term) || futureLeadersAmong(startingLogs(world.run))?.every(hasEntry))
+    return 'safe';
   const leaders = hasPlainLogs(world) ? futureLeadersAmong(world.nodes.map(serverLogOf)) : null;
   if (leaders === null) return 'undecided';
-  if (!leaders.every(holds)) return 'unsafe';
+  if (!leaders.every(hasEntry)) return 'unsafe';
   // The logs on disk do not show votes already granted or entries still in flight, and either could change the outcome.
   const isSettled = ({ id, status, server, writes }: SimNode): boolean =>
     status === 'down' ||

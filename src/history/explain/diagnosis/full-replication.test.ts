@@ -23,14 +23,14 @@ const fullyReplicatedEntries = (world: World) => {
 test('an entry reported as being on every server is never lost in random runs', { timeout: 60_000 }, () => {
   let uncommittedCount = 0;
   for (let seed = 1; seed <= cases(30); seed++) {
-    const kept = new Map<number, number>();
+    const termsByIndex = new Map<number, number>();
     simulateLeaderChurn(seed, ({ world }) => {
       for (const { durable } of world.nodes)
-        for (const [index, term] of kept)
+        for (const [index, term] of termsByIndex)
           expect([seed, index, entryHeldAt(world, durable.log, index)?.term]).toEqual([seed, index, term]);
       for (const { index, term } of fullyReplicatedEntries(world)) {
         if (index > world.ghost!.ledger.length) uncommittedCount++;
-        kept.set(index, term);
+        termsByIndex.set(index, term);
       }
     });
   }
@@ -43,13 +43,18 @@ test('an entry reported as being on every server is never lost in random runs', 
  * arrives.
  */
 test('a message in flight from a former leader can still overwrite an entry that every server has', () => {
-  const initial = [2, 5].map((id) => ({ id, currentTerm: 2, votedFor: 2, log: [2] }));
+  const initialStates = [2, 5].map((id) => ({ id, currentTerm: 2, votedFor: 2, log: [2] }));
   const run = defaultRun(1);
-  const world = createWorld({ ...run, options: { ...run.options, noop: false }, clock: 'manual', initial });
+  const world = createWorld({
+    ...run,
+    options: { ...run.options, noop: false },
+    clock: 'manual',
+    initial: initialStates,
+  });
   const deliver = (...links: readonly (readonly [number, number])[]) => {
     for (const [from, to] of links) {
-      const found = messagesInFlight(world).findLast((message) => message.from === from && message.to === to)!;
-      executeCommand(world, 'deliver', { message: found.id });
+      const envelope = messagesInFlight(world).findLast((message) => message.from === from && message.to === to)!;
+      executeCommand(world, 'deliver', { message: envelope.id });
     }
   };
   advanceTo(world, MS);
@@ -58,7 +63,7 @@ test('a message in flight from a former leader can still overwrite an entry that
   expect(leaderOf(world)).toBe(1);
   executeCommand(world, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
   deliver([0, 1]);
-  const old = messagesInFlight(world).findLast(({ from, to }) => from === 1 && to === 5)!;
+  const delayedRequest = messagesInFlight(world).findLast(({ from, to }) => from === 1 && to === 5)!;
   while (world.nodes[1]!.server.persistent.currentTerm < 4) executeCommand(world, 'timeout', { server: 2 });
   deliver([2, 3], [2, 4], [3, 2], [4, 2]);
   for (const to of [1, 3, 4]) {
@@ -68,6 +73,6 @@ test('a message in flight from a former leader can still overwrite an entry that
   }
   expect(world.nodes.map(({ durable }) => termAt(durable.log, 1))).toEqual([2, 2, 2, 2, 2]);
   expect(isOnEveryServer(world, 1, 2)).toBe(false);
-  executeCommand(world, 'deliver', { message: old.id });
+  executeCommand(world, 'deliver', { message: delayedRequest.id });
   expect(termAt(world.nodes[4]!.durable.log, 1)).toBe(3);
 });

@@ -40,11 +40,11 @@ function versionsOf({ status, server, durable, writes }: SimNode): readonly Pers
  */
 function unhandledMessages(world: World): readonly { readonly from: ServerId; readonly body: Message }[] {
   const { nodes } = world;
-  const sent = [...messagesInFlight(world), ...nodes.flatMap((node) => messagesWaiting(world, node))];
+  const envelopes = [...messagesInFlight(world), ...nodes.flatMap((node) => messagesWaiting(world, node))];
   return [
-    ...sent.flatMap(({ from, body, fate }) => (fate === 'lose' || !('term' in body) ? [] : [{ from, body }])),
-    ...nodes.flatMap(({ id: from, held }) =>
-      held.flatMap(({ message: body }) => (body === null ? [] : [{ from, body }])),
+    ...envelopes.flatMap(({ from, body, fate }) => (fate === 'lose' || !('term' in body) ? [] : [{ from, body }])),
+    ...nodes.flatMap(({ id: from, held: heldOutputs }) =>
+      heldOutputs.flatMap(({ message: body }) => (body === null ? [] : [{ from, body }])),
     ),
   ];
 }

@@ -20,7 +20,7 @@ function clusterWithLeader(options: Partial<RunOptions> = {}): History {
 
 const runFor = (history: History, milliseconds: number) => advance(history, history.world.now + milliseconds * MS);
 const diagnose = (history: History, query: Parameters<typeof explain>[1]) => explain(history, query).diagnosis;
-const voter = (server: ServerId) => ({ about: 'voter', server }) as const;
+const voterQuery = (server: ServerId) => ({ about: 'voter', server }) as const;
 
 describe('the diagnosis of a pending membership change', () => {
   test('an abort names only the new server that stalled', () => {
@@ -37,7 +37,7 @@ describe('the diagnosis of a pending membership change', () => {
     issueCommand(history, 'addServer', { as: 'voter', leader: 0 });
     const wait = { leader: 1, rule: 'MC-7', index: 1, round: 1, servers: [4] };
     expect(diagnose(history, { about: 'change' })).toMatchObject({ kind: 'changePending', wait });
-    expect(diagnose(history, voter(4))).toMatchObject({ kind: 'noVoter', as: 'newcomer', wait, disturbs: '' });
+    expect(diagnose(history, voterQuery(4))).toMatchObject({ kind: 'noVoter', as: 'newcomer', wait, disturbs: '' });
     issueCommand(history, 'crash', { server: 4 });
     runFor(history, 400);
     const { diagnosis, event } = explain(history, { about: 'change' });
@@ -57,14 +57,16 @@ describe('the diagnosis of a pending membership change', () => {
   });
 
   test('reports a leader that has not committed in its term, or that is transferring leadership', () => {
-    const withoutNoop = clusterWithLeader({ noop: false });
-    issueCommand(withoutNoop, 'removeServer', { server: 3, leader: 0 });
-    expect(diagnose(withoutNoop, { about: 'change' })).toMatchObject({ wait: { rule: 'MC-5', index: 0, missing: [] } });
-    const transferring = clusterWithLeader();
-    issueCommand(transferring, 'cutOneWay', { from: 1, to: 2 });
-    issueCommand(transferring, 'transfer', { server: 1, to: 2 });
-    issueCommand(transferring, 'removeServer', { server: 3, leader: 0 });
-    expect(diagnose(transferring, { about: 'change' })).toMatchObject({ wait: { rule: 'LT-1' } });
+    const clusterWithoutNoop = clusterWithLeader({ noop: false });
+    issueCommand(clusterWithoutNoop, 'removeServer', { server: 3, leader: 0 });
+    expect(diagnose(clusterWithoutNoop, { about: 'change' })).toMatchObject({
+      wait: { rule: 'MC-5', index: 0, missing: [] },
+    });
+    const clusterInTransfer = clusterWithLeader();
+    issueCommand(clusterInTransfer, 'cutOneWay', { from: 1, to: 2 });
+    issueCommand(clusterInTransfer, 'transfer', { server: 1, to: 2 });
+    issueCommand(clusterInTransfer, 'removeServer', { server: 3, leader: 0 });
+    expect(diagnose(clusterInTransfer, { about: 'change' })).toMatchObject({ wait: { rule: 'LT-1' } });
   });
 
   test('reports joint consensus until the change completes', () => {
@@ -81,30 +83,30 @@ describe('the diagnosis of a non-voter', () => {
     const history = clusterWithLeader();
     issueCommand(history, 'addServer', { as: 'learner', leader: 0 });
     runFor(history, 200);
-    expect(diagnose(history, voter(4))).toEqual({
+    expect(diagnose(history, voterQuery(4))).toEqual({
       kind: 'noVoter',
       ...{ server: 4, as: 'learner', wait: null, disturbs: '' },
     });
-    expect(diagnose(history, voter(2))).toBeNull();
+    expect(diagnose(history, voterQuery(2))).toBeNull();
   });
 
   test.each([
     [{}, 'deposes'],
     [{ checkQuorum: true, stickiness: true }, 'ignored'],
-  ])('says whether a server that is unaware of its removal disrupts the cluster (%j)', (options, disturbs) => {
+  ])('says whether a server that is unaware of its removal disrupts the cluster (%j)', (options, disruption) => {
     const history = clusterWithLeader(options);
     issueCommand(history, 'cutOneWay', { from: 1, to: 3 });
     issueCommand(history, 'removeServer', { server: 3, leader: 0 });
     runFor(history, 50);
     issueCommand(history, 'healAll', {});
-    expect(diagnose(history, voter(3))).toMatchObject({ as: 'removed', disturbs });
+    expect(diagnose(history, voterQuery(3))).toMatchObject({ as: 'removed', disturbs: disruption });
     const { currentTerm } = history.world.nodes[0]!.server.persistent;
     runFor(history, 1500);
     // The removal is the root cause of the server's election timeouts.
     const { causes } = explain(history, { about: 'role', server: 3 });
     expect(causes[0]!.row.happenings.map(({ what }) => what)).toContain('appendsConfiguration');
     const isTermUnchanged = history.world.nodes[0]!.server.persistent.currentTerm === currentTerm;
-    expect(isTermUnchanged).toBe(disturbs === 'ignored');
+    expect(isTermUnchanged).toBe(disruption === 'ignored');
   });
 });
 

@@ -32,35 +32,41 @@ export function membershipChangeWait(world: World): MembershipChangeWait | null 
   const { extras } = leaderStateOf(leader)!;
   const { log } = leader.server.persistent;
   const index = changeIndexOf(log);
-  const common = { leader: leader.id, round: 0, servers: [] };
+  const commonFields = { leader: leader.id, round: 0, servers: [] };
   if (extras.changes.length === 0) {
-    const latest = latestConfiguration(log, world.options);
-    if (!isJoint(latest) && index <= leader.server.volatile.commitIndex) return null;
-    return { ...common, rule: commitRuleOf(latest), index, missing: missingCopies(world, leader, index) };
+    const latestMembers = latestConfiguration(log, world.options);
+    if (!isJoint(latestMembers) && index <= leader.server.volatile.commitIndex) return null;
+    return { ...commonFields, rule: commitRuleOf(latestMembers), index, missing: missingCopies(world, leader, index) };
   }
   const catchUpRule = catchUpBlockerOf(leaderStateOf(leader)!);
   if (catchUpRule !== null) {
     const catchUp = extras.catchUp!;
     const { round, upTo, servers } = catchUp;
-    const behind = laggingServers(leaderStateOf(leader)!, catchUp);
-    const missing = behind.map((id) => diagnoseMissingCopy(world, leader, nodeOf(world, id), upTo));
+    const laggingIds = laggingServers(leaderStateOf(leader)!, catchUp);
+    const missing = laggingIds.map((id) => diagnoseMissingCopy(world, leader, nodeOf(world, id), upTo));
     return { leader: leader.id, rule: catchUpRule, index: upTo, round, servers, missing };
   }
   const rule = changeBlockerOf(leader.server, world.options);
   if (rule === null) return null;
-  const awaited = awaitedEntryOf(rule);
-  if (awaited === 'configuration') return { ...common, rule, index, missing: missingCopies(world, leader, index) };
+  const awaitedEntry = awaitedEntryOf(rule);
+  if (awaitedEntry === 'configuration')
+    return { ...commonFields, rule, index, missing: missingCopies(world, leader, index) };
   const progress = progressOfLeader(world, leader);
-  const own = awaited === 'ownTerm' && 'next' in progress ? progress.next.index : 0;
-  return { ...common, rule, index: own, missing: own === 0 ? [] : missingCopies(world, leader, own) };
+  const ownTermIndex = awaitedEntry === 'ownTerm' && 'next' in progress ? progress.next.index : 0;
+  return {
+    ...commonFields,
+    rule,
+    index: ownTermIndex,
+    missing: ownTermIndex === 0 ? [] : missingCopies(world, leader, ownTermIndex),
+  };
 }
 
 /** Without a leader, a change is pending if the newest configuration entry in any log is not committed. */
 function waitWithoutLeader(world: World): MembershipChangeWait | null {
   const changes = world.nodes.flatMap(({ server }) => server.persistent.log.change ?? []);
-  const newest = changes.sort((a, b) => b.term - a.term || b.index - a.index)[0];
-  if (newest === undefined || isCommitted(world, newest)) return null;
-  return { leader: 0, rule: 'noLeader', index: newest.index, round: 0, servers: [], missing: [] };
+  const newestChange = changes.sort((a, b) => b.term - a.term || b.index - a.index)[0];
+  if (newestChange === undefined || isCommitted(world, newestChange)) return null;
+  return { leader: 0, rule: 'noLeader', index: newestChange.index, round: 0, servers: [], missing: [] };
 }
 
 export function diagnoseMembershipChange(world: World): Diagnosis | null {
@@ -73,15 +79,15 @@ export function diagnoseNonVoter(world: World, node: SimNode): Diagnosis | null 
   const memberStatus = memberStatusIn(currentConfiguration(world), node.id);
   if (memberStatus === 'voter' || memberStatus === 'outgoing') return null;
   const leader = newestLeader(world);
-  const requested = leader === null ? [] : leaderStateOf(leader)!.extras.changes;
-  const isRequested = requested.some(({ voters }) => voters.includes(node.id));
-  const as = memberStatus === 'learner' ? 'learner' : wasMember(world, node) ? 'removed' : 'newcomer';
+  const requestedChanges = leader === null ? [] : leaderStateOf(leader)!.extras.changes;
+  const isRequested = requestedChanges.some(({ voters }) => voters.includes(node.id));
+  const nonVoterKind = memberStatus === 'learner' ? 'learner' : wasMember(world, node) ? 'removed' : 'newcomer';
   return {
     kind: 'noVoter',
     server: node.id,
-    as,
+    as: nonVoterKind,
     wait: isRequested ? membershipChangeWait(world) : null,
-    disturbs: as === 'removed' ? disruptionBy(world, node) : '',
+    disturbs: nonVoterKind === 'removed' ? disruptionBy(world, node) : '',
   };
 }
 
@@ -117,37 +123,40 @@ export function diagnoseConfiguration(world: World, node: SimNode): Diagnosis | 
   const { options } = world;
   const leader = newestLeader(world);
   if (leader === null || leader === node) return null;
-  const [own, now] = [configurationOf(node.server, options), configurationOf(leader.server, options)];
-  if (sameConfiguration(own, now)) return null;
-  const [since, leaderSince] = [
+  const [ownMembers, leaderMembers] = [configurationOf(node.server, options), configurationOf(leader.server, options)];
+  if (sameConfiguration(ownMembers, leaderMembers)) return null;
+  const [entryIndex, leaderEntryIndex] = [
     activeConfigurationIndex(node.server, options),
     activeConfigurationIndex(leader.server, options),
   ];
-  const common = {
+  const commonFields = {
     kind: 'configurationDiffers' as const,
     server: node.id,
-    own,
-    since,
+    own: ownMembers,
+    since: entryIndex,
     leader: leader.id,
-    now,
-    leaderSince,
+    now: leaderMembers,
+    leaderSince: leaderEntryIndex,
   };
-  const ownEntry = entryAt(node.server.persistent.log, since);
-  const leaderEntry = entryAt(leader.server.persistent.log, since);
-  const isSent = replicatesTo(world, leader, node.id);
-  const hasLeaderConfiguration = sameConfiguration(latestConfiguration(node.server.persistent.log, options), now);
-  const because = hasLeaderConfiguration
+  const ownEntry = entryAt(node.server.persistent.log, entryIndex);
+  const leaderEntry = entryAt(leader.server.persistent.log, entryIndex);
+  const isRecipient = replicatesTo(world, leader, node.id);
+  const hasLeaderConfiguration = sameConfiguration(
+    latestConfiguration(node.server.persistent.log, options),
+    leaderMembers,
+  );
+  const reason = hasLeaderConfiguration
     ? 'notApplied'
     : ownEntry !== undefined && leaderEntry !== undefined && !sameEntry(ownEntry, leaderEntry)
       ? 'diverged'
-      : since > leaderSince
+      : entryIndex > leaderEntryIndex
         ? 'diverged'
-        : isSent
+        : isRecipient
           ? 'behind'
           : 'removed';
   return {
-    ...common,
-    because,
-    missing: because === 'behind' ? diagnoseMissingCopy(world, leader, node, leaderSince) : null,
+    ...commonFields,
+    because: reason,
+    missing: reason === 'behind' ? diagnoseMissingCopy(world, leader, node, leaderEntryIndex) : null,
   };
 }

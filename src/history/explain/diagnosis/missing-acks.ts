@@ -34,12 +34,12 @@ function whyNotAcknowledged(world: World, leader: SimNode, node: SimNode, index:
   const obstacle = whyNotHeard(world, leader, node, acknowledges);
   if (obstacle !== null) return obstacle;
   const hasEntry = logMatchesAt(node.server.persistent.log, index, termAt(log, index));
-  const written = hasEntry ? diskWriteWait(world, node, index) : null;
-  if (written !== null) return written;
-  const request = nextArrivalTime(world, leader, node, (envelope) => {
+  const writeWait = hasEntry ? diskWriteWait(world, node, index) : null;
+  if (writeWait !== null) return writeWait;
+  const requestArrival = nextArrivalTime(world, leader, node, (envelope) => {
     return coversIndex(envelope, currentTerm, index) && passesConsistencyCheck(node, envelope);
   });
-  if (request !== null) return { because: 'onItsWay', at: request };
+  if (requestArrival !== null) return { because: 'onItsWay', at: requestArrival };
   const rejection = whyRejected(leader, node);
   if (rejection !== null) return rejection;
   const wasSent = leaderStateOf(leader)!.sentIndex[node.id]! >= index && leader.held.every(({ to }) => to !== node.id);
@@ -49,11 +49,12 @@ function whyNotAcknowledged(world: World, leader: SimNode, node: SimNode, index:
 /** Explains why `leader` has no response from `node` to this heartbeat round or a later one (RI-3). */
 export function whyNoHeartbeatResponse(world: World, leader: SimNode, node: SimNode, round: number): WaitReason {
   const { currentTerm, log } = leader.server.persistent;
-  const counts = (body: Envelope['body']) => 'round' in body && body.term === currentTerm && body.round >= round;
-  const obstacle = whyNotHeard(world, leader, node, counts);
+  const isAwaitedResponse = (body: Envelope['body']) =>
+    'round' in body && body.term === currentTerm && body.round >= round;
+  const obstacle = whyNotHeard(world, leader, node, isAwaitedResponse);
   if (obstacle !== null) return obstacle;
-  const request = nextArrivalTime(world, leader, node, ({ body }) => counts(body));
-  if (request !== null) return { because: 'onItsWay', at: request };
+  const requestArrival = nextArrivalTime(world, leader, node, ({ body }) => isAwaitedResponse(body));
+  if (requestArrival !== null) return { because: 'onItsWay', at: requestArrival };
   if (leaderStateOf(leader)!.nextIndex[node.id]! <= log.base.index) return indefiniteWait('snapshotFirst');
   return indefiniteWait(roundsOf(leader.server).round < round ? 'laterRound' : 'lost');
 }
@@ -66,17 +67,19 @@ function whyNotHeard(
   world: World,
   leader: SimNode,
   node: SimNode,
-  counts: (body: Envelope['body']) => boolean,
+  isAwaitedResponse: (body: Envelope['body']) => boolean,
 ): WaitReason | null {
   // A response in flight counts even if its sender has crashed or changed terms since.
-  const responseTime = nextArrivalTime(world, node, leader, ({ body }) => counts(body));
+  const responseTime = nextArrivalTime(world, node, leader, ({ body }) => isAwaitedResponse(body));
   if (responseTime !== null) return { because: 'answerOnItsWay', at: responseTime };
   const canReachLeader = !isCut(world, node.id, leader.id);
-  const heldResponse = node.held.find(({ to, message }) => to === leader.id && message !== null && counts(message));
+  const heldResponse = node.held.find(
+    ({ to, message }) => to === leader.id && message !== null && isAwaitedResponse(message),
+  );
   if (node.status === 'up' && canReachLeader && heldResponse !== undefined)
-    return writtenBy(world, node, ({ write }) => write >= heldResponse.after);
-  const unreached = whyUnreached(world, leader, node);
-  if (unreached !== null) return unreached;
+    return waitForWrite(world, node, ({ write }) => write >= heldResponse.after);
+  const reachProblem = whyUnreachable(world, leader, node);
+  if (reachProblem !== null) return reachProblem;
   if (node.server.persistent.currentTerm > leader.server.persistent.currentTerm) return indefiniteWait('newerTerm');
   return canReachLeader ? null : indefiniteWait('unheard');
 }
@@ -88,8 +91,8 @@ export function whyCommitUnknown(world: World, leader: SimNode, node: SimNode, i
 }
 
 function whyCommitIndexBehind(world: World, leader: SimNode, node: SimNode, index: Index): WaitReason {
-  const unreached = whyUnreached(world, leader, node);
-  if (unreached !== null) return unreached;
+  const reachProblem = whyUnreachable(world, leader, node);
+  if (reachProblem !== null) return reachProblem;
   const { currentTerm } = leader.server.persistent;
   if (node.server.persistent.currentTerm > currentTerm) return indefiniteWait('newerTerm');
   const arrivalTime = nextArrivalTime(world, leader, node, (envelope) => {
@@ -109,7 +112,7 @@ export const indefiniteWait = <Because extends string>(because: Because): WaitRe
 });
 
 /** Returns why no message from `sender` can reach `node`, or null if messages can. */
-function whyUnreached(world: World, sender: SimNode, node: SimNode): WaitReason | null {
+function whyUnreachable(world: World, sender: SimNode, node: SimNode): WaitReason | null {
   if (node.status !== 'up') return indefiniteWait(node.status);
   return isCut(world, sender.id, node.id) ? indefiniteWait('cut') : null;
 }
@@ -117,18 +120,18 @@ function whyUnreached(world: World, sender: SimNode, node: SimNode): WaitReason 
 /** Reports a pending disk write of the entry at `index`, or of the term and vote if `index` is 0. */
 export function diskWriteWait(world: World, node: SimNode, index: Index): WaitReason<'writing'> | null {
   const { currentTerm, votedFor, log } = node.server.persistent;
-  const has = (disk: Persistent) =>
+  const isOnDisk = (disk: Persistent) =>
     index === 0
       ? disk.currentTerm === currentTerm && disk.votedFor === votedFor
       : termAt(disk.log, index) === termAt(log, index);
-  if (has(node.durable) || !node.writes.some(({ persistent }) => has(persistent))) return null;
-  return writtenBy(world, node, ({ persistent }) => has(persistent));
+  if (isOnDisk(node.durable) || !node.writes.some(({ persistent }) => isOnDisk(persistent))) return null;
+  return waitForWrite(world, node, ({ persistent }) => isOnDisk(persistent));
 }
 
 /**
  * Returns a wait until the first matching write completes. If none is pending, the write is done and the wait ends now.
  */
-function writtenBy(
+function waitForWrite(
   { manual, now }: World,
   { writes }: SimNode,
   matches: (write: DiskWrite) => boolean,
@@ -149,14 +152,14 @@ export function nextArrivalTime(
 ): Micros | null {
   const inFlight = messagesInFlight(world).filter(({ fate }) => fate !== 'lose');
   const queuedArrival = to.status === 'paused' ? Infinity : world.now;
-  const times = [
+  const arrivals = [
     ...inFlight.map((envelope) => ({ envelope, at: envelope.deliverAt })),
     ...messagesWaiting(world, to).map((envelope) => ({ envelope, at: queuedArrival })),
   ];
-  const found = times.filter(({ envelope }) => {
+  const matchingArrivals = arrivals.filter(({ envelope }) => {
     return (from === null || envelope.from === from.id) && envelope.to === to.id && matches(envelope);
   });
-  return found.length === 0 ? null : Math.min(...found.map(({ at }) => at));
+  return matchingArrivals.length === 0 ? null : Math.min(...matchingArrivals.map(({ at }) => at));
 }
 
 /**
@@ -181,9 +184,9 @@ function passesConsistencyCheck({ server }: SimNode, { body }: Envelope): boolea
 function whyRejected(leader: SimNode, node: SimNode): WaitReason | null {
   const { nextIndex, matchIndex } = leaderStateOf(leader)!;
   const index = nextIndex[node.id]! - 1;
-  const own = node.server.persistent.log;
+  const followerLog = node.server.persistent.log;
   const { log } = leader.server.persistent;
   if (index < log.base.index) return indefiniteWait('snapshotFirst');
-  if (index <= lastIndex(own) && logMatchesAt(own, index, termAt(log, index))) return null;
+  if (index <= lastIndex(followerLog) && logMatchesAt(followerLog, index, termAt(log, index))) return null;
   return indefiniteWait(index > matchIndex[node.id]! ? 'mismatch' : 'lacksConfirmed');
 }

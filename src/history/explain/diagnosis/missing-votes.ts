@@ -22,24 +22,27 @@ export function candidacyOf(world: World, node: SimNode): readonly Candidacy[] {
   const term = node.server.persistent.currentTerm + (isPreVote ? 1 : 0);
   const members = configurationOf(node.server, world.options);
   const voters = allVotersIn(members);
+  // In `role.votes`, 1 is a granted vote and 2 is a denied one.
   const missing = voters.flatMap((id): MissingVote[] => {
     const voter = nodeOf(world, id);
     if (id === node.id || role.votes[id] === 1) return [];
     const { persistent, volatile } = voter.server;
     const votedFor = persistent.currentTerm === term ? persistent.votedFor : 0;
-    const why = isPreVote
+    const waitReason = isPreVote
       ? whyNoPreVote(world, node, voter, term, role.votes[voter.id] === 2)
       : whyNoVote(world, node, voter, term);
-    return [{ server: voter.id, ...why, votedFor, leader: volatile.leaderId }];
+    return [{ server: voter.id, ...waitReason, votedFor, leader: volatile.leaderId }];
   });
-  const voted = role.votes.flatMap((vote, id) => (vote === 1 ? [id] : []));
-  const { agreed: votes, needed, group } = quorumStatusAt(world, node, voted);
-  const possible = missing
+  const grantingVoters = role.votes.flatMap((vote, id) => (vote === 1 ? [id] : []));
+  const { agreed: votes, needed, group } = quorumStatusAt(world, node, grantingVoters);
+  const possibleVoters = missing
     .filter(({ because, at }) => !BLOCKING_REASONS.has(because) || at < Infinity)
     .map((vote) => vote.server);
-  const mayWin = hasQuorum(quorumStatusAt(world, node, [...voted, ...possible]));
-  const own = isVoterIn(members, node.id) ? {} : { isNonVoter: true as const };
-  return [{ server: node.id, isPreVote, term, votes, needed, ...(group && { group }), ...own, mayWin, missing }];
+  const mayWin = hasQuorum(quorumStatusAt(world, node, [...grantingVoters, ...possibleVoters]));
+  const nonVoterField = isVoterIn(members, node.id) ? {} : { isNonVoter: true as const };
+  return [
+    { server: node.id, isPreVote, term, votes, needed, ...(group && { group }), ...nonVoterField, mayWin, missing },
+  ];
 }
 /** The reasons for which the vote will not come unless something changes. */
 const BLOCKING_REASONS: ReadonlySet<MissingVoteReason> = new Set<MissingVoteReason>([
@@ -53,12 +56,14 @@ function whyNoVote(world: World, candidate: SimNode, node: SimNode, term: Term):
   });
   if (responseTime !== null) return { because: 'answerOnItsWay', at: responseTime };
   if (node.status !== 'up') return indefiniteWait(node.status);
-  const own = node.server.persistent;
-  if (own.currentTerm === term && own.votedFor === candidate.id)
+  const voterState = node.server.persistent;
+  if (voterState.currentTerm === term && voterState.votedFor === candidate.id)
     return isCut(world, node.id, candidate.id)
       ? indefiniteWait('votedUnheard')
       : (diskWriteWait(world, node, 0) ?? indefiniteWait('voteLost'));
-  return whyCannotVote(world, candidate, node, term) ?? whyNotYet(world, candidate, node, term, 'RequestVoteRequest');
+  return (
+    whyCannotVote(world, candidate, node, term) ?? whyNotRequested(world, candidate, node, term, 'RequestVoteRequest')
+  );
 }
 
 function whyNoPreVote(
@@ -75,7 +80,7 @@ function whyNoPreVote(
   if (node.status !== 'up') return indefiniteWait(node.status);
   const obstacle = whyCannotVote(world, preCandidate, node, term);
   if (obstacle !== null) return obstacle;
-  return wasDenied ? indefiniteWait('saidNo') : whyNotYet(world, preCandidate, node, term, 'PreVoteRequest');
+  return wasDenied ? indefiniteWait('saidNo') : whyNotRequested(world, preCandidate, node, term, 'PreVoteRequest');
 }
 
 /** Returns what currently prevents `node` from voting for the candidate in `term`, or null if nothing does. */
@@ -86,29 +91,30 @@ function whyCannotVote(
   term: Term,
 ): WaitReason<MissingVoteReason> | null {
   const { rules } = world.options;
-  const own = node.server.persistent;
+  const voterState = node.server.persistent;
   const { log } = candidate.server.persistent;
   if (isCut(world, candidate.id, node.id)) return indefiniteWait('cut');
-  if (own.currentTerm > term) return indefiniteWait('newerTerm');
+  if (voterState.currentTerm > term) return indefiniteWait('newerTerm');
   const stickyEnd = stickyUntil(world, candidate, node, term);
   if (stickyEnd !== null) return { because: 'sticky', at: stickyEnd };
-  if (own.currentTerm === term && !rules.mayVote(own.votedFor, candidate.id)) return indefiniteWait('votedFor');
-  const ends = [lastTerm(log), lastIndex(log), lastTerm(own.log), lastIndex(own.log)] as const;
-  if (!rules.upToDate(...ends)) return indefiniteWait(published.upToDate(...ends) ? 'logRuleOff' : 'log');
+  if (voterState.currentTerm === term && !rules.mayVote(voterState.votedFor, candidate.id))
+    return indefiniteWait('votedFor');
+  const logEnds = [lastTerm(log), lastIndex(log), lastTerm(voterState.log), lastIndex(voterState.log)] as const;
+  if (!rules.upToDate(...logEnds)) return indefiniteWait(published.upToDate(...logEnds) ? 'logRuleOff' : 'log');
   return isCut(world, node.id, candidate.id) ? indefiniteWait('unheard') : null;
 }
 
-function whyNotYet(
+function whyNotRequested(
   world: World,
   candidate: SimNode,
   node: SimNode,
   term: Term,
   type: 'RequestVoteRequest' | 'PreVoteRequest',
 ): WaitReason<MissingVoteReason> {
-  const request = nextArrivalTime(world, candidate, node, (envelope) => {
+  const requestArrival = nextArrivalTime(world, candidate, node, (envelope) => {
     return envelope.body.type === type && messageTerm(envelope) === term;
   });
-  if (request !== null) return { because: 'onItsWay', at: request };
+  if (requestArrival !== null) return { because: 'onItsWay', at: requestArrival };
   const pendingWrite = diskWriteWait(world, candidate, 0);
   if (pendingWrite !== null) return { because: 'notAsked', at: pendingWrite.at };
   // With leader stickiness, the server may have ignored the request without replying (CQ-3).
@@ -139,9 +145,9 @@ export function stillHearsLeader(world: World, node: SimNode): boolean {
   const { leaderId } = node.server.volatile;
   if (leaderId === 0 || leaderId === node.id) return leaderId === node.id;
   const leader = nodeOf(world, leaderId);
-  const leads = leader.status === 'up' && replicatesTo(world, leader, node.id);
+  const isSending = leader.status === 'up' && replicatesTo(world, leader, node.id);
   return (
-    leads &&
+    isSending &&
     leader.server.persistent.currentTerm === node.server.persistent.currentTerm &&
     !isCut(world, leaderId, node.id)
   );

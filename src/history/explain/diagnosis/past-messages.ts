@@ -17,17 +17,25 @@ export function whyEntryNeverArrived(history: History, node: SimNode, index: Ind
   const { world } = history;
   const { id: server, status } = node;
   if (status !== 'up') return { server, ...indefiniteWait(status) };
-  const written = holdsEntry(node.server, index, term) ? diskWriteWait(world, node, index) : null;
-  if (written !== null) return { server, ...written };
-  const carries = ({ body }: Envelope) =>
+  const writeWait = holdsEntry(node.server, index, term) ? diskWriteWait(world, node, index) : null;
+  if (writeWait !== null) return { server, ...writeWait };
+  const carriesEntry = ({ body }: Envelope) =>
     body.type === 'AppendEntriesRequest' && body.entries.some((entry) => entry.index === index && entry.term === term);
-  const arrival = nextArrivalTime(world, null, node, (envelope) => carries(envelope) && isAccepted(node, envelope));
+  const arrival = nextArrivalTime(
+    world,
+    null,
+    node,
+    (envelope) => carriesEntry(envelope) && isAccepted(node, envelope),
+  );
   if (arrival !== null) return { server, because: 'onItsWay', at: arrival };
-  if (nextArrivalTime(world, null, node, carries) !== null) return { server, ...indefiniteWait('refused') };
-  const last = lastMessageTo(history, node, index, term, carries);
-  if (last === null) return { server, ...indefiniteWait('notSent') };
-  if (last.lost !== null) return { server, ...indefiniteWait('lost') };
-  return { server, ...indefiniteWait(last.after !== null && holdsEntry(last.after, index, term) ? 'gone' : 'refused') };
+  if (nextArrivalTime(world, null, node, carriesEntry) !== null) return { server, ...indefiniteWait('refused') };
+  const lastMessage = lastMessageTo(history, node, index, term, carriesEntry);
+  if (lastMessage === null) return { server, ...indefiniteWait('notSent') };
+  if (lastMessage.lost !== null) return { server, ...indefiniteWait('lost') };
+  return {
+    server,
+    ...indefiniteWait(lastMessage.after !== null && holdsEntry(lastMessage.after, index, term) ? 'gone' : 'refused'),
+  };
 }
 
 /** Explains why a server does not know that an entry is committed, when no leader is going to tell it. */
@@ -52,8 +60,8 @@ export function whyCommitNeverArrived(history: History, node: SimNode, index: In
     return after !== null && after.volatile.commitIndex >= index && holdsEntry(after, index, term);
   });
   if (earlierCommit !== null) return { server, ...indefiniteWait('forgotten') };
-  const last = lastMessageTo(history, node, index, term, carriesCommit);
-  return { server, ...indefiniteWait(last === null || last.lost === null ? 'untold' : 'newsLost') };
+  const lastMessage = lastMessageTo(history, node, index, term, carriesCommit);
+  return { server, ...indefiniteWait(lastMessage === null || lastMessage.lost === null ? 'untold' : 'newsLost') };
 }
 
 /** A request from an earlier term is rejected on arrival (AE-1). */
@@ -72,10 +80,10 @@ function lastMessageTo(
   matches: (envelope: Envelope) => boolean,
 ): SimEvent | null {
   const { events } = history.world;
-  const since = creationOf(history, index, term, events)?.id ?? 0;
+  const creationId = creationOf(history, index, term, events)?.id ?? 0;
   const endMarks = EventMark.lost | EventMark.append | EventMark.refusal;
-  const found = lastEventWhere(history, events, endMarks, 0, ({ id, envelope }) => {
-    return id <= since || (envelope !== null && envelope.to === node.id && matches(envelope));
+  const matchingEvent = lastEventWhere(history, events, endMarks, 0, ({ id, envelope }) => {
+    return id <= creationId || (envelope !== null && envelope.to === node.id && matches(envelope));
   });
-  return found !== null && found.id > since ? found : null;
+  return matchingEvent !== null && matchingEvent.id > creationId ? matchingEvent : null;
 }

@@ -24,10 +24,10 @@ import type { OperationWait, PendingOperationDiagnosis } from '../types.ts';
 
 export function diagnosePendingOperation(history: History, operation: SimOperation): PendingOperationDiagnosis {
   const { client, command, asked, registers } = operation;
-  const until = timeoutOf(history.world, operation);
+  const timeoutAt = timeoutOf(history.world, operation);
   const wait = waitOf(history, operation);
   const arrival = operation.way === 'lease' && wait.for === 'round' ? arrivalOf(history, operation) : null;
-  const noLease = arrival && noLeaseReasonOf(arrival);
+  const noLeaseReason = arrival && noLeaseReasonOf(arrival);
   return {
     kind: 'noAnswer',
     client,
@@ -35,8 +35,8 @@ export function diagnosePendingOperation(history: History, operation: SimOperati
     asked,
     registers,
     wait,
-    ...(noLease && { noLease }),
-    until,
+    ...(noLeaseReason && { noLease: noLeaseReason }),
+    until: timeoutAt,
   };
 }
 
@@ -53,15 +53,18 @@ function timeoutOf({ queue: { heap, size, kind, data, time } }: World, { request
   return slot === undefined ? Infinity : time[slot]!;
 }
 
-function waitOf(history: History, { client, asked: server, request, search, askedBy }: SimOperation): OperationWait {
+function waitOf(
+  history: History,
+  { client, asked: server, request, search: clientPhase, askedBy }: SimOperation,
+): OperationWait {
   const { world } = history;
   const node = nodeOf(world, server);
-  if (search === 'queued') return { server, for: 'session' };
-  if (search === 'looks') return { server, for: 'pause' };
+  if (clientPhase === 'queued') return { server, for: 'session' };
+  if (clientPhase === 'looks') return { server, for: 'pause' };
   if (clientOf(world.clients, client).cutFrom.includes(server)) return { server, for: 'cut' };
   const message = messageWait(world, request, 'ClientAnswer') ?? messageWait(world, request, 'ClientRequest');
   if (message !== null) return message;
-  if (!node.requests.some((open) => open.request === request))
+  if (!node.requests.some((openRequest) => openRequest.request === request))
     return { server, for: (lastCrash(history, world.events, server)?.id ?? 0) > askedBy ? 'crashed' : 'lost' };
   const read = waitingReadsOf(node.server).find((candidate) => candidate.request === request);
   if (read !== undefined) return readWait(world, node, read);
@@ -70,7 +73,7 @@ function waitOf(history: History, { client, asked: server, request, search, aske
   return { server, for: 'entry', number: index, leader: server, missing: missingCopies(world, node, index) };
 }
 
-const LEGS = {
+const WAIT_KIND_BY_MESSAGE = {
   ClientRequest: 'request',
   ClientAnswer: 'answer',
   ReadIndexRequest: 'question',
@@ -78,19 +81,19 @@ const LEGS = {
 } as const;
 
 /** Returns a wait for the request's message of this type, or null if no such message is going to be handled. */
-function messageWait(world: World, request: number, type: keyof typeof LEGS): OperationWait | null {
+function messageWait(world: World, request: number, type: keyof typeof WAIT_KIND_BY_MESSAGE): OperationWait | null {
   const isMatch = (envelope: Envelope) => envelope.body.type === type && isAboutRequest(envelope, request);
-  const leg = ({ from, to }: Envelope, at: Micros): OperationWait => ({
+  const waitForMessage = ({ from, to }: Envelope, at: Micros): OperationWait => ({
     server: type.endsWith('Request') ? to : from,
-    for: LEGS[type],
+    for: WAIT_KIND_BY_MESSAGE[type],
     at,
   });
-  const inFlight = messagesInFlight(world).find((envelope) => isMatch(envelope) && envelope.fate !== 'lose');
-  if (inFlight !== undefined) return leg(inFlight, inFlight.deliverAt);
+  const messageInFlight = messagesInFlight(world).find((envelope) => isMatch(envelope) && envelope.fate !== 'lose');
+  if (messageInFlight !== undefined) return waitForMessage(messageInFlight, messageInFlight.deliverAt);
   for (const node of world.nodes) {
-    const waiting = messagesWaiting(world, node).find(isMatch);
-    if (waiting !== undefined)
-      return node.status === 'paused' ? { server: node.id, for: 'resume' } : leg(waiting, world.now);
+    const queuedMessage = messagesWaiting(world, node).find(isMatch);
+    if (queuedMessage !== undefined)
+      return node.status === 'paused' ? { server: node.id, for: 'resume' } : waitForMessage(queuedMessage, world.now);
     if (node.held.some(({ message }) => message?.type === type && message.request === request))
       return { server: node.id, for: 'disk' };
   }
@@ -103,19 +106,19 @@ function readWait(world: World, node: SimNode, { waitsFor, request, round, readI
   switch (waitsFor) {
     case 'commit': {
       const progress = progressOfLeader(world, node);
-      const number = 'next' in progress ? progress.next.index : 0;
+      const entryIndex = 'next' in progress ? progress.next.index : 0;
       return {
         server,
         for: 'commit',
-        number,
+        number: entryIndex,
         leader: server,
-        missing: number === 0 ? [] : missingCopies(world, node, number),
+        missing: entryIndex === 0 ? [] : missingCopies(world, node, entryIndex),
       };
     }
     case 'round': {
-      const { answered } = roundsOf(node.server);
+      const { answered: lastRoundByServer } = roundsOf(node.server);
       const missing = allVotersIn(configurationOf(node.server, world.options))
-        .filter((id) => id !== server && (answered[id] ?? 0) < round)
+        .filter((id) => id !== server && (lastRoundByServer[id] ?? 0) < round)
         .map((id) => ({ server: id, ...whyNoHeartbeatResponse(world, node, nodeOf(world, id), round) }));
       return { server, for: 'round', number: round, leader: server, missing };
     }

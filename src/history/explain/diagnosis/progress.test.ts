@@ -8,13 +8,13 @@ import type { Diagnosis, MissingCopy } from '../types.ts';
 
 type NoLeader = Extract<Diagnosis, { kind: 'noLeader' }>;
 
-const ALL = [1, 2, 3, 4, 5];
+const ALL_SERVERS = [1, 2, 3, 4, 5];
 
 function settledCluster(run: Run = defaultRun(1)): { history: History; leader: number; others: number[] } {
   const history = createHistory(run);
   advance(history, 1000 * MS);
   const leader = leaderOf(history.world);
-  return { history, leader, others: ALL.filter((id) => id !== leader) };
+  return { history, leader, others: ALL_SERVERS.filter((id) => id !== leader) };
 }
 
 function write(history: History, target: number): void {
@@ -28,8 +28,8 @@ function wait(history: History, time: number): void {
 /** Delivers the newest message on each of the given links. */
 function deliver(history: History, ...links: readonly (readonly [number, number])[]): void {
   for (const [from, to] of links) {
-    const found = messagesInFlight(history.world).findLast((message) => message.from === from && message.to === to)!;
-    issueCommand(history, 'deliver', { message: found.id });
+    const envelope = messagesInFlight(history.world).findLast((message) => message.from === from && message.to === to)!;
+    issueCommand(history, 'deliver', { message: envelope.id });
   }
 }
 
@@ -47,13 +47,13 @@ function diagnoseLastEntry(history: History, server: number): Diagnosis | null {
 
 describe('the diagnosis of an uncommitted entry', () => {
   test('lists the missing acknowledgments and their reasons when the leader is in a minority', () => {
-    const { history, leader, others } = settledCluster();
-    const [near, down, far] = others as [number, number, number];
-    issueCommand(history, 'crash', { server: down });
-    issueCommand(history, 'partition', { sides: [[leader, near, down]] });
+    const { history, leader, others: followers } = settledCluster();
+    const [nearFollower, crashedServer, farFollower] = followers as [number, number, number];
+    issueCommand(history, 'crash', { server: crashedServer });
+    issueCommand(history, 'partition', { sides: [[leader, nearFollower, crashedServer]] });
     write(history, leader);
     wait(history, 60 * MS);
-    const isolated = { because: 'cut', at: Infinity };
+    const cutReason = { because: 'cut', at: Infinity };
     expect(diagnoseLastEntry(history, leader)).toEqual({
       kind: 'notCommitted',
       index: 2,
@@ -66,20 +66,20 @@ describe('the diagnosis of an uncommitted entry', () => {
       blocked: 'unreached',
       own: 0,
       missing: [
-        { server: down, because: 'down', at: Infinity },
-        ...others.filter((id) => id >= far).map((server) => ({ server, ...isolated })),
+        { server: crashedServer, because: 'down', at: Infinity },
+        ...followers.filter((id) => id >= farFollower).map((server) => ({ server, ...cutReason })),
       ].sort((a, b) => a.server - b.server),
     });
   });
 
   test('counts the replica of a follower that crashed after acknowledging it', () => {
-    const { history, leader, others } = settledCluster();
-    const [near, far, ...down] = others as [number, number, number, number];
-    for (const server of down) issueCommand(history, 'crash', { server });
-    issueCommand(history, 'cut', { a: leader, b: far });
+    const { history, leader, others: followers } = settledCluster();
+    const [nearFollower, farFollower, ...crashedServers] = followers as [number, number, number, number];
+    for (const server of crashedServers) issueCommand(history, 'crash', { server });
+    issueCommand(history, 'cut', { a: leader, b: farFollower });
     write(history, leader);
     wait(history, 60 * MS);
-    issueCommand(history, 'crash', { server: near });
+    issueCommand(history, 'crash', { server: nearFollower });
     expect(diagnoseLastEntry(history, leader)).toMatchObject({ copies: 2, blocked: 'unreached' });
     issueCommand(history, 'healAll', {});
     expect(diagnoseLastEntry(history, leader)).toMatchObject({ copies: 2, blocked: '' });
@@ -88,8 +88,12 @@ describe('the diagnosis of an uncommitted entry', () => {
   });
 
   test('follows a replica through the request, the disk write and the response', () => {
-    const { history, leader, others } = settledCluster(runWith({ latency: 20 * MS, jitter: 0, diskLatency: 4 * MS }));
-    const [follower] = others as [number];
+    const {
+      history,
+      leader,
+      others: followers,
+    } = settledCluster(runWith({ latency: 20 * MS, jitter: 0, diskLatency: 4 * MS }));
+    const [follower] = followers as [number];
     write(history, leader);
     const reasons: string[] = [];
     while (diagnoseLastEntry(history, leader)?.kind !== 'notCommitted') stepEvent(history);
@@ -120,8 +124,8 @@ describe('the diagnosis of an uncommitted entry', () => {
     ['pause', 'paused'],
     ['crash', 'down'],
   ] as const)('reports followers that were stopped by %s', (name, because) => {
-    const { history, leader, others } = settledCluster();
-    for (const server of others.slice(0, 3)) issueCommand(history, name, { server });
+    const { history, leader, others: followers } = settledCluster();
+    for (const server of followers.slice(0, 3)) issueCommand(history, name, { server });
     write(history, leader);
     wait(history, 60 * MS);
     const diagnosis = diagnoseLastEntry(history, leader);
@@ -132,29 +136,31 @@ describe('the diagnosis of an uncommitted entry', () => {
   });
 
   test('reports dropped requests as lost', () => {
-    const { history, leader, others } = settledCluster();
+    const { history, leader, others: followers } = settledCluster();
     write(history, leader);
     while (nodeOf(history.world, leader).server.persistent.log.length < 2) stepEvent(history);
     for (const { id, from } of messagesInFlight(history.world)) {
       if (from === leader) issueCommand(history, 'drop', { message: id });
     }
     const diagnosis = diagnoseLastEntry(history, leader);
-    expect(diagnosis).toMatchObject({ missing: others.map((server) => ({ server, because: 'lost', at: Infinity })) });
+    expect(diagnosis).toMatchObject({
+      missing: followers.map((server) => ({ server, because: 'lost', at: Infinity })),
+    });
   });
 
   test('reports a follower that lost acknowledged entries, which the leader never resends', () => {
-    const { history, leader, others } = settledCluster();
-    const [empty] = others as [number];
-    issueCommand(history, 'crash', { server: empty });
-    issueCommand(history, 'restart', { server: empty, lose: 'all' });
+    const { history, leader, others: followers } = settledCluster();
+    const [wipedFollower] = followers as [number];
+    issueCommand(history, 'crash', { server: wipedFollower });
+    issueCommand(history, 'restart', { server: wipedFollower, lose: 'all' });
     wait(history, 100 * MS);
     write(history, leader);
     while (diagnoseLastEntry(history, leader)?.kind !== 'notCommitted') stepEvent(history);
     expect(diagnoseLastEntry(history, leader)).toMatchObject({
-      missing: expect.arrayContaining([{ server: empty, because: 'lacksConfirmed', at: Infinity }]),
+      missing: expect.arrayContaining([{ server: wipedFollower, because: 'lacksConfirmed', at: Infinity }]),
     });
     wait(history, 1000 * MS);
-    expect(nodeOf(history.world, empty).server.persistent.log.length).toBe(0);
+    expect(nodeOf(history.world, wipedFollower).server.persistent.log.length).toBe(0);
   });
 
   test('does not report a response queued at a paused leader as lost', () => {
@@ -174,23 +180,29 @@ describe('the diagnosis of an uncommitted entry', () => {
 
   /** S3's disk still has the entries from term 1 that the leader's entries replace. */
   test('reports a pending write when the new entry overwrites an older one', () => {
-    const initial = [1, 2, 3].map((id) => ({ id, currentTerm: 2, votedFor: 0, log: id < 3 ? [1, 2] : [1, 1, 1] }));
-    const history = createHistory({ ...runWith({ diskLatency: 50 * MS }, 3), initial });
-    const third = nodeOf(history.world, 3);
-    const termAtTwo = () => third.server.persistent.log.entries[1]!.term;
+    const initialStates = [1, 2, 3].map((id) => ({
+      id,
+      currentTerm: 2,
+      votedFor: 0,
+      log: id < 3 ? [1, 2] : [1, 1, 1],
+    }));
+    const history = createHistory({ ...runWith({ diskLatency: 50 * MS }, 3), initial: initialStates });
+    const s3 = nodeOf(history.world, 3);
+    const termAtTwo = () => s3.server.persistent.log.entries[1]!.term;
     while (termAtTwo() === 1) stepEvent(history);
-    expect(third.durable.log.entries[1]!.term).toBe(1);
+    expect(s3.durable.log.entries[1]!.term).toBe(1);
     expect(diagnoseLastEntry(history, leaderOf(history.world))).toMatchObject({
-      missing: expect.arrayContaining([{ server: 3, because: 'writing', at: third.writes.at(-1)!.dueAt }]),
+      missing: expect.arrayContaining([{ server: 3, because: 'writing', at: s3.writes.at(-1)!.dueAt }]),
     });
   });
 
   test('reports a new leader’s first heartbeat as in flight to a follower that already has the entry', () => {
     const run = defaultRun(1);
-    const initial = [1, 2].map((id) => ({ id, currentTerm: 1, votedFor: 0, log: [1, 1] }));
-    const history = createHistory({ ...run, initial, options: { ...run.options, noop: false } });
+    const initialStates = [1, 2].map((id) => ({ id, currentTerm: 1, votedFor: 0, log: [1, 1] }));
+    const history = createHistory({ ...run, initial: initialStates, options: { ...run.options, noop: false } });
     while (leaderOf(history.world) === 0) stepEvent(history);
     const leader = leaderOf(history.world);
+    // The leader is S1 or S2, and this is the other of the two.
     const other = 3 - leader;
     expect(diagnoseLastEntry(history, leader)).toMatchObject({
       missing: expect.arrayContaining([expect.objectContaining({ server: other, because: 'onItsWay' })]),
@@ -199,13 +211,13 @@ describe('the diagnosis of an uncommitted entry', () => {
 
   /** As in Figure 8(c), entry 2 from term 2 is on S1, S2 and S3, and one of them leads a later term. */
   test('says that an earlier-term entry on a majority needs an entry from the leader’s term (CM-1)', () => {
-    const initial = ALL.map((id) => ({
+    const initialStates = ALL_SERVERS.map((id) => ({
       id,
       currentTerm: id === 5 ? 3 : 2,
       votedFor: id === 5 ? 5 : 0,
       log: id <= 3 ? [1, 2] : id === 5 ? [1, 3] : [1],
     }));
-    const run = { ...defaultRun(1), initial };
+    const run = { ...defaultRun(1), initial: initialStates };
     const history = createHistory({ ...run, options: { ...run.options, noop: false } });
     wait(history, 1 * MS);
     for (const server of [4, 5]) issueCommand(history, 'crash', { server });
@@ -230,9 +242,9 @@ describe('the diagnosis of an uncommitted entry', () => {
 
   test('reports no missing replicas for an earlier-term entry when that commit rule is off', () => {
     const run = defaultRun(1, 3);
-    const initial = [1, 2, 3].map((id) => ({ id, currentTerm: 2, votedFor: 0, log: [1, 2] }));
+    const initialStates = [1, 2, 3].map((id) => ({ id, currentTerm: 2, votedFor: 0, log: [1, 2] }));
     const options = { ...run.options, noop: false, unsafe: ['commitsByCount'] as const };
-    const history = createHistory({ ...run, initial, options });
+    const history = createHistory({ ...run, initial: initialStates, options });
     const findServerWithCommit = () =>
       history.world.nodes.find(({ server }) => server.volatile.commitIndex === 2)?.id ?? 0;
     while (findServerWithCommit() === 0) stepEvent(history);
@@ -245,15 +257,23 @@ describe('the diagnosis of an uncommitted entry', () => {
     const run = runWith({ jitter: 0 });
     const history = createHistory({ ...run, options: { ...run.options, noop: false } });
     wait(history, 1000 * MS);
-    const first = leaderOf(history.world);
-    write(history, first);
-    while (nodeOf(history.world, first).server.volatile.commitIndex < 1) stepEvent(history);
-    issueCommand(history, 'crash', { server: first });
+    const oldLeader = leaderOf(history.world);
+    write(history, oldLeader);
+    while (nodeOf(history.world, oldLeader).server.volatile.commitIndex < 1) stepEvent(history);
+    issueCommand(history, 'crash', { server: oldLeader });
     wait(history, 800 * MS);
     const leader = leaderOf(history.world);
-    const waits = { kind: 'commitUnknown', leader, leaderTerm: 2, term: 1, blocked: 'olderTerm', own: 0, missing: [] };
-    for (const server of ALL.filter((id) => id !== first))
-      expect(diagnoseLastEntry(history, server)).toMatchObject(waits);
+    const expectedDiagnosis = {
+      kind: 'commitUnknown',
+      leader,
+      leaderTerm: 2,
+      term: 1,
+      blocked: 'olderTerm',
+      own: 0,
+      missing: [],
+    };
+    for (const server of ALL_SERVERS.filter((id) => id !== oldLeader))
+      expect(diagnoseLastEntry(history, server)).toMatchObject(expectedDiagnosis);
     write(history, leader);
     wait(history, 200 * MS);
     expect(diagnoseLastEntry(history, leader)).toBeNull();
@@ -264,21 +284,21 @@ describe('the diagnosis of an uncommitted entry', () => {
     const history = createHistory({ ...run, options: { ...run.options, noop: false } });
     wait(history, 1000 * MS);
     const leader = leaderOf(history.world);
-    const [near, far] = [1, 2, 3].filter((id) => id !== leader) as [number, number];
+    const [nearFollower, farFollower] = [1, 2, 3].filter((id) => id !== leader) as [number, number];
     write(history, leader);
-    const sentFar = () =>
+    const requestToFarFollower = () =>
       messagesInFlight(history.world).find(
-        ({ to, body }) => to === far && body.type === 'AppendEntriesRequest' && body.entries.length > 0,
+        ({ to, body }) => to === farFollower && body.type === 'AppendEntriesRequest' && body.entries.length > 0,
       );
-    while (sentFar() === undefined) stepEvent(history);
-    issueCommand(history, 'drop', { message: sentFar()!.id });
-    while (nodeOf(history.world, near).server.persistent.log.length === 0) stepEvent(history);
+    while (requestToFarFollower() === undefined) stepEvent(history);
+    issueCommand(history, 'drop', { message: requestToFarFollower()!.id });
+    while (nodeOf(history.world, nearFollower).server.persistent.log.length === 0) stepEvent(history);
     issueCommand(history, 'crash', { server: leader });
-    expect(diagnoseLastEntry(history, near)).toMatchObject({
+    expect(diagnoseLastEntry(history, nearFollower)).toMatchObject({
       ...{ kind: 'commitUnknown', leader: 0, blocked: 'noLeader' },
       missing: [
-        { server: near, because: 'untold' },
-        { server: far, because: 'lost' },
+        { server: nearFollower, because: 'untold' },
+        { server: farFollower, because: 'lost' },
       ],
     });
   });
@@ -332,9 +352,9 @@ describe('the diagnosis of an uncommitted entry', () => {
   });
 
   test('says that a superseded entry may survive after disks lost the committed one', () => {
-    const { history, leader, others } = settledCluster();
+    const { history, leader, others: followers } = settledCluster();
     issueCommand(history, 'crash', { server: leader });
-    for (const server of others) {
+    for (const server of followers) {
       issueCommand(history, 'crash', { server });
       issueCommand(history, 'restart', { server, lose: 'all' });
     }
@@ -344,21 +364,21 @@ describe('the diagnosis of an uncommitted entry', () => {
   });
 
   test('reports that there is no leader', () => {
-    const { history, leader, others } = settledCluster();
+    const { history, leader, others: followers } = settledCluster();
     issueCommand(history, 'partition', { sides: [[leader]] });
     write(history, leader);
     wait(history, 60 * MS);
     issueCommand(history, 'crash', { server: leader });
     const diagnosis = diagnoseLastEntry(history, leader);
     expect(diagnosis).toMatchObject({ leader: 0, leaderTerm: 0, blocked: 'noLeader', copies: 1 });
-    expect(diagnosis!.kind === 'notCommitted' && diagnosis!.missing.map(({ server }) => server)).toEqual(others);
+    expect(diagnosis!.kind === 'notCommitted' && diagnosis!.missing.map(({ server }) => server)).toEqual(followers);
   });
 });
 
 describe('the diagnosis of a committed entry that a server does not know is committed', () => {
   test('follows the response to the leader, and then the heartbeat to the follower', () => {
-    const { history, leader, others } = settledCluster(runWith({ latency: 20 * MS, jitter: 0 }));
-    const [follower] = others as [number];
+    const { history, leader, others: followers } = settledCluster(runWith({ latency: 20 * MS, jitter: 0 }));
+    const [follower] = followers as [number];
     write(history, leader);
     const reasons: string[] = [];
     for (let steps = 0; steps < 200; steps++) {
@@ -377,8 +397,9 @@ describe('the diagnosis of a committed entry that a server does not know is comm
 
   test('reports that commitIndex was lost in a crash', () => {
     const { history } = settledCluster();
-    for (const name of ['crash', 'restart'] as const) for (const server of ALL) issueCommand(history, name, { server });
-    for (const server of ALL)
+    for (const name of ['crash', 'restart'] as const)
+      for (const server of ALL_SERVERS) issueCommand(history, name, { server });
+    for (const server of ALL_SERVERS)
       expect(diagnoseLastEntry(history, server)).toMatchObject({
         ...{ kind: 'commitUnknown', blocked: 'noLeader' },
         missing: [{ server, because: 'forgotten' }],
@@ -403,8 +424,8 @@ describe('the diagnosis of a committed entry that a server does not know is comm
   });
 
   test('reports a cut that blocks the leader’s heartbeats', () => {
-    const { history, leader, others } = settledCluster();
-    const [follower] = others as [number];
+    const { history, leader, others: followers } = settledCluster();
+    const [follower] = followers as [number];
     write(history, leader);
     while (nodeOf(history.world, leader).server.volatile.commitIndex < 2) stepEvent(history);
     issueCommand(history, 'cutOneWay', { from: leader, to: follower });
@@ -419,25 +440,27 @@ describe('the diagnosis of a committed entry that a server does not know is comm
 
 describe('the diagnosis of a missing leader', () => {
   test('reports a crashed majority, and the server that times out next', () => {
-    const { history, leader, others } = settledCluster();
-    const left = others.slice(0, 2);
-    for (const server of [leader, ...others.slice(2)]) issueCommand(history, 'crash', { server });
+    const { history, leader, others: followers } = settledCluster();
+    const survivors = followers.slice(0, 2);
+    for (const server of [leader, ...followers.slice(2)]) issueCommand(history, 'crash', { server });
     const { diagnosis, event } = explain(history, { about: 'leader' });
     expect(event).toBeNull();
     expect(diagnosis).toMatchObject({ kind: 'noLeader', needed: 3, up: 2, most: 2, candidates: [] });
-    const { next, at } = diagnosis as NoLeader;
+    const { next: nextToTimeOut, at } = diagnosis as NoLeader;
     wait(history, at - history.world.now);
-    const candidacy = explain(history, { about: 'role', server: next }).diagnosis;
-    expect(candidacy).toMatchObject({ candidates: [{ server: next, term: 2, votes: 1 }] });
+    const candidacy = explain(history, { about: 'role', server: nextToTimeOut }).diagnosis;
+    expect(candidacy).toMatchObject({ candidates: [{ server: nextToTimeOut, term: 2, votes: 1 }] });
     const { missing } = (candidacy as NoLeader).candidates[0]!;
     expect(missing.map(({ server, because }) => [server, because])).toEqual(
-      ALL.filter((id) => id !== next).map((id) => [id, left.includes(id) ? 'onItsWay' : 'down']),
+      ALL_SERVERS.filter((id) => id !== nextToTimeOut).map((id) => [id, survivors.includes(id) ? 'onItsWay' : 'down']),
     );
   });
 
   test('reports a leader that cannot reach a majority', () => {
-    const { history, leader, others } = settledCluster();
-    issueCommand(history, 'partition', { sides: [[leader, others[0]!], [others[1]!, others[2]!], [others[3]!]] });
+    const { history, leader, others: followers } = settledCluster();
+    issueCommand(history, 'partition', {
+      sides: [[leader, followers[0]!], [followers[1]!, followers[2]!], [followers[3]!]],
+    });
     const { diagnosis, event } = explain(history, { about: 'leader' });
     expect(event?.server).toBe(leader);
     expect(diagnosis).toMatchObject({ kind: 'noLeader', needed: 3, leader, leaderTerm: 1, up: 5, most: 2 });
@@ -445,14 +468,14 @@ describe('the diagnosis of a missing leader', () => {
   });
 
   test('does not expect a timeout from a server that hears from its leader', () => {
-    const { history, leader, others } = settledCluster();
-    const [near, ...far] = others as [number, number, number, number];
-    issueCommand(history, 'partition', { sides: [[leader, near]] });
-    const { next, at } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
+    const { history, leader, others: followers } = settledCluster();
+    const [nearFollower, ...farFollowers] = followers as [number, number, number, number];
+    issueCommand(history, 'partition', { sides: [[leader, nearFollower]] });
+    const { next: nextToTimeOut, at } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
     wait(history, at - history.world.now);
-    expect(nodeOf(history.world, next).server.volatile.role.name).toBe('candidate');
+    expect(nodeOf(history.world, nextToTimeOut).server.volatile.role.name).toBe('candidate');
     expect(history.world.nodes.filter(({ server }) => server.persistent.currentTerm > 1)).toHaveLength(1);
-    for (const server of far) issueCommand(history, 'crash', { server });
+    for (const server of farFollowers) issueCommand(history, 'crash', { server });
     expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({ leader, next: 0, at: Infinity });
   });
 
@@ -464,7 +487,7 @@ describe('the diagnosis of a missing leader', () => {
     });
     advance(history, 0);
     for (const server of [1, 2]) issueCommand(history, 'timeout', { server });
-    const { candidates, next, at, manual } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
+    const { candidates, next: nextToTimeOut, at, manual } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
     expect(candidates).toEqual([
       {
         server: 1,
@@ -492,16 +515,16 @@ describe('the diagnosis of a missing leader', () => {
       },
     ]);
     // With the manual clock, no timer expires by itself.
-    expect([next, at, manual]).toEqual([0, Infinity, true]);
+    expect([nextToTimeOut, at, manual]).toEqual([0, Infinity, true]);
   });
 
   test('applies the broken voting rules when those are in use', () => {
-    const start = defaultRun(1, 4);
+    const baseRun = defaultRun(1, 4);
     const history = createHistory({
-      ...start,
+      ...baseRun,
       clock: 'manual',
       initial: [{ id: 3, currentTerm: 1, votedFor: 0, log: [1] }],
-      options: { ...start.options, unsafe: ['votesTwice', 'votesForAnyLog', 'halfIsEnough'] },
+      options: { ...baseRun.options, unsafe: ['votesTwice', 'votesForAnyLog', 'halfIsEnough'] },
     });
     advance(history, 0);
     for (const server of [1, 2]) issueCommand(history, 'timeout', { server });
@@ -512,9 +535,9 @@ describe('the diagnosis of a missing leader', () => {
   });
 
   test('blames the broken rule when an up-to-date candidate is denied a vote', () => {
-    const start = defaultRun(1, 3);
-    const options = { ...start.options, unsafe: ['wantsLongerLog'] as const };
-    const history = createHistory({ ...start, clock: 'manual', options });
+    const baseRun = defaultRun(1, 3);
+    const options = { ...baseRun.options, unsafe: ['wantsLongerLog'] as const };
+    const history = createHistory({ ...baseRun, clock: 'manual', options });
     advance(history, 0);
     issueCommand(history, 'timeout', { server: 1 });
     const { candidates } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
@@ -522,16 +545,20 @@ describe('the diagnosis of a missing leader', () => {
   });
 
   test('reports granted votes that a one-way cut keeps from the candidate', () => {
-    const { history, leader, others } = settledCluster(defaultRun(1, 3));
-    const cannotReceive = others.find((id) => id <= 3)!;
-    const rest = [1, 2, 3].filter((id) => id !== cannotReceive);
-    for (const from of rest) issueCommand(history, 'cutOneWay', { from, to: cannotReceive });
-    issueCommand(history, 'timeout', { server: cannotReceive });
+    const { history, leader, others: followers } = settledCluster(defaultRun(1, 3));
+    const nonReceivingServer = followers.find((id) => id <= 3)!;
+    const otherServers = [1, 2, 3].filter((id) => id !== nonReceivingServer);
+    for (const from of otherServers) issueCommand(history, 'cutOneWay', { from, to: nonReceivingServer });
+    issueCommand(history, 'timeout', { server: nonReceivingServer });
     wait(history, 15 * MS);
     expect(leader).toBeGreaterThan(0);
-    expect(explain(history, { about: 'role', server: cannotReceive }).diagnosis).toMatchObject({
+    expect(explain(history, { about: 'role', server: nonReceivingServer }).diagnosis).toMatchObject({
       candidates: [
-        { server: cannotReceive, votes: 1, missing: rest.map((server) => ({ server, because: 'votedUnheard' })) },
+        {
+          server: nonReceivingServer,
+          votes: 1,
+          missing: otherServers.map((server) => ({ server, because: 'votedUnheard' })),
+        },
       ],
     });
   });
@@ -540,6 +567,7 @@ describe('the diagnosis of a missing leader', () => {
     const history = createHistory(runWith({ diskLatency: 200 * MS }));
     wait(history, 5000 * MS);
     expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({
+      // A vote round takes two disk writes and a round trip. The other two times are the election timeout range.
       slow: { round: 420 * MS, shortest: 150 * MS, longest: 300 * MS },
     });
   });

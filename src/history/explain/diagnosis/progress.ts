@@ -44,10 +44,10 @@ export function diagnoseCommit(history: History, server: ServerId, index: Index,
   const { world } = history;
   const node = nodeOf(world, server);
   const hasTerm = (item: Entry | undefined) => item?.term === term;
-  const own = entryHeldAt(world, node.server.persistent.log, index);
-  if (index <= node.server.persistent.log.base.index && (own === undefined || hasTerm(own)))
+  const localEntry = entryHeldAt(world, node.server.persistent.log, index);
+  if (index <= node.server.persistent.log.base.index && (localEntry === undefined || hasTerm(localEntry)))
     return diagnoseCompacted(world, node, index);
-  if (hasTerm(own) && node.server.volatile.commitIndex >= index) return null;
+  if (hasTerm(localEntry) && node.server.volatile.commitIndex >= index) return null;
   const log = [node, ...world.nodes]
     .flatMap((item) => [item.server.persistent.log, item.durable.log])
     .find((item) => hasTerm(entryHeldAt(world, item, index)));
@@ -55,9 +55,9 @@ export function diagnoseCommit(history: History, server: ServerId, index: Index,
   if (log === undefined) return notCommitted(history, leaderOf(world), { index, term, prevTerm: 0, payload: NOOP });
   const entry = entryHeldAt(world, log, index)!;
   if (isCommitted(world, entry)) return commitUnknown(history, node, entry);
-  const other = committedConflictIn(world, log, index);
-  if (other === index || willBeOverwritten(world, log, index))
-    return { kind: 'superseded', index, term, other, stays: world.guaranteesVoid };
+  const conflictIndex = committedConflictIn(world, log, index);
+  if (conflictIndex === index || willBeOverwritten(world, log, index))
+    return { kind: 'superseded', index, term, other: conflictIndex, stays: world.guaranteesVoid };
   const diagnosis = notCommitted(history, leaderOf(world), entry);
   if (!isFromStartingLogs(world, entry)) return diagnosis;
   // The entry may have been sent before the run began.
@@ -75,18 +75,20 @@ export function diagnoseUnsentEntry(world: World, server: ServerId, index: Index
 function diagnoseCompacted(world: World, node: SimNode, index: Index): Diagnosis {
   const { log } = node.server.persistent;
   const entry = entryHeldAt(world, log, index);
-  const lacks = ({ status, durable, server }: SimNode) => {
+  const lacksEntry = ({ status, durable, server }: SimNode) => {
     const other = status === 'down' ? durable.log : server.persistent.log;
     return entry === undefined ? lastIndex(other) < index : !isInLog(world, other, entry);
   };
-  const leads = node.status === 'up' && leaderStateOf(node) !== null;
+  const isLeader = node.status === 'up' && leaderStateOf(node) !== null;
   return {
     kind: 'compacted',
     server: node.id,
     index,
     last: log.base.index,
-    leads,
-    missing: leads ? world.nodes.filter(lacks).map((other) => diagnoseMissingCopy(world, node, other, index)) : [],
+    leads: isLeader,
+    missing: isLeader
+      ? world.nodes.filter(lacksEntry).map((other) => diagnoseMissingCopy(world, node, other, index))
+      : [],
   };
 }
 
@@ -97,14 +99,14 @@ export function diagnoseTransfer(world: World, node: SimNode): Diagnosis | null 
   const leader = leaderStateOf(node);
   const to = leader?.extras.transferee ?? 0;
   if (leader === null || to === 0) return null;
-  const last = lastIndex(node.server.persistent.log);
-  const isUpToDate = leader.matchIndex[to] === last;
+  const lastLogIndex = lastIndex(node.server.persistent.log);
+  const isUpToDate = leader.matchIndex[to] === lastLogIndex;
   return {
     kind: 'transfersLeadership',
     leader: node.id,
     to,
     at: world.manual ? Infinity : node.election.deadline,
-    missing: isUpToDate ? null : diagnoseMissingCopy(world, node, nodeOf(world, to), last),
+    missing: isUpToDate ? null : diagnoseMissingCopy(world, node, nodeOf(world, to), lastLogIndex),
   };
 }
 
@@ -114,25 +116,32 @@ function commitUnknown(history: History, node: SimNode, entry: Entry): Diagnosis
   const { index, term } = entry;
   // A deposed leader that knows of the commit can still pass it on to its followers.
   const leader = leadersOf(world).find((item) => willInform(world, item, node, entry)) ?? leaderOf(world);
-  const common = { kind: 'commitUnknown' as const, server: node.id, index, term, ...leaderFields(leader), own: 0 };
+  const commonFields = {
+    kind: 'commitUnknown' as const,
+    server: node.id,
+    index,
+    term,
+    ...leaderFields(leader),
+    own: 0,
+  };
   if (leader === null || !isInLog(world, leader.server.persistent.log, entry)) {
-    const lacking = clusterVoters(world).filter((other) => other !== node && !hasStored(world, other, entry));
+    const laggingVoters = clusterVoters(world).filter((other) => other !== node && !hasStored(world, other, entry));
     const missing = [
       whyCommitNeverArrived(history, node, index, term),
-      ...lacking.map((item) => whyEntryNeverArrived(history, item, index, term)),
+      ...laggingVoters.map((item) => whyEntryNeverArrived(history, item, index, term)),
     ];
-    return { ...common, blocked: leader === null ? 'noLeader' : 'leaderLacksIt', missing };
+    return { ...commonFields, blocked: leader === null ? 'noLeader' : 'leaderLacksIt', missing };
   }
   if (leader.server.volatile.commitIndex >= index) {
     const blocked = willInform(world, leader, node, entry) ? '' : 'unreached';
-    return { ...common, blocked, missing: [whyCommitUnknown(world, leader, node, index)] };
+    return { ...commonFields, blocked, missing: [whyCommitUnknown(world, leader, node, index)] };
   }
-  const own = ownEntry(world, leader, index);
+  const ownTermIndex = ownTermEntryIndex(world, leader, index);
   return {
-    ...common,
-    blocked: own === null ? 'answers' : 'olderTerm',
-    own: own ?? 0,
-    missing: own === 0 ? [] : missingCopies(world, leader, own ?? index),
+    ...commonFields,
+    blocked: ownTermIndex === null ? 'answers' : 'olderTerm',
+    own: ownTermIndex ?? 0,
+    missing: ownTermIndex === 0 ? [] : missingCopies(world, leader, ownTermIndex ?? index),
   };
 }
 
@@ -153,7 +162,7 @@ function notCommitted(
   const { world } = history;
   const { index, term } = entry;
   const { agreed: copies, needed, group } = clusterQuorumStatus(world, holdersOf(world, entry));
-  const common = {
+  const commonFields = {
     ...{ kind: 'notCommitted' as const, index, term, copies, needed, ...(group && { group }) },
     ...leaderFields(leader),
     everywhere: isOnEveryServer(world, index, term),
@@ -162,18 +171,19 @@ function notCommitted(
     const missing = clusterVoters(world)
       .filter((node) => !hasStored(world, node, entry))
       .map((node) => whyEntryNeverArrived(history, node, index, term));
-    return { ...common, blocked: leader === null ? 'noLeader' : 'leaderLacksIt', own: 0, missing };
+    return { ...commonFields, blocked: leader === null ? 'noLeader' : 'leaderLacksIt', own: 0, missing };
   }
-  const own = ownEntry(world, leader, index);
-  const stuck = own !== 0 && mayConfirm(world, leader, own ?? index) ? '' : whyLeaderIsStuck(world, leader);
-  const isRuleOff = term < common.leaderTerm && world.unsafe.includes('commitsByCount');
+  const ownTermIndex = ownTermEntryIndex(world, leader, index);
+  const stuckReason =
+    ownTermIndex !== 0 && mayConfirm(world, leader, ownTermIndex ?? index) ? '' : whyLeaderIsStuck(world, leader);
+  const isRuleOff = term < commonFields.leaderTerm && world.unsafe.includes('commitsByCount');
   // If the entry has enough replicas, report the missing replicas of the leader's own entry instead.
-  const counted = copies < needed ? index : isRuleOff ? 0 : (own ?? index);
+  const countedIndex = copies < needed ? index : isRuleOff ? 0 : (ownTermIndex ?? index);
   return {
-    ...common,
-    blocked: stuck !== '' ? stuck : isRuleOff ? 'ruleOff' : own === null ? '' : 'olderTerm',
-    own: own ?? 0,
-    missing: counted === 0 ? [] : missingCopies(world, leader, counted),
+    ...commonFields,
+    blocked: stuckReason !== '' ? stuckReason : isRuleOff ? 'ruleOff' : ownTermIndex === null ? '' : 'olderTerm',
+    own: ownTermIndex ?? 0,
+    missing: countedIndex === 0 ? [] : missingCopies(world, leader, countedIndex),
   };
 }
 
@@ -186,7 +196,7 @@ const leaderFields = (leader: SimNode | null) => ({
  * Returns the index of the current-term entry that would commit the inherited entry at `index` (§5.4.2, CM-1). Returns
  * 0 if the leader has no such entry yet, and null if it can count replicas of `index` directly.
  */
-function ownEntry(world: World, leader: SimNode, index: Index): Index | null {
+function ownTermEntryIndex(world: World, leader: SimNode, index: Index): Index | null {
   const progress = progressOfLeader(world, leader);
   if (progress.needs === 'ownEntry') return 0;
   return 'next' in progress && progress.next.index > index ? progress.next.index : null;
@@ -197,9 +207,11 @@ function ownEntry(world: World, leader: SimNode, index: Index): Index | null {
  * committed.
  */
 function mayConfirm(world: World, leader: SimNode, index: Index): boolean {
-  const blocked = missingCopies(world, leader, index).filter(({ because }) => BLOCKING_REASONS.has(because));
-  const others = world.nodes.filter(({ id }) => blocked.every(({ server }) => server !== id)).map(({ id }) => id);
-  return leader.status === 'up' && hasQuorum(quorumStatusAt(world, leader, others));
+  const blockedCopies = missingCopies(world, leader, index).filter(({ because }) => BLOCKING_REASONS.has(because));
+  const ableServers = world.nodes
+    .filter(({ id }) => blockedCopies.every(({ server }) => server !== id))
+    .map(({ id }) => id);
+  return leader.status === 'up' && hasQuorum(quorumStatusAt(world, leader, ableServers));
 }
 const BLOCKING_REASONS: ReadonlySet<MissingCopyReason> = new Set([
   'down',
@@ -229,33 +241,35 @@ export function diagnoseLeadership(world: World): Diagnosis | null {
 }
 
 /**
- * Reports what the candidates are waiting for and which server times out next. `only` limits the report to one
+ * Reports what the candidates are waiting for and which server times out next. `onlyCandidate` limits the report to one
  * candidate.
  */
-export function diagnoseElection(world: World, only?: SimNode): Diagnosis {
+export function diagnoseElection(world: World, onlyCandidate?: SimNode): Diagnosis {
   const { manual } = world;
   const network = connectivityOf(world);
-  const up = world.nodes.filter(({ status }) => status === 'up');
-  const nodes = only === undefined ? world.nodes : [only];
+  const upNodes = world.nodes.filter(({ status }) => status === 'up');
+  const nodes = onlyCandidate === undefined ? world.nodes : [onlyCandidate];
   const candidates = nodes.flatMap((node) => candidacyOf(world, node)).sort((a, b) => b.term - a.term);
   const leader = leaderOf(world);
-  const stuck = leader !== null && whyLeaderIsStuck(world, leader) !== '' ? leader : null;
-  const next = nextToTimeOut(world, up);
-  const { agreed: running, needed, group } = clusterQuorumStatus(world, idsOf(up), world.options.rules);
-  const reachableQuorums = up.map((node) => quorumStatusAt(world, node, reachabilityOf(network, node.id).responding));
+  const stuckLeader = leader !== null && whyLeaderIsStuck(world, leader) !== '' ? leader : null;
+  const nextNode = nextToTimeOut(world, upNodes);
+  const { agreed: upCount, needed, group } = clusterQuorumStatus(world, idsOf(upNodes), world.options.rules);
+  const reachableQuorums = upNodes.map((node) =>
+    quorumStatusAt(world, node, reachabilityOf(network, node.id).responding),
+  );
   const deadlock = findElectionDeadlock(world);
   return {
     kind: 'noLeader',
     ...{ needed, ...(group && { group }), ...(deadlock && { deadlock }) },
     ...leaderFields(leader),
-    up: running,
+    up: upCount,
     most: Math.max(0, ...reachableQuorums.map(({ agreed }) => agreed)),
     candidates,
-    stickyVoters: idsOf(up.filter((node) => sticksToLeader(world, node, stuck))),
-    checksQuorum: stuck !== null && isOvertaken(world, stuck) ? 'newerTerm' : checksQuorum(world),
-    slow: candidates.length === 0 ? null : slowVotes(world),
-    next: manual ? 0 : (next?.id ?? 0),
-    at: manual ? Infinity : (next?.election.deadline ?? Infinity),
+    stickyVoters: idsOf(upNodes.filter((node) => sticksToLeader(world, node, stuckLeader))),
+    checksQuorum: stuckLeader !== null && isOvertaken(world, stuckLeader) ? 'newerTerm' : checksQuorum(world),
+    slow: candidates.length === 0 ? null : slowVoteRound(world),
+    next: manual ? 0 : (nextNode?.id ?? 0),
+    at: manual ? Infinity : (nextNode?.election.deadline ?? Infinity),
     manual,
   };
 }
@@ -270,9 +284,9 @@ function checksQuorum({ options, unsafe }: World) {
 /** Whether a server in a newer term can respond to the leader, which makes the leader step down (TM-1). */
 function isOvertaken(world: World, leader: SimNode): boolean {
   const { currentTerm } = leader.server.persistent;
-  const { responding } = reachabilityOf(connectivityOf(world), leader.id);
+  const { responding: responders } = reachabilityOf(connectivityOf(world), leader.id);
   const isNewer = (id: ServerId) => nodeOf(world, id).server.persistent.currentTerm > currentTerm;
-  return responding.some(isNewer) && !world.unsafe.includes('ignoresTermOfReplies');
+  return responders.some(isNewer) && !world.unsafe.includes('ignoresTermOfReplies');
 }
 
 /** Whether the server keeps hearing from this leader, and therefore rejects other candidates (PV-2, CQ-3). */
@@ -287,16 +301,18 @@ const sticksToLeader = (world: World, node: SimNode, leader: SimNode | null): bo
  * Reports a vote round (two disk writes and a round trip) that can outlast the minimum election timeout (EL-7). Returns
  * null if it cannot.
  */
-function slowVotes({ dials: settings, run, manual }: World) {
+function slowVoteRound({ dials: settings, run, manual }: World) {
   const { latency, jitter, diskLatency, electionTimeoutMin: shortest, electionTimeoutMax, timerJitter } = settings;
-  const write = diskLatency === 0 ? 0 : diskLatency + (run.options.writeJitter ?? 0);
-  const round = (run.options.askWithin ?? write) + write + 2 * (latency + jitter);
-  return manual || round <= shortest ? null : { round, shortest, longest: electionTimeoutMax + timerJitter };
+  const writeTime = diskLatency === 0 ? 0 : diskLatency + (run.options.writeJitter ?? 0);
+  const roundTime = (run.options.askWithin ?? writeTime) + writeTime + 2 * (latency + jitter);
+  return manual || roundTime <= shortest
+    ? null
+    : { round: roundTime, shortest, longest: electionTimeoutMax + timerJitter };
 }
 
 /** Skips servers that hear from a leader, because heartbeats keep resetting their timers. */
-function nextToTimeOut(world: World, up: readonly SimNode[]): SimNode | null {
-  const leaders = up.filter((node) => leaderStateOf(node) !== null);
+function nextToTimeOut(world: World, upNodes: readonly SimNode[]): SimNode | null {
+  const leaders = upNodes.filter((node) => leaderStateOf(node) !== null);
   const hearsLeader = ({ id, server }: SimNode) =>
     leaders.some((leader) => {
       return (
@@ -305,8 +321,8 @@ function nextToTimeOut(world: World, up: readonly SimNode[]): SimNode | null {
         leader.server.persistent.currentTerm >= server.persistent.currentTerm
       );
     });
-  const waiting = up.filter((node) => node.election.deadline !== Infinity && !hearsLeader(node));
+  const waitingNodes = upNodes.filter((node) => node.election.deadline !== Infinity && !hearsLeader(node));
   return (
-    waiting.sort((a, b) => a.election.deadline - b.election.deadline || a.election.seq - b.election.seq)[0] ?? null
+    waitingNodes.sort((a, b) => a.election.deadline - b.election.deadline || a.election.seq - b.election.seq)[0] ?? null
   );
 }

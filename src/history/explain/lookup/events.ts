@@ -25,7 +25,7 @@ export function lastEventWhere(
   server: ServerId,
   matches: (event: SimEvent) => boolean,
 ): SimEvent | null {
-  let segments = 0;
+  let segmentCount = 0;
   let segment = -1;
   let event = findLastEvent(history, before, marks, server);
   while (event !== null) {
@@ -33,13 +33,13 @@ export function lastEventWhere(
     event = findLastEvent(history, event.id, marks, server);
     if (event === null || segmentOf(history, event.id) === segment) continue;
     segment = segmentOf(history, event.id);
-    if (++segments > MAX_SEGMENTS) return null;
+    if (++segmentCount > MAX_SEGMENTS) return null;
   }
   return null;
 }
 
 /** The most events of one server that are scanned. */
-const MAX_SCANNED = 2000;
+const MAX_SCANNED_EVENTS = 2000;
 
 /** Scans one server's events backward from `from`, inclusive. Use this for events that have no mark to search by. */
 export function lastEventAtServer(
@@ -48,7 +48,7 @@ export function lastEventAtServer(
   matches: (event: SimEvent) => boolean,
 ): SimEvent | null {
   let event = eventOf(history, from);
-  for (let scanned = 0; event !== null && scanned < MAX_SCANNED; scanned++) {
+  for (let scannedCount = 0; event !== null && scannedCount < MAX_SCANNED_EVENTS; scannedCount++) {
     if (matches(event)) return event;
     event = eventOf(history, event.previous);
   }
@@ -57,6 +57,7 @@ export function lastEventAtServer(
 
 /** Returns the event before `before` in which `server` became the leader of `term`. */
 export function electionOf(history: History, server: ServerId, term: Term, before: EventId): SimEvent | null {
+  // `ghost` is the safety checker's record of the run. It is null if the checks are off.
   const { ghost } = history.end;
   for (const leader of ghost === null ? [] : allLeaders(ghost)) {
     if (leader.term === term && leader.server === server && leader.electedBy < before) {
@@ -76,8 +77,8 @@ export function electionOf(history: History, server: ServerId, term: Term, befor
 export function creationOf(history: History, index: Index, term: Term, before: EventId): SimEvent | null {
   const { ghost } = history.end;
   for (const record of ghost === null ? [] : allTerms(ghost)) {
-    const created = record.term === term ? createdAt(record, index) : undefined;
-    if (created !== undefined) return created.event < before ? eventOf(history, created.event) : null;
+    const creation = record.term === term ? createdAt(record, index) : undefined;
+    if (creation !== undefined) return creation.event < before ? eventOf(history, creation.event) : null;
   }
   return lastEventWhere(history, before, EventMark.append, 0, (event) => gainedEntry(event, index, term));
 }
@@ -93,14 +94,14 @@ export function holdsEntry({ persistent }: NonNullable<SimEvent['after']>, index
 
 /** Returns the server's last log index just before the event `before`. */
 export function logEndOf(history: History, server: ServerId, before: EventId): Index {
-  const changed = lastEventWhere(
+  const lastLogChange = lastEventWhere(
     history,
     before,
     EventMark.append | EventMark.truncate,
     server,
     ({ after }) => after !== null,
   );
-  if (changed !== null) return lastIndex(changed.after!.persistent.log);
+  if (lastLogChange !== null) return lastIndex(lastLogChange.after!.persistent.log);
   return history.world.run.initial?.find(({ id }) => id === server)?.log.length ?? 0;
 }
 

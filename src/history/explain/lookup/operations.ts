@@ -48,16 +48,17 @@ export interface ServerResponse {
 export function serverResponseOf(history: History, subject: SimEvent): ServerResponse | null {
   const { envelope, kind, command, served } = subject;
   const isDelivery = envelope?.body.type === 'ClientAnswer' && (kind === 'deliver' || command?.name === 'deliver');
+  // In `served`, `asked` is a request and `told` is the response to it.
   const response = isDelivery
     ? envelope.body
     : (served.find(({ asked: request }) => request.command['op'] === 'get') ?? served[0])?.told;
   if (response === undefined) return null;
   const event = isDelivery ? eventOf(history, envelope.sentBy) : subject;
-  const place = event?.served.findIndex(({ asked: request }) => request.request === response.request) ?? -1;
+  const servedIndex = event?.served.findIndex(({ asked: request }) => request.request === response.request) ?? -1;
   // A response that the user duplicated was not sent by any server.
-  if (event === null || place < 0) return null;
+  if (event === null || servedIndex < 0) return null;
   const arrival = arrivalOf(history, event.id, response.request);
-  return { event, servedIndex: place, arrival, operation: arrival && operationIn(history, arrival) };
+  return { event, servedIndex, arrival, operation: arrival && operationIn(history, arrival) };
 }
 
 /** Returns the operation of the client that acts in this event, or whose request the event delivers. */
@@ -75,7 +76,7 @@ export function operationSentIn(
   id: EventId,
   matches: (operation: SimOperation) => boolean,
 ): SimOperation | null {
-  const recorded = eventOf(history, id)?.operation ?? null;
-  if (recorded === null || matches(recorded)) return recorded;
+  const recordedOperation = eventOf(history, id)?.operation ?? null;
+  if (recordedOperation === null || matches(recordedOperation)) return recordedOperation;
   return worldAt(history, { events: id + 1, now: 0 }).clients.open.find(matches) ?? null;
 }

@@ -20,31 +20,35 @@ export const logBeforeCompaction = ({ uncompacted, after }: SimEvent): Log => (u
  * Returns the event that created the last write that this read observed; null if there is none or it has been
  * compacted.
  */
-export function writeObservedBy(history: History, { event, servedIndex: place }: ServerResponse): SimEvent | null {
-  const response = responseHappenings(event)[place]!;
+export function writeObservedBy(history: History, { event, servedIndex }: ServerResponse): SimEvent | null {
+  const response = responseHappenings(event)[servedIndex]!;
   if (response.what !== 'answersRead') return null;
   const log = logBeforeCompaction(event);
   let machine = stateMachineAt(log, log.base.index);
-  let last = 0;
+  let lastWriteIndex = 0;
   // The entries are applied again, because only the state machine knows which commands the sessions skipped.
   for (const entry of log.entries.slice(0, Math.min(log.length, Math.max(0, response.index - log.base.index)))) {
     const { values } = machine;
     machine = applyEntry(machine, entry);
     const { payload } = entry;
     if (machine.values !== values && payload.kind === 'command' && payload.command['key'] === response.key)
-      last = entry.index;
+      lastWriteIndex = entry.index;
   }
-  return last === 0 ? null : creationOf(history, last, termAt(log, last), event.id);
+  return lastWriteIndex === 0 ? null : creationOf(history, lastWriteIndex, termAt(log, lastWriteIndex), event.id);
 }
 
 /**
  * Returns the index of the earlier entry with the same session and sequence number (CL-3); 0 if it has been compacted.
  */
-export function firstExecutionIndex(log: Log, repeat: Index): Index {
-  const payload = entryAt(log, repeat)?.payload;
+export function firstExecutionIndex(log: Log, duplicateIndex: Index): Index {
+  const payload = entryAt(log, duplicateIndex)?.payload;
   if (payload?.kind !== 'command') return 0;
   const { clientId, sequenceNum } = payload.command;
-  for (const { index, command } of numberedCommands(log, Math.max(log.base.index, Number(clientId)) + 1, repeat - 1))
+  for (const { index, command } of numberedCommands(
+    log,
+    Math.max(log.base.index, Number(clientId)) + 1,
+    duplicateIndex - 1,
+  ))
     if (command['clientId'] === clientId && command['sequenceNum'] === sequenceNum) return index;
   return 0;
 }
@@ -59,9 +63,9 @@ export interface StaleReadExplanation {
 /** Null unless the response is that of a stale read. */
 export function explainStaleRead(
   history: History,
-  { event, servedIndex: place, operation: read }: ServerResponse,
+  { event, servedIndex, operation: read }: ServerResponse,
 ): StaleReadExplanation | null {
-  const response = responseHappenings(event)[place]!;
+  const response = responseHappenings(event)[servedIndex]!;
   if (response.what !== 'answersRead' || read === null) return null;
   const evidence = findStaleReadEvidence(
     history.end,
@@ -69,16 +73,18 @@ export function explainStaleRead(
     { executedAt: (operation) => tookEffectAt(history, operation) },
   );
   if (evidence === null) return null;
-  const { latest, missed } = evidence;
+  const { latest: latestWrite, missed: missedOperations } = evidence;
   // Prefer the write itself to a read of its value.
-  const write = missed.findLast(({ operation, value }) => operation.way === null && value === latest.value);
-  const { operation: other, index, value } = write ?? missed.at(-1)!;
-  const elected = electionAfter(history, event);
-  const newer = { client: other.client, isRead: other.way !== null, value, index };
+  const write = missedOperations.findLast(
+    ({ operation, value }) => operation.way === null && value === latestWrite.value,
+  );
+  const { operation: newerOperation, index, value } = write ?? missedOperations.at(-1)!;
+  const election = electionAfter(history, event);
+  const newer = { client: newerOperation.client, isRead: newerOperation.way !== null, value, index };
   return {
-    diagnosis: { kind: 'stale', server: event.server, answer: response, newer, newLeader: elected?.server ?? 0 },
-    observed: eventOf(history, other.returnedBy),
-    elected,
+    diagnosis: { kind: 'stale', server: event.server, answer: response, newer, newLeader: election?.server ?? 0 },
+    observed: eventOf(history, newerOperation.returnedBy),
+    elected: election,
   };
 }
 
@@ -88,9 +94,12 @@ function tookEffectAt(history: History, { remark, index, answeredBy }: SimOperat
 
 /** Returns the first election in a term later than the term of this event's server. */
 function electionAfter(history: History, event: SimEvent): SimEvent | null {
+  // `ghost` is the safety checker's record of the run. It is null if the checks are off.
   const { ghost } = history.end;
-  const later = [...(ghost === null ? [] : allLeaders(ghost))].filter(
+  const laterLeaders = [...(ghost === null ? [] : allLeaders(ghost))].filter(
     ({ term, electedBy }) => term > termAfter(event) && electedBy < event.id,
   );
-  return later.length === 0 ? null : eventOf(history, Math.min(...later.map(({ electedBy }) => electedBy)));
+  return laterLeaders.length === 0
+    ? null
+    : eventOf(history, Math.min(...laterLeaders.map(({ electedBy }) => electedBy)));
 }
