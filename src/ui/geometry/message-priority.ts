@@ -16,9 +16,9 @@ export const byLabelPriority = <M extends LabelCandidate>(messages: readonly M[]
   sort(messages, labelPriorityOf, ({ deliverAt }) => deliverAt);
 
 /** A lower number means a higher priority. */
-export const labelPriorityOf = ({ kind }: { readonly kind: string }): number => rank[kind] ?? 9;
+export const labelPriorityOf = ({ kind }: { readonly kind: string }): number => PRIORITY_BY_KIND[kind] ?? 9;
 
-const rank: Readonly<Record<string, number>> = {
+const PRIORITY_BY_KIND: Readonly<Record<string, number>> = {
   voteRequest: 0,
   voteGranted: 0,
   voteRefused: 0,
@@ -52,15 +52,15 @@ export function chooseLabeledMessages(
     readonly deliverAt: number;
   }[],
 ): ReadonlySet<number> {
-  const seen = new Set<string>();
-  const first = messages.filter(({ from, kind }) => {
+  const seenKeys = new Set<string>();
+  const firstOfEachKind = messages.filter(({ from, kind }) => {
     const key = `${from} ${kind}`;
-    if (seen.has(key)) return false;
-    seen.add(key);
+    if (seenKeys.has(key)) return false;
+    seenKeys.add(key);
     return true;
   });
   return new Set(
-    byLabelPriority(first)
+    byLabelPriority(firstOfEachKind)
       .slice(0, MAX_LABELS)
       .map(({ id }) => id),
   );

@@ -30,9 +30,9 @@ export const boxCenter = ({ left, right, top, bottom }: Box): Point => ({
  */
 export function nearestFraction(p: Point, a: Point, b: Point): number {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
-  const length = dx * dx + dy * dy;
-  if (length === 0) return 0;
-  return Math.min(1, Math.max(0, ((p.x - a.x) * dx + (p.y - a.y) * dy) / length));
+  const squaredLength = dx * dx + dy * dy;
+  if (squaredLength === 0) return 0;
+  return Math.min(1, Math.max(0, ((p.x - a.x) * dx + (p.y - a.y) * dy) / squaredLength));
 }
 
 export function distanceToSegment(p: Point, a: Point, b: Point): number {
@@ -85,8 +85,8 @@ export function distanceBetweenBoxes(a: Box, b: Box): number {
 export function segmentMeetsBox(a: Point, b: Point, box: Box, margin = 0): boolean {
   const [left, top] = [box.left - margin, box.top - margin];
   const [right, bottom] = [box.right + margin, box.bottom + margin];
-  const inside = (p: Point) => p.x >= left && p.x <= right && p.y >= top && p.y <= bottom;
-  if (inside(a) || inside(b)) return true;
+  const isInside = (p: Point) => p.x >= left && p.x <= right && p.y >= top && p.y <= bottom;
+  if (isInside(a) || isInside(b)) return true;
   const corners = [
     { x: left, y: top },
     { x: right, y: top },

@@ -49,10 +49,10 @@ describe('row heights', () => {
     'on a page %i px high, uses rows of %i px and leaves the cluster view at least %i px',
     (height, row, clusterHeight) => {
       const layout = rowLayout(5, 'desktop', availableTimelineHeight(height));
-      const headline = height < 800 ? 56 : 80;
+      const headlineHeight = height < 800 ? 56 : 80;
       expect(layout.row).toBe(row);
       expect(layout.visible).toBe(5);
-      expect(height - headline - 52 - layout.height - layout.overview).toBeGreaterThanOrEqual(clusterHeight);
+      expect(height - headlineHeight - 52 - layout.height - layout.overview).toBeGreaterThanOrEqual(clusterHeight);
     },
   );
 
@@ -85,8 +85,8 @@ describe('visible rows', () => {
     expect(chooseVisibleRows(servers([7]), 5, 99)).toEqual([7, 9, 10, 11, 12]));
 
   test('still scroll if every server is a candidate', () => {
-    const all = servers([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
-    expect(chooseVisibleRows(all, 5, 0)).toEqual([1, 2, 3, 4, 5]);
-    expect(chooseVisibleRows(all, 5, 7)).toEqual([1, 2, 3, 11, 12]);
+    const allCandidates = servers([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
+    expect(chooseVisibleRows(allCandidates, 5, 0)).toEqual([1, 2, 3, 4, 5]);
+    expect(chooseVisibleRows(allCandidates, 5, 7)).toEqual([1, 2, 3, 11, 12]);
   });
 });

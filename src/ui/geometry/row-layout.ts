@@ -35,13 +35,13 @@ const SMALLEST_ROW = 26;
 const SMALLEST_TIGHT_ROW = 22;
 const TIGHT_HEIGHT = 270;
 /** The maximum height of the timeline, not counting the playback controls or the overview. */
-const MAX_TIMELINE = 280;
-const TABLET_TIMELINE = 218;
-const PHONE_TIMELINE = 150;
+const MAX_TIMELINE_HEIGHT = 280;
+const TABLET_HEIGHT = 218;
+const PHONE_HEIGHT = 150;
 /** On touch screens, the overview must be tall enough to drag with a finger. */
-const TOUCH_OVERVIEW = 44;
-const STRIP = 28;
-const LOW_STRIP = 40;
+const TOUCH_OVERVIEW_HEIGHT = 44;
+const STRIP_HEIGHT = 28;
+const LOW_STRIP_HEIGHT = 40;
 /**
  * These heights refer to a presentation's 540 px layout, before it is scaled up. The smallest row keeps term numbers
  * legible with nine servers.
@@ -64,13 +64,13 @@ const MIN_STAGE_HEIGHT = 320;
 const PLAYBACK_CONTROLS = 52;
 const HEADLINE = 56;
 const FULL_HEADLINE = 80;
-const FULL_HEADLINE_FROM = 800;
+const FULL_HEADLINE_MIN_PAGE_HEIGHT = 800;
 /** This is more height than any timeline needs. */
 const AMPLE_HEIGHT = 320;
 
-/** Classifies a page size. `unfolded` is whether the user has expanded the timeline on a small laptop. */
-export function screenClassOf(width: number, height: number, unfolded = false): ScreenClass {
-  if (width >= 900 && height >= MIN_LAPTOP_HEIGHT && height < LOW_SCREEN_HEIGHT && !unfolded) return 'low';
+/** Classifies a page size. `isExpanded` is whether the user has expanded the timeline on a small laptop. */
+export function screenClassOf(width: number, height: number, isExpanded = false): ScreenClass {
+  if (width >= 900 && height >= MIN_LAPTOP_HEIGHT && height < LOW_SCREEN_HEIGHT && !isExpanded) return 'low';
   if (height < (width >= 900 ? MIN_LAPTOP_HEIGHT : 640)) return 'short';
   if (width < 600) return 'phone';
   if (width < 900) return 'tablet';
@@ -79,7 +79,7 @@ export function screenClassOf(width: number, height: number, unfolded = false): 
 
 /** Returns the height that is left for the timeline and its overview on a page of the given height. */
 export function availableTimelineHeight(height: number): number {
-  const headline = height < FULL_HEADLINE_FROM ? HEADLINE : FULL_HEADLINE;
+  const headline = height < FULL_HEADLINE_MIN_PAGE_HEIGHT ? HEADLINE : FULL_HEADLINE;
   return Math.min(
     AMPLE_HEIGHT,
     height - headline - PLAYBACK_CONTROLS - (height < LOW_SCREEN_HEIGHT ? MIN_STAGE_HEIGHT : STAGE_HEIGHT),
@@ -120,7 +120,7 @@ function serverRows(servers: number, screen: ScreenClass, room: number): ServerR
   switch (screen) {
     case 'short':
     case 'low': {
-      const row = screen === 'low' ? LOW_STRIP : STRIP;
+      const row = screen === 'low' ? LOW_STRIP_HEIGHT : STRIP_HEIGHT;
       return { screen, row, header: 0, axis: 0, gutter: 96, visible: 1, height: row, overview: 0 };
     }
     case 'phone':
@@ -129,8 +129,8 @@ function serverRows(servers: number, screen: ScreenClass, room: number): ServerR
         count,
         26,
         26,
-        { header: 20, axis: 0, gutter: 54, overview: TOUCH_OVERVIEW },
-        PHONE_TIMELINE,
+        { header: 20, axis: 0, gutter: 54, overview: TOUCH_OVERVIEW_HEIGHT },
+        PHONE_HEIGHT,
       );
     case 'tablet':
       return fitRows(
@@ -138,8 +138,8 @@ function serverRows(servers: number, screen: ScreenClass, room: number): ServerR
         count,
         30,
         SMALLEST_ROW,
-        { header: 26, axis: 27, gutter: 92, overview: TOUCH_OVERVIEW },
-        TABLET_TIMELINE,
+        { header: 26, axis: 27, gutter: 92, overview: TOUCH_OVERVIEW_HEIGHT },
+        TABLET_HEIGHT,
       );
     case 'presentation':
       return fitRows(
@@ -153,13 +153,16 @@ function serverRows(servers: number, screen: ScreenClass, room: number): ServerR
     case 'desktop':
     case 'wide': {
       const maxRow = screen === 'wide' && count <= 5 ? 46 : 39;
-      const roomy = { header: 26, axis: 27, gutter: 96, overview: 24 };
+      const roomyMargins = { header: 26, axis: 27, gutter: 96, overview: 24 };
       if (count <= 5 && 77 + count * maxRow <= room)
-        return fitRows(screen, count, maxRow, SMALLEST_ROW, roomy, Infinity);
-      const tight = { header: 22, axis: 22, gutter: count > 9 ? 112 : count > 5 ? 104 : 96, overview: 20 };
+        return fitRows(screen, count, maxRow, SMALLEST_ROW, roomyMargins, Infinity);
+      const tightMargins = { header: 22, axis: 22, gutter: count > 9 ? 112 : count > 5 ? 104 : 96, overview: 20 };
       const minRow = room < TIGHT_HEIGHT ? SMALLEST_TIGHT_ROW : SMALLEST_ROW;
-      const budget = Math.max(tight.header + tight.axis + 5 * minRow, Math.min(MAX_TIMELINE, room - tight.overview));
-      return fitRows(screen, count, maxRow, minRow, tight, budget);
+      const budget = Math.max(
+        tightMargins.header + tightMargins.axis + 5 * minRow,
+        Math.min(MAX_TIMELINE_HEIGHT, room - tightMargins.overview),
+      );
+      return fitRows(screen, count, maxRow, minRow, tightMargins, budget);
     }
   }
 }
@@ -198,15 +201,19 @@ interface RowServer {
 }
 
 /**
- * Returns the servers that have a visible row, from top to bottom. `first` is the number of rows scrolled off the top.
+ * Returns the servers that have a visible row, from top to bottom. `scrollOffset` is the number of rows scrolled off the top.
  */
-export function chooseVisibleRows(servers: readonly RowServer[], visible: number, first: number): readonly ServerId[] {
+export function chooseVisibleRows(
+  servers: readonly RowServer[],
+  visible: number,
+  scrollOffset: number,
+): readonly ServerId[] {
   const ids = (list: readonly RowServer[]) => list.map(({ id }) => id);
   if (servers.length <= visible) return ids(servers);
   // Keep some rows scrollable, even if every server is a candidate.
   const pinned = ids(servers.filter((server) => server.pinned)).slice(0, Math.max(1, visible - 2));
-  const others = ids(servers).filter((id) => !pinned.includes(id));
+  const scrollableIds = ids(servers).filter((id) => !pinned.includes(id));
   const room = visible - pinned.length;
-  const from = Math.max(0, Math.min(first, others.length - room));
-  return [...pinned, ...others.slice(from, from + room)];
+  const from = Math.max(0, Math.min(scrollOffset, scrollableIds.length - room));
+  return [...pinned, ...scrollableIds.slice(from, from + room)];
 }

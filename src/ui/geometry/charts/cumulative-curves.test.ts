@@ -83,10 +83,10 @@ describe('nearestTrial', () => {
       const distances = times.map((at, rank) =>
         Math.hypot(plane.x(at) - pointer.x, plane.y((rank + 1) / times.length) - pointer.y),
       );
-      const least = Math.min(...distances);
-      const found = nearestTrial([{ times, trialCount: times.length }], pointer, plane);
-      if (least > 24) expect(found).toBeNull();
-      else expect(distances[found!.rank]).toBeCloseTo(least);
+      const minDistance = Math.min(...distances);
+      const nearest = nearestTrial([{ times, trialCount: times.length }], pointer, plane);
+      if (minDistance > 24) expect(nearest).toBeNull();
+      else expect(distances[nearest!.rank]).toBeCloseTo(minDistance);
     }
   });
 });

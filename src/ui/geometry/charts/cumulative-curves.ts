@@ -32,8 +32,8 @@ export function curvePlane(width: number, height: number, from: Micros, to: Micr
  */
 export function stepCurve(times: readonly Micros[], trialCount: number, plane: CurvePlane): string {
   if (times.length === 0) return '';
-  const rising = times.map((at, i): [number, number] => [plane.x(at), plane.y((i + 1) / trialCount)]);
-  return path(curveStepAfter)([[rising[0]![0], plane.bottom], ...rising]) ?? '';
+  const corners = times.map((at, i): [number, number] => [plane.x(at), plane.y((i + 1) / trialCount)]);
+  return path(curveStepAfter)([[corners[0]![0], plane.bottom], ...corners]) ?? '';
 }
 
 /** Returns the path that joins the points with straight lines. */
@@ -76,11 +76,11 @@ export function spreadLabels(
       groups.splice(last - 1, 2, { sum: a.sum + b.sum, count: a.count + b.count });
     }
   }
-  const total = offsets.at(-1) ?? 0;
-  const low = from + (widths[0] ?? 0) / 2;
-  const high = to - (widths.at(-1) ?? 0) / 2 - total;
+  const packedWidth = offsets.at(-1) ?? 0;
+  const minStart = from + (widths[0] ?? 0) / 2;
+  const maxStart = to - (widths.at(-1) ?? 0) / 2 - packedWidth;
   const at = groups.flatMap(({ sum, count }) => Array.from({ length: count }, () => sum / count));
-  return at.map((position, i) => Math.max(low, Math.min(high, position)) + offsets[i]!);
+  return at.map((position, i) => Math.max(minStart, Math.min(maxStart, position)) + offsets[i]!);
 }
 
 /** Returns the trial whose point on a curve is closest to the pointer, or null if none is within reach. */
@@ -89,26 +89,27 @@ export function nearestTrial(
   pointer: Point,
   plane: CurvePlane,
 ): { readonly curve: number; readonly rank: number } | null {
-  const found = curves.flatMap(({ times, trialCount }, curve) => {
+  const nearbyTrials = curves.flatMap(({ times, trialCount }, curve) => {
     if (times.length === 0) return [];
     // Both coordinates increase along the curve, so the nearest point lies between the points at the pointer's x and at
     // its y.
-    const byTime = bisectLeft(times.map(plane.x), pointer.x);
+    const rankAtPointerX = bisectLeft(times.map(plane.x), pointer.x);
     const share = (plane.bottom - pointer.y) / (plane.bottom - plane.top);
-    const byShare = Math.round(share * trialCount) - 1;
-    const [first, last] = [Math.min(byTime, byShare), Math.max(byTime, byShare)].map((rank) =>
-      Math.max(0, Math.min(times.length - 1, rank)),
-    ) as [number, number];
-    const near = [];
-    for (let rank = first; rank <= last; rank++) {
+    const rankAtPointerY = Math.round(share * trialCount) - 1;
+    const [firstRank, lastRank] = [
+      Math.min(rankAtPointerX, rankAtPointerY),
+      Math.max(rankAtPointerX, rankAtPointerY),
+    ].map((rank) => Math.max(0, Math.min(times.length - 1, rank))) as [number, number];
+    const candidates = [];
+    for (let rank = firstRank; rank <= lastRank; rank++) {
       const distance = Math.hypot(plane.x(times[rank]!) - pointer.x, plane.y((rank + 1) / trialCount) - pointer.y);
-      near.push({ curve, rank, distance });
+      candidates.push({ curve, rank, distance });
     }
-    return near;
+    return candidates;
   });
-  const nearest = greatest(found, ({ distance }) => -distance);
-  return nearest !== undefined && nearest.distance <= REACH ? nearest : null;
+  const nearest = greatest(nearbyTrials, ({ distance }) => -distance);
+  return nearest !== undefined && nearest.distance <= MAX_POINTER_DISTANCE ? nearest : null;
 }
 
 /** The maximum distance from the pointer to a trial, in pixels. */
-const REACH = 24;
+const MAX_POINTER_DISTANCE = 24;

@@ -37,9 +37,9 @@ test.each([1, 2, 3])('draws overlaps, labels and linearization points truthfully
     if (a.return === null) continue;
     expect(operations.map((b) => bar.right < bars.get(b.id)!.left)).toEqual(operations.map((b) => a.return! < b.call));
   }
-  const ordered = verdict.order.map((id) => bars.get(id)!);
-  expect(ordered.filter(({ left, point, right }) => point === null || point < left || point > right)).toEqual([]);
-  const points = ordered.map(({ point }) => point!);
+  const barsInOrder = verdict.order.map((id) => bars.get(id)!);
+  expect(barsInOrder.filter(({ left, point, right }) => point === null || point < left || point > right)).toEqual([]);
+  const points = barsInOrder.map(({ point }) => point!);
   expect(points).toEqual(points.toSorted((a, b) => a - b));
 });
 

@@ -34,37 +34,37 @@ export interface HistoryChartLayout {
   readonly bars: ReadonlyMap<number, PlacedClientBar>;
 }
 
-const LANE = 34;
+const LANE_HEIGHT = 34;
 /** The room above a lane for the numbers of its linearization points. */
 const NUMBER_ROOM = 14;
 const LABEL_INSET = 5;
 const MARGIN = 20;
 /** The least distance between two events at different times. */
-const STEP = 18;
+const MIN_EVENT_GAP = 18;
 const LABEL_PADDING = 20;
 const MAX_STRETCH = 6;
 
 /** The chart is at least `minWidth` wide, and as much wider as its labels need. */
 export function layOutHistory(operations: readonly ChartOperation[], minWidth: number): HistoryChartLayout {
   const { spans, width } = placeOnAxis(operations, minWidth);
-  const room = { base: 0, scale: 1, width, now: width, playing: false, row: LANE };
+  const barArea = { base: 0, scale: 1, width, now: width, playing: false, row: LANE_HEIGHT };
   const byClient = group(operations, ({ client }) => client);
   const bars = new Map<number, PlacedClientBar>();
   const numberRoom = operations.some(({ orderNumber }) => orderNumber > 0) ? NUMBER_ROOM : 0;
   let height = 0;
   const rows = [...byClient.keys()].sort(compareClients).map((client) => {
     const top = height;
-    const own = byClient.get(client)!.map(({ id, label, conflictNumber }) => ({
+    const clientBars = byClient.get(client)!.map(({ id, label, conflictNumber }) => ({
       bar: spans.get(id)!,
       texts: [label],
       number: conflictNumber,
     }));
-    for (const lane of splitIntoLanes(own.sort((a, b) => a.bar.from - b.bar.from))) {
+    for (const lane of splitIntoLanes(clientBars.sort((a, b) => a.bar.from - b.bar.from))) {
       height += numberRoom;
-      for (const placed of placeClientBars(lane, room)) {
+      for (const placed of placeClientBars(lane, barArea)) {
         bars.set(placed.bar.id, { ...placed, y: height + placed.y, label: labelInside(placed) });
       }
-      height += LANE;
+      height += LANE_HEIGHT;
     }
     return { client, top, height: height - top };
   });
@@ -96,29 +96,29 @@ function placeOnAxis(
   const times = new Set(operations.flatMap((operation) => [operation.call, operation.return ?? operation.call]));
   const callX = new Map<number, number>();
   const returnX = new Map<number | null, number>();
-  const leastEnd = (operation: ChartOperation): number => callX.get(operation.call)! + widthFor(operation);
-  let x = -STEP;
+  const minEndX = (operation: ChartOperation): number => callX.get(operation.call)! + widthFor(operation);
+  let x = -MIN_EVENT_GAP;
   for (const time of [...times].sort(ascending)) {
-    if (calls.has(time)) callX.set(time, (x += STEP));
-    if (returns.has(time)) returnX.set(time, (x = Math.max(x + STEP, ...returns.get(time)!.map(leastEnd))));
+    if (calls.has(time)) callX.set(time, (x += MIN_EVENT_GAP));
+    if (returns.has(time)) returnX.set(time, (x = Math.max(x + MIN_EVENT_GAP, ...returns.get(time)!.map(minEndX))));
   }
 
-  const needed = Math.max(x, max(operations, leastEnd) ?? 1);
-  const available = minWidth - 2 * MARGIN - BAR_ARROW_WIDTH;
-  const stretch = Math.min(MAX_STRETCH, Math.max(1, available / needed));
+  const neededWidth = Math.max(x, max(operations, minEndX) ?? 1);
+  const availableWidth = minWidth - 2 * MARGIN - BAR_ARROW_WIDTH;
+  const stretch = Math.min(MAX_STRETCH, Math.max(1, availableWidth / neededWidth));
   const toPixels = (position: number): number => MARGIN + position * stretch;
   const order = operations.filter(({ orderNumber }) => orderNumber > 0).sort((a, b) => a.orderNumber - b.orderNumber);
   const points = linearizationPointsOf(
     order.map((operation) => ({
       call: callX.get(operation.call)!,
-      return: returnX.get(operation.return) ?? needed,
+      return: returnX.get(operation.return) ?? neededWidth,
     })),
   );
   const pointOf = new Map(order.map(({ id }, i) => [id, points[i]!]));
   const spans = operations.map((operation): ClientBarSpan => {
     const point = pointOf.get(operation.id);
     // A bar with an unknown outcome has no end. It is drawn far enough to hold its label and its point.
-    const end = returnX.get(operation.return) ?? Math.max(leastEnd(operation), (point ?? 0) + STEP / 2);
+    const end = returnX.get(operation.return) ?? Math.max(minEndX(operation), (point ?? 0) + MIN_EVENT_GAP / 2);
     return {
       id: operation.id,
       from: toPixels(callX.get(operation.call)!),
@@ -137,11 +137,11 @@ function placeOnAxis(
  */
 function splitIntoLanes<Item extends { readonly bar: ClientBarSpan }>(items: readonly Item[]): Item[][] {
   const lanes: Item[][] = [];
-  const reachOf = ({ bar }: Item): number => bar.to + (bar.outcome === 'unknown' ? BAR_ARROW_WIDTH : 0);
+  const rightEdgeOf = ({ bar }: Item): number => bar.to + (bar.outcome === 'unknown' ? BAR_ARROW_WIDTH : 0);
   for (const item of items) {
-    const free = lanes.find((lane) => reachOf(lane.at(-1)!) < item.bar.from);
-    if (free === undefined) lanes.push([item]);
-    else free.push(item);
+    const freeLane = lanes.find((lane) => rightEdgeOf(lane.at(-1)!) < item.bar.from);
+    if (freeLane === undefined) lanes.push([item]);
+    else freeLane.push(item);
   }
   return lanes;
 }

@@ -11,18 +11,18 @@ import {
 } from './cells.ts';
 import { visibleIndexRange } from './table.ts';
 
-/** Builds a log window from one string of terms per server. Entries up to index `committed` are committed. */
-function logs(rows: readonly string[], committed = 0, first = 1): LogWindowData {
+/** Builds a log window from one string of terms per server. Entries up to index `lastCommittedIndex` are committed. */
+function logs(rows: readonly string[], lastCommittedIndex = 0, firstIndex = 1): LogWindowData {
   const entries: LogWindowData['entries'][number][] = [];
-  const last = first - 1 + Math.max(...rows.map((row) => row.split(' ').filter(Boolean).length));
+  const lastIndex = firstIndex - 1 + Math.max(...rows.map((row) => row.split(' ').filter(Boolean).length));
   const positions = rows.map((row) =>
-    Array.from({ length: last - first + 1 }, (_, i) => {
+    Array.from({ length: lastIndex - firstIndex + 1 }, (_, i) => {
       const term = Number(row.split(' ').filter(Boolean)[i] ?? 0);
       if (term === 0) return -1;
-      const index = first + i;
-      const known = entries.findIndex((entry) => entry.index === index && entry.term === term);
-      if (known >= 0) return known;
-      const isCommitted = index <= committed;
+      const index = firstIndex + i;
+      const existingPosition = entries.findIndex((entry) => entry.index === index && entry.term === term);
+      if (existingPosition >= 0) return existingPosition;
+      const isCommitted = index <= lastCommittedIndex;
       entries.push({
         index,
         term,
@@ -34,7 +34,7 @@ function logs(rows: readonly string[], committed = 0, first = 1): LogWindowData 
       return entries.length - 1;
     }),
   );
-  return { first, last, longest: last, entries, rows: [[], ...positions] };
+  return { first: firstIndex, last: lastIndex, longest: lastIndex, entries, rows: [[], ...positions] };
 }
 
 describe('log columns', () => {

@@ -42,8 +42,8 @@ export const CELL_GAP = 4;
  * The widths that make up a cell, in pixels: a digit of the term, a letter of the command, the gap between them, and
  * the padding.
  */
-const DIGIT = 8;
-const LETTER = 7.9;
+const DIGIT_WIDTH = 8;
+const LETTER_WIDTH = 7.9;
 const TEXT_GAP = 6;
 const PADDING = 14;
 
@@ -52,21 +52,25 @@ const PADDING = 14;
  * command.
  */
 export function cellWidth(term: Term, letters: number): number {
-  return String(term).length * DIGIT + (letters > 0 ? TEXT_GAP + letters * LETTER : 0) + PADDING;
+  return String(term).length * DIGIT_WIDTH + (letters > 0 ? TEXT_GAP + letters * LETTER_WIDTH : 0) + PADDING;
 }
 
 /**
  * Gives all columns the same width, from 44 to 88 px depending on the widest content, and then stretches them to fill
- * `room`.
+ * `availableWidth`.
  */
-export function columnLayout(room: number, entries: readonly LogEntryData[], termsOnly: boolean): LogColumnLayout {
-  let wanted = termsOnly ? TERM_ONLY_WIDTH : MIN_CELL_WIDTH;
+export function columnLayout(
+  availableWidth: number,
+  entries: readonly LogEntryData[],
+  termsOnly: boolean,
+): LogColumnLayout {
+  let contentWidth = termsOnly ? TERM_ONLY_WIDTH : MIN_CELL_WIDTH;
   for (const entry of entries)
-    wanted = Math.max(wanted, cellWidth(entry.term, termsOnly ? 0 : widthInLetters(shortEntryText(entry))));
+    contentWidth = Math.max(contentWidth, cellWidth(entry.term, termsOnly ? 0 : widthInLetters(shortEntryText(entry))));
   // Round up to a multiple of 4 px, so that small changes in content rarely shift the columns.
-  const cell = Math.min(MAX_CELL_WIDTH, Math.ceil(wanted / 4) * 4);
-  const columns = Math.max(1, Math.floor((room + CELL_GAP) / (cell + CELL_GAP)));
-  const pitch = Math.floor((room + CELL_GAP) / columns);
+  const cell = Math.min(MAX_CELL_WIDTH, Math.ceil(contentWidth / 4) * 4);
+  const columns = Math.max(1, Math.floor((availableWidth + CELL_GAP) / (cell + CELL_GAP)));
+  const pitch = Math.floor((availableWidth + CELL_GAP) / columns);
   return {
     columns,
     pitch: Math.min(pitch, MAX_CELL_WIDTH + CELL_GAP),
@@ -79,10 +83,10 @@ export function columnLayout(room: number, entries: readonly LogEntryData[], ter
  */
 export function shortCommand(command: string): string {
   if (command === '') return '–';
-  const set = /^(\w{1,2})=(-?\w{1,2})$/.exec(command);
-  if (set) return `${set[1]}${set[2]}`;
-  const remove = /^del (\S+)$/.exec(command);
-  if (remove) return `−${remove[1]}`;
+  const setMatch = /^(\w{1,2})=(-?\w{1,2})$/.exec(command);
+  if (setMatch) return `${setMatch[1]}${setMatch[2]}`;
+  const deleteMatch = /^del (\S+)$/.exec(command);
+  if (deleteMatch) return `−${deleteMatch[1]}`;
   return command.replace(/^get (\S+)$/, '$1?').replace(/\+1$/, '+');
 }
 

@@ -47,24 +47,24 @@ test('finds the first index at which terms differ, ignoring missing entries', ()
 });
 
 test('shows only terms if that brings an old conflict into view', () => {
-  const beside = logColumns(372, figure7, false);
-  expect(beside.termsOnly).toBe(true);
-  expect(beside.cell).toBeGreaterThanOrEqual(32);
-  expect(visibleIndexRange(figure7, beside.columns).first).toBeLessThanOrEqual(4);
+  const layout = logColumns(372, figure7, false);
+  expect(layout.termsOnly).toBe(true);
+  expect(layout.cell).toBeGreaterThanOrEqual(32);
+  expect(visibleIndexRange(figure7, layout.columns).first).toBeLessThanOrEqual(4);
   // On a wider page, the whole log fits.
   expect(visibleIndexRange(figure7, logColumns(432, figure7, false).columns)).toEqual({ first: 1, last: 12 });
 });
 
 test('shows only terms if that brings all of a snapshot into view', () => {
-  const ten = logs('1 1 1 1 1 1 1 1 1 1', '1 1');
-  expect(logColumns(372, ten, false)).toMatchObject({ columns: 6, termsOnly: false });
-  expect(logColumns(372, ten, false, { hasSnapshot: true })).toMatchObject({ columns: 10, termsOnly: true });
-  const long = logs(Array.from({ length: 30 }, () => '1').join(' '));
-  expect(logColumns(372, long, false, { hasSnapshot: true }).termsOnly).toBe(false);
+  const tenEntries = logs('1 1 1 1 1 1 1 1 1 1', '1 1');
+  expect(logColumns(372, tenEntries, false)).toMatchObject({ columns: 6, termsOnly: false });
+  expect(logColumns(372, tenEntries, false, { hasSnapshot: true })).toMatchObject({ columns: 10, termsOnly: true });
+  const longLog = logs(Array.from({ length: 30 }, () => '1').join(' '));
+  expect(logColumns(372, longLog, false, { hasSnapshot: true }).termsOnly).toBe(false);
 });
 
 test('keeps the commands if the logs agree, or if narrow cells wouldn’t reveal the conflict either', () => {
-  const long = Array.from({ length: 30 }, () => '3').join(' ');
-  expect(logColumns(372, logs(long, long), false).termsOnly).toBe(false);
-  expect(logColumns(372, logs(long, '3 2'), false).termsOnly).toBe(false);
+  const thirtyTerms = Array.from({ length: 30 }, () => '3').join(' ');
+  expect(logColumns(372, logs(thirtyTerms, thirtyTerms), false).termsOnly).toBe(false);
+  expect(logColumns(372, logs(thirtyTerms, '3 2'), false).termsOnly).toBe(false);
 });

@@ -22,7 +22,7 @@ export interface LogColumns extends LogColumnLayout {
 }
 
 /** The narrowest cell in which a term is legible, in pixels. */
-const NARROW = 32;
+const MIN_TERM_CELL_WIDTH = 32;
 
 /**
  * Chooses the columns for `room` pixels. `beside` is the space to keep free after the last entry, as long as the cells
@@ -35,25 +35,30 @@ export function logColumns(
   { beside = 0, hasSnapshot = false } = {},
 ): LogColumns {
   const { entries, longest } = window;
-  const standard = columnLayout(room, entries, termsOnly);
-  if (termsOnly) return { ...standard, termsOnly, whole: false };
-  const narrow = countFitting(room, Math.max(NARROW, ...entries.map(({ term }) => cellWidth(term, 0))));
+  const standardLayout = columnLayout(room, entries, termsOnly);
+  if (termsOnly) return { ...standardLayout, termsOnly, whole: false };
+  const narrowColumnCount = countFitting(
+    room,
+    Math.max(MIN_TERM_CELL_WIDTH, ...entries.map(({ term }) => cellWidth(term, 0))),
+  );
   const importantIndex = hasSnapshot ? 1 : firstDifference(window);
-  if (importantIndex < longest - standard.columns + 1 && importantIndex >= longest - narrow + 1)
-    return { ...stretched(room, Math.min(narrow, longest)), termsOnly: true, whole: false };
+  if (importantIndex < longest - standardLayout.columns + 1 && importantIndex >= longest - narrowColumnCount + 1)
+    return { ...stretchColumns(room, Math.min(narrowColumnCount, longest)), termsOnly: true, whole: false };
   // Lay out at least as many columns as fit at the maximum cell width, so that the first few entries don't resize the
   // cells.
-  const free = Math.max(room - beside, Math.min(room, longest * standard.pitch));
-  const columns = Math.min(standard.columns, Math.max(longest, countFitting(free, MAX_CELL_WIDTH)));
-  const wide = stretched(free, columns);
-  const whole = entries.every((entry) => cellWidth(entry.term, widthInLetters(fullEntryText(entry))) <= wide.cell);
-  return { ...wide, termsOnly: false, whole };
+  const usableWidth = Math.max(room - beside, Math.min(room, longest * standardLayout.pitch));
+  const columns = Math.min(standardLayout.columns, Math.max(longest, countFitting(usableWidth, MAX_CELL_WIDTH)));
+  const wideLayout = stretchColumns(usableWidth, columns);
+  const fitsFullCommands = entries.every(
+    (entry) => cellWidth(entry.term, widthInLetters(fullEntryText(entry))) <= wideLayout.cell,
+  );
+  return { ...wideLayout, termsOnly: false, whole: fitsFullCommands };
 }
 
 const countFitting = (room: number, cell: number): number =>
   Math.max(1, Math.floor((room + CELL_GAP) / (cell + CELL_GAP)));
 
-function stretched(room: number, columns: number): LogColumnLayout {
+function stretchColumns(room: number, columns: number): LogColumnLayout {
   const pitch = Math.min(MAX_CELL_WIDTH + CELL_GAP, Math.floor((room + CELL_GAP) / columns));
   return { columns, pitch, cell: pitch - CELL_GAP };
 }

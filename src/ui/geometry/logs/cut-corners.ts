@@ -11,19 +11,19 @@ interface Box {
 const MAX_CUT = 7;
 const CUT_RATIO = 0.27;
 
-const cutOf = ({ height }: Box): number => Math.min(MAX_CUT, CUT_RATIO * height);
+const cutSizeOf = ({ height }: Box): number => Math.min(MAX_CUT, CUT_RATIO * height);
 
 export function cutCornersPath(box: Box): string {
   const { x, y, width, height } = box;
-  const cut = cutOf(box);
+  const cut = cutSizeOf(box);
   return `M${x + cut},${y}H${x + width}V${y + height - cut}l${-cut},${cut}H${x}V${y + cut}Z`;
 }
 
 /** Returns the path of the strip at the bottom of the outline. `fraction` is the strip's share of the height. */
 export function cutCornersFootPath(box: Box, fraction: number): string {
   const { x, y, width, height } = box;
-  const [cut, foot] = [cutOf(box), fraction * height];
+  const [cut, stripHeight] = [cutSizeOf(box), fraction * height];
   const bottom = y + height;
-  const side = Math.max(0, foot - cut);
-  return `M${x},${bottom - foot}H${x + width - cut + Math.min(cut, foot)}v${side}L${x + width - cut},${bottom}H${x}Z`;
+  const rightEdgeHeight = Math.max(0, stripHeight - cut);
+  return `M${x},${bottom - stripHeight}H${x + width - cut + Math.min(cut, stripHeight)}v${rightEdgeHeight}L${x + width - cut},${bottom}H${x}Z`;
 }

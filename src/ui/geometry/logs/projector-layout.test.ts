@@ -6,7 +6,7 @@ import { projectorColumns, projectorRows, fitCommandFont } from './projector-lay
  * The space next to the cluster view in a 16:9 presentation. The layout is 540 px high, so sizes double on a 1080p
  * projector.
  */
-const ROOM = 405;
+const AVAILABLE_WIDTH = 405;
 const HEIGHT = 242;
 
 function log(length: number, command = 'x=1', term = 1): LogWindowData {
@@ -31,28 +31,28 @@ test('draws terms at about 50 px and commands at about 38 px on a 1080p projecto
 
 test('shows commands for up to four entries, and only terms for five or more', () => {
   const rows = projectorRows(HEIGHT, 5);
-  const four = projectorColumns(ROOM, log(4), rows);
-  expect(four).toMatchObject({ columns: 4, termsOnly: false, whole: true });
-  expect(4 * four.pitch).toBeLessThanOrEqual(ROOM + 4);
-  expect(projectorColumns(ROOM, log(1), rows)).toEqual(four);
-  expect(projectorColumns(ROOM, log(5), rows)).toMatchObject({ columns: 5, termsOnly: true });
-  expect(projectorColumns(ROOM, log(400), rows).columns).toBeLessThan(20);
+  const fourEntryLayout = projectorColumns(AVAILABLE_WIDTH, log(4), rows);
+  expect(fourEntryLayout).toMatchObject({ columns: 4, termsOnly: false, whole: true });
+  expect(4 * fourEntryLayout.pitch).toBeLessThanOrEqual(AVAILABLE_WIDTH + 4);
+  expect(projectorColumns(AVAILABLE_WIDTH, log(1), rows)).toEqual(fourEntryLayout);
+  expect(projectorColumns(AVAILABLE_WIDTH, log(5), rows)).toMatchObject({ columns: 5, termsOnly: true });
+  expect(projectorColumns(AVAILABLE_WIDTH, log(400), rows).columns).toBeLessThan(20);
 });
 
 test('abbreviates a command that doesn’t fit, and omits it instead of truncating it', () => {
   const rows = projectorRows(HEIGHT, 5);
   expect(projectorColumns(270, log(4, 'x=10'), rows)).toMatchObject({ termsOnly: true, whole: false });
   expect(projectorColumns(300, log(4, 'x=10'), rows)).toMatchObject({ termsOnly: false, whole: false });
-  expect(projectorColumns(ROOM, log(4, 'account=1000'), rows).termsOnly).toBe(true);
+  expect(projectorColumns(AVAILABLE_WIDTH, log(4, 'account=1000'), rows).termsOnly).toBe(true);
 });
 
 test('shrinks the command font to make commands fit, but not below the legible minimum', () => {
   const rows = projectorRows(HEIGHT, 5);
   const window = log(4, 'S1–5');
-  const smaller = fitCommandFont(300, window, rows);
+  const smallerFontLayout = fitCommandFont(300, window, rows);
   expect(projectorColumns(300, window, rows).termsOnly).toBe(true);
-  expect(projectorColumns(300, window, smaller).termsOnly).toBe(false);
-  expect(smaller.command).toBeGreaterThanOrEqual(13);
+  expect(projectorColumns(300, window, smallerFontLayout).termsOnly).toBe(false);
+  expect(smallerFontLayout.command).toBeGreaterThanOrEqual(13);
   expect(fitCommandFont(150, window, rows)).toBe(rows);
-  expect(fitCommandFont(ROOM, window, rows)).toEqual(rows);
+  expect(fitCommandFont(AVAILABLE_WIDTH, window, rows)).toEqual(rows);
 });

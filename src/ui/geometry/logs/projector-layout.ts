@@ -20,20 +20,20 @@ export interface ProjectorLogLayout {
   readonly command: number;
 }
 
-const ROW = { most: 52, least: 26 };
+const ROW_HEIGHT = { most: 52, least: 26 };
 /**
  * On a 1080p projector, terms are up to 50 px and commands up to 38 px. Text below 26 px can't be read from the back of
  * a room.
  */
-const TERM = { most: 25, least: 15 };
-const COMMAND = { share: 0.76, least: 13 };
+const TERM_FONT_SIZE = { most: 25, least: 15 };
+const COMMAND_FONT_SIZE = { share: 0.76, least: 13 };
 
 /** Returns the row height and the font sizes that fit all servers in the given height. */
 export function projectorRows(height: number, servers: number): ProjectorLogLayout {
-  const row = Math.max(ROW.least, Math.min(ROW.most, Math.floor(height / Math.max(1, servers))));
+  const row = Math.max(ROW_HEIGHT.least, Math.min(ROW_HEIGHT.most, Math.floor(height / Math.max(1, servers))));
   const cell = Math.round(row * 0.76);
-  const term = Math.max(TERM.least, Math.min(TERM.most, Math.round(cell * 0.7)));
-  return { row, cell, term, command: Math.max(COMMAND.least, Math.round(term * COMMAND.share)) };
+  const term = Math.max(TERM_FONT_SIZE.least, Math.min(TERM_FONT_SIZE.most, Math.round(cell * 0.7)));
+  return { row, cell, term, command: Math.max(COMMAND_FONT_SIZE.least, Math.round(term * COMMAND_FONT_SIZE.share)) };
 }
 
 /**
@@ -46,22 +46,22 @@ export function fitCommandFont(
   rows: ProjectorLogLayout,
   mayHideOld = false,
 ): ProjectorLogLayout {
-  const sizes = range(rows.command, COMMAND.least - 1, -1).map((command) => ({ ...rows, command }));
-  const fewer = mayHideOld
+  const sizes = range(rows.command, COMMAND_FONT_SIZE.least - 1, -1).map((command) => ({ ...rows, command }));
+  const newestOnlyLayouts = mayHideOld
     ? [MAX_ENTRIES_WITH_COMMANDS, MAX_ENTRIES_WITH_COMMANDS - 1].flatMap((newest) =>
         sizes.map((size) => ({ ...size, newest })),
       )
     : [];
-  return [...sizes, ...fewer].find((smaller) => !projectorColumns(room, window, smaller).termsOnly) ?? rows;
+  return [...sizes, ...newestOnlyLayouts].find((layout) => !projectorColumns(room, window, layout).termsOnly) ?? rows;
 }
 
 /** The maximum number of entries that are shown with their commands. */
 const MAX_ENTRIES_WITH_COMMANDS = 4;
 /** The width of a character, as a fraction of the font size. */
-const LETTER = 0.61;
+const LETTER_WIDTH_RATIO = 0.61;
 const TEXT_GAP = 7;
 const PADDING = 12;
-const WIDEST_TERM = 64;
+const MAX_TERM_CELL_WIDTH = 64;
 
 /** Lays out up to four entries with their commands. Longer logs show only terms, in as many columns as fit. */
 export function projectorColumns(
@@ -70,14 +70,15 @@ export function projectorColumns(
   { term, command, newest }: ProjectorLogLayout,
 ): LogColumns {
   const { entries, longest } = window;
-  const digits = Math.max(1, ...entries.map((entry) => String(entry.term).length)) * term * LETTER + PADDING;
+  const termWidth =
+    Math.max(1, ...entries.map((entry) => String(entry.term).length)) * term * LETTER_WIDTH_RATIO + PADDING;
   const termsOnly = newest === undefined && longest > MAX_ENTRIES_WITH_COMMANDS;
-  const maxColumns = Math.max(1, Math.floor((room + CELL_GAP) / (digits + CELL_GAP)));
+  const maxColumns = Math.max(1, Math.floor((room + CELL_GAP) / (termWidth + CELL_GAP)));
   const columns = termsOnly ? Math.min(maxColumns, longest) : (newest ?? MAX_ENTRIES_WITH_COMMANDS);
-  const stretched = Math.floor((room + CELL_GAP) / columns);
-  const pitch = termsOnly ? Math.min(stretched, WIDEST_TERM + CELL_GAP) : stretched;
+  const stretchedPitch = Math.floor((room + CELL_GAP) / columns);
+  const pitch = termsOnly ? Math.min(stretchedPitch, MAX_TERM_CELL_WIDTH + CELL_GAP) : stretchedPitch;
   const cell = pitch - CELL_GAP;
-  const fits = (text: string) => digits + TEXT_GAP + widthInLetters(text) * command * LETTER <= cell;
+  const fits = (text: string) => termWidth + TEXT_GAP + widthInLetters(text) * command * LETTER_WIDTH_RATIO <= cell;
   return {
     columns,
     pitch,

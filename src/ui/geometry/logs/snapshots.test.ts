@@ -17,17 +17,17 @@ describe('a snapshot in the log table', () => {
   });
 
   test('takes extra columns for its label otherwise, without moving the remaining entries', () => {
-    for (const upTo of [6, 3]) {
-      const visible = foldedColumns(logs(12), layout, [0, upTo, 9], 88);
+    for (const snapshotIndex of [6, 3]) {
+      const visible = foldedColumns(logs(12), layout, [0, snapshotIndex, 9], 88);
       expect(visible).toEqual({ first: 8, last: 12, folded: 2, pitch: 53 });
-      expect(placeLogPrefix(visible, upTo, 1)).toEqual({ left: 5 * 53, width: 2 * 53 - 4 });
+      expect(placeLogPrefix(visible, snapshotIndex, 1)).toEqual({ left: 5 * 53, width: 2 * 53 - 4 });
       expect(placeLogPrefix(visible, 9, 1)).toEqual({ left: 5 * 53, width: 4 * 53 - 4 });
     }
   });
 
   test('leaves at least one entry visible', () => {
-    const narrow = { columns: 3, pitch: 20, cell: 16 };
-    expect(foldedColumns(logs(50_000), narrow, [49_000], 88)).toEqual({
+    const narrowLayout = { columns: 3, pitch: 20, cell: 16 };
+    expect(foldedColumns(logs(50_000), narrowLayout, [49_000], 88)).toEqual({
       first: 50_000,
       last: 50_000,
       folded: 2,

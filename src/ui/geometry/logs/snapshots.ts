@@ -25,25 +25,25 @@ export function foldedColumns(
   snapshots: readonly Index[],
   labelWidth: number,
 ): VisibleColumns {
-  const visible = visibleIndexRange(window, columns);
-  const widthOf = (upTo: Index) => (Math.min(upTo, visible.last) - visible.first + 1) * pitch - CELL_GAP;
-  if (visible.first === 1 || snapshots.every((upTo) => upTo === 0 || widthOf(upTo) >= labelWidth))
-    return { ...visible, folded: 0, pitch };
+  const visibleRange = visibleIndexRange(window, columns);
+  const widthOf = (upTo: Index) => (Math.min(upTo, visibleRange.last) - visibleRange.first + 1) * pitch - CELL_GAP;
+  if (visibleRange.first === 1 || snapshots.every((upTo) => upTo === 0 || widthOf(upTo) >= labelWidth))
+    return { ...visibleRange, folded: 0, pitch };
   // Reserve whole columns, so that the remaining entries don't move.
-  const folded = Math.min(Math.ceil((labelWidth + CELL_GAP) / pitch), columns - 1);
-  return { ...visible, first: visible.first + folded, folded, pitch };
+  const mergedColumnCount = Math.min(Math.ceil((labelWidth + CELL_GAP) / pitch), columns - 1);
+  return { ...visibleRange, first: visibleRange.first + mergedColumnCount, folded: mergedColumnCount, pitch };
 }
 
 /**
- * Returns the position of the entries up to index `upTo`, in pixels from the cell of index `base`. Returns null if they
+ * Returns the position of the entries up to index `upTo`, in pixels from the cell of index `originIndex`. Returns null if they
  * are out of view.
  */
 export function placeLogPrefix(
   { first, last, folded, pitch }: VisibleColumns,
   upTo: Index,
-  base: Index,
+  originIndex: Index,
 ): { readonly left: number; readonly width: number } | null {
   const from = first - folded;
   const to = folded > 0 ? Math.max(first - 1, Math.min(upTo, last)) : Math.min(upTo, last);
-  return to < from ? null : { left: (from - base) * pitch, width: (to - from + 1) * pitch - CELL_GAP };
+  return to < from ? null : { left: (from - originIndex) * pitch, width: (to - from + 1) * pitch - CELL_GAP };
 }

@@ -1,11 +1,11 @@
 /** An event with its `EventMark` bit flags. */
 import { KEY_EVENT_MARKS, EventMark } from '../../../sim/state/types.ts';
 
-interface Marked {
+interface MarkedEvent {
   readonly marks: number;
 }
 
 /** Whether a server advanced its commitIndex in this event. */
-export const isCommitEvent = ({ marks }: Marked): boolean => (marks & EventMark.commit) !== 0;
+export const isCommitEvent = ({ marks }: MarkedEvent): boolean => (marks & EventMark.commit) !== 0;
 /** Whether Next key event stops at this event. */
-export const isKeyEvent = ({ marks }: Marked): boolean => (marks & KEY_EVENT_MARKS) !== 0;
+export const isKeyEvent = ({ marks }: MarkedEvent): boolean => (marks & KEY_EVENT_MARKS) !== 0;

@@ -4,7 +4,7 @@ import { type Box, boxesOverlap } from '../plane.ts';
 import { boxAround, chooseUnobstructedFlags, placeGlyphs, placeDiagramLabels, type LabelRequest } from './labels.ts';
 import type { PlacedStroke } from './strokes.ts';
 
-const placed = (ax: number, ay: number, bx: number, by: number): PlacedStroke => ({
+const strokeBetween = (ax: number, ay: number, bx: number, by: number): PlacedStroke => ({
   stroke: { id: ax } as TimelineMessage,
   a: { x: ax, y: ay },
   b: { x: bx, y: by },
@@ -23,22 +23,22 @@ const placeLabels = (requests: readonly LabelRequest[], taken: Box[] = [], lifel
 
 describe('message glyphs', () => {
   test('are placed at the midpoint of the message’s line', () => {
-    const [glyph] = placeGlyphs([placed(100, 50, 300, 150)], 900, 12, []);
+    const [glyph] = placeGlyphs([strokeBetween(100, 50, 300, 150)], 900, 12, []);
     expect(glyph).toMatchObject({ at: { x: 200, y: 100 }, isNow: false });
   });
 
   test('are placed at the current time until the message reaches the midpoint', () => {
-    const [glyph] = placeGlyphs([placed(100, 50, 300, 150)], 160, 12, []);
+    const [glyph] = placeGlyphs([strokeBetween(100, 50, 300, 150)], 160, 12, []);
     expect(glyph).toMatchObject({ at: { x: 160, y: 80 }, isNow: true });
   });
 
   test('are omitted for unsent messages and for very short lines', () => {
-    expect(placeGlyphs([placed(100, 50, 300, 150)], 90, 12, [])).toEqual([]);
-    expect(placeGlyphs([placed(100, 50, 110, 60)], 900, 12, [])).toEqual([]);
+    expect(placeGlyphs([strokeBetween(100, 50, 300, 150)], 90, 12, [])).toEqual([]);
+    expect(placeGlyphs([strokeBetween(100, 50, 110, 60)], 900, 12, [])).toEqual([]);
   });
 
   test('are omitted if they would overlap an earlier glyph', () => {
-    const glyphs = placeGlyphs([placed(100, 50, 300, 150), placed(104, 50, 304, 150)], 900, 12, []);
+    const glyphs = placeGlyphs([strokeBetween(100, 50, 300, 150), strokeBetween(104, 50, 304, 150)], 900, 12, []);
     expect(glyphs.map((glyph) => glyph.placed.a.x)).toEqual([100]);
   });
 });
@@ -46,16 +46,16 @@ describe('message glyphs', () => {
 describe('labels', () => {
   test('never overlap each other, occupied boxes or lifelines', () => {
     const taken = [boxAround({ x: 250, y: 180 }, 30)];
-    const occupied = [...taken];
+    const initialBoxes = [...taken];
     const lifelines = [{ left: 0, right: 1000, top: 196, bottom: 204 }];
     const requests = Array.from({ length: 30 }, (_, i) => labelRequest({ at: { x: 200 + 12 * i, y: 200 } }));
-    const found = placeLabels(requests, taken, lifelines).filter((spot) => spot !== null);
-    expect(found.length).toBeGreaterThan(1);
-    expect(found.length).toBeLessThan(30);
-    const boxes = taken.slice(occupied.length);
-    expect(boxes).toHaveLength(found.length);
+    const positions = placeLabels(requests, taken, lifelines).filter((spot) => spot !== null);
+    expect(positions.length).toBeGreaterThan(1);
+    expect(positions.length).toBeLessThan(30);
+    const boxes = taken.slice(initialBoxes.length);
+    expect(boxes).toHaveLength(positions.length);
     boxes.forEach((box, i) => {
-      for (const other of [...occupied, ...lifelines, ...boxes.slice(0, i)])
+      for (const other of [...initialBoxes, ...lifelines, ...boxes.slice(0, i)])
         expect(boxesOverlap(box, other)).toBe(false);
     });
   });
@@ -67,14 +67,14 @@ describe('labels', () => {
   });
 
   test('avoid the line that they describe', () => {
-    const [falling, rising] = placeLabels([
+    const [fallingLineLabel, risingLineLabel] = placeLabels([
       labelRequest({ slope: 1 }),
       labelRequest({ at: { x: 700, y: 200 }, slope: -1 }),
     ]);
-    expect(falling!.anchor).toBe('end');
-    expect(falling!.y).toBeGreaterThan(200);
-    expect(rising!.anchor).toBe('end');
-    expect(rising!.y).toBeLessThan(200);
+    expect(fallingLineLabel!.anchor).toBe('end');
+    expect(fallingLineLabel!.y).toBeGreaterThan(200);
+    expect(risingLineLabel!.anchor).toBe('end');
+    expect(risingLineLabel!.y).toBeLessThan(200);
   });
 
   test('go ahead of a message that is in flight', () =>

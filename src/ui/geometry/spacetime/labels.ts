@@ -39,24 +39,24 @@ const MIN_LENGTH = 3.4;
 const GAP = 4;
 
 /**
- * Places a glyph at the midpoint of each message's line, or at its current position if it hasn't come that far. `now`
+ * Places a glyph at the midpoint of each message's line, or at its current position if it hasn't come that far. `playheadX`
  * is the x of the playhead. The glyphs' boxes are added to `taken`.
  */
 export function placeGlyphs(
   strokes: readonly PlacedStroke[],
-  now: number,
-  unit: number,
+  playheadX: number,
+  glyphHalfHeight: number,
   taken: Box[],
 ): readonly PlacedGlyph[] {
   const glyphs: PlacedGlyph[] = [];
   for (const placed of strokes) {
     const { a, b } = placed;
     const length = distance(a, b);
-    if (length < MIN_LENGTH * unit || a.x > now) continue;
-    const fraction = b.x > a.x ? Math.min(0.5, (now - a.x) / (b.x - a.x)) : 0.5;
-    if (fraction * length < 1.6 * unit) continue;
+    if (length < MIN_LENGTH * glyphHalfHeight || a.x > playheadX) continue;
+    const fraction = b.x > a.x ? Math.min(0.5, (playheadX - a.x) / (b.x - a.x)) : 0.5;
+    if (fraction * length < 1.6 * glyphHalfHeight) continue;
     const at = pointBetween(a, b, fraction);
-    const box = boxAround(at, 1.4 * unit);
+    const box = boxAround(at, 1.4 * glyphHalfHeight);
     if (taken.some((other) => boxesOverlap(box, other))) continue;
     taken.push(box);
     glyphs.push({ placed, at, angle: Math.atan2(b.y - a.y, b.x - a.x), isNow: fraction < 0.5 });
@@ -121,14 +121,14 @@ function candidatePositions(
   size: number,
 ): readonly LabelPosition[] {
   const [left, right] = [x - reach - GAP, x + reach + GAP];
-  const up = y - (slope === 0 ? rise + 5 : 2);
-  const down = y + (slope === 0 ? rise + size : 2 + size * 0.7);
+  const upperY = y - (slope === 0 ? rise + 5 : 2);
+  const lowerY = y + (slope === 0 ? rise + size : 2 + size * 0.7);
   const above: LabelPosition = { x, y: y - Math.max(reach, rise) - GAP - 2, anchor: 'middle' };
   const below: LabelPosition = { x, y: y + Math.max(reach, rise) + size, anchor: 'middle' };
-  const upperLeft: LabelPosition = { x: left, y: up, anchor: 'end' };
-  const upperRight: LabelPosition = { x: right, y: up, anchor: 'start' };
-  const lowerLeft: LabelPosition = { x: left, y: down, anchor: 'end' };
-  const lowerRight: LabelPosition = { x: right, y: down, anchor: 'start' };
+  const upperLeft: LabelPosition = { x: left, y: upperY, anchor: 'end' };
+  const upperRight: LabelPosition = { x: right, y: upperY, anchor: 'start' };
+  const lowerLeft: LabelPosition = { x: left, y: lowerY, anchor: 'end' };
+  const lowerRight: LabelPosition = { x: right, y: lowerY, anchor: 'start' };
   if (slope < 0) return ahead ? [lowerRight, upperLeft, below, above] : [upperLeft, lowerRight, above, below];
   if (slope > 0) return ahead ? [upperRight, lowerLeft, above, below] : [lowerLeft, upperRight, below, above];
   return [upperLeft, upperRight, lowerLeft, lowerRight, above, below];

@@ -8,9 +8,9 @@ test('uses full-size rows for five servers on a desktop', () => {
 
 test('fits all rows down to a minimum height, and overflows beyond that', () => {
   for (const servers of [1, 3, 5, 9]) expect(diagramLayout(servers, 640, false).height).toBeLessThanOrEqual(640);
-  const many = diagramLayout(51, 640, false);
-  expect(many.row).toBe(24);
-  expect(many.height).toBeGreaterThan(640);
+  const largeClusterLayout = diagramLayout(51, 640, false);
+  expect(largeClusterLayout.row).toBe(24);
+  expect(largeClusterLayout.height).toBeGreaterThan(640);
 });
 
 test('puts the client’s row below the servers and inside the diagram', () => {

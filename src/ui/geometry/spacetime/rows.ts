@@ -28,11 +28,11 @@ export interface DiagramLayout {
 /** A placeholder server id for the client's row. */
 export const CLIENT_ROW_ID = 0;
 
-const MAX_ROW = 108;
+const MAX_ROW_HEIGHT = 108;
 /** Above this height, rows may grow taller, so that they fill the screen. */
-const TALL = 780;
-const TALL_ROW = 132;
-const MIN_ROW = 24;
+const TALL_VIEW_HEIGHT = 780;
+const TALL_VIEW_ROW_HEIGHT = 132;
+const MIN_ROW_HEIGHT = 24;
 const CLIENT_ROW = 36;
 const SMALL_CLIENT_ROW = 32;
 
@@ -48,10 +48,13 @@ export function diagramLayout(
 ): DiagramLayout {
   const header = compact ? 48 : 62;
   const clientRow = compact ? SMALL_CLIENT_ROW : CLIENT_ROW;
-  const below = clientRow * Math.max(1, clients.length);
+  const clientRowsHeight = clientRow * Math.max(1, clients.length);
   const row = Math.max(
-    MIN_ROW,
-    Math.min(height > TALL ? TALL_ROW : MAX_ROW, Math.floor((height - header - below) / Math.max(1, servers))),
+    MIN_ROW_HEIGHT,
+    Math.min(
+      height > TALL_VIEW_HEIGHT ? TALL_VIEW_ROW_HEIGHT : MAX_ROW_HEIGHT,
+      Math.floor((height - header - clientRowsHeight) / Math.max(1, servers)),
+    ),
   );
   const gutter = compact ? 52 : 112;
   return {
@@ -60,7 +63,7 @@ export function diagramLayout(
     gutter,
     clientRow,
     clients,
-    height: header + row * Math.max(1, servers) + below,
+    height: header + row * Math.max(1, servers) + clientRowsHeight,
     unit: Math.max(9, Math.min(13, row * 0.17)),
     bullet: Math.max(9.5, Math.min(15, row * 0.2)),
     // A candidate's outline is 1.45 times as wide as a follower's, and must still fit in the gutter.

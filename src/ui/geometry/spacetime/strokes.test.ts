@@ -57,16 +57,16 @@ test('omits messages to or from a hidden row', () =>
 
 describe('collapsed heartbeats', () => {
   const round = [2, 3].map((to) => stroke({ id: to, kind: 'heartbeat', to }));
-  const routine = [...round, stroke({ id: 7, kind: 'stored', from: 2, to: 1 })];
+  const heartbeatTraffic = [...round, stroke({ id: 7, kind: 'stored', from: 2, to: 1 })];
 
   test('become one tick per round on the sender’s row, without their replies', () => {
-    const { strokes, rounds } = place(routine, { fold: true });
+    const { strokes, rounds } = place(heartbeatTraffic, { fold: true });
     expect(strokes).toEqual([]);
     expect(rounds).toEqual({ ticks: [{ term: 3, lines: 'M10,40L10,60' }], brackets: [] });
   });
 
   test('do not affect other messages', () =>
-    expect(place([stroke({}), ...routine], { fold: true }).strokes).toHaveLength(1));
+    expect(place([stroke({}), ...heartbeatTraffic], { fold: true }).strokes).toHaveLength(1));
 
   test('are used automatically if the rounds are too close to tell apart', () => {
     const rounds = [0, 200, 400].map((sentAt, id) => stroke({ id, kind: 'heartbeat', sentAt }));
@@ -89,9 +89,9 @@ describe('message paths', () => {
     expect(strokePaths(strokes).map(({ key }) => key)).toEqual(['heavy 3', 'heavy 4', 'lost 3']));
 
   test('have a dot where a message arrived, and a cross where a message was lost', () => {
-    const dots = (text: string) => text.split('M').length - 1;
-    expect(strokePaths(strokes).map((path) => dots(path.dots))).toEqual([2, 1, 0]);
-    expect(dots(strokeCrosses(strokes))).toBe(2);
+    const countSubpaths = (text: string) => text.split('M').length - 1;
+    expect(strokePaths(strokes).map((path) => countSubpaths(path.dots))).toEqual([2, 1, 0]);
+    expect(countSubpaths(strokeCrosses(strokes))).toBe(2);
   });
 });
 

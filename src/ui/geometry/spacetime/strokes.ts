@@ -41,41 +41,46 @@ export interface StrokePlacementInput {
   readonly next: Micros | null;
 }
 
-const CROSS = 4;
+const CROSS_ARM_LENGTH = 4;
 /** A held message has no arrival time, so its line ends at least this many pixels after its start. */
 const HELD_LENGTH = 24;
 
 export function placeStrokes({
   strokes,
-  base,
+  base: originTime,
   scale,
   rowY,
   stopY,
-  fold,
-  tick,
-  next,
+  fold: collapsesHeartbeats,
+  tick: tickHalfHeight,
+  next: nextDeliveryAt,
 }: StrokePlacementInput): PlacedStrokes {
-  const close = roundsAreClose(strokes, scale);
+  const areRoundsClose = roundsAreClose(strokes, scale);
   const placed: PlacedStroke[] = [];
   const heartbeats: TimelineMessage[] = [];
   for (const stroke of strokes) {
     const y0 = rowY(stroke.from, stroke.client);
     const y1 = rowY(stroke.to, stroke.client);
     if (y0 === undefined || y1 === undefined) continue;
-    const x0 = (stroke.sentAt - base) * scale;
-    if ((fold || close) && isHeartbeatTraffic(stroke.kind)) {
+    const x0 = (stroke.sentAt - originTime) * scale;
+    if ((collapsesHeartbeats || areRoundsClose) && isHeartbeatTraffic(stroke.kind)) {
       if (stroke.kind === 'heartbeat') heartbeats.push(stroke);
       continue;
     }
-    const lost = stroke.end !== 'arrived' && stroke.end !== 'flying' ? stroke.end : null;
+    const lossCause = stroke.end !== 'arrived' && stroke.end !== 'flying' ? stroke.end : null;
     const x1 = Number.isFinite(stroke.endAt)
-      ? (stroke.endAt - base) * scale
-      : Math.max(x0 + HELD_LENGTH, next === null ? 0 : (next - base) * scale);
-    const y = lost ? lostMessageEndY(lost, y0, y1, stopY(y0, y1, stroke.sentAt)) : y1;
-    placed.push({ stroke, a: { x: x0, y: y0 }, b: { x: x1, y }, look: lost ? 'lost' : strokeStyleOf(stroke.kind) });
+      ? (stroke.endAt - originTime) * scale
+      : Math.max(x0 + HELD_LENGTH, nextDeliveryAt === null ? 0 : (nextDeliveryAt - originTime) * scale);
+    const y = lossCause ? lostMessageEndY(lossCause, y0, y1, stopY(y0, y1, stroke.sentAt)) : y1;
+    placed.push({
+      stroke,
+      a: { x: x0, y: y0 },
+      b: { x: x1, y },
+      look: lossCause ? 'lost' : strokeStyleOf(stroke.kind),
+    });
   }
-  const x = (at: Micros) => (at - base) * scale;
-  return { strokes: placed, rounds: foldRounds(heartbeats, x, rowY, tick) };
+  const x = (at: Micros) => (at - originTime) * scale;
+  return { strokes: placed, rounds: foldRounds(heartbeats, x, rowY, tickHalfHeight) };
 }
 
 /** Merges the messages into one path per style and term. */
@@ -89,11 +94,11 @@ export function strokePaths(strokes: readonly PlacedStroke[]): readonly StrokePa
 export const strokeCrosses = (strokes: readonly PlacedStroke[]): string =>
   crossesPath(
     strokes.filter(({ look }) => look === 'lost').map(({ b }) => b),
-    CROSS,
+    CROSS_ARM_LENGTH,
   );
 
 /** Returns the message nearest to `p`, or null if none is within `reach` pixels. */
 export function placedStrokeAt(strokes: readonly PlacedStroke[], p: Point, reach: number): PlacedStroke | null {
-  const near = strokes.filter(({ a, b }) => distanceToSegment(p, a, b) <= reach);
-  return least(near, ({ a, b }) => distanceToSegment(p, a, b)) ?? null;
+  const nearbyStrokes = strokes.filter(({ a, b }) => distanceToSegment(p, a, b) <= reach);
+  return least(nearbyStrokes, ({ a, b }) => distanceToSegment(p, a, b)) ?? null;
 }

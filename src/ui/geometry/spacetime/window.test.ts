@@ -13,9 +13,11 @@ test('the origin is at 60% of the width', () => {
 describe('zooming', () => {
   test.each([0.5, 2, 3.7])('by %f keeps the time under the pointer where it is', (factor) => {
     const at = 1030 * MS;
-    const next = zoomWindow(window, at, factor);
-    expect(next.span).toBeCloseTo(window.span * factor);
-    expect((at - windowRange(next).from) / next.span).toBeCloseTo((at - windowRange(window).from) / window.span);
+    const zoomedWindow = zoomWindow(window, at, factor);
+    expect(zoomedWindow.span).toBeCloseTo(window.span * factor);
+    expect((at - windowRange(zoomedWindow).from) / zoomedWindow.span).toBeCloseTo(
+      (at - windowRange(window).from) / window.span,
+    );
   });
 
   test('stops at the minimum and maximum span', () => {

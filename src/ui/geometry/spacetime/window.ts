@@ -27,7 +27,7 @@ const LIMITS: OriginLimits = { min: 0, max: Infinity };
 const PADDING = 0.12;
 /** A window is at most this many tiles wide, and normally at least half as many. */
 const MAX_TILES = 4;
-const MIN_TILE = 1000;
+const MIN_TILE_LENGTH = 1000;
 
 const clampSpan = (span: Micros): Micros => Math.max(MIN_SPAN, Math.min(MAX_SPAN, span));
 
@@ -44,17 +44,17 @@ export function windowRange({ origin, span }: DiagramWindow): { readonly from: M
   return { from: leftEdge(origin, axis), to: rightEdge(origin, axis) };
 }
 
-export const panWindow = ({ origin, span }: DiagramWindow, by: Micros): DiagramWindow => ({
-  origin: panOrigin(origin, by, LIMITS),
+export const panWindow = ({ origin, span }: DiagramWindow, offset: Micros): DiagramWindow => ({
+  origin: panOrigin(origin, offset, LIMITS),
   span,
 });
 
 /** Multiplies the span by a factor. The time `at` stays in place. */
 export function zoomWindow(window: DiagramWindow, at: Micros, factor: number): DiagramWindow {
   const span = clampSpan(window.span * factor);
-  const before = diagramScale(window.span);
-  const x = xOfTime(at, window.origin, before);
-  return { origin: zoomOrigin(window.origin, x, before, diagramScale(span), LIMITS), span };
+  const previousScale = diagramScale(window.span);
+  const x = xOfTime(at, window.origin, previousScale);
+  return { origin: zoomOrigin(window.origin, x, previousScale, diagramScale(span), LIMITS), span };
 }
 
 /** The window that is centered on a time range and shows all of it. */
@@ -66,6 +66,6 @@ export function fitWindow(from: Micros, to: Micros): DiagramWindow {
 /** The visible tiles. Their length changes only by doubling, so that a small zoom fetches nothing new. */
 export function diagramTiling(window: DiagramWindow): Tiling {
   const { from, to } = windowRange(window);
-  const doublings = Math.max(0, Math.ceil(Math.log2(window.span / MAX_TILES / MIN_TILE)));
-  return tilesCovering(from, to, MIN_TILE * 2 ** doublings);
+  const doublings = Math.max(0, Math.ceil(Math.log2(window.span / MAX_TILES / MIN_TILE_LENGTH)));
+  return tilesCovering(from, to, MIN_TILE_LENGTH * 2 ** doublings);
 }

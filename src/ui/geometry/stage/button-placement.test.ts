@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { placeButtons } from './button-placement.ts';
 
-const home = { left: 100, top: 100, right: 250, bottom: 140 };
+const ownerBox = { left: 100, top: 100, right: 250, bottom: 140 };
 const buttons = [80, 60, 100].map((width) => ({ width, height: 30 }));
-const problem = { home, anchor: 'start', buttons, gap: 6, isFree: () => true, penalty: () => 0 } as const;
+const problem = { home: ownerBox, anchor: 'start', buttons, gap: 6, isFree: () => true, penalty: () => 0 } as const;
 
 test('places the buttons in one row below their owner, aligned with it', () => {
   expect(placeButtons(problem)).toEqual({ left: 100, top: 146, right: 352, bottom: 176 });
@@ -11,8 +11,8 @@ test('places the buttons in one row below their owner, aligned with it', () => {
 });
 
 test('wraps the buttons into the narrowest box if one row is too long', () => {
-  const narrow = placeButtons({ ...problem, isFree: ({ left, right }) => right - left < 200 });
-  expect(narrow).toEqual({ left: 100, top: 146, right: 246, bottom: 212 });
+  const wrappedBox = placeButtons({ ...problem, isFree: ({ left, right }) => right - left < 200 });
+  expect(wrappedBox).toEqual({ left: 100, top: 146, right: 246, bottom: 212 });
 });
 
 test('places the buttons above if there is no room below, and returns null if there is no room at all', () => {

@@ -49,7 +49,7 @@ interface Candidate {
 }
 
 function candidatesFor({ home, anchor, buttons, gap }: ButtonPlacementProblem): Candidate[] {
-  return wrappedSizes(buttons, gap).flatMap(({ width, height }, row) => {
+  return wrappedSizes(buttons, gap).flatMap(({ width, height }, extraRows) => {
     const lefts = { start: home.left, middle: (home.left + home.right - width) / 2, end: home.right - width };
     const tops = [
       ...range(home.bottom + gap, home.bottom + MAX_DISTANCE, STEP),
@@ -61,12 +61,23 @@ function candidatesFor({ home, anchor, buttons, gap }: ButtonPlacementProblem): 
       range(-maxSteps, maxSteps + 1).flatMap((step) => {
         const left = lefts[anchor] + step * STEP;
         const box = { left, top, right: left + width, bottom: top + height };
-        const away = distanceBetweenBoxes(home, box);
+        const distanceFromHome = distanceBetweenBoxes(home, box);
         const middle = { x: left + width / 2, y: top + height / 2 };
-        if (away > MAX_DISTANCE || distanceToBox(middle, home) > MAX_CENTER_DISTANCE || boxesOverlap(box, home))
+        if (
+          distanceFromHome > MAX_DISTANCE ||
+          distanceToBox(middle, home) > MAX_CENTER_DISTANCE ||
+          boxesOverlap(box, home)
+        )
           return [];
         return [
-          { box, cost: away + Math.abs(step * STEP) / 2 + (top < home.top ? ABOVE_COST : 0) + row * EXTRA_ROW_COST },
+          {
+            box,
+            cost:
+              distanceFromHome +
+              Math.abs(step * STEP) / 2 +
+              (top < home.top ? ABOVE_COST : 0) +
+              extraRows * EXTRA_ROW_COST,
+          },
         ];
       }),
     );
@@ -78,26 +89,26 @@ const MAX_ROWS = 2;
 
 /** Returns the narrowest box for each number of rows, starting with one row. */
 function wrappedSizes(buttons: readonly Size[], gap: number): Size[] {
-  const ends = cumsum(buttons, ({ width }) => width + gap);
+  const rightEdges = cumsum(buttons, ({ width }) => width + gap);
   const widths = [
-    ...new Set(buttons.flatMap((_, i) => [...ends].slice(i).map((end) => end - (ends[i - 1] ?? 0) - gap))),
+    ...new Set(buttons.flatMap((_, i) => [...rightEdges].slice(i).map((end) => end - (rightEdges[i - 1] ?? 0) - gap))),
   ];
   const height = max(buttons, (button) => button.height) ?? 0;
-  const narrowest = new Map<number, number>();
+  const narrowestWidthByRows = new Map<number, number>();
   for (const width of widths.sort((a, b) => b - a)) {
-    if (buttons.every((button) => button.width <= width)) narrowest.set(rowsIn(width, buttons, gap), width);
+    if (buttons.every((button) => button.width <= width)) narrowestWidthByRows.set(rowsIn(width, buttons, gap), width);
   }
-  const few = [...narrowest].filter(([rows]) => rows <= MAX_ROWS);
-  return few.map(([rows, width]) => ({ width, height: rows * (height + gap) - gap }));
+  const allowedSizes = [...narrowestWidthByRows].filter(([rows]) => rows <= MAX_ROWS);
+  return allowedSizes.map(([rows, width]) => ({ width, height: rows * (height + gap) - gap }));
 }
 
 function rowsIn(width: number, buttons: readonly Size[], gap: number): number {
-  let [rows, filled] = [1, -gap];
+  let [rows, rowWidth] = [1, -gap];
   for (const button of buttons) {
-    filled += gap + button.width;
-    if (filled <= width) continue;
+    rowWidth += gap + button.width;
+    if (rowWidth <= width) continue;
     rows++;
-    filled = button.width;
+    rowWidth = button.width;
   }
   return rows;
 }

@@ -35,43 +35,45 @@ const MAX_LISTED_SERVERS = 5;
 export function placeCaptions(problem: CaptionProblem): (Box | null)[] {
   const { sides, groups = [], frame, width, height, compact = false } = problem;
   const taken: Box[] = [...problem.obstacles];
-  const places = compact ? COMPACT_INSETS : INSETS;
+  const insets = compact ? COMPACT_INSETS : INSETS;
   const rows = [
-    places.top.map((inwards) => frame.top + inwards),
-    places.bottom.map((inwards) => frame.bottom - inwards - height),
+    insets.top.map((inset) => frame.top + inset),
+    insets.bottom.map((inset) => frame.bottom - inset - height),
   ];
-  const columns = [frame.right - places.right - width, frame.left + places.left];
+  const columns = [frame.right - insets.right - width, frame.left + insets.left];
   const corners = rows.flatMap((ys) => columns.map((left) => ys.map((y) => box(left, y))));
   function box(left: number, y: number): Box {
     return { left, top: y, right: left + width, bottom: y + height };
   }
 
-  const placeFor = (side: readonly Point[], isAnywhere: boolean): Box | null => {
+  const placeFor = (side: readonly Point[], allowsAnyCorner: boolean): Box | null => {
     const others = problem.tokens.filter((p) => !side.includes(p));
     const isFree = (corner: Box) =>
-      (isAnywhere || isOnSide(corner, side, others, problem.band)) &&
+      (allowsAnyCorner || isOnSide(corner, side, others, problem.band)) &&
       !taken.some((other) => boxesOverlap(corner, other)) &&
       !(problem.band && segmentMeetsBox(problem.band.a, problem.band.b, corner, 12)) &&
       problem.tokens.every((p) => distanceToBox(p, corner) > problem.reach);
     // Each corner holds at most one caption.
-    const free = corners.flatMap((places) =>
+    const freeCorners = corners.flatMap((places) =>
       places.some((place) => taken.includes(place)) ? [] : (places.find(isFree) ?? []),
     );
     // Prefer a corner that is close to this side's servers and far from the others.
-    const crowded = (corner: Box) => (!compact && corner.right < frame.right / 2 ? LEFT_CORNER_COST : 0);
-    const score = (corner: Box) => nearest(side, corner) - 0.3 * nearest(others, corner) + crowded(corner);
-    const best = least(free, score) ?? null;
+    const cornerPenalty = (corner: Box) => (!compact && corner.right < frame.right / 2 ? LEFT_CORNER_COST : 0);
+    const score = (corner: Box) =>
+      distanceToNearest(side, corner) - 0.3 * distanceToNearest(others, corner) + cornerPenalty(corner);
+    const best = least(freeCorners, score) ?? null;
     if (best) taken.push(best);
     return best;
   };
-  const onOwnSide = sides.map((side) => placeFor(side, false));
+  const ownSideCaptions = sides.map((side) => placeFor(side, false));
   const sideCaptions = sides.map(
-    (side, i) => onOwnSide[i] ?? (!compact && side.length <= MAX_LISTED_SERVERS ? placeFor(side, true) : null),
+    (side, i) => ownSideCaptions[i] ?? (!compact && side.length <= MAX_LISTED_SERVERS ? placeFor(side, true) : null),
   );
   return [...sideCaptions, ...groups.map((group) => placeFor(group, true))];
 }
 
-const nearest = (points: readonly Point[], box: Box): number => Math.min(...points.map((p) => distanceToBox(p, box)));
+const distanceToNearest = (points: readonly Point[], box: Box): number =>
+  Math.min(...points.map((p) => distanceToBox(p, box)));
 
 /**
  * Whether a reader would associate the box with the servers `own`. That depends on the box's side of the band, or on
@@ -83,7 +85,7 @@ export function isOnSide(
   others: readonly Point[],
   band: PartitionBand | null,
 ): boolean {
-  const isNearest = nearest(own, box) <= nearest(others, box);
+  const isNearest = distanceToNearest(own, box) <= distanceToNearest(others, box);
   if (!band) return isNearest;
   const signOf = (p: Point) => Math.sign(sideOfLine(band.a, band.b, p));
   const signs = new Set([box.left, box.right].flatMap((x) => [box.top, box.bottom].map((y) => signOf({ x, y }))));

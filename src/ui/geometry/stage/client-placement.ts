@@ -78,40 +78,40 @@ function bestForSize(
   const { ring, tokens, frame, texts } = problem;
   const { centre, rx, ry, radius } = ring;
   // Prefer the lower left, which partition captions use last.
-  const preferred = { x: centre.x - rx * 1.15, y: centre.y + ry * 0.55 };
+  const preferredPoint = { x: centre.x - rx * 1.15, y: centre.y + ry * 0.55 };
   let best = bestSoFar;
   for (const left of range(frame.left + gap, frame.right - gap - width + 1, STEP)) {
     for (const top of range(frame.top + gap, frame.bottom - gap - height + 1, STEP)) {
       const middle = { x: left + width / 2, y: top + token.height / 2 };
-      const baseCost = size.cost + Math.hypot(middle.x - preferred.x, middle.y - preferred.y);
-      const inside = ((middle.x - centre.x) / rx) ** 2 + ((middle.y - centre.y) / ry) ** 2 < 1;
+      const baseCost = size.cost + Math.hypot(middle.x - preferredPoint.x, middle.y - preferredPoint.y);
+      const isInsideRing = ((middle.x - centre.x) / rx) ** 2 + ((middle.y - centre.y) / ry) ** 2 < 1;
       const box = { left, top, right: left + width, bottom: top + height };
-      if (inside || (best && best.cost <= baseCost) || !isFreeForClient(problem, box, gap)) continue;
+      if (isInsideRing || (best && best.cost <= baseCost) || !isFreeForClient(problem, box, gap)) continue;
       let cost = baseCost;
       for (const to of tokens) {
-        const obstructing = tokens.filter(
+        const obstructingTokens = tokens.filter(
           (other) => other !== to && distanceToSegment(other, middle, to) < radius * TOKEN_CLEARANCE_RADII,
         );
         cost +=
-          SERVER_COST * obstructing.length +
+          SERVER_COST * obstructingTokens.length +
           LABEL_COST * texts.filter((text) => segmentMeetsBox(middle, to, text)).length;
       }
       if (best && best.cost <= cost) continue;
-      const edge = middle.x - token.width / 2;
-      const drawn = { left: edge, top, right: edge + token.width, bottom: top + token.height };
-      best = { place: { ...box, id: 1, token: drawn, lines: height > token.height ? 1 : 0 }, cost };
+      const tokenLeft = middle.x - token.width / 2;
+      const tokenBox = { left: tokenLeft, top, right: tokenLeft + token.width, bottom: top + token.height };
+      best = { place: { ...box, id: 1, token: tokenBox, lines: height > token.height ? 1 : 0 }, cost };
     }
   }
   return best;
 }
 
 export function isFreeForClient({ ring, tokens, texts, band }: ClientProblem, box: Box, gap = 0): boolean {
-  const around = { left: box.left - gap, top: box.top - gap, right: box.right + gap, bottom: box.bottom + gap };
+  const paddedBox = { left: box.left - gap, top: box.top - gap, right: box.right + gap, bottom: box.bottom + gap };
   return (
-    !texts.some((text) => boxesOverlap(text, around)) &&
-    tokens.every((token) => distanceToBox(token, around) >= ring.radius * TOKEN_CLEARANCE_RADII) &&
+    !texts.some((text) => boxesOverlap(text, paddedBox)) &&
+    tokens.every((token) => distanceToBox(token, paddedBox) >= ring.radius * TOKEN_CLEARANCE_RADII) &&
     // Keep clear of the links, where messages travel. The outermost links are those between neighbors.
     !tokens.some((token, i) => segmentMeetsBox(token, tokens[(i + 1) % tokens.length]!, box, LINK_CLEARANCE)) &&
-    !(band && segmentMeetsBox(band.a, band.b, around, 10))
+    !(band && segmentMeetsBox(band.a, band.b, paddedBox, 10))
   );
 }

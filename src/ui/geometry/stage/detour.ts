@@ -49,20 +49,24 @@ export function detour(problem: DetourProblem): MessageRoute | null {
 
 /** Builds a curved route that points at the server's center when it ends. */
 function curvedRoute({ from, to, edge }: DetourProblem, fraction: number): MessageRoute {
-  const arriving = createRoute(from, to, 0).angle - Math.atan(4 * fraction);
-  const end = { x: to.x - Math.cos(arriving) * edge, y: to.y - Math.sin(arriving) * edge };
+  const arrivalAngle = createRoute(from, to, 0).angle - Math.atan(4 * fraction);
+  const end = { x: to.x - Math.cos(arrivalAngle) * edge, y: to.y - Math.sin(arrivalAngle) * edge };
   const span = Math.max(1, distance(from, end));
   return { ...createRoute(from, end, 0), bow: { height: fraction * span, span } };
 }
 
 function costOf(route: MessageRoute, { tokens, radius, boxes, frame }: DetourProblem): number {
-  const reach = radius * TOKEN_CLEARANCE_RADII;
-  const pieces = routeSegments(route);
-  const tooNear = (p: Point) => reach - Math.min(reach, ...pieces.map(({ a, b }) => distanceToSegment(p, a, b)));
-  const crossed = pieces.filter(({ b }) => boxes.some((box) => distanceToBox(b, box) === 0));
-  const outside = pieces.some(({ b }) => distanceToBox(b, frame) > 0) ? OUTSIDE_COST : 0;
+  const clearance = radius * TOKEN_CLEARANCE_RADII;
+  const segments = routeSegments(route);
+  const clearanceShortfall = (p: Point) =>
+    clearance - Math.min(clearance, ...segments.map(({ a, b }) => distanceToSegment(p, a, b)));
+  const segmentsOnBoxes = segments.filter(({ b }) => boxes.some((box) => distanceToBox(b, box) === 0));
+  const outsideCost = segments.some(({ b }) => distanceToBox(b, frame) > 0) ? OUTSIDE_COST : 0;
   return (
-    Math.abs(route.bow!.height) + TOO_NEAR_COST * sum(tokens, tooNear) + CROSSED_BOX_COST * crossed.length + outside
+    Math.abs(route.bow!.height) +
+    TOO_NEAR_COST * sum(tokens, clearanceShortfall) +
+    CROSSED_BOX_COST * segmentsOnBoxes.length +
+    outsideCost
   );
 }
 

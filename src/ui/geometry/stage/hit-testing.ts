@@ -50,20 +50,20 @@ export function targetsAt(
   const message = ({ message: { id } }: (typeof glyphs)[number]): StageTarget => ({ kind: 'message', message: id });
   const server = ({ server: { id } }: (typeof tokens)[number]): StageTarget => ({ kind: 'server', server: id });
   const client = ({ id }: (typeof boxes)[number]): StageTarget => ({ kind: 'client', client: id });
-  const under = <T extends { away: number }>(hits: readonly T[]) => hits.filter(({ away }) => away <= 0);
-  const near = <T extends { away: number }>(hits: readonly T[]) => hits.filter(({ away }) => away > 0);
+  const directHits = <T extends { away: number }>(hits: readonly T[]) => hits.filter(({ away }) => away <= 0);
+  const nearbyHits = <T extends { away: number }>(hits: readonly T[]) => hits.filter(({ away }) => away > 0);
   return [
-    ...under(glyphs).map(message),
-    ...under(tokens).map(server),
-    ...under(boxes).map(client),
-    ...near(glyphs).map(message),
-    ...near(tokens).map(server),
-    ...near(boxes).map(client),
+    ...directHits(glyphs).map(message),
+    ...directHits(tokens).map(server),
+    ...directHits(boxes).map(client),
+    ...nearbyHits(glyphs).map(message),
+    ...nearbyHits(tokens).map(server),
+    ...nearbyHits(boxes).map(client),
     ...lines.map(({ link: { from, to } }): StageTarget => ({ kind: 'link', from, to })),
   ];
 }
 
-const CONE = 1.2;
+const MAX_SIDEWAYS_RATIO = 1.2;
 
 /**
  * Returns the index of the nearest point in the direction of an arrow key, or -1 if there is none. Sideways distance
@@ -72,8 +72,10 @@ const CONE = 1.2;
 export function nextInDirection(from: Point, points: readonly Point[], direction: Point): number {
   return minIndex(points, (p) => {
     const [dx, dy] = [p.x - from.x, p.y - from.y];
-    const ahead = dx * direction.x + dy * direction.y;
-    const aside = Math.abs(dx * direction.y - dy * direction.x);
-    return ahead <= 1 || aside > CONE * ahead ? undefined : ahead + 2 * aside;
+    const forwardDistance = dx * direction.x + dy * direction.y;
+    const sidewaysDistance = Math.abs(dx * direction.y - dy * direction.x);
+    return forwardDistance <= 1 || sidewaysDistance > MAX_SIDEWAYS_RATIO * forwardDistance
+      ? undefined
+      : forwardDistance + 2 * sidewaysDistance;
   });
 }

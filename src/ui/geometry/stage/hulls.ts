@@ -19,32 +19,33 @@ const MAX_MEMBERS = 5;
 
 /** Returns the segments between consecutive members, which the outline follows. */
 export function hullSpine({ members, nonMembers, centre }: Pick<HullProblem, 'members' | 'nonMembers' | 'centre'>) {
-  const around = sortClockwise(members, centre);
-  const next = nonMembers.length === 0 ? [...around.slice(1), ...around.slice(0, 1)] : around.slice(1);
-  return next.map((b, i) => ({ a: around[i]!, b }));
+  const sortedMembers = sortClockwise(members, centre);
+  const segmentEnds =
+    nonMembers.length === 0 ? [...sortedMembers.slice(1), ...sortedMembers.slice(0, 1)] : sortedMembers.slice(1);
+  return segmentEnds.map((b, i) => ({ a: sortedMembers[i]!, b }));
 }
 
 /** Returns the outline as path data, or '' if it would enclose a non-member or the group is too large. */
 export function hullPath({ members, nonMembers, centre, reach, clearance }: HullProblem): string {
   if (members.length === 0 || members.length > MAX_MEMBERS) return '';
-  const around = sortClockwise(members, centre);
+  const sortedMembers = sortClockwise(members, centre);
   // A group of all servers gets a closed outline around the whole ring.
-  if (nonMembers.length === 0 && around.length > 2) return closedOutline(around, reach);
-  const isClear = around.every((a, i) => {
-    const b = around[i + 1] ?? a;
+  if (nonMembers.length === 0 && sortedMembers.length > 2) return closedOutline(sortedMembers, reach);
+  const isClear = sortedMembers.every((a, i) => {
+    const b = sortedMembers[i + 1] ?? a;
     return nonMembers.every((p) => distanceToSegment(p, a, b) >= reach + clearance);
   });
-  return isClear ? openOutline(around, reach) : '';
+  return isClear ? openOutline(sortedMembers, reach) : '';
 }
 
 /** Sorts the members clockwise, starting after the widest gap between them. */
 function sortClockwise(members: readonly Point[], centre: Point): readonly Point[] {
   const angle = ({ x, y }: Point) => Math.atan2(y - centre.y, x - centre.x);
-  const around = sort(members, angle);
+  const sortedMembers = sort(members, angle);
   const gapAfter = (p: Point, i: number) =>
-    (angle(around[(i + 1) % around.length]!) - angle(p) + 2 * Math.PI) % (2 * Math.PI);
-  const begin = maxIndex(around, (p, i) => gapAfter(p, i)) + 1;
-  return [...around.slice(begin), ...around.slice(0, begin)];
+    (angle(sortedMembers[(i + 1) % sortedMembers.length]!) - angle(p) + 2 * Math.PI) % (2 * Math.PI);
+  const startIndex = maxIndex(sortedMembers, (p, i) => gapAfter(p, i)) + 1;
+  return [...sortedMembers.slice(startIndex), ...sortedMembers.slice(0, startIndex)];
 }
 
 /** Outlines an open chain of servers: along one side, around the last server, and back along the other side. */
@@ -80,9 +81,9 @@ function drawCorner(path: Path, before: Point, p: Point, after: Point, reach: nu
   const [a, b] = [normal(before, p), normal(p, after)];
   const turn = a.x * b.y - a.y * b.x;
   if (turn >= 0) return arcAround(path, p, a, b, reach);
-  const both = { x: a.x + b.x, y: a.y + b.y };
-  const share = reach / (1 + a.x * b.x + a.y * b.y);
-  extendTo(path, { x: p.x + both.x * share, y: p.y + both.y * share });
+  const normalSum = { x: a.x + b.x, y: a.y + b.y };
+  const miterScale = reach / (1 + a.x * b.x + a.y * b.y);
+  extendTo(path, { x: p.x + normalSum.x * miterScale, y: p.y + normalSum.y * miterScale });
 }
 
 function closedOutline(ring: readonly Point[], reach: number): string {

@@ -38,8 +38,8 @@ test('places a label next to its link, clear of all servers and links', () => {
 
 test('avoids other labels, and returns null if there is no room', () => {
   const problem = problemOf(3, 1, 2);
-  const first = placeLinkLabel(problem)!;
-  const second = placeLinkLabel({ ...problem, texts: [first] })!;
-  expect(boxesOverlap(first, second)).toBe(false);
+  const firstLabel = placeLinkLabel(problem)!;
+  const secondLabel = placeLinkLabel({ ...problem, texts: [firstLabel] })!;
+  expect(boxesOverlap(firstLabel, secondLabel)).toBe(false);
   expect(placeLinkLabel({ ...problem, texts: [frame] })).toBeNull();
 });

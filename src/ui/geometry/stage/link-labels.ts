@@ -22,10 +22,10 @@ interface LinkProblem {
 }
 
 /** The distance from the link to the label, which leaves room for passing messages. */
-const LANE = 24;
+const MESSAGE_LANE_WIDTH = 24;
 /** The minimum distances from any other link and from the edge of the view. */
 const GAP = 6;
-const EDGE = 10;
+const EDGE_MARGIN = 10;
 /**
  * Positions along the link to try. The middle comes first, so that the label doesn't seem to belong to either server.
  */
@@ -36,24 +36,24 @@ export function placeLinkLabel(problem: LinkProblem): Box | null {
   const { a, b, width, height, centre, frame, tokens, reach, texts, links } = problem;
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const [nx, ny] = [(b.y - a.y) / length, (a.x - b.x) / length];
-  const outward = nx * (a.x - centre.x) + ny * (a.y - centre.y) < 0 ? -1 : 1;
+  const outwardSign = nx * (a.x - centre.x) + ny * (a.y - centre.y) < 0 ? -1 : 1;
   // How far the box extends from its center toward the link.
-  const half = (Math.abs(nx) * width + Math.abs(ny) * height) / 2;
-  const inner = {
-    left: frame.left + EDGE,
-    right: frame.right - EDGE,
-    top: frame.top + EDGE,
-    bottom: frame.bottom - EDGE,
+  const halfExtent = (Math.abs(nx) * width + Math.abs(ny) * height) / 2;
+  const insetFrame = {
+    left: frame.left + EDGE_MARGIN,
+    right: frame.right - EDGE_MARGIN,
+    top: frame.top + EDGE_MARGIN,
+    bottom: frame.bottom - EDGE_MARGIN,
   };
   const isFree = (box: Box) =>
-    boxContains(inner, box) &&
+    boxContains(insetFrame, box) &&
     texts.every((text) => !boxesOverlap(text, box)) &&
     tokens.every((token) => distanceToBox(token, box) >= reach) &&
     links.every((link) => !segmentMeetsBox(link.a, link.b, box, GAP));
-  for (const side of [outward, -outward]) {
+  for (const side of [outwardSign, -outwardSign]) {
     for (const fraction of FRACTIONS) {
-      const x = a.x + (b.x - a.x) * fraction + side * nx * (half + LANE);
-      const y = a.y + (b.y - a.y) * fraction + side * ny * (half + LANE);
+      const x = a.x + (b.x - a.x) * fraction + side * nx * (halfExtent + MESSAGE_LANE_WIDTH);
+      const y = a.y + (b.y - a.y) * fraction + side * ny * (halfExtent + MESSAGE_LANE_WIDTH);
       const box = { left: x - width / 2, right: x + width / 2, top: y - height / 2, bottom: y + height / 2 };
       if (isFree(box)) return box;
     }

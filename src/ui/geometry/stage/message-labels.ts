@@ -23,8 +23,8 @@ interface MovingLabelPlacement extends MessageLabelPlacement {
   readonly isFree: boolean;
 }
 
-const HEIGHT = 14;
-const STEEP = 0.34;
+const LABEL_HEIGHT = 14;
+const MAX_FLAT_SLOPE = 0.34;
 /** The distance between collision checks along the route, in pixels. */
 const STEP = 4;
 export const messageLabelCandidates = {
@@ -45,8 +45,8 @@ export function placeMessageLabel(
   boxes: readonly Box[],
 ): MovingLabelPlacement {
   const slope = Math.tan(route.angle);
-  const free: readonly Spot[] =
-    Math.abs(slope) < STEEP
+  const candidates: readonly Spot[] =
+    Math.abs(slope) < MAX_FLAT_SLOPE
       ? [messageLabelCandidates.above, messageLabelCandidates.below]
       : slope > 0
         ? [messageLabelCandidates.right, messageLabelCandidates.lowerLeft]
@@ -60,26 +60,28 @@ export function placeMessageLabel(
     }
     return count;
   };
-  const spot = least(free, countCollisions)!;
-  const clear = (along: number, obstacles: readonly Box[] = []) => {
-    const box = messageLabelBox(pointOnRoute(route, along), spot, width);
+  const spot = least(candidates, countCollisions)!;
+  const isClearAt = (routeDistance: number, obstacles: readonly Box[] = []) => {
+    const box = messageLabelBox(pointOnRoute(route, routeDistance), spot, width);
     return (
       tokens.every((token) => distanceToBox(token, box) >= reach) &&
       !obstacles.some((other) => boxesOverlap(box, other))
     );
   };
-  const half = route.length / 2;
-  let first = 0;
-  while (first < half && !clear(first)) first += STEP;
-  let last = route.length;
-  while (last > half && !clear(last)) last -= STEP;
-  [first, last] = [Math.min(first, half), Math.max(last, half)];
-  const isFree = range(first, last + STEP, STEP).every((along) => clear(Math.min(along, last), boxes));
-  return { ...spot, first, last, isFree };
+  const halfLength = route.length / 2;
+  let startDistance = 0;
+  while (startDistance < halfLength && !isClearAt(startDistance)) startDistance += STEP;
+  let endDistance = route.length;
+  while (endDistance > halfLength && !isClearAt(endDistance)) endDistance -= STEP;
+  [startDistance, endDistance] = [Math.min(startDistance, halfLength), Math.max(endDistance, halfLength)];
+  const isFree = range(startDistance, endDistance + STEP, STEP).every((routeDistance) =>
+    isClearAt(Math.min(routeDistance, endDistance), boxes),
+  );
+  return { ...spot, first: startDistance, last: endDistance, isFree };
 }
 
 /** Returns the box of a label of the given width next to a glyph at `p`. */
 export function messageLabelBox(p: Point, { x, y, anchor }: Spot, width: number): Box {
   const left = p.x + x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
-  return { left, right: left + width, top: p.y + y - HEIGHT, bottom: p.y + y + 3 };
+  return { left, right: left + width, top: p.y + y - LABEL_HEIGHT, bottom: p.y + y + 3 };
 }

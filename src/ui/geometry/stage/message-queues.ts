@@ -25,30 +25,30 @@ const PITCH = 27;
 /**
  * Queues the messages in sending order, with the oldest in front. If both directions of a link have messages, each uses
  * the half that is closer to its receiver. The oldest messages are collapsed first, because they are mostly from past
- * terms. The message with id `keep` is never collapsed.
+ * terms. The message with id `selectedId` is never collapsed.
  */
-export function layOutQueues(waiting: readonly WaitingMessage[], keep: number): MessageQueueLayout {
+export function layOutQueues(heldMessages: readonly WaitingMessage[], selectedId: number): MessageQueueLayout {
   const fractions = new Map<number, number>();
   const counts = new Map<number, number>();
-  const folded = new Set<number>();
-  const queues = group(waiting, ({ from, to }) => `${from} ${to}`);
+  const collapsedIds = new Set<number>();
+  const queues = group(heldMessages, ({ from, to }) => `${from} ${to}`);
   for (const queue of queues.values()) {
     const { from, to, length } = queue[0]!;
-    const begin = queues.has(`${to} ${from}`) ? 0.5 : 0;
-    const slots = Math.max(2, Math.floor(((1 - begin) * length) / PITCH));
-    const overflow = queue.length <= slots ? 0 : queue.length - slots + 1;
-    const hidden = new Set(queue.slice(0, overflow).map(({ id }) => id));
-    if (hidden.delete(keep)) hidden.add(queue[overflow]!.id);
-    const shown = queue.filter(({ id }) => !hidden.has(id));
-    const slotCount = shown.length + Math.sign(overflow);
-    const fractionOf = (slot: number) => begin + ((1 - begin) * (slot + 1)) / (slotCount + 1);
-    shown.forEach(({ id }, i) => fractions.set(id, fractionOf(slotCount - 1 - i)));
-    for (const id of hidden) {
+    const startFraction = queues.has(`${to} ${from}`) ? 0.5 : 0;
+    const capacity = Math.max(2, Math.floor(((1 - startFraction) * length) / PITCH));
+    const overflow = queue.length <= capacity ? 0 : queue.length - capacity + 1;
+    const hiddenIds = new Set(queue.slice(0, overflow).map(({ id }) => id));
+    if (hiddenIds.delete(selectedId)) hiddenIds.add(queue[overflow]!.id);
+    const visibleMessages = queue.filter(({ id }) => !hiddenIds.has(id));
+    const slotCount = visibleMessages.length + Math.sign(overflow);
+    const fractionOf = (slot: number) => startFraction + ((1 - startFraction) * (slot + 1)) / (slotCount + 1);
+    visibleMessages.forEach(({ id }, i) => fractions.set(id, fractionOf(slotCount - 1 - i)));
+    for (const id of hiddenIds) {
       fractions.set(id, fractionOf(0));
-      folded.add(id);
+      collapsedIds.add(id);
     }
-    const [first] = hidden;
-    if (first !== undefined) counts.set(first, overflow);
+    const [firstHiddenId] = hiddenIds;
+    if (firstHiddenId !== undefined) counts.set(firstHiddenId, overflow);
   }
-  return { fractions, counts, folded };
+  return { fractions, counts, folded: collapsedIds };
 }

@@ -16,12 +16,12 @@ export const BAND_WIDTH = 15;
  * every server. For two disjoint convex hulls, this is the perpendicular bisector of their shortest connection.
  */
 export function separatingBand(
-  one: readonly Point[],
-  other: readonly Point[],
+  firstSide: readonly Point[],
+  secondSide: readonly Point[],
   clearance: number,
   frame: Box,
 ): PartitionBand | null {
-  const shortest = shortestConnection(one, other);
+  const shortest = shortestConnection(firstSide, secondSide);
   if (!shortest) return null;
   const { from, to } = shortest;
   const gap = distance(from, to);
@@ -29,33 +29,33 @@ export function separatingBand(
   const middle = pointBetween(from, to, 0.5);
   // Unit vector along the band.
   const along = { x: -(to.y - from.y) / gap, y: (to.x - from.x) / gap };
-  const ahead = { x: middle.x + along.x, y: middle.y + along.y };
-  const clear = (points: readonly Point[], sign: number) =>
-    points.every((p) => sign * sideOfLine(middle, ahead, p) >= clearance - 0.5);
-  const sign = Math.sign(sideOfLine(middle, ahead, from));
-  if (!clear(one, sign) || !clear(other, -sign)) return null;
+  const pointOnBand = { x: middle.x + along.x, y: middle.y + along.y };
+  const areAllOnSide = (points: readonly Point[], sign: number) =>
+    points.every((p) => sign * sideOfLine(middle, pointOnBand, p) >= clearance - 0.5);
+  const sign = Math.sign(sideOfLine(middle, pointOnBand, from));
+  if (!areAllOnSide(firstSide, sign) || !areAllOnSide(secondSide, -sign)) return null;
 
-  const offsets = [...one, ...other].map((p) => (p.x - middle.x) * along.x + (p.y - middle.y) * along.y);
-  const extra = clearance / 2;
+  const offsets = [...firstSide, ...secondSide].map((p) => (p.x - middle.x) * along.x + (p.y - middle.y) * along.y);
+  const overhang = clearance / 2;
   return clipSegment(
-    at(middle, along, Math.min(...offsets) - extra),
-    at(middle, along, Math.max(...offsets) + extra),
+    offsetPoint(middle, along, Math.min(...offsets) - overhang),
+    offsetPoint(middle, along, Math.max(...offsets) + overhang),
     frame,
   );
 }
 
 /**
- * Returns the fraction of the way from `a` to `b` at which a route is `before` pixels from the band, or null if it
+ * Returns the fraction of the way from `a` to `b` at which a route is `margin` pixels from the band, or null if it
  * doesn't cross the band.
  */
-export function bandCrossingFraction(a: Point, b: Point, band: PartitionBand, before = 0): number | null {
+export function bandCrossingFraction(a: Point, b: Point, band: PartitionBand, margin = 0): number | null {
   const length = distance(band.a, band.b);
   const [da, db] = [sideOfLine(band.a, band.b, a) / length, sideOfLine(band.a, band.b, b) / length];
   if (da * db >= 0) return null;
-  return Math.max(0, (Math.abs(da) - before) / (Math.abs(da) + Math.abs(db)));
+  return Math.max(0, (Math.abs(da) - margin) / (Math.abs(da) + Math.abs(db)));
 }
 
-function at(p: Point, along: Point, by: number): Point {
+function offsetPoint(p: Point, along: Point, by: number): Point {
   return { x: p.x + along.x * by, y: p.y + along.y * by };
 }
 
@@ -63,10 +63,16 @@ function at(p: Point, along: Point, by: number): Point {
  * Tests the segments between all pairs in each group. Those include the hull's edges, and there are too few points to
  * justify computing a hull.
  */
-function shortestConnection(one: readonly Point[], other: readonly Point[]): LinkSegment | undefined {
+function shortestConnection(firstSide: readonly Point[], secondSide: readonly Point[]): LinkSegment | undefined {
   const connections = [
-    ...cross(one, cross(other, other), (p, [a, b]) => ({ from: p, to: pointBetween(a, b, nearestFraction(p, a, b)) })),
-    ...cross(other, cross(one, one), (p, [a, b]) => ({ from: pointBetween(a, b, nearestFraction(p, a, b)), to: p })),
+    ...cross(firstSide, cross(secondSide, secondSide), (p, [a, b]) => ({
+      from: p,
+      to: pointBetween(a, b, nearestFraction(p, a, b)),
+    })),
+    ...cross(secondSide, cross(firstSide, firstSide), (p, [a, b]) => ({
+      from: pointBetween(a, b, nearestFraction(p, a, b)),
+      to: p,
+    })),
   ];
   return least(connections, ({ from, to }) => distance(from, to));
 }
@@ -103,23 +109,23 @@ export function placeStopSigns(
   boxes: readonly Box[],
   reach: number,
 ): number[] {
-  const placed: Point[] = [];
+  const placedSigns: Point[] = [];
   return links.map(({ from, to }) => {
     const length = distance(from, to);
     const margin = Math.min(0.45, (reach + STOP_RADIUS + 4) / length);
     const fractions = range(21).map((step) => margin + ((1 - 2 * margin) * step) / 20);
     const best = greatest(fractions, (fraction) => {
       const p = pointBetween(from, to, fraction);
-      const room = Math.min(
+      const freeDistance = Math.min(
         60,
         ...tokens.map((token) => distance(token, p) - reach),
-        ...placed.map((disc) => distance(disc, p) - STOP_RADIUS),
+        ...placedSigns.map((placedSign) => distance(placedSign, p) - STOP_RADIUS),
         ...boxes.map((box) => distanceToBox(p, box)),
       );
       // Other things being equal, prefer the middle of the link.
-      return room - Math.abs(fraction - 0.5) * 6;
+      return freeDistance - Math.abs(fraction - 0.5) * 6;
     })!;
-    placed.push(pointBetween(from, to, best));
+    placedSigns.push(pointBetween(from, to, best));
     return best;
   });
 }

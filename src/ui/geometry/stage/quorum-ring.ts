@@ -8,7 +8,7 @@ const GAP = 7;
 /** With more servers, the arcs would look like dots, so arcs of the same kind are merged. */
 const MAX_ARCS = 9;
 /** How far the bar extends on each side of the ring. */
-const BAR = 7;
+const BAR_OVERHANG = 7;
 
 interface QuorumRing {
   /**
@@ -21,26 +21,26 @@ interface QuorumRing {
 }
 
 /**
- * Returns a ring centered on (0, 0) for `total` servers, of which `heard` have replied and `needed` make a majority.
+ * Returns a ring centered on (0, 0) for `total` servers, of which `repliedCount` have replied and `majority` are needed.
  */
-export function quorumRingPaths(radius: number, heard: number, total: number, needed: number): QuorumRing {
+export function quorumRingPaths(radius: number, repliedCount: number, total: number, majority: number): QuorumRing {
   const anglePerServer = (2 * Math.PI) / total;
   const gap = total === 1 ? 0 : GAP / radius;
   const arcs = (first: number, last: number) => {
     if (first === last) return { path: '', arcs: 0 };
-    const size = total > MAX_ARCS ? last - first : 1;
-    const starts = Array.from({ length: (last - first) / size }, (_, i) => first + i * size);
+    const serversPerArc = total > MAX_ARCS ? last - first : 1;
+    const starts = Array.from({ length: (last - first) / serversPerArc }, (_, i) => first + i * serversPerArc);
     const path = starts
-      .map((at) => arc(radius, at * anglePerServer + gap / 2, (at + size) * anglePerServer - gap / 2))
+      .map((at) => arc(radius, at * anglePerServer + gap / 2, (at + serversPerArc) * anglePerServer - gap / 2))
       .join('');
     return { path, arcs: starts.length };
   };
-  const [x, y] = [Math.sin(needed * anglePerServer), -Math.cos(needed * anglePerServer)];
-  const [inner, outer] = [radius - BAR, radius + BAR];
+  const [x, y] = [Math.sin(majority * anglePerServer), -Math.cos(majority * anglePerServer)];
+  const [inner, outer] = [radius - BAR_OVERHANG, radius + BAR_OVERHANG];
   return {
-    heard: arcs(0, heard),
-    silent: arcs(heard, total),
-    bar: `M${tenths(x * inner)},${tenths(y * inner)}L${tenths(x * outer)},${tenths(y * outer)}`,
+    heard: arcs(0, repliedCount),
+    silent: arcs(repliedCount, total),
+    bar: `M${roundToTenths(x * inner)},${roundToTenths(y * inner)}L${roundToTenths(x * outer)},${roundToTenths(y * outer)}`,
   };
 }
 
@@ -49,9 +49,10 @@ export function quorumRingPaths(radius: number, heard: number, total: number, ne
  * form a full circle.
  */
 function arc(radius: number, from: number, to: number): string {
-  const at = (angle: number) => `${tenths(radius * Math.sin(angle))},${tenths(-radius * Math.cos(angle))}`;
-  const turn = `A${tenths(radius)},${tenths(radius)},0,0,1,`;
-  return `M${at(from)}${turn}${at((from + to) / 2)}${turn}${at(to)}`;
+  const at = (angle: number) =>
+    `${roundToTenths(radius * Math.sin(angle))},${roundToTenths(-radius * Math.cos(angle))}`;
+  const arcCommand = `A${roundToTenths(radius)},${roundToTenths(radius)},0,0,1,`;
+  return `M${at(from)}${arcCommand}${at((from + to) / 2)}${arcCommand}${at(to)}`;
 }
 
-const tenths = (value: number): number => Math.round(value * 10) / 10;
+const roundToTenths = (value: number): number => Math.round(value * 10) / 10;

@@ -25,30 +25,37 @@ interface Obstacles {
 
 const MAX_LABELS = 6;
 /** Half the size of a glyph, including its border. */
-const GLYPH = 15;
+const GLYPH_HALF_SIZE = 15;
 
 export function placeRestingLabels(
   messages: readonly RestingMessage[],
   obstacles: Obstacles,
 ): ReadonlyMap<number, MessageLabelPlacement> {
   const { tokens, reach } = obstacles;
-  const at = messages.map(({ route, along }) => pointOnRoute(route, along));
-  const glyphs = at.map(({ x, y }) => ({ left: x - GLYPH, right: x + GLYPH, top: y - GLYPH, bottom: y + GLYPH }));
-  const taken: Box[] = [...obstacles.boxes, ...glyphs];
+  const glyphCenters = messages.map(({ route, along }) => pointOnRoute(route, along));
+  const glyphs = glyphCenters.map(({ x, y }) => ({
+    left: x - GLYPH_HALF_SIZE,
+    right: x + GLYPH_HALF_SIZE,
+    top: y - GLYPH_HALF_SIZE,
+    bottom: y + GLYPH_HALF_SIZE,
+  }));
+  const occupiedBoxes: Box[] = [...obstacles.boxes, ...glyphs];
   const lines = messages.flatMap(({ route }) => routeSegments(route));
   const isFree = (box: Box) =>
-    !taken.some((other) => boxesOverlap(box, other)) &&
+    !occupiedBoxes.some((other) => boxesOverlap(box, other)) &&
     tokens.every((token) => distanceToBox(token, box) >= reach) &&
     !lines.some(({ a, b }) => segmentMeetsBox(a, b, box, 1));
 
   const placements = new Map<number, MessageLabelPlacement>();
-  const groups = new Set<string>();
+  const labeledGroups = new Set<string>();
   for (const [i, { id, group, along, width }] of messages.entries()) {
-    if (placements.size >= MAX_LABELS || groups.has(group)) continue;
-    const spot = Object.values(messageLabelCandidates).find((spot) => isFree(messageLabelBox(at[i]!, spot, width)));
+    if (placements.size >= MAX_LABELS || labeledGroups.has(group)) continue;
+    const spot = Object.values(messageLabelCandidates).find((spot) =>
+      isFree(messageLabelBox(glyphCenters[i]!, spot, width)),
+    );
     if (!spot) continue;
-    groups.add(group);
-    taken.push(messageLabelBox(at[i]!, spot, width));
+    labeledGroups.add(group);
+    occupiedBoxes.push(messageLabelBox(glyphCenters[i]!, spot, width));
     placements.set(id, { ...spot, first: along, last: along });
   }
   return placements;

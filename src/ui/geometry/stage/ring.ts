@@ -14,9 +14,9 @@ export const TOKEN_CLEARANCE_RADII = 1.7;
 /** The grid starts below the run's title. A ring leaves that corner free anyway. */
 const CAPTION_HEIGHT = 62;
 /** The gap above the top token, which keeps its timer ring off the headline. The gap shrinks in a short view. */
-const ABOVE = 18;
-const ABOVE_FRACTION = 0.035;
-const BELOW = 4;
+const TOP_GAP = 18;
+const TOP_GAP_FRACTION = 0.035;
+const BOTTOM_GAP = 4;
 
 export interface RingLayout {
   readonly mode: 'ring' | 'tokens' | 'grid';
@@ -40,35 +40,36 @@ export function layOutRing(servers: number, frame: Box): RingLayout {
 
   // Fit the frame to the lowest server. With an odd number of servers, that server is above the bottom of the ellipse.
   const angles = range(servers).map((i) => (2 * Math.PI * i) / servers);
-  const lowest = servers < 2 ? 1 : mode === 'tokens' ? 1 : Math.max(...angles.map((angle) => -Math.cos(angle)));
-  const above = Math.min(ABOVE, height * ABOVE_FRACTION);
-  const usable = height - 2 * reach - above - BELOW;
-  const labels = mode === 'tokens' ? 12 : Math.min(162, Math.max(6, (width - 372) / 4));
-  const across = Math.max(radius, width / 2 - reach - labels);
-  const ry = Math.max(radius, usable / (1 + lowest));
-  const rx = Math.min(across, MAX_RING_ASPECT * ry);
-  const flattened = Math.min(ry, 1.15 * rx);
-  const slack = usable - flattened * (1 + lowest);
+  const lowestServerDepth =
+    servers < 2 ? 1 : mode === 'tokens' ? 1 : Math.max(...angles.map((angle) => -Math.cos(angle)));
+  const topGap = Math.min(TOP_GAP, height * TOP_GAP_FRACTION);
+  const usableHeight = height - 2 * reach - topGap - BOTTOM_GAP;
+  const labelMargin = mode === 'tokens' ? 12 : Math.min(162, Math.max(6, (width - 372) / 4));
+  const maxRx = Math.max(radius, width / 2 - reach - labelMargin);
+  const ry = Math.max(radius, usableHeight / (1 + lowestServerDepth));
+  const rx = Math.min(maxRx, MAX_RING_ASPECT * ry);
+  const limitedRy = Math.min(ry, 1.15 * rx);
+  const spareHeight = usableHeight - limitedRy * (1 + lowestServerDepth);
   const centre = {
     x: frame.left + width / 2,
-    y: frame.top + reach + above + flattened + slack / 2,
+    y: frame.top + reach + topGap + limitedRy + spareHeight / 2,
   };
   const at = (angle: number): Point => ({
     x: centre.x + rx * Math.sin(angle),
-    y: centre.y - flattened * Math.cos(angle),
+    y: centre.y - limitedRy * Math.cos(angle),
   });
-  const places = mode === 'tokens' ? equalSteps(servers, rx, flattened) : angles;
-  const positions = servers === 1 ? [{ x: centre.x, y: frame.top + height / 2 }] : places.map(at);
-  return { mode, radius, centre, rx, ry: flattened, positions: [centre, ...positions] };
+  const serverAngles = mode === 'tokens' ? equalSteps(servers, rx, limitedRy) : angles;
+  const positions = servers === 1 ? [{ x: centre.x, y: frame.top + height / 2 }] : serverAngles.map(at);
+  return { mode, radius, centre, rx, ry: limitedRy, positions: [centre, ...positions] };
 }
 
 function tokenRadius(servers: number, width: number, height: number): number {
   if (servers > 9) return Math.min(22, Math.max(11, (width + height) / (servers * 2.6)));
-  const room = Math.min(1, Math.max(0.62, Math.min(width / 900, height / 420)));
-  const full = servers <= 5 ? 33 : servers <= 7 ? 29 : 25;
+  const sizeFactor = Math.min(1, Math.max(0.62, Math.min(width / 900, height / 420)));
+  const fullRadius = servers <= 5 ? 33 : servers <= 7 ? 29 : 25;
   // Tokens stay large enough to tap in a narrow view, but shrink in a very short view so that they don't overlap.
-  const wanted = Math.max(servers <= 5 ? 25 : 17, Math.round(full * room));
-  return Math.min(wanted, Math.max(11, Math.round(4 + height / 12)));
+  const preferredRadius = Math.max(servers <= 5 ? 25 : 17, Math.round(fullRadius * sizeFactor));
+  return Math.min(preferredRadius, Math.max(11, Math.round(4 + height / 12)));
 }
 
 /** Returns the angles that divide the ellipse into arcs of equal length. */

@@ -28,9 +28,9 @@ test('shows a timer as full when it is reset, and empty at its deadline', () => 
 
 test('labels at most six messages, prefers votes to heartbeats, and labels a broadcast only once', () => {
   const heartbeat = (id: number, from: number) => ({ id, from, kind: 'heartbeat', deliverAt: id });
-  const many = Array.from({ length: 9 }, (_, i) => heartbeat(i + 1, i + 1));
+  const heartbeats = Array.from({ length: 9 }, (_, i) => heartbeat(i + 1, i + 1));
   const ids = chooseLabeledMessages([
-    ...many,
+    ...heartbeats,
     heartbeat(50, 1),
     { id: 99, from: 2, kind: 'voteGranted', deliverAt: 1000 },
   ]);

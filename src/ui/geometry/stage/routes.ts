@@ -15,42 +15,45 @@ export interface MessageRoute {
 }
 
 /**
- * Creates a straight route that stays `reach` pixels from each center. `aside` shifts it to its right, which separates
+ * Creates a straight route that stays `reach` pixels from each center. `sideOffset` shifts it to its right, which separates
  * a duplicate from the original.
  */
-export function createRoute(from: Point, to: Point, reach: number, aside = 0): MessageRoute {
-  const whole = distance(from, to);
+export function createRoute(from: Point, to: Point, reach: number, sideOffset = 0): MessageRoute {
+  const centerDistance = distance(from, to);
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
-  const start = pointBetween(from, to, Math.min(0.5, reach / Math.max(whole, 1)));
+  const start = pointBetween(from, to, Math.min(0.5, reach / Math.max(centerDistance, 1)));
   return {
-    from: { x: start.x - Math.sin(angle) * aside, y: start.y + Math.cos(angle) * aside },
-    length: Math.max(0, whole - 2 * reach),
+    from: { x: start.x - Math.sin(angle) * sideOffset, y: start.y + Math.cos(angle) * sideOffset },
+    length: Math.max(0, centerDistance - 2 * reach),
     angle,
   };
 }
 
-/** Trims a straight route by `first` pixels at its start and `last` pixels at its end. */
-export const shortenRoute = (route: MessageRoute, first: number, last: number): MessageRoute => ({
+/** Trims a straight route by `startTrim` pixels at its start and `endTrim` pixels at its end. */
+export const shortenRoute = (route: MessageRoute, startTrim: number, endTrim: number): MessageRoute => ({
   ...route,
-  from: pointOnRoute(route, first),
-  length: Math.max(0, route.length - first - last),
+  from: pointOnRoute(route, startTrim),
+  length: Math.max(0, route.length - startTrim - endTrim),
 });
 
 /** Returns how far a route is to the right of the straight line, at the given distance from its start. */
-export const routeOffsetAt = ({ bow }: MessageRoute, along: number): number =>
-  bow ? 4 * bow.height * (along / bow.span) * (1 - along / bow.span) : 0;
+export const routeOffsetAt = ({ bow }: MessageRoute, routeDistance: number): number =>
+  bow ? 4 * bow.height * (routeDistance / bow.span) * (1 - routeDistance / bow.span) : 0;
 
-export function pointOnRoute(route: MessageRoute, along: number): Point {
-  const [cos, sin, aside] = [Math.cos(route.angle), Math.sin(route.angle), routeOffsetAt(route, along)];
-  return { x: route.from.x + cos * along - sin * aside, y: route.from.y + sin * along + cos * aside };
+export function pointOnRoute(route: MessageRoute, routeDistance: number): Point {
+  const [cos, sin, sideOffset] = [Math.cos(route.angle), Math.sin(route.angle), routeOffsetAt(route, routeDistance)];
+  return {
+    x: route.from.x + cos * routeDistance - sin * sideOffset,
+    y: route.from.y + sin * routeDistance + cos * sideOffset,
+  };
 }
 
 /** Returns a route as SVG path data. Any part of a parabola is a quadratic Bézier curve. */
 export function routePath(route: MessageRoute): string {
   const [a, middle, b] = [route.from, pointOnRoute(route, route.length / 2), pointOnRoute(route, route.length)];
   if (!route.bow) return segmentsPath([{ a, b }]);
-  const pull = pointBetween(pointBetween(a, b, 0.5), middle, 2);
-  const [start, control, end] = [a, pull, b].map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`);
+  const controlPoint = pointBetween(pointBetween(a, b, 0.5), middle, 2);
+  const [start, control, end] = [a, controlPoint, b].map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`);
   return `M${start}Q${control} ${end}`;
 }
 
@@ -58,11 +61,11 @@ export function routePath(route: MessageRoute): string {
 export const localRoutePath = (route: MessageRoute): string => routePath({ ...route, from: { x: 0, y: 0 }, angle: 0 });
 
 /** The number of straight segments that approximate a curved route. */
-const PIECES = 24;
+const CURVE_SEGMENTS = 24;
 
 /** Splits a route into straight segments. A straight route has just one. */
 export function routeSegments(route: MessageRoute): readonly { readonly a: Point; readonly b: Point }[] {
-  const count = route.bow ? PIECES : 1;
+  const count = route.bow ? CURVE_SEGMENTS : 1;
   const at = (i: number) => pointOnRoute(route, (route.length * i) / count);
   return Array.from({ length: count }, (_, i) => ({ a: at(i), b: at(i + 1) }));
 }

@@ -13,7 +13,7 @@ import { placeServerLabels, type LabelSlot } from './server-labels.ts';
 import { BAND_WIDTH, separatingBand } from './partition.ts';
 import { layOutRing } from './ring.ts';
 
-const scenario: Box = { left: 20, top: 14, right: 220, bottom: 58 };
+const titleBox: Box = { left: 20, top: 14, right: 220, bottom: 58 };
 const stages = {
   desktop: { frame: { left: 0, top: 0, right: 1020, bottom: 520 }, scale: 1 },
   wide: { frame: { left: 0, top: 0, right: 1440, bottom: 640 }, scale: 1 },
@@ -31,7 +31,7 @@ function partitions(servers: number): number[][] {
       Array.from({ length: length + 1 }, (_, i) => ((start + i) % servers) + 1),
     ),
   ).flat();
-  return [[], ...arcs, [1, 3]].filter((inside) => inside.length < servers);
+  return [[], ...arcs, [1, 3]].filter((firstSideIds) => firstSideIds.length < servers);
 }
 
 /** Returns a role label's distance to the nearest other server, divided by its distance to its own server. */
@@ -51,33 +51,33 @@ describe.each(Object.entries(stages))('at %s size', { tags: ['slow'] }, (name, {
     const ids = Array.from({ length: servers }, (_, i) => i + 1);
     const isLarge = name !== 'phone';
     const tools: Box = { left: 20, top: frame.bottom - 52, right: 560, bottom: frame.bottom - 14 };
-    const fixed = isLarge ? [scenario, tools] : [];
+    const fixedBoxes = isLarge ? [titleBox, tools] : [];
     const ring = layOutRing(servers, { ...frame, bottom: frame.bottom - (isLarge ? 58 : 26) });
     const { positions, radius } = ring;
-    for (const inside of partitions(servers)) {
-      const one = ids.filter((id) => inside.includes(id)).map((id) => positions[id]!);
-      const other = ids.filter((id) => !inside.includes(id)).map((id) => positions[id]!);
-      const band = separatingBand(one, other, radius * 1.4 + BAND_WIDTH / 2, frame);
+    for (const firstSideIds of partitions(servers)) {
+      const firstSide = ids.filter((id) => firstSideIds.includes(id)).map((id) => positions[id]!);
+      const secondSide = ids.filter((id) => !firstSideIds.includes(id)).map((id) => positions[id]!);
+      const band = separatingBand(firstSide, secondSide, radius * 1.4 + BAND_WIDTH / 2, frame);
       const captions =
-        isLarge && inside.length > 0
+        isLarge && firstSideIds.length > 0
           ? placeCaptions({
-              sides: [one, other],
+              sides: [firstSide, secondSide],
               tokens: positions.slice(1),
               reach: radius * 1.7,
               frame,
-              obstacles: fixed,
+              obstacles: fixedBoxes,
               band,
               width: 210,
               height: 44,
             }).filter((box) => box !== null)
           : [];
-      const obstacles = [...fixed, ...captions];
+      const obstacles = [...fixedBoxes, ...captions];
       const slots = placeServerLabels({ ...ring, ids, frame, obstacles, band, scale, offLinks: !isLarge });
       for (const id of ids) {
         const slot = slots[id]!;
         // Every server gets at least a role label. A phone may omit a label that messages would otherwise cover.
-        if (isLarge || (servers <= 5 && inside.length === 0))
-          expect([inside, id, slot.lines]).not.toEqual([inside, id, 0]);
+        if (isLarge || (servers <= 5 && firstSideIds.length === 0))
+          expect([firstSideIds, id, slot.lines]).not.toEqual([firstSideIds, id, 0]);
         if (slot.lines === 0) continue;
         expect(boxContains(frame, slot)).toBe(true);
         for (const p of positions.slice(1)) expect(distanceToBox(p, slot)).toBeGreaterThan(radius * 1.6);
@@ -87,8 +87,8 @@ describe.each(Object.entries(stages))('at %s size', { tags: ['slow'] }, (name, {
             expect(segmentMeetsBox(pointBetween(positions[id]!, p, 0.1), p, slot, 11)).toBe(false);
         for (const box of obstacles) expect(boxesOverlap(slot, box)).toBe(false);
         if (band) expect(segmentMeetsBox(band.a, band.b, slot, BAND_WIDTH / 2)).toBe(false);
-        for (const next of ids.filter((i) => i > id && slots[i]!.lines > 0))
-          expect(boxesOverlap(slot, slots[next]!)).toBe(false);
+        for (const laterId of ids.filter((i) => i > id && slots[i]!.lines > 0))
+          expect(boxesOverlap(slot, slots[laterId]!)).toBe(false);
       }
     }
   });
@@ -101,7 +101,7 @@ test('gives five servers room for all three label lines on a desktop', () => {
     ...ring,
     ids: [1, 2, 3, 4, 5],
     frame,
-    obstacles: [scenario],
+    obstacles: [titleBox],
     band: null,
     scale: 1,
   });
@@ -113,8 +113,8 @@ test('keeps each label close to its own server in a cluster of 25', () => {
   const ring = layOutRing(25, { ...frame, bottom: 582 });
   for (let id = 1; id <= 23; id++) {
     const ids = [id, id + 1, id + 2];
-    const slots = placeServerLabels({ ...ring, ids, frame, obstacles: [scenario], band: null, scale: 1 });
-    for (const one of ids.filter((i) => slots[i]!.lines > 0))
-      expect(distanceRatio(ring.positions, one, slots[one]!)).toBeGreaterThan(0.8);
+    const slots = placeServerLabels({ ...ring, ids, frame, obstacles: [titleBox], band: null, scale: 1 });
+    for (const labeledId of ids.filter((i) => slots[i]!.lines > 0))
+      expect(distanceRatio(ring.positions, labeledId, slots[labeledId]!)).toBeGreaterThan(0.8);
   }
 });

@@ -77,26 +77,31 @@ const SHORT_LABEL = 60;
 /**
  * A label is clear of messages if its squared distance from the center, relative to the ring's radius, exceeds this.
  */
-const OUTSIDE = 0.8;
+const OUTSIDE_RING_THRESHOLD = 0.8;
 /** The search budget. It is enough to solve nine servers, but too small to cause a noticeable delay. */
 const MAX_TRIALS = 3000;
 
 /** Returns the slots, indexed by server id. A server that needs no label or has no room gets a slot with 0 lines. */
 export function placeServerLabels(problem: LabelProblem): LabelSlot[] {
   const slots = problem.positions.map(() => NO_SLOT);
-  const common = CLOSE_ATTEMPTS.findIndex((attempt) => placeAll(problem, attempt, slots));
-  const distant = common < 0 ? placeSmallest(problem, slots) : [];
+  const sharedAttemptIndex = CLOSE_ATTEMPTS.findIndex((attempt) => placeAll(problem, attempt, slots));
+  const distantIds = sharedAttemptIndex < 0 ? placeSmallest(problem, slots) : [];
   // An individual server may have room for a larger slot than the size that fits all servers.
   for (const id of problem.ids) {
-    const now = slots[id]!;
-    const better = common >= 0 ? CLOSE_ATTEMPTS.slice(0, common) : distant.includes(id) ? ATTEMPTS : CLOSE_ATTEMPTS;
-    slots[id] = firstFree(problem, id, better, slots, (slot) => boxesOverlap(slot, now)) ?? now;
+    const currentSlot = slots[id]!;
+    const betterAttempts =
+      sharedAttemptIndex >= 0
+        ? CLOSE_ATTEMPTS.slice(0, sharedAttemptIndex)
+        : distantIds.includes(id)
+          ? ATTEMPTS
+          : CLOSE_ATTEMPTS;
+    slots[id] = firstFree(problem, id, betterAttempts, slots, (slot) => boxesOverlap(slot, currentSlot)) ?? currentSlot;
   }
   const { fences = [], fenceReach = 0 } = problem;
   const isClear = (slot: LabelSlot) => fences.every(({ a, b }) => segmentDistanceToBox(a, b, slot) >= fenceReach);
-  const outside = ATTEMPTS.filter(({ where }) => where !== 'anywhere');
+  const outsideAttempts = ATTEMPTS.filter(({ where }) => where !== 'anywhere');
   for (const id of problem.ids) {
-    if (!isClear(slots[id]!)) slots[id] = firstFree(problem, id, outside, slots, isClear) ?? slots[id]!;
+    if (!isClear(slots[id]!)) slots[id] = firstFree(problem, id, outsideAttempts, slots, isClear) ?? slots[id]!;
   }
   return slots;
 }
@@ -127,17 +132,17 @@ const CLOSE_ATTEMPTS = ATTEMPTS.filter(({ where }) => isClose(where));
  * crowds out another, and returns the servers that still have no nearby slot.
  */
 function placeSmallest(problem: LabelProblem, slots: LabelSlot[]): readonly number[] {
-  const least = ATTEMPTS.filter(({ size }) => size === sizes.at(-1));
-  const close = least.filter(({ where }) => isClose(where));
-  if (!least.some((attempt) => !close.includes(attempt) && placeAll(problem, attempt, slots)))
-    for (const id of problem.ids) slots[id] = firstFree(problem, id, least, slots) ?? NO_SLOT;
-  const distant: number[] = [];
+  const smallestAttempts = ATTEMPTS.filter(({ size }) => size === sizes.at(-1));
+  const closeAttempts = smallestAttempts.filter(({ where }) => isClose(where));
+  if (!smallestAttempts.some((attempt) => !closeAttempts.includes(attempt) && placeAll(problem, attempt, slots)))
+    for (const id of problem.ids) slots[id] = firstFree(problem, id, smallestAttempts, slots) ?? NO_SLOT;
+  const distantIds: number[] = [];
   for (const id of problem.ids) {
-    const slot = firstFree(problem, id, close, slots);
+    const slot = firstFree(problem, id, closeAttempts, slots);
     if (slot) slots[id] = slot;
-    else distant.push(id);
+    else distantIds.push(id);
   }
-  return distant;
+  return distantIds;
 }
 
 /**
@@ -163,13 +168,13 @@ function placeAll(problem: LabelProblem, attempt: Attempt, slots: LabelSlot[]): 
 function firstFree(
   problem: LabelProblem,
   id: number,
-  among: readonly Attempt[],
+  attempts: readonly Attempt[],
   slots: readonly LabelSlot[],
-  wanted: (slot: LabelSlot) => boolean = () => true,
+  isAcceptable: (slot: LabelSlot) => boolean = () => true,
 ): LabelSlot | null {
-  for (const attempt of among)
+  for (const attempt of attempts)
     for (const slot of candidates(problem, id, attempt))
-      if (wanted(slot) && isFree(problem, id, slot, slots)) return slot;
+      if (isAcceptable(slot) && isFree(problem, id, slot, slots)) return slot;
   return null;
 }
 
@@ -187,16 +192,16 @@ function isFree(problem: LabelProblem, id: number, slot: LabelSlot, slots: reado
 
 /** Whether a reader would associate the slot with this server, because no other server is clearly closer to it. */
 function looksAttached(positions: readonly Point[], id: number, slot: LabelSlot): boolean {
-  const filled = filledPart(slot);
-  const own = distanceToBox(positions[id]!, filled);
-  return positions.every((p, other) => other === 0 || other === id || distanceToBox(p, filled) > own * 0.8);
+  const filledBox = filledPart(slot);
+  const ownDistance = distanceToBox(positions[id]!, filledBox);
+  return positions.every((p, other) => other === 0 || other === id || distanceToBox(p, filledBox) > ownDistance * 0.8);
 }
 
 /** Returns the part of a slot that even a short label fills. */
 function filledPart({ left, right, top, bottom, anchor }: LabelSlot): Box {
-  const spare = Math.max(0, right - left - SHORT_LABEL);
-  const before = anchor === 'start' ? 0 : anchor === 'end' ? spare : spare / 2;
-  return { left: left + before, right: right - spare + before, top, bottom };
+  const spareWidth = Math.max(0, right - left - SHORT_LABEL);
+  const leftInset = anchor === 'start' ? 0 : anchor === 'end' ? spareWidth : spareWidth / 2;
+  return { left: left + leftInset, right: right - spareWidth + leftInset, top, bottom };
 }
 
 function candidates(problem: LabelProblem, id: number, { size, where }: Attempt): LabelSlot[] {
@@ -204,26 +209,26 @@ function candidates(problem: LabelProblem, id: number, { size, where }: Attempt)
   const p = problem.positions[id]!;
   const [width, height] = [size.width * scale, size.height * scale];
   const reach = radius * TOKEN_CLEARANCE_RADII + GAP;
-  const away = Math.hypot(p.x - centre.x, p.y - centre.y) || 1;
-  const [ux, uy] = [(p.x - centre.x) / away, (p.y - centre.y) / away];
+  const centerDistance = Math.hypot(p.x - centre.x, p.y - centre.y) || 1;
+  const [ux, uy] = [(p.x - centre.x) / centerDistance, (p.y - centre.y) / centerDistance];
   // Next to a token, the first two lines are centered vertically on the token.
-  const level = p.y - 21 * scale;
+  const alignedTop = p.y - 21 * scale;
   const steps = isClose(where) ? [0, 0.5, 1] : [0, 0.5, 1, 1.5, 2];
   const shifts = steps.flatMap((step) => (step === 0 ? [0] : uy < 0 ? [-step, step] : [step, -step]));
 
-  const beside = (right: boolean): LabelSlot[] =>
+  const slotsBeside = (right: boolean): LabelSlot[] =>
     shifts.map((shift) => {
-      const top = level + shift * radius;
+      const top = alignedTop + shift * radius;
       const left = right ? p.x + reach : p.x - reach - width;
       return slot(left, top, right ? 'start' : 'end');
     });
   // Text fills a slot from the top. Above a token, an empty third line would leave a gap between the text and the
   // token.
-  const floats = (below: boolean, shift: number) =>
+  const looksDetached = (below: boolean, shift: number) =>
     Math.abs(shift * width) > reach * 0.7 || (!below && size.lines === 3);
-  const over = (below: boolean): LabelSlot[] =>
+  const slotsAboveOrBelow = (below: boolean): LabelSlot[] =>
     [0, -0.2, 0.2, -0.35, 0.35, -0.7, 0.7]
-      .filter((shift) => !isClose(where) || !floats(below, shift))
+      .filter((shift) => !isClose(where) || !looksDetached(below, shift))
       .map((shift) => slot(p.x - width / 2 + shift * width, below ? p.y + reach : p.y - reach - height, 'middle'));
   const slot = (left: number, top: number, anchor: LabelSlot['anchor']): LabelSlot => ({
     left,
@@ -240,13 +245,19 @@ function candidates(problem: LabelProblem, id: number, { size, where }: Attempt)
 
   const right = ux > -0.3;
   if (where === 'beside')
-    return [...beside(right), ...(Math.abs(ux) <= 0.3 ? beside(!right) : [])].filter((slot) => isClear(slot));
+    return [...slotsBeside(right), ...(Math.abs(ux) <= 0.3 ? slotsBeside(!right) : [])].filter((slot) => isClear(slot));
   // Prefer positions that don't touch a link.
-  const near = beside(right).filter((slot) => isClear(slot, 0));
-  const outward = [...near, ...beside(right), ...(Math.abs(ux) <= 0.3 ? beside(!right) : []), ...over(uy > 0)];
-  const around = where === 'outward' ? outward : [...outward, ...beside(!right), ...over(uy <= 0)];
-  const all = offLinks ? around.filter((slot) => isClear(slot)) : around;
+  const slotsOffLinks = slotsBeside(right).filter((slot) => isClear(slot, 0));
+  const outwardSlots = [
+    ...slotsOffLinks,
+    ...slotsBeside(right),
+    ...(Math.abs(ux) <= 0.3 ? slotsBeside(!right) : []),
+    ...slotsAboveOrBelow(uy > 0),
+  ];
+  const surroundingSlots =
+    where === 'outward' ? outwardSlots : [...outwardSlots, ...slotsBeside(!right), ...slotsAboveOrBelow(uy <= 0)];
+  const allowedSlots = offLinks ? surroundingSlots.filter((slot) => isClear(slot)) : surroundingSlots;
   const beyondRing = ({ left, right, top, bottom }: LabelSlot) =>
-    (((left + right) / 2 - centre.x) / rx) ** 2 + (((top + bottom) / 2 - centre.y) / ry) ** 2 > OUTSIDE;
-  return where === 'anywhere' ? all : all.filter(beyondRing);
+    (((left + right) / 2 - centre.x) / rx) ** 2 + (((top + bottom) / 2 - centre.y) / ry) ** 2 > OUTSIDE_RING_THRESHOLD;
+  return where === 'anywhere' ? allowedSlots : allowedSlots.filter(beyondRing);
 }

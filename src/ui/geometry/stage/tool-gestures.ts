@@ -35,26 +35,26 @@ const MAX_BEND = 0.15;
  */
 export function partitionFromGesture(stroke: readonly Point[], { positions, radius, frame }: Servers): DrawnPartition {
   const ids = range(1, positions.length);
-  const drawn = (outline: readonly Point[], inside: (p: Point) => boolean): DrawnPartition => {
-    const servers = ids.filter((id) => inside(positions[id]!));
+  const toPartition = (outline: readonly Point[], isInside: (p: Point) => boolean): DrawnPartition => {
+    const servers = ids.filter((id) => isInside(positions[id]!));
     return { outline, servers: servers.length < ids.length ? servers : [] };
   };
   const [a, b] = [stroke[0], stroke.at(-1)];
   // A stroke this short is probably accidental.
   if (!a || !b || stroke.every((p) => distance(a, p) < 2 * radius)) return { outline: stroke, servers: [] };
   if (!isStraight(stroke, a, b)) {
-    const loop = stroke.map(pair);
-    return drawn(stroke, (p) => polygonContains(loop, pair(p)));
+    const loop = stroke.map(toTuple);
+    return toPartition(stroke, (p) => polygonContains(loop, toTuple(p)));
   }
-  const isUnder = (p: Point) => distanceToSegment(p, a, b) < radius;
-  if (ids.some((id) => isUnder(positions[id]!))) {
+  const isUnderStroke = (p: Point) => distanceToSegment(p, a, b) < radius;
+  if (ids.some((id) => isUnderStroke(positions[id]!))) {
     const box = boxBetween(a, b);
-    return drawn(cornersOf(box), (p) => isUnder(p) || distanceToBox(p, box) === 0);
+    return toPartition(cornersOf(box), (p) => isUnderStroke(p) || distanceToBox(p, box) === 0);
   }
-  return drawn(extendToFrame(a, b, frame), isOnSmallerSide(a, b, positions.slice(1)));
+  return toPartition(extendToFrame(a, b, frame), isOnSmallerSide(a, b, positions.slice(1)));
 }
 
-const pair = ({ x, y }: Point): [number, number] => [x, y];
+const toTuple = ({ x, y }: Point): [number, number] => [x, y];
 
 const isStraight = (stroke: readonly Point[], a: Point, b: Point): boolean =>
   stroke.every((p) => distanceToSegment(p, a, b) <= MAX_BEND * distance(a, b));
@@ -75,8 +75,8 @@ const cornersOf = ({ left, right, top, bottom }: Box): Point[] => [
 ];
 
 function extendToFrame(a: Point, b: Point, frame: Box): Point[] {
-  const far = (frame.right - frame.left + frame.bottom - frame.top) / distance(a, b);
-  const line = clipSegment(pointBetween(a, b, -far), pointBetween(a, b, 1 + far), frame);
+  const extension = (frame.right - frame.left + frame.bottom - frame.top) / distance(a, b);
+  const line = clipSegment(pointBetween(a, b, -extension), pointBetween(a, b, 1 + extension), frame);
   return [line.a, line.b];
 }
 
@@ -85,11 +85,11 @@ function extendToFrame(a: Point, b: Point, frame: Box): Point[] {
  * any two servers.
  */
 function isOnSmallerSide(a: Point, b: Point, tokens: readonly Point[]): (p: Point) => boolean {
-  const one = tokens.filter((p) => sideOfLine(a, b, p) > 0);
-  const other = tokens.filter((p) => !one.includes(p));
-  const splitsCluster = one.some((p) => other.some((q) => segmentsCross(a, b, p, q)));
-  const smaller = one.length <= other.length ? one : other;
-  return (p) => splitsCluster && smaller.includes(p);
+  const firstSide = tokens.filter((p) => sideOfLine(a, b, p) > 0);
+  const secondSide = tokens.filter((p) => !firstSide.includes(p));
+  const splitsCluster = firstSide.some((p) => secondSide.some((q) => segmentsCross(a, b, p, q)));
+  const smallerSide = firstSide.length <= secondSide.length ? firstSide : secondSide;
+  return (p) => splitsCluster && smallerSide.includes(p);
 }
 
 /** Returns the ids of the links that a stroke crosses. */

@@ -15,12 +15,14 @@ test('timeAt is the inverse of xOfTime', () => {
 });
 
 test('panning stops at the limits', () => {
-  expect([-1e9, 20_000, 1e9].map((by) => panOrigin(origin, by, limits))).toEqual([0, 520_000, 900_000]);
+  expect([-1e9, 20_000, 1e9].map((offset) => panOrigin(origin, offset, limits))).toEqual([0, 520_000, 900_000]);
 });
 
 test('zooming keeps the time under the pointer in place', () => {
-  const closer = { ...axis, scale: 0.04, nowX: 800 };
-  expect(timeAt(150, zoomOrigin(origin, 150, axis, closer, limits), closer)).toBeCloseTo(timeAt(150, origin, axis));
+  const zoomedAxis = { ...axis, scale: 0.04, nowX: 800 };
+  expect(timeAt(150, zoomOrigin(origin, 150, axis, zoomedAxis, limits), zoomedAxis)).toBeCloseTo(
+    timeAt(150, origin, axis),
+  );
 });
 
 test('zooming out stops at the limits', () => {

@@ -24,8 +24,8 @@ export const xOfTime = (at: Micros, origin: Micros, { nowX, scale }: AxisScale):
 export const leftEdge = (origin: Micros, axis: AxisScale): Micros => timeAt(0, origin, axis);
 export const rightEdge = (origin: Micros, axis: AxisScale): Micros => timeAt(axis.width, origin, axis);
 
-export const panOrigin = (origin: Micros, by: Micros, { min, max }: OriginLimits): Micros =>
-  Math.max(min, Math.min(max, origin + by));
+export const panOrigin = (origin: Micros, offset: Micros, { min, max }: OriginLimits): Micros =>
+  Math.max(min, Math.min(max, origin + offset));
 
 /** The origin after a change of scale. The time at `x` stays in place, as far as the limits allow. */
 export const zoomOrigin = (origin: Micros, x: number, from: AxisScale, to: AxisScale, limits: OriginLimits): Micros =>

@@ -19,16 +19,16 @@ const CROSSING_TIME = 3_500_000;
  * so that small changes in speed don't make the timeline jump.
  */
 export function windowStep(speed: number, currentStep: number | null): number {
-  const wanted = CROSSING_TIME * speed;
+  const idealWidth = CROSSING_TIME * speed;
   const currentWidth = currentStep === null ? undefined : WINDOW_STEPS[currentStep];
   if (
     currentWidth !== undefined &&
     currentStep! >= DEFAULT_WINDOW_STEP &&
-    wanted <= currentWidth * 2.1 &&
-    (wanted >= currentWidth / 3 || currentStep === DEFAULT_WINDOW_STEP)
+    idealWidth <= currentWidth * 2.1 &&
+    (idealWidth >= currentWidth / 3 || currentStep === DEFAULT_WINDOW_STEP)
   )
     return currentStep!;
-  return nearestStep(WINDOW_STEPS, Math.log(wanted), DEFAULT_WINDOW_STEP);
+  return nearestStep(WINDOW_STEPS, Math.log(idealWidth), DEFAULT_WINDOW_STEP);
 }
 
 /** Compares widths on a logarithmic scale, so that double and half are equally far away. */

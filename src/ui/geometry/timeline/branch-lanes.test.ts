@@ -12,8 +12,8 @@ const branch = (id: number, parent: number, fork: number, end: number): BranchIn
   leader: null,
 });
 const visibleRange = { base: 100, scale: 1, minX: -2000, maxX: 2000 };
-const three = [branch(1, 0, 0, 1000), branch(2, 1, 400, 900), branch(3, 2, 600, 605)];
-const lanes = layOutBranchLanes(three, 28, visibleRange);
+const branches = [branch(1, 0, 0, 1000), branch(2, 1, 400, 900), branch(3, 2, 600, 605)];
+const lanes = layOutBranchLanes(branches, 28, visibleRange);
 
 test('draws the first branch as a straight line from the start of the run', () =>
   expect(lanes[0]).toMatchObject({ y: 14, line: 'M-100,14L900,14', fork: null, commandX: null, endX: 900 }));
@@ -33,7 +33,7 @@ test('draws a branch without a fork if its parent was removed', () =>
   expect(layOutBranchLanes([branch(4, 9, 50, 100)], 28, visibleRange)[0]!.fork).toBeNull());
 
 test('clips the lines to the visible range', () => {
-  const [first, second, third] = layOutBranchLanes(three, 28, { ...visibleRange, minX: 350, maxX: 450 });
+  const [first, second, third] = layOutBranchLanes(branches, 28, { ...visibleRange, minX: 350, maxX: 450 });
   expect(first!.line).toBe('M350,14L450,14');
   // The fork is out of view on the left, so the line is straight.
   expect(second).toMatchObject({ line: 'M350,42L450,42', fork: null, endX: null });

@@ -23,7 +23,7 @@ export interface BranchLane {
 }
 
 /** The horizontal distances from the fork to the end of the curve, and to the command's mark. */
-const BEND = 22;
+const CURVE_WIDTH = 22;
 const COMMAND_OFFSET = 30;
 
 /**
@@ -35,29 +35,29 @@ export function layOutBranchLanes(
   height: number,
   { base, scale, minX, maxX }: { base: Micros; scale: number; minX: number; maxX: number },
 ): readonly BranchLane[] {
-  const middle = (i: number) => (i + 0.5) * height;
+  const laneY = (i: number) => (i + 0.5) * height;
   const ifVisible = (x: number) => (x >= minX && x <= maxX ? x : null);
   return branches.map(({ id, parent, fork: { now: forkAt }, end, leader }, i) => {
-    const y = middle(i);
+    const y = laneY(i);
     const parentIndex = branches.findIndex((other) => other.id === parent);
-    const start = (forkAt - base) * scale;
-    const parentY = parentIndex < 0 ? null : middle(parentIndex);
-    const stop = Math.max((end.now - base) * scale, parentY === null ? start : start + COMMAND_OFFSET);
-    const isBent = parentY !== null && start >= minX;
-    const [from, to] = [Math.max(start, minX), Math.min(stop, maxX)];
+    const startX = (forkAt - base) * scale;
+    const parentY = parentIndex < 0 ? null : laneY(parentIndex);
+    const stopX = Math.max((end.now - base) * scale, parentY === null ? startX : startX + COMMAND_OFFSET);
+    const isBent = parentY !== null && startX >= minX;
+    const [from, to] = [Math.max(startX, minX), Math.min(stopX, maxX)];
     return {
       id,
       y,
-      line: to <= from ? '' : isBent ? curved(from, parentY, y, to) : straight(from, to, y),
-      fork: isBent && start <= maxX ? { x: start, y: parentY } : null,
-      commandX: parentY === null ? null : ifVisible(start + COMMAND_OFFSET),
+      line: to <= from ? '' : isBent ? curvedPath(from, parentY, y, to) : straightPath(from, to, y),
+      fork: isBent && startX <= maxX ? { x: startX, y: parentY } : null,
+      commandX: parentY === null ? null : ifVisible(startX + COMMAND_OFFSET),
       leaderX: leader && ifVisible((leader.at - base) * scale),
-      endX: ifVisible(stop),
+      endX: ifVisible(stopX),
     };
   });
 }
 
-function straight(from: number, to: number, y: number): string {
+function straightPath(from: number, to: number, y: number): string {
   const path = newPath();
   path.moveTo(from, y);
   path.lineTo(to, y);
@@ -65,10 +65,10 @@ function straight(from: number, to: number, y: number): string {
 }
 
 /** Returns a line that curves from the parent's lane into the branch's own lane. */
-function curved(from: number, parentY: number, y: number, to: number): string {
+function curvedPath(from: number, parentY: number, y: number, to: number): string {
   const path = newPath();
   path.moveTo(from, parentY);
-  path.bezierCurveTo(from + BEND * 0.6, parentY, from + BEND * 0.25, y, from + BEND, y);
-  path.lineTo(Math.max(to, from + BEND), y);
+  path.bezierCurveTo(from + CURVE_WIDTH * 0.6, parentY, from + CURVE_WIDTH * 0.25, y, from + CURVE_WIDTH, y);
+  path.lineTo(Math.max(to, from + CURVE_WIDTH), y);
   return path.toString();
 }

@@ -4,19 +4,19 @@ import { rowLayout } from '../row-layout.ts';
 
 const AREA = { base: 0, scale: 1, width: 600, now: 600, playing: true, row: 36 };
 
-const barFor = (from: number, to: number, number = 0): LabeledClientBar => ({
+const barFor = (from: number, to: number, conflictNumber = 0): LabeledClientBar => ({
   bar: { id: from, outcome: 'done', from, to },
   texts: ['reads x=1'],
-  number,
+  number: conflictNumber,
 });
 
 test('splits a row into lanes only where bars overlap in time', () => {
-  const [long, first, second, later] = placeClientBars(
+  const [longBar, firstShortBar, secondShortBar, laterBar] = placeClientBars(
     [barFor(0, 300), barFor(10, 50), barFor(60, 90), barFor(300, 400)],
     AREA,
   );
-  expect(long!.y + long!.height / 2).toBeLessThan(first!.y - first!.height / 2);
-  expect([second!.y, later!.y]).toEqual([first!.y, 18]);
+  expect(longBar!.y + longBar!.height / 2).toBeLessThan(firstShortBar!.y - firstShortBar!.height / 2);
+  expect([secondShortBar!.y, laterBar!.y]).toEqual([firstShortBar!.y, 18]);
 });
 
 test('places a label inside its bar if it fits, and otherwise before or after it', () => {
@@ -29,24 +29,28 @@ test('places a label inside its bar if it fits, and otherwise before or after it
 });
 
 test('gives the only free label position to the bar that is part of a conflict', () => {
-  const labeled = (number: number) =>
-    placeClientBars([barFor(0, 20), barFor(120, 140, number)], { ...AREA, now: 140 }).map(
+  const whichAreLabeled = (conflictNumber: number) =>
+    placeClientBars([barFor(0, 20), barFor(120, 140, conflictNumber)], { ...AREA, now: 140 }).map(
       ({ label }) => label !== null,
     );
-  expect([labeled(0), labeled(1)]).toEqual([
+  expect([whichAreLabeled(0), whichAreLabeled(1)]).toEqual([
     [true, false],
     [false, true],
   ]);
 });
 
 test('extends a pending bar past the playhead during playback, and keeps its label in view', () => {
-  const [waiting] = placeClientBars([barFor(-1e9, Infinity)], AREA);
-  expect(waiting).toMatchObject({ left: -2000, right: 2600, label: { x: 5 } });
+  const [pendingBar] = placeClientBars([barFor(-1e9, Infinity)], AREA);
+  expect(pendingBar).toMatchObject({ left: -2000, right: 2600, label: { x: 5 } });
 });
 
 test('ends a pending bar at the playhead while paused, and allows a label after it', () => {
-  const [, waiting] = placeClientBars([barFor(0, 280), barFor(290, Infinity)], { ...AREA, now: 300, playing: false });
-  expect(waiting).toMatchObject({ right: 300, label: { x: 305 } });
+  const [, pendingBar] = placeClientBars([barFor(0, 280), barFor(290, Infinity)], {
+    ...AREA,
+    now: 300,
+    playing: false,
+  });
+  expect(pendingBar).toMatchObject({ right: 300, label: { x: 305 } });
 });
 
 test('shows the selected client, then conflicting clients, then neighbors if not all clients fit', () => {
@@ -63,6 +67,8 @@ test('makes room for two clients by shrinking the server rows on a desktop', () 
 });
 
 test('keeps labels clear of the covered left edge, where a half-hidden read would look like a write', () => {
-  const anchors = [0, 120].map((covered) => placeClientBars([barFor(150, 160)], AREA, covered)[0]!.label?.anchor);
+  const anchors = [0, 120].map(
+    (coveredWidth) => placeClientBars([barFor(150, 160)], AREA, coveredWidth)[0]!.label?.anchor,
+  );
   expect(anchors).toEqual(['end', 'start']);
 });

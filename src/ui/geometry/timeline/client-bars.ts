@@ -57,19 +57,20 @@ const MAX_HEIGHT = 24;
 const MIN_WIDTH = 3;
 const GAP = 5;
 /** The gap between a label and another bar. It is larger than the gap to the label's own bar. */
-const APART = 12;
+const OTHER_BAR_GAP = 12;
 /**
  * Bars are clipped this many pixels outside the view, which is more than can scroll into view before the next layout.
  */
-const OUTSIDE = 2000;
+const CLIP_MARGIN = 2000;
 
-/** Places the bars, which must be sorted by start time. No label goes in the first `covered` pixels. */
+/** Places the bars, which must be sorted by start time. No label goes in the first `coveredWidth` pixels. */
 export function placeClientBars<B extends ClientBarSpan>(
   bars: readonly LabeledClientBar<B>[],
   area: ClientBarArea,
-  covered = 0,
+  coveredWidth = 0,
 ): PlacedClientBar<B>[] {
-  const x = (at: Micros): number => Math.max(-OUTSIDE, Math.min(area.width + OUTSIDE, (at - area.base) * area.scale));
+  const x = (at: Micros): number =>
+    Math.max(-CLIP_MARGIN, Math.min(area.width + CLIP_MARGIN, (at - area.base) * area.scale));
   const placed = groupOverlapping(bars).flatMap((lanes) => {
     const pitch = (area.row - 2) / lanes.length;
     const height = lanes.length === 1 ? Math.min(MAX_HEIGHT, pitch - 4) : Math.min(MAX_HEIGHT, 0.88 * pitch);
@@ -85,9 +86,9 @@ export function placeClientBars<B extends ClientBarSpan>(
     );
   });
   const nowLine = { left: x(area.now), right: x(area.now), y: area.row / 2, height: area.row };
-  const edge = area.playing ? Math.min(area.width, nowLine.left) : area.width;
-  const cover = covered > 0 ? [{ ...nowLine, left: -2 * OUTSIDE, right: covered }] : [];
-  return withLabels(placed, [nowLine, ...cover], edge).sort((a, b) => a.bar.id - b.bar.id);
+  const rightLimit = area.playing ? Math.min(area.width, nowLine.left) : area.width;
+  const coveredSpans = coveredWidth > 0 ? [{ ...nowLine, left: -2 * CLIP_MARGIN, right: coveredWidth }] : [];
+  return withLabels(placed, [nowLine, ...coveredSpans], rightLimit).sort((a, b) => a.bar.id - b.bar.id);
 }
 
 /** Groups the bars that overlap in time, and splits each group into as few lanes as possible. */
@@ -96,9 +97,9 @@ function groupOverlapping<B extends ClientBarSpan>(bars: readonly LabeledClientB
   for (const item of bars) {
     const isFree = (lane: readonly LabeledClientBar[]): boolean => lane.at(-1)!.bar.to <= item.bar.from;
     const lanes = groups.at(-1) ?? [];
-    const free = lanes.find(isFree);
+    const freeLane = lanes.find(isFree);
     if (lanes.every(isFree)) groups.push([[item]]);
-    else if (free) free.push(item);
+    else if (freeLane) freeLane.push(item);
     else lanes.push([item]);
   }
   return groups;
@@ -110,13 +111,13 @@ type Span = Pick<PlacedClientBar, 'left' | 'right' | 'y' | 'height'>;
 function withLabels<B extends ClientBarSpan>(
   bars: readonly PlacedClientBar<B>[],
   others: readonly Span[],
-  edge: number,
+  rightLimit: number,
 ): PlacedClientBar<B>[] {
-  const taken: Span[] = [...others, ...bars.map(reachOf)];
+  const taken: Span[] = [...others, ...bars.map(extentOf)];
   return bars
     .toSorted((a, b) => b.number - a.number)
     .map((bar) => {
-      const label = labelOf(bar, taken, edge);
+      const label = labelOf(bar, taken, rightLimit);
       if (label === null) return bar;
       const width = textWidth(label.text, BAR_FONT_SIZE, true);
       const left = label.anchor === 'end' ? label.x - width : label.x;
@@ -125,7 +126,7 @@ function withLabels<B extends ClientBarSpan>(
     });
 }
 
-const reachOf = ({ bar, number, badge, left, right, y, height }: PlacedClientBar): Span => ({
+const extentOf = ({ bar, number, badge, left, right, y, height }: PlacedClientBar): Span => ({
   left: number > 0 ? Math.min(left, badge - BAR_BADGE_SIZE / 2) : left,
   right: bar.outcome === 'unknown' ? right + BAR_ARROW_WIDTH : right,
   y,
@@ -136,30 +137,37 @@ const reachOf = ({ bar, number, badge, left, right, y, height }: PlacedClientBar
  * Places a label inside its bar and clear of the linearization point, or otherwise before or after the bar. A bar that
  * is part of the conflict prefers any position where its full text fits.
  */
-function labelOf(bar: PlacedClientBar, taken: readonly Span[], edge: number): Label | null {
-  if (bar.height < BAR_FONT_SIZE - 3 || bar.right < 0 || bar.left > edge) return null;
-  const own = reachOf(bar);
-  const beside = taken.filter(({ y, height }) => Math.abs(y - bar.y) < (height + bar.height) / 2);
-  const before = Math.max(0, ...beside.filter(({ left }) => left < own.left).map(({ right }) => right + APART));
-  const after = Math.min(edge, ...beside.filter(({ right }) => right > own.right).map(({ left }) => left - APART));
-  const [first, last] = [Math.max(0, bar.left) + GAP, Math.min(edge, bar.right) - 2];
-  const [mark, reach] = bar.number > 0 ? [bar.badge, BAR_BADGE_SIZE / 2 + 3] : [bar.point ?? Infinity, 4];
-  const inside = [
-    [first, Math.min(last, mark - reach), 'start'],
-    [Math.max(first, mark + reach), last, 'start'],
+function labelOf(bar: PlacedClientBar, taken: readonly Span[], rightLimit: number): Label | null {
+  if (bar.height < BAR_FONT_SIZE - 3 || bar.right < 0 || bar.left > rightLimit) return null;
+  const ownExtent = extentOf(bar);
+  const spansInLane = taken.filter(({ y, height }) => Math.abs(y - bar.y) < (height + bar.height) / 2);
+  const freeLeft = Math.max(
+    0,
+    ...spansInLane.filter(({ left }) => left < ownExtent.left).map(({ right }) => right + OTHER_BAR_GAP),
+  );
+  const freeRight = Math.min(
+    rightLimit,
+    ...spansInLane.filter(({ right }) => right > ownExtent.right).map(({ left }) => left - OTHER_BAR_GAP),
+  );
+  const [innerLeft, innerRight] = [Math.max(0, bar.left) + GAP, Math.min(rightLimit, bar.right) - 2];
+  const [markX, markRadius] = bar.number > 0 ? [bar.badge, BAR_BADGE_SIZE / 2 + 3] : [bar.point ?? Infinity, 4];
+  const insidePositions = [
+    [innerLeft, Math.min(innerRight, markX - markRadius), 'start'],
+    [Math.max(innerLeft, markX + markRadius), innerRight, 'start'],
   ] as const;
-  const outside = [
-    [before, own.left - GAP, 'end'],
-    [own.right + GAP, after, 'start'],
+  const outsidePositions = [
+    [freeLeft, ownExtent.left - GAP, 'end'],
+    [ownExtent.right + GAP, freeRight, 'start'],
   ] as const;
   // A label would overflow a bar in a thin lane, so try the outside positions first.
-  const positions = bar.height > BAR_FONT_SIZE ? [...inside, ...outside] : [...outside, ...inside];
+  const positions =
+    bar.height > BAR_FONT_SIZE ? [...insidePositions, ...outsidePositions] : [...outsidePositions, ...insidePositions];
   const labels = positions.flatMap(([from, to, anchor]): Label | [] => {
     const text = firstThatFits(bar.texts, to - from, BAR_FONT_SIZE, true);
     return text === '' ? [] : { text, x: anchor === 'end' ? to : from, anchor };
   });
-  const across = bar.number > 0 ? '' : firstThatFits(bar.texts, last - first, BAR_FONT_SIZE, true);
-  if (across !== '') labels.push({ text: across, x: first, anchor: 'start', across: true });
+  const crossingText = bar.number > 0 ? '' : firstThatFits(bar.texts, innerRight - innerLeft, BAR_FONT_SIZE, true);
+  if (crossingText !== '') labels.push({ text: crossingText, x: innerLeft, anchor: 'start', across: true });
   return (bar.number > 0 && labels.find(({ text }) => text === bar.texts[0])) || (labels[0] ?? null);
 }
 
@@ -170,13 +178,13 @@ function labelOf(bar: PlacedClientBar, taken: readonly Span[], edge: number): La
 export function chooseVisibleClients(
   count: number,
   rows: number,
-  chosen: number,
+  selectedClient: number,
   conflicting: readonly number[],
 ): number[] {
   if (rows === 0) return [];
-  const first = Math.min(count - rows, Math.floor(Math.max(0, chosen - 1) / rows) * rows) + 1;
-  const wanted = new Set(
-    [chosen, ...conflicting, ...range(first, first + rows)].filter((id) => id >= 1 && id <= count),
+  const innerLeft = Math.min(count - rows, Math.floor(Math.max(0, selectedClient - 1) / rows) * rows) + 1;
+  const preferredIds = new Set(
+    [selectedClient, ...conflicting, ...range(innerLeft, innerLeft + rows)].filter((id) => id >= 1 && id <= count),
   );
-  return [...wanted].slice(0, rows).sort((a, b) => a - b);
+  return [...preferredIds].slice(0, rows).sort((a, b) => a - b);
 }

@@ -10,6 +10,6 @@ test('labels a flag if the previous label in its row leaves room', () => {
 
 test('keeps existing labels when more flags are added', () => {
   const flags = [0, 5, 31, 33, 70].map((x) => flag(x));
-  const before = [...chooseLabeledFlags(flags.slice(0, 3), 30)];
-  expect([...chooseLabeledFlags(flags, 30)].slice(0, before.length)).toEqual(before);
+  const earlierLabels = [...chooseLabeledFlags(flags.slice(0, 3), 30)];
+  expect([...chooseLabeledFlags(flags, 30)].slice(0, earlierLabels.length)).toEqual(earlierLabels);
 });

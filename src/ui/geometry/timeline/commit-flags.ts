@@ -1,7 +1,7 @@
 /** A flag marks where a server advanced its commitIndex. It is labeled with the new index if there is room. */
 import type { ServerId } from '../../../raft/core/types.ts';
 
-interface Flagged {
+interface CommitFlag {
   readonly server: ServerId;
   readonly x: number;
 }
@@ -10,13 +10,13 @@ interface Flagged {
  * Returns the indexes of the flags that get a label of `labelWidth` pixels. Flags are processed from left to right, so
  * a label never disappears when later flags are added.
  */
-export function chooseLabeledFlags(flags: readonly Flagged[], labelWidth: number): ReadonlySet<number> {
-  const free = new Map<ServerId, number>();
-  const labeled = new Set<number>();
+export function chooseLabeledFlags(flags: readonly CommitFlag[], labelWidth: number): ReadonlySet<number> {
+  const nextFreeX = new Map<ServerId, number>();
+  const labeledIndexes = new Set<number>();
   flags.forEach(({ server, x }, i) => {
-    if (x < (free.get(server) ?? -Infinity)) return;
-    free.set(server, x + labelWidth);
-    labeled.add(i);
+    if (x < (nextFreeX.get(server) ?? -Infinity)) return;
+    nextFreeX.set(server, x + labelWidth);
+    labeledIndexes.add(i);
   });
-  return labeled;
+  return labeledIndexes;
 }

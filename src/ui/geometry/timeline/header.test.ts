@@ -30,25 +30,25 @@ describe('labels in the timeline’s header', () => {
     );
     fc.assert(
       fc.property(marks, (list) => {
-        const all = list.map((item, key) => ({ key, ...item }));
-        const sides = headerSides(all);
-        const texts = all.flatMap((item) => {
+        const keyedMarks = list.map((item, key) => ({ key, ...item }));
+        const sides = headerSides(keyedMarks);
+        const labelSpans = keyedMarks.flatMap((item) => {
           const side = sides.get(item.key)!;
           return side === 'none' ? [] : [headerLabelSpan(item, side)];
         });
-        for (const [i, a] of texts.entries())
-          for (const b of texts.slice(i + 1)) expect(a.to <= b.from || b.to <= a.from).toBe(true);
-        for (const { x, priority } of all)
-          if (priority > 0) for (const { from, to } of texts) expect(x <= from || x >= to).toBe(true);
+        for (const [i, a] of labelSpans.entries())
+          for (const b of labelSpans.slice(i + 1)) expect(a.to <= b.from || b.to <= a.from).toBe(true);
+        for (const { x, priority } of keyedMarks)
+          if (priority > 0) for (const { from, to } of labelSpans) expect(x <= from || x >= to).toBe(true);
       }),
     );
   });
 });
 
 test('keeps labels clear of the playhead’s flag', () => {
-  const left = mark(1, 60, 4);
-  expect(headerSides([left, mark(2, 100, 5)]).get(2)).toBe('right');
-  expect(headerSides([left, mark(2, 100, 5)], { from: 130, to: 180 }).get(2)).toBe('none');
+  const leftMark = mark(1, 60, 4);
+  expect(headerSides([leftMark, mark(2, 100, 5)]).get(2)).toBe('right');
+  expect(headerSides([leftMark, mark(2, 100, 5)], { from: 130, to: 180 }).get(2)).toBe('none');
 });
 
 test('draws only the highest-priority mark where marks overlap', () =>
@@ -63,9 +63,9 @@ test('estimates a greater width for longer text', () => {
 });
 
 test('treats more than ten closely spaced marks as crowded, but not a distant mark', () => {
-  const eleven = Array.from({ length: 11 }, (_, i) => 100 + 65 * i);
-  expect([...findCrowdedMarks([...eleven, 5000])]).toEqual(eleven);
-  expect(findCrowdedMarks(eleven.slice(1)).size).toBe(0);
+  const elevenPositions = Array.from({ length: 11 }, (_, i) => 100 + 65 * i);
+  expect([...findCrowdedMarks([...elevenPositions, 5000])]).toEqual(elevenPositions);
+  expect(findCrowdedMarks(elevenPositions.slice(1)).size).toBe(0);
 });
 
 test('lets labels cover crowded marks', () => {

@@ -14,7 +14,7 @@ export interface HeaderMark {
 export type HeaderLabelSide = 'left' | 'right' | 'none';
 
 /** Half the width of a mark, and the gap between a mark and its label or neighbor. */
-const MARK = 8;
+const MARK_HALF_WIDTH = 8;
 const GAP = 4;
 
 /** A horizontal range that labels must avoid, such as the playhead's flag. */
@@ -31,10 +31,11 @@ export function headerSides(
   marks: readonly HeaderMark[],
   obstacle: HeaderObstacle | null = null,
 ): ReadonlyMap<number, HeaderLabelSide> {
-  const taken: (HeaderObstacle & { readonly key: number })[] = obstacle ? [{ ...obstacle, key: -1 }] : [];
-  for (const { key, x, priority } of marks) if (priority > 0) taken.push({ from: x - MARK, to: x + MARK, key });
+  const occupiedSpans: (HeaderObstacle & { readonly key: number })[] = obstacle ? [{ ...obstacle, key: -1 }] : [];
+  for (const { key, x, priority } of marks)
+    if (priority > 0) occupiedSpans.push({ from: x - MARK_HALF_WIDTH, to: x + MARK_HALF_WIDTH, key });
   const isFree = (from: number, to: number, key: number) =>
-    taken.every((other) => other.key === key || other.to + GAP <= from || other.from >= to + GAP);
+    occupiedSpans.every((other) => other.key === key || other.to + GAP <= from || other.from >= to + GAP);
 
   const sides = new Map<number, HeaderLabelSide>();
   for (const mark of byPriority(marks)) {
@@ -45,7 +46,7 @@ export function headerSides(
         return isFree(from, to, mark.key);
       }) ?? 'none';
     sides.set(mark.key, side);
-    if (side !== 'none') taken.push({ ...headerLabelSpan(mark, side), key: -1 });
+    if (side !== 'none') occupiedSpans.push({ ...headerLabelSpan(mark, side), key: -1 });
   }
   return sides;
 }
@@ -54,15 +55,16 @@ export function headerSides(
 export function headerLabelSpan({ x, width }: HeaderMark, side: HeaderLabelSide): HeaderObstacle {
   if (side === 'none') return { from: x, to: x };
   return side === 'left'
-    ? { from: x - MARK - GAP - width, to: x - MARK - GAP }
-    : { from: x + MARK + GAP, to: x + MARK + GAP + width };
+    ? { from: x - MARK_HALF_WIDTH - GAP - width, to: x - MARK_HALF_WIDTH - GAP }
+    : { from: x + MARK_HALF_WIDTH + GAP, to: x + MARK_HALF_WIDTH + GAP + width };
 }
 
 /** Returns the marks to draw. Where marks overlap, only the one with the highest priority is kept. */
 export function chooseVisibleMarks<M extends HeaderMark>(marks: readonly M[]): readonly M[] {
-  const shown: M[] = [];
-  for (const mark of byPriority(marks)) if (shown.every(({ x }) => Math.abs(x - mark.x) >= MARK)) shown.push(mark);
-  return shown;
+  const visibleMarks: M[] = [];
+  for (const mark of byPriority(marks))
+    if (visibleMarks.every(({ x }) => Math.abs(x - mark.x) >= MARK_HALF_WIDTH)) visibleMarks.push(mark);
+  return visibleMarks;
 }
 
 const byPriority = <M extends HeaderMark>(marks: readonly M[]): readonly M[] =>
@@ -76,16 +78,16 @@ const CROWD_DISTANCE = 80;
  * Returns the positions of crowded marks, which are drawn small so that other marks stand out. `xs` must be sorted.
  */
 export function findCrowdedMarks(xs: readonly number[]): ReadonlySet<number> {
-  const found = new Set<number>();
-  let run: number[] = [];
+  const crowdedXs = new Set<number>();
+  let cluster: number[] = [];
   for (const x of [...xs, Infinity]) {
-    if (run.length > 0 && x - run.at(-1)! <= CROWD_DISTANCE) run.push(x);
+    if (cluster.length > 0 && x - cluster.at(-1)! <= CROWD_DISTANCE) cluster.push(x);
     else {
-      if (run.length > MAX_UNCROWDED) for (const crowdedX of run) found.add(crowdedX);
-      run = [x];
+      if (cluster.length > MAX_UNCROWDED) for (const crowdedX of cluster) crowdedXs.add(crowdedX);
+      cluster = [x];
     }
   }
-  return found;
+  return crowdedXs;
 }
 
 /** Estimates the width of a label in the UI font, closely enough to keep labels apart. */

@@ -19,7 +19,8 @@ const heartbeat = (sentAt: number, changes: Partial<TimelineMessage> = {}): Time
 });
 /** Creates a heartbeat round to S2 and S3 at each time. */
 const rounds = (...times: number[]) => times.flatMap((at) => [heartbeat(at), heartbeat(at, { to: 3 })]);
-const times = (count: number, apart: number, from = 0) => Array.from({ length: count }, (_, i) => from + i * apart);
+const times = (count: number, interval: number, from = 0) =>
+  Array.from({ length: count }, (_, i) => from + i * interval);
 const fold = (heartbeats: readonly TimelineMessage[]) =>
   foldRounds(
     heartbeats,
@@ -27,7 +28,7 @@ const fold = (heartbeats: readonly TimelineMessage[]) =>
     (server) => 40 * server,
     4,
   );
-const ticksOf = (heartbeats: readonly TimelineMessage[]) =>
+const countTicks = (heartbeats: readonly TimelineMessage[]) =>
   fold(heartbeats).ticks.flatMap(({ lines }) => lines.match(/M/g) ?? []).length;
 
 describe('a series of identical heartbeat rounds', () => {
@@ -43,7 +44,7 @@ describe('a series of identical heartbeat rounds', () => {
 
   test('becomes one tick per four pixels if the count doesn’t fit', () => {
     expect(fold(rounds(...times(4, 3))).brackets).toEqual([]);
-    expect(ticksOf(rounds(...times(4, 2)))).toBe(2);
+    expect(countTicks(rounds(...times(4, 2)))).toBe(2);
   });
 
   test.each([
@@ -51,16 +52,19 @@ describe('a series of identical heartbeat rounds', () => {
     ['a lost message', times(14, 3, 42).flatMap((at) => [heartbeat(at), heartbeat(at, { to: 3, end: 'loss' })])],
     ['a change of receivers', times(14, 3, 42).map((at) => heartbeat(at))],
     ['a pause', rounds(...times(14, 3, 48))],
-  ])('is ended by %s', (_, others) =>
-    expect(fold([...rounds(...times(14, 3)), ...others]).brackets.map(({ count }) => count)).toEqual([14, 14]),
+  ])('is ended by %s', (_, laterRounds) =>
+    expect(fold([...rounds(...times(14, 3)), ...laterRounds]).brackets.map(({ count }) => count)).toEqual([14, 14]),
   );
 
   test('is ended by a skipped round, even if the next round is close', () =>
     expect(fold(rounds(...times(50, 1), ...times(50, 1, 51))).brackets.map(({ count }) => count)).toEqual([50, 50]));
 
   test('is formed separately for each sender', () => {
-    const both = [...rounds(...times(14, 3)), ...times(14, 3, 1).map((at) => heartbeat(at, { from: 5, term: 4 }))];
-    expect(fold(both).brackets.map(({ y, count }) => [y, count])).toEqual([
+    const twoSenders = [
+      ...rounds(...times(14, 3)),
+      ...times(14, 3, 1).map((at) => heartbeat(at, { from: 5, term: 4 })),
+    ];
+    expect(fold(twoSenders).brackets.map(({ y, count }) => [y, count])).toEqual([
       [40, 14],
       [200, 14],
     ]);
@@ -69,7 +73,7 @@ describe('a series of identical heartbeat rounds', () => {
 
 test('draws rounds that are far apart as ticks', () => {
   expect(fold(rounds(...times(10, 20))).brackets).toEqual([]);
-  expect(ticksOf(rounds(...times(10, 20)))).toBe(10);
+  expect(countTicks(rounds(...times(10, 20)))).toBe(10);
 });
 
 test('draws nothing for a sender whose row is hidden', () =>

@@ -28,7 +28,7 @@ export interface FoldedRounds {
 /** Rounds that are closer than this many pixels are collapsed. */
 const CLOSE_ROUNDS = 4;
 /** A gap that exceeds the previous gap by this factor ends a series. */
-const PAUSE = 1.5;
+const MAX_GAP_RATIO = 1.5;
 /** The minimum number of rounds in a bracket. Fewer are easy to count as ticks. */
 const MIN_BRACKET_ROUNDS = 3;
 /** The font size of a bracket's label, and the margin on each side of it. */
@@ -37,42 +37,42 @@ const LABEL_MARGIN = 6;
 
 /** Whether more than half of the heartbeat rounds are within `CLOSE_ROUNDS` pixels of the previous round. */
 export function roundsAreClose(strokes: readonly TimelineMessage[], scale: number): boolean {
-  const last = new Map<ServerId, Micros>();
+  const lastSentAt = new Map<ServerId, Micros>();
   const gaps: number[] = [];
   for (const { kind, from, sentAt } of strokes) {
     if (kind !== 'heartbeat') continue;
-    const before = last.get(from);
-    if (before !== undefined && before !== sentAt) gaps.push((sentAt - before) * scale);
-    last.set(from, sentAt);
+    const previousSentAt = lastSentAt.get(from);
+    if (previousSentAt !== undefined && previousSentAt !== sentAt) gaps.push((sentAt - previousSentAt) * scale);
+    lastSentAt.set(from, sentAt);
   }
   return gaps.filter((gap) => gap < CLOSE_ROUNDS).length * 2 > gaps.length;
 }
 
-/** Collapses heartbeats into ticks and brackets. `x` maps times to pixels, and `tick` is half the height of a tick. */
+/** Collapses heartbeats into ticks and brackets. `x` maps times to pixels. */
 export function foldRounds(
   heartbeats: readonly TimelineMessage[],
   x: (at: Micros) => number,
   rowY: RowY,
-  tick: number,
+  tickHalfHeight: number,
 ): FoldedRounds {
   const ticks = new Map<Term, Map<string, { readonly x: number; readonly y: number }>>();
   const brackets: Bracket[] = [];
   for (const [sender, rounds] of roundsBySender(heartbeats, x)) {
     const y = rowY(sender);
     if (y === undefined) continue;
-    for (const run of splitIntoSeries(rounds)) {
-      const [{ term, x: from }, to] = [run[0]!, run.at(-1)!.x];
-      if (run.length >= MIN_BRACKET_ROUNDS && to - from >= labelWidthOf(run.length))
-        brackets.push({ from, to, y, term, count: run.length });
+    for (const series of splitIntoSeries(rounds)) {
+      const [{ term, x: from }, to] = [series[0]!, series.at(-1)!.x];
+      if (series.length >= MIN_BRACKET_ROUNDS && to - from >= labelWidthOf(series.length))
+        brackets.push({ from, to, y, term, count: series.length });
       // Rounds that fall on the same few pixels share one tick.
       else
-        for (const round of run)
+        for (const round of series)
           mapForTerm(ticks, term).set(`${Math.floor(round.x / CLOSE_ROUNDS)} ${y}`, { x: round.x, y });
     }
   }
   const line = ({ x, y }: { readonly x: number; readonly y: number }) => ({
-    a: { x, y: y - tick },
-    b: { x, y: y + tick },
+    a: { x, y: y - tickHalfHeight },
+    b: { x, y: y + tickHalfHeight },
   });
   return {
     ticks: [...ticks].map(([term, positions]) => ({ term, lines: segmentsPath([...positions.values()].map(line)) })),
@@ -94,40 +94,40 @@ interface Round {
   reached: string;
 }
 
-const bySending = (a: TimelineMessage, b: TimelineMessage): number => a.sentAt - b.sentAt || a.to - b.to;
+const bySendTime = (a: TimelineMessage, b: TimelineMessage): number => a.sentAt - b.sentAt || a.to - b.to;
 
 function roundsBySender(heartbeats: readonly TimelineMessage[], x: (at: Micros) => number): Map<ServerId, Round[]> {
   const senders = new Map<ServerId, Round[]>();
-  for (const { from, to, sentAt, term, end } of sort(heartbeats, bySending)) {
+  for (const { from, to, sentAt, term, end } of sort(heartbeats, bySendTime)) {
     const rounds = senders.get(from) ?? [];
     senders.set(from, rounds);
     const at = x(sentAt);
     const last = rounds.at(-1);
-    const reached = `${to}${end === 'arrived' || end === 'flying' ? '' : 'x'} `;
-    if (last !== undefined && last.x === at && last.term === term) last.reached += reached;
-    else rounds.push({ x: at, term, reached });
+    const receiverKey = `${to}${end === 'arrived' || end === 'flying' ? '' : 'x'} `;
+    if (last !== undefined && last.x === at && last.term === term) last.reached += receiverKey;
+    else rounds.push({ x: at, term, reached: receiverKey });
   }
   return senders;
 }
 
 /** Splits the rounds into series of identical rounds with about equal spacing. */
 function splitIntoSeries(rounds: readonly Round[]): readonly (readonly Round[])[] {
-  const runs: Round[][] = [];
+  const allSeries: Round[][] = [];
   let gapBefore = 0;
   for (const round of rounds) {
-    const run = runs.at(-1);
-    const last = run?.at(-1);
+    const series = allSeries.at(-1);
+    const last = series?.at(-1);
     const gap = last ? round.x - last.x : Infinity;
     const continuesSeries = last?.term === round.term && last.reached === round.reached && gap < CLOSE_ROUNDS;
-    if (run && continuesSeries && (run.length === 1 || gap <= PAUSE * gapBefore)) run.push(round);
-    else runs.push([round]);
+    if (series && continuesSeries && (series.length === 1 || gap <= MAX_GAP_RATIO * gapBefore)) series.push(round);
+    else allSeries.push([round]);
     gapBefore = gap;
   }
-  return runs;
+  return allSeries;
 }
 
 function mapForTerm<T>(terms: Map<Term, Map<string, T>>, term: Term): Map<string, T> {
-  const known = terms.get(term) ?? new Map<string, T>();
-  terms.set(term, known);
-  return known;
+  const termEntries = terms.get(term) ?? new Map<string, T>();
+  terms.set(term, termEntries);
+  return termEntries;
 }

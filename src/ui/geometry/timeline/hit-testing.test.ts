@@ -17,22 +17,22 @@ const stroke = (id: number, changes: Partial<TimelineMessage> = {}): TimelineMes
   ...changes,
 });
 const rowY = (server: number) => (server <= 3 ? server * 40 : undefined);
-const at = (strokes: readonly TimelineMessage[], x: number, y: number, scale = 1) =>
+const hitAt = (strokes: readonly TimelineMessage[], x: number, y: number, scale = 1) =>
   timelineStrokeAt(strokes, { x, y }, (time) => time * scale, rowY, scale);
 
 test('finds the nearest message within reach, and the position along it', () => {
   const strokes = [stroke(1), stroke(2, { sentAt: 30, endAt: 130 })];
-  expect(at(strokes, 10, 44)).toMatchObject({ stroke: { id: 1 } });
-  expect(at(strokes, 121, 76)).toMatchObject({ stroke: { id: 2 } });
-  expect(at(strokes, 121, 76)!.share).toBeGreaterThan(0.8);
-  expect(at(strokes, 200, 60)).toBeNull();
+  expect(hitAt(strokes, 10, 44)).toMatchObject({ stroke: { id: 1 } });
+  expect(hitAt(strokes, 121, 76)).toMatchObject({ stroke: { id: 2 } });
+  expect(hitAt(strokes, 121, 76)!.share).toBeGreaterThan(0.8);
+  expect(hitAt(strokes, 200, 60)).toBeNull();
 });
 
 test('ignores held messages and messages to hidden rows', () =>
-  expect(at([stroke(1, { to: 9 }), stroke(2, { endAt: Infinity })], 10, 44)).toBeNull());
+  expect(hitAt([stroke(1, { to: 9 }), stroke(2, { endAt: Infinity })], 10, 44)).toBeNull());
 
 test('ignores heartbeats that are collapsed into ticks', () => {
   const rounds = [0, 100, 200, 300].map((sentAt, i) => stroke(i, { kind: 'heartbeat', sentAt, endAt: sentAt + 50 }));
-  expect(at(rounds, 25, 60)).not.toBeNull();
-  expect(at(rounds, 0.25, 60, 0.01)).toBeNull();
+  expect(hitAt(rounds, 25, 60)).not.toBeNull();
+  expect(hitAt(rounds, 0.25, 60, 0.01)).toBeNull();
 });

@@ -7,7 +7,7 @@ import { roundsAreClose, type RowY } from './heartbeat-rounds.ts';
 import { isHeartbeatTraffic } from './strokes.ts';
 
 /** The maximum distance from the pointer to a message's line, in pixels. */
-const REACH = 6;
+const MAX_POINTER_DISTANCE = 6;
 
 interface StrokeHit {
   readonly stroke: TimelineMessage;
@@ -25,17 +25,17 @@ export function timelineStrokeAt(
   rowY: RowY,
   scale: number,
 ): StrokeHit | null {
-  const folded = roundsAreClose(strokes, scale);
+  const areHeartbeatsCollapsed = roundsAreClose(strokes, scale);
   let best: StrokeHit | null = null;
-  let least = REACH;
+  let bestDistance = MAX_POINTER_DISTANCE;
   for (const stroke of strokes) {
     // Collapsed heartbeats have no line to hit.
-    if (folded && isHeartbeatTraffic(stroke.kind)) continue;
+    if (areHeartbeatsCollapsed && isHeartbeatTraffic(stroke.kind)) continue;
     const ends = endsOf(stroke, x, rowY);
     if (!ends) continue;
-    const away = distanceToSegment(point, ...ends);
-    if (away >= least) continue;
-    least = away;
+    const pointerDistance = distanceToSegment(point, ...ends);
+    if (pointerDistance >= bestDistance) continue;
+    bestDistance = pointerDistance;
     best = { stroke, share: nearestFraction(point, ...ends) };
   }
   return best;

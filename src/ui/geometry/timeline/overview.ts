@@ -4,13 +4,13 @@ import type { Micros } from '../../../sim/state/types.ts';
 import type { RolePiece } from './role-bars.ts';
 
 /** The overview's span grows in this many steps per doubling, so that it isn't redrawn for every event. */
-const STEPS = 4;
+const STEPS_PER_DOUBLING = 4;
 const SHORTEST_SPAN = 400_000;
 
 /** Returns the time that the overview shows, which is the run's length rounded up to the next step. */
 export function overviewSpan(end: Micros, shortest: Micros = SHORTEST_SPAN): Micros {
-  const step = Math.ceil(STEPS * Math.log2(Math.max(1, end / shortest)));
-  return Math.round(shortest * 2 ** (step / STEPS));
+  const step = Math.ceil(STEPS_PER_DOUBLING * Math.log2(Math.max(1, end / shortest)));
+  return Math.round(shortest * 2 ** (step / STEPS_PER_DOUBLING));
 }
 
 interface OverviewBand {
@@ -28,13 +28,13 @@ export function overviewBands(pieces: readonly RolePiece[], end: Micros, scale: 
   const bands: OverviewBand[] = [];
   pieces.forEach(({ at, role, term }, i) => {
     const x = at * scale;
-    const until = Math.min(end, pieces[i + 1]?.at ?? end) * scale;
-    const leads = role === 'leader';
-    const last = bands.at(-1);
-    const isSame = last !== undefined && last.term === term && last.leads === leads;
-    if (last && (isSame || until - x < 1))
-      bands[bands.length - 1] = { ...last, width: Math.max(last.width, until - last.x) };
-    else bands.push({ x, width: Math.max(0, until - x), term, leads });
+    const endX = Math.min(end, pieces[i + 1]?.at ?? end) * scale;
+    const hasLeader = role === 'leader';
+    const previousBand = bands.at(-1);
+    const isSame = previousBand !== undefined && previousBand.term === term && previousBand.leads === hasLeader;
+    if (previousBand && (isSame || endX - x < 1))
+      bands[bands.length - 1] = { ...previousBand, width: Math.max(previousBand.width, endX - previousBand.x) };
+    else bands.push({ x, width: Math.max(0, endX - x), term, leads: hasLeader });
   });
   return bands;
 }
@@ -54,22 +54,22 @@ interface OverviewMark {
  * The minimum distance between marks of one kind, in pixels. Ordinary commands are spaced more widely, to leave room
  * for faults.
  */
-const APART = 3;
-const COMMANDS_APART = 7;
+const MARK_SPACING = 3;
+const COMMAND_SPACING = 7;
 
 export function overviewMarks(
   marks: readonly { readonly at: Micros; readonly kind: OverviewMarkKind }[],
   scale: number,
 ): readonly OverviewMark[] {
-  const last = new Map<OverviewMarkKind, number>();
-  const shown: OverviewMark[] = [];
+  const lastXByKind = new Map<OverviewMarkKind, number>();
+  const visibleMarks: OverviewMark[] = [];
   for (const { at, kind } of marks) {
     const x = at * scale;
-    const before = last.get(kind);
-    if (before !== undefined && x - before < (kind === 'act' ? COMMANDS_APART : APART)) continue;
-    last.set(kind, x);
-    shown.push({ x, kind });
+    const previousX = lastXByKind.get(kind);
+    if (previousX !== undefined && x - previousX < (kind === 'act' ? COMMAND_SPACING : MARK_SPACING)) continue;
+    lastXByKind.set(kind, x);
+    visibleMarks.push({ x, kind });
   }
   // Ordinary commands come first, so that all other marks are drawn on top of them.
-  return [...shown.filter(({ kind }) => kind === 'act'), ...shown.filter(({ kind }) => kind !== 'act')];
+  return [...visibleMarks.filter(({ kind }) => kind === 'act'), ...visibleMarks.filter(({ kind }) => kind !== 'act')];
 }

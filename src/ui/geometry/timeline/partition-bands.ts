@@ -22,23 +22,23 @@ export interface TimelineBand {
 }
 
 /** If there is no band, a blocked message ends this many rows from the middle of its sender's row. */
-const BEYOND = 0.64;
+const BLOCKED_MESSAGE_ROWS = 0.64;
 
-export const bandHeight = (row: number): number => (row >= 33 ? 8 : 6);
+export const bandHeight = (rowHeight: number): number => (rowHeight >= 33 ? 8 : 6);
 
-/** Returns the bands between the visible rows. `row` is the row height in pixels. */
+/** Returns the bands between the visible rows. */
 export function partitionBandsOf(
   cuts: readonly LinkCutInterval[],
   rows: readonly ServerId[],
-  row: number,
+  rowHeight: number,
 ): readonly TimelineBand[] {
   return cuts.flatMap(({ at, until, sides }) => {
     const sideOf = rows.map((server) => sides.findIndex((side) => side.includes(server)));
     if (sideOf.includes(-1)) return [];
     const borders = pairs(sideOf).flatMap(([above, below], i) => (above === below ? [] : [i + 1]));
-    const sidesSeen = new Set(sideOf).size;
-    if (borders.length !== sidesSeen - 1) return [];
-    return borders.map((border) => ({ at, until, y: border * row }));
+    const sideCount = new Set(sideOf).size;
+    if (borders.length !== sideCount - 1) return [];
+    return borders.map((border) => ({ at, until, y: border * rowHeight }));
   });
 }
 
@@ -58,16 +58,16 @@ export function bandSpan(
  * Returns a function that ends a blocked message at the edge of the first band in its path, or just past its sender's
  * row if there is no band.
  */
-export function stopAtBands(bands: readonly TimelineBand[], row: number): StopY {
-  const edge = bandHeight(row) / 2 + 3;
+export function stopAtBands(bands: readonly TimelineBand[], rowHeight: number): StopY {
+  const bandMargin = bandHeight(rowHeight) / 2 + 3;
   return (fromY, toY, at) => {
-    const down = toY > fromY;
-    const between = bands
+    const isDownward = toY > fromY;
+    const bandYs = bands
       .filter(
         (band) => band.at <= at && band.until > at && band.y > Math.min(fromY, toY) && band.y < Math.max(fromY, toY),
       )
       .map(({ y }) => y);
-    if (between.length === 0) return fromY + (down ? BEYOND : -BEYOND) * row;
-    return down ? Math.min(...between) - edge : Math.max(...between) + edge;
+    if (bandYs.length === 0) return fromY + (isDownward ? BLOCKED_MESSAGE_ROWS : -BLOCKED_MESSAGE_ROWS) * rowHeight;
+    return isDownward ? Math.min(...bandYs) - bandMargin : Math.max(...bandYs) + bandMargin;
   };
 }

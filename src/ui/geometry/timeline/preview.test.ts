@@ -2,17 +2,17 @@ import { expect, test } from 'vitest';
 import { previewPieces, previewLayout } from './preview.ts';
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('fits %i rows inside the box without overlap', (servers) => {
-  const { first, row, height, width, left, room } = previewLayout(servers);
-  const last = first + (servers - 1) * row;
-  expect(first).toBeGreaterThanOrEqual(20);
-  expect(last).toBeLessThanOrEqual(height - 20 + 1e-9);
-  expect(row).toBeGreaterThanOrEqual(21);
-  expect(left + room).toBeLessThan(width);
+  const { first: firstRowY, row: rowSpacing, height, width, left, room: contentWidth } = previewLayout(servers);
+  const lastRowY = firstRowY + (servers - 1) * rowSpacing;
+  expect(firstRowY).toBeGreaterThanOrEqual(20);
+  expect(lastRowY).toBeLessThanOrEqual(height - 20 + 1e-9);
+  expect(rowSpacing).toBeGreaterThanOrEqual(21);
+  expect(left + contentWidth).toBeLessThan(width);
 });
 
 test('keeps the same aspect ratio for any cluster size', () => {
-  const shapes = [1, 5, 7, 9].map(previewLayout).map(({ width, height }) => (width / height).toFixed(6));
-  expect(new Set(shapes).size).toBe(1);
+  const aspectRatios = [1, 5, 7, 9].map(previewLayout).map(({ width, height }) => (width / height).toFixed(6));
+  expect(new Set(aspectRatios).size).toBe(1);
 });
 
 test('keeps only the last of several overlapping term bullets at the start of a row', () => {

@@ -20,40 +20,45 @@ export interface PreviewLayout {
 const WIDTH = 372;
 const HEIGHT = 137;
 /** The left margin, which holds the server labels, and the right margin. */
-const LEFT = 42;
-const RIGHT = 12;
+const LEFT_MARGIN = 42;
+const RIGHT_MARGIN = 12;
 /** The distance from the top and bottom edges to the middle of the nearest row. */
-const EDGE = 20;
+const VERTICAL_MARGIN = 20;
 /**
  * The limits of the row spacing. Closer rows would make bullets overlap, and rows farther apart would look unrelated.
  */
-const CLOSEST = 21;
-const FURTHEST = 49;
+const MIN_ROW_SPACING = 21;
+const MAX_ROW_SPACING = 49;
 
 export function previewLayout(servers: number): PreviewLayout {
-  const steps = Math.max(1, servers) - 1;
-  const row = Math.min(FURTHEST, Math.max(CLOSEST, steps === 0 ? 0 : (HEIGHT - 2 * EDGE) / steps));
-  const height = Math.max(HEIGHT, steps * row + 2 * EDGE);
+  const gapCount = Math.max(1, servers) - 1;
+  const row = Math.min(
+    MAX_ROW_SPACING,
+    Math.max(MIN_ROW_SPACING, gapCount === 0 ? 0 : (HEIGHT - 2 * VERTICAL_MARGIN) / gapCount),
+  );
+  const height = Math.max(HEIGHT, gapCount * row + 2 * VERTICAL_MARGIN);
   // A larger cluster gets a larger box with the same aspect ratio.
   const width = (WIDTH * height) / HEIGHT;
   return {
     width,
     height,
-    left: LEFT,
-    room: width - LEFT - RIGHT,
+    left: LEFT_MARGIN,
+    room: width - LEFT_MARGIN - RIGHT_MARGIN,
     row,
-    first: (height - steps * row) / 2,
+    first: (height - gapCount * row) / 2,
     fontScale: height / HEIGHT,
   };
 }
 
 /** The radius of a term's bullet. */
-const BULLET = 10;
+const BULLET_RADIUS = 10;
 
 /** Merges the segments at the start of a row whose bullets would overlap, and keeps the last of them. */
 export function previewPieces(pieces: readonly RolePiece[], { from, scale }: ScaledTimeRange): readonly RolePiece[] {
-  const first = pieces.findLastIndex(({ at }) => (at - from) * scale < 2 * BULLET);
-  return first < 1 ? pieces : [{ ...pieces[first]!, at: pieces[0]!.at }, ...pieces.slice(first + 1)];
+  const lastOverlappingIndex = pieces.findLastIndex(({ at }) => (at - from) * scale < 2 * BULLET_RADIUS);
+  return lastOverlappingIndex < 1
+    ? pieces
+    : [{ ...pieces[lastOverlappingIndex]!, at: pieces[0]!.at }, ...pieces.slice(lastOverlappingIndex + 1)];
 }
 
 /** Returns the time range from the timeline's start to the scenario's end, scaled to fill `room` pixels. */

@@ -26,14 +26,14 @@ export interface RoleBar {
   /** The server's role, which matters when `look` is 'paused'. */
   readonly role: RolePiece['role'];
 }
-interface RowPicture {
+interface RowShapes {
   readonly bars: readonly RoleBar[];
   readonly bullets: readonly { readonly x: number; readonly term: Term; readonly role: RolePiece['role'] }[];
   readonly signs: readonly { readonly x: number; readonly kind: 'crash' | 'restart' | 'pause' | 'resume' }[];
 }
 
 /** Lays out one row. The segments may start before the time range and end after it. */
-export function layOutRow(pieces: readonly RolePiece[], { from, to, scale }: ScaledTimeRange): RowPicture {
+export function layOutRow(pieces: readonly RolePiece[], { from, to, scale }: ScaledTimeRange): RowShapes {
   const bars: RoleBar[] = [];
   const bullets: { x: number; term: Term; role: RolePiece['role'] }[] = [];
   const signs: { x: number; kind: 'crash' | 'restart' | 'pause' | 'resume' }[] = [];
@@ -59,7 +59,7 @@ export function layOutRow(pieces: readonly RolePiece[], { from, to, scale }: Sca
 function signBetween(
   before: RolePiece['status'],
   after: RolePiece['status'],
-): RowPicture['signs'][number]['kind'] | null {
+): RowShapes['signs'][number]['kind'] | null {
   if (before === after) return null;
   if (after === 'down') return 'crash';
   if (after === 'paused') return 'pause';
@@ -99,8 +99,8 @@ export function leaderPieces(
   const pieces: (RolePiece & { server: ServerId })[] = [];
   for (const at of times) {
     let best: { server: ServerId; term: Term; role: RolePiece['role'] } = { server: 0, term: 0, role: 'follower' };
-    for (const { server, pieces: own } of tracks) {
-      const piece = pieceAt(own, at);
+    for (const { server, pieces: serverPieces } of tracks) {
+      const piece = pieceAt(serverPieces, at);
       if (!piece || piece.status !== 'up') continue;
       if (piece.role === 'leader' && (best.role !== 'leader' || piece.term > best.term))
         best = { server, term: piece.term, role: 'leader' };

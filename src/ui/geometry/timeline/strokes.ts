@@ -23,7 +23,7 @@ export interface StrokePath {
   /** A dot at each arrival, drawn as a zero-length line with round caps. */
   readonly dots: string;
 }
-interface StrokePicture {
+interface StrokeShapes {
   readonly paths: readonly StrokePath[];
   /** The arrival points of requests that the receiver ignored because of leader stickiness (CQ-3). */
   readonly ignored: readonly Point[];
@@ -41,18 +41,18 @@ export type StopY = (fromY: number, toY: number, at: Micros) => number;
 /** A successful reply that spans fewer pixels than this is omitted, because it would overlap its request. */
 const MIN_REPLY_WIDTH = 2;
 /** The fraction of its path at which a randomly lost or dropped message ends. */
-const LOST_AT = 0.6;
+const LOSS_FRACTION = 0.6;
 /** Half the height of a cross, and half the height of a tick. */
-const CROSS = 4;
-const TICK = 4;
+const CROSS_ARM_LENGTH = 4;
+const TICK_HALF_HEIGHT = 4;
 
 export function layOutTileStrokes(
   strokes: readonly TimelineMessage[],
   { from, scale, to }: ScaledTimeRange,
   rowY: RowY,
   stopY: StopY = (fromY, toY) => (fromY + toY) / 2,
-): StrokePicture {
-  const folded = roundsAreClose(strokes, scale);
+): StrokeShapes {
+  const areHeartbeatsCollapsed = roundsAreClose(strokes, scale);
   const paths = new StrokeGroups();
   const ignored: Point[] = [];
   const heartbeats: TimelineMessage[] = [];
@@ -64,24 +64,24 @@ export function layOutTileStrokes(
     const y1 = rowY(stroke.to);
     if (y0 === undefined) continue;
     const x0 = (stroke.sentAt - from) * scale;
-    if (folded && isHeartbeatTraffic(stroke.kind)) {
+    if (areHeartbeatsCollapsed && isHeartbeatTraffic(stroke.kind)) {
       if (stroke.kind === 'heartbeat') heartbeats.push(stroke);
       continue;
     }
     if (y1 === undefined) continue;
-    const lost = stroke.end !== 'arrived' && stroke.end !== 'flying';
-    const stop = lost ? lostMessageEndY(stroke.end as LossReason, y0, y1, stopY(y0, y1, stroke.sentAt)) : y1;
+    const isLost = stroke.end !== 'arrived' && stroke.end !== 'flying';
+    const stop = isLost ? lostMessageEndY(stroke.end as LossReason, y0, y1, stopY(y0, y1, stroke.sentAt)) : y1;
     // A held message has no arrival time, so its line has a short, fixed width.
     const x1 = Number.isFinite(stroke.endAt) ? (stroke.endAt - from) * scale : x0 + 12;
-    if (stroke.kind === 'stored' && !lost && x1 - x0 < MIN_REPLY_WIDTH) continue;
-    const look = lost ? 'lost' : strokeStyleOf(stroke.kind);
-    paths.add(stroke, look, { x: x0, y: y0 }, { x: x1, y: stop }, !lost && Number.isFinite(stroke.endAt));
+    if (stroke.kind === 'stored' && !isLost && x1 - x0 < MIN_REPLY_WIDTH) continue;
+    const look = isLost ? 'lost' : strokeStyleOf(stroke.kind);
+    paths.add(stroke, look, { x: x0, y: y0 }, { x: x1, y: stop }, !isLost && Number.isFinite(stroke.endAt));
     if (stroke.ignored) ignored.push({ x: x1, y: y1 });
-    if (lost) {
+    if (isLost) {
       // The blocked messages of one broadcast share a cross in each direction, at the latest end time.
-      const round = `${stroke.from} ${stroke.sentAt} ${Math.sign(y1 - y0)} ${stroke.end === 'cut' ? '' : stroke.id}`;
-      const seen = crosses.get(round);
-      if (!seen || seen.x < x1) crosses.set(round, { x: x1, y: stop });
+      const broadcastKey = `${stroke.from} ${stroke.sentAt} ${Math.sign(y1 - y0)} ${stroke.end === 'cut' ? '' : stroke.id}`;
+      const existingCross = crosses.get(broadcastKey);
+      if (!existingCross || existingCross.x < x1) crosses.set(broadcastKey, { x: x1, y: stop });
     }
   }
   return {
@@ -92,8 +92,8 @@ export function layOutTileStrokes(
       (at) => (at - from) * scale,
       rowY,
     ),
-    crosses: crossesPath(crosses.values(), CROSS),
-    rounds: foldRounds(heartbeats, (at) => (at - from) * scale, rowY, TICK),
+    crosses: crossesPath(crosses.values(), CROSS_ARM_LENGTH),
+    rounds: foldRounds(heartbeats, (at) => (at - from) * scale, rowY, TICK_HALF_HEIGHT),
   };
 }
 
@@ -125,12 +125,12 @@ export interface RowSign extends Point {
   readonly term: Term;
 }
 
-/** Drops each mark that is within `apart` pixels of the previous mark in its row. `signs` must be sorted by time. */
-export function dropOverlappingSigns(signs: readonly RowSign[], apart: number): readonly RowSign[] {
-  const last = new Map<number, number>();
+/** Drops each mark that is within `minSpacing` pixels of the previous mark in its row. `signs` must be sorted by time. */
+export function dropOverlappingSigns(signs: readonly RowSign[], minSpacing: number): readonly RowSign[] {
+  const lastXByRow = new Map<number, number>();
   return signs.filter(({ x, y }) => {
-    if (x - (last.get(y) ?? -Infinity) < apart) return false;
-    last.set(y, x);
+    if (x - (lastXByRow.get(y) ?? -Infinity) < minSpacing) return false;
+    lastXByRow.set(y, x);
     return true;
   });
 }
@@ -155,7 +155,7 @@ export function preVoteSigns(
 export function lostMessageEndY(reason: LossReason, y0: number, y1: number, stop: number): number {
   if (reason === 'down') return y1;
   if (reason === 'cut') return stop;
-  return y0 + (y1 - y0) * LOST_AT;
+  return y0 + (y1 - y0) * LOSS_FRACTION;
 }
 
 export const isHeartbeatTraffic = (kind: MessageKind) => kind === 'heartbeat' || kind === 'stored';

@@ -4,77 +4,83 @@ import { leftEdge, panOrigin, rightEdge, xOfTime } from '../time-axis/scale.ts';
 import { DEFAULT_WINDOW_STEP, MANUAL_WINDOW_STEP } from '../time-axis/zoom-steps.ts';
 import { followedOrigin, timelineLimits, timelineScale, timelineTiling } from './viewport.ts';
 
-const time = timelineScale(DEFAULT_WINDOW_STEP, 904);
+const axis = timelineScale(DEFAULT_WINDOW_STEP, 904);
 const second = 1_000_000;
 
 describe('the timeline’s viewport', () => {
   test('moves forward with the playhead', () => {
-    expect(followedOrigin(5 * second, { now: 6 * second, end: 6 * second }, time)).toBe(6 * second);
-    expect(xOfTime(6 * second, 6 * second, time)).toBe(time.nowX);
+    expect(followedOrigin(5 * second, { now: 6 * second, end: 6 * second }, axis)).toBe(6 * second);
+    expect(xOfTime(6 * second, 6 * second, axis)).toBe(axis.nowX);
   });
 
   test('stays in place while the playhead moves within it', () => {
     const now = 5 * second - 100_000;
-    expect(followedOrigin(5 * second, { now, end: 5 * second }, time)).toBe(5 * second);
+    expect(followedOrigin(5 * second, { now, end: 5 * second }, axis)).toBe(5 * second);
   });
 
   test('jumps to a playhead that has left it, with room on both sides', () => {
-    const origin = followedOrigin(9 * second, { now: 2 * second, end: 9 * second }, time);
-    const x = xOfTime(2 * second, origin, time);
+    const origin = followedOrigin(9 * second, { now: 2 * second, end: 9 * second }, axis);
+    const x = xOfTime(2 * second, origin, axis);
     expect(x).toBeGreaterThan(200);
     expect(x).toBeLessThan(400);
   });
 
   test('shows the start of the run when the playhead returns there', () =>
-    expect(xOfTime(0, followedOrigin(9 * second, { now: 0, end: 9 * second }, time), time)).toBeCloseTo(16, 6));
+    expect(xOfTime(0, followedOrigin(9 * second, { now: 0, end: 9 * second }, axis), axis)).toBeCloseTo(16, 6));
 
   test('moves back when an undo shortens the run', () =>
-    expect(followedOrigin(9 * second, { now: 8.9 * second, end: 8.9 * second }, time)).toBe(8.9 * second));
+    expect(followedOrigin(9 * second, { now: 8.9 * second, end: 8.9 * second }, axis)).toBe(8.9 * second));
 
   test('always contains the playhead while following it', () => {
     const times = fc.integer({ min: 0, max: 100 * second });
     fc.assert(
-      fc.property(times, times, times, fc.integer({ min: 0, max: 15 }), (before, now, more, step) => {
-        const scale = timelineScale(step, 904);
-        const origin = followedOrigin(before, { now, end: now + more }, scale);
-        expect(now).toBeGreaterThanOrEqual(leftEdge(origin, scale) - 1);
-        expect(now).toBeLessThanOrEqual(rightEdge(origin, scale));
-      }),
+      fc.property(
+        times,
+        times,
+        times,
+        fc.integer({ min: 0, max: 15 }),
+        (previousOrigin, now, timeAfterPlayhead, step) => {
+          const scale = timelineScale(step, 904);
+          const origin = followedOrigin(previousOrigin, { now, end: now + timeAfterPlayhead }, scale);
+          expect(now).toBeGreaterThanOrEqual(leftEdge(origin, scale) - 1);
+          expect(now).toBeLessThanOrEqual(rightEdge(origin, scale));
+        },
+      ),
     );
   });
 });
 
 describe('panning', () => {
   const pan = (origin: number, pixels: number, end: number) =>
-    panOrigin(origin, pixels / time.scale, timelineLimits(end, time));
+    panOrigin(origin, pixels / axis.scale, timelineLimits(end, axis));
 
   test('stops at the start of the run', () =>
-    expect(xOfTime(0, pan(2 * second, -1e6, 9 * second), time)).toBeCloseTo(16, 6));
+    expect(xOfTime(0, pan(2 * second, -1e6, 9 * second), axis)).toBeCloseTo(16, 6));
   test('stops at the end of the run', () => expect(pan(2 * second, 1e6, 9 * second)).toBe(9 * second));
   test('does nothing if the run is shorter than the viewport', () => expect(pan(100, -50, 100)).toBe(100));
 });
 
 describe('tiles', () => {
   test('start at whole pixels and are a quarter of the width', () => {
-    expect(time.tilePx).toBe(226);
-    expect(time.tile * time.scale).toBeCloseTo(time.tilePx, 9);
+    expect(axis.tilePx).toBe(226);
+    expect(axis.tile * axis.scale).toBeCloseTo(axis.tilePx, 9);
   });
 
-  test('put the playhead at 86% of the width', () => expect(time.nowX).toBe(777));
+  test('put the playhead at 86% of the width', () => expect(axis.nowX).toBe(777));
 
   test('cover the visible range, plus one tile on the left', () => {
     const now = 10_000_000;
-    const { first, last } = timelineTiling(now, time);
-    const left = now - time.nowX / time.scale;
-    const right = now + (time.width - time.nowX) / time.scale;
-    expect((first + 1) * time.tile).toBeLessThanOrEqual(left);
-    expect((first + 2) * time.tile).toBeGreaterThan(left);
-    expect(last * time.tile).toBeLessThanOrEqual(right);
-    expect((last + 1) * time.tile).toBeGreaterThan(right);
+    const { first, last } = timelineTiling(now, axis);
+    const leftEdgeTime = now - axis.nowX / axis.scale;
+    const rightEdgeTime = now + (axis.width - axis.nowX) / axis.scale;
+    expect((first + 1) * axis.tile).toBeLessThanOrEqual(leftEdgeTime);
+    expect((first + 2) * axis.tile).toBeGreaterThan(leftEdgeTime);
+    expect(last * axis.tile).toBeLessThanOrEqual(rightEdgeTime);
+    expect((last + 1) * axis.tile).toBeGreaterThan(rightEdgeTime);
   });
 
   test('leave at least 50 px between actions with the manual clock', () =>
     expect(timelineScale(MANUAL_WINDOW_STEP, 904).scale * 1000).toBeGreaterThan(50));
 
-  test('never start before the run', () => expect(timelineTiling(0, time).first).toBe(0));
+  test('never start before the run', () => expect(timelineTiling(0, axis).first).toBe(0));
 });

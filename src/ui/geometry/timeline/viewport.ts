@@ -11,7 +11,7 @@ import { clampStep, WINDOW_STEPS } from '../time-axis/zoom-steps.ts';
 const NOW_FRACTION = 0.86;
 const TILES_ACROSS = 4;
 /** A playhead that has left the plot on the left comes back at this fraction of the width. */
-const LANDING = 0.3;
+const REENTRY_FRACTION = 0.3;
 /** Pixels to the left of the start of the run, so that its first marks are not cut in half. */
 const INSET = 16;
 
@@ -38,8 +38,8 @@ export function timelineScale(step: number, width: number, ahead = 0): TimelineS
 }
 
 /** The visible tiles, and one more on the left, because a tile's strokes and labels extend past its right end. */
-export const timelineTiling = (origin: Micros, time: TimelineScale): Tiling =>
-  tilesCovering(leftEdge(origin, time) - time.tile, rightEdge(origin, time), time.tile);
+export const timelineTiling = (origin: Micros, axis: TimelineScale): Tiling =>
+  tilesCovering(leftEdge(origin, axis) - axis.tile, rightEdge(origin, axis), axis.tile);
 
 export const timelineLimits = (end: Micros, { nowX, scale }: AxisScale): OriginLimits => ({
   min: Math.min((nowX - INSET) / scale, end),
@@ -47,9 +47,9 @@ export const timelineLimits = (end: Micros, { nowX, scale }: AxisScale): OriginL
 });
 
 /** The playhead pushes the axis forward, moves freely while it is visible, and is brought back when it leaves on the left. */
-export function followedOrigin(before: Micros, { now, end }: RunExtent, time: AxisScale): Micros {
-  const origin = Math.min(before, end);
+export function followedOrigin(previousOrigin: Micros, { now, end }: RunExtent, axis: AxisScale): Micros {
+  const origin = Math.min(previousOrigin, end);
   if (now >= origin) return now;
-  if (now >= leftEdge(origin, time)) return origin;
-  return panOrigin(now, (time.nowX - LANDING * time.width) / time.scale, timelineLimits(end, time));
+  if (now >= leftEdge(origin, axis)) return origin;
+  return panOrigin(now, (axis.nowX - REENTRY_FRACTION * axis.width) / axis.scale, timelineLimits(end, axis));
 }

@@ -5,7 +5,7 @@ import styles from './SidePanel.module.css';
 const labels = { separator: 'Side panel width', width: (px: number) => `${px} pixels` } as const;
 const MIN_WIDTH = 320;
 const MAX_WIDTH = 560;
-const STEP = 20;
+const KEYBOARD_STEP = 20;
 
 /**
  * The left edge of the side panel, which can be dragged or moved with the arrow keys. The width is a preference on this
@@ -23,27 +23,27 @@ export function ResizeHandle() {
 
   useEffect(() => {
     // If no width is stored, the layout's default applies.
-    const stored = Number(readPreference('panelWidth') ?? Number.NaN);
-    if (Number.isFinite(stored)) applyWidth(stored);
+    const storedWidth = Number(readPreference('panelWidth') ?? Number.NaN);
+    if (Number.isFinite(storedWidth)) applyWidth(storedWidth);
     // Keep a reference, because the observer can still fire just after the panel unmounts.
-    const measured = panel();
-    const observer = new ResizeObserver(() => setWidth(measured.offsetWidth));
-    observer.observe(measured);
+    const panelElement = panel();
+    const observer = new ResizeObserver(() => setWidth(panelElement.offsetWidth));
+    observer.observe(panelElement);
     return () => observer.disconnect();
   }, []);
 
   const onKeyDown = (event: KeyboardEvent) => {
-    const targets: Partial<Record<string, number>> = {
-      ArrowLeft: panel().offsetWidth + STEP,
-      ArrowRight: panel().offsetWidth - STEP,
+    const widthByKey: Partial<Record<string, number>> = {
+      ArrowLeft: panel().offsetWidth + KEYBOARD_STEP,
+      ArrowRight: panel().offsetWidth - KEYBOARD_STEP,
       Home: MAX_WIDTH,
       End: MIN_WIDTH,
     };
-    const target = targets[event.key];
-    if (target === undefined) return;
+    const newWidth = widthByKey[event.key];
+    if (newWidth === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    resize(target);
+    resize(newWidth);
   };
   const onPointerMove = (event: PointerEvent<HTMLElement>) => {
     if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;

@@ -11,7 +11,8 @@ const text = (changes: Partial<State> = {}) => textOf(show(changes));
 const inspect = (selection: State['selection'], changes: Partial<State> = {}) =>
   text({ panelTab: 'inspect', selection, ...changes });
 
-// The tabs are loaded lazily after the first render. From then on they render synchronously.
+// The tabs are loaded lazily, so wait until the Events tab shows its count for the test scene. From then on, tabs
+// render synchronously.
 beforeEach(async () => {
   show();
   await screen.findByText('2 of 141', { exact: false }, { timeout: 60_000 });
@@ -19,11 +20,11 @@ beforeEach(async () => {
 
 describe('the Events tab', () => {
   test('lists events newest first, each with its reason and rule', () => {
-    const shown = text();
-    expect(shown).toMatch(
+    const panelText = text();
+    expect(panelText).toMatch(
       /1\.283 S3 votes for S4 S3 has no record of another vote.*RV-3.*1\.270 S4 becomes a candidate in term 4.*EL-1/,
     );
-    expect(shown).toContain('2 of 141');
+    expect(panelText).toContain('2 of 141');
   });
   test('is a grid with one tab stop', () => {
     show();
@@ -40,84 +41,84 @@ describe('the Events tab', () => {
   test('shows the number of newer events that are not listed yet', () =>
     expect(text({ eventList: { ...scene.eventList, waiting: 1200 } })).toContain('1,200 newer'));
   test('explains an empty list, and offers to clear the filter', () => {
-    const empty = { ...scene.eventList, rows: [], matching: 0 };
-    expect(text({ eventList: { ...empty, total: 0 } })).toContain('Nothing has happened yet.');
-    expect(text({ eventList: { ...empty, filter: 'faults' } })).toMatch(/No faults in this run\. Show all/);
-    expect(text({ eventList: { ...empty, server: 3 } })).toMatch(/S3 has no matching events\. Show all/);
+    const emptyList = { ...scene.eventList, rows: [], matching: 0 };
+    expect(text({ eventList: { ...emptyList, total: 0 } })).toContain('Nothing has happened yet.');
+    expect(text({ eventList: { ...emptyList, filter: 'faults' } })).toMatch(/No faults in this run\. Show all/);
+    expect(text({ eventList: { ...emptyList, server: 3 } })).toMatch(/S3 has no matching events\. Show all/);
   });
 });
 
 describe('the Inspect tab', () => {
   test('lists the servers and messages when nothing is selected', () => {
-    const shown = inspect({ kind: 'none' });
-    expect(shown).toMatch(/Select a server, message.*S1 S2 S3 S4 S5.*Vote granted from S3 to S4, term 4/);
+    const panelText = inspect({ kind: 'none' });
+    expect(panelText).toMatch(/Select a server, message.*S1 S2 S3 S4 S5.*Vote granted from S3 to S4, term 4/);
     expect(inspect({ kind: 'none' }, { playing: true })).toContain('7 messages in flight. Pause to select one.');
   });
   test('sends a write to the leader by default, and explains how the client picks a server if there is no leader', () => {
     expect(inspect({ kind: 'none' })).toMatch(/Server Presumed leader S1 \(leader\) S2 /);
     expect(inspect({ kind: 'none' })).not.toContain('The client can’t see which server is the leader');
-    const leaderless = scene.servers.map((item) => item && { ...item, role: 'follower' as const });
-    expect(inspect({ kind: 'none' }, { servers: leaderless })).toContain(
+    const leaderlessServers = scene.servers.map((item) => item && { ...item, role: 'follower' as const });
+    expect(inspect({ kind: 'none' }, { servers: leaderlessServers })).toContain(
       'The client can’t see which server is the leader',
     );
     expect(inspect({ kind: 'server', server: 1 })).not.toContain('The client can’t see which server is the leader');
   });
   test('shows a server’s actions, and its state with the names from Figure 2', () => {
-    const shown = inspect({ kind: 'server', server: 1 });
-    expect(shown).toMatch(
+    const panelText = inspect({ kind: 'server', server: 1 });
+    expect(panelText).toMatch(
       /S1, Leader.*Crash Pause Stall Isolate Read here Write here Take a snapshot Set clock speed… Demote to learner Can it be elected\? Send heartbeats now Transfer leadership… Remove from the cluster Replace with a new server /,
     );
-    expect(shown).toMatch(/currentTerm 3 votedFor S1 log\[\] 7 entries, last term 3/);
-    expect(shown).toMatch(/commitIndex 5 lastApplied 5 leaderId S1/);
-    expect(shown).toMatch(
+    expect(panelText).toMatch(/currentTerm 3 votedFor S1 log\[\] 7 entries, last term 3/);
+    expect(panelText).toMatch(/commitIndex 5 lastApplied 5 leaderId S1/);
+    expect(panelText).toMatch(
       /nextIndex is the next entry .* known to be replicated on it\. .*nextIndex matchIndex S1 self 7 S2 8 6 S3 6 5/,
     );
-    expect(shown).toMatch(/Key Value x 2 y 9 z 7/);
-    expect(shown).toMatch(/q=1 sent to S1 waiting/);
+    expect(panelText).toMatch(/Key Value x 2 y 9 z 7/);
+    expect(panelText).toMatch(/q=1 sent to S1 waiting/);
   });
   test('shows a candidate’s vote count, and only the actions that apply to a server’s status', () => {
     expect(inspect({ kind: 'server', server: 4 })).toMatch(
       /Crash Pause Stall Isolate Time out Read here Write here .*Can it be elected\? .*votes has 1, needs 3/,
     );
-    const down = sceneServers.map((item, id) =>
+    const serversWithCrash = sceneServers.map((item, id) =>
       id === 2 ? makeServer(2, { status: 'down', since: 1_104_000 }) : item,
     );
-    const shown = inspect({ kind: 'server', server: 2 }, { servers: down });
-    expect(shown).toMatch(
+    const panelText = inspect({ kind: 'server', server: 2 }, { servers: serversWithCrash });
+    expect(panelText).toMatch(
       /S2, Down since 1\.104 s Restart Isolate Read here Write here .*S2 with its vote erased .* with an empty disk.*This state was lost in the crash/,
     );
   });
   test('shows the state that a crash would lose', () => {
     const durable = { currentTerm: 3, votedFor: 0, lastIndex: 4, sameTo: 4 };
-    const writing = sceneServers.map((item, id) =>
+    const serversWithPendingWrite = sceneServers.map((item, id) =>
       id === 3 ? makeServer(3, { durable, votedFor: 4, writesUnderWay: 1 }) : item,
     );
-    const shown = inspect({ kind: 'server', server: 3 }, { servers: writing });
-    expect(shown).toMatch(
+    const panelText = inspect({ kind: 'server', server: 3 }, { servers: serversWithPendingWrite });
+    expect(panelText).toMatch(
       /restart with the older state below\. 1 disk write is in progress\. currentTerm 3 votedFor none log\[\] up to entry 4/,
     );
-    expect(shown).toContain('Complete disk write');
+    expect(panelText).toContain('Complete disk write');
   });
   test('shows stored, outgoing and incoming snapshots', () => {
     const snapshot = { term: 2, members: { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] }, keys: 1 };
     const sending = [{ to: 5, last: 5, part: 3, of: 4, size: 10 }];
     const leader = { role: 'leader', lastIndex: 7, nextIndex: [0, 8], matchIndex: [0, 7], sending } as const;
-    const lagging = { lastIndex: 0, commitIndex: 0, receiving: { last: 5, size: 20 } };
-    const changed = new Map([
+    const laggingFollower = { lastIndex: 0, commitIndex: 0, receiving: { last: 5, size: 20 } };
+    const changedServers = new Map([
       [1, makeServer(1, { ...leader, snapshotIndex: 5, snapshot })],
-      [5, makeServer(5, lagging)],
+      [5, makeServer(5, laggingFollower)],
     ]);
-    const all = { servers: sceneServers.map((item, id) => changed.get(id) ?? item) };
-    const shown = inspect({ kind: 'server', server: 1 }, all);
-    expect(shown).toContain('log[] 2 entries after entry 5, last term 3');
-    expect(shown).toMatch(/lastIncludedIndex 5 lastIncludedTerm 2 configuration S1–5 contents 1 key-value pair/);
-    expect(shown).toContain('sending to S5 snapshot 1–5, chunk 3 of 4');
-    expect(inspect({ kind: 'server', server: 5 }, all)).toContain(
+    const snapshotState = { servers: sceneServers.map((item, id) => changedServers.get(id) ?? item) };
+    const panelText = inspect({ kind: 'server', server: 1 }, snapshotState);
+    expect(panelText).toContain('log[] 2 entries after entry 5, last term 3');
+    expect(panelText).toMatch(/lastIncludedIndex 5 lastIncludedTerm 2 configuration S1–5 contents 1 key-value pair/);
+    expect(panelText).toContain('sending to S5 snapshot 1–5, chunk 3 of 4');
+    expect(inspect({ kind: 'server', server: 5 }, snapshotState)).toContain(
       'receiving snapshot 1–5 from S1, chunks received: 2 of 4',
     );
-    const compacted = inspect({ kind: 'entry', server: 1, index: 4, term: 3 }, all);
-    expect(compacted).toMatch(/in a snapshot on S1 within .* Why can’t entry 4 be sent\?/);
-    expect(inspect({ kind: 'entry', server: 2, index: 4, term: 3 }, all)).toContain('Why is entry 4 here?');
+    const compactedEntryText = inspect({ kind: 'entry', server: 1, index: 4, term: 3 }, snapshotState);
+    expect(compactedEntryText).toMatch(/in a snapshot on S1 within .* Why can’t entry 4 be sent\?/);
+    expect(inspect({ kind: 'entry', server: 2, index: 4, term: 3 }, snapshotState)).toContain('Why is entry 4 here?');
   });
   test('shows the state for CheckQuorum, leadership transfer and leader stickiness', () => {
     const options = { ...scene.network.options, stickiness: true };
@@ -139,10 +140,10 @@ describe('the Inspect tab', () => {
     expect(inspect({ kind: 'server', server: 3 })).not.toContain('heard from leader');
   });
   test('shows a message’s fields and actions', () => {
-    const shown = inspect({ kind: 'message', message: 76 });
-    expect(shown).toMatch(/Message m76 RequestVote from S4 to S5, term 4, arrives in 5 milliseconds\./);
-    expect(shown).toMatch(/Drop Hold Delay… Deliver Duplicate/);
-    expect(shown).toMatch(/RequestVote from S4 to S5 sent 1\.270 s arrives 1\.293 s/);
+    const panelText = inspect({ kind: 'message', message: 76 });
+    expect(panelText).toMatch(/Message m76 RequestVote from S4 to S5, term 4, arrives in 5 milliseconds\./);
+    expect(panelText).toMatch(/Drop Hold Delay… Deliver Duplicate/);
+    expect(panelText).toMatch(/RequestVote from S4 to S5 sent 1\.270 s arrives 1\.293 s/);
     expect(inspect({ kind: 'message', message: 5 })).toContain('This message is no longer in flight.');
   });
   test('shows the status of a link in both directions', () => {
@@ -154,27 +155,29 @@ describe('the Inspect tab', () => {
     );
   });
   test('shows which servers store an entry, and which know that it is committed', () => {
-    const shown = inspect({ kind: 'entry', server: 1, index: 6, term: 3 });
-    expect(shown).toMatch(
+    const panelText = inspect({ kind: 'entry', server: 1, index: 6, term: 3 });
+    expect(panelText).toMatch(
       /Entry 6 This entry is not committed yet\..*x=4 stored on S1 and S2 \(2 of 5\) within commitIndex on none/,
     );
     expect(inspect({ kind: 'entry', server: 1, index: 6, term: 9 })).toContain('no longer in any log');
     const entry = { kind: 'entry', server: 1, index: 1, term: 1 } as const;
     expect(inspect(entry)).toMatch(/within commitIndex on S1, /);
-    const crashed = sceneServers.map((item, id) => (id === 1 ? makeServer(1, { status: 'down' }) : item));
-    expect(inspect(entry, { servers: crashed })).toMatch(/stored on S1, .* within commitIndex on S2/);
+    const serversWithCrashedLeader = sceneServers.map((item, id) =>
+      id === 1 ? makeServer(1, { status: 'down' }) : item,
+    );
+    expect(inspect(entry, { servers: serversWithCrashedLeader })).toMatch(/stored on S1, .* within commitIndex on S2/);
   });
   test('says "treated as committed" if a commitIndex covers an uncommitted entry', () => {
     const entries = scene.logs.entries.map((item) => ({ ...item, committed: false, majority: true }));
-    const shown = inspect({ kind: 'entry', server: 1, index: 1, term: 1 }, { logs: { ...scene.logs, entries } });
-    expect(shown).toMatch(/stored on a majority, but it is not committed yet\. .* treated as committed by S1, /);
-    expect(shown).not.toContain('within commitIndex');
+    const panelText = inspect({ kind: 'entry', server: 1, index: 1, term: 1 }, { logs: { ...scene.logs, entries } });
+    expect(panelText).toMatch(/stored on a majority, but it is not committed yet\. .* treated as committed by S1, /);
+    expect(panelText).not.toContain('within commitIndex');
   });
   test('does not call an entry from the starting logs uncommitted', () => {
     const entries = scene.logs.entries.map((item) => ({ ...item, historyUnknown: true as const }));
-    const shown = inspect({ kind: 'entry', server: 1, index: 6, term: 3 }, { logs: { ...scene.logs, entries } });
-    expect(shown).toContain('Is entry 6 safe?');
-    expect(shown).not.toMatch(/not committed/i);
+    const panelText = inspect({ kind: 'entry', server: 1, index: 6, term: 3 }, { logs: { ...scene.logs, entries } });
+    expect(panelText).toContain('Is entry 6 safe?');
+    expect(panelText).not.toMatch(/not committed/i);
   });
   test('shows an event with the rule and its section', () =>
     expect(inspect({ kind: 'event', event: 140 })).toMatch(
@@ -189,42 +192,47 @@ describe('the Safety tab', () => {
     ...{ check: 'electionSafety', event: 140, against: 133, servers: [2, 4], index: 0, term: 4, facts: {} },
   };
   test('lists the five properties, each with a check mark', () => {
-    const shown = text({ panelTab: 'safety' });
-    expect(shown).toContain('All five safety properties hold. They are checked after every event (141 so far).');
-    expect(shown).toMatch(
+    const panelText = text({ panelTab: 'safety' });
+    expect(panelText).toContain('All five safety properties hold. They are checked after every event (141 so far).');
+    expect(panelText).toMatch(
       /Election Safety holds.*Leader Append-Only.*Log Matching.*Leader Completeness.*State Machine Safety/,
     );
     show();
     expect(screen.getAllByRole('img', { name: / holds$/ })).toHaveLength(5);
   });
   test('shows the two conflicting events of a violation', () => {
-    const shown = text({ panelTab: 'safety', violations: [violation] });
-    expect(shown).toMatch(/Two leaders in term 4 This violates Election Safety\./);
-    expect(shown).toMatch(/1 S4 becomes a candidate in term 4 and votes for itself.*2 S3 votes for S4/);
-    expect(shown).toMatch(/Election Safety violated 1 time.*Safety violated Show me/);
+    const panelText = text({ panelTab: 'safety', violations: [violation] });
+    expect(panelText).toMatch(/Two leaders in term 4 This violates Election Safety\./);
+    expect(panelText).toMatch(/1 S4 becomes a candidate in term 4 and votes for itself.*2 S3 votes for S4/);
+    expect(panelText).toMatch(/Election Safety violated 1 time.*Safety violated Show me/);
   });
   test('reports the commit rule by its own name while the five properties hold', () => {
-    const early: Violation = { ...violation, check: 'commitRule', index: 2, facts: { unacknowledged: 1 } };
+    const commitRuleViolation: Violation = {
+      ...violation,
+      check: 'commitRule',
+      index: 2,
+      facts: { unacknowledged: 1 },
+    };
     expect(text({ panelTab: 'safety' })).not.toContain('Commit rule');
-    expect(text({ panelTab: 'safety', violations: [early] })).toMatch(
+    expect(text({ panelTab: 'safety', violations: [commitRuleViolation] })).toMatch(
       /State Machine Safety holds.*Commit rule violated 1 time.*not one of the five.*Commit rule violated Show me/,
     );
-    expect(text({ panelTab: 'safety', violations: [early, violation] })).toMatch(
+    expect(text({ panelTab: 'safety', violations: [commitRuleViolation, violation] })).toMatch(
       /Two leaders in term 4.*Safety violated Show me/,
     );
   });
   test('describes a disabled rule after a violation, and offers a replay with the rule on', () => {
     const unsafe = ['commitsByCount'] as const;
-    const shown = text({ panelTab: 'safety', violations: [violation], unsafe });
-    expect(shown).toMatch(
+    const panelText = text({ panelTab: 'safety', violations: [violation], unsafe });
+    expect(panelText).toMatch(
       /Commit rule \(§5\.3, §5\.4\.2, diss\. §3\.6\.2\) · CM-1 The current-term commit rule is turned off.*Turn the rule on and replay Compare both runs/,
     );
     expect(text({ panelTab: 'safety', unsafe })).not.toContain('is turned off');
     expect(text({ panelTab: 'safety', violations: [violation] })).not.toContain('Turn the rule on');
   });
   test('offers to step through several violations', () => {
-    const two = [violation, { ...violation, check: 'logMatching', index: 2 } as const];
-    expect(text({ panelTab: 'safety', violations: two })).toContain('Next violation (1 of 2)');
+    const twoViolations = [violation, { ...violation, check: 'logMatching', index: 2 } as const];
+    expect(text({ panelTab: 'safety', violations: twoViolations })).toContain('Next violation (1 of 2)');
   });
   test('has a summary that is visible in every tab', () => {
     for (const panelTab of ['events', 'inspect', 'safety', 'network'] as const) {
@@ -240,9 +248,9 @@ describe('the Safety tab', () => {
 
 describe('the Network tab', () => {
   test('shows a slider for every setting except the client settings, and assesses the timing', () => {
-    const shown = text({ panelTab: 'network' });
+    const panelText = text({ panelTab: 'network' });
     expect(screen.getAllByRole('slider')).toHaveLength(10);
-    expect(shown).toContain(
+    expect(panelText).toContain(
       'A round trip can take 48 ms and the minimum election timeout is only 150 ms, so elections may need several attempts.',
     );
   });
@@ -261,9 +269,9 @@ describe('the Network tab', () => {
     expect(text({ panelTab: 'network' })).toContain('S1 A B C D E S2');
   });
   test('hides the partition form for a single server, and offers cluster sizes from 1 to 9', () => {
-    const shown = text({ panelTab: 'network', size: 1, servers: sceneServers.slice(0, 2) });
-    expect(shown).not.toContain('Apply partition');
-    expect(shown).toMatch(/1 2 3 4 5 6 7 8 9 Seed 4711 Rerun with the same seed New seed/);
+    const panelText = text({ panelTab: 'network', size: 1, servers: sceneServers.slice(0, 2) });
+    expect(panelText).not.toContain('Apply partition');
+    expect(panelText).toMatch(/1 2 3 4 5 6 7 8 9 Seed 4711 Rerun with the same seed New seed/);
   });
 });
 
@@ -275,7 +283,7 @@ describe('the client inspector', () => {
 
   test('shows every read mode, client setting and client option', () => {
     const settings = [
-      ...catalog.settings.filter(({ of }) => of),
+      ...catalog.settings.filter(({ of: settingScope }) => settingScope),
       ...catalog.options
         .filter(({ group }) => group === 'clients')
         .map(({ label, help }) => ({ label, description: help })),

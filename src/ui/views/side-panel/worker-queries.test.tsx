@@ -33,9 +33,9 @@ const noop = () => undefined;
 
 describe('the Why? tab', () => {
   test('lists the causes in order, then the event, its rule and its effects', () => {
-    const shown = text(<ExplanationView explanation={voteExplanation} currentEvent={-1} onJump={noop} />);
-    expect(shown).toMatch(/S3 votes for S4 1\.283 s, event 141/);
-    expect(shown).toMatch(
+    const panelText = text(<ExplanationView explanation={voteExplanation} currentEvent={-1} onJump={noop} />);
+    expect(panelText).toMatch(/S3 votes for S4 1\.283 s, event 141/);
+    expect(panelText).toMatch(
       /1\.104 .*1\.270 .*1\.283 .*Election restriction \(§5\.4\.1, diss\. §3\.6\.1\) · RV-3.*Effects 1\.298/,
     );
   });
@@ -62,9 +62,9 @@ describe('the Why? tab', () => {
     expect(screen.getByRole('button', { current: 'step' })).toHaveAccessibleName(/^1\.270 s/);
   });
   test('names every server whose acknowledgment is missing', () => {
-    const shown = text(<ExplanationView explanation={notCommittedExplanation} currentEvent={-1} onJump={noop} />);
-    expect(shown).toMatch(/Entry 6 is not committed.*Why not\?.*S3 .*S4 .*S5 /);
-    expect(shown).toMatch(/Origin 1\.010/);
+    const panelText = text(<ExplanationView explanation={notCommittedExplanation} currentEvent={-1} onJump={noop} />);
+    expect(panelText).toMatch(/Entry 6 is not committed.*Why not\?.*S3 .*S4 .*S5 /);
+    expect(panelText).toMatch(/Origin 1\.010/);
   });
   test('explains why there is no leader, without referring to an event', () =>
     expect(text(<ExplanationView explanation={noLeaderExplanation} currentEvent={-1} onJump={noop} />)).toMatch(
@@ -91,23 +91,23 @@ describe('the Why? tab', () => {
 });
 
 describe('the Rules tab', () => {
-  const boxes = (only = false, row = voteEvent as typeof voteEvent | null, unsafe: readonly MutantId[] = []) => (
-    <RuleBoxes counts={sampleRuleCounts} row={row} onlyFired={only} open="" unsafe={unsafe} />
+  const boxes = (onlyFired = false, row = voteEvent as typeof voteEvent | null, unsafe: readonly MutantId[] = []) => (
+    <RuleBoxes counts={sampleRuleCounts} row={row} onlyFired={onlyFired} open="" unsafe={unsafe} />
   );
   test('shows the four boxes of Figure 2, with how often each rule fired', () => {
-    const shown = text(boxes());
-    expect(shown).toMatch(
+    const panelText = text(boxes());
+    expect(panelText).toMatch(
       /State §5\.1.*PS-1.*RequestVote RPC.*RV-3.*AppendEntries RPC §5\.1–5\.5.*Rules for servers.*CM-1/,
     );
-    expect(shown).toMatch(/4 of 6 allowed 4 times, rejected 2 times/);
-    expect(shown).toMatch(/0 of 2 allowed 0 times, rejected 2 times/);
-    expect(shown).toMatch(/fired 1 time/);
+    expect(panelText).toMatch(/4 of 6 allowed 4 times, rejected 2 times/);
+    expect(panelText).toMatch(/0 of 2 allowed 0 times, rejected 2 times/);
+    expect(panelText).toMatch(/fired 1 time/);
   });
   test('marks and describes a disabled rule, and has a menu for each rule that can be disabled', () => {
-    const off = boxes(false, voteEvent, ['commitsByCount']);
-    expect(renderView(off).querySelectorAll('[data-off]')).toHaveLength(1);
+    const boxesWithRuleOff = boxes(false, voteEvent, ['commitsByCount']);
+    expect(renderView(boxesWithRuleOff).querySelectorAll('[data-off]')).toHaveLength(1);
     expect(document.querySelector('[data-off]')).toHaveAttribute('data-rule', 'CM-1');
-    expect(text(off)).toMatch(
+    expect(text(boxesWithRuleOff)).toMatch(
       /off .*The current-term commit rule is turned off\. A leader counts replicas only for entries from its current term\./,
     );
     expect(renderView(boxes()).querySelector('[data-off]')).toBeNull();
@@ -135,12 +135,12 @@ describe('the Rules tab', () => {
 
 describe('the Inspect tab', () => {
   test('shows the state before and after an event, and labels the changes', () => {
-    const shown = text(<EventCard row={voteEvent} detail={voteDetail} explanation={voteExplanation} />);
-    expect(shown).toMatch(
+    const panelText = text(<EventCard row={voteEvent} detail={voteDetail} explanation={voteExplanation} />);
+    expect(panelText).toMatch(
       /S3 Before After currentTerm 3 4 changed votedFor none S4 changed Role Follower Follower Timer/,
     );
-    expect(shown).toMatch(/Timer 61 ms reset to 207 ms changed Log 5 entries 5 entries/);
-    expect(shown).toMatch(/Causes 1\.104 .*Effects .*Take an action here This is the latest event/);
+    expect(panelText).toMatch(/Timer 61 ms reset to 207 ms changed Log 5 entries 5 entries/);
+    expect(panelText).toMatch(/Causes 1\.104 .*Effects .*Take an action here This is the latest event/);
   });
   test('adds optional rows only if they changed', () => {
     const rows = serverChangesOf({
@@ -162,9 +162,9 @@ describe('the Inspect tab', () => {
     expect(timer).toMatchObject({ before: '61 ms', after: '61 ms', changed: false });
   });
   test('lists the deleted and appended entries', () => {
-    const after = [1, 1, 2, 4];
-    const shown = text(<EventCard row={voteEvent} detail={{ ...voteDetail, logAfter: after }} explanation={null} />);
-    expect(shown).toMatch(/Entries 4 to 5 deleted: 3 3 Entry 4 appended: 4/);
+    const logAfter = [1, 1, 2, 4];
+    const panelText = text(<EventCard row={voteEvent} detail={{ ...voteDetail, logAfter }} explanation={null} />);
+    expect(panelText).toMatch(/Entries 4 to 5 deleted: 3 3 Entry 4 appended: 4/);
   });
   test('says that an action in the past starts a branch, and offers to go to an event that is not current', () => {
     expect(
@@ -181,18 +181,18 @@ describe('the Inspect tab', () => {
       /Vote granted from S3 to S4.*Drop Delay… Duplicate S3 Crash/,
     ));
   test('shows what a server knows about the other servers', () => {
-    const shown = text(<KnowledgeList knowledge={sampleKnowledge} />);
-    expect(shown).toMatch(/What S3 knows .*S1.*S2.*S4/);
+    const panelText = text(<KnowledgeList knowledge={sampleKnowledge} />);
+    expect(panelText).toMatch(/What S3 knows .*S1.*S2.*S4/);
   });
 });
 
 describe('What can happen next', () => {
   test('groups messages, disk writes and timers, and puts many timers in one row', () => {
-    const shown = text(<NextEventChoices choices={sampleChoices} />);
-    expect(shown).toMatch(
+    const panelText = text(<NextEventChoices choices={sampleChoices} />);
+    expect(panelText).toMatch(
       /Messages .*S3 to S4 .*Deliver Drop .*Disk .*Complete Crash Timers S1’s heartbeat timer .*Fire/,
     );
-    expect(shown).toMatch(/Fire S2 Fire S3 Fire S4 Fire S5/);
+    expect(panelText).toMatch(/Fire S2 Fire S3 Fire S4 Fire S5/);
     // The accessible name starts with the visible label, for speech input (WCAG 2.5.3).
     expect(screen.getByRole('button', { name: /^Fire S2’s election timer\. Then / })).toBeVisible();
   });
@@ -218,20 +218,20 @@ describe('branch comparison', () => {
     end: { events: 200, now: 1_400_000 },
   });
   const branches = [branch(1, 'As it was'), branch(2, 'Vote dropped')];
-  const compared = (changes = {}) => (
+  const comparisonView = (changes = {}) => (
     <BranchDifferences comparison={{ ...sampleComparison, ...changes }} branches={branches} shown={2} />
   );
   test('lists the differences in order, followed by what is the same', () => {
-    const shown = text(compared());
-    expect(shown).toMatch(/Comparison at 1\.330 s 1 As it was 2 Vote dropped 4 differences 1 2 .*leader candidate/);
-    expect(shown).toMatch(/Same in both branches: .*Switch to branch 1 Swap Stop comparing/);
+    const panelText = text(comparisonView());
+    expect(panelText).toMatch(/Comparison at 1\.330 s 1 As it was 2 Vote dropped 4 differences 1 2 .*leader candidate/);
+    expect(panelText).toMatch(/Same in both branches: .*Switch to branch 1 Swap Stop comparing/);
   });
   test('says where the branches diverge if nothing differs yet', () =>
-    expect(text(compared({ differences: [], at: 1_285_000 }))).toContain(
+    expect(text(comparisonView({ differences: [], at: 1_285_000 }))).toContain(
       'The branches are identical at 1.285 s. The branches diverge at 1.288 s. Go to this point',
     ));
   test('says which branch has ended, and offers to continue it', () =>
-    expect(text(compared({ aEndsAt: 1_318_000 }))).toContain(
+    expect(text(comparisonView({ aEndsAt: 1_318_000 }))).toContain(
       'Branch 1 ends at 1.318 s, so the comparison uses its final state. Continue this branch',
     ));
 });

@@ -14,31 +14,31 @@ type MarkKind = 'halo' | 'pick';
 /** Draws a lesson's highlights under the servers and messages. */
 export function LessonMarks({ arrangement, messages, animator }: StageContent) {
   const highlights = useStore(selectHighlights);
-  const pick = useStore(selectPickedAnswer);
+  const pickedAnswer = useStore(selectPickedAnswer);
   const { positions, ring, wide } = arrangement;
-  const serverMark = (look: MarkKind, id: number) => {
+  const serverMark = (markKind: MarkKind, id: number) => {
     const { x, y } = positions[id] ?? ring.centre;
     // Large enough to clear the background circle that hides the links near a server.
-    const scale = timerRingRadius(wide.includes(id)) + (look === 'halo' ? 0.52 : 0.32);
-    return <circle key={`${look} ${id}`} className={styles[look]} cx={x} cy={y} r={ring.radius * scale} />;
+    const scale = timerRingRadius(wide.includes(id)) + (markKind === 'halo' ? 0.52 : 0.32);
+    return <circle key={`${markKind} ${id}`} className={styles[markKind]} cx={x} cy={y} r={ring.radius * scale} />;
   };
-  const messageMark = (look: MarkKind, ref: AnswerMessageRef) => {
+  const messageMark = (markKind: MarkKind, ref: AnswerMessageRef) => {
     const id = findMessage(messages, ref)?.id;
-    return id !== undefined && <MovingMark key={`${look} ${id}`} id={id} look={look} animator={animator} />;
+    return id !== undefined && <MovingMark key={`${markKind} ${id}`} id={id} look={markKind} animator={animator} />;
   };
   return (
     <svg className={styles.layer} aria-hidden="true">
       {highlights.map((highlight) => highlight.kind === 'server' && serverMark('halo', highlight.server))}
-      {pick?.kind === 'server' && pick.servers.map((id) => serverMark('pick', id))}
+      {pickedAnswer?.kind === 'server' && pickedAnswer.servers.map((id) => serverMark('pick', id))}
       {highlights.map((highlight) => highlight.kind === 'message' && messageMark('halo', highlight.message))}
-      {pick?.kind === 'message' && messageMark('pick', pick.message)}
+      {pickedAnswer?.kind === 'message' && messageMark('pick', pickedAnswer.message)}
     </svg>
   );
 }
 
 function MovingMark({
   id,
-  look,
+  look: markKind,
   animator,
 }: {
   readonly id: number;
@@ -49,13 +49,13 @@ function MovingMark({
   useLayoutEffect(
     () =>
       onAnimationFrame(() => {
-        const place = animator.place(id);
-        const transform = place ? `translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})` : 'scale(0)';
+        const position = animator.place(id);
+        const transform = position ? `translate(${position.x.toFixed(1)} ${position.y.toFixed(1)})` : 'scale(0)';
         circle.current?.setAttribute('transform', transform);
         return useStore.getState().playing;
       }),
     [id, animator],
   );
   useLayoutEffect(wakeAnimationLoop);
-  return <circle ref={circle} className={styles[look]} r={look === 'halo' ? 26 : 22} />;
+  return <circle ref={circle} className={styles[markKind]} r={markKind === 'halo' ? 26 : 22} />;
 }

@@ -41,8 +41,8 @@ function draw({ state, ...changes }: Changes = {}): string {
 }
 
 const count = (text: string, part: string) => text.split(part).length - 1;
-const withServer = (changed: ServerState) => ({
-  cluster: { ...scene, servers: sceneServers.map((item, id) => (id === changed.id ? changed : item)) },
+const withServer = (changedServer: ServerState) => ({
+  cluster: { ...scene, servers: sceneServers.map((item, id) => (id === changedServer.id ? changedServer : item)) },
 });
 
 describe('servers', () => {
@@ -77,8 +77,8 @@ describe('servers', () => {
   });
 
   test('show a candidate’s votes as boxes, with a cross for a denied vote and a bar at the majority', () => {
-    const voting = makeServer(4, { role: 'candidate', currentTerm: 4, votes: [0, 2, 1, 0, 1, 0] });
-    const html = draw(withServer(voting));
+    const candidate = makeServer(4, { role: 'candidate', currentTerm: 4, votes: [0, 2, 1, 0, 1, 0] });
+    const html = draw(withServer(candidate));
     expect(count(html, 'rx="2"')).toBeGreaterThanOrEqual(5);
     expect(html).toMatch(/class="[^"]*ballotMark/);
     expect(html.match(/class="[^"]*granted/g)).toHaveLength(2);
@@ -93,7 +93,7 @@ describe('servers', () => {
 });
 
 describe('protocol extensions', () => {
-  const wide = (...ids: readonly number[]) => ({ arrangement: { ...arrangeStage(input), wide: ids } });
+  const withWideTimerRings = (...ids: readonly number[]) => ({ arrangement: { ...arrangeStage(input), wide: ids } });
 
   test('draws pre-votes as dashed boxes, with a check mark if granted and a cross if denied', () => {
     const html = draw(withServer(makeServer(5, { role: 'preCandidate', votes: [0, 1, 2, 0, 0, 1] })));
@@ -105,28 +105,28 @@ describe('protocol extensions', () => {
 
   test('draws the CheckQuorum ring with an arc for each server and a bar at the majority', () => {
     const leader = makeServer(1, { role: 'leader', heard: [1, 2, 3, 5] });
-    const html = draw({ ...withServer(leader), ...wide(1) });
-    const arcs = (look: string) => count(new RegExp(`class="[^"]*${look}[^"]*" d="([^"]*)"`).exec(html)![1]!, 'M');
-    expect([arcs('heard'), arcs('silent'), arcs('majority')]).toEqual([4, 1, 1]);
+    const html = draw({ ...withServer(leader), ...withWideTimerRings(1) });
+    const countArcs = (look: string) => count(new RegExp(`class="[^"]*${look}[^"]*" d="([^"]*)"`).exec(html)![1]!, 'M');
+    expect([countArcs('heard'), countArcs('silent'), countArcs('majority')]).toEqual([4, 1, 1]);
     // A single dash offset animates all four arcs.
     expect(html).toContain('pathLength="400"');
     expect(draw()).not.toMatch(/class="[^"]*silent/);
   });
 
   test('draws only a timer ring for a leader that is transferring leadership', () => {
-    const html = draw({ ...withServer(makeServer(1, { role: 'leader', transferee: 2 })), ...wide(1) });
+    const html = draw({ ...withServer(makeServer(1, { role: 'leader', transferee: 2 })), ...withWideTimerRings(1) });
     expect(html).toContain('pathLength="100"');
     expect(html).not.toMatch(/class="[^"]*majority/);
     expect(html).toContain('>transferring to S2<');
   });
 
   test('draws each ignored request with a hollow dot, and one "no reply" label for all of them', () => {
-    const when = { sentAt: 0, endAt: 1, sentBy: 7, endedBy: 8 };
-    const ignored = (id: number, to: number): TimelineMessage => ({
+    const timing = { sentAt: 0, endAt: 1, sentBy: 7, endedBy: 8 };
+    const ignoredRequest = (id: number, to: number): TimelineMessage => ({
       ...{ id, to, from: 5, kind: 'preVoteRequest', term: 4, count: 0, end: 'arrived', ignored: true },
-      ...when,
+      ...timing,
     });
-    const html = draw({ unanswered: [ignored(1, 1), ignored(2, 2)], input: { cuts: [], sides: [] } });
+    const html = draw({ unanswered: [ignoredRequest(1, 1), ignoredRequest(2, 2)], input: { cuts: [], sides: [] } });
     expect(html.match(/class="[^"]*dot/g)).toHaveLength(2);
     expect(count(html, '>no reply<')).toBe(1);
     expect(count(html, '>ignoring S5<')).toBe(1);
@@ -145,10 +145,10 @@ describe('protocol extensions', () => {
 
 describe('messages', () => {
   test('each have a glyph, and at most six have a label', () => {
-    const many = Array.from({ length: 9 }, (_, i) =>
+    const nineMessages = Array.from({ length: 9 }, (_, i) =>
       makeMessage(i + 1, { from: (i % 5) + 1, to: ((i + 1) % 5) + 1, kind: i < 5 ? 'heartbeat' : 'append', count: 2 }),
     );
-    const html = draw({ messages: many });
+    const html = draw({ messages: nineMessages });
     expect(html.match(/data-kind="(heartbeat|append)" data-term/g)).toHaveLength(9);
     const labelCount = count(html, '>Heartbeat<') + count(html, '>AppendEntries +2<');
     expect(labelCount).toBeGreaterThan(3);
@@ -172,9 +172,9 @@ describe('messages', () => {
     for (const text of ['Client', 'sent q=1 to S1', 'Client write']) expect(html).toContain(`>${text}<`);
     expect(html).toMatch(/class="[^"]*waits[^"]*" d="M/);
     // The message is still drawn if there is no room for the client.
-    const without = draw(changes);
-    expect(without).toContain('data-kind="clientRequest"');
-    expect(without).not.toContain('>Client<');
+    const htmlWithoutClient = draw(changes);
+    expect(htmlWithoutClient).toContain('data-kind="clientRequest"');
+    expect(htmlWithoutClient).not.toContain('>Client<');
   });
 
   test('from a client have no status line when viewing as a server', () => {
@@ -190,34 +190,34 @@ describe('messages', () => {
 });
 
 describe('the network', () => {
-  const stops = (html: string) => count(html, 'stroke-width="2.2"');
+  const countStopSigns = (html: string) => count(html, 'stroke-width="2.2"');
 
   test('draws a partition as a band if a straight line separates the sides', () => {
     const html = draw();
     expect(html).toContain('url(#hatch-danger)');
-    expect(stops(html)).toBe(0);
+    expect(countStopSigns(html)).toBe(0);
     expect(html).not.toContain('>A</text>');
   });
 
   test('draws any other partition with a stop sign on each cut link and a letter on each server', () => {
-    const inside = [1, 3];
-    const outside = [2, 4, 5];
-    const crosswise = inside.flatMap((a) => outside.flatMap((b) => [[a, b] as const, [b, a] as const]));
-    const html = draw({ input: { cuts: crosswise, sides: [inside, outside] } });
+    const firstSide = [1, 3];
+    const secondSide = [2, 4, 5];
+    const cutsBetweenSides = firstSide.flatMap((a) => secondSide.flatMap((b) => [[a, b] as const, [b, a] as const]));
+    const html = draw({ input: { cuts: cutsBetweenSides, sides: [firstSide, secondSide] } });
     expect(html).not.toContain('url(#hatch-danger)');
-    expect(stops(html)).toBe(6);
+    expect(countStopSigns(html)).toBe(6);
     expect(count(html, '>A</text>')).toBe(2);
     expect(count(html, '>B</text>')).toBe(3);
   });
 
   test('draws a one-way cut as a stop sign, with an arrow for the working direction', () => {
     const html = draw({ input: { cuts: [[1, 2]], sides: [] } });
-    expect(stops(html)).toBe(1);
+    expect(countStopSigns(html)).toBe(1);
     expect(html).toMatch(/class="[^"]*works/);
   });
 
   test('shows where a partition blocked a message', () => {
-    const when = { sentAt: 0, endAt: 0, sentBy: 7, endedBy: 8 };
+    const timing = { sentAt: 0, endAt: 0, sentBy: 7, endedBy: 8 };
     const blocked: TimelineMessage = {
       id: 9,
       from: 4,
@@ -226,9 +226,9 @@ describe('the network', () => {
       term: 4,
       count: 0,
       end: 'cut',
-      ...when,
+      ...timing,
     };
-    expect(stops(draw({ blocked: [blocked] }))).toBe(1);
+    expect(countStopSigns(draw({ blocked: [blocked] }))).toBe(1);
   });
 });
 
@@ -255,11 +255,11 @@ describe('viewing as S3', () => {
   });
 
   test('dims every message that S3 did not send', () => {
-    const flights = draw({ perspective }).match(
+    const messageTags = draw({ perspective }).match(
       /<g[^>]*data-kind="voteRequest"[^>]*>|<g[^>]*flight[^>]*data-kind="voteGranted"[^>]*>/g,
     )!;
-    for (const flight of flights.filter((item) => item.includes('flight')))
-      expect(flight.includes('data-unknown')).toBe(flight.includes('voteRequest'));
+    for (const tag of messageTags.filter((item) => item.includes('flight')))
+      expect(tag.includes('data-unknown')).toBe(tag.includes('voteRequest'));
   });
 
   test('dims the network, because a server cannot know which links are cut', () =>
@@ -294,15 +294,15 @@ test('shortens the pre-candidate label on a phone', () => {
 });
 
 test('shows a pending disk write next to its server only while paused', () => {
-  const writing = withServer(makeServer(2, { writesUnderWay: 1 }));
-  expect(draw(writing)).toMatch(/class="[^"]*write/);
-  expect(draw({ ...writing, state: { playing: true } })).not.toMatch(/class="[^"]*write/);
+  const withPendingWrite = withServer(makeServer(2, { writesUnderWay: 1 }));
+  expect(draw(withPendingWrite)).toMatch(/class="[^"]*write/);
+  expect(draw({ ...withPendingWrite, state: { playing: true } })).not.toMatch(/class="[^"]*write/);
   // The label is to the right of S2 and to the left of S5. The icon goes on the opposite side.
   const iconOffset = (id: number) => {
     const html = draw(withServer(makeServer(id, { writesUnderWay: 1 })));
     const xOf = (pattern: RegExp) => Number(pattern.exec(html)![1]);
-    const token = xOf(new RegExp(`translate\\(([\\d.]+) [\\d.]+\\)"><path[^>]*></path><text[^>]*>S${id}<`));
-    return xOf(/class="[^"]*write[^"]*" transform="translate\(([\d.]+)/) - token;
+    const tokenX = xOf(new RegExp(`translate\\(([\\d.]+) [\\d.]+\\)"><path[^>]*></path><text[^>]*>S${id}<`));
+    return xOf(/class="[^"]*write[^"]*" transform="translate\(([\d.]+)/) - tokenX;
   };
   expect(iconOffset(2)).toBeLessThan(0);
   expect(iconOffset(5)).toBeGreaterThan(0);
@@ -315,21 +315,21 @@ test('does not mark waiting messages as held with the manual clock', () => {
 });
 
 test('outlines the joint consensus configurations, and numbers disjoint majorities', () => {
-  const joint = draw({
+  const jointHtml = draw({
     groups: [
       { look: 'old', servers: [1, 2, 3] },
       { look: 'new', servers: [3, 4, 5] },
     ],
   });
-  expect(joint.match(/<path class="[^"]*old/g)).toHaveLength(1);
-  expect(joint.match(/<path class="[^"]*new/g)).toHaveLength(1);
-  expect(joint).not.toContain('no server');
-  const disjoint = draw({
+  expect(jointHtml.match(/<path class="[^"]*old/g)).toHaveLength(1);
+  expect(jointHtml.match(/<path class="[^"]*new/g)).toHaveLength(1);
+  expect(jointHtml).not.toContain('no server');
+  const disjointHtml = draw({
     groups: [
       { look: 'first', servers: [2, 3] },
       { look: 'second', servers: [1, 4, 5] },
     ],
   });
-  expect(disjoint.match(/<g class="[^"]*number/g)).toHaveLength(2);
-  expect(disjoint).toContain('no server');
+  expect(disjointHtml.match(/<g class="[^"]*number/g)).toHaveLength(2);
+  expect(disjointHtml).toContain('no server');
 });

@@ -75,9 +75,9 @@ export const Scene = memo(function Scene(props: SceneProps) {
   const servers = cluster.servers.slice(1);
   const showsHint = hint === 'crashLeader' && glyphs && lesson === null && !presenting;
   const hintedLeader = showsHint ? servers.find(({ role, status }) => role === 'leader' && status === 'up') : undefined;
-  const heard = useQuorumResponses(cluster, playing);
+  const replyCounts = useQuorumResponses(cluster, playing);
   const { viewAs, diffLabels } = perspective;
-  const unknown = (id: number) => viewAs !== 0 && viewAs !== id;
+  const isDimmed = (id: number) => viewAs !== 0 && viewAs !== id;
   const tokenProps = (server: ServerState) => ({
     id: server.id,
     ...positions[server.id]!,
@@ -86,9 +86,9 @@ export const Scene = memo(function Scene(props: SceneProps) {
     role: roles[server.id]!,
     status: server.status,
     look: tokenStyleOf(server),
-    unknown: unknown(server.id),
+    unknown: isDimmed(server.id),
   });
-  const ringOf = (id: number) => {
+  const highlightOf = (id: number) => {
     if (selection.kind === 'server' && selection.server === id) return 'selected';
     if (caught.includes(id)) return 'caught';
     return diffLabels.has(id) ? 'differs' : 'none';
@@ -112,10 +112,10 @@ export const Scene = memo(function Scene(props: SceneProps) {
           <TokenBackdrop
             key={server.id}
             {...tokenProps(server)}
-            {...quorumRingCounts(server, heard[server.id], quorumAt(cluster, server.id))}
+            {...quorumRingCounts(server, replyCounts[server.id], quorumAt(cluster, server.id))}
             term={server.currentTerm}
             inside={hulls.some((hull) => hull.servers.includes(server.id))}
-            ring={ringOf(server.id)}
+            ring={highlightOf(server.id)}
             animator={animator}
           />
         ))}
@@ -128,7 +128,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
           ({ id, lease, status, currentTerm }) =>
             lease &&
             status === 'up' &&
-            !unknown(id) && (
+            !isDimmed(id) && (
               <LeaseBar key={id} {...lease} term={currentTerm} at={positions[id]!} radius={ring.radius} />
             ),
         )}
@@ -136,7 +136,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
           arrangement={arrangement}
           cluster={cluster}
           perspective={perspective}
-          heard={heard}
+          heard={replyCounts}
           snapshots={snapshots}
           unanswered={unansweredLayout.notes}
           hinted={hintedLeader?.id ?? 0}
@@ -173,10 +173,10 @@ export const Scene = memo(function Scene(props: SceneProps) {
  */
 function quorumRingCounts(
   { role, transferee }: ServerState,
-  heard: number | undefined,
+  replyCount: number | undefined,
   { total, needed }: ReturnType<typeof quorumAt>,
 ) {
-  if (role === 'leader' && heard !== undefined) return { heard, total, needed };
+  if (role === 'leader' && replyCount !== undefined) return { heard: replyCount, total, needed };
   return transferee === undefined ? NO_RING : TIMER_ONLY;
 }
 const NO_RING = { heard: 0, total: 1, needed: 1 };

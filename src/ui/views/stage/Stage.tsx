@@ -56,8 +56,8 @@ const ContextMenu = lazyComponent(
 );
 
 /** The size to assume until the element has been measured. It matches a 1440 x 900 window. */
-const UNMEASURED = { width: 1020, height: 520 };
-const selectPlanned = ({ members }: State) => plannedConfiguration(members);
+const DEFAULT_SIZE = { width: 1020, height: 520 };
+const selectPlannedConfiguration = ({ members }: State) => plannedConfiguration(members);
 const NO_GROUPS: readonly never[] = [];
 const NO_MOVED_SERVERS: ReadonlyMap<number, Point> = new Map();
 /** How long an error message is shown, in real milliseconds. */
@@ -69,7 +69,7 @@ const LARGE_CLUSTER = 26;
  * Returns the servers that get a label in a cluster of 10 or more: the selected one, and any that isn't a plain
  * follower.
  */
-const selectLabelled = ({ servers, size, selection }: State): readonly number[] =>
+const selectLabeledServers = ({ servers, size, selection }: State): readonly number[] =>
   servers.slice(1).flatMap(({ id, role, status, standing, clockRate }) => {
     const isNonVoter = standing === 'learner' || standing === 'none';
     const isNotable =
@@ -95,7 +95,7 @@ export function StageWithScenario() {
 /** The cluster view: servers, links, messages and clients, with the tools for injecting faults. */
 export function Stage() {
   const root = useRef<HTMLElement>(null);
-  const { width, height } = useSize(root, UNMEASURED);
+  const { width, height } = useSize(root, DEFAULT_SIZE);
   const clusterState = useStoreFields('servers', 'size', 'members', 'network', 'logs', 'unsafe');
   const { selection, tool, playing, presenting, embedded } = useStoreFields(
     'selection',
@@ -106,17 +106,17 @@ export function Stage() {
   );
   const groups = useServerGroups(clusterState);
   const cluster = useMemo(() => clusterForLabels(clusterState, groups), [clusterState, groups]);
-  const labelled = useStore(useShallow(selectLabelled));
+  const labelled = useStore(useShallow(selectLabeledServers));
   const pausedTime = useStore(selectPausedTime);
   const pace = useStore(selectStagePace);
-  const flying = useVisibleMessages(pace);
+  const allMessages = useVisibleMessages(pace);
   const blocked = useBlockedMessages();
   const unanswered = useUnansweredRequests();
   const perspective = useServerPerspective();
   const [animator] = useState(createStageAnimator);
   useManualTimers(animator);
   const { servers, size, network } = cluster;
-  const [moved, setMoved] = useState({ size, places: NO_MOVED_SERVERS });
+  const [draggedServers, setDraggedServers] = useState({ size, places: NO_MOVED_SERVERS });
   const [menu, setMenu] = useState<{ target: StageTarget; at: Point; chosen?: StageAction | undefined } | null>(null);
   const [notice, setNotice] = useState({ sentence: '', tool });
   // Hide the error after a change of tool, because it would be confusing there.
@@ -124,15 +124,15 @@ export function Stage() {
   const showError = (sentence: string) => setNotice({ sentence, tool });
 
   const { cuts, sides } = network;
-  const [wanted, setWanted] = useState<PlannedConfiguration | null>(null);
+  const [draftConfiguration, setDraftConfiguration] = useState<PlannedConfiguration | null>(null);
   const isMembershipTool = tool === 'members';
 
-  const places = moved.size === size ? moved.places : NO_MOVED_SERVERS;
+  const draggedPositions = draggedServers.size === size ? draggedServers.places : NO_MOVED_SERVERS;
   const chips = Number(cluster.unsafe.length > 0) + Number(useStore(selectUsesExtensions));
   // A client's first message can arrive in an animation frame before the store knows about the client.
-  const clients = Math.max(useStore(selectStageClients), ...flying.map(({ client = 0 }) => client));
+  const clients = Math.max(useStore(selectStageClients), ...allMessages.map(({ client = 0 }) => client));
   const numbered = useStore(selectClientsAreNumbered);
-  const arranged = useMemo(
+  const baseArrangement = useMemo(
     () =>
       arrangeStage({
         width,
@@ -140,7 +140,7 @@ export function Stage() {
         size,
         cuts,
         sides,
-        moved: places,
+        moved: draggedPositions,
         groups: groups.map(({ servers }) => servers),
         counted: groups[0]?.look === 'old',
         labelled,
@@ -152,17 +152,36 @@ export function Stage() {
         drawing: tool !== 'select' && tool !== 'members',
         hasCard: tool === 'members',
       }),
-    [width, height, size, cuts, sides, places, groups, labelled, chips, clients, numbered, presenting, embedded, tool],
+    [
+      width,
+      height,
+      size,
+      cuts,
+      sides,
+      draggedPositions,
+      groups,
+      labelled,
+      chips,
+      clients,
+      numbered,
+      presenting,
+      embedded,
+      tool,
+    ],
   );
   const inFlight = useMemo(() => {
-    if (size < LARGE_CLUSTER) return flying;
-    const chosen = selection.kind === 'server' ? selection.server : 0;
-    return flying.filter(
-      ({ id, from, to }) => from === chosen || to === chosen || isSelected({ kind: 'message', message: id }, selection),
+    if (size < LARGE_CLUSTER) return allMessages;
+    const selectedServer = selection.kind === 'server' ? selection.server : 0;
+    return allMessages.filter(
+      ({ id, from, to }) =>
+        from === selectedServer || to === selectedServer || isSelected({ kind: 'message', message: id }, selection),
     );
-  }, [flying, size, selection]);
+  }, [allMessages, size, selection]);
   const roles = useThrottledRoles(servers, playing);
-  const { linkFaults, arrangement: withFaults } = useLinkFaults(network, useTimerRingLayout(arranged, servers, roles));
+  const { linkFaults, arrangement: withFaults } = useLinkFaults(
+    network,
+    useTimerRingLayout(baseArrangement, servers, roles),
+  );
   const { snapshots, arrangement: withSnapshots } = useSnapshotNotes(withFaults, cluster, selection);
   const { messages, arrangement, piles, onOpen } = useMessagePiles(inFlight, withSnapshots, selection);
   const context: StageActionContext = { ...cluster, messages };
@@ -171,10 +190,13 @@ export function Stage() {
     () => (actionsBox ? { ...arrangement, texts: [...arrangement.texts, actionsBox] } : arrangement),
     [arrangement, actionsBox],
   );
-  const planned = useStore(selectPlanned);
+  const currentPlan = useStore(selectPlannedConfiguration);
   const shownPerspective = useMemo(
-    () => (wanted ? { ...perspective, diffLabels: plannedChangeLabels(planned, wanted, size) } : perspective),
-    [perspective, planned, wanted, size],
+    () =>
+      draftConfiguration
+        ? { ...perspective, diffLabels: plannedChangeLabels(currentPlan, draftConfiguration, size) }
+        : perspective,
+    [perspective, currentPlan, draftConfiguration, size],
   );
   const content = { arrangement, cluster, roles, messages, selection, perspective: shownPerspective, animator };
 
@@ -185,28 +207,28 @@ export function Stage() {
   }, [notice]);
 
   // Preload the menu and the membership card once the run is on the screen and the browser is idle.
-  const started = useStore((state) => state.run !== null);
+  const hasRun = useStore((state) => state.run !== null);
   useEffect(
-    () => (started ? whenIdle(() => Promise.all([LazyMenu.preload(), MembershipCard.preload()])) : undefined),
-    [started],
+    () => (hasRun ? whenIdle(() => Promise.all([LazyMenu.preload(), MembershipCard.preload()])) : undefined),
+    [hasRun],
   );
   useEffect(() => onAnimationFrame(() => animator.write()), [animator]);
   useEffect(wakeAnimationLoop, [playing, pausedTime, servers, messages]);
 
   const gestures = useGestures({
     ...content,
-    onMove: (server, to) => setMoved({ size, places: new Map(places).set(server, to) }),
+    onMove: (server, to) => setDraggedServers({ size, places: new Map(draggedPositions).set(server, to) }),
     onDefaultAction: (target, at) =>
       void runDefaultAction(target, context, { at, arrangement, playing }).then(showError),
-    onResetPositions: () => setMoved({ size, places: NO_MOVED_SERVERS }),
+    onResetPositions: () => setDraggedServers({ size, places: NO_MOVED_SERVERS }),
     onMenu: (target, at) => setMenu({ target, at }),
-    onToggleMember: (server) => setWanted(toggleVoter(wanted ?? planned, server)),
+    onToggleMember: (server) => setDraftConfiguration(toggleVoter(draftConfiguration ?? currentPlan, server)),
     showError,
   });
-  const openMenu = (target: StageTarget, element: HTMLElement, chosen?: StageAction) => {
+  const openMenu = (target: StageTarget, element: HTMLElement, chosenAction?: StageAction) => {
     const { left, top, width, height } = element.getBoundingClientRect();
     actions.select(target);
-    setMenu({ target, at: { x: left + width * 0.8, y: top + height * 0.8 }, chosen });
+    setMenu({ target, at: { x: left + width * 0.8, y: top + height * 0.8 }, chosen: chosenAction });
   };
 
   const bare = arrangement.compact || presenting;
@@ -274,7 +296,7 @@ export function Stage() {
           <StageToolbar note={isBesideTools ? note : ''} />
         </div>
       )}
-      {isMembershipTool && <MembershipCard wanted={wanted} onWant={setWanted} bare={bare} />}
+      {isMembershipTool && <MembershipCard wanted={draftConfiguration} onWant={setDraftConfiguration} bare={bare} />}
       {menu && (
         <ContextMenu
           key={`${menu.at.x} ${menu.at.y}`}
@@ -295,12 +317,12 @@ const RESIZE_DURATION = 700;
 
 /** Whether the number of servers has just changed. */
 function useIsResizing(size: number): boolean {
-  const [settled, setSettled] = useState(size);
+  const [settledSize, setSettledSize] = useState(size);
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(size), settled === 0 ? 0 : RESIZE_DURATION);
+    const timer = setTimeout(() => setSettledSize(size), settledSize === 0 ? 0 : RESIZE_DURATION);
     return () => clearTimeout(timer);
-  }, [size, settled]);
-  return settled !== 0 && settled !== size;
+  }, [size, settledSize]);
+  return settledSize !== 0 && settledSize !== size;
 }
 
 const pointsOf = (line: readonly Point[]): string => line.map(({ x, y }) => `${x},${y}`).join(' ');
@@ -311,6 +333,6 @@ function whenIdle(load: () => Promise<unknown>): () => void {
     const timer = setTimeout(fetch, 2000);
     return () => clearTimeout(timer);
   }
-  const idle = requestIdleCallback(fetch);
-  return () => cancelIdleCallback(idle);
+  const idleCallbackId = requestIdleCallback(fetch);
+  return () => cancelIdleCallback(idleCallbackId);
 }

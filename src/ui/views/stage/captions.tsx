@@ -30,8 +30,8 @@ const selectTitle = (state: State): string =>
 const selectSubtitle = (state: State): string | null => {
   const { run, scenario, branch, branches, manual, size, members } = state;
   if (run === null) return null;
-  const shown = branches.length > 1 ? branches.find(({ id }) => id === branch) : undefined;
-  if (shown) return stageText.branch(branch, branchName(shown));
+  const currentBranch = branches.length > 1 ? branches.find(({ id }) => id === branch) : undefined;
+  if (currentBranch) return stageText.branch(branch, branchName(currentBranch));
   if (manual) return stageText.manualClock(size);
   if (selectHasNarratedScenario(state)) return '';
   return scenario?.title
@@ -54,7 +54,7 @@ export const RunCaption = memo(function RunCaption({ note, isError, bare }: RunC
   const { viewAs } = useStoreFields('viewAs');
   const title = useStore(selectTitle);
   const subtitle = useStore(selectSubtitle);
-  const unsafe = useStore((state) => state.unsafe.length > 0);
+  const hasDisabledRules = useStore((state) => state.unsafe.length > 0);
   return (
     <div className={styles.caption}>
       {!bare && title !== '' && (
@@ -67,7 +67,7 @@ export const RunCaption = memo(function RunCaption({ note, isError, bare }: RunC
           <SubscriptText text={subtitle} />
         </span>
       )}
-      {!bare && unsafe && <DisabledRuleChip />}
+      {!bare && hasDisabledRules && <DisabledRuleChip />}
       {!bare && <OptionsChip />}
       {viewAs !== 0 && (
         <div className={styles.viewAs} data-control="">
@@ -89,8 +89,8 @@ export const SideCaptions = memo(function SideCaptions(props: Pick<StageContent,
   return network.sides.map((side, i) => {
     const box = arrangement.captions[i];
     if (!box) return null;
-    const { agreed, needed, of: total } = quorumStatusForCluster({ size, members }, side);
-    const isMajority = agreed >= needed;
+    const { agreed: voterCount, needed: majority, of: total } = quorumStatusForCluster({ size, members }, side);
+    const isMajority = voterCount >= majority;
     // Without a band between the sides, they are identified by letter.
     const { band, compact } = arrangement;
     const names = band ? stageText.side[isMajority ? 'majority' : 'minority'] : stageText.side.lettered(sideLetter(i));
@@ -103,7 +103,7 @@ export const SideCaptions = memo(function SideCaptions(props: Pick<StageContent,
         data-majority={isMajority}
         style={{ left: box.left, top: box.top, width: box.right - box.left }}
       >
-        <b>{stageText.side.title(name, agreed, total)}</b>
+        <b>{stageText.side.title(name, voterCount, total)}</b>
         {!compact && <span data-spoiler="">{partitionSideLine(side, cluster)}</span>}
       </div>
     );

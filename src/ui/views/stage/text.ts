@@ -16,7 +16,7 @@ export const stageText = {
   branch: (id: number, name: string) => `Branch ${id} · ${name}`,
   seenBy: (id: number) => `Viewing as S${id}`,
   seeAll: 'Show everything',
-  accordingTo: (believed: string, by: number) => `${believed}, according to S${by}`,
+  accordingTo: (belief: string, observer: number) => `${belief}, according to S${observer}`,
   unknownRole: 'Unknown',
   believedRole: (role: RoleName | 'supporter' | 'unknown', term: number) => {
     if (role === 'unknown') return [`In term ${term}?`];
@@ -26,7 +26,7 @@ export const stageText = {
   /** For screen readers: "S1, leader of term 3, according to S2, last heard 12 ms ago." */
   believedName: (id: number, role = '', line = '') =>
     `${[`S${id}`, role.charAt(0).toLowerCase() + role.slice(1), line].filter(Boolean).join(', ')}.`,
-  heard: (ago: string) => [`last heard ${ago} ago`, `${ago} ago`],
+  heard: (elapsed: string) => [`last heard ${elapsed} ago`, `${elapsed} ago`],
   inFlight: (n: number) => (n === 0 ? 'No messages in flight.' : `${pluralize(n, 'message', 'messages')} in flight.`),
   pile: (count: number, a: number, b: number) =>
     `${pluralize(count, 'old message', 'old messages')} between S${a} and S${b}`,
@@ -54,25 +54,25 @@ export const stageText = {
   paused: 'Paused',
   stalled: 'Stalled',
   crashedAt: (at: string) => [`crashed at ${at}`, at],
-  pausedSince: (at: string, waiting: number) =>
-    waiting === 0 ? [`since ${at}`] : [`since ${at}, ${waiting} queued`, `${waiting} queued`],
-  votes: (have: number, needed: number) => [
-    `has ${pluralize(have, 'vote', 'votes')}, needs ${needed}`,
-    `${have} of ${needed} votes`,
-    `${have} of ${needed}`,
+  pausedSince: (at: string, queuedCount: number) =>
+    queuedCount === 0 ? [`since ${at}`] : [`since ${at}, ${queuedCount} queued`, `${queuedCount} queued`],
+  votes: (count: number, needed: number) => [
+    `has ${pluralize(count, 'vote', 'votes')}, needs ${needed}`,
+    `${count} of ${needed} votes`,
+    `${count} of ${needed}`,
   ],
-  votesOfBoth: (before: number, after: number) => [
-    `votes: ${before} in C_old, ${after} in C_new`,
-    `votes: ${before} old, ${after} new`,
-    `${before} old, ${after} new`,
+  votesOfBoth: (oldVotes: number, newVotes: number) => [
+    `votes: ${oldVotes} in C_old, ${newVotes} in C_new`,
+    `votes: ${oldVotes} old, ${newVotes} new`,
+    `${oldVotes} old, ${newVotes} new`,
   ],
   needsBoth: ['needs both majorities', 'needs both'],
   cannotCommit: ['no new commits'],
   staleAndIsolated: ['stale, no new commits', 'no new commits'],
-  replicas: (index: number, have: number, needed: number) => [
-    `entry ${index}: ${have} of ${needed} replicas`,
-    `${have} of ${needed} replicas`,
-    `${have} of ${needed}`,
+  replicas: (index: number, count: number, needed: number) => [
+    `entry ${index}: ${count} of ${needed} replicas`,
+    `${count} of ${needed} replicas`,
+    `${count} of ${needed}`,
   ],
   awaitsReplies: (index: number) => [`needs replies for entry ${index}`, 'waiting for replies', 'needs replies'],
   needsOwnEntry: ['needs an entry from its term', 'needs a new entry', 'needs an entry'],

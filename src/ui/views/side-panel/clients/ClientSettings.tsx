@@ -16,8 +16,10 @@ const labels = {
   guarantees: 'Client guarantees',
 } as const;
 
-const PER_CLIENT_SETTINGS = catalog.settings.filter(({ of }) => of === 'eachClient');
-const [CLIENT_COUNT_SETTING, ...SHARED_SETTINGS] = catalog.settings.filter(({ of }) => of === 'clients');
+const PER_CLIENT_SETTINGS = catalog.settings.filter(({ of: settingScope }) => settingScope === 'eachClient');
+const [CLIENT_COUNT_SETTING, ...SHARED_SETTINGS] = catalog.settings.filter(
+  ({ of: settingScope }) => settingScope === 'clients',
+);
 const OPTIONS = catalog.options.filter(({ group }) => group === 'clients');
 
 /** The client settings and options. Some settings can be overridden for the given client. */
@@ -29,7 +31,7 @@ export function ClientSettings({ client }: { readonly client: number }) {
   const targetClient = hasSeveralClients && scope === 'only' ? client : 0;
   const values = { ...network.dials, ...network.clients[targetClient - 1]?.dials };
   const notes = settingNotes(network);
-  const row = (setting: SettingDefinition) => (
+  const renderRow = (setting: SettingDefinition) => (
     <SettingRow
       key={setting.id}
       setting={setting}
@@ -45,7 +47,7 @@ export function ClientSettings({ client }: { readonly client: number }) {
   return (
     <>
       <PanelSection title={labels.workload}>
-        {row(CLIENT_COUNT_SETTING!)}
+        {renderRow(CLIENT_COUNT_SETTING!)}
         {hasSeveralClients && (
           <ToggleGroup
             className={styles.below}
@@ -55,14 +57,14 @@ export function ClientSettings({ client }: { readonly client: number }) {
             onChange={setScope}
           />
         )}
-        {PER_CLIENT_SETTINGS.map(row)}
+        {PER_CLIENT_SETTINGS.map(renderRow)}
       </PanelSection>
       <PanelSection title={labels.guarantees}>
         <OptionSwitches options={OPTIONS} />
         <p role="status" className={styles.warning}>
           {leaseWarning(network, unsafe)}
         </p>
-        {SHARED_SETTINGS.map(row)}
+        {SHARED_SETTINGS.map(renderRow)}
       </PanelSection>
     </>
   );

@@ -72,10 +72,10 @@ function ClientPicker({ id }: { readonly id: number }) {
 }
 
 function ReadModeForm() {
-  const reads = useStore(({ network }) => network.reads);
+  const currentMode = useStore(({ network }) => network.reads);
   const [pendingMode, setPendingMode] = useState<ReadModeId | null>(null);
   const { run, problem } = useCommand();
-  const readMode = catalog.readModes.find(({ id }) => id === (pendingMode ?? reads))!;
+  const readMode = catalog.readModes.find(({ id }) => id === (pendingMode ?? currentMode))!;
   return (
     <form
       onSubmit={(event) => {
@@ -84,7 +84,7 @@ function ReadModeForm() {
       }}
     >
       <ReadModePicker value={readMode.id} onChange={setPendingMode} />
-      <Button type="submit" className={styles.below} {...(readMode.id !== reads && { look: 'primary' })}>
+      <Button type="submit" className={styles.below} {...(readMode.id !== currentMode && { look: 'primary' })}>
         {labels.use}
       </Button>
       <RejectionMessage text={problem} />

@@ -47,15 +47,15 @@ interface Props {
  * A form that sends one client operation. It defaults to the selected client, and to the selected server or the leader.
  * If the command is rejected, the form keeps the input.
  */
-export function OperationForm({ only, onSent }: Props) {
+export function OperationForm({ only: operationFilter, onSent }: Props) {
   const { selection, network, servers } = useStoreFields('selection', 'network', 'servers');
   const leader = useStore(selectLeader);
-  const [op, setOp] = useState<Op>(only === 'read' ? 'get' : 'set');
+  const [op, setOp] = useState<Op>(operationFilter === 'read' ? 'get' : 'set');
   const [key, setKey] = useState('x');
   const [value, setValue] = useState('1');
   const [overrides, setOverrides] = useState<{ client?: number; target?: number; readMode?: ReadModeId }>({});
   const [problem, setProblem] = useState('');
-  const [problemId, whyId] = [useId(), useId()];
+  const [problemId, noteId] = [useId(), useId()];
 
   const { client = selection.kind === 'client' ? selection.client : 1, readMode = network.reads } = overrides;
   const needsLeader = op !== 'get' || (readMode !== 'any' && readMode !== 'follower');
@@ -75,8 +75,13 @@ export function OperationForm({ only, onSent }: Props) {
   };
   return (
     <form className={styles.form} onSubmit={(event) => void send(event)}>
-      {only !== 'read' && (
-        <ToggleGroup label={labels.operation} choices={only ? WRITES : OPERATIONS} value={op} onChange={setOp} />
+      {operationFilter !== 'read' && (
+        <ToggleGroup
+          label={labels.operation}
+          choices={operationFilter ? WRITES : OPERATIONS}
+          value={op}
+          onChange={setOp}
+        />
       )}
       <div className={styles.fields}>
         <TextInput
@@ -99,7 +104,7 @@ export function OperationForm({ only, onSent }: Props) {
           label={labels.target}
           value={target}
           choices={[[0, needsLeader ? labels.leader : labels.anyServer], ...serverChoices(servers, leader)]}
-          describedBy={clientGuesses ? whyId : undefined}
+          describedBy={clientGuesses ? noteId : undefined}
           onChange={(id) => setOverrides({ ...overrides, target: id })}
         />
         <IdSelect
@@ -113,14 +118,14 @@ export function OperationForm({ only, onSent }: Props) {
         </Button>
       </div>
       {clientGuesses && (
-        <PanelNote size="small" id={whyId}>
+        <PanelNote size="small" id={noteId}>
           {labels.leaderWhy}
         </PanelNote>
       )}
       <div id={problemId}>
         <RejectionMessage text={problem} />
       </div>
-      {only === 'read' && (
+      {operationFilter === 'read' && (
         <ReadModePicker value={readMode} onChange={(id) => setOverrides({ ...overrides, readMode: id })} />
       )}
     </form>

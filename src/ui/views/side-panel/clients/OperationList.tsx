@@ -50,7 +50,7 @@ function describeProgress({
   remark,
 }: ClientOperationState): string {
   if (outcome === 'pending') return labels.sentTo(target, attempts);
-  const took = labels.took(formatSpan(returnedAt - invokedAt));
-  if (remark) return `${labels.remark[remark]} ${took}`;
-  return readMode && outcome === 'done' ? `${labels.returned(result)} ${took}` : took;
+  const durationText = labels.took(formatSpan(returnedAt - invokedAt));
+  if (remark) return `${labels.remark[remark]} ${durationText}`;
+  return readMode && outcome === 'done' ? `${labels.returned(result)} ${durationText}` : durationText;
 }

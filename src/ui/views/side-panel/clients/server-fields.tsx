@@ -6,18 +6,18 @@ import { sidePanelText } from '../shared/text.ts';
 const labels = {
   reads: 'pending reads',
   waits: ({ count, waitsFor, readIndex, round }: NonNullable<ServerState['reads']>) => {
-    const awaited = {
+    const awaitedText = {
       commit: 'an entry from the leader’s term to be committed',
       round: `a majority to acknowledge heartbeat round ${round}`,
       leader: 'the leader’s readIndex',
       apply: `entry ${readIndex} to be applied`,
     }[waitsFor];
-    return `${count}, ${count > 1 ? 'the oldest ' : ''}waiting for ${awaited}`;
+    return `${count}, ${count > 1 ? 'the oldest ' : ''}waiting for ${awaitedText}`;
   },
   lease: 'lease',
-  left: (left: number) => {
-    if (left === Infinity) return 'frozen while the server’s clock is stopped';
-    return left > 0 ? `expires in ${formatSpan(left)} of actual time` : 'expired';
+  left: (timeLeft: number) => {
+    if (timeLeft === Infinity) return 'frozen while the server’s clock is stopped';
+    return timeLeft > 0 ? `expires in ${formatSpan(timeLeft)} of actual time` : 'expired';
   },
   clock: 'clock',
   rate: (rate: number) => `runs at ${rate}% of normal speed`,
@@ -41,11 +41,11 @@ export function ReadStateFields({ server: { reads, lease, clockRate } }: { reado
 
 export function SessionTable({ server: { sessions } }: { readonly server: ServerState }) {
   if (!sessions) return null;
-  const { newest, count } = sessions;
+  const { newest: newestSessions, count } = sessions;
   return (
     <PanelSection title={labels.sessions} note={labels.sessionsNote}>
       <PanelTable head={labels.head}>
-        {newest.map(({ clientId, client, sequenceNum, response }) => (
+        {newestSessions.map(({ clientId, client, sequenceNum, response }) => (
           <tr key={clientId}>
             <th scope="row">
               {clientId}
@@ -56,7 +56,9 @@ export function SessionTable({ server: { sessions } }: { readonly server: Server
           </tr>
         ))}
       </PanelTable>
-      {count > newest.length && <PanelNote size="small">{labels.more(count - newest.length)}</PanelNote>}
+      {count > newestSessions.length && (
+        <PanelNote size="small">{labels.more(count - newestSessions.length)}</PanelNote>
+      )}
     </PanelSection>
   );
 }

@@ -23,8 +23,8 @@ export function settingNotes({ dials, options, clients }: NetworkState): Partial
       clients.flatMap((client, i) => (client.dials?.[id] === undefined ? [] : sidePanelText.client(i + 1))),
     );
   }
-  const retries = clients.some((client) => (client.dials?.retries ?? dials.retries) > 0);
-  if (retries && !options.sessions) notes.retries = `${labels.twice} ${notes.retries ?? ''}`.trim();
+  const anyClientRetries = clients.some((client) => (client.dials?.retries ?? dials.retries) > 0);
+  if (anyClientRetries && !options.sessions) notes.retries = `${labels.twice} ${notes.retries ?? ''}`.trim();
   if (options.sessions && dials.clients > dials.mostSessions) notes.mostSessions = labels.tooManyClients;
   return notes;
 }

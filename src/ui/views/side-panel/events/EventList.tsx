@@ -34,24 +34,24 @@ interface ListProps {
 }
 
 /** The list of events, as a grid with one tab stop. Left and Right move between an event and its rule button. */
-export function EventList({ feed, selected }: ListProps) {
-  const lines = useMemo(() => groupRepeatedEvents(feed.rows), [feed.rows]);
-  const box = useRef<HTMLDivElement>(null);
-  const [focused, setFocused] = useState<{ row: number; column: number }>({ row: -1, column: 0 });
-  const hasOlder = feed.rows.length < feed.matching;
+export function EventList({ feed: eventList, selected: selectedEventId }: ListProps) {
+  const lines = useMemo(() => groupRepeatedEvents(eventList.rows), [eventList.rows]);
+  const scrollArea = useRef<HTMLDivElement>(null);
+  const [focusedCell, setFocusedCell] = useState<{ row: number; column: number }>({ row: -1, column: 0 });
+  const hasOlder = eventList.rows.length < eventList.matching;
   const loadOlder = () => {
-    const { scrollTop, scrollHeight, clientHeight } = box.current!;
+    const { scrollTop, scrollHeight, clientHeight } = scrollArea.current!;
     if (hasOlder && scrollHeight - scrollTop - clientHeight < LOAD_MORE_THRESHOLD) actions.showOlderEvents();
   };
-  const oldest = feed.rows.at(-1)?.id ?? -1;
-  useEffect(loadOlder, [hasOlder, oldest]);
+  const oldestEventId = eventList.rows.at(-1)?.id ?? -1;
+  useEffect(loadOlder, [hasOlder, oldestEventId]);
 
-  const focusedIndex = lines.findIndex(({ row }) => row.id === focused.row);
-  const selectedIndex = lines.findIndex(({ events }) => events.includes(selected));
+  const focusedIndex = lines.findIndex(({ row }) => row.id === focusedCell.row);
+  const selectedIndex = lines.findIndex(({ events }) => events.includes(selectedEventId));
   const tabStopIndex = [focusedIndex, selectedIndex, 0].find((index) => index !== -1)!;
 
   const move = (event: KeyboardEvent<HTMLElement>) => {
-    const target = {
+    const targetRow = {
       ArrowDown: tabStopIndex + 1,
       ArrowUp: tabStopIndex - 1,
       Home: 0,
@@ -59,27 +59,27 @@ export function EventList({ feed, selected }: ListProps) {
       PageDown: tabStopIndex + 8,
       PageUp: tabStopIndex - 8,
     }[event.key];
-    const sideways = { ArrowLeft: 0, ArrowRight: 1 }[event.key];
-    if (target === undefined && sideways === undefined) return;
+    const targetColumn = { ArrowLeft: 0, ArrowRight: 1 }[event.key];
+    if (targetRow === undefined && targetColumn === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    const row = Math.min(lines.length - 1, Math.max(0, target ?? tabStopIndex));
-    const column = sideways ?? focused.column;
-    setFocused({ row: lines[row]!.row.id, column });
-    const cells = box.current!.querySelectorAll('[role=row]')[row]!.querySelectorAll<HTMLElement>('button');
+    const row = Math.min(lines.length - 1, Math.max(0, targetRow ?? tabStopIndex));
+    const column = targetColumn ?? focusedCell.column;
+    setFocusedCell({ row: lines[row]!.row.id, column });
+    const cells = scrollArea.current!.querySelectorAll('[role=row]')[row]!.querySelectorAll<HTMLElement>('button');
     (cells[column] ?? cells[0])?.focus();
   };
 
   return (
-    <TabScrollArea ref={box} onScroll={loadOlder}>
+    <TabScrollArea ref={scrollArea} onScroll={loadOlder}>
       <div role="grid" aria-label={labels.list} aria-rowcount={hasOlder ? -1 : lines.length} onKeyDown={move}>
         {lines.map((line, index) => (
           <EventLine
             key={line.row.id}
             line={line}
-            selected={line.events.includes(selected)}
+            selected={line.events.includes(selectedEventId)}
             tabStop={index === tabStopIndex}
-            onFocus={setFocused}
+            onFocus={setFocusedCell}
           />
         ))}
       </div>
@@ -186,8 +186,8 @@ export function groupRepeatedEvents(rows: readonly EventRow[]): readonly Line[] 
   for (const row of rows) {
     const sentence = sentenceOf(row);
     const text = `${row.server} ${plainText(sentence.headline)}`;
-    const last = lines.at(-1);
-    if (last !== undefined && text === previousText) last.events.push(row.id);
+    const lastLine = lines.at(-1);
+    if (lastLine !== undefined && text === previousText) lastLine.events.push(row.id);
     else lines.push({ row, sentence, events: [row.id] });
     previousText = text;
   }

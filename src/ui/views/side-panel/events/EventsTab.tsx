@@ -27,12 +27,12 @@ const labels = {
  * events.
  */
 export function EventsTab() {
-  const feed = useStore((state) => state.eventList);
-  const selected = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
+  const eventList = useStore((state) => state.eventList);
+  const selectedEventId = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   return (
     <>
       <NextEvents />
-      <Filters feed={feed} />
+      <Filters feed={eventList} />
       <div
         className={styles.list}
         onPointerEnter={(event) => event.pointerType === 'mouse' && actions.freezeEventList(true)}
@@ -42,12 +42,16 @@ export function EventsTab() {
           if (!event.currentTarget.contains(event.relatedTarget)) actions.freezeEventList(false);
         }}
       >
-        {feed.waiting > 0 && (
+        {eventList.waiting > 0 && (
           <Button className={styles.newer} onClick={actions.showWaitingEvents}>
-            {labels.newer(formatCount(feed.waiting))}
+            {labels.newer(formatCount(eventList.waiting))}
           </Button>
         )}
-        {feed.rows.length === 0 ? <Empty feed={feed} /> : <EventList feed={feed} selected={selected} />}
+        {eventList.rows.length === 0 ? (
+          <EmptyState feed={eventList} />
+        ) : (
+          <EventList feed={eventList} selected={selectedEventId} />
+        )}
       </div>
     </>
   );
@@ -62,17 +66,17 @@ const selectServer = (state: State) =>
       ? state.selection.server
       : 0;
 
-function Filters({ feed }: { feed: EventListState }) {
+function Filters({ feed: eventList }: { feed: EventListState }) {
   const server = useStore(selectServer);
-  const isOn = feed.server !== 0;
+  const isFilteringByServer = eventList.server !== 0;
   return (
     <div className={styles.filters} role="group" aria-label={labels.filters}>
       {FILTERS.map((filter) => (
         <Button
           key={filter}
           className={styles.filter}
-          aria-pressed={feed.filter === filter}
-          onClick={() => actions.setEventFilter(filter, feed.server)}
+          aria-pressed={eventList.filter === filter}
+          onClick={() => actions.setEventFilter(filter, eventList.server)}
         >
           {labels.filter[filter]}
         </Button>
@@ -80,23 +84,25 @@ function Filters({ feed }: { feed: EventListState }) {
       {server !== 0 && (
         <Button
           className={styles.filter}
-          aria-pressed={isOn}
-          onClick={() => actions.setEventFilter(feed.filter, isOn ? 0 : server)}
+          aria-pressed={isFilteringByServer}
+          onClick={() => actions.setEventFilter(eventList.filter, isFilteringByServer ? 0 : server)}
         >
           {labels.only(server)}
         </Button>
       )}
-      <span className={styles.count}>{labels.count(formatCount(feed.matching), formatCount(feed.total))}</span>
+      <span className={styles.count}>
+        {labels.count(formatCount(eventList.matching), formatCount(eventList.total))}
+      </span>
     </div>
   );
 }
 
-function Empty({ feed }: { feed: EventListState }) {
-  if (feed.total === 0) return <p className={styles.empty}>{labels.nothing}</p>;
-  const isFiltered = feed.filter !== 'all' || feed.server !== 0;
+function EmptyState({ feed: eventList }: { feed: EventListState }) {
+  if (eventList.total === 0) return <p className={styles.empty}>{labels.nothing}</p>;
+  const isFiltered = eventList.filter !== 'all' || eventList.server !== 0;
   return (
     <div className={styles.empty}>
-      <p>{feed.server === 0 ? labels.none[feed.filter] : labels.noneAt(feed.server)}</p>
+      <p>{eventList.server === 0 ? labels.none[eventList.filter] : labels.noneAt(eventList.server)}</p>
       {isFiltered && <Button onClick={() => actions.setEventFilter('all', 0)}>{labels.showAll}</Button>}
     </div>
   );

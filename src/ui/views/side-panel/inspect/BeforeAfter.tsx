@@ -17,7 +17,7 @@ const labels = {
   role: 'Role',
   votes: 'Votes',
   timer: 'Timer',
-  reset: (left: string) => `reset to ${left}`,
+  reset: (timeLeft: string) => `reset to ${timeLeft}`,
   notRunning: 'not running',
   log: 'Log',
   entries: (n: number) => `${n} ${plural(n, 'entry', 'entries')}`,
@@ -66,18 +66,18 @@ const Value = ({ cell }: { cell: Cell }) =>
 export function LogChange({ detail: { logFirst, logBefore, logAfter } }: { detail: EventDetail }) {
   const firstDifference = logBefore.findIndex((term, i) => term !== logAfter[i]);
   const from = firstDifference === -1 ? logBefore.length : firstDifference;
-  const [removed, added] = [logBefore.slice(from), logAfter.slice(from)];
-  if (removed.length + added.length === 0) return null;
+  const [removedTerms, addedTerms] = [logBefore.slice(from), logAfter.slice(from)];
+  if (removedTerms.length + addedTerms.length === 0) return null;
   return (
     <p className={styles.logChange}>
-      {removed.length > 0 && (
+      {removedTerms.length > 0 && (
         <span>
-          {labels.removed(logFirst + from, logFirst + logBefore.length - 1)} <Terms terms={removed} />
+          {labels.removed(logFirst + from, logFirst + logBefore.length - 1)} <Terms terms={removedTerms} />
         </span>
       )}
-      {added.length > 0 && (
+      {addedTerms.length > 0 && (
         <span>
-          {labels.added(logFirst + from, logFirst + logAfter.length - 1)} <Terms terms={added} />
+          {labels.added(logFirst + from, logFirst + logAfter.length - 1)} <Terms terms={addedTerms} />
         </span>
       )}
     </p>
@@ -109,12 +109,12 @@ interface ChangeRow {
  */
 export function serverChangesOf({ before, after, timerBefore, timerAfter }: EventDetail): readonly ChangeRow[] {
   if (before === null || after === null) return [];
-  const row = (name: string, cell: (server: ServerState) => Cell, always = false): ChangeRow[] => {
+  const row = (name: string, cell: (server: ServerState) => Cell, isAlwaysShown = false): ChangeRow[] => {
     const [oldValue, newValue] = [cell(before), cell(after)];
     const changed = textOf(oldValue) !== textOf(newValue);
-    return always || changed ? [{ name, before: oldValue, after: newValue, changed }] : [];
+    return isAlwaysShown || changed ? [{ name, before: oldValue, after: newValue, changed }] : [];
   };
-  const others = (after.nextIndex.length > 0 ? after : before).nextIndex.map((_, id) => id).slice(1);
+  const serverIds = (after.nextIndex.length > 0 ? after : before).nextIndex.map((_, id) => id).slice(1);
   return [
     ...row(labels.status, ({ status }) => labels.statusOf[status]),
     ...row(labels.term, ({ currentTerm }) => ({ term: currentTerm }), true),
@@ -130,7 +130,7 @@ export function serverChangesOf({ before, after, timerBefore, timerAfter }: Even
     ...row(labels.heard, ({ heard }) => (heard ? sidePanelText.servers(heard) : labels.none)),
     ...row(labels.transferee, ({ transferee = 0 }) => sidePanelText.serverOrNone(transferee)),
     ...row(labels.disk, ({ durable }) => labels.onDisk(durable.currentTerm, durable.lastIndex)),
-    ...others.flatMap((id) => [
+    ...serverIds.flatMap((id) => [
       ...row(labels.next(id), ({ nextIndex }) => indexAt(nextIndex, id)),
       ...row(labels.match(id), ({ matchIndex }) => indexAt(matchIndex, id)),
     ]),
@@ -143,14 +143,14 @@ const indexAt = (indexes: readonly number[], id: number): string => String(index
 /** The timer counts as changed only if it was reset or stopped, not if it just kept running. */
 function timerRow(before: number, after: number): ChangeRow[] {
   const wasReset = Number.isFinite(after) && after > (Number.isFinite(before) ? before : 0);
-  const stopped = Number.isFinite(before) && !Number.isFinite(after);
-  const text = (left: number) => (Number.isFinite(left) ? formatSpan(left) : labels.notRunning);
+  const wasStopped = Number.isFinite(before) && !Number.isFinite(after);
+  const text = (timeLeft: number) => (Number.isFinite(timeLeft) ? formatSpan(timeLeft) : labels.notRunning);
   return [
     {
       name: labels.timer,
       before: text(before),
       after: wasReset ? labels.reset(text(after)) : text(after),
-      changed: wasReset || stopped,
+      changed: wasReset || wasStopped,
     },
   ];
 }

@@ -42,10 +42,10 @@ const labels = {
 export function BranchComparison({ other }: { other: number }) {
   const comparison = useWorkerQuery(actions.fetchBranchComparison, other);
   const branches = useStore((state) => state.branches);
-  const shown = useStore((state) => state.branch);
+  const currentBranch = useStore((state) => state.branch);
   // This happens briefly while the two branches are being swapped.
-  if (other === shown) return null;
-  if (comparison) return <BranchDifferences comparison={comparison} branches={branches} shown={shown} />;
+  if (other === currentBranch) return null;
+  if (comparison) return <BranchDifferences comparison={comparison} branches={branches} shown={currentBranch} />;
   return comparison === null ? (
     <div className={styles.panel}>
       <PanelNote>{labels.gone}</PanelNote>
@@ -60,14 +60,14 @@ interface Props {
   readonly shown: number;
 }
 
-export function BranchDifferences({ comparison, branches, shown }: Props) {
+export function BranchDifferences({ comparison, branches, shown: currentBranch }: Props) {
   const { a, b, at, aEndsAt, bEndsAt, differences, atEnds, divergesAt } = comparison;
   // The current branch goes in the second column.
-  const both = [
+  const bothBranches = [
     { side: 'a', id: a, endsAt: aEndsAt },
     { side: 'b', id: b, endsAt: bEndsAt },
   ] as const;
-  const columns = a === shown ? both.toReversed() : both;
+  const columns = a === currentBranch ? bothBranches.toReversed() : bothBranches;
   return (
     <div className={styles.panel}>
       <SelectionTitle title={labels.at(formatClock(at))} />
@@ -76,7 +76,8 @@ export function BranchDifferences({ comparison, branches, shown }: Props) {
           const branch = branches.find((candidate) => candidate.id === id);
           return (
             <li key={id}>
-              <BranchNumber id={id} shown={id === shown} /> {branch && <SubscriptText text={branchName(branch)} />}
+              <BranchNumber id={id} isCurrent={id === currentBranch} />{' '}
+              {branch && <SubscriptText text={branchName(branch)} />}
             </li>
           );
         })}
@@ -87,10 +88,15 @@ export function BranchDifferences({ comparison, branches, shown }: Props) {
           <Button onClick={() => actions.seek(divergesAt)}>{sidePanelText.goThere}</Button>
         </div>
       ) : (
-        <Differences title={labels.count(differences.length)} list={differences} columns={columns} shown={shown} />
+        <Differences
+          title={labels.count(differences.length)}
+          list={differences}
+          columns={columns}
+          shown={currentBranch}
+        />
       )}
       <PanelNote>{sameInBothText(comparison)}</PanelNote>
-      {both.map(
+      {bothBranches.map(
         ({ id, endsAt }) =>
           endsAt !== null && (
             <div key={id} className={styles.none}>
@@ -107,20 +113,20 @@ export function BranchDifferences({ comparison, branches, shown }: Props) {
             </div>
           ),
       )}
-      <ComparisonActions other={a === shown ? b : a} />
+      <ComparisonActions other={a === currentBranch ? b : a} />
       <h3>{labels.atEnds}</h3>
-      {sameList(atEnds, differences) ? (
+      {areSameDifferences(atEnds, differences) ? (
         <PanelNote>{labels.alikeAtEnds}</PanelNote>
       ) : atEnds.length === 0 ? (
         <PanelNote>{labels.sameAtEnds}</PanelNote>
       ) : (
-        <Differences title={labels.count(atEnds.length)} list={atEnds} columns={columns} shown={shown} />
+        <Differences title={labels.count(atEnds.length)} list={atEnds} columns={columns} shown={currentBranch} />
       )}
     </div>
   );
 }
 
-const sameList = (list: readonly BranchDifference[], other: readonly BranchDifference[]) =>
+const areSameDifferences = (list: readonly BranchDifference[], other: readonly BranchDifference[]) =>
   list.length > 0 &&
   list.length === other.length &&
   list.every(({ what, servers, a, b }, i) => {
@@ -159,12 +165,12 @@ interface DifferencesProps {
 }
 
 /** A table of differences with one column for each branch. Clicking a row about servers selects the first of them. */
-function Differences({ title, list, columns, shown }: DifferencesProps) {
+function Differences({ title, list, columns, shown: currentBranch }: DifferencesProps) {
   const selectedServer = useStore((state) => (state.selection.kind === 'server' ? state.selection.server : 0));
   return (
     <PanelTable
       className={styles.table}
-      head={[title, ...columns.map(({ id }) => <BranchNumber key={id} id={id} shown={id === shown} />)]}
+      head={[title, ...columns.map(({ id }) => <BranchNumber key={id} id={id} isCurrent={id === currentBranch} />)]}
     >
       {list.map((difference, i) => {
         const text = differenceText(difference);
@@ -193,12 +199,12 @@ function Differences({ title, list, columns, shown }: DifferencesProps) {
 }
 
 /** A badge with a branch's number. The current branch's badge is filled with the selection color. */
-const BranchNumber = ({ id, shown }: { id: number; shown: boolean }) => (
+const BranchNumber = ({ id, isCurrent }: { id: number; isCurrent: boolean }) => (
   <span
     role="img"
     className={styles.number}
-    data-shown={shown || undefined}
-    aria-label={shown ? labels.shown(id) : labels.number(id)}
+    data-shown={isCurrent || undefined}
+    aria-label={isCurrent ? labels.shown(id) : labels.number(id)}
   >
     {id}
   </span>

@@ -25,7 +25,7 @@ const labels = {
   repeats: (index: number) => `none, because it has the same clientId and sequence number as entry ${index}`,
   registers: (index: number) => `opens a session with clientId ${index}`,
   reads: 'none, because it only reads the state left by earlier entries',
-  count: (ids: string, have: number, total: number) => `${ids} (${have} of ${total})`,
+  count: (ids: string, holderCount: number, total: number) => `${ids} (${holderCount} of ${total})`,
   stored: 'stored on',
   compacted: 'in a snapshot on',
   known: 'within commitIndex on',
@@ -62,12 +62,12 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
   const position = matches(logs.entries[ownPosition]) ? ownPosition : logs.entries.findIndex(matches);
   const entry = logs.entries[position];
   const holders = holdersOf({ logs, servers, size }, position);
-  const isStarting = entry?.historyUnknown === true && !entry.doomed;
-  const diagnosis = useNotCommitted(index, term, isStarting || holders.length === size);
-  const spread = diagnosis?.everywhere ? 'everywhere' : 'majority';
+  const isFromInitialLogs = entry?.historyUnknown === true && !entry.doomed;
+  const diagnosis = useNotCommitted(index, term, isFromInitialLogs || holders.length === size);
+  const replicationStatus = diagnosis?.everywhere ? 'everywhere' : 'majority';
   if (entry === undefined) return <MissingSelection kind="entry" />;
   // A crashed server has lost its commitIndex. The state keeps the old value only so that it can be drawn.
-  const knowCommitted = holders.filter((id) => servers[id]!.status !== 'down' && servers[id]!.commitIndex >= index);
+  const serversPastCommit = holders.filter((id) => servers[id]!.status !== 'down' && servers[id]!.commitIndex >= index);
   const compactedOn = holders.filter((id) => servers[id]!.snapshotIndex >= index);
   return (
     <>
@@ -75,9 +75,11 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
         glyph={<TermBullet term={term} size={34} />}
         title={labels.title(index)}
         lead={
-          isStarting
+          isFromInitialLogs
             ? labels.safety[diagnosis?.safety ?? 'undecided']
-            : labels[entry.committed ? 'committed' : entry.doomed ? 'doomed' : entry.majority ? spread : 'open']
+            : labels[
+                entry.committed ? 'committed' : entry.doomed ? 'doomed' : entry.majority ? replicationStatus : 'open'
+              ]
         }
       />
       <FieldList>
@@ -88,8 +90,8 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
         {effectOf(entry) && <FieldRow name={labels.effect}>{effectOf(entry)}</FieldRow>}
         <FieldRow name={labels.stored}>{labels.count(sidePanelText.servers(holders), holders.length, size)}</FieldRow>
         {compactedOn.length > 0 && <FieldRow name={labels.compacted}>{sidePanelText.servers(compactedOn)}</FieldRow>}
-        <FieldRow name={entry.committed || knowCommitted.length === 0 ? labels.known : labels.treatedAsCommitted}>
-          {sidePanelText.servers(knowCommitted)}
+        <FieldRow name={entry.committed || serversPastCommit.length === 0 ? labels.known : labels.treatedAsCommitted}>
+          {sidePanelText.servers(serversPastCommit)}
         </FieldRow>
       </FieldList>
       <div className={styles.commands}>
@@ -98,7 +100,7 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
             ? plainText(whyQuestionText({ about: 'unsent', server, index }))
             : entry.committed
               ? labels.whyHere(index)
-              : (isStarting ? labels.isSafe : labels.whyNot)(index)}
+              : (isFromInitialLogs ? labels.isSafe : labels.whyNot)(index)}
         </Button>
         <ModelCheckerButton />
         <CompactToEntry server={server} index={index} />

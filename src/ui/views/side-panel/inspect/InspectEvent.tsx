@@ -50,27 +50,27 @@ interface CardProps {
 
 export function EventCard({ row, detail, explanation }: CardProps) {
   const clock = useStore(selectClock);
-  const [first, ...others] = sentencesOf(row);
-  if (first === undefined) return <MissingSelection kind="event" />;
+  const [mainSentence, ...otherSentences] = sentencesOf(row);
+  if (mainSentence === undefined) return <MissingSelection kind="event" />;
   return (
     <>
       <SelectionTitle
-        glyph={<EventMarker mark={first.mark} />}
-        title={<NarrationText parts={first.headline} />}
+        glyph={<EventMarker mark={mainSentence.mark} />}
+        title={<NarrationText parts={mainSentence.headline} />}
         lead={labels.at(formatClock(row.at), formatCount(row.id + 1))}
       />
-      {first.reason.length > 0 && (
+      {mainSentence.reason.length > 0 && (
         <p>
-          <NarrationText parts={first.reason} bullets />
+          <NarrationText parts={mainSentence.reason} bullets />
         </p>
       )}
       {explanation?.decision && <QuorumSection decision={explanation.decision} isSubsection isDone />}
       {detail && <BeforeAfter detail={detail} />}
       {detail && <LogChange detail={detail} />}
-      {others.length > 0 && (
+      {otherSentences.length > 0 && (
         <PanelSection title={labels.also}>
           <ul className={styles.also}>
-            {others.map((sentence, i) => (
+            {otherSentences.map((sentence, i) => (
               <li key={i}>
                 <NarrationText parts={sentence.headline} bullets />. <NarrationText parts={sentence.reason} bullets />
               </li>
@@ -109,7 +109,7 @@ const MAX_MESSAGES = 4;
 const SENT_MESSAGE_COMMANDS = ['drop', 'delay', 'duplicate'];
 
 /** The actions that are available right after an event, for its server and for the messages that it sent. */
-function ActionsAtEvent({ row, sent }: { row: EventRow; sent: readonly number[] }) {
+function ActionsAtEvent({ row, sent: sentMessageIds }: { row: EventRow; sent: readonly number[] }) {
   const isCurrent = useStore(selectEvents) === row.id + 1;
   const hasLaterEvents = useStore((state) => state.events < state.end.events);
   return (
@@ -117,7 +117,7 @@ function ActionsAtEvent({ row, sent }: { row: EventRow; sent: readonly number[] 
       <h3>{labels.takeAction}</h3>
       <p>{isCurrent ? (hasLaterEvents ? labels.branches : labels.continues) : labels.notCurrent}</p>
       {isCurrent ? (
-        <AvailableActions server={row.server} sent={sent} />
+        <AvailableActions server={row.server} sent={sentMessageIds} />
       ) : (
         <Button onClick={() => actions.seekEvent(row.id)}>{sidePanelText.goThere}</Button>
       )}
@@ -125,10 +125,10 @@ function ActionsAtEvent({ row, sent }: { row: EventRow; sent: readonly number[] 
   );
 }
 
-function AvailableActions({ server: id, sent }: { server: number; sent: readonly number[] }) {
+function AvailableActions({ server: id, sent: sentMessageIds }: { server: number; sent: readonly number[] }) {
   const server = useStore((state) => state.servers)[id];
   const clock = useStore(selectClock);
-  const inFlight = useStore((state) => state.messages).filter((message) => sent.includes(message.id));
+  const inFlight = useStore((state) => state.messages).filter((message) => sentMessageIds.includes(message.id));
   return (
     <>
       {inFlight.slice(0, MAX_MESSAGES).map((message) => (

@@ -39,8 +39,12 @@ export function InspectLink({ from, to }: { from: number; to: number }) {
   const [openLabel, setOpenLabel] = useState('');
   const openCommand = commands.find(({ label }) => label === openLabel);
   const stateOf = (source: number, target: number) => {
-    const degraded = findDegradedDirection(network, source, target);
-    return isDirectionCut(cuts, source, target) ? labels.cut : degraded ? describeDegradation(degraded) : labels.open;
+    const degradation = findDegradedDirection(network, source, target);
+    return isDirectionCut(cuts, source, target)
+      ? labels.cut
+      : degradation
+        ? describeDegradation(degradation)
+        : labels.open;
   };
   return (
     <>

@@ -67,7 +67,7 @@ function Message({ message }: { message: MessageInFlight }) {
           <FieldRow name={labels.to}>{endpointName(message.to, message)}</FieldRow>
           <Payload id={id} />
           <FieldRow name={labels.sent}>{labels.clock(formatClock(message.sentAt))}</FieldRow>
-          <FieldRow name={labels.arrives}>{arrival(message)}</FieldRow>
+          <FieldRow name={labels.arrives}>{arrivalText(message)}</FieldRow>
         </FieldList>
         {message.duplicate && <p>{labels.copy}</p>}
       </PanelSection>
@@ -94,7 +94,7 @@ function fieldText(name: string, value: MessageField[1]): string {
 const endpointName = (id: number, { client = 1 }: MessageInFlight) =>
   id === 0 ? sidePanelText.client(client) : sidePanelText.server(id);
 
-function arrival({ fate, deliverAt }: MessageInFlight): string {
+function arrivalText({ fate, deliverAt }: MessageInFlight): string {
   if (fate === 'held') return labels.held;
   return fate === 'lose' ? labels.lost(formatClock(deliverAt)) : labels.clock(formatClock(deliverAt));
 }

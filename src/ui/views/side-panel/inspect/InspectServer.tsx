@@ -61,7 +61,7 @@ const labels = {
   preVotesLabel: 'pre-votes',
   heard: 'recently heard from',
   groups: { all: '', old: ' in C_old', new: ' in C_new' },
-  heardOf: (ids: readonly number[], groups: readonly Group[]) =>
+  heardOf: (ids: readonly number[], groups: readonly VoteCount[]) =>
     `${sidePanelText.servers(ids)}, needs ${groups.map(({ needed, name }) => `${needed}${name}`).join(' and ')}`,
   transferee: 'transfer target',
   stickiness: 'heard from leader',
@@ -69,19 +69,19 @@ const labels = {
     yes: 'recently, so it won’t support another server',
     no: 'not recently, so it may support another server',
   },
-  votes: (groups: readonly Group[]) =>
-    groups.map(({ have, needed, name }) => `has ${have}${name}, needs ${needed}`).join('; '),
+  votes: (groups: readonly VoteCount[]) =>
+    groups.map(({ have: voteCount, needed, name }) => `has ${voteCount}${name}, needs ${needed}`).join('; '),
   leaderLabel: 'leaderId',
-  log: ({ snapshotIndex: before, lastIndex, lastTerm }: ServerState) => {
-    const length = lastIndex - before;
-    if (length === 0) return before === 0 ? 'empty' : `nothing after entry ${before}`;
-    const suffix = before === 0 ? '' : ` after entry ${before}`;
+  log: ({ snapshotIndex: lastIncludedIndex, lastIndex, lastTerm }: ServerState) => {
+    const length = lastIndex - lastIncludedIndex;
+    if (length === 0) return lastIncludedIndex === 0 ? 'empty' : `nothing after entry ${lastIncludedIndex}`;
+    const suffix = lastIncludedIndex === 0 ? '' : ` after entry ${lastIncludedIndex}`;
     return `${length} ${plural(length, 'entry', 'entries')}${suffix}, last term ${lastTerm}`;
   },
   logTo: (last: number) => (last === 0 ? 'empty' : `up to entry ${last}`),
   timer: 'election timer',
   leaderHasNone: 'not used by a leader',
-  timerLeft: (left: string, duration: string) => `${left} left of ${duration}`,
+  timerLeft: (timeLeft: string, duration: string) => `${timeLeft} left of ${duration}`,
   /** What a leader does when its timer expires. */
   thenChecks: 'then it checks its quorum',
   thenGivesUp: 'then it aborts the leadership transfer',
@@ -94,7 +94,7 @@ const labels = {
 } as const;
 
 /** The votes within one configuration. Joint consensus has two groups, and each needs its own majority (JC-1). */
-interface Group {
+interface VoteCount {
   readonly name: string;
   readonly have: number;
   readonly needed: number;
@@ -125,9 +125,9 @@ function Server({ server }: { server: ServerState }) {
       <ViewAsButton id={id} />
       <PendingQuorum server={server} />
       <ServerConfiguration server={server} />
-      <Persistent server={server} before={before} />
+      <PersistentState server={server} before={before} />
       <StoredSnapshotSection server={server} />
-      <Volatile server={server} before={before} />
+      <VolatileState server={server} before={before} />
       {server.nextIndex.length > 0 && (
         <PanelSection title={labels.leader} note={labels.leaderNote}>
           <LeaderStateTable server={server} before={before} />
@@ -192,7 +192,7 @@ function Value({
   );
 }
 
-const Persistent = (states: ServerWithPrevious) => (
+const PersistentState = (states: ServerWithPrevious) => (
   <PanelSection title={labels.persistent} note={labels.persistentNote}>
     <FieldList>
       <Value name="currentTerm" getValue={({ currentTerm }) => currentTerm} {...states} />
@@ -202,7 +202,7 @@ const Persistent = (states: ServerWithPrevious) => (
   </PanelSection>
 );
 
-function Volatile(states: ServerWithPrevious) {
+function VolatileState(states: ServerWithPrevious) {
   const { server } = states;
   const isDown = server.status === 'down';
   const members = useStore(
@@ -210,8 +210,8 @@ function Volatile(states: ServerWithPrevious) {
   );
   const unsafe = useStore((state) => state.unsafe);
   const hasStickiness = useStore(({ network }) => preventsDisruptiveServers(network.options));
-  const groups = (agreed: readonly number[]): readonly Group[] =>
-    quorumRows(members, agreed).map((row) => ({
+  const groups = (agreedIds: readonly number[]): readonly VoteCount[] =>
+    quorumRows(members, agreedIds).map((row) => ({
       name: labels.groups[row.group],
       have: row.agreed.length,
       needed: quorumOf({ size: row.members.length, unsafe }),
@@ -279,6 +279,7 @@ function timerPurpose({ transferee, heard }: ServerState): readonly string[] {
 /**
  * Returns the remaining time and the duration of a server's timer in microseconds, or null if it isn't running. The
  * value updates with the displayed clock: a few times a second during playback, and immediately after a step.
+ * `live.timers` holds two numbers per server, starting with S1: the time the timer was set, and its deadline.
  */
 function useTimer(server: number): { readonly left: number; readonly duration: number } | null {
   const clock = useStore((state) => state.clock);
@@ -297,14 +298,14 @@ function useTimer(server: number): { readonly left: number; readonly duration: n
 /** Shows the state that the server would recover if it crashed now. */
 function Disk({ server }: { server: ServerState }) {
   const { durable, currentTerm, votedFor, lastIndex, writesUnderWay } = server;
-  const sameLog = durable.lastIndex === lastIndex && durable.sameTo === lastIndex;
-  const same = durable.currentTerm === currentTerm && durable.votedFor === votedFor && sameLog;
+  const isLogOnDisk = durable.lastIndex === lastIndex && durable.sameTo === lastIndex;
+  const isAllOnDisk = durable.currentTerm === currentTerm && durable.votedFor === votedFor && isLogOnDisk;
   return (
     <PanelSection title={labels.disk}>
       <PanelNote>
-        {same ? labels.diskSame : labels.diskLoses} {writesUnderWay > 0 && ` ${labels.writing(writesUnderWay)}.`}
+        {isAllOnDisk ? labels.diskSame : labels.diskLoses} {writesUnderWay > 0 && ` ${labels.writing(writesUnderWay)}.`}
       </PanelNote>
-      {!same && (
+      {!isAllOnDisk && (
         <FieldList>
           <FieldRow name="currentTerm">{durable.currentTerm}</FieldRow>
           <FieldRow name="votedFor">{sidePanelText.serverOrNone(durable.votedFor)}</FieldRow>
@@ -315,7 +316,7 @@ function Disk({ server }: { server: ServerState }) {
   );
 }
 
-const fetchLast = (): Promise<EventDetail | null> => {
+const fetchLastEventDetail = (): Promise<EventDetail | null> => {
   const last = useStore.getState().events - 1;
   return last < 0 ? Promise.resolve(null) : actions.fetchEventDetail(last);
 };
@@ -327,6 +328,6 @@ const fetchLast = (): Promise<EventDetail | null> => {
 function usePreviousState(server: ServerState): ServerState {
   const last = useStore((state) => state.events - 1);
   const playing = useStore((state) => state.playing);
-  const detail = useWorkerQuery(fetchLast, playing ? null : 'last');
+  const detail = useWorkerQuery(fetchLastEventDetail, playing ? null : 'last');
   return (!playing && detail?.row.id === last && detail.row.server === server.id && detail.before) || server;
 }

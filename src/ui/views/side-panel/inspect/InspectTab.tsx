@@ -105,15 +105,15 @@ function MessageCount() {
 
 function MessageList() {
   const messages = useStore((state) => state.messages);
-  const leftOut = useStore((state) => state.messagesLeftOut);
+  const omittedCount = useStore((state) => state.messagesLeftOut);
   const clock = useStore((state) => state.clock);
   if (messages.length === 0) return <PanelNote>{labels.noMessages}</PanelNote>;
-  const byArrival = sort(messages, ({ deliverAt }) => deliverAt);
-  const unlisted = Math.max(0, byArrival.length - MAX_LISTED) + leftOut;
+  const messagesByArrival = sort(messages, ({ deliverAt }) => deliverAt);
+  const unlistedCount = Math.max(0, messagesByArrival.length - MAX_LISTED) + omittedCount;
   return (
     <>
       <ul className={styles.messages}>
-        {byArrival.slice(0, MAX_LISTED).map((message) => (
+        {messagesByArrival.slice(0, MAX_LISTED).map((message) => (
           <li key={message.id}>
             <LineButton onClick={() => actions.select({ kind: 'message', message: message.id })}>
               <MessageGlyph kind={message.kind} term={message.term} count={message.count} size={24} />
@@ -122,7 +122,7 @@ function MessageList() {
           </li>
         ))}
       </ul>
-      {unlisted > 0 && <PanelNote>{labels.more(unlisted)}</PanelNote>}
+      {unlistedCount > 0 && <PanelNote>{labels.more(unlistedCount)}</PanelNote>}
     </>
   );
 }

@@ -15,15 +15,15 @@ const labels = {
 
 /** Toggles viewing the cluster as one server, which dims everything that the server can't know. */
 export function ViewAsButton({ id }: { id: number }) {
-  const on = useStore((state) => state.viewAs) === id;
+  const isActive = useStore((state) => state.viewAs) === id;
   return (
     <>
       <div>
-        <Button aria-pressed={on} title={labels.help} onClick={() => actions.setViewAs(on ? 0 : id)}>
+        <Button aria-pressed={isActive} title={labels.help} onClick={() => actions.setViewAs(isActive ? 0 : id)}>
           {labels.viewAs(id)}
         </Button>
       </div>
-      {on && <LoadedKnowledgeList id={id} />}
+      {isActive && <LoadedKnowledgeList id={id} />}
     </>
   );
 }
@@ -39,13 +39,13 @@ export function KnowledgeList({ knowledge }: { knowledge: ServerKnowledge }) {
   return (
     <PanelSection title={labels.title(knowledge.server)}>
       <ul className={styles.heard}>
-        {knowledge.others.map((heard) => (
-          <li key={heard.server}>
-            {heard.event < 0 ? (
-              <NarrationText parts={lastHeardText(heard, clock)} bullets />
+        {knowledge.others.map((lastContact) => (
+          <li key={lastContact.server}>
+            {lastContact.event < 0 ? (
+              <NarrationText parts={lastHeardText(lastContact, clock)} bullets />
             ) : (
-              <LineButton title={labels.goTo} onClick={() => actions.seekEvent(heard.event)}>
-                <NarrationText parts={lastHeardText(heard, clock)} bullets />
+              <LineButton title={labels.goTo} onClick={() => actions.seekEvent(lastContact.event)}>
+                <NarrationText parts={lastHeardText(lastContact, clock)} bullets />
               </LineButton>
             )}
           </li>

@@ -19,10 +19,10 @@ export interface ServerWithPrevious {
 
 /** The leader's nextIndex and matchIndex for every server. Its own matchIndex is the last entry on its disk. */
 export function LeaderStateTable({ server, before }: ServerWithPrevious) {
-  const others = server.nextIndex.map((_, id) => id).slice(1);
+  const serverIds = server.nextIndex.map((_, id) => id).slice(1);
   return (
     <PanelTable className={styles.table} head={[labels.follower, 'nextIndex', 'matchIndex']}>
-      {others.map((id) => {
+      {serverIds.map((id) => {
         const changed =
           before.nextIndex.length > 0 &&
           (before.nextIndex[id] !== server.nextIndex[id] || before.matchIndex[id] !== server.matchIndex[id]);
@@ -44,11 +44,11 @@ export function LeaderStateTable({ server, before }: ServerWithPrevious) {
 /** The keys and values in a server's state machine. */
 export function StateMachineTable({ server, before }: ServerWithPrevious) {
   if (server.store.length === 0) return <PanelNote>{labels.storeEmpty}</PanelNote>;
-  const old = new Map(before.store);
+  const previousValues = new Map(before.store);
   return (
     <PanelTable className={styles.table} head={[labels.key, labels.value]}>
       {server.store.map(([key, value]) => {
-        const changed = old.get(key) !== value;
+        const changed = previousValues.get(key) !== value;
         return (
           <tr key={key} data-changed={changed || undefined}>
             <td>{key}</td>

@@ -11,11 +11,11 @@ const labels = {
   contents: 'contents',
   keys: (count: number) => (count === 1 ? '1 key-value pair' : `${count} key-value pairs`),
   receiving: 'receiving',
-  chunksReceived: (last: number, from: number, parts: number, total: number) =>
-    `snapshot ${formatUpTo(last)} from ${sidePanelText.server(from)}, chunks received: ${parts} of ${total}`,
+  chunksReceived: (lastIncludedIndex: number, from: number, receivedCount: number, total: number) =>
+    `snapshot ${formatUpTo(lastIncludedIndex)} from ${sidePanelText.server(from)}, chunks received: ${receivedCount} of ${total}`,
   sending: (to: number) => `sending to ${sidePanelText.server(to)}`,
-  currentChunk: (last: number, part: number, total: number) =>
-    `snapshot ${formatUpTo(last)}, chunk ${part} of ${total}`,
+  currentChunk: (lastIncludedIndex: number, chunk: number, total: number) =>
+    `snapshot ${formatUpTo(lastIncludedIndex)}, chunk ${chunk} of ${total}`,
 } as const;
 
 interface Props {
@@ -41,19 +41,23 @@ export function StoredSnapshotSection({ server: { snapshotIndex, snapshot } }: P
 /** The progress of a snapshot that the server is receiving. */
 export function IncomingSnapshotSection({ server: { id } }: Props) {
   const servers = useStore((state) => state.servers);
-  const arriving = findIncomingSnapshot({ servers }, id);
-  if (arriving === null) return null;
-  const { last, from, receivedChunks, totalChunks } = arriving;
-  return <FieldRow name={labels.receiving}>{labels.chunksReceived(last, from, receivedChunks, totalChunks)}</FieldRow>;
+  const incomingSnapshot = findIncomingSnapshot({ servers }, id);
+  if (incomingSnapshot === null) return null;
+  const { last: lastIncludedIndex, from, receivedChunks, totalChunks } = incomingSnapshot;
+  return (
+    <FieldRow name={labels.receiving}>
+      {labels.chunksReceived(lastIncludedIndex, from, receivedChunks, totalChunks)}
+    </FieldRow>
+  );
 }
 
 /** The snapshots that a leader is sending, each with its current chunk. */
 export const OutgoingSnapshotsSection = ({ server: { sending } }: Props) =>
   sending && (
     <FieldList>
-      {sending.map(({ to, last, part, of: total }) => (
+      {sending.map(({ to, last: lastIncludedIndex, part: chunk, of: total }) => (
         <FieldRow key={to} name={labels.sending(to)}>
-          {labels.currentChunk(last, part, total)}
+          {labels.currentChunk(lastIncludedIndex, chunk, total)}
         </FieldRow>
       ))}
     </FieldList>

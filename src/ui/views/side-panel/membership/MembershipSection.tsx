@@ -33,7 +33,7 @@ export const MembershipSection = () => (
 
 /** "Add a server" stays available during a change, because the leader queues it. The other actions are disabled. */
 function MembershipActions() {
-  const { now, step } = useStore((state) => state.members);
+  const { now: configuration, step } = useStore((state) => state.members);
   const hasLeader = useStore((state) => leaderOf(state) !== undefined);
   const isMajorityUp = useStore(hasMajority);
   const { run, problem } = useCommand();
@@ -57,7 +57,7 @@ function MembershipActions() {
       {isChoosing && !isBlocked && (
         <ServerChoice
           label={labels.remove}
-          servers={[...now.voters, ...now.learners]}
+          servers={[...configuration.voters, ...configuration.learners]}
           onChoose={(server) => {
             setIsChoosing(false);
             void run('removeServer', { server });

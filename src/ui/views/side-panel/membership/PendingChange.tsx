@@ -7,7 +7,8 @@ import { CATCH_UP_QUERY, type CatchUpRoundSummary, lastCatchUp } from './catch-u
 import styles from './membership.module.css';
 
 const labels = {
-  wanted: (first: string, later: readonly string[]) => `Requested configuration: ${[first, ...later].join(', then ')}.`,
+  wanted: (firstConfiguration: string, laterConfigurations: readonly string[]) =>
+    `Requested configuration: ${[firstConfiguration, ...laterConfigurations].join(', then ')}.`,
   rounds: 'Catch-up rounds',
   round: (number: number, upTo: number) => `Round ${number}, up to entry ${upTo}`,
   soFar: 'in progress',
@@ -29,11 +30,11 @@ export function PendingChange() {
       )
     );
   }
-  const { wanted, catchUp } = change;
-  const [first, ...later] = wanted.map(configurationText);
+  const { wanted: requestedConfigurations, catchUp } = change;
+  const [firstConfiguration, ...laterConfigurations] = requestedConfigurations.map(configurationText);
   return (
     <div className={styles.change}>
-      <p>{labels.wanted(first!, later)}</p>
+      <p>{labels.wanted(firstConfiguration!, laterConfigurations)}</p>
       {change.waitsFor && <PanelNote size="lead">{pendingChangeStatus(change)}</PanelNote>}
       {catchUp && rounds.length > 0 && <CatchUpRounds rounds={rounds} />}
     </div>
@@ -42,10 +43,10 @@ export function PendingChange() {
 
 export const CatchUpRounds = ({ rounds }: { readonly rounds: readonly CatchUpRoundSummary[] }) => (
   <ol className={styles.rounds} aria-label={labels.rounds}>
-    {rounds.map(({ number, upTo, lasted }) => (
+    {rounds.map(({ number, upTo, lasted: duration }) => (
       <li key={number}>
         <span>{labels.round(number, upTo)}</span>
-        <span>{Number.isNaN(lasted) ? labels.soFar : formatSpan(lasted)}</span>
+        <span>{Number.isNaN(duration) ? labels.soFar : formatSpan(duration)}</span>
       </li>
     ))}
   </ol>

@@ -19,11 +19,12 @@ const labels = {
   both: 'A quorum needs separate majorities of C_old and C_new.',
 
   groups: { all: '', old: 'C_old', new: 'C_new' },
-  has: (have: number, total: number, verbPhrase: string) => `${have} of the ${total} servers ${verbPhrase},`,
+  has: (agreedCount: number, total: number, verbPhrase: string) =>
+    `${agreedCount} of the ${total} servers ${verbPhrase},`,
   notEnough: (needed: number, group: string, verbPhrase: string) =>
     `but that is not enough: ${pluralize(needed, 'server', 'servers')} in ${group} must ${verbPhrase}.`,
-  needsEach: (done: string, each: readonly string[], verbPhrase: string) =>
-    `${done} once ${each.join(' and ')} ${verbPhrase}.`,
+  needsEach: (outcomePhrase: string, groupRequirements: readonly string[], verbPhrase: string) =>
+    `${outcomePhrase} once ${groupRequirements.join(' and ')} ${verbPhrase}.`,
   ofGroup: (needed: number, group: string) => `${pluralize(needed, 'server', 'servers')} in ${group}`,
   acknowledge: (index: number) => ({
     they: `have acknowledged entry ${index}`,
@@ -76,23 +77,27 @@ export function QuorumSection({ decision, isSubsection = false, isDone = false }
 /** Explains what a joint quorum still lacks. Students often assume that a majority of all servers is enough (JC-1). */
 function JointQuorumNote({ kind, server, index, configuration, agreed }: PendingDecision) {
   const rows = quorumRows(configuration, agreed);
-  const lacking = rows.filter((row) => row.agreed.length < row.needed);
-  if (lacking.length === 0) return null;
-  const all = new Set(rows.flatMap(({ members }) => members));
-  const have = [...all].filter((id) => agreed.includes(id)).length;
-  const { they, must, done } = kind === 'commit' ? labels.acknowledge(index) : labels.vote(server);
-  const [first] = lacking;
+  const groupsWithoutMajority = rows.filter((row) => row.agreed.length < row.needed);
+  if (groupsWithoutMajority.length === 0) return null;
+  const allMembers = new Set(rows.flatMap(({ members }) => members));
+  const agreedCount = [...allMembers].filter((id) => agreed.includes(id)).length;
+  const {
+    they: agreedPhrase,
+    must: requiredPhrase,
+    done: outcomePhrase,
+  } = kind === 'commit' ? labels.acknowledge(index) : labels.vote(server);
+  const [lackingGroup] = groupsWithoutMajority;
   return (
     <RuleCard rule="JC-1">
       <SubscriptText
         text={
-          lacking.length === 1 && have * 2 > all.size
-            ? `${labels.has(have, all.size, they)} ${labels.notEnough(first!.needed, labels.groups[first!.group], must)}`
-            : labels.needsEach(done, rows.map(neededOf), must)
+          groupsWithoutMajority.length === 1 && agreedCount * 2 > allMembers.size
+            ? `${labels.has(agreedCount, allMembers.size, agreedPhrase)} ${labels.notEnough(lackingGroup!.needed, labels.groups[lackingGroup!.group], requiredPhrase)}`
+            : labels.needsEach(outcomePhrase, rows.map(requirementText), requiredPhrase)
         }
       />
     </RuleCard>
   );
 }
 
-const neededOf = ({ needed, group }: QuorumRow): string => labels.ofGroup(needed, labels.groups[group]);
+const requirementText = ({ needed, group }: QuorumRow): string => labels.ofGroup(needed, labels.groups[group]);

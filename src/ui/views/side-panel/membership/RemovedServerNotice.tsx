@@ -25,7 +25,7 @@ export function RemovedServerNotice({ server }: { readonly server?: number }) {
   const { checkQuorum, stickiness } = options;
   const { run, problem } = useCommand();
   const isProtected = preventsDisruptiveServers(options);
-  const ignore = async () => {
+  const enableProtection = async () => {
     if (!checkQuorum) await run('setOption', { option: 'checkQuorum', state: 'on' });
     if (!stickiness) await run('setOption', { option: 'stickiness', state: 'on' });
   };
@@ -35,7 +35,7 @@ export function RemovedServerNotice({ server }: { readonly server?: number }) {
       <div className={panel.commands}>
         <Button onClick={() => void run('crash', { server: id })}>{labels.shutDown(id)}</Button>
         {!isProtected && (
-          <Button title={labels.ignoreHelp} onClick={() => void ignore()}>
+          <Button title={labels.ignoreHelp} onClick={() => void enableProtection()}>
             {labels.ignore}
           </Button>
         )}

@@ -12,16 +12,16 @@ import { LineButton, RejectionMessage, PanelNote, PanelSection } from '../shared
 import styles from './membership.module.css';
 
 const labels = {
-  title: ({ old, added }: ServerReplacement) => `Replacing S${old} with S${added}`,
-  starts: ({ added }: ServerReplacement) => `S${added} starts with an empty disk.`,
+  title: ({ old: oldServer, added: newServer }: ServerReplacement) => `Replacing S${oldServer} with S${newServer}`,
+  starts: ({ added: newServer }: ServerReplacement) => `S${newServer} starts with an empty disk.`,
   steps: {
-    catchesUp: ({ added }: ServerReplacement) =>
-      `S${added} catches up with the leader’s log, without counting toward a majority.`,
-    joins: ({ added }: ServerReplacement) => `S${added} becomes a member.`,
-    leaves: ({ old }: ServerReplacement) => `S${old} is removed from the configuration.`,
-    done: ({ old }: ServerReplacement) => `S${old} can be shut down permanently.`,
+    catchesUp: ({ added: newServer }: ServerReplacement) =>
+      `S${newServer} catches up with the leader’s log, without counting toward a majority.`,
+    joins: ({ added: newServer }: ServerReplacement) => `S${newServer} becomes a member.`,
+    leaves: ({ old: oldServer }: ServerReplacement) => `S${oldServer} is removed from the configuration.`,
+    done: ({ old: oldServer }: ServerReplacement) => `S${oldServer} can be shut down permanently.`,
   },
-  isOff: ({ old }: ServerReplacement) => `S${old} is shut down permanently.`,
+  isOff: ({ old: oldServer }: ServerReplacement) => `S${oldServer} is shut down permanently.`,
   isDone: 'Done: ',
   noLeader: 'There is no leader right now. Continue the replacement once a leader is elected.',
   dropped:
@@ -42,10 +42,12 @@ interface ReplacementGuideProps {
 /** A step-by-step guide to replacing a server (MC-14). */
 export function ReplacementGuide({ server }: ReplacementGuideProps) {
   const replacement = useStore(useShallow(currentReplacement));
-  const isOff = useStore(({ servers }) => replacement !== null && servers[replacement.old]?.status === 'down');
+  const isOldServerDown = useStore(
+    ({ servers }) => replacement !== null && servers[replacement.old]?.status === 'down',
+  );
   if (replacement === null) return null;
-  const { old, added, step, isDropped } = replacement;
-  if (server !== undefined && server !== old && server !== added) return null;
+  const { old: oldServer, added: newServer, step, isDropped } = replacement;
+  if (server !== undefined && server !== oldServer && server !== newServer) return null;
   const currentStep = STEPS.indexOf(step);
   return (
     <PanelSection title={labels.title(replacement)}>
@@ -55,7 +57,7 @@ export function ReplacementGuide({ server }: ReplacementGuideProps) {
         <Step place="done">{labels.starts(replacement)}</Step>
         {STEPS.map((name, i) => (
           <Step key={name} place={i < currentStep ? 'done' : i === currentStep ? 'now' : 'later'}>
-            {name === 'done' && isOff ? labels.isOff(replacement) : labels.steps[name](replacement)}
+            {name === 'done' && isOldServerDown ? labels.isOff(replacement) : labels.steps[name](replacement)}
           </Step>
         ))}
       </ol>
@@ -74,13 +76,13 @@ const Step = ({ place, children }: { readonly place: 'done' | 'now' | 'later'; r
 );
 
 /** Requests the remaining steps again, because a queued change is lost when the leader aborts it or steps down. */
-function ContinueButton({ old, added, step }: ServerReplacement) {
+function ContinueButton({ old: oldServer, added: newServer, step }: ServerReplacement) {
   const hasLeader = useStore((state) => leaderOf(state) !== undefined);
-  const isLearner = useStore(({ servers }) => servers[old]?.standing === 'learner');
+  const isLearner = useStore(({ servers }) => servers[oldServer]?.standing === 'learner');
   const { run, problem } = useCommand();
   const continueReplacement = async () => {
-    if (step === 'catchesUp' && (await run(isLearner ? 'demote' : 'promote', { server: added })) !== '') return;
-    await run('removeServer', { server: old });
+    if (step === 'catchesUp' && (await run(isLearner ? 'demote' : 'promote', { server: newServer })) !== '') return;
+    await run('removeServer', { server: oldServer });
   };
   return (
     <div className={styles.resume}>

@@ -33,21 +33,21 @@ const labels = {
 export function ServerConfiguration({ server }: { readonly server: ServerState }) {
   const members = useStore((state) => state.members);
   const hasChanged = useStore(selectHasMembershipChanged);
-  const own = members.configurationByServer[server.id] ?? -1;
-  const known = members.known[own];
-  if (!hasChanged || known === undefined) return null;
-  const { index, configuration } = known;
+  const ownPosition = members.configurationByServer[server.id] ?? -1;
+  const ownConfiguration = members.known[ownPosition];
+  if (!hasChanged || ownConfiguration === undefined) return null;
+  const { index, configuration } = ownConfiguration;
   const isNew = configuration.voters.length === 0;
-  const others = otherConfigurations(members, own);
+  const otherConfigurationLines = otherConfigurations(members, ownPosition);
   return (
     <PanelSection title={labels.title} note={labels.note}>
       <FieldList>
         <FieldRow name={labels.uses}>
           {isNew ? labels.none : labels.since(configurationText(configuration), index)}
         </FieldRow>
-        {others.length > 0 && (
+        {otherConfigurationLines.length > 0 && (
           <FieldRow name={labels.others}>
-            {others.map((other) => (
+            {otherConfigurationLines.map((other) => (
               <div key={other}>{other}</div>
             ))}
           </FieldRow>
@@ -58,7 +58,7 @@ export function ServerConfiguration({ server }: { readonly server: ServerState }
         {(server.standing === 'learner' || server.standing === 'none') && (
           <WhyButton about="voter" server={server.id} />
         )}
-        {others.length > 0 && <WhyButton about="members" server={server.id} />}
+        {otherConfigurationLines.length > 0 && <WhyButton about="members" server={server.id} />}
       </div>
     </PanelSection>
   );
@@ -79,10 +79,13 @@ function membershipStatus({ role, standing }: ServerState, isNew: boolean): keyo
 /**
  * Describes each configuration that differs from this server's, along with the servers that use it: "S4 and S5: S1–3".
  */
-function otherConfigurations({ configurationByServer, known }: State['members'], own: number): readonly string[] {
-  const ownText = configurationText(known[own]!.configuration);
-  return known.flatMap(({ configuration }, position) => {
-    const ids = configurationByServer.flatMap((used, id) => (id > 0 && used === position ? [id] : []));
+function otherConfigurations(
+  { configurationByServer, known: knownConfigurations }: State['members'],
+  ownPosition: number,
+): readonly string[] {
+  const ownText = configurationText(knownConfigurations[ownPosition]!.configuration);
+  return knownConfigurations.flatMap(({ configuration }, position) => {
+    const ids = configurationByServer.flatMap((usedPosition, id) => (id > 0 && usedPosition === position ? [id] : []));
     const text = configurationText(configuration);
     return ids.length === 0 || configuration.voters.length === 0 || text === ownText ? [] : [labels.other(ids, text)];
   });

@@ -27,17 +27,17 @@ export interface CatchUpSummary {
 /** Summarizes the most recent catch-up. `rows` are the events that fired MC-7, newest first. */
 export function lastCatchUp(rows: readonly EventRow[]): CatchUpSummary {
   const rounds: CatchUpRoundSummary[] = [];
-  let end = Number.NaN;
+  let roundEndedAt = Number.NaN;
   for (const row of rows) {
     const facts = factsOf(row);
     if (startsRound(facts)) {
-      rounds.unshift({ number: facts['round']!, upTo: facts['upTo']!, lasted: end - row.at });
+      rounds.unshift({ number: facts['round']!, upTo: facts['upTo']!, lasted: roundEndedAt - row.at });
       if (facts['round'] === 1) break;
     }
-    end = row.at;
+    roundEndedAt = row.at;
   }
-  const [newest] = rows;
-  return { rounds, givenUp: newest && 'givenUp' in factsOf(newest) ? newest : null };
+  const [newestEvent] = rows;
+  return { rounds, givenUp: newestEvent && 'givenUp' in factsOf(newestEvent) ? newestEvent : null };
 }
 
 type Facts = Readonly<Record<string, number>>;

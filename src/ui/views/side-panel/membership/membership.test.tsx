@@ -16,14 +16,14 @@ import { QuorumSection } from './QuorumSection.tsx';
 
 const readText = (view: ReactElement, changes: Partial<State> = {}) => textOf(renderView(view, changes));
 
-const old = { voters: [1, 2, 3], outgoing: [], learners: [] };
-const joint = { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] };
-const change: State['members'] = {
-  now: joint,
+const oldConfiguration = { voters: [1, 2, 3], outgoing: [], learners: [] };
+const jointConfiguration = { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] };
+const jointMembership: State['members'] = {
+  now: jointConfiguration,
   configurationByServer: [-1, 1, 1, 1, 0, 0],
   known: [
-    { index: 0, configuration: old },
-    { index: 5, configuration: joint },
+    { index: 0, configuration: oldConfiguration },
+    { index: 5, configuration: jointConfiguration },
   ],
   change: null,
   step: { now: 'both', isJoint: true },
@@ -32,26 +32,35 @@ const leader = makeServer(1, { role: 'leader', matchIndex: [0, 5, 5, 5, 4, 4], n
 
 describe('the quorum section', () => {
   test('explains that a majority of all servers is not enough during joint consensus (JC-1)', () => {
-    const shown = readText(<QuorumSection decision={pendingCommit({ members: change, size: 5 }, leader, 5)} />);
-    expect(shown).toMatch(/^Quorum needed to commit entry 5 A quorum needs separate majorities of C old and C new \./);
-    expect(shown).toContain('New configuration (2 needed): S3 has agreed, but S4 and S5 have not.');
-    expect(shown).toContain(
+    const sectionText = readText(
+      <QuorumSection decision={pendingCommit({ members: jointMembership, size: 5 }, leader, 5)} />,
+    );
+    expect(sectionText).toMatch(
+      /^Quorum needed to commit entry 5 A quorum needs separate majorities of C old and C new \./,
+    );
+    expect(sectionText).toContain('New configuration (2 needed): S3 has agreed, but S4 and S5 have not.');
+    expect(sectionText).toContain(
       '3 of the 5 servers have acknowledged entry 5, but that is not enough: 2 servers in C new must acknowledge it.',
     );
   });
   test('shows no warning once both configurations have a majority', () => {
-    const agreed = { ...leader, matchIndex: [0, 5, 5, 5, 5, 4] };
-    const shown = readText(<QuorumSection decision={pendingCommit({ members: change, size: 5 }, agreed, 5)} isDone />);
-    expect(shown).toContain('Servers that acknowledged entry 5');
-    expect(shown).not.toContain('not enough');
+    const leaderWithBothMajorities = { ...leader, matchIndex: [0, 5, 5, 5, 5, 4] };
+    const sectionText = readText(
+      <QuorumSection
+        decision={pendingCommit({ members: jointMembership, size: 5 }, leaderWithBothMajorities, 5)}
+        isDone
+      />,
+    );
+    expect(sectionText).toContain('Servers that acknowledged entry 5');
+    expect(sectionText).not.toContain('not enough');
   });
 });
 
 describe('the membership section', () => {
-  const connected = { ...scene.network, cuts: [] };
+  const connectedNetwork = { ...scene.network, cuts: [] };
   const followers = [0, 1, 2, 3, 4, 5].map((id) => makeServer(id));
   test('marks the current phase, and explains why some buttons are disabled', () => {
-    const view = renderView(<MembershipSection />, { members: change, network: connected });
+    const view = renderView(<MembershipSection />, { members: jointMembership, network: connectedNetwork });
     expect(textOf(screen.getByRole('listitem', { current: 'step' }))).toMatch(/^2 C old,new current/);
     expect(
       screen.getAllByRole('button').filter((button) => button.getAttribute('aria-disabled') === 'true'),
@@ -60,25 +69,40 @@ describe('the membership section', () => {
   });
   test('shows two phases for a single-server change', () => {
     expect(
-      readText(<MembershipSection />, { members: { ...change, now: old, step: { now: 'old', isJoint: false } } }),
+      readText(<MembershipSection />, {
+        members: { ...jointMembership, now: oldConfiguration, step: { now: 'old', isJoint: false } },
+      }),
     ).toContain('1 C old current 2 C new new majority');
   });
   test('shows the requested configurations and what they are waiting for', () => {
     const catchUp = { servers: [4, 5], round: 2, upTo: 7 };
-    const pending = { leader: 1, wanted: [joint, old], catchUp, waitsFor: 'MC-7' } as const;
-    expect(readText(<MembershipSection />, { members: { ...change, change: pending } })).toContain(
+    const pendingChange = {
+      leader: 1,
+      wanted: [jointConfiguration, oldConfiguration],
+      catchUp,
+      waitsFor: 'MC-7',
+    } as const;
+    expect(readText(<MembershipSection />, { members: { ...jointMembership, change: pendingChange } })).toContain(
       "Requested configuration: S1–3 and S3–5, then S1–3. The change is on hold until S4 and S5 have caught up with the leader's log.",
     );
   });
   test('explains that a change needs a leader', () => {
     expect(
-      readText(<MembershipSection />, { members: { ...change, step: null }, servers: followers, network: connected }),
+      readText(<MembershipSection />, {
+        members: { ...jointMembership, step: null },
+        servers: followers,
+        network: connectedNetwork,
+      }),
     ).toContain('there is no leader right now');
   });
   test('explains that a change needs a majority', () => {
     const servers = followers.map((server) => (server.id > 1 ? makeServer(server.id, { status: 'down' }) : server));
     expect(
-      readText(<MembershipSection />, { members: { ...change, step: null }, servers, network: connected }),
+      readText(<MembershipSection />, {
+        members: { ...jointMembership, step: null },
+        servers,
+        network: connectedNetwork,
+      }),
     ).toMatch(/needs a majority.*not part of Raft/);
   });
 });
@@ -102,21 +126,21 @@ describe('catch-up rounds (MC-7)', () => {
     );
   });
   test('end when the new server has caught up or the leader aborts the change', () => {
-    const caughtUp = lastCatchUp([row(95_000, 'acted', { round: 2, upTo: 9 }), ...firings]);
-    expect(caughtUp.rounds.at(-1)).toEqual({ number: 2, upTo: 9, lasted: 5_000 });
-    expect(caughtUp.givenUp).toBeNull();
-    const aborted = lastCatchUp([row(99_000, 'refused', { round: 2, givenUp: 1 }), ...firings]);
-    expect(aborted.rounds.at(-1)!.lasted).toBe(9_000);
-    expect(aborted.givenUp?.at).toBe(99_000);
+    const completedCatchUp = lastCatchUp([row(95_000, 'acted', { round: 2, upTo: 9 }), ...firings]);
+    expect(completedCatchUp.rounds.at(-1)).toEqual({ number: 2, upTo: 9, lasted: 5_000 });
+    expect(completedCatchUp.givenUp).toBeNull();
+    const abortedCatchUp = lastCatchUp([row(99_000, 'refused', { round: 2, givenUp: 1 }), ...firings]);
+    expect(abortedCatchUp.rounds.at(-1)!.lasted).toBe(9_000);
+    expect(abortedCatchUp.givenUp?.at).toBe(99_000);
   });
 });
 
 describe('a server’s configuration section', () => {
   test('shows its configuration, the entry that set it, and the other servers’ configurations', () => {
     const configurationOf = (server: ServerState) =>
-      readText(<ServerConfiguration server={server} />, { members: change });
-    const shown = configurationOf(makeServer(4));
-    expect(shown).toContain('this server uses S1–3 other servers use S1, S2 and S3: S1–3 and S3–5');
+      readText(<ServerConfiguration server={server} />, { members: jointMembership });
+    const sectionText = configurationOf(makeServer(4));
+    expect(sectionText).toContain('this server uses S1–3 other servers use S1, S2 and S3: S1–3 and S3–5');
     expect(configurationOf(makeServer(2, { standing: 'outgoing' }))).toMatch(
       /S1–3 and S3–5, from entry 5 .*only in C old , counted until C new takes effect/,
     );
@@ -130,8 +154,8 @@ describe('a server’s configuration section', () => {
 
 test('warns that a removed server can disrupt the cluster, unless leader stickiness or PreVote is on (MC-12, CQ-3)', () => {
   const known = [
-    { index: 0, configuration: old },
-    { index: 5, configuration: { ...old, voters: [1, 2] } },
+    { index: 0, configuration: oldConfiguration },
+    { index: 5, configuration: { ...oldConfiguration, voters: [1, 2] } },
   ];
   const members = {
     now: known[1]!.configuration,

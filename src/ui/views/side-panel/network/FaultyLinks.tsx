@@ -40,7 +40,7 @@ interface Fault {
 const faultsOf = ({ cuts, degradedLinks, clients }: NetworkState): readonly Fault[] => [
   ...cutLinks(cuts).map(([a, b]): Fault => ({
     name: labels.link(a, b),
-    state: stateOf(cuts, a, b),
+    state: describeCut(cuts, a, b),
     selection: { kind: 'link', from: a, to: b },
     heal: ['healLink', { a, b }],
   })),
@@ -99,7 +99,7 @@ const cutLinks = (cuts: Cuts) =>
     .map(([from, to]) => [Math.min(from, to), Math.max(from, to)] as const)
     .sort(([a, b], [c, d]) => a - c || b - d);
 
-function stateOf(cuts: Cuts, a: number, b: number): string {
+function describeCut(cuts: Cuts, a: number, b: number): string {
   if (!isDirectionCut(cuts, b, a)) return labels.oneWay(a, b);
   return isDirectionCut(cuts, a, b) ? labels.both : labels.oneWay(b, a);
 }

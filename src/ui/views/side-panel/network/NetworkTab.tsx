@@ -33,18 +33,18 @@ export function NetworkTab() {
   const settings = useStore((state) => state.network.dials);
   const size = useStore((state) => state.size);
   const seed = useStore(selectSeed);
-  const verdicts = settingVerdicts(settings);
+  const notes = settingVerdicts(settings);
   return (
     <TabScrollArea className={styles.panel}>
       <PanelSection title={labels.settings}>
         {catalog.settings
-          .filter(({ of }) => !of)
+          .filter(({ of: settingScope }) => !settingScope)
           .map((setting) => (
             <SettingRow
               key={setting.id}
               setting={setting}
               value={settings[setting.id]}
-              verdict={verdicts[setting.id] ?? ''}
+              verdict={notes[setting.id] ?? ''}
             />
           ))}
         <ClientSettingsLink />
@@ -116,13 +116,13 @@ const SIZES = ['1', '2', '3', '4', '5', '6', '7', '8', '9'].map((size) => ({ val
 /** Starts a new run with a different size or seed. Resizing a running cluster takes a membership change instead. */
 function RunForm({ size }: { size: number }) {
   const seed = useStore(selectSeed);
-  const [chosen, setChosen] = useState(String(size));
+  const [selectedSize, setSelectedSize] = useState(String(size));
   return (
     <div className={styles.run}>
-      <ToggleGroup label={labels.size} choices={SIZES} value={chosen} onChange={setChosen} />
-      {chosen !== String(size) && (
-        <Button look="primary" onClick={() => actions.newRun({ servers: Number(chosen) })}>
-          {labels.startSize(Number(chosen))}
+      <ToggleGroup label={labels.size} choices={SIZES} value={selectedSize} onChange={setSelectedSize} />
+      {selectedSize !== String(size) && (
+        <Button look="primary" onClick={() => actions.newRun({ servers: Number(selectedSize) })}>
+          {labels.startSize(Number(selectedSize))}
         </Button>
       )}
       <p>

@@ -31,13 +31,13 @@ interface Props {
 /** One possible next event, with its outcome and its actions. Focusing the row also selects it in the cluster view. */
 export function ChoiceRow({ choice, message, selected, tabStop, onAction }: Props) {
   const text = choiceText(choice, message);
-  const [first] = choice.acts;
+  const [primaryAction] = choice.acts;
   const select = () => {
     if (!selected) actions.select(selectionForChoice(choice));
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const action =
-      event.key === 'Enter' ? first : event.key.toLowerCase() === 'x' ? choice.acts.find(isDrop) : undefined;
+      event.key === 'Enter' ? primaryAction : event.key.toLowerCase() === 'x' ? choice.acts.find(isDrop) : undefined;
     if (action === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
     event.stopPropagation();
@@ -65,14 +65,14 @@ export function ChoiceRow({ choice, message, selected, tabStop, onAction }: Prop
           </span>
         </span>
       </LineButton>
-      {choice.acts.map((sharedCommand, i) => (
+      {choice.acts.map((choiceAction, i) => (
         <Button
-          key={sharedCommand.name}
+          key={choiceAction.name}
           className={styles.verb}
           look={selected && i === 0 ? 'primary' : 'plain'}
           aria-label={nameOfChoice(choice, text, text.verbs[i]!)}
           tabIndex={selected ? 0 : -1}
-          onClick={() => onAction(sharedCommand)}
+          onClick={() => onAction(choiceAction)}
         >
           {text.verbs[i]}
         </Button>
@@ -135,10 +135,10 @@ const RADIUS = 9;
 const CIRCUMFERENCE = 2 * Math.PI * RADIUS;
 
 /** A ring that shows the fraction of a timer that remains, starting at twelve o'clock. */
-const TimerRing = ({ share }: { share: number }) => (
+const TimerRing = ({ share: fractionLeft }: { share: number }) => (
   <svg className={styles.ring} width="26" height="26" viewBox="-13 -13 26 26" aria-hidden="true">
     <circle r={RADIUS} className={styles.spent} />
-    <circle r={RADIUS} transform="rotate(-90)" strokeDasharray={`${share * CIRCUMFERENCE} ${CIRCUMFERENCE}`} />
+    <circle r={RADIUS} transform="rotate(-90)" strokeDasharray={`${fractionLeft * CIRCUMFERENCE} ${CIRCUMFERENCE}`} />
   </svg>
 );
 

@@ -29,17 +29,17 @@ export function NextEvents() {
   const playing = useStore((state) => state.playing) && !manual;
   // Whether the list is expanded is a preference on this device.
   const [expanded, setExpanded] = useState(() => readPreference('choicesOpen') === 'true');
-  const open = manual || expanded;
+  const isOpen = manual || expanded;
   const toggle = () => {
-    setExpanded(!open);
-    savePreference('choicesOpen', String(!open));
+    setExpanded(!isOpen);
+    savePreference('choicesOpen', String(!isOpen));
   };
-  const choices = useWorkerQuery(actions.fetchNextEventChoices, open && !playing ? 'now' : null);
+  const choices = useWorkerQuery(actions.fetchNextEventChoices, isOpen && !playing ? 'now' : null);
   return (
     <section
       className={styles.next}
       aria-label={labels.title}
-      data-open={open || undefined}
+      data-open={isOpen || undefined}
       data-manual={manual || undefined}
     >
       <header className={styles.head}>
@@ -47,15 +47,15 @@ export function NextEvents() {
           {manual ? (
             labels.title
           ) : (
-            <LineButton aria-expanded={open} onClick={toggle}>
+            <LineButton aria-expanded={isOpen} onClick={toggle}>
               {labels.title}
             </LineButton>
           )}
         </h2>
-        {open && choices && !playing && <span>{labels.count(choices.length)}</span>}
+        {isOpen && choices && !playing && <span>{labels.count(choices.length)}</span>}
       </header>
-      {open && playing && <p className={styles.empty}>{labels.playing}</p>}
-      {open && !playing && choices && <NextEventChoices choices={choices} />}
+      {isOpen && playing && <p className={styles.empty}>{labels.playing}</p>}
+      {isOpen && !playing && choices && <NextEventChoices choices={choices} />}
     </section>
   );
 }
@@ -64,7 +64,7 @@ export function NextEvents() {
 const INITIAL_MESSAGE_LIMIT = 12;
 
 export function NextEventChoices({ choices }: { choices: readonly NextEventChoice[] }) {
-  const box = useRef<HTMLDivElement>(null);
+  const listElement = useRef<HTMLDivElement>(null);
   /**
    * The index of the row that was last activated while focused, or -1. The row that takes its place gets the focus.
    */
@@ -78,7 +78,7 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
   const { run, problem } = useCommand();
   useEffect(() => {
     if (activatedRow.current === -1) return;
-    const rows = rowsOf(box.current);
+    const rows = rowsOf(listElement.current);
     rows[Math.min(activatedRow.current, rows.length - 1)]?.focus();
     activatedRow.current = -1;
   }, [choices]);
@@ -86,15 +86,17 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
   if (choices.length === 0) return <p className={styles.empty}>{allDown ? labels.empty : labels.quiet}</p>;
 
   const perform = (choice: NextEventChoice, { name, args }: NextEventChoice['acts'][number]) => {
-    const focused = document.activeElement;
-    activatedRow.current = rowsOf(box.current).findIndex((row) => row.closest('li') === focused?.closest('li'));
+    const focusedElement = document.activeElement;
+    activatedRow.current = rowsOf(listElement.current).findIndex(
+      (row) => row.closest('li') === focusedElement?.closest('li'),
+    );
     void run(name, args);
   };
   const { writes, timers, timerGroups, ...groups } = groupChoices(choices);
   const listedMessages = groups.messages.slice(0, messageLimit);
-  const listed = [...listedMessages, ...writes, ...timers];
-  const tabStopChoice = listed.find((choice) => isChoiceSelected(choice, selection)) ?? listed[0];
-  const row = (choice: NextEventChoice) => {
+  const listedChoices = [...listedMessages, ...writes, ...timers];
+  const tabStopChoice = listedChoices.find((choice) => isChoiceSelected(choice, selection)) ?? listedChoices[0];
+  const renderRow = (choice: NextEventChoice) => {
     const { what } = choice;
     return (
       <ChoiceRow
@@ -108,10 +110,14 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
     );
   };
   return (
-    <div ref={box} className={styles.list} onKeyDown={(event) => moveRovingFocus(event, '[data-row]', 'vertical')}>
+    <div
+      ref={listElement}
+      className={styles.list}
+      onKeyDown={(event) => moveRovingFocus(event, '[data-row]', 'vertical')}
+    >
       <RejectionMessage text={problem} />
       <Group title={labels.groups.message} hasItems={listedMessages.length > 0}>
-        {listedMessages.map(row)}
+        {listedMessages.map(renderRow)}
       </Group>
       {groups.messages.length > messageLimit && (
         <Button className={styles.more} onClick={() => setMessageLimit(Infinity)}>
@@ -119,10 +125,10 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
         </Button>
       )}
       <Group title={labels.groups.write} hasItems={writes.length > 0}>
-        {writes.map(row)}
+        {writes.map(renderRow)}
       </Group>
       <Group title={labels.groups.timer} hasItems={timers.length + timerGroups.length > 0}>
-        {timers.map(row)}
+        {timers.map(renderRow)}
         {timerGroups.map((group) => (
           <TimerChoiceRow key={group.commandName} {...group} selection={selection} onAction={perform} />
         ))}
@@ -135,7 +141,9 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
   );
 }
 
-const rowsOf = (box: HTMLElement | null) => [...(box?.querySelectorAll<HTMLElement>('[data-row]') ?? [])];
+const rowsOf = (listElement: HTMLElement | null) => [
+  ...(listElement?.querySelectorAll<HTMLElement>('[data-row]') ?? []),
+];
 
 function Group({ title, hasItems, children }: { title: string; hasItems: boolean; children: ReactNode }) {
   return (

@@ -21,19 +21,21 @@ const message = choice({ kind: 'message', message: 7 });
 const write = choice({ kind: 'write', server: 2, lastIndex: 4 });
 
 test('groups four timers of one kind into a row of buttons, but lists three separately', () => {
-  const three = groupChoices([timer(1), timer(3), timer(4), timer(2, 'heartbeat')]);
-  expect(three.timerGroups).toEqual([]);
-  expect(three.timers).toHaveLength(4);
-  const four = groupChoices([timer(1), timer(3), timer(4), timer(5), timer(2, 'heartbeat')]);
-  expect(four.timerGroups.map(({ commandName, choices }) => [commandName, choices.length])).toEqual([['timeout', 4]]);
-  expect(four.timers).toEqual([timer(2, 'heartbeat')]);
+  const withThreeTimers = groupChoices([timer(1), timer(3), timer(4), timer(2, 'heartbeat')]);
+  expect(withThreeTimers.timerGroups).toEqual([]);
+  expect(withThreeTimers.timers).toHaveLength(4);
+  const withFourTimers = groupChoices([timer(1), timer(3), timer(4), timer(5), timer(2, 'heartbeat')]);
+  expect(withFourTimers.timerGroups.map(({ commandName, choices }) => [commandName, choices.length])).toEqual([
+    ['timeout', 4],
+  ]);
+  expect(withFourTimers.timers).toEqual([timer(2, 'heartbeat')]);
 });
 
 test('puts every choice in exactly one group', () => {
   const { messages, writes, timers } = groupChoices([message, write, timer(1)]);
   expect([messages, writes, timers]).toEqual([[message], [write], [timer(1)]]);
-  const others = [timer(1, 'heartbeat'), timer(1, 'election', 'checkQuorum'), timer(2, 'silence')];
-  expect(groupChoices(others).timers).toEqual(others);
+  const mixedTimers = [timer(1, 'heartbeat'), timer(1, 'election', 'checkQuorum'), timer(2, 'silence')];
+  expect(groupChoices(mixedTimers).timers).toEqual(mixedTimers);
 });
 
 test('treats a choice as selected when its message or server is selected', () => {
@@ -44,6 +46,6 @@ test('treats a choice as selected when its message or server is selected', () =>
 });
 
 test('gives every choice a unique key', () => {
-  const all = [message, write, timer(2), timer(2, 'heartbeat'), timer(3)];
-  expect(new Set(all.map(choiceKey)).size).toBe(all.length);
+  const choices = [message, write, timer(2), timer(2, 'heartbeat'), timer(3)];
+  expect(new Set(choices.map(choiceKey)).size).toBe(choices.length);
 });

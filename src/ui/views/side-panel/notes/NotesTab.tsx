@@ -17,7 +17,7 @@ export function NotesTab() {
   const scenario = useStore((state) => state.scenario);
   const events = useStore((state) => state.events);
   const clock = formatClock(useStore((state) => state.clock));
-  const { steps, at } = useScenarioStory();
+  const { steps, at: currentStepIndex } = useScenarioStory();
   return (
     <TabScrollArea className={styles.notes}>
       <PanelSection title={notesText.title} note={notesText.at(clock)}>
@@ -29,8 +29,8 @@ export function NotesTab() {
       </PanelSection>
       <ol className={styles.steps}>
         {steps.map((step, i) => {
-          // Steps after `at` are either in the future or on another branch.
-          const isOpen = i <= at && step.moment.events === events;
+          // Steps after the current one are either in the future or on another branch.
+          const isOpen = i <= currentStepIndex && step.moment.events === events;
           return (
             <li key={step.index} className={cx(isOpen && styles.open)}>
               <LineButton

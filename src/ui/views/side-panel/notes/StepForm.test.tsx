@@ -4,7 +4,7 @@ import { readScenario } from '../../../../formats/scenario/index.ts';
 import { renderView } from '../../../testing/render-view.ts';
 import { StepForm } from './StepForm.tsx';
 
-const answers = [true, false].map((right) => ({ text: '', right, because: '' }));
+const answers = [true, false].map((isCorrect) => ({ text: '', right: isCorrect, because: '' }));
 const step = {
   index: 0,
   moment: { events: 9, now: 500_000 },
@@ -15,8 +15,8 @@ const step = {
 test('limits each field to a length that a scenario file accepts', () => {
   renderView(<StepForm step={step} stepIndex={0} />);
   const fields = screen.getAllByRole<HTMLTextAreaElement>('textbox');
-  const [question, text, because, other, note] = fields.map(({ maxLength }) => 'a'.repeat(maxLength));
-  const ask = { question, answers: [{ text, right: true, because }, { text: other }] };
+  const [question, text, explanation, otherAnswer, note] = fields.map(({ maxLength }) => 'a'.repeat(maxLength));
+  const ask = { question, answers: [{ text, right: true, because: explanation }, { text: otherAnswer }] };
   const file = { raftarium: 1, title: 'Long', cluster: { servers: 5, seed: 1 }, steps: [{ at: 500, note, ask }] };
   expect(readScenario(JSON.stringify(file))).toMatchObject({ ok: true, scenario: { title: 'Long' } });
 });

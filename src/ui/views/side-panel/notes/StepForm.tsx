@@ -67,7 +67,7 @@ export function StepForm({ step, stepIndex }: { readonly step: StoryStep; readon
                   label={notesText.because}
                   value={answer.because}
                   maxLength={STORY_LIMITS.because}
-                  onChange={(because) => updateAnswer(i, { because })}
+                  onChange={(explanation) => updateAnswer(i, { because: explanation })}
                 />
               )}
             </div>
@@ -97,7 +97,7 @@ export function StepForm({ step, stepIndex }: { readonly step: StoryStep; readon
 }
 
 /** A link to the question for students. It omits the correct answer and the rest of the run. */
-function StudentLink({ missing }: { readonly missing: string }) {
+function StudentLink({ missing: incompleteReason }: { readonly missing: string }) {
   const field = useRef<HTMLInputElement>(null);
   const { copied, copy } = useCopy(field);
   const { link } = useShareLink('question');
@@ -105,7 +105,7 @@ function StudentLink({ missing }: { readonly missing: string }) {
   return (
     <div className={styles.field}>
       <b>{notesText.link}</b>
-      {missing === '' && (
+      {incompleteReason === '' && (
         <div className={styles.line}>
           <input ref={field} readOnly value={text} aria-label={notesText.link} />
           <Button look="primary" unavailable={text === ''} onClick={() => void copy(text)}>
@@ -114,9 +114,9 @@ function StudentLink({ missing }: { readonly missing: string }) {
         </div>
       )}
       <PanelNote size="small" role="status">
-        {missing || (link?.local ? notesText.local : notesText.linkNote)}
+        {incompleteReason || (link?.local ? notesText.local : notesText.linkNote)}
       </PanelNote>
-      {missing === '' && text !== '' && (
+      {incompleteReason === '' && text !== '' && (
         <a href={text} target="_blank" rel="noopener">
           {notesText.tryIt}
         </a>

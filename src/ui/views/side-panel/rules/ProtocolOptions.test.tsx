@@ -43,8 +43,10 @@ test.each([
   [{ preVote: true, checkQuorum: true }, false],
   [{ checkQuorum: true }, false],
   [{}, false],
-])('with the options %j, shows the warning about a stuck cluster: %s', (on, warns) => {
-  expect(renderOptions({ ...paper!.switches, ...on }).textContent.includes('the cluster can get stuck')).toBe(warns);
+])('with the options %j, shows the warning about a stuck cluster: %s', (enabledOptions, showsWarning) => {
+  expect(
+    renderOptions({ ...paper!.switches, ...enabledOptions }).textContent.includes('the cluster can get stuck'),
+  ).toBe(showsWarning);
 });
 
 test('puts the warning below the related switches, so that they do not move', () => {

@@ -18,7 +18,7 @@ const labels = {
   older: 'Show older',
   stepHint: 'Press [ and ] to step through these events.',
 } as const;
-const PAGE = 8;
+const PAGE_SIZE = 8;
 type Verdict = FiringsQuery['verdict'];
 const VERDICTS = (Object.keys(labels.verdict) as Verdict[]).map((value) => ({ value, label: labels.verdict[value] }));
 
@@ -27,21 +27,21 @@ const VERDICTS = (Object.keys(labels.verdict) as Verdict[]).map((value) => ({ va
  * steps back through the list step forward again. The extra rows are dropped when `listKey` changes.
  */
 function useRetainedFirings(
-  fetched: readonly EventRow[] | null | undefined,
+  fetchedRows: readonly EventRow[] | null | undefined,
   listKey: string,
 ): readonly EventRow[] | null | undefined {
-  const [kept, setKept] = useState({ listKey, fetched, rows: fetched });
-  if (kept.listKey === listKey && kept.fetched === fetched) return kept.rows;
-  const previousRows = kept.listKey === listKey ? (kept.rows ?? []) : [];
-  const newest = fetched?.[0]?.id ?? -1;
-  const later = previousRows.filter((row) => row.id > newest);
-  const next = {
+  const [retained, setRetained] = useState({ listKey, fetched: fetchedRows, rows: fetchedRows });
+  if (retained.listKey === listKey && retained.fetched === fetchedRows) return retained.rows;
+  const previousRows = retained.listKey === listKey ? (retained.rows ?? []) : [];
+  const newestFetchedId = fetchedRows?.[0]?.id ?? -1;
+  const laterRows = previousRows.filter((row) => row.id > newestFetchedId);
+  const nextState = {
     listKey,
-    fetched,
-    rows: fetched ? [...later, ...fetched] : previousRows.length > 0 ? previousRows : fetched,
+    fetched: fetchedRows,
+    rows: fetchedRows ? [...laterRows, ...fetchedRows] : previousRows.length > 0 ? previousRows : fetchedRows,
   };
-  setKept(next);
-  return next.rows;
+  setRetained(nextState);
+  return nextState.rows;
 }
 
 /** Lists the events in which a rule fired, newest first. Clicking one seeks to it. */
@@ -55,13 +55,13 @@ export function RuleFirings({
   const list = useRef<HTMLUListElement>(null);
   const selectedEvent = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   const [verdict, setVerdict] = useState<Verdict>('both');
-  const [limit, setLimit] = useState(PAGE);
+  const [limit, setLimit] = useState(PAGE_SIZE);
   const query = useMemo(
     () => (byConstruction ? null : { rule: id, verdict, before: Infinity, limit }),
     [byConstruction, id, verdict, limit],
   );
-  const fetched = useWorkerQuery(actions.fetchRuleFirings, query);
-  const rows = useRetainedFirings(fetched, `${useStore((state) => state.epoch)} ${id} ${verdict}`);
+  const fetchedRows = useWorkerQuery(actions.fetchRuleFirings, query);
+  const rows = useRetainedFirings(fetchedRows, `${useStore((state) => state.epoch)} ${id} ${verdict}`);
 
   // Another view may have opened the tab at this rule, so scroll to it.
   useEffect(() => {
@@ -74,10 +74,10 @@ export function RuleFirings({
     if (offset === undefined || !rows || rows.length === 0) return;
     event.preventDefault();
     event.stopPropagation();
-    const current = rows.findIndex((row) => row.id === selectedEvent);
-    const next = rows[current === -1 ? 0 : current + offset];
-    if (next) actions.seekEvent(next.id);
-    if (current + offset >= rows.length - 1) setLimit(limit + PAGE);
+    const currentIndex = rows.findIndex((row) => row.id === selectedEvent);
+    const targetRow = rows[currentIndex === -1 ? 0 : currentIndex + offset];
+    if (targetRow) actions.seekEvent(targetRow.id);
+    if (currentIndex + offset >= rows.length - 1) setLimit(limit + PAGE_SIZE);
   };
 
   return (
@@ -90,15 +90,15 @@ export function RuleFirings({
       )}
       <ul ref={list} aria-label={labels.firings} onKeyDown={(event) => moveRovingFocus(event, 'button', 'vertical')}>
         {rows?.map((row) => {
-          const fired = row.fired.filter((firing) => firing.rule === id);
-          const shown = fired.find((firing) => firing.verdict === verdict) ?? fired[0];
-          if (shown === undefined) return null;
-          const sentence = ruleSentence(shown, row);
+          const firings = row.fired.filter((firing) => firing.rule === id);
+          const shownFiring = firings.find((firing) => firing.verdict === verdict) ?? firings[0];
+          if (shownFiring === undefined) return null;
+          const sentence = ruleSentence(shownFiring, row);
           return (
             <li key={row.id}>
               <MomentButton
                 clock={formatClock(row.at)}
-                mark={shown.verdict === 'refused' ? 'hollow' : 'solid'}
+                mark={shownFiring.verdict === 'refused' ? 'hollow' : 'solid'}
                 aria-current={row.id === selectedEvent || undefined}
                 aria-label={`${formatClock(row.at)} s: ${plainText(sentence)}`}
                 onClick={() => actions.seekEvent(row.id)}
@@ -110,7 +110,7 @@ export function RuleFirings({
         })}
       </ul>
       {rows?.length === 0 && !byConstruction && <PanelNote size="small">{labels.none}</PanelNote>}
-      {fetched?.length === limit && <Button onClick={() => setLimit(limit + PAGE)}>{labels.older}</Button>}
+      {fetchedRows?.length === limit && <Button onClick={() => setLimit(limit + PAGE_SIZE)}>{labels.older}</Button>}
       {rows && rows.length > 1 && <PanelNote size="small">{labels.stepHint}</PanelNote>}
     </div>
   );

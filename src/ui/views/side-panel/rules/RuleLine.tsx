@@ -16,21 +16,22 @@ import { RuleFirings } from './RuleFirings.tsx';
 import styles from './RulesTab.module.css';
 
 const labels = {
-  count: (acted: number, rejected: number) => (rejected === 0 ? String(acted) : `${acted} of ${acted + rejected}`),
-  countName: (acted: number, rejected: number) =>
-    rejected === 0
-      ? `fired ${pluralize(acted, 'time', 'times')}`
-      : `allowed ${pluralize(acted, 'time', 'times')}, rejected ${pluralize(rejected, 'time', 'times')}`,
+  count: (allowedCount: number, rejectedCount: number) =>
+    rejectedCount === 0 ? String(allowedCount) : `${allowedCount} of ${allowedCount + rejectedCount}`,
+  countName: (allowedCount: number, rejectedCount: number) =>
+    rejectedCount === 0
+      ? `fired ${pluralize(allowedCount, 'time', 'times')}`
+      : `allowed ${pluralize(allowedCount, 'time', 'times')}, rejected ${pluralize(rejectedCount, 'time', 'times')}`,
   byConstruction: 'not counted',
   dash: '–',
   lit: { acted: 'fired in this event', refused: 'caused a rejection in this event', off: 'not enforced in this event' },
   litAt: (clock: string) => ` at ${clock}: `,
   off: 'off',
-  offLine: (short: string) => `The ${short} is turned off. `,
-  needed: (short: string) => `Is the ${short} needed?`,
+  offLine: (shortName: string) => `The ${shortName} is turned off. `,
+  needed: (shortName: string) => `Is the ${shortName} needed?`,
   menu: (rule: string) => `Turn ${rule} on or off`,
-  turnOff: (short: string) => `Turn off the ${short}`,
-  turnOn: (short: string) => `Turn on the ${short}`,
+  turnOff: (shortName: string) => `Turn off the ${shortName}`,
+  turnOn: (shortName: string) => `Turn on the ${shortName}`,
 } as const;
 
 interface Props {
@@ -40,24 +41,24 @@ interface Props {
   readonly fired: EventRow['fired'];
   readonly row: EventRow | null;
   readonly open: boolean;
-  /** All rules that are turned off. */
+  /** All rules that are turned off. A mutant is a variant of Raft with one condition of a rule removed. */
   readonly unsafe: readonly MutantId[];
 }
 
 /** A rule's name, id, statement and count, highlighted if it fired in the current event. It expands to list its firings. */
-export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
+export function RuleLine({ rule, count, fired: firings, row, open: isOpen, unsafe }: Props) {
   const { id, name, line, byConstruction } = rule;
-  const verdict = fired.some(({ verdict }) => verdict === 'refused')
+  const verdict = firings.some(({ verdict }) => verdict === 'refused')
     ? 'refused'
-    : fired.length > 0
+    : firings.length > 0
       ? 'acted'
       : undefined;
-  const { acted = 0, refused: rejected = 0 } = count ?? {};
+  const { acted: allowedCount = 0, refused: rejectedCount = 0 } = count ?? {};
   const mutants = mutantsOfRule(id);
-  const off = mutants.filter((mutant) => unsafe.includes(mutant.id));
+  const disabledMutants = mutants.filter((mutant) => unsafe.includes(mutant.id));
   return (
-    <li className={styles.rule} data-lit={verdict} data-rule={id} data-off={off.length > 0 || undefined}>
-      <LineButton className={styles.line} aria-expanded={open} onClick={() => actions.openRule(open ? '' : id)}>
+    <li className={styles.rule} data-lit={verdict} data-rule={id} data-off={disabledMutants.length > 0 || undefined}>
+      <LineButton className={styles.line} aria-expanded={isOpen} onClick={() => actions.openRule(isOpen ? '' : id)}>
         <span className={styles.text}>
           <span className={styles.name}>
             <b>
@@ -67,45 +68,45 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
           </span>{' '}
           <SubscriptText text={line} />
           {verdict && (
-            <span className="visually-hidden">{` (${labels.lit[fired.some(({ off }) => off) ? 'off' : verdict]})`}</span>
+            <span className="visually-hidden">{` (${labels.lit[firings.some(({ off }) => off) ? 'off' : verdict]})`}</span>
           )}
         </span>
         <span className={styles.count}>
-          {off.length > 0 && <b className={styles.off}>{labels.off}</b>}
-          <span aria-hidden="true">{byConstruction ? labels.dash : labels.count(acted, rejected)}</span>
+          {disabledMutants.length > 0 && <b className={styles.off}>{labels.off}</b>}
+          <span aria-hidden="true">{byConstruction ? labels.dash : labels.count(allowedCount, rejectedCount)}</span>
           <span className="visually-hidden">
-            {byConstruction ? labels.byConstruction : labels.countName(acted, rejected)}
+            {byConstruction ? labels.byConstruction : labels.countName(allowedCount, rejectedCount)}
           </span>
         </span>
       </LineButton>
       {mutants.length > 0 && <RuleSwitch rule={id} mutants={mutants} unsafe={unsafe} />}
-      {mutants.map(({ id: mutant, short }) => (
+      {mutants.map(({ id: mutant, short: shortName }) => (
         <LineButton
           key={mutant}
           className={styles.needed}
-          aria-label={`${labels.needed(short)} ${ruleLabel(id)}`}
+          aria-label={`${labels.needed(shortName)} ${ruleLabel(id)}`}
           onClick={() => actions.openModelChecker({ start: { kind: 'rule', rule: mutant } })}
         >
-          <SubscriptText text={labels.needed(short)} />
+          <SubscriptText text={labels.needed(shortName)} />
         </LineButton>
       ))}
-      {off.map(({ id: mutant, short, help }) => (
+      {disabledMutants.map(({ id: mutant, short: shortName, help }) => (
         <p key={mutant} className={styles.live}>
           <b>
-            <SubscriptText text={labels.offLine(short)} />
+            <SubscriptText text={labels.offLine(shortName)} />
           </b>
           <SubscriptText text={help} />
         </p>
       ))}
       {row &&
-        fired.map((firing, i) => (
+        firings.map((firing, i) => (
           <p key={i} className={styles.live}>
             {row.server !== 0 && <b className={styles.token}>{sidePanelText.server(row.server)}</b>}
             {labels.litAt(formatClock(row.at))}
             <NarrationText parts={ruleSentence(firing, row)} bullets />
           </p>
         ))}
-      {open && <RuleFirings rule={rule} hasRejections={rejected > 0} />}
+      {isOpen && <RuleFirings rule={rule} hasRejections={rejectedCount > 0} />}
     </li>
   );
 }
@@ -121,7 +122,7 @@ interface SwitchProps {
 function RuleSwitch({ rule, mutants, unsafe }: SwitchProps) {
   const { run, problem } = useCommand();
   const [menuPosition, setMenuPosition] = useState<{ readonly x: number; readonly y: number } | null>(null);
-  const isOff = (id: string) => unsafe.some((off) => off === id);
+  const isOff = (id: string) => unsafe.some((disabledId) => disabledId === id);
   return (
     <>
       <LineButton
@@ -140,8 +141,8 @@ function RuleSwitch({ rule, mutants, unsafe }: SwitchProps) {
       {menuPosition && (
         <LazyMenu
           label={ruleLabel(rule)}
-          items={mutants.map(({ id, short }) => {
-            const label = isOff(id) ? labels.turnOn(short) : labels.turnOff(short);
+          items={mutants.map(({ id, short: shortName }) => {
+            const label = isOff(id) ? labels.turnOn(shortName) : labels.turnOff(shortName);
             return { id, label, content: <SubscriptText text={label} /> };
           })}
           at={menuPosition}

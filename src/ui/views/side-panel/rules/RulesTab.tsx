@@ -21,7 +21,7 @@ const labels = {
   at: (clock: string) => `At ${clock} s`,
   noneNow: 'No rule fired in this event.',
 } as const;
-const BOXES = rulesByBox();
+const FIGURE_2_BOXES = rulesByBox();
 
 /**
  * The Rules tab: a paraphrase of Figure 2, with how often each rule has fired and what it did in the current event.
@@ -29,19 +29,19 @@ const BOXES = rulesByBox();
 export function RulesTab() {
   const counts = useWorkerQuery(actions.fetchRuleCounts, 'run') ?? [];
   const row = useHighlightedEvent();
-  const open = useStore((state) => state.selectedRule);
+  const openRuleId = useStore((state) => state.selectedRule);
   const unsafe = useStore((state) => state.unsafe);
   const [onlyFired, setOnlyFired] = useState(false);
-  const options = useStore((state) => state.optionsExpanded);
+  const areOptionsExpanded = useStore((state) => state.optionsExpanded);
   const optionsRequests = useStore((state) => state.optionsRequests);
-  const panel = useScrollToHighlight(row, open !== '' || options);
+  const panel = useScrollToHighlight(row, openRuleId !== '' || areOptionsExpanded);
   useEffect(() => {
-    if (options) panel.current?.scrollTo({ top: 0 });
-  }, [panel, options, optionsRequests]);
+    if (areOptionsExpanded) panel.current?.scrollTo({ top: 0 });
+  }, [panel, areOptionsExpanded, optionsRequests]);
   return (
     <TabScrollArea ref={panel} className={styles.panel}>
       <div className={styles.head}>
-        <Button aria-expanded={options} onClick={() => actions.setOptionsExpanded(!options)}>
+        <Button aria-expanded={areOptionsExpanded} onClick={() => actions.setOptionsExpanded(!areOptionsExpanded)}>
           {labels.options}
           <icons.Down />
         </Button>
@@ -56,9 +56,9 @@ export function RulesTab() {
           )}
         </div>
       </div>
-      {options && <ProtocolOptions />}
+      {areOptionsExpanded && <ProtocolOptions />}
       <p className={styles.fired}>{counts.length > 0 ? labels.fired : labels.none}</p>
-      <RuleBoxes counts={counts} row={row} onlyFired={onlyFired} open={open} unsafe={unsafe} />
+      <RuleBoxes counts={counts} row={row} onlyFired={onlyFired} open={openRuleId} unsafe={unsafe} />
     </TabScrollArea>
   );
 }
@@ -71,18 +71,18 @@ const fetchLatestEvent = (): Promise<EventRow | null> => {
 /** Returns the event whose rules are highlighted: the selected event, or otherwise the latest one. */
 function useHighlightedEvent(): EventRow | null {
   const selectedId = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
-  const selected = useEventRow(selectedId);
-  const latest = useWorkerQuery(fetchLatestEvent, selectedId === -1 ? 'present' : null);
-  return (selectedId === -1 ? latest : selected) ?? null;
+  const selectedEvent = useEventRow(selectedId);
+  const latestEvent = useWorkerQuery(fetchLatestEvent, selectedId === -1 ? 'present' : null);
+  return (selectedId === -1 ? latestEvent : selectedEvent) ?? null;
 }
 
 /** Scrolls to the first highlighted rule once, unless the tab was opened at a specific rule or at the options. */
 function useScrollToHighlight(row: EventRow | null, hasOtherTarget: boolean) {
   const panel = useRef<HTMLDivElement>(null);
-  const done = useRef(false);
+  const hasScrolled = useRef(false);
   useEffect(() => {
-    if (row === null || done.current) return;
-    done.current = true;
+    if (row === null || hasScrolled.current) return;
+    hasScrolled.current = true;
     if (!hasOtherTarget) panel.current?.querySelector('[data-lit]')?.scrollIntoView({ block: 'start' });
   }, [row, hasOtherTarget]);
   return panel;
@@ -98,14 +98,14 @@ interface BoxesProps {
   readonly unsafe: readonly MutantId[];
 }
 
-export function RuleBoxes({ counts, row, onlyFired, open, unsafe }: BoxesProps) {
-  const countOf = new Map(counts.map((count) => [count.rule, count]));
-  const firedOf = (rule: RuleRow) => row?.fired.filter((fired) => fired.rule === rule.id) ?? [];
-  const boxes = BOXES.map(({ box, title, rules }) => ({
+export function RuleBoxes({ counts, row, onlyFired, open: openRuleId, unsafe }: BoxesProps) {
+  const countByRule = new Map(counts.map((count) => [count.rule, count]));
+  const firingsOf = (rule: RuleRow) => row?.fired.filter((fired) => fired.rule === rule.id) ?? [];
+  const boxes = FIGURE_2_BOXES.map(({ box, title, rules }) => ({
     box,
     title,
     sections: sectionsOf(rules),
-    rules: onlyFired ? rules.filter((rule) => firedOf(rule).length > 0) : rules,
+    rules: onlyFired ? rules.filter((rule) => firingsOf(rule).length > 0) : rules,
   })).filter(({ rules }) => rules.length > 0);
   if (boxes.length === 0) return <p className={styles.none}>{labels.noneNow}</p>;
   return boxes.map(({ box, title, sections, rules }) => (
@@ -118,10 +118,10 @@ export function RuleBoxes({ counts, row, onlyFired, open, unsafe }: BoxesProps) 
           <RuleLine
             key={rule.id}
             rule={rule}
-            count={countOf.get(rule.id)}
-            fired={firedOf(rule)}
+            count={countByRule.get(rule.id)}
+            fired={firingsOf(rule)}
             row={row}
-            open={open === rule.id}
+            open={openRuleId === rule.id}
             unsafe={unsafe}
           />
         ))}
@@ -137,7 +137,7 @@ export function RuleBoxes({ counts, row, onlyFired, open, unsafe }: BoxesProps) 
 function sectionsOf(rules: readonly RuleRow[]): string {
   const numbers = rules.flatMap(({ section }) => /^§(5\.\d|7)/.exec(section)?.[1] ?? []).sort();
   if (numbers.length * 2 < rules.length) return '';
-  const [first, last] = [numbers[0], numbers.at(-1)];
-  if (first === undefined) return '';
-  return first === last ? `§${first}` : `§${first}–${last!}`;
+  const [firstSection, lastSection] = [numbers[0], numbers.at(-1)];
+  if (firstSection === undefined) return '';
+  return firstSection === lastSection ? `§${firstSection}` : `§${firstSection}–${lastSection!}`;
 }

@@ -24,13 +24,13 @@ const labels = {
 /** Shows the quorums behind two conflicting decisions, and whether any server was in both (Figure 10). */
 export function ConflictingDecisions({ conflict }: { readonly conflict: QuorumConflict }) {
   const selectedEvent = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : -1));
-  const { title, decisions, both } = disjointQuorumsText(conflict);
+  const { title, decisions, both: sharedServers } = disjointQuorumsText(conflict);
   const rows = decisions.flatMap(({ decision, name, rows: groups }, i) =>
-    groups.map((row, part): QuorumGridRow => {
+    groups.map((row, groupIndex): QuorumGridRow => {
       const isMajority = row.agreed.length >= row.needed;
       const linkProps = { onOpen: () => actions.select({ kind: 'event', event: decision.event }) };
       return {
-        name: part === 0 && <Name number={i + 1} name={name} />,
+        name: groupIndex === 0 && <Name number={i + 1} name={name} />,
         note: labels.group(row),
         members: row.members,
         agreed: row.agreed,
@@ -39,7 +39,7 @@ export function ConflictingDecisions({ conflict }: { readonly conflict: QuorumCo
         ...(!isMajority && { tone: 'danger' }),
         sentence: labels.row(i + 1, name, row),
         term: decision.term,
-        ...(part === 0 && { ...linkProps, isOpen: decision.event === selectedEvent }),
+        ...(groupIndex === 0 && { ...linkProps, isOpen: decision.event === selectedEvent }),
       };
     }),
   );
@@ -47,9 +47,9 @@ export function ConflictingDecisions({ conflict }: { readonly conflict: QuorumCo
     <section className={styles.conflict}>
       <SelectionTitle title={title} lead={<NarrationText parts={violationHeadline(conflict.violation)} bullets />} />
       <QuorumGrid label={labels.grid} rows={rows} {...(decisions.length > 1 && { foot: overlapRow(conflict) })} />
-      {both.length > 0 && (
+      {sharedServers.length > 0 && (
         <PanelNote size="lead">
-          {both.map(({ server, text }) => `S${server}: ${text}.`).join(' ')} {labels.overlapping}
+          {sharedServers.map(({ server, text }) => `S${server}: ${text}.`).join(' ')} {labels.overlapping}
         </PanelNote>
       )}
     </section>

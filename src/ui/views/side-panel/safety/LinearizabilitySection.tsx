@@ -62,25 +62,25 @@ function keepFocus({ target, currentTarget }: MouseEvent): void {
 function LinearizationOrder() {
   const order = useWorkerQuery(actions.fetchLinearization, true);
   if (!order) return null;
-  const { last, length, waiting, nextViolation } = order;
+  const { last: latestOperations, length: operationCount, waiting: pendingOperations, nextViolation } = order;
   return (
     <section>
-      {length === 0 ? (
+      {operationCount === 0 ? (
         <SelectionTitle title={labels.noResponses} />
       ) : (
         <SelectionTitle title={labels.linearizable} lead={labels.linearizableNote} />
       )}
       <ol className={styles.order} aria-label={labels.order}>
-        {last.map((bar, i) => (
+        {latestOperations.map((bar, i) => (
           <li key={bar.id}>
             <LineButton onClick={() => explainOperation(bar)}>
-              <span>{formatCount(length - last.length + i + 1)}.</span> {barSentence(bar)}
+              <span>{formatCount(operationCount - latestOperations.length + i + 1)}.</span> {barSentence(bar)}
             </LineButton>
           </li>
         ))}
       </ol>
       <ul className={styles.order} aria-label={labels.waiting}>
-        {waiting.map((bar) => (
+        {pendingOperations.map((bar) => (
           <li key={bar.id}>
             <LineButton onClick={() => explainOperation(bar)}>
               <span aria-hidden="true">…</span> {barSentence(bar)}
@@ -90,7 +90,7 @@ function LinearizationOrder() {
       </ul>
       <div className={styles.actions}>
         {nextViolation !== null && <Button onClick={() => actions.seekEvent(nextViolation)}>{labels.ahead}</Button>}
-        {[...last, ...waiting].some(({ op }) => op === 'get') && <CompareReadModesButton />}
+        {[...latestOperations, ...pendingOperations].some(({ op }) => op === 'get') && <CompareReadModesButton />}
       </div>
     </section>
   );

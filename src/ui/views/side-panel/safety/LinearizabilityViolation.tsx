@@ -68,13 +68,13 @@ function OperationCard({ bar, sign }: { readonly bar: OperationBar; readonly sig
 }
 
 function CauseCard({ cause }: { readonly cause: AnomalyCause }) {
-  const goThere = () => {
+  const goToCause = () => {
     actions.seekEvent(cause.event);
     actions.askWhy(null);
     actions.setPanelTab('why');
   };
   return (
-    <button type="button" className={styles.card} data-cause="" title={labels.goThere} onClick={goThere}>
+    <button type="button" className={styles.card} data-cause="" title={labels.goThere} onClick={goToCause}>
       <span className={styles.text}>
         <b>{conflictCauseTitle(cause)}</b>
       </span>

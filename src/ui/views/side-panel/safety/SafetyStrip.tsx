@@ -32,18 +32,18 @@ export const LINEARIZABILITY = {
  */
 export function SafetyStrip() {
   const violations = useStore((state) => state.violations);
-  const broken = new Set(violations.map(({ check }) => check));
+  const violatedChecks = new Set(violations.map(({ check }) => check));
   const verdict = useStore((state) => state.verdict);
   const linearizability = verdict.kind !== 'unchecked' && LINEARIZABILITY[verdict.kind];
   const isBroken = useStore(selectHasViolation);
-  const main = mainViolation(violations)?.check;
-  const early = catalog.checks.find(({ id }) => id === main && isEarlyCheck(id));
+  const mainCheckId = mainViolation(violations)?.check;
+  const violatedEarlyCheck = catalog.checks.find(({ id }) => id === mainCheckId && isEarlyCheck(id));
   return (
     <section className={styles.strip} aria-label={labels.properties} data-broken={isBroken}>
       <ul className={styles.ticks}>
         {PROPERTIES.map(({ id, label }) => (
-          <li key={id} title={labels.tick(label, !broken.has(id))}>
-            <CheckMark holds={!broken.has(id)} label={labels.tick(label, !broken.has(id))} />
+          <li key={id} title={labels.tick(label, !violatedChecks.has(id))}>
+            <CheckMark holds={!violatedChecks.has(id)} label={labels.tick(label, !violatedChecks.has(id))} />
           </li>
         ))}
         {linearizability && (
@@ -52,9 +52,15 @@ export function SafetyStrip() {
           </li>
         )}
       </ul>
-      <b>{!isBroken ? labels.holds : broken.size > 0 ? labels.broken(early?.label) : labels.notLinearizable}</b>
+      <b>
+        {!isBroken
+          ? labels.holds
+          : violatedChecks.size > 0
+            ? labels.broken(violatedEarlyCheck?.label)
+            : labels.notLinearizable}
+      </b>
       {!isBroken ? (
-        <CheckedAt />
+        <CheckedEventCount />
       ) : (
         <Button className={styles.show} onClick={showFirstViolation}>
           {labels.showMe}
@@ -64,7 +70,7 @@ export function SafetyStrip() {
   );
 }
 
-function CheckedAt() {
+function CheckedEventCount() {
   const text = useStore(({ verdict, events }) =>
     verdict.kind === 'undecided' ? labels.undecided : labels.checkedAt(events),
   );

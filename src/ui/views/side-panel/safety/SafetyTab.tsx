@@ -36,7 +36,7 @@ const labels = {
   pair: 'The two conflicting events',
   single: 'The event that caused the violation',
   event: (id: string) => `Event ${id}`,
-  ruleOff: (short: string) => `The ${short} is turned off.`,
+  ruleOff: (shortName: string) => `The ${shortName} is turned off.`,
   replay: 'Turn the rule on and replay',
   compareBoth: 'Compare both runs',
   linearizability: 'Linearizability',
@@ -68,13 +68,13 @@ export function SafetyTab() {
       {violations.length > 0 && <LinearizabilitySection />}
       <ul className={styles.properties}>
         {catalog.checks.map(({ id, label, section, statement }) => {
-          const times = violations.filter(({ check }) => check === id).length;
-          if (times === 0 && isEarlyCheck(id)) return null;
+          const violationCount = violations.filter(({ check }) => check === id).length;
+          if (violationCount === 0 && isEarlyCheck(id)) return null;
           return (
             <li key={id}>
-              <CheckMark holds={times === 0} />
+              <CheckMark holds={violationCount === 0} />
               <div>
-                <b>{label}</b> <span>{times === 0 ? labels.ok : labels.times(times)}</span>
+                <b>{label}</b> <span>{violationCount === 0 ? labels.ok : labels.times(violationCount)}</span>
                 <p>
                   <SubscriptText text={labels.statement(statement, section)} />
                 </p>
@@ -111,14 +111,14 @@ function AllHold() {
 /** Shows one violation at a time, with a button that goes to the next. */
 function Conflicts({ violations, children }: { violations: readonly Violation[]; children: ReactNode }) {
   const [position, setPosition] = useState<number | null>(null);
-  const shown = Math.min(position ?? violations.indexOf(mainViolation(violations)!), violations.length - 1);
+  const shownIndex = Math.min(position ?? violations.indexOf(mainViolation(violations)!), violations.length - 1);
   return (
     <>
-      <Conflict violation={violations[shown]!} />
+      <Conflict violation={violations[shownIndex]!} />
       {children}
       {violations.length > 1 && (
-        <Button onClick={() => setPosition((shown + 1) % violations.length)}>
-          {labels.nextPair(shown + 1, violations.length)}
+        <Button onClick={() => setPosition((shownIndex + 1) % violations.length)}>
+          {labels.nextPair(shownIndex + 1, violations.length)}
         </Button>
       )}
     </>
@@ -127,14 +127,14 @@ function Conflicts({ violations, children }: { violations: readonly Violation[];
 
 /** Shows the quorums behind a violation if they are known, and otherwise the conflicting events as numbered cards. */
 function Conflict({ violation }: { violation: Violation }) {
-  const { check, against, event, index } = violation;
+  const { check, against: conflictingEvent, event, index } = violation;
   const question = useMemo(() => ({ about: 'event', event }) as const, [event]);
   const conflicts = useWorkerQuery(actions.fetchExplanation, question)?.quorumConflicts ?? [];
   const conflict = conflicts.find(
     (candidate) => candidate.violation.check === check && candidate.violation.index === index,
   );
   const property = catalog.checks.find(({ id }) => id === check)!;
-  const events = [against, event].filter((id) => id >= 0);
+  const events = [conflictingEvent, event].filter((id) => id >= 0);
   if (conflict) return <ConflictingDecisions conflict={conflict} />;
   return (
     <section>
@@ -197,21 +197,24 @@ const replayOf = (branches: readonly BranchInfo[], rule: MutantId): BranchInfo |
 /** Describes a rule that is turned off, and offers to replay the run with it on. */
 function RuleOffCard({ id }: { id: MutantId }) {
   const branches = useStore((state) => state.branches);
-  const { rule, short, help } = brokenRuleText(id);
-  const replayed = replayOf(branches, id);
+  const { rule, short: shortName, help } = brokenRuleText(id);
+  const replayBranch = replayOf(branches, id);
   return (
     <section>
       <RuleCard rule={rule}>
         <b>
-          <SubscriptText text={labels.ruleOff(short)} />
+          <SubscriptText text={labels.ruleOff(shortName)} />
         </b>{' '}
         <SubscriptText text={help} />
       </RuleCard>
       <div className={styles.actions}>
-        <Button look="primary" onClick={() => (replayed ? actions.showBranch(replayed.id) : actions.replayWith(id))}>
+        <Button
+          look="primary"
+          onClick={() => (replayBranch ? actions.showBranch(replayBranch.id) : actions.replayWith(id))}
+        >
           {labels.replay}
         </Button>
-        <Button onClick={() => (replayed ? actions.compareWith(replayed.id) : actions.replayWith(id, true))}>
+        <Button onClick={() => (replayBranch ? actions.compareWith(replayBranch.id) : actions.replayWith(id, true))}>
           {labels.compareBoth}
         </Button>
       </div>

@@ -33,10 +33,11 @@ const NO_EXTRA_ACTIONS: readonly ExtraAction[] = [];
 export function CommandButtons({ label, commands, args, extraActions = NO_EXTRA_ACTIONS }: Props) {
   const { run, problem } = useCommand();
   const size = useStore((state) => state.size);
-  const [open, setOpen] = useState('');
-  const opened = commands.find(({ id }) => id === open);
-  const param = opened && extraParameterOf(opened, args);
-  const send = (command: CatalogCommand, more: CommandArgs) => run(command.id, { ...argsFor(command, args), ...more });
+  const [openCommandId, setOpenCommandId] = useState('');
+  const openCommand = commands.find(({ id }) => id === openCommandId);
+  const param = openCommand && extraParameterOf(openCommand, args);
+  const send = (command: CatalogCommand, extraArgs: CommandArgs) =>
+    run(command.id, { ...argsFor(command, args), ...extraArgs });
   return (
     <div className={styles.commands} role="group" aria-label={label}>
       {sortByLabelLength([...commands, ...extraActions]).map((item) =>
@@ -48,9 +49,9 @@ export function CommandButtons({ label, commands, args, extraActions = NO_EXTRA_
           <Button
             key={item.id}
             title={item.help}
-            aria-expanded={extraParameterOf(item, args) ? open === item.id : undefined}
+            aria-expanded={extraParameterOf(item, args) ? openCommandId === item.id : undefined}
             onClick={() => {
-              if (extraParameterOf(item, args)) setOpen(open === item.id ? '' : item.id);
+              if (extraParameterOf(item, args)) setOpenCommandId(openCommandId === item.id ? '' : item.id);
               else void send(item, {});
             }}
           >
@@ -66,28 +67,28 @@ export function CommandButtons({ label, commands, args, extraActions = NO_EXTRA_
           </Button>
         )),
       )}
-      {opened && param?.type === 'server' && (
+      {openCommand && param?.type === 'server' && (
         <ServerChoice
-          key={opened.id}
-          label={labels.to(opened.label)}
+          key={openCommand.id}
+          label={labels.to(openCommand.label)}
           servers={range(1, size + 1).filter((id) => !Object.values(args).includes(id))}
           onChoose={(server) => {
-            setOpen('');
-            void send(opened, { [param.name]: server });
+            setOpenCommandId('');
+            void send(openCommand, { [param.name]: server });
           }}
         />
       )}
-      {opened && param?.type === 'duration' && (
+      {openCommand && param?.type === 'duration' && (
         <DurationForm
-          key={opened.id}
+          key={openCommand.id}
           label={param.label}
           initial={param.default / 1000}
-          action={opened.label}
-          onSend={(ms) => send(opened, { [param.name]: Math.round(ms * 1000) })}
+          action={openCommand.label}
+          onSend={(ms) => send(openCommand, { [param.name]: Math.round(ms * 1000) })}
         />
       )}
-      {opened && param?.type === 'integer' && (
-        <FaultAmountForm key={opened.id} command={opened} args={args} onDone={() => setOpen('')} />
+      {openCommand && param?.type === 'integer' && (
+        <FaultAmountForm key={openCommand.id} command={openCommand} args={args} onDone={() => setOpenCommandId('')} />
       )}
       <RejectionMessage text={problem} />
     </div>
@@ -126,13 +127,13 @@ const focusField = (element: HTMLElement | null) => element?.querySelector('inpu
 /** A form for the amount of a fault. On completion, the focus returns to the button that opened it. */
 export function FaultAmountForm({ command, args, onDone }: ComponentProps<typeof AmountForm>) {
   const [opener] = useState(() => document.activeElement as HTMLElement | null);
-  const done = () => {
+  const handleDone = () => {
     opener?.focus();
     onDone();
   };
   return (
     <div ref={focusField} className={styles.inlineForm}>
-      <AmountForm command={command} args={args} onDone={done} />
+      <AmountForm command={command} args={args} onDone={handleDone} />
       <PanelNote size="small">{command.help}</PanelNote>
     </div>
   );

@@ -29,9 +29,9 @@ describe('settingVerdicts', () => {
     expect(settingVerdicts({ ...fastNetwork, latency: 80 * MS }).heartbeatInterval).toBeUndefined();
   });
   test('warns that equal timeouts split the vote, unless the timers have jitter', () => {
-    const equal = { ...fastNetwork, electionTimeoutMax: 150 * MS };
-    expect(settingVerdicts(equal).electionTimeoutMax).toMatch(/split the vote/);
-    expect(settingVerdicts({ ...equal, timerJitter: MS }).electionTimeoutMax).toBeUndefined();
+    const equalTimeouts = { ...fastNetwork, electionTimeoutMax: 150 * MS };
+    expect(settingVerdicts(equalTimeouts).electionTimeoutMax).toMatch(/split the vote/);
+    expect(settingVerdicts({ ...equalTimeouts, timerJitter: MS }).electionTimeoutMax).toBeUndefined();
   });
   test('reports loss as a percentage, with a special message for total loss', () => {
     expect(settingVerdicts({ ...fastNetwork, loss: 125 }).loss).toBe('About 12.5% of all messages are lost.');

@@ -14,12 +14,12 @@ const labels = {
     `${name} must be between ${[min, max].map((end) => `${end} ${unit}`.trim()).join(' and ')}.`,
   notWhole: (name: string, min: number, max: number) => `${name} must be a whole number from ${min} to ${max}.`,
   verdict: {
-    stable: (trip: string, timeout: string) =>
-      `A round trip takes at most ${trip} and the minimum election timeout is ${timeout}, so candidates have enough time to collect votes.`,
-    tight: (trip: string, timeout: string) =>
-      `A round trip can take ${trip} and the minimum election timeout is only ${timeout}, so elections may need several attempts.`,
-    hopeless: (trip: string, timeout: string) =>
-      `A round trip takes at least ${trip} and the maximum election timeout is ${timeout}, so candidates time out before any vote arrives.`,
+    stable: (roundTrip: string, timeout: string) =>
+      `A round trip takes at most ${roundTrip} and the minimum election timeout is ${timeout}, so candidates have enough time to collect votes.`,
+    tight: (roundTrip: string, timeout: string) =>
+      `A round trip can take ${roundTrip} and the minimum election timeout is only ${timeout}, so elections may need several attempts.`,
+    hopeless: (roundTrip: string, timeout: string) =>
+      `A round trip takes at least ${roundTrip} and the maximum election timeout is ${timeout}, so candidates time out before any vote arrives.`,
     heartbeats: (interval: string, timeout: string) =>
       `Heartbeats can arrive ${interval} apart and the minimum election timeout is ${timeout}, so even a healthy leader can be deposed.`,
     noSpread: 'All election timeouts are equal, so followers may time out together and split the vote repeatedly.',
@@ -40,9 +40,9 @@ interface Props {
 
 /** A setting as a slider and a number field. Dragging the slider issues a single command on release. */
 export const SettingRow = memo(function SettingRow({ setting, value, verdict, client = 0 }: Props) {
-  const [dragged, setDragged] = useState<number | null>(null);
+  const [draggedValue, setDraggedValue] = useState<number | null>(null);
   const [problem, setProblem] = useState('');
-  const shown = (dragged ?? value) / storedPerDisplayed(setting);
+  const displayedValue = (draggedValue ?? value) / storedPerDisplayed(setting);
   const row = useRef<HTMLDivElement>(null);
   const isRequested = useStore((state) => state.requestedSetting === setting.id);
   useEffect(() => {
@@ -52,25 +52,25 @@ export const SettingRow = memo(function SettingRow({ setting, value, verdict, cl
     row.current?.querySelector<HTMLElement>('input:not([type=range])')?.focus();
   }, [isRequested]);
 
-  const save = async (next: number): Promise<string> => {
-    if (next === value) return '';
+  const save = async (newValue: number): Promise<string> => {
+    if (newValue === value) return '';
     return client === 0 || setting.of !== 'eachClient'
-      ? actions.changeSetting(setting.id, next)
-      : actions.command('setClientDial', { client, dial: setting.id, value: next });
+      ? actions.changeSetting(setting.id, newValue)
+      : actions.command('setClientDial', { client, dial: setting.id, value: newValue });
   };
   const commitDrag = async () => {
-    if (dragged === null) return;
-    setProblem(await save(dragged));
-    setDragged(null);
+    if (draggedValue === null) return;
+    setProblem(await save(draggedValue));
+    setDraggedValue(null);
   };
   const commitTyped = (amount: number): string | Promise<string> => {
     setProblem('');
-    const next = Math.round(amount * storedPerDisplayed(setting));
+    const newValue = Math.round(amount * storedPerDisplayed(setting));
     if (storedPerDisplayed(setting) === 1 && !Number.isInteger(amount))
       return labels.notWhole(setting.label, setting.min, setting.max);
-    const isInRange = next >= setting.min && next <= setting.max;
+    const isInRange = newValue >= setting.min && newValue <= setting.max;
     return isInRange
-      ? save(next)
+      ? save(newValue)
       : labels.outOfRange(
           setting.label,
           setting.min / storedPerDisplayed(setting),
@@ -88,17 +88,17 @@ export const SettingRow = memo(function SettingRow({ setting, value, verdict, cl
     >
       <Slider
         label={setting.label}
-        value={sliderPositionOf(setting, dragged ?? value)}
+        value={sliderPositionOf(setting, draggedValue ?? value)}
         min={0}
         max={SLIDER_STEPS}
         step={1}
-        text={`${shown} ${unitOf(setting)}`}
-        onChange={(position) => setDragged(valueAfterSliderMove(setting, dragged ?? value, position))}
+        text={`${displayedValue} ${unitOf(setting)}`}
+        onChange={(position) => setDraggedValue(valueAfterSliderMove(setting, draggedValue ?? value, position))}
         beside={
           <NumberField
             label={labels.exactValue(setting.label)}
             hidesLabel
-            value={shown}
+            value={displayedValue}
             unit={unitOf(setting)}
             onCommit={commitTyped}
           />
@@ -147,11 +147,14 @@ export function settingVerdicts(settings: Settings): Readonly<Partial<Record<Set
 function roundTripVerdict(settings: Settings): string {
   const { latency, jitter, diskLatency, electionTimeoutMin, electionTimeoutMax, timerJitter } = settings;
   const { verdict } = labels;
-  const best = 2 * (latency + diskLatency);
-  const longest = electionTimeoutMax + timerJitter;
-  if (best >= longest) return verdict.hopeless(formatSpan(best), formatSpan(longest));
-  const worst = best + 2 * jitter;
-  const trip = formatSpan(worst);
+  const shortestRoundTrip = 2 * (latency + diskLatency);
+  const longestTimeout = electionTimeoutMax + timerJitter;
+  if (shortestRoundTrip >= longestTimeout)
+    return verdict.hopeless(formatSpan(shortestRoundTrip), formatSpan(longestTimeout));
+  const longestRoundTrip = shortestRoundTrip + 2 * jitter;
+  const roundTrip = formatSpan(longestRoundTrip);
   const timeout = formatSpan(electionTimeoutMin);
-  return worst * MIN_ROUND_TRIPS <= electionTimeoutMin ? verdict.stable(trip, timeout) : verdict.tight(trip, timeout);
+  return longestRoundTrip * MIN_ROUND_TRIPS <= electionTimeoutMin
+    ? verdict.stable(roundTrip, timeout)
+    : verdict.tight(roundTrip, timeout);
 }

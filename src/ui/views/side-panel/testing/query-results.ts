@@ -39,7 +39,7 @@ const partitionEvent = makeEventRow(100, 1104, 0, {
 const timeoutEvent = scene.eventList.rows[1]!;
 /** S3's vote for S4, which is the latest event in the scene. */
 export const voteEvent = scene.eventList.rows[0]!;
-const link = (row: EventRow, by: CausalLink['by']): CausalLink => ({ row, by });
+const link = (row: EventRow, linkKind: CausalLink['by']): CausalLink => ({ row, by: linkKind });
 
 export const voteExplanation: Explanation = {
   query: { about: 'event', event: voteEvent.id },
@@ -129,26 +129,31 @@ export const sampleRuleCounts: readonly RuleCount[] = [
   { rule: 'CM-1', acted: 0, refused: 2 },
 ];
 
-const deliver = (message: number, then: Happening, server: number): NextEventChoice => ({
+const deliveryChoice = (message: number, outcome: Happening, server: number): NextEventChoice => ({
   what: { kind: 'message', message },
   acts: [
     { name: 'deliver', args: { message } },
     { name: 'drop', args: { message } },
   ],
-  then: makeEventRow(141, 1289, server, then),
+  then: makeEventRow(141, 1289, server, outcome),
   dueAt: Infinity,
 });
-const fire = (server: number, timer: 'election' | 'heartbeat', share: number, then: Happening): NextEventChoice => ({
-  what: { kind: 'timer', server, timer, share },
+const timerChoice = (
+  server: number,
+  timer: 'election' | 'heartbeat',
+  fractionLeft: number,
+  outcome: Happening,
+): NextEventChoice => ({
+  what: { kind: 'timer', server, timer, share: fractionLeft },
   acts: [{ name: timer === 'election' ? 'timeout' : 'heartbeat', args: { server } }],
-  then: makeEventRow(141, 1289, server, then),
+  then: makeEventRow(141, 1289, server, outcome),
   dueAt: Infinity,
 });
 const startsElection = { what: 'startsElection', term: 5, waited: 0, again: false } as const;
 
 export const sampleChoices: readonly NextEventChoice[] = [
-  deliver(77, { what: 'countsVote', from: 3, granted: true, votes: 2, needed: 3, of: 5, term: 4 }, 4),
-  deliver(76, { what: 'votes', candidate: 4, term: 4, again: false }, 5),
+  deliveryChoice(77, { what: 'countsVote', from: 3, granted: true, votes: 2, needed: 3, of: 5, term: 4 }, 4),
+  deliveryChoice(76, { what: 'votes', candidate: 4, term: 4, again: false }, 5),
   {
     what: { kind: 'write', server: 2, lastIndex: 6 },
     acts: [
@@ -158,8 +163,8 @@ export const sampleChoices: readonly NextEventChoice[] = [
     then: makeEventRow(141, 1289, 2, { what: 'writesDisk', last: 6 }),
     dueAt: Infinity,
   },
-  fire(1, 'heartbeat', 0.4, { what: 'sendsHeartbeats', term: 3, entries: 0 }),
-  ...[2, 3, 4, 5].map((id) => fire(id, 'election', 0.15 * id, startsElection)),
+  timerChoice(1, 'heartbeat', 0.4, { what: 'sendsHeartbeats', term: 3, entries: 0 }),
+  ...[2, 3, 4, 5].map((id) => timerChoice(id, 'election', 0.15 * id, startsElection)),
 ];
 
 export const sampleComparison: BranchComparisonResult = {

@@ -34,18 +34,21 @@ interface ChainProps {
 
 /** Lists the causes of an event in order, ending with the event itself. */
 export function CausalChain({ causes, title = '', currentEvent, onJump }: ChainProps) {
-  const [open, setOpen] = useState(false);
+  const [isExpanded, setIsExpanded] = useState(false);
   // Never collapse a client's chain, because its key step, such as a partition or a lost response, is in the middle.
-  const hidden = open || causes.some(({ by }) => by === 'client') ? 0 : Math.max(0, causes.length - INITIAL_STEPS);
-  const last = causes.length - 1;
+  const hiddenCount =
+    isExpanded || causes.some(({ by: linkKind }) => linkKind === 'client')
+      ? 0
+      : Math.max(0, causes.length - INITIAL_STEPS);
+  const lastIndex = causes.length - 1;
   const steps = causalChainText(causes);
   const list = (
     <ol aria-label={title || labels.chain}>
       {causes.map((link, i) => {
-        if (i > 0 && i <= hidden)
+        if (i > 0 && i <= hiddenCount)
           return i === 1 ? (
             <li key="more" className={styles.more}>
-              <LineButton onClick={() => setOpen(true)}>{labels.more(hidden)}</LineButton>
+              <LineButton onClick={() => setIsExpanded(true)}>{labels.more(hiddenCount)}</LineButton>
             </li>
           ) : null;
         const { text, mark } = steps[i]!;
@@ -55,7 +58,7 @@ export function CausalChain({ causes, title = '', currentEvent, onJump }: ChainP
             clock={formatClock(link.row.at)}
             mark={mark}
             isCurrent={link.row.id === currentEvent}
-            isExplained={i === last}
+            isExplained={i === lastIndex}
             name={plainText(text)}
             onJump={() => onJump(link.row.id)}
           >
@@ -73,11 +76,11 @@ const SHORT_CHAIN_STEPS = 4;
 
 /** The last few causes, by headline only. The Why? tab has the full chain. */
 export function ShortCausalChain({ causes, onJump }: Pick<ChainProps, 'causes' | 'onJump'>) {
-  const last = causes.at(-1);
+  const lastCause = causes.at(-1);
   return (
     <ol aria-label={labels.chain}>
       {causes.slice(-SHORT_CHAIN_STEPS).map((link) => (
-        <EventStep key={link.row.id} row={link.row} isExplained={link === last} onJump={onJump} />
+        <EventStep key={link.row.id} row={link.row} isExplained={link === lastCause} onJump={onJump} />
       ))}
     </ol>
   );
@@ -93,15 +96,15 @@ interface ConsequencesProps {
 /** Lists an event's effects so far, and the messages from it that are still in flight. */
 export function Consequences({ explanation: { effects, inFlight }, now, currentEvent, onJump }: ConsequencesProps) {
   // After seeking back, a message can be in flight and also have a known effect. List only the effect then.
-  const unresolved = inFlight.filter(({ message }) => effects.every((row) => row.message !== message));
-  if (effects.length + unresolved.length === 0) return null;
+  const unresolvedMessages = inFlight.filter(({ message }) => effects.every((row) => row.message !== message));
+  if (effects.length + unresolvedMessages.length === 0) return null;
   return (
     <PanelSection title={labels.leadsTo}>
       <ol aria-label={labels.leadsTo}>
         {effects.map((row) => (
           <EventStep key={row.id} row={row} isCurrent={row.id === currentEvent} onJump={onJump} />
         ))}
-        {unresolved.map((message) => (
+        {unresolvedMessages.map((message) => (
           <Step
             key={`m${message.message}`}
             clock={Number.isFinite(message.deliverAt) ? formatClock(message.deliverAt) : '…'}

@@ -12,11 +12,11 @@ const selectIsLeaderless = (state: State) => !hasWorkingLeader(state);
  * Finds an entry that a follower needs but its leader has compacted. Returns "<leader id> <index>", or '' for none. A
  * string keeps the selector's result comparable by value.
  */
-function selectUnsent({ servers }: State): string {
+function selectUnsentEntry({ servers }: State): string {
   for (const { id, status, role, nextIndex, snapshotIndex } of servers.slice(1)) {
     if (status !== 'up' || role !== 'leader') continue;
-    const needed = nextIndex.find((next, server) => server !== 0 && server !== id && next <= snapshotIndex);
-    if (needed !== undefined) return `${id} ${needed}`;
+    const neededIndex = nextIndex.find((next, server) => server !== 0 && server !== id && next <= snapshotIndex);
+    if (neededIndex !== undefined) return `${id} ${neededIndex}`;
   }
   return '';
 }
@@ -54,27 +54,27 @@ interface Props {
 }
 
 /** Buttons for the questions that users commonly have about the current state. */
-export function SuggestedQuestions({ asked, diagnosis }: Props) {
+export function SuggestedQuestions({ asked: currentQuestion, diagnosis }: Props) {
   const isLeaderless = useStore(selectIsLeaderless);
-  const unsent = useStore(selectUnsent);
-  const isChanging = useStore(selectIsChanging);
+  const unsentEntry = useStore(selectUnsentEntry);
+  const isMembershipChanging = useStore(selectIsChanging);
   const nonVoter = useStore(selectNonVoter);
   const outOfSyncServer = useStore(selectOutOfSyncServer);
   const waitingClient = useStore(selectWaitingClient);
   const questions = useMemo(() => {
-    const [server, index] = unsent.split(' ').map(Number);
-    const all: ExplanationQuery[] = [];
-    if (isLeaderless) all.push({ about: 'leader' });
-    if (unsent !== '') all.push({ about: 'unsent', server: server!, index: index! });
-    if (isChanging) all.push({ about: 'change' });
-    if (nonVoter !== 0) all.push({ about: 'voter', server: nonVoter });
-    if (outOfSyncServer !== 0) all.push({ about: 'members', server: outOfSyncServer });
-    if (waitingClient !== 0) all.push({ about: 'client', client: waitingClient });
-    return all;
-  }, [isLeaderless, unsent, isChanging, nonVoter, outOfSyncServer, waitingClient]);
+    const [server, index] = unsentEntry.split(' ').map(Number);
+    const queries: ExplanationQuery[] = [];
+    if (isLeaderless) queries.push({ about: 'leader' });
+    if (unsentEntry !== '') queries.push({ about: 'unsent', server: server!, index: index! });
+    if (isMembershipChanging) queries.push({ about: 'change' });
+    if (nonVoter !== 0) queries.push({ about: 'voter', server: nonVoter });
+    if (outOfSyncServer !== 0) queries.push({ about: 'members', server: outOfSyncServer });
+    if (waitingClient !== 0) queries.push({ about: 'client', client: waitingClient });
+    return queries;
+  }, [isLeaderless, unsentEntry, isMembershipChanging, nonVoter, outOfSyncServer, waitingClient]);
   const explainsUnsent = diagnosis?.kind === 'compacted' && diagnosis.leads;
   return questions
-    .filter(({ about }) => about !== asked?.about && !(about === 'unsent' && explainsUnsent))
+    .filter(({ about }) => about !== currentQuestion?.about && !(about === 'unsent' && explainsUnsent))
     .filter(({ about }) => !(about === 'client' && diagnosis?.kind === 'noAnswer'))
     .map((question) => (
       <Button key={question.about} className={styles.ask} onClick={() => actions.askWhy(question)}>

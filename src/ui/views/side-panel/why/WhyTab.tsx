@@ -51,12 +51,12 @@ const labels = {
 /** The Why? tab. It explains the user's question, the selection or the latest key event, in that order of priority. */
 export function WhyTab() {
   const selection = useStore((state) => state.selection);
-  const asked = useStore((state) => state.explanationQuery);
+  const userQuestion = useStore((state) => state.explanationQuery);
   const playing = useStore((state) => state.playing);
   const { isBeingRead, handlers } = useIsBeingRead();
-  const about = useMemo(() => asked ?? whyQueryFor(selection) ?? LATEST_KEY_EVENT, [asked, selection]);
+  const query = useMemo(() => userQuestion ?? whyQueryFor(selection) ?? LATEST_KEY_EVENT, [userQuestion, selection]);
   const answer = useLastLoaded(
-    useWorkerQuery(loadExplanation, about, isBeingRead && playing && about === LATEST_KEY_EVENT),
+    useWorkerQuery(loadExplanation, query, isBeingRead && playing && query === LATEST_KEY_EVENT),
   );
   // Clicking a step selects its event. Pin the explanation, so that it doesn't change while the user steps through it.
   const [pin, setPin] = useState<{ explanation: Explanation; step: EventId } | null>(null);
@@ -68,10 +68,10 @@ export function WhyTab() {
     <TabScrollArea className={styles.panel} {...handlers}>
       {isOnOtherStep ? (
         <Aside text={labels.pinned} action={labels.unpin} onAction={() => setPin(null)} />
-      ) : asked !== null ? (
-        <Aside text={labels.asked} question={asked} action={labels.back} onAction={() => actions.askWhy(null)} />
+      ) : userQuestion !== null ? (
+        <Aside text={labels.asked} question={userQuestion} action={labels.back} onAction={() => actions.askWhy(null)} />
       ) : (
-        about === LATEST_KEY_EVENT &&
+        query === LATEST_KEY_EVENT &&
         explanation && <PanelNote size="lead">{selection.kind === 'link' ? labels.link : labels.latest}</PanelNote>
       )}
       {explanation ? (
@@ -85,12 +85,12 @@ export function WhyTab() {
           }}
         />
       ) : (
-        explanation === null && <PanelNote size="lead">{emptyText(selection, about)}</PanelNote>
+        explanation === null && <PanelNote size="lead">{emptyText(selection, query)}</PanelNote>
       )}
       {hasMembershipChanged && explanation?.decision && (
         <QuorumSection decision={explanation.decision} isSubsection isDone />
       )}
-      <SuggestedQuestions asked={asked} diagnosis={explanation?.diagnosis ?? null} />
+      <SuggestedQuestions asked={userQuestion} diagnosis={explanation?.diagnosis ?? null} />
       <ModelCheckerSection />
     </TabScrollArea>
   );
@@ -192,28 +192,28 @@ const Aside = ({ text, question, action, onAction }: AsideProps) => (
   </div>
 );
 
-function emptyText(selection: Selection, about: ExplanationQuery | typeof LATEST_KEY_EVENT): string {
-  if (about === LATEST_KEY_EVENT) return labels.nothing;
+function emptyText(selection: Selection, query: ExplanationQuery | typeof LATEST_KEY_EVENT): string {
+  if (query === LATEST_KEY_EVENT) return labels.nothing;
   return selection.kind === 'event' || selection.kind === 'message' ? labels.gone[selection.kind] : labels.unknown;
 }
 
 /** Keeps returning the previous value while the next one is loading. */
 function useLastLoaded<T>(value: T | undefined): T | undefined {
-  const [last, setLast] = useState(value);
-  if (value !== undefined && value !== last) setLast(value);
-  return value ?? last;
+  const [lastValue, setLastValue] = useState(value);
+  if (value !== undefined && value !== lastValue) setLastValue(value);
+  return value ?? lastValue;
 }
 
 /** Tracks whether the pointer or the focus is inside the tab, so that its text can be frozen during playback. */
 function useIsBeingRead() {
-  const [pointed, setPointed] = useState(false);
+  const [isHovered, setIsHovered] = useState(false);
   const [focused, setFocused] = useState(false);
   const handlers = {
-    onPointerEnter: ({ pointerType }: PointerEvent) => setPointed(pointerType === 'mouse'),
-    onPointerLeave: () => setPointed(false),
+    onPointerEnter: ({ pointerType }: PointerEvent) => setIsHovered(pointerType === 'mouse'),
+    onPointerLeave: () => setIsHovered(false),
     onFocus: () => setFocused(true),
     onBlur: ({ currentTarget, relatedTarget }: FocusEvent<HTMLElement>) =>
       setFocused(currentTarget.contains(relatedTarget)),
   };
-  return { isBeingRead: pointed || focused, handlers };
+  return { isBeingRead: isHovered || focused, handlers };
 }

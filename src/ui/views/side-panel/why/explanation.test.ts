@@ -5,9 +5,9 @@ import { loadExplanation, LATEST_KEY_EVENT } from './explanation.ts';
 
 test('explains the latest key event when nothing is selected, or returns null if there is none', async () => {
   const fetchExplanation = vi.spyOn(actions, 'fetchExplanation').mockResolvedValue(voteExplanation);
-  const latest = vi.spyOn(actions, 'fetchLatestKeyEvent').mockResolvedValue(null);
+  const fetchLatestKeyEvent = vi.spyOn(actions, 'fetchLatestKeyEvent').mockResolvedValue(null);
   expect(await loadExplanation(LATEST_KEY_EVENT)).toBeNull();
-  latest.mockResolvedValue(voteExplanation.event);
+  fetchLatestKeyEvent.mockResolvedValue(voteExplanation.event);
   expect(await loadExplanation(LATEST_KEY_EVENT)).toBe(voteExplanation);
   expect(fetchExplanation.mock.calls).toEqual([[{ about: 'event', event: voteExplanation.event!.id }]]);
   await loadExplanation({ about: 'leader' });

@@ -4,8 +4,8 @@ import { actions, type Explanation, type ExplanationQuery } from '../../../store
 /** The query for the latest key event, used when there is no selection or question. */
 export const LATEST_KEY_EVENT = 'latest';
 
-export async function loadExplanation(about: ExplanationQuery | typeof LATEST_KEY_EVENT): Promise<Explanation | null> {
-  if (about !== LATEST_KEY_EVENT) return actions.fetchExplanation(about);
+export async function loadExplanation(query: ExplanationQuery | typeof LATEST_KEY_EVENT): Promise<Explanation | null> {
+  if (query !== LATEST_KEY_EVENT) return actions.fetchExplanation(query);
   const row = await actions.fetchLatestKeyEvent();
   return row && actions.fetchExplanation({ about: 'event', event: row.id });
 }

@@ -10,18 +10,18 @@ import { ContextActions } from './ContextActions.tsx';
 const network = { ...scene.network, cuts: [], sides: [] };
 
 function draw(selection: Selection, state: Partial<State> = {}, width = 1020): HTMLElement {
-  const shown = { ...scene, network, ...state, selection };
-  const { cuts, sides } = shown.network;
+  const sceneState = { ...scene, network, ...state, selection };
+  const { cuts, sides } = sceneState.network;
   const arrangement = arrangeStage({ width, height: 520, size: 5, cuts, sides, moved: new Map(), labelled: [] });
   const props = {
     arrangement,
     selection,
-    context: shown,
+    context: sceneState,
     onPrompt: () => undefined,
     showError: () => undefined,
     onPlace: () => undefined,
   };
-  return renderView(<ContextActions {...props} linkFaults={[]} />, shown);
+  return renderView(<ContextActions {...props} linkFaults={[]} />, sceneState);
 }
 /** The text of each button, without the shortcut key after it. */
 const labels = (view: HTMLElement) =>

@@ -24,8 +24,8 @@ interface ContextMenuProps {
 /** The context menu of a server, client, message or link. The side panel has a button for each of its actions too. */
 export function ContextMenu({ target, context, at, chosen, onClose, showError }: ContextMenuProps) {
   const [prompt, setPrompt] = useState(chosen?.effect.kind === 'ask' ? chosen.effect : null);
-  const hasPages = useStore(selectCanOpenPages);
-  const entries = [...menuActionsFor(target, context), ...(hasPages ? modelCheckQueriesFor(target) : [])];
+  const canOpenPages = useStore(selectCanOpenPages);
+  const entries = [...menuActionsFor(target, context), ...(canOpenPages ? modelCheckQueriesFor(target) : [])];
   const name = stageText.targetName(target);
 
   const choose = ({ effect }: StageAction) => {
@@ -62,11 +62,14 @@ interface OtherServersProps extends Pick<ContextMenuProps, 'at' | 'onClose' | 's
 /** A menu for choosing the second server of a command that involves two. */
 function OtherServers({ command, args, size, at, onClose, showError }: OtherServersProps) {
   const { name } = extraParameterOf(command, args)!;
-  const others = range(1, size + 1).filter((id) => !Object.values(args).includes(id));
+  const otherServers = range(1, size + 1).filter((id) => !Object.values(args).includes(id));
   return (
     <LazyMenu
       label={stageText.to(command.label)}
-      items={others.map((id) => ({ id: String(id), label: stageText.targetName({ kind: 'server', server: id }) }))}
+      items={otherServers.map((id) => ({
+        id: String(id),
+        label: stageText.targetName({ kind: 'server', server: id }),
+      }))}
       at={at}
       onChoose={(id) => {
         onClose();

@@ -26,9 +26,9 @@ const NAMES: Readonly<Record<Barrier['kind'], (a: number, b: number) => string>>
 
 function HealButton({ barrier, showError }: { readonly barrier: Barrier; readonly showError: Props['showError'] }) {
   const { kind, isOnlyFault, cuts, box } = barrier;
-  const pressed = useRef(false);
+  const wasPressed = useRef(false);
   // Healing removes this button, so move the focus somewhere useful.
-  useEffect(() => () => void (pressed.current && recoverFocus()), []);
+  useEffect(() => () => void (wasPressed.current && recoverFocus()), []);
   return (
     <Button
       look="danger"
@@ -38,7 +38,7 @@ function HealButton({ barrier, showError }: { readonly barrier: Barrier; readonl
       aria-label={NAMES[kind](...cuts[0]!)}
       aria-keyshortcuts={isOnlyFault ? 'H' : undefined}
       onClick={() => {
-        pressed.current = true;
+        wasPressed.current = true;
         void heal(barrier).then(showError);
       }}
     >

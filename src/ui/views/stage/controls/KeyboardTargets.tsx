@@ -48,23 +48,23 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
   }, [selection]);
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
-    const focused = event.target as HTMLElement;
-    const target = targetFromKey(focused.dataset['thing']);
+    const focusedButton = event.target as HTMLElement;
+    const target = targetFromKey(focusedButton.dataset['thing']);
     if (!target || event.ctrlKey || event.metaKey || event.altKey) return;
     const direction = arrows[event.key];
     // In a presentation, the period key blanks the screen, because presentation remotes send that key.
-    const isDot = event.key === '.' && !useStore.getState().presenting;
-    if (isDot || event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) {
-      onMenu(target, focused);
-    } else if (event.key === 'Enter' && target.kind === 'message' && focused.dataset['selected'] !== undefined) {
+    const isPeriodKey = event.key === '.' && !useStore.getState().presenting;
+    if (isPeriodKey || event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) {
+      onMenu(target, focusedButton);
+    } else if (event.key === 'Enter' && target.kind === 'message' && focusedButton.dataset['selected'] !== undefined) {
       onEnter(target);
     } else if (direction && !event.shiftKey) {
       const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>('button')];
-      const middle = (element: HTMLElement): Point => {
+      const centerOf = (element: HTMLElement): Point => {
         const { left, top, width, height } = element.getBoundingClientRect();
         return { x: left + width / 2, y: top + height / 2 };
       };
-      buttons[nextInDirection(middle(focused), buttons.map(middle), direction)]?.focus();
+      buttons[nextInDirection(centerOf(focusedButton), buttons.map(centerOf), direction)]?.focus();
     } else return;
     event.preventDefault();
     event.stopPropagation();
@@ -112,7 +112,7 @@ const ORIGIN: Point = { x: 0, y: 0 };
 function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
   const { arrangement, cluster, messages, selection, pace, perspective } = props;
   const pausedTime = useStore(selectPausedTime);
-  const timers = useTimerShares(pausedTime, cluster.servers);
+  const timerFractions = useTimerFractions(pausedTime, cluster.servers);
   const clientNames = useStore(useShallow((state) => arrangement.clients.map(({ id }) => selectClientName(state, id))));
   return useMemo(() => {
     const { positions, ring, clients } = arrangement;
@@ -123,7 +123,7 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
       const { role = [], line = [] } = beliefs.get(id) ?? {};
       const name =
         viewAs === 0 || viewAs === id
-          ? nameOfServer(server, quorumAt(cluster, id).needed, timers[id - 1] ?? null)
+          ? nameOfServer(server, quorumAt(cluster, id).needed, timerFractions[id - 1] ?? null)
           : stageText.believedName(id, role[0], line[0]);
       const size = Math.max(MESSAGE_BUTTON.width, ring.radius * 2.7);
       const target: StageTarget = { kind: 'server', server: id };
@@ -139,8 +139,8 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
         height: Math.max(port ? 0 : MESSAGE_BUTTON.height, bottom - top),
       });
     }
-    const seen = viewAs === 0 ? messages : messages.filter(({ from }) => from === viewAs);
-    for (const message of sort(seen, ({ deliverAt }) => deliverAt)) {
+    const visibleMessages = viewAs === 0 ? messages : messages.filter(({ from }) => from === viewAs);
+    for (const message of sort(visibleMessages, ({ deliverAt }) => deliverAt)) {
       const target: StageTarget = { kind: 'message', message: message.id };
       if (pace === 'reachable' || isSelected(target, selection))
         targets.push({ target, name: nameOfMessage(message, pausedTime || 0), at: ORIGIN, ...MESSAGE_BUTTON });
@@ -156,29 +156,30 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
       });
     }
     return targets;
-  }, [arrangement, cluster, messages, selection, pace, pausedTime, perspective, timers, clientNames]);
+  }, [arrangement, cluster, messages, selection, pace, pausedTime, perspective, timerFractions, clientNames]);
 }
 
-const NONE: readonly (number | null)[] = [];
+const NO_TIMERS: readonly (number | null)[] = [];
 
 /**
  * Returns the remaining fraction of each timer for the accessible names. It is empty during playback, because a value
- * would be stale before a screen reader finished saying it.
+ * would be stale before a screen reader finished saying it. `live.timers` holds two numbers per server: the time the
+ * timer was set, and its deadline.
  */
-function useTimerShares(pausedTime: number, servers: readonly ServerState[]): readonly (number | null)[] {
-  const [shares, setShares] = useState(NONE);
+function useTimerFractions(pausedTime: number, servers: readonly ServerState[]): readonly (number | null)[] {
+  const [fractions, setFractions] = useState(NO_TIMERS);
   useEffect(() => {
     const frame = requestAnimationFrame(() =>
-      setShares(
+      setFractions(
         Number.isNaN(pausedTime)
-          ? NONE
+          ? NO_TIMERS
           : range(live.timers.length / 2).map((i) => {
-              const left = timerFractionLeft(live.timers[2 * i]!, live.timers[2 * i + 1]!, live.playhead);
-              return Number.isNaN(left) ? null : left;
+              const fractionLeft = timerFractionLeft(live.timers[2 * i]!, live.timers[2 * i + 1]!, live.playhead);
+              return Number.isNaN(fractionLeft) ? null : fractionLeft;
             }),
       ),
     );
     return () => cancelAnimationFrame(frame);
   }, [pausedTime, servers]);
-  return shares;
+  return fractions;
 }

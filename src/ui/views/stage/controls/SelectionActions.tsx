@@ -41,13 +41,20 @@ const selectIsReachable = (state: State): boolean =>
  */
 export function SelectionActions(props: SelectionActionsProps) {
   const { selection, context } = props;
-  const wide = useWindowValue(isWide, true);
+  const isWideWindow = useWindowValue(isWide, true);
   // An embed has no Inspect tab, so it shows the buttons at any width.
   const embedded = useStore((state) => state.embedded);
-  const reachable = useStore(selectIsReachable);
+  const isReachable = useStore(selectIsReachable);
   const isSelectTool = useStore(selectIsSelectTool);
   const { kind } = selection;
-  if (kind === 'none' || kind === 'entry' || kind === 'event' || !(wide || embedded) || !reachable || !isSelectTool)
+  if (
+    kind === 'none' ||
+    kind === 'entry' ||
+    kind === 'event' ||
+    !(isWideWindow || embedded) ||
+    !isReachable ||
+    !isSelectTool
+  )
     return null;
   // Commands without a keyboard shortcut are rarely needed, so leave them to the menu and the Inspect tab.
   const items = sortByLabelLength(availableActionsFor(selection, context)).filter(
@@ -80,39 +87,40 @@ function ActionButtons(
   const resting = Number.isNaN(useStore(selectPausedTime)) ? null : messages;
   const [focusedId, setFocusedId] = useState('');
   /** The index of the last button pressed, and the ids of all buttons at that time. */
-  const pressed = useRef<{ readonly at: number; readonly among: readonly string[] } | null>(null);
+  const lastPress = useRef<{ readonly at: number; readonly among: readonly string[] } | null>(null);
   const ids = items.map(({ id }) => id);
-  const names = ids.join();
+  const joinedIds = ids.join();
   const message = messages.find(({ id }) => target.kind === 'message' && id === target.message);
-  const place = useMemo(() => {
+  const placement = useMemo(() => {
     if (buttons.length === 0) return null;
     return placeActions(target, buttons, { arrangement, message, resting, taken: barriers.map(({ box }) => box) });
   }, [target, buttons, arrangement, barriers, message, resting]);
   useEffect(() => {
-    onPlace(place);
+    onPlace(placement);
     return () => onPlace(null);
-  }, [onPlace, place]);
+  }, [onPlace, placement]);
 
   useLayoutEffect(() => {
     setButtons(
       [...toolbar.current!.querySelectorAll('button')].map((button) => {
         const cap = button.querySelector('kbd') ? SHORTCUT_WIDTH : 0;
-        const shown = 'caps' in toolbar.current!.dataset ? cap : 0;
-        return { width: button.offsetWidth - shown, height: button.offsetHeight, cap };
+        const visibleHintWidth = 'caps' in toolbar.current!.dataset ? cap : 0;
+        return { width: button.offsetWidth - visibleHintWidth, height: button.offsetHeight, cap };
       }),
     );
-  }, [names]);
+  }, [joinedIds]);
   // If the pressed button has disappeared, focus its replacement, such as Restart after Crash. Otherwise, focus the
   // selection, so that the next key press doesn't trigger an unrelated action.
   useEffect(() => {
-    const { at, among } = pressed.current ?? { at: -1, among: [] };
-    pressed.current = null;
+    const { at, among } = lastPress.current ?? { at: -1, among: [] };
+    lastPress.current = null;
     if (at < 0 || document.activeElement !== document.body) return;
-    const next = names.split(',')[at];
-    if (next !== undefined && !among.includes(next)) toolbar.current?.querySelectorAll('button')[at]?.focus();
+    const replacementId = joinedIds.split(',')[at];
+    if (replacementId !== undefined && !among.includes(replacementId))
+      toolbar.current?.querySelectorAll('button')[at]?.focus();
     else focusPassively(selectedTarget());
-  }, [names]);
-  useEffect(() => () => void (pressed.current && recoverFocus()), []);
+  }, [joinedIds]);
+  useEffect(() => () => void (lastPress.current && recoverFocus()), []);
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     if (moveRovingFocus(event, 'button:not([data-spare])', 'horizontal') || event.key !== 'Escape') return;
@@ -127,25 +135,29 @@ function ActionButtons(
       aria-label={stageText.targetName(target)}
       data-control=""
       className={styles.actions}
-      data-anchor={place?.anchor}
-      data-caps={place?.caps ? '' : undefined}
-      style={place ? { left: place.left, top: place.top, width: place.right - place.left + 1 } : undefined}
+      data-anchor={placement?.anchor}
+      data-caps={placement?.caps ? '' : undefined}
+      style={
+        placement
+          ? { left: placement.left, top: placement.top, width: placement.right - placement.left + 1 }
+          : undefined
+      }
       onKeyDown={onKeyDown}
     >
-      {place?.anchor === 'foot' && <b>{stageText.shortTargetName(target)}</b>}
+      {placement?.anchor === 'foot' && <b>{stageText.shortTargetName(target)}</b>}
       {items.map((item, i) => {
         const { id, label, key, effect } = item;
         return (
           <Button
             key={id}
-            data-spare={place && i >= place.count ? '' : undefined}
+            data-spare={placement && i >= placement.count ? '' : undefined}
             // Name the target, to distinguish this Pause button from the playback control.
             aria-label={`${label}, ${stageText.targetName(target)}`}
             aria-keyshortcuts={key || undefined}
             tabIndex={id === (ids.includes(focusedId) ? focusedId : ids[0]) ? 0 : -1}
             onFocus={() => setFocusedId(id)}
             onClick={({ currentTarget }) => {
-              pressed.current = { at: i, among: ids };
+              lastPress.current = { at: i, among: ids };
               if (effect.kind === 'ask') onPrompt(target, currentTarget, item);
               else runStageAction(target, effect, showError);
             }}

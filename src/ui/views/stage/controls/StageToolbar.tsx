@@ -19,13 +19,13 @@ interface StageToolbarProps {
 
 /** The toolbar of the cluster view: pointer tools, client operations and a summary of the network settings. */
 export function StageToolbar({ note }: StageToolbarProps) {
-  const { tool: current, network, manual } = useStoreFields('tool', 'network', 'manual');
+  const { tool: currentTool, network, manual } = useStoreFields('tool', 'network', 'manual');
   const { latency, jitter, loss } = network.dials;
   const milliseconds = (micros: number) => Math.round(micros / 100) / 10;
   const delay = stageText.range(milliseconds(latency), milliseconds(latency + jitter));
-  const lost = formatPerMille(loss);
+  const lossText = formatPerMille(loss);
   const toolButton = (tool: Tool) => (
-    <button key={tool} type="button" aria-pressed={tool === current} onClick={() => actions.setTool(tool)}>
+    <button key={tool} type="button" aria-pressed={tool === currentTool} onClick={() => actions.setTool(tool)}>
       {stageText.tool[tool]}
     </button>
   );
@@ -44,10 +44,10 @@ export function StageToolbar({ note }: StageToolbarProps) {
           <button
             type="button"
             className={styles.networkSummary}
-            aria-label={stageText.networkName(delay, lost)}
+            aria-label={stageText.networkName(delay, lossText)}
             onClick={() => actions.setPanelTab('network')}
           >
-            {manual ? stageText.manualLoss : stageText.network(delay, lost)}
+            {manual ? stageText.manualLoss : stageText.network(delay, lossText)}
           </button>
         )}
       </ButtonRow>
@@ -60,7 +60,7 @@ export function StageToolbar({ note }: StageToolbarProps) {
 
 /** Toggles the Partition tool on a phone, where there is no room for the full toolbar. */
 export function PartitionButton({ box }: { readonly box: Box }) {
-  const isChosen = useStore(({ tool }) => tool === 'partition');
+  const isActive = useStore(({ tool }) => tool === 'partition');
   // Reset the Cut tool if it was chosen in a wider window, because there is no button for it here.
   useEffect(() => {
     if (useStore.getState().tool === 'cut') actions.setTool('select');
@@ -70,8 +70,8 @@ export function PartitionButton({ box }: { readonly box: Box }) {
       data-control=""
       className={styles.button}
       style={{ left: box.left, top: box.top, width: box.right - box.left, height: box.bottom - box.top }}
-      aria-pressed={isChosen}
-      onClick={() => actions.setTool(isChosen ? 'select' : 'partition')}
+      aria-pressed={isActive}
+      onClick={() => actions.setTool(isActive ? 'select' : 'partition')}
     >
       {stageText.tool.partition}
     </Button>

@@ -12,8 +12,8 @@ const sides = [
   [1, 2],
   [3, 4, 5],
 ];
-const cut = { cuts: cutBetween([1, 2], [3, 4, 5]), sides };
-const arranged = (changes: Partial<Parameters<typeof arrangeStage>[0]> = {}) =>
+const partition = { cuts: cutBetween([1, 2], [3, 4, 5]), sides };
+const arrangeWith = (changes: Partial<Parameters<typeof arrangeStage>[0]> = {}) =>
   arrangeStage({ width: 1020, height: 520, size: 5, cuts: [], sides: [], moved: new Map(), labelled: [], ...changes });
 const server = (id: number): StageTarget => ({ kind: 'server', server: id });
 const noObstacles = { message: undefined, taken: [], resting: [] };
@@ -26,24 +26,27 @@ const sizes = [
 
 describe('the selection’s action buttons', () => {
   test.each([1, 2, 3, 4, 5])('for S%i do not cover a server, label, caption, partition band or link', (id) => {
-    for (const arrangement of sizes.flatMap((size) => [arranged(size), arranged({ ...size, ...cut })])) {
-      const place = placeActions(server(id), buttons, { arrangement, ...noObstacles })!;
+    for (const arrangement of sizes.flatMap((size) => [arrangeWith(size), arrangeWith({ ...size, ...partition })])) {
+      const placement = placeActions(server(id), buttons, { arrangement, ...noObstacles })!;
       const { positions, ring, texts, band, frame, links, clients } = arrangement;
-      expect(boxContains(frame, place)).toBe(true);
-      const tools = (text: Box) => place.anchor === 'foot' && text.left === 20 && text.bottom === frame.bottom - 14;
-      expect(texts.filter((text) => !tools(text) && boxesOverlap(text, place))).toEqual([]);
-      expect(band && segmentMeetsBox(band.a, band.b, place)).toBeFalsy();
+      expect(boxContains(frame, placement)).toBe(true);
+      const isToolbar = (text: Box) =>
+        placement.anchor === 'foot' && text.left === 20 && text.bottom === frame.bottom - 14;
+      expect(texts.filter((text) => !isToolbar(text) && boxesOverlap(text, placement))).toEqual([]);
+      expect(band && segmentMeetsBox(band.a, band.b, placement)).toBeFalsy();
       expect(clients).toEqual([]);
-      expect(links.filter(({ a, b }) => segmentMeetsBox(a, b, place, 15))).toEqual([]);
-      expect(Math.min(...positions.slice(1).map((p) => distanceToBox(p, place)))).toBeGreaterThan(ring.radius * 1.6);
+      expect(links.filter(({ a, b }) => segmentMeetsBox(a, b, placement, 15))).toEqual([]);
+      expect(Math.min(...positions.slice(1).map((p) => distanceToBox(p, placement)))).toBeGreaterThan(
+        ring.radius * 1.6,
+      );
     }
   });
 
   test('move to the toolbar row if there is no space next to the server', () => {
-    const arrangement = arranged();
-    const place = placeActions(server(1), buttons, { arrangement, ...noObstacles });
-    expect(place).toMatchObject({ anchor: 'foot', bottom: 506 });
-    expect(placeActions(server(1), buttons, { arrangement, ...noObstacles, taken: [place!] })).toMatchObject({
+    const arrangement = arrangeWith();
+    const placement = placeActions(server(1), buttons, { arrangement, ...noObstacles });
+    expect(placement).toMatchObject({ anchor: 'foot', bottom: 506 });
+    expect(placeActions(server(1), buttons, { arrangement, ...noObstacles, taken: [placement!] })).toMatchObject({
       anchor: 'start',
       count: 4,
     });
@@ -51,25 +54,25 @@ describe('the selection’s action buttons', () => {
   });
 
   test('are placed next to a message’s route without covering it', () => {
-    const arrangement = arranged();
-    const flying = makeMessage(7, { from: 3, to: 4 });
+    const arrangement = arrangeWith();
+    const selectedMessage = makeMessage(7, { from: 3, to: 4 });
     const target: StageTarget = { kind: 'message', message: 7 };
-    const place = placeActions(target, buttons, { arrangement, ...noObstacles, message: flying })!;
+    const placement = placeActions(target, buttons, { arrangement, ...noObstacles, message: selectedMessage })!;
     const { positions } = arrangement;
-    expect(place.anchor).toBe('middle');
-    expect(segmentMeetsBox(positions[3]!, positions[4]!, place, 20)).toBe(false);
+    expect(placement.anchor).toBe('middle');
+    expect(segmentMeetsBox(positions[3]!, positions[4]!, placement, 20)).toBe(false);
     // During playback, every link must stay clear, so only the toolbar row is left.
-    expect(placeActions(target, buttons, { arrangement, taken: [], message: flying, resting: null })?.anchor).toBe(
-      'foot',
-    );
+    expect(
+      placeActions(target, buttons, { arrangement, taken: [], message: selectedMessage, resting: null })?.anchor,
+    ).toBe('foot');
   });
 
   test('avoid occupied areas, and are not placed if there is no free space', () => {
-    const arrangement = arranged();
-    const first = placeActions(server(2), buttons, { arrangement, ...noObstacles })!;
-    const second = placeActions(server(2), buttons, { arrangement, ...noObstacles, taken: [first] })!;
-    expect(boxesOverlap(first, second)).toBe(false);
-    const low = arranged({ width: 620, height: 230 });
-    expect(placeActions(server(2), buttons, { arrangement: low, ...noObstacles })).toBeNull();
+    const arrangement = arrangeWith();
+    const firstPlacement = placeActions(server(2), buttons, { arrangement, ...noObstacles })!;
+    const secondPlacement = placeActions(server(2), buttons, { arrangement, ...noObstacles, taken: [firstPlacement] })!;
+    expect(boxesOverlap(firstPlacement, secondPlacement)).toBe(false);
+    const shortArrangement = arrangeWith({ width: 620, height: 230 });
+    expect(placeActions(server(2), buttons, { arrangement: shortArrangement, ...noObstacles })).toBeNull();
   });
 });

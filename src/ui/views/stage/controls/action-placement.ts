@@ -24,7 +24,7 @@ import type { StageTarget } from './targets.ts';
 /** The gap between the buttons and around them. All distances in this file are in pixels. */
 const GAP = 6;
 /** The space that a labeled message needs on each side of its route. */
-const LANE = 30;
+const LABELED_MESSAGE_CLEARANCE = 30;
 /** The buttons must be at least this much closer to their own server than to any other. */
 const MIN_EXTRA_DISTANCE = 24;
 /** The clearance for a message glyph on each side of its route. */
@@ -69,23 +69,26 @@ export function placeActions(
   placement: PlacementContext,
 ): ActionsPlacement | null {
   const withHints = buttons.map(({ width, height, cap }) => ({ width: width + cap, height }));
-  const shown = (caps: boolean, count: number, place: Place | null) => place && { ...place, caps, count };
-  const all = buttons.length;
-  const fewer = (count: number): ActionsPlacement | null => {
+  const toPlacement = (caps: boolean, count: number, place: Place | null) => place && { ...place, caps, count };
+  const buttonCount = buttons.length;
+  const placeFewer = (count: number): ActionsPlacement | null => {
     if (count < MIN_BUTTONS) return null;
-    const first = buttons.slice(0, count);
+    const firstButtons = buttons.slice(0, count);
     return (
-      shown(false, count, placeAtTarget(target, first, placement) ?? placeAtFoot(target, first, placement)) ??
-      fewer(count - 1)
+      toPlacement(
+        false,
+        count,
+        placeAtTarget(target, firstButtons, placement) ?? placeInToolbarRow(target, firstButtons, placement),
+      ) ?? placeFewer(count - 1)
     );
   };
   // Drop the shortcut hints first, and then the last buttons. The Inspect tab still has every action.
   return (
-    shown(true, all, placeAtTarget(target, withHints, placement)) ??
-    shown(false, all, placeAtTarget(target, buttons, placement)) ??
-    shown(true, all, placeAtFoot(target, withHints, placement)) ??
-    shown(false, all, placeAtFoot(target, buttons, placement)) ??
-    fewer(all - 1)
+    toPlacement(true, buttonCount, placeAtTarget(target, withHints, placement)) ??
+    toPlacement(false, buttonCount, placeAtTarget(target, buttons, placement)) ??
+    toPlacement(true, buttonCount, placeInToolbarRow(target, withHints, placement)) ??
+    toPlacement(false, buttonCount, placeInToolbarRow(target, buttons, placement)) ??
+    placeFewer(buttonCount - 1)
   );
 }
 
@@ -96,18 +99,18 @@ function placeAtTarget(target: StageTarget, buttons: readonly Size[], placement:
   const { arrangement, taken } = placement;
   const { frame, positions, ring, texts, band, links, clients } = arrangement;
   const tokens = positions.slice(1);
-  const own = target.kind === 'server' ? positions[target.server] : undefined;
-  const line = own ? null : lineOf(target, placement);
-  const homes = own ? homesOf(target, arrangement) : line ? [pointOf(line)] : [];
+  const serverPosition = target.kind === 'server' ? positions[target.server] : undefined;
+  const line = serverPosition ? null : lineOf(target, placement);
+  const anchorBoxes = serverPosition ? anchorBoxesOf(target, arrangement) : line ? [midpointAnchor(line)] : [];
   const bounds: Box = { left: GAP, top: GAP, right: frame.right - GAP, bottom: frame.bottom - GAP };
   const boxes = [...texts, ...taken];
   // A server's buttons avoid all possible routes, so that they don't move whenever a message is sent.
   const lines =
-    placement.resting && !own
+    placement.resting && !serverPosition
       ? placement.resting.flatMap((message) => lineOfMessage(message, arrangement) ?? [])
       : [...links, ...clients.flatMap(({ token }) => tokens.map((b) => ({ a: boxCenter(token), b })))];
-  const stops = links.flatMap(({ stop }) => stop ?? []);
-  const others = own ? homesOfOthers(target, arrangement) : [];
+  const stopSigns = links.flatMap(({ stop }) => stop ?? []);
+  const otherServerBoxes = serverPosition ? boxesOfOtherServers(target, arrangement) : [];
   const problemOf = (home: Box) => ({
     buttons,
     gap: GAP,
@@ -115,17 +118,17 @@ function placeAtTarget(target: StageTarget, buttons: readonly Size[], placement:
       boxContains(bounds, box) &&
       !boxes.some((other) => boxesOverlap(box, other)) &&
       tokens.every((p) => distanceToBox(p, box) >= ring.radius * TOKEN_CLEARANCE_RADII) &&
-      stops.every((p) => distanceToBox(p, box) > STOP_RADIUS + GAP) &&
+      stopSigns.every((p) => distanceToBox(p, box) > STOP_RADIUS + GAP) &&
       !(band && segmentMeetsBox(band.a, band.b, box, BAND_WIDTH / 2 + GAP)) &&
-      !(line && segmentMeetsBox(...line, box, LANE)) &&
+      !(line && segmentMeetsBox(...line, box, LABELED_MESSAGE_CLEARANCE)) &&
       // Buttons that are too close to another server would seem to belong to that server.
-      !others.some(
+      !otherServerBoxes.some(
         (other) => distanceBetweenBoxes(other, box) < distanceBetweenBoxes(home, box) + MIN_EXTRA_DISTANCE,
       ) &&
       !lines.some(({ a, b }) => segmentMeetsBox(a, b, box, MESSAGE_CLEARANCE)),
     penalty: (box: Box) => LINK_PENALTY * links.filter(({ a, b }) => segmentMeetsBox(a, b, box)).length,
   });
-  for (const home of homes) {
+  for (const home of anchorBoxes) {
     const box = placeButtons({ ...home, ...problemOf(home.home) });
     if (box) return { ...box, anchor: home.anchor };
   }
@@ -135,7 +138,7 @@ function placeAtTarget(target: StageTarget, buttons: readonly Size[], placement:
 /**
  * Places the buttons in one row next to the main toolbar, after the selection's name. Returns null if they don't fit.
  */
-function placeAtFoot(
+function placeInToolbarRow(
   target: StageTarget,
   buttons: readonly Size[],
   { arrangement: { foot, band }, taken }: PlacementContext,
@@ -150,27 +153,27 @@ function placeAtFoot(
   return isFree ? { ...box, anchor: 'foot' } : null;
 }
 
-interface Home {
+interface AnchorBox {
   readonly home: Box;
   readonly anchor: LabelSlot['anchor'];
 }
 
 /** Returns the label and token boxes of all other servers. */
-const homesOfOthers = (target: StageTarget, arrangement: Arrangement): Box[] =>
+const boxesOfOtherServers = (target: StageTarget, arrangement: Arrangement): Box[] =>
   arrangement.positions.flatMap((_, server) =>
     server === 0 || (target.kind === 'server' && server === target.server)
       ? []
-      : homesOf({ kind: 'server', server }, arrangement).map(({ home }) => home),
+      : anchorBoxesOf({ kind: 'server', server }, arrangement).map(({ home }) => home),
   );
 
 /** Returns the boxes to place a server's buttons next to, best first: its label, and then its token. */
-function homesOf(target: StageTarget, { positions, slots, ring }: Arrangement): Home[] {
+function anchorBoxesOf(target: StageTarget, { positions, slots, ring }: Arrangement): AnchorBox[] {
   // In a large cluster, messages can cross any part of the view.
   if (target.kind !== 'server' || ring.mode !== 'ring') return [];
   const slot = slots[target.server];
   const { x, y } = positions[target.server]!;
   const reach = ring.radius * TOKEN_CLEARANCE_RADII;
-  const token: Home = {
+  const token: AnchorBox = {
     home: { left: x - reach, right: x + reach, top: y - reach, bottom: y + reach },
     anchor: 'middle',
   };
@@ -191,7 +194,7 @@ function lineOfMessage(message: MessageInFlight, arrangement: Arrangement) {
   return route && { a: route.from, b: pointOnRoute(route, route.length) };
 }
 
-function pointOf([a, b]: readonly [Point, Point]): Home {
+function midpointAnchor([a, b]: readonly [Point, Point]): AnchorBox {
   const { x, y } = pointBetween(a, b, 0.5);
   return { home: { left: x, right: x, top: y, bottom: y }, anchor: 'middle' };
 }

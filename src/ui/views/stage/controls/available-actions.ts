@@ -55,16 +55,16 @@ export function availableActionsFor(target: StageTarget, context: StageActionCon
     case 'server': {
       const args = { server: target.server };
       const server = servers[target.server];
-      const available = server ? commands.filter(({ id }) => isOfferedForServer(id, server)) : [];
+      const availableCommands = server ? commands.filter(({ id }) => isOfferedForServer(id, server)) : [];
       return [
-        ...available.map((command) => toStageAction(command, args)),
+        ...availableCommands.map((command) => toStageAction(command, args)),
         ...extraServerActions(target.server, context),
       ];
     }
     case 'message': {
       const message = messages.find(({ id }) => id === target.message);
-      const available = message ? commands.filter(({ id }) => isOfferedForMessage(id, message)) : commands;
-      return available.map((command) => toStageAction(command, { message: target.message }));
+      const availableCommands = message ? commands.filter(({ id }) => isOfferedForMessage(id, message)) : commands;
+      return availableCommands.map((command) => toStageAction(command, { message: target.message }));
     }
     case 'client':
       return clientActions(context);
@@ -82,8 +82,8 @@ export const selectCanOpenPages = ({ embedded, presenting }: State): boolean => 
 /** Returns actions that open the model checker with a question about the target. */
 export function modelCheckQueriesFor(target: StageTarget): StageAction[] {
   if (target.kind !== 'server') return [];
-  const ask = { question: { kind: 'wins', server: target.server } } as const;
-  return [{ id: 'wins', label: stageText.canWin, key: '', effect: { kind: 'search', ask } }];
+  const preset = { question: { kind: 'wins', server: target.server } } as const;
+  return [{ id: 'wins', label: stageText.canWin, key: '', effect: { kind: 'search', ask: preset } }];
 }
 
 /** Wraps a command as an action, which prompts first if `args` doesn't cover all of the command's parameters. */
@@ -103,11 +103,11 @@ const unsafeActions = (name: CommandName, baseArgs: CommandArgs): StageAction[] 
   }));
 
 function extraServerActions(server: number, { size }: StageActionContext): StageAction[] {
-  const others = range(1, size + 1).filter((id) => id !== server);
+  const otherServers = range(1, size + 1).filter((id) => id !== server);
   const write: StageAction = { id: 'write', label: stageText.writeHere, key: 'W', effect: { kind: 'write' } };
   const read: StageAction = { id: 'read', label: stageText.readHere, key: 'R', effect: { kind: 'read' } };
-  if (others.length === 0) return [write, read];
-  const args = { sides: [[server], others] };
+  if (otherServers.length === 0) return [write, read];
+  const args = { sides: [[server], otherServers] };
   return [write, read, { id: 'isolate', label: stageText.isolate, key: '', effect: commandAction('partition', args) }];
 }
 

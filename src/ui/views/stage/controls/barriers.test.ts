@@ -52,6 +52,6 @@ test('keeps the buttons of several links apart, and omits them if too many links
   expect(boxes.length).toBeGreaterThan(2);
   for (const [i, box] of boxes.entries())
     expect(boxes.slice(i + 1).filter((other) => boxesOverlap(box, other))).toEqual([]);
-  const many = bothWays([1, 2], [1, 3], [1, 4], [2, 3], [2, 4], [2, 5], [3, 5]);
-  expect(barriers(many).found).toEqual([]);
+  const sevenCutLinks = bothWays([1, 2], [1, 3], [1, 4], [2, 3], [2, 4], [2, 5], [3, 5]);
+  expect(barriers(sevenCutLinks).found).toEqual([]);
 });

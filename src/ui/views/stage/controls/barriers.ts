@@ -50,19 +50,25 @@ export function barriersOf(
   const { cuts, sides } = network;
   const pairs = cuts.filter(([a, b]) => a < b || !cuts.some(([c, d]) => c === b && d === a));
   const sideOf = (id: number) => sides.findIndex((members) => members.includes(id));
-  const dividing = pairs.filter(([a, b]) => sideOf(a) !== sideOf(b));
-  const single = pairs.filter((pair) => !dividing.includes(pair));
+  const partitionLinks = pairs.filter(([a, b]) => sideOf(a) !== sideOf(b));
+  const otherCutLinks = pairs.filter((pair) => !partitionLinks.includes(pair));
   const barriers: Barrier[] = [];
-  const add = (kind: Barrier['kind'], cut: readonly Pair[], places: readonly Point[]) => {
+  const add = (kind: Barrier['kind'], affectedLinks: readonly Pair[], places: readonly Point[]) => {
     const taken = barriers.map(({ box }) => box);
     const box = bestPosition(places, size, arrangement, taken);
-    if (box) barriers.push({ cuts: cut, kind, isOnlyFault: cut.length === pairs.length + linkFaults.length, box });
+    if (box)
+      barriers.push({
+        cuts: affectedLinks,
+        kind,
+        isOnlyFault: affectedLinks.length === pairs.length + linkFaults.length,
+        box,
+      });
   };
-  if (dividing.length > 0) add('partition', dividing, placesOnPartition(dividing, arrangement, size));
-  if (single.length <= MAX_LINK_BUTTONS)
-    for (const pair of single) add('link', [pair], placesAtLink(pair, arrangement, size));
-  const degraded = linkFaults.filter(({ client }) => client === 0);
-  for (const { from, to, box } of degraded.slice(0, MAX_LINK_BUTTONS))
+  if (partitionLinks.length > 0) add('partition', partitionLinks, placesOnPartition(partitionLinks, arrangement, size));
+  if (otherCutLinks.length <= MAX_LINK_BUTTONS)
+    for (const pair of otherCutLinks) add('link', [pair], placesAtLink(pair, arrangement, size));
+  const degradedLinks = linkFaults.filter(({ client }) => client === 0);
+  for (const { from, to, box } of degradedLinks.slice(0, MAX_LINK_BUTTONS))
     add('degraded', [[from, to]], placesAround(box, size));
   const cutsByClient = groups(
     linkFaults.filter(({ client }) => client !== 0),
@@ -82,7 +88,7 @@ export function barriersOf(
 function placesOnPartition(pairs: readonly Pair[], arrangement: Arrangement, size: Size): Point[] {
   const { band } = arrangement;
   return band
-    ? range(0.04, 0.97, 0.02).map((share) => pointBetween(band.a, band.b, share))
+    ? range(0.04, 0.97, 0.02).map((fraction) => pointBetween(band.a, band.b, fraction))
     : pairs.flatMap((pair) => placesAtLink(pair, arrangement, size));
 }
 
@@ -99,12 +105,12 @@ function placesAtLink([a, b]: Pair, { links }: Arrangement, size: Size): Point[]
 
 function placesAround(box: Box, { width, height }: Size): Point[] {
   const { x, y } = boxCenter(box);
-  const [aside, off] = [width / 2 + box.right - x + GAP, height / 2 + box.bottom - y + GAP];
+  const [offsetX, offsetY] = [width / 2 + box.right - x + GAP, height / 2 + box.bottom - y + GAP];
   return [
-    { x: x + aside, y },
-    { x: x - aside, y },
-    { x, y: y + off },
-    { x, y: y - off },
+    { x: x + offsetX, y },
+    { x: x - offsetX, y },
+    { x, y: y + offsetY },
+    { x, y: y - offsetY },
   ];
 }
 
@@ -124,14 +130,14 @@ function bestPosition(
     top: y - height / 2,
     bottom: y + height / 2,
   }));
-  const free = boxes.filter(
+  const freeBoxes = boxes.filter(
     (box) =>
       boxContains(frame, box) &&
       [...texts, ...taken].every((other) => !boxesOverlap(box, other)) &&
       links.every(({ stop }) => !stop || distanceToBox(stop, box) > STOP_RADIUS) &&
       positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_CLEARANCE_RADII * 0.9),
   );
-  return greatest(free, (box) => {
+  return greatest(freeBoxes, (box) => {
     const clearance = Math.min(40, ...positions.slice(1).map((p) => distanceToBox(p, box)));
     return clearance - 50 * links.filter(({ a, b }) => segmentMeetsBox(a, b, box, GAP)).length;
   });

@@ -19,8 +19,8 @@ const context: StageActionContext = {
 };
 const idsOf = (target: StageTarget, changes: Partial<StageActionContext> = {}) =>
   menuActionsFor(target, { ...context, ...changes }).map(({ id }) => id);
-const withServer = (changed: ReturnType<typeof makeServer>) => ({
-  servers: sceneServers.map((server, id) => (id === changed.id ? changed : server)),
+const withServer = (changedServer: ReturnType<typeof makeServer>) => ({
+  servers: sceneServers.map((server, id) => (id === changedServer.id ? changedServer : server)),
 });
 
 describe('the menu of a server', () => {
@@ -33,14 +33,14 @@ describe('the menu of a server', () => {
 
   test('omits Time out for a leader, and offers Restart for a crashed server', () => {
     expect(idsOf({ kind: 'server', server: 1 })).not.toContain('timeout');
-    const down = idsOf({ kind: 'server', server: 2 }, withServer(makeServer(2, { status: 'down' })));
-    expect(down).toContain('restart');
-    expect(down).not.toContain('crash');
+    const crashedServerActions = idsOf({ kind: 'server', server: 2 }, withServer(makeServer(2, { status: 'down' })));
+    expect(crashedServerActions).toContain('restart');
+    expect(crashedServerActions).not.toContain('crash');
   });
 
   test('offers restarts that lose disk state, only for a crashed server', () => {
-    const down = withServer(makeServer(2, { status: 'down' }));
-    const entries = menuActionsFor({ kind: 'server', server: 2 }, { ...context, ...down });
+    const withCrashedServer = withServer(makeServer(2, { status: 'down' }));
+    const entries = menuActionsFor({ kind: 'server', server: 2 }, { ...context, ...withCrashedServer });
     const restartArgs = entries
       .filter(({ label }) => label.startsWith('Restart'))
       .map(({ effect }) => 'args' in effect && effect.args);
@@ -153,9 +153,12 @@ describe('a double click', () => {
   });
 
   test('on a leader’s CheckQuorum ring triggers the quorum check', async () => {
-    const counting = { ...context, servers: sceneServers.with(1, makeServer(1, { role: 'leader', heard: [1] })) };
-    const clicked = { at: { x: 152, y: 100 }, arrangement, playing: false };
-    await runDefaultAction({ kind: 'server', server: 1 }, counting, clicked);
+    const checkQuorumContext = {
+      ...context,
+      servers: sceneServers.with(1, makeServer(1, { role: 'leader', heard: [1] })),
+    };
+    const doubleClick = { at: { x: 152, y: 100 }, arrangement, playing: false };
+    await runDefaultAction({ kind: 'server', server: 1 }, checkQuorumContext, doubleClick);
     expect(actions.command).toHaveBeenLastCalledWith('checkQuorum', { server: 1 });
   });
 

@@ -44,19 +44,19 @@ interface DoubleClick {
   readonly playing: boolean;
 }
 /** The timer ring starts this many token radii from the center. */
-const TIMER_RING = 1.1;
+const TIMER_RING_START = 1.1;
 
 /** Runs a target's double-click action. Resolves to an error message, or to '' if the command wasn't rejected. */
 export function runDefaultAction(
   target: StageTarget,
   { servers }: StageActionContext,
-  clicked: DoubleClick | null = null,
+  doubleClick: DoubleClick | null = null,
 ): Promise<string> {
   if (target.kind === 'message') return actions.command('deliver', { message: target.message });
   if (target.kind === 'client') actions.openDialog('write');
   if (target.kind === 'link' || target.kind === 'client') return Promise.resolve('');
   const { server } = target;
-  const timerCommand = clicked ? timerRingCommand(server, servers, clicked) : undefined;
+  const timerCommand = doubleClick ? timerRingCommand(server, servers, doubleClick) : undefined;
   return actions.command(timerCommand ?? (servers[server]?.status === 'down' ? 'restart' : 'crash'), { server });
 }
 
@@ -68,6 +68,7 @@ function timerRingCommand(
 ): 'timeout' | 'checkQuorum' | undefined {
   const server = servers[id];
   const center = arrangement.positions[id];
-  if (playing || !server || !center || distance(at, center) <= TIMER_RING * arrangement.ring.radius) return undefined;
+  if (playing || !server || !center || distance(at, center) <= TIMER_RING_START * arrangement.ring.radius)
+    return undefined;
   return (['timeout', 'checkQuorum'] as const).find((name) => isOfferedForServer(name, server));
 }

@@ -28,7 +28,7 @@ interface GestureInput extends StageContent {
 
 /** A press that moves less than this many pixels counts as a click. */
 const CLICK_TOLERANCE = 5;
-const LONG_PRESS = 500;
+const LONG_PRESS_MS = 500;
 const MOUSE_SLACK = 24;
 const TOUCH_SLACK = 46;
 
@@ -85,7 +85,7 @@ export function useGestures(input: GestureInput) {
   const segments = links.map((link) => ({ id: link, from: link.a, to: link.b }));
   const crossed = drawing === 'cut' ? linksCrossed(stroke, segments) : NO_LINKS;
 
-  const end = () => {
+  const endGesture = () => {
     if (press.current) clearTimeout(press.current.timer);
     press.current = null;
     setStroke([]);
@@ -97,8 +97,8 @@ export function useGestures(input: GestureInput) {
       if (event.isPrimary) ignoreClick.current = false;
       if (event.button !== 0 || !event.isPrimary || isControl(event)) return;
       const at = pointerPositionIn(event);
-      const first = targetsUnder(at, event)[0] ?? null;
-      const server = first?.kind === 'server' ? first.server : 0;
+      const topTarget = targetsUnder(at, event)[0] ?? null;
+      const server = topTarget?.kind === 'server' ? topTarget.server : 0;
       const position = positions[server] ?? at;
       const mode = event.shiftKey ? 'partition' : tool === 'select' || tool === 'members' ? null : tool;
       const { clientX, clientY } = event;
@@ -110,48 +110,52 @@ export function useGestures(input: GestureInput) {
         grip: { x: position.x - at.x, y: position.y - at.y },
         moved: false,
         timer:
-          event.pointerType === 'mouse' || !first
+          event.pointerType === 'mouse' || !topTarget
             ? 0
             : window.setTimeout(() => {
                 ignoreClick.current = true;
-                end();
-                input.onMenu(first, { x: clientX, y: clientY });
-              }, LONG_PRESS),
+                endGesture();
+                input.onMenu(topTarget, { x: clientX, y: clientY });
+              }, LONG_PRESS_MS),
       };
     },
     onPointerMove(event: PointerEvent<HTMLElement>) {
-      const held = press.current;
-      if (held?.id !== event.pointerId) return;
+      const currentPress = press.current;
+      if (currentPress?.id !== event.pointerId) return;
       const at = pointerPositionIn(event);
-      if (!held.moved && distance(held.start, at) < CLICK_TOLERANCE) return;
-      if (!held.moved) {
-        held.moved = true;
-        clearTimeout(held.timer);
-        event.currentTarget.setPointerCapture(held.id);
-        if (held.drawing) setDrawing(held.drawing);
+      if (!currentPress.moved && distance(currentPress.start, at) < CLICK_TOLERANCE) return;
+      if (!currentPress.moved) {
+        currentPress.moved = true;
+        clearTimeout(currentPress.timer);
+        event.currentTarget.setPointerCapture(currentPress.id);
+        if (currentPress.drawing) setDrawing(currentPress.drawing);
       }
-      if (held.drawing) setStroke((before) => [...(before.length === 0 ? [held.start] : before), at]);
-      else if (held.server > 0)
-        input.onMove(held.server, clampToFrame({ x: at.x + held.grip.x, y: at.y + held.grip.y }, arrangement));
+      if (currentPress.drawing) setStroke((points) => [...(points.length === 0 ? [currentPress.start] : points), at]);
+      else if (currentPress.server > 0)
+        input.onMove(
+          currentPress.server,
+          clampToFrame({ x: at.x + currentPress.grip.x, y: at.y + currentPress.grip.y }, arrangement),
+        );
     },
     onPointerUp(event: PointerEvent<HTMLElement>) {
-      const held = press.current;
-      if (held?.id !== event.pointerId) return;
-      if (held.moved) {
+      const currentPress = press.current;
+      if (currentPress?.id !== event.pointerId) return;
+      if (currentPress.moved) {
         ignoreClick.current = true;
-        if (held.drawing && caught.length + crossed.length === 0) input.showError(stageText.nothingDrawn[held.drawing]);
-        else if (held.drawing === 'partition') {
-          const outside = positions.map((_, id) => id).filter((id) => id > 0 && !caught.includes(id));
-          void actions.command('partition', { sides: [caught, outside] }).then((error) => {
+        if (currentPress.drawing && caught.length + crossed.length === 0)
+          input.showError(stageText.nothingDrawn[currentPress.drawing]);
+        else if (currentPress.drawing === 'partition') {
+          const otherServers = positions.map((_, id) => id).filter((id) => id > 0 && !caught.includes(id));
+          void actions.command('partition', { sides: [caught, otherServers] }).then((error) => {
             // Switch back to Select, because another stroke would replace the partition that was just drawn.
             if (error === '') actions.setTool('select');
             input.showError(error);
           });
-        } else if (held.drawing === 'cut') void cutAll(crossed).then(input.showError);
+        } else if (currentPress.drawing === 'cut') void cutAll(crossed).then(input.showError);
       }
-      end();
+      endGesture();
     },
-    onPointerCancel: end,
+    onPointerCancel: endGesture,
     // A long menu can open under the finger, so lifting the finger must not click an item.
     onTouchEnd(event: TouchEvent<HTMLElement>) {
       if (ignoreClick.current && event.cancelable) event.preventDefault();
@@ -162,18 +166,18 @@ export function useGestures(input: GestureInput) {
       const at = pointerPositionIn(event);
       const targets = targetsUnder(at, event);
       // A click from a keyboard or assistive technology has no useful position, so use the button that received it.
-      const own = buttonTarget(event);
-      if (event.detail === 0 && own) return choose(own);
+      const buttonsOwnTarget = buttonTarget(event);
+      if (event.detail === 0 && buttonsOwnTarget) return choose(buttonsOwnTarget);
       if (event.detail > 1) return;
-      const again = distance(at, lastClick.current.at) < CLICK_TOLERANCE;
-      const chosen = targets.findIndex((target) => isSelected(target, selection));
-      const overlapping = targets.filter(({ kind }) => kind === 'message');
-      const next =
-        again && chosen >= 0 && targets[chosen]!.kind === 'message'
-          ? overlapping[(chosen + 1) % overlapping.length]
+      const isRepeatClick = distance(at, lastClick.current.at) < CLICK_TOLERANCE;
+      const selectedIndex = targets.findIndex((target) => isSelected(target, selection));
+      const overlappingMessages = targets.filter(({ kind }) => kind === 'message');
+      const nextTarget =
+        isRepeatClick && selectedIndex >= 0 && targets[selectedIndex]!.kind === 'message'
+          ? overlappingMessages[(selectedIndex + 1) % overlappingMessages.length]
           : targets[0];
-      lastClick.current = { at, target: next ?? null };
-      choose(next ?? null);
+      lastClick.current = { at, target: nextTarget ?? null };
+      choose(nextTarget ?? null);
     },
     onDoubleClick(event: MouseEvent<HTMLElement>) {
       // With the Membership tool, two quick clicks toggle a server and must not crash it.
@@ -187,8 +191,9 @@ export function useGestures(input: GestureInput) {
       if (isControl(event)) return;
       event.preventDefault();
       // A right click applies to what is under the pointer. The menu key applies to the focused button.
-      const byMouse = event.nativeEvent.isTrusted && event.button === 2;
-      const hit = (byMouse ? null : buttonTarget(event)) ?? targetsUnder(pointerPositionIn(event), event)[0] ?? null;
+      const isRightClick = event.nativeEvent.isTrusted && event.button === 2;
+      const hit =
+        (isRightClick ? null : buttonTarget(event)) ?? targetsUnder(pointerPositionIn(event), event)[0] ?? null;
       if (!hit || ignoreClick.current) return;
       actions.dismissHint();
       actions.select(hit);

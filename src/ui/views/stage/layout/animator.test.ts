@@ -14,18 +14,18 @@ type Elements = Parameters<ReturnType<typeof createStageAnimator>['fly']>[2];
 test('moves the glyph along a curved route, with the trail ending at the glyph', () => {
   const animator = createStageAnimator();
   const route = { ...createRoute({ x: 0, y: 0 }, { x: 400, y: 0 }, 0), bow: { height: 40, span: 400 } };
-  const drawn = elements();
+  const fakeElements = elements();
   const { playhead } = live;
   live.playhead = 50;
   animator.fly(
     1,
     { route, sentAt: 0, deliverAt: 100, parkedAt: null, labelPlacement: null, width: 0 },
-    drawn as unknown as Elements,
+    fakeElements as unknown as Elements,
   );
   expect(animator.place(1)).toEqual({ x: 200, y: 40 });
-  expect(drawn.glyph.written['transform']).toBe('translate(200.0 40.0)');
+  expect(fakeElements.glyph.written['transform']).toBe('translate(200.0 40.0)');
   // The matrix maps the end of the unit curve, (1, 1), to the glyph at (200, 80 - 40).
-  expect(drawn.trail.written['transform']).toBe('matrix(200.0 80.00 0 -40.0000 0 0)');
+  expect(fakeElements.trail.written['transform']).toBe('matrix(200.0 80.00 0 -40.0000 0 0)');
   live.playhead = playhead;
 });
 
@@ -34,7 +34,7 @@ test.each([
   ['curved', { height: 4, span: 900 }],
 ])('the trail of a %s flight never has a scale of 0, which WebKit does not recover from', (_, bow) => {
   const route = { ...createRoute({ x: 0, y: 0 }, { x: 900, y: 0 }, 0), ...(bow && { bow }) };
-  const drawn = elements();
+  const fakeElements = elements();
   const flight = {
     route,
     sentAt: live.playhead,
@@ -43,8 +43,8 @@ test.each([
     labelPlacement: null,
     width: 0,
   };
-  createStageAnimator().fly(1, flight, drawn as unknown as Elements);
-  const numbers = drawn.trail.written['transform']!.split(/[() ]/).slice(1, -1).map(Number);
+  createStageAnimator().fly(1, flight, fakeElements as unknown as Elements);
+  const numbers = fakeElements.trail.written['transform']!.split(/[() ]/).slice(1, -1).map(Number);
   const scales = bow ? [numbers[0]!, numbers[3]!] : numbers;
   expect(scales.map((scale) => Math.abs(scale) > 0)).toEqual([true, true]);
 });
@@ -52,27 +52,31 @@ test.each([
 test('hides a label while another message passes over it', () => {
   const animator = createStageAnimator();
   const at = (x: number, y: number) => ({ x, y });
-  const common = { sentAt: 0, deliverAt: 100, parkedAt: null, width: 60 };
-  const labeled: AnimatedFlight = {
-    ...common,
+  const sharedProps = { sentAt: 0, deliverAt: 100, parkedAt: null, width: 60 };
+  const labeledFlight: AnimatedFlight = {
+    ...sharedProps,
     route: createRoute(at(0, 100), at(400, 100), 0),
     labelPlacement: { x: 0, y: -23, anchor: 'middle', first: 0, last: 400 },
   };
   // Crosses the label when both messages are halfway.
-  const other: AnimatedFlight = { ...common, route: createRoute(at(200, -60), at(200, 220), 0), labelPlacement: null };
-  const drawn = elements();
-  animator.fly(1, labeled, drawn as unknown as Elements);
-  animator.fly(2, other, elements() as unknown as Elements);
-  const before = { playhead: live.playhead, playing: live.playing };
+  const crossingFlight: AnimatedFlight = {
+    ...sharedProps,
+    route: createRoute(at(200, -60), at(200, 220), 0),
+    labelPlacement: null,
+  };
+  const fakeElements = elements();
+  animator.fly(1, labeledFlight, fakeElements as unknown as Elements);
+  animator.fly(2, crossingFlight, elements() as unknown as Elements);
+  const savedState = { playhead: live.playhead, playing: live.playing };
   const labelTransformAt = (playhead: number, playing = true) => {
     Object.assign(live, { playhead, playing });
     animator.write();
-    return drawn.label.written['transform'];
+    return fakeElements.label.written['transform'];
   };
   expect(labelTransformAt(20)).toBe('translate(80.0 0)');
   expect(labelTransformAt(50)).toBe('scale(0)');
   expect(labelTransformAt(80)).toBe('translate(320.0 0)');
   // While paused, labels are placed clear of all messages, so they stay visible.
   expect(labelTransformAt(50, false)).toBe('translate(200.0 0)');
-  Object.assign(live, before);
+  Object.assign(live, savedState);
 });

@@ -60,7 +60,7 @@ export interface StageAnimator {
   follower(id: number, element: HTMLElement | null): void;
   timer(server: number, arc: Arc, element: SVGGeometryElement | null): void;
   /** Fixes each server's timer ring at a fraction from 0 to 1, for the manual clock. Null restores the animation. */
-  setFixedTimers(shares: ReadonlyMap<number, number> | null): void;
+  setFixedTimers(fixedFractions: ReadonlyMap<number, number> | null): void;
   /** Updates all elements for the current playhead. Returns whether another frame is needed. */
   write(): boolean;
   /** Returns the position of a message's glyph, or null if it isn't visible. */
@@ -80,9 +80,9 @@ const SHORTEST_TRAIL = 1;
 
 export function createStageAnimator(): StageAnimator {
   const flights = new Map<number, FlightEntry>();
-  const followers = new Map<number, HTMLElement>();
+  const keyboardButtons = new Map<number, HTMLElement>();
   const timers = new Map<number, TimerEntry>();
-  let shares: ReadonlyMap<number, number> | null = null;
+  let fixedFractions: ReadonlyMap<number, number> | null = null;
 
   const lengthAlong = ({ route, sentAt, deliverAt, parkedAt }: AnimatedFlight, now: number): number =>
     route.length * (parkedAt ?? flightProgress(sentAt, deliverAt, now));
@@ -92,31 +92,33 @@ export function createStageAnimator(): StageAnimator {
     const { route, sentAt, deliverAt } = flight;
     const now = live.playhead;
     const isHidden = now < sentAt || now >= deliverAt;
-    const along = isHidden ? -1 : lengthAlong(flight, now);
-    if (Math.abs(along - entry.written) < MIN_CHANGE) return;
+    const routeDistance = isHidden ? -1 : lengthAlong(flight, now);
+    if (Math.abs(routeDistance - entry.written) < MIN_CHANGE) return;
     if (isHidden !== entry.written < 0 || Number.isNaN(entry.written)) orient(elements.root, route, isHidden);
-    entry.written = along;
+    entry.written = routeDistance;
     if (isHidden) return;
-    elements.trail.setAttribute('transform', stretchedTo(route, along));
-    elements.glyph.setAttribute('transform', movedTo(route, along));
+    elements.trail.setAttribute('transform', stretchedTo(route, routeDistance));
+    elements.glyph.setAttribute('transform', movedTo(route, routeDistance));
     const labelTransform =
-      flight.labelPlacement && !entry.covered ? movedTo(route, labelAlong(flight.labelPlacement, along)) : 'scale(0)';
+      flight.labelPlacement && !entry.covered
+        ? movedTo(route, labelAlong(flight.labelPlacement, routeDistance))
+        : 'scale(0)';
     elements.label?.setAttribute('transform', labelTransform);
-    const follower = followers.get(id);
-    if (follower) follower.style.transform = positionOn(route, along);
+    const follower = keyboardButtons.get(id);
+    if (follower) follower.style.transform = positionOn(route, routeDistance);
   }
 
   function placeOf({ route, ...flight }: AnimatedFlight): Point | null {
-    const isAway = live.playhead < flight.sentAt || live.playhead >= flight.deliverAt;
-    return isAway ? null : pointOnRoute(route, lengthAlong({ route, ...flight }, live.playhead));
+    const isHidden = live.playhead < flight.sentAt || live.playhead >= flight.deliverAt;
+    return isHidden ? null : pointOnRoute(route, lengthAlong({ route, ...flight }, live.playhead));
   }
 
   /** Hides labels that another message is passing over. While paused, labels are already placed clear of messages. */
   function hideCoveredLabels(): void {
     const entries = [...flights.values()];
-    const labeled = entries.filter(({ flight }) => flight.labelPlacement);
-    const places = labeled.length === 0 ? [] : entries.map((entry) => ({ entry, at: placeOf(entry.flight) }));
-    for (const entry of labeled) {
+    const labeledEntries = entries.filter(({ flight }) => flight.labelPlacement);
+    const places = labeledEntries.length === 0 ? [] : entries.map((entry) => ({ entry, at: placeOf(entry.flight) }));
+    for (const entry of labeledEntries) {
       const { flight } = entry;
       const labelPoint = pointOnRoute(
         flight.route,
@@ -134,15 +136,18 @@ export function createStageAnimator(): StageAnimator {
   function writeTimer(server: number, entry: TimerEntry): void {
     const setAt = live.timers[2 * (server - 1)] ?? Number.NaN;
     const deadline = live.timers[2 * (server - 1) + 1] ?? Number.NaN;
-    // Without a running timer, the ring keeps its last value, so a paused server's ring appears frozen.
+    // `live.timers` holds two numbers per server, starting with S1: the time the timer was set, and its deadline.
+    // Without a running timer they are NaN and the ring keeps its last value, so a paused server's ring appears frozen.
     if (Number.isNaN(setAt)) return;
     const isVisible = !live.playing || live.speed <= maxTimerSpeed(timers.size);
-    const share = shares ? (shares.get(server) ?? 0) : timerFractionLeft(setAt, deadline, live.playhead);
-    const left = isVisible ? 100 * share : 0;
-    if (Math.abs(left - entry.written) < MIN_CHANGE) return;
-    entry.written = left;
-    entry.rest?.setAttribute('stroke-dashoffset', (100 - left).toFixed(1));
-    entry.last?.setAttribute('stroke-dashoffset', left >= 20 ? '20' : (20 - left).toFixed(1));
+    const fractionLeft = fixedFractions
+      ? (fixedFractions.get(server) ?? 0)
+      : timerFractionLeft(setAt, deadline, live.playhead);
+    const percentLeft = isVisible ? 100 * fractionLeft : 0;
+    if (Math.abs(percentLeft - entry.written) < MIN_CHANGE) return;
+    entry.written = percentLeft;
+    entry.rest?.setAttribute('stroke-dashoffset', (100 - percentLeft).toFixed(1));
+    entry.last?.setAttribute('stroke-dashoffset', percentLeft >= 20 ? '20' : (20 - percentLeft).toFixed(1));
   }
 
   return {
@@ -153,8 +158,8 @@ export function createStageAnimator(): StageAnimator {
     },
     land: (id) => void flights.delete(id),
     follower(id, element) {
-      if (!element) return void followers.delete(id);
-      followers.set(id, element);
+      if (!element) return void keyboardButtons.delete(id);
+      keyboardButtons.set(id, element);
       const entry = flights.get(id);
       if (!entry) return;
       entry.written = Number.NaN;
@@ -169,7 +174,7 @@ export function createStageAnimator(): StageAnimator {
       writeTimer(server, entry);
     },
     setFixedTimers(next) {
-      shares = next;
+      fixedFractions = next;
       for (const [server, entry] of timers) writeTimer(server, entry);
     },
     write() {
@@ -185,38 +190,38 @@ export function createStageAnimator(): StageAnimator {
   };
 }
 
-const labelAlong = ({ first, last }: MessageLabelPlacement, along: number): number =>
-  Math.min(last, Math.max(first, along));
+const labelAlong = ({ first: minDistance, last: maxDistance }: MessageLabelPlacement, routeDistance: number): number =>
+  Math.min(maxDistance, Math.max(minDistance, routeDistance));
 
-const movedTo = (route: MessageRoute, along: number): string =>
-  `translate(${along.toFixed(1)} ${route.bow ? routeOffsetAt(route, along).toFixed(1) : 0})`;
+const movedTo = (route: MessageRoute, routeDistance: number): string =>
+  `translate(${routeDistance.toFixed(1)} ${route.bow ? routeOffsetAt(route, routeDistance).toFixed(1) : 0})`;
 
 /**
  * Returns the transform that stretches a unit line, or y = x² from 0 to 1, over the part of the route traveled so far.
  */
 function stretchedTo(route: MessageRoute, traveled: number): string {
   // After a transform that cannot be inverted, such as a scale of 0, WebKit never draws a non-scaling stroke again.
-  const along = Math.max(SHORTEST_TRAIL, traveled);
-  if (!route.bow) return `scale(${along.toFixed(1)} 1)`;
-  const ahead = (4 * route.bow.height * along) / route.bow.span;
-  return `matrix(${along.toFixed(1)} ${ahead.toFixed(2)} 0 ${(routeOffsetAt(route, along) - ahead).toPrecision(6)} 0 0)`;
+  const routeDistance = Math.max(SHORTEST_TRAIL, traveled);
+  if (!route.bow) return `scale(${routeDistance.toFixed(1)} 1)`;
+  const tangentOffset = (4 * route.bow.height * routeDistance) / route.bow.span;
+  return `matrix(${routeDistance.toFixed(1)} ${tangentOffset.toFixed(2)} 0 ${(routeOffsetAt(route, routeDistance) - tangentOffset).toPrecision(6)} 0 0)`;
 }
 
-function orient(whole: SVGGElement, { from, angle }: MessageRoute, isHidden: boolean): void {
+function orient(root: SVGGElement, { from, angle }: MessageRoute, isHidden: boolean): void {
   const degrees = ((angle * 180) / Math.PI).toFixed(2);
-  whole.setAttribute(
+  root.setAttribute(
     'transform',
     isHidden ? 'scale(0)' : `translate(${from.x.toFixed(1)} ${from.y.toFixed(1)}) rotate(${degrees})`,
   );
 }
 
-function positionOn(route: MessageRoute, along: number): string {
-  const { x, y } = pointOnRoute(route, along);
+function positionOn(route: MessageRoute, routeDistance: number): string {
+  const { x, y } = pointOnRoute(route, routeDistance);
   return `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
 }
 
 const NO_ARGUMENTS = {};
-const fetchShares = async (): Promise<ReadonlyMap<number, number> | null> => {
+const fetchTimerFractions = async (): Promise<ReadonlyMap<number, number> | null> => {
   const choices = await actions.fetchNextEventChoices();
   return choices && new Map(choices.flatMap(({ what }) => (what.kind === 'timer' ? [[what.server, what.share]] : [])));
 };
@@ -224,6 +229,9 @@ const fetchShares = async (): Promise<ReadonlyMap<number, number> | null> => {
 /** With the manual clock, freezes the timer rings so that they show the order in which the timers would expire. */
 export function useManualTimers(animator: StageAnimator): void {
   const { manual } = useStoreFields('manual');
-  const shares = useWorkerQuery(fetchShares, manual ? NO_ARGUMENTS : null);
-  useEffect(() => animator.setFixedTimers(manual ? (shares ?? null) : null), [manual, shares, animator]);
+  const fixedFractions = useWorkerQuery(fetchTimerFractions, manual ? NO_ARGUMENTS : null);
+  useEffect(
+    () => animator.setFixedTimers(manual ? (fixedFractions ?? null) : null),
+    [manual, fixedFractions, animator],
+  );
 }

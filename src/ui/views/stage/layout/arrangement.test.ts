@@ -29,8 +29,8 @@ function partition(size: number): Pick<ArrangementInput, 'cuts' | 'sides'> {
 describe.each(Object.entries(stages))('the client on %s', (name, stage) => {
   test.each(range(1, 10))('overlaps nothing and moves nothing else, with %i servers', (size) => {
     for (const network of size === 1 ? [HEALTHY] : [HEALTHY, { ...HEALTHY, ...partition(size) }]) {
-      const before = arrangeStage({ ...stage, size, ...network });
-      const after = arrangeStage({ ...stage, size, ...network, clients: 1 });
+      const withoutClient = arrangeStage({ ...stage, size, ...network });
+      const withClient = arrangeStage({ ...stage, size, ...network, clients: 1 });
       const {
         clients: [client],
         positions,
@@ -38,9 +38,13 @@ describe.each(Object.entries(stages))('the client on %s', (name, stage) => {
         texts,
         band,
         frame,
-      } = after;
-      expect(before.clients).toEqual([]);
-      expect([positions, after.slots, after.captions]).toEqual([before.positions, before.slots, before.captions]);
+      } = withClient;
+      expect(withoutClient.clients).toEqual([]);
+      expect([positions, withClient.slots, withClient.captions]).toEqual([
+        withoutClient.positions,
+        withoutClient.slots,
+        withoutClient.captions,
+      ]);
       // A phone has no room for the client next to many servers.
       if (name !== 'a phone' || size <= 5) expect(client).toBeDefined();
       if (!client) continue;
@@ -48,7 +52,7 @@ describe.each(Object.entries(stages))('the client on %s', (name, stage) => {
       expect(texts.filter((text) => text !== client && boxesOverlap(text, client))).toEqual([]);
       expect(Math.min(...positions.slice(1).map((p) => distanceToBox(p, client)))).toBeGreaterThan(ring.radius * 1.6);
       expect(band && segmentMeetsBox(band.a, band.b, client)).toBeFalsy();
-      expect(after.links.filter(({ a, b }) => segmentMeetsBox(a, b, client, 11))).toEqual([]);
+      expect(withClient.links.filter(({ a, b }) => segmentMeetsBox(a, b, client, 11))).toEqual([]);
     }
   });
 });
@@ -67,10 +71,10 @@ test('the client keeps its position when the network is partitioned or a server 
 test('server labels do not cover their own links in a short presentation view', () => {
   const { slots, links } = arrangeStage({ ...HEALTHY, width: 1010, height: 330, size: 5, presentation: true });
   expect(slots[1]!.lines).toBe(3);
-  const covered = links.filter(({ from, to, a, b }) =>
+  const coveredLinks = links.filter(({ from, to, a, b }) =>
     [from, to].some((id) => segmentMeetsBox(pointBetween(a, b, 0.1), pointBetween(a, b, 0.9), slots[id]!)),
   );
-  expect(covered).toEqual([]);
+  expect(coveredLinks).toEqual([]);
 });
 
 describe.each(Object.entries({ ...stages, 'a projector': { width: 1010, height: 330, presentation: true } }))(
@@ -115,17 +119,17 @@ const CLIENTS = { size: 5, clients: 2, numbered: true };
 describe.each(Object.entries({ ...stages, ...shortStages }))('the caption of a partition side on %s', (_, stage) => {
   test.each(range(5))(
     'is on that side, names its servers or is omitted, when two neighbors at offset %i are partitioned',
-    (first) => {
-      const minority = [first + 1, ((first + 1) % 5) + 1];
+    (offset) => {
+      const minority = [offset + 1, ((offset + 1) % 5) + 1];
       const sides = [minority, range(1, 6).filter((id) => !minority.includes(id))];
       const { captions, captionIsOffSide, band, positions } = arrangeStage({ ...stage, ...HEALTHY, ...CLIENTS, sides });
       for (const [i, box] of captions.entries()) {
         if (!box || captionIsOffSide[i]) continue;
         const distanceTo = (ids: readonly number[]) => Math.min(...ids.map((id) => distanceToBox(positions[id]!, box)));
         const isNearest = distanceTo(sides[i]!) <= distanceTo(sides[1 - i]!);
-        const own = positions[sides[i]![0]!]!;
+        const ownServer = positions[sides[i]![0]!]!;
         const isOnOwnSide =
-          band !== null && sideOfLine(band.a, band.b, boxCenter(box)) * sideOfLine(band.a, band.b, own) > 0;
+          band !== null && sideOfLine(band.a, band.b, boxCenter(box)) * sideOfLine(band.a, band.b, ownServer) > 0;
         expect(isNearest || isOnOwnSide, `side ${sides[i]!.join()}`).toBe(true);
       }
     },
@@ -134,9 +138,9 @@ describe.each(Object.entries({ ...stages, ...shortStages }))('the caption of a p
 
 test('on a laptop, both sides get a caption, and a caption that is not on its own side is flagged', () => {
   const cuts = range(1, 6).map((id) => [[id], range(1, 6).filter((other) => other !== id)]);
-  const all = cuts.map((sides) => arrangeStage({ ...stages['a small laptop'], ...HEALTHY, size: 5, sides }));
-  expect(all.flatMap(({ captions }) => captions)).not.toContain(null);
-  expect(all.flatMap(({ captionIsOffSide }) => captionIsOffSide)).toContain(true);
+  const arrangements = cuts.map((sides) => arrangeStage({ ...stages['a small laptop'], ...HEALTHY, size: 5, sides }));
+  expect(arrangements.flatMap(({ captions }) => captions)).not.toContain(null);
+  expect(arrangements.flatMap(({ captionIsOffSide }) => captionIsOffSide)).toContain(true);
 });
 
 describe.each(Object.entries(shortStages))('five servers and two clients on %s', (_, stage) => {
@@ -147,10 +151,10 @@ describe.each(Object.entries(shortStages))('five servers and two clients on %s',
   });
 
   test('have each label next to its server, or directly above or below it', () => {
-    const whole = arrangeStage({ ...stage, ...HEALTHY, ...CLIENTS });
-    const cut = arrangeStage({ ...stage, ...HEALTHY, ...CLIENTS, ...partition(5) });
+    const healthyLayout = arrangeStage({ ...stage, ...HEALTHY, ...CLIENTS });
+    const partitionedLayout = arrangeStage({ ...stage, ...HEALTHY, ...CLIENTS, ...partition(5) });
     // In a partition, S2 is squeezed between the band, the label of S1 and the clients.
-    const cases = [...range(1, 6).map((id) => ({ id, ...whole })), { id: 2, ...cut }];
+    const cases = [...range(1, 6).map((id) => ({ id, ...healthyLayout })), { id: 2, ...partitionedLayout }];
     for (const { id, positions, ring, slots } of cases) {
       const [{ x, y }, { left, right, top, anchor, lines }] = [positions[id]!, slots[id]!];
       const isClose = anchor === 'middle' ? left < x && x < right : Math.abs(top - y) < ring.radius + 22;

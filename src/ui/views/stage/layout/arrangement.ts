@@ -86,7 +86,7 @@ export interface Arrangement {
 
 const NO_GROUPS: readonly never[] = [];
 /** Below this width in pixels, the view uses the phone layout. */
-const COMPACT_BELOW = 600;
+const COMPACT_MAX_WIDTH = 600;
 const TOOLS_HEIGHT = 58;
 const CARD_HEIGHT = 46;
 /** Taller on a phone, so that the card's buttons are large enough to tap. */
@@ -127,16 +127,20 @@ export const sideLetter = (side: number): string => String.fromCharCode(65 + sid
  */
 export function arrangeStage(input: ArrangementInput): Arrangement {
   const { width, height, clients = 0, numbered = false, hasCard = false } = input;
-  if (clients === 0 || (clients === 1 && !numbered)) return arrangeAround(input, clientAtRest(input));
-  const compact = width < COMPACT_BELOW;
+  if (clients === 0 || (clients === 1 && !numbered)) return arrangeAround(input, defaultClientPlacement(input));
+  const compact = width < COMPACT_MAX_WIDTH;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
   // On a phone, the membership card takes the place of the client list.
   if (compact && hasCard) return arrangeAround({ ...input, clients: 0 }, null);
   return arrangeAround(input, null, layOutClientList(clients, frame, compact));
 }
 
-/** Lays out the ring of servers and everything around it. `home` is the spot reserved for a single client. */
-function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, list?: ClientListLayout): Arrangement {
+/** Lays out the ring of servers and everything around it. `clientSpot` is reserved for a single client. */
+function arrangeAround(
+  input: ArrangementInput,
+  clientSpot: ClientPlacement | null,
+  list?: ClientListLayout,
+): Arrangement {
   const {
     width,
     height,
@@ -152,8 +156,8 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
     hasCard = false,
   } = input;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
-  const compact = width < COMPACT_BELOW;
-  const { places: listed = [], rest: ringArea = frame } = list ?? {};
+  const compact = width < COMPACT_MAX_WIDTH;
+  const { places: listedClients = [], rest: ringArea = frame } = list ?? {};
   const isBare = compact || presentation;
   const cardHeight = compact && !presentation ? TOUCH_CARD_HEIGHT : CARD_HEIGHT;
   const toolsHeight = (isBare ? 0 : TOOLS_HEIGHT) + (hasCard ? cardHeight : 0);
@@ -170,14 +174,14 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
 
   const button = compact && hasButton && !hasCard ? placeButton(ring, tokens, ringArea) : null;
   const tools = { left: 20, top: height - toolsHeight, right: hasCard ? CARD_WIDTH : 600, bottom: height - MARGIN };
-  const fixed: Box[] = [
-    ...listed,
+  const fixedBoxes: Box[] = [
+    ...listedClients,
     ...(button ? [button] : []),
     ...(isBare ? [] : [{ left: 20, top: 14, right: 260, bottom: 60 + chips * CHIP_HEIGHT }]),
     ...(toolsHeight > 0 ? [{ ...tools, right: Math.min(width - 20, tools.right) }] : []),
   ];
-  const kept = home ? [...fixed, home] : fixed;
-  const captioned = counted ? [...sides, ...groups] : sides;
+  const boxesWithClient = clientSpot ? [...fixedBoxes, clientSpot] : fixedBoxes;
+  const captionedGroups = counted ? [...sides, ...groups] : sides;
   const captionsClearOf = (obstacles: readonly Box[]) =>
     placeCaptions({
       sides: sides.map(pointsOf),
@@ -185,23 +189,27 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
       tokens,
       reach: radius * TOKEN_CLEARANCE_RADII,
       // If the client list reaches the corners, move the captions inward.
-      frame: compact || listed.some(({ top }) => top < MARGIN + CAPTION.height) ? ringArea : frame,
+      frame: compact || listedClients.some(({ top }) => top < MARGIN + CAPTION.height) ? ringArea : frame,
       obstacles,
       band,
       compact,
       ...(compact ? SHORT_CAPTION : CAPTION),
     });
   const hidesText = compact && drawing;
-  const clear = hidesText ? captioned.map(() => null) : captionsClearOf(kept);
+  const captionsAroundClient = hidesText ? captionedGroups.map(() => null) : captionsClearOf(boxesWithClient);
   // The partition captions matter more than keeping the client in place.
-  const captions = home && !hidesText && clear.includes(null) ? captionsClearOf(fixed) : clear;
-  const obstacles = [...fixed, ...captions.filter((box) => box !== null)];
+  const captions =
+    clientSpot && !hidesText && captionsAroundClient.includes(null)
+      ? captionsClearOf(fixedBoxes)
+      : captionsAroundClient;
+  const obstacles = [...fixedBoxes, ...captions.filter((box) => box !== null)];
   const scale = compact ? 0.82 : 1;
   const labelCandidates =
     ring.mode === 'ring' ? tokens.map((_, i) => i + 1) : ring.mode === 'tokens' ? input.labelled : [];
   const ids = hidesText ? [] : labelCandidates;
-  const stays = home !== null && isFreeForClient({ ring, tokens, frame, texts: obstacles, band, compact }, home);
-  const reserved = stays ? [...obstacles, home] : obstacles;
+  const keepsClientSpot =
+    clientSpot !== null && isFreeForClient({ ring, tokens, frame, texts: obstacles, band, compact }, clientSpot);
+  const reservedBoxes = keepsClientSpot ? [...obstacles, clientSpot] : obstacles;
   const fences = groups.map((ids) => spineOf(positions, ids, ring.centre)).flat();
   // A label may overlap an outline slightly, because text doesn't fill its line box.
   const fenceReach = MAX_HULL_RADIUS * radius - 4;
@@ -211,27 +219,27 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
     positions,
     ids,
     frame,
-    obstacles: reserved,
+    obstacles: reservedBoxes,
     fences,
     fenceReach,
     band,
     scale,
     offLinks,
   });
-  const occupied = [...slots.filter(({ lines }) => lines > 0), ...obstacles];
-  const free = () => placeClient({ ring, tokens, frame, texts: occupied, band, compact });
-  const client = input.clients === 1 && !list ? (stays ? home : free()) : null;
-  const clients = client ? [client] : listed;
-  const texts = client ? [...occupied, client] : occupied;
+  const occupiedBoxes = [...slots.filter(({ lines }) => lines > 0), ...obstacles];
+  const findClientSpot = () => placeClient({ ring, tokens, frame, texts: occupiedBoxes, band, compact });
+  const client = input.clients === 1 && !list ? (keepsClientSpot ? clientSpot : findClientSpot()) : null;
+  const clients = client ? [client] : listedClients;
+  const texts = client ? [...occupiedBoxes, client] : occupiedBoxes;
   const foot = !compact && !presentation ? freeToolbarSpace(frame, texts) : null;
   const links = size > MAX_LINKED_SERVERS ? [] : linkShapes(input, positions, texts, band, radius);
   const letters = positions.map((_, id) => {
     const side = band ? -1 : sides.findIndex((members) => members.includes(id));
     return side < 0 ? '' : sideLetter(side);
   });
-  const captionIsOffSide = sides.map(pointsOf).map((own, i) => {
-    const others = tokens.filter((p) => !own.includes(p));
-    return captions[i] !== null && !isOnSide(captions[i]!, own, others, band);
+  const captionIsOffSide = sides.map(pointsOf).map((sidePoints, i) => {
+    const others = tokens.filter((p) => !sidePoints.includes(p));
+    return captions[i] !== null && !isOnSide(captions[i]!, sidePoints, others, band);
   });
   return {
     frame,
@@ -273,23 +281,28 @@ function placeButton({ radius }: RingLayout, tokens: readonly Point[], { right, 
 /** Returns the free part of the toolbar row, from the last tool to the next text. */
 function freeToolbarSpace({ right, bottom }: Box, texts: readonly Box[]): Box {
   const row = { left: TOOLS_END, top: bottom - MARGIN - TOOL_HEIGHT, right: right - MARGIN, bottom: bottom - MARGIN };
-  const next = texts.filter((text) => text.left > TOOLS_END && boxesOverlap(text, row)).map(({ left }) => left);
-  return { ...row, right: Math.min(row.right, ...next) };
+  const nextTextEdges = texts
+    .filter((text) => text.left > TOOLS_END && boxesOverlap(text, row))
+    .map(({ left }) => left);
+  return { ...row, right: Math.min(row.right, ...nextTextEdges) };
 }
 
-/** Caches the result of `clientAtRest`, which is needed again for every cut and every step of a drag. */
-let atRest: { readonly stage: string; readonly client: ClientPlacement | null } = { stage: '', client: null };
+/** Caches the result of `defaultClientPlacement`, which is needed again for every cut and every step of a drag. */
+let defaultClientCache: { readonly stage: string; readonly client: ClientPlacement | null } = {
+  stage: '',
+  client: null,
+};
 
 /**
  * Returns the client's position in a view without cuts, dragged servers or extra labels. Reserving that spot keeps the
  * client from jumping. Returns null if the view is already in that state.
  */
-function clientAtRest(input: ArrangementInput): ClientPlacement | null {
+function defaultClientPlacement(input: ArrangementInput): ClientPlacement | null {
   const { width, height, size, cuts, moved, labelled, chips, presentation, hasButton } = input;
   if (cuts.length + moved.size + labelled.length === 0) return null;
   const stage = [width, height, size, chips, presentation, hasButton].join();
-  if (atRest.stage !== stage) {
-    const quiet = {
+  if (defaultClientCache.stage !== stage) {
+    const undisturbedInput = {
       ...input,
       cuts: [],
       sides: [],
@@ -299,7 +312,7 @@ function clientAtRest(input: ArrangementInput): ClientPlacement | null {
       clients: 1,
       drawing: false,
     };
-    atRest = { stage, client: arrangeAround(quiet, null).clients[0] ?? null };
+    defaultClientCache = { stage, client: arrangeAround(undisturbedInput, null).clients[0] ?? null };
   }
-  return atRest.client;
+  return defaultClientCache.client;
 }

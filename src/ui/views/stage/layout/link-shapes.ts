@@ -29,16 +29,16 @@ export function linkShapes(
       shapes.push({ from, to, a: positions[from]!, b: positions[to]!, state, stop: null });
     }
   }
-  const cut = shapes.filter(({ state }) => state === 'cut');
-  const shares = placeStopSigns(
-    cut.map(({ a, b }) => ({ from: a, to: b })),
+  const cutShapes = shapes.filter(({ state }) => state === 'cut');
+  const stopFractions = placeStopSigns(
+    cutShapes.map(({ a, b }) => ({ from: a, to: b })),
     positions.slice(1),
     texts,
     radius * TOKEN_CLEARANCE_RADII,
   );
   return shapes.map((shape) => {
-    const i = cut.indexOf(shape);
-    if (i >= 0) return { ...shape, stop: pointBetween(shape.a, shape.b, shares[i]!) };
+    const i = cutShapes.indexOf(shape);
+    if (i >= 0) return { ...shape, stop: pointBetween(shape.a, shape.b, stopFractions[i]!) };
     return shape.state === 'oneWay' ? { ...shape, stop: pointBetween(shape.a, shape.b, 0.3) } : shape;
   });
 }

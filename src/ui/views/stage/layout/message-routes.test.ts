@@ -5,8 +5,8 @@ import { routeSegments, pointOnRoute } from '../../../geometry/stage/routes.ts';
 import { arrangeStage, serverClearance } from './arrangement.ts';
 import { routeBetween } from './message-routes.ts';
 
-const QUIET = { size: 5, cuts: [], sides: [], moved: new Map(), labelled: [], numbered: true };
-const ARRIVES = { fate: 'arrive', duplicate: false } as const;
+const HEALTHY_CLUSTER = { size: 5, cuts: [], sides: [], moved: new Map(), labelled: [], numbered: true };
+const DELIVERED_MESSAGE = { fate: 'arrive', duplicate: false } as const;
 const stages = {
   'a desktop': { width: 1020, height: 454 },
   'a small laptop': { width: 946, height: 473 },
@@ -16,40 +16,44 @@ const stages = {
 
 describe.each(Object.entries(stages))('on %s', (_, stage) => {
   test.each([2, 5, 20])('the routes of %i clients end at the target server and cross no other server', (clients) => {
-    const arrangement = arrangeStage({ ...QUIET, ...stage, clients });
+    const arrangement = arrangeStage({ ...HEALTHY_CLUSTER, ...stage, clients });
     const { positions, ring } = arrangement;
     for (const client of range(1, clients + 1))
       for (const to of range(1, 6)) {
-        const route = routeBetween({ ...ARRIVES, from: 0, to, client }, arrangement)!;
+        const route = routeBetween({ ...DELIVERED_MESSAGE, from: 0, to, client }, arrangement)!;
         expect(distance(pointOnRoute(route, route.length), positions[to]!)).toBeCloseTo(
           serverClearance(arrangement, to),
         );
-        const crossed = range(1, 6).filter((id) =>
+        const crossedServers = range(1, 6).filter((id) =>
           routeSegments(route).some(({ a, b }) => distanceToSegment(positions[id]!, a, b) < ring.radius),
         );
-        expect(crossed, `C${client} to S${to}`).toEqual([]);
+        expect(crossedServers, `C${client} to S${to}`).toEqual([]);
       }
   });
 });
 
 test('an unobstructed route is straight, and a response or a lost message follows the same curve as the request', () => {
-  const arrangement = arrangeStage({ ...QUIET, ...stages['a desktop'], clients: 5 });
-  const request = { ...ARRIVES, from: 0, to: 5, client: 2 };
+  const arrangement = arrangeStage({ ...HEALTHY_CLUSTER, ...stages['a desktop'], clients: 5 });
+  const request = { ...DELIVERED_MESSAGE, from: 0, to: 5, client: 2 };
   expect(routeBetween({ ...request, to: 2 }, arrangement)!.bow).toBeUndefined();
-  const outbound = routeBetween(request, arrangement)!;
-  const back = routeBetween({ ...request, from: 5, to: 0 }, arrangement)!;
-  const lost = routeBetween({ ...request, fate: 'lose' }, arrangement)!;
-  expect(outbound.bow).toBeDefined();
-  expect(distance(pointOnRoute(outbound, 100), pointOnRoute(back, back.length - 100))).toBeCloseTo(0);
-  expect(pointOnRoute(lost, lost.length)).toEqual(pointOnRoute(outbound, outbound.length / 2));
+  const requestRoute = routeBetween(request, arrangement)!;
+  const responseRoute = routeBetween({ ...request, from: 5, to: 0 }, arrangement)!;
+  const lostRoute = routeBetween({ ...request, fate: 'lose' }, arrangement)!;
+  expect(requestRoute.bow).toBeDefined();
+  expect(
+    distance(pointOnRoute(requestRoute, 100), pointOnRoute(responseRoute, responseRoute.length - 100)),
+  ).toBeCloseTo(0);
+  expect(pointOnRoute(lostRoute, lostRoute.length)).toEqual(pointOnRoute(requestRoute, requestRoute.length / 2));
 });
 
 test('the routes from the second column of clients pass between the clients in the first', () => {
-  const { clients } = arrangeStage({ ...QUIET, ...stages['a small laptop'], clients: 20 });
+  const { clients } = arrangeStage({ ...HEALTHY_CLUSTER, ...stages['a small laptop'], clients: 20 });
   const secondColumn = clients.filter(({ port, token }) => port!.x < token.left);
   expect(secondColumn).toHaveLength(10);
   for (const { id, port, token } of secondColumn) {
-    const touched = clients.filter((other) => segmentMeetsBox(port!, { ...port!, x: token.left + 1 }, other.token, 2));
-    expect(touched.map((other) => other.id)).toEqual([id]);
+    const touchedClients = clients.filter((other) =>
+      segmentMeetsBox(port!, { ...port!, x: token.left + 1 }, other.token, 2),
+    );
+    expect(touchedClients.map((other) => other.id)).toEqual([id]);
   }
 });

@@ -9,28 +9,29 @@ import { type Arrangement, serverClearance } from './arrangement.ts';
 /** Half the height of a message glyph. */
 export const MESSAGE_GLYPH_HALF_HEIGHT = 11;
 /** Each direction of a link keeps this many pixels to the right, so that opposite messages never overlap. */
-const LANE = 6;
+const LANE_OFFSET = 6;
 /** The gap between a client and its messages. */
 const CLIENT_GAP = 14;
 /** A duplicate travels this many pixels beside its original. */
 const DUPLICATE_OFFSET = 10;
 
-type Ends = Pick<MessageInFlight, 'from' | 'to' | 'fate' | 'duplicate'> & { readonly client?: number | undefined };
+type RouteEnds = Pick<MessageInFlight, 'from' | 'to' | 'fate' | 'duplicate'> & { readonly client?: number | undefined };
 
 /**
- * Returns a message's route between two servers, or a server and a client. Returns null if an endpoint doesn't exist.
+ * Returns a message's route between two servers, or a server and a client. The id 0 in `from` or `to` stands for the
+ * client. Returns null if an endpoint doesn't exist.
  */
 export function routeBetween(
-  { from, to, fate, duplicate, client: number = 1 }: Ends,
+  { from, to, fate, duplicate, client: clientId = 1 }: RouteEnds,
   arrangement: Arrangement,
 ): MessageRoute | null {
-  const client = arrangement.clients.find(({ id }) => id === number);
+  const client = arrangement.clients.find(({ id }) => id === clientId);
   const [a, b] = [placeOf(from, to, arrangement, client), placeOf(to, from, arrangement, client)];
   if (!a || !b) return null;
   const offset = duplicate ? DUPLICATE_OFFSET : 0;
   const [fromClearance, toClearance] = [serverClearance(arrangement, from), serverClearance(arrangement, to)];
-  const whole = !isClientMessage({ from, to })
-    ? shortenRoute(createRoute(a, b, 0, LANE + offset), fromClearance, toClearance)
+  const fullRoute = !isClientMessage({ from, to })
+    ? shortenRoute(createRoute(a, b, 0, LANE_OFFSET + offset), fromClearance, toClearance)
     : client
       ? (cachedDetour(client, from, to, arrangement) ??
         shortenRoute(
@@ -43,7 +44,7 @@ export function routeBetween(
           from === 0 ? 0 : fromClearance + MESSAGE_GLYPH_HALF_HEIGHT,
           to === 0 ? 0 : toClearance + MESSAGE_GLYPH_HALF_HEIGHT,
         );
-  return fate === 'lose' ? { ...whole, length: whole.length * ROUTE_MIDPOINT } : whole;
+  return fate === 'lose' ? { ...fullRoute, length: fullRoute.length * ROUTE_MIDPOINT } : fullRoute;
 }
 
 /** Routes are needed on every frame, and finding a detour is expensive. */
@@ -85,13 +86,13 @@ function detourTo(server: number, client: ClientPlacement, arrangement: Arrangem
 }
 
 /** Returns the distance from a client's center to its edge toward a server, including the status line below it. */
-function edgeOfClient({ token, ...whole }: ClientPlacement, center: Point, to: Point): number {
-  if (whole.port) return 0;
+function edgeOfClient({ token, ...clientBox }: ClientPlacement, center: Point, to: Point): number {
+  if (clientBox.port) return 0;
   const [dx, dy] = [to.x - center.x, to.y - center.y];
-  const { left, right, top, bottom } = dy > 0.15 * Math.abs(dx) ? whole : token;
-  const along = ((dx > 0 ? right - center.x : center.x - left) + CLIENT_GAP) / Math.abs(dx);
-  const across = ((dy > 0 ? bottom - center.y : center.y - top) + CLIENT_GAP) / Math.abs(dy);
-  return Math.min(along, across) * Math.hypot(dx, dy);
+  const { left, right, top, bottom } = dy > 0.15 * Math.abs(dx) ? clientBox : token;
+  const horizontalScale = ((dx > 0 ? right - center.x : center.x - left) + CLIENT_GAP) / Math.abs(dx);
+  const verticalScale = ((dy > 0 ? bottom - center.y : center.y - top) + CLIENT_GAP) / Math.abs(dy);
+  return Math.min(horizontalScale, verticalScale) * Math.hypot(dx, dy);
 }
 
 /**
@@ -107,15 +108,15 @@ function placeOf(
   if (id !== 0) return positions[id];
   if (client) return client.port ?? boxCenter(client.token);
   const p = positions[other] ?? ring.centre;
-  const away = Math.atan2(p.y - ring.centre.y, p.x - ring.centre.x);
+  const outwardAngle = Math.atan2(p.y - ring.centre.y, p.x - ring.centre.x);
   const reach = ring.radius * 3;
   const inFrame = ({ x, y }: Point) =>
     x > frame.left + 8 && x < frame.right - 8 && y > frame.top + 8 && y < frame.bottom - 8;
-  const spots = [0, -0.7, 0.7, -1.2, 1.2].map((turn) => ({
-    x: p.x + Math.cos(away + turn) * reach,
-    y: p.y + Math.sin(away + turn) * reach,
+  const spots = [0, -0.7, 0.7, -1.2, 1.2].map((angleOffset) => ({
+    x: p.x + Math.cos(outwardAngle + angleOffset) * reach,
+    y: p.y + Math.sin(outwardAngle + angleOffset) * reach,
   }));
   return spots.find(inFrame) ?? { x: p.x, y: p.y + reach };
 }
 
-export const isClientMessage = ({ from, to }: Pick<Ends, 'from' | 'to'>): boolean => from === 0 || to === 0;
+export const isClientMessage = ({ from, to }: Pick<RouteEnds, 'from' | 'to'>): boolean => from === 0 || to === 0;

@@ -18,7 +18,7 @@ import { membershipCardText } from './text.ts';
 interface MembershipCardProps {
   /** The configuration that the user is choosing and hasn't applied yet, or null if there is none. */
   readonly wanted: PlannedConfiguration | null;
-  readonly onWant: (wanted: PlannedConfiguration | null) => void;
+  readonly onWant: (draft: PlannedConfiguration | null) => void;
   /** Whether the toolbar is hidden, as on a phone. */
   readonly bare: boolean;
 }
@@ -31,45 +31,48 @@ const selectStatus = (state: State): string => {
     return membershipCardText.catchUp(servers, round, upTo);
   }
   if (step?.now === 'both') return membershipCardText.joint;
-  const [unaware] = unawareRemovedServers(state);
-  if (unaware !== undefined)
-    return membershipCardText.unaware(unaware, preventsDisruptiveServers(state.network.options));
+  const [runningRemovedServer] = unawareRemovedServers(state);
+  if (runningRemovedServer !== undefined)
+    return membershipCardText.unaware(runningRemovedServer, preventsDisruptiveServers(state.network.options));
   if (change) return pendingChangeStatus(change);
   const replacement = currentReplacement(state);
   return replacement?.step === 'done' ? membershipCardText.replaced(replacement.old, replacement.added) : '';
 };
 
 /** Returns the first removed server that is still running, or 0 if there is none. */
-const selectUnaware = (state: State): number => unawareRemovedServers(state)[0] ?? 0;
+const selectRunningRemovedServer = (state: State): number => unawareRemovedServers(state)[0] ?? 0;
 const selectLeader = (state: State): number => leaderOf(state)?.id ?? 0;
 
 /** Returns the removed server if the change removes exactly one and does nothing else, and 0 otherwise. */
-function onlyRemovedServer(planned: PlannedConfiguration, wanted: PlannedConfiguration): number {
-  const all = ({ voters, learners }: PlannedConfiguration) => [...voters, ...learners];
-  const [first = 0, ...others] = all(planned).filter((id) => memberKindOf(wanted, id) === 'none');
-  return others.length === 0 && all(wanted).every((id) => memberKindOf(planned, id) === memberKindOf(wanted, id))
-    ? first
+function onlyRemovedServer(currentPlan: PlannedConfiguration, draft: PlannedConfiguration): number {
+  const allMembers = ({ voters, learners }: PlannedConfiguration) => [...voters, ...learners];
+  const [firstRemoved = 0, ...otherRemoved] = allMembers(currentPlan).filter(
+    (id) => memberKindOf(draft, id) === 'none',
+  );
+  return otherRemoved.length === 0 &&
+    allMembers(draft).every((id) => memberKindOf(currentPlan, id) === memberKindOf(draft, id))
+    ? firstRemoved
     : 0;
 }
 
 /**
  * The Membership tool's card. It adds a server with one click, or applies several changes chosen by clicking servers.
  */
-export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
+export function MembershipCard({ wanted: draft, onWant, bare }: MembershipCardProps) {
   const card = useRef<HTMLDivElement>(null);
   const members = useStore((state) => state.members);
   const size = useStore((state) => state.size);
   const skipsJointConsensus = useStore((state) => state.unsafe.includes('switchesDirectly'));
   const status = useStore(selectStatus);
   const leader = useStore(selectLeader);
-  const unaware = useStore(selectUnaware);
+  const runningRemovedServer = useStore(selectRunningRemovedServer);
   /** The last error, which is shown until the chosen configuration or the leader changes. */
-  const [rejection, setRejection] = useState({ sentence: '', wanted, leader });
-  const error = rejection.wanted === wanted && rejection.leader === leader ? rejection.sentence : '';
-  const planned = plannedConfiguration(members);
-  const next = Math.max(size, ...(wanted?.voters ?? [])) + 1;
-  const verdict = wanted && assessMembershipChange(planned, wanted, size, skipsJointConsensus);
-  const removed = wanted ? onlyRemovedServer(planned, wanted) : 0;
+  const [rejection, setRejection] = useState({ sentence: '', wanted: draft, leader });
+  const error = rejection.wanted === draft && rejection.leader === leader ? rejection.sentence : '';
+  const currentPlan = plannedConfiguration(members);
+  const nextServerId = Math.max(size, ...(draft?.voters ?? [])) + 1;
+  const verdict = draft && assessMembershipChange(currentPlan, draft, size, skipsJointConsensus);
+  const removedServer = draft ? onlyRemovedServer(currentPlan, draft) : 0;
 
   // Discard the chosen configuration when the user switches tools.
   useEffect(() => () => onWant(null), [onWant]);
@@ -82,16 +85,16 @@ export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
 
   // If a key press removed the focused button, focus the first of the new buttons.
   const pressedByKey = useRef(false);
-  const isChoosing = wanted !== null;
+  const isChoosing = draft !== null;
   useEffect(() => {
     if (pressedByKey.current && !card.current!.contains(document.activeElement))
       card.current!.querySelector('button')!.focus();
   }, [isChoosing]);
 
   const run: CommandFunction<Promise<void>> = async (name, args) => {
-    const sentence = await actions.command(name, args);
-    setRejection({ sentence, wanted, leader });
-    if (sentence === '') onWant(null);
+    const errorMessage = await actions.command(name, args);
+    setRejection({ sentence: errorMessage, wanted: draft, leader });
+    if (errorMessage === '') onWant(null);
   };
   return (
     <div
@@ -104,19 +107,19 @@ export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
       data-control=""
     >
       {/* The key makes React replace the buttons, so that a focused button never turns into a different one. */}
-      {wanted && verdict ? (
+      {draft && verdict ? (
         <Fragment key="chosen">
-          <b>{membershipCardText.transition(serversText(planned.voters), serversText(wanted.voters))}</b>
-          <Button look="primary" unavailable={!verdict.isPossible} onClick={() => void run('changeMembers', wanted)}>
+          <b>{membershipCardText.transition(serversText(currentPlan.voters), serversText(draft.voters))}</b>
+          <Button look="primary" unavailable={!verdict.isPossible} onClick={() => void run('changeMembers', draft)}>
             {membershipCardText.change}
           </Button>
-          {removed > 0 ? (
-            <Button onClick={() => void run('replaceServer', { server: removed })}>
-              {membershipCardText.replace(removed, next)}
+          {removedServer > 0 ? (
+            <Button onClick={() => void run('replaceServer', { server: removedServer })}>
+              {membershipCardText.replace(removedServer, nextServerId)}
             </Button>
           ) : (
-            <Button onClick={() => onWant(withMemberKind(wanted, next, 'voter'))}>
-              {membershipCardText.alsoAdd(next)}
+            <Button onClick={() => onWant(withMemberKind(draft, nextServerId, 'voter'))}>
+              {membershipCardText.alsoAdd(nextServerId)}
             </Button>
           )}
           <Button look="quiet" onClick={() => onWant(null)}>
@@ -129,12 +132,16 @@ export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
             {membershipCardText.add}
           </Button>
           <Button onClick={() => void run('addServer', { as: 'learner' })}>{membershipCardText.addLearner}</Button>
-          <Button onClick={() => onWant(withMemberKind(withMemberKind(planned, next, 'voter'), next + 1, 'voter'))}>
+          <Button
+            onClick={() =>
+              onWant(withMemberKind(withMemberKind(currentPlan, nextServerId, 'voter'), nextServerId + 1, 'voter'))
+            }
+          >
             {membershipCardText.addTwo}
           </Button>
-          {unaware > 0 && (
-            <Button onClick={() => void run('crash', { server: unaware })}>
-              {membershipCardText.shutDown(unaware)}
+          {runningRemovedServer > 0 && (
+            <Button onClick={() => void run('crash', { server: runningRemovedServer })}>
+              {membershipCardText.shutDown(runningRemovedServer)}
             </Button>
           )}
         </>

@@ -10,10 +10,10 @@ import type { StageCluster } from '../servers/status-lines.ts';
 import { stageText } from '../text.ts';
 
 /** The distance of each outline, in server radii. The two differ so that both are visible around a shared server. */
-const REACH = { old: 1.52, new: MAX_HULL_RADIUS, first: 1.6, second: 1.6 };
+const OUTLINE_RADII = { old: 1.52, new: MAX_HULL_RADIUS, first: 1.6, second: 1.6 };
 const CLEARANCE = 1.2;
 /** Lifts the label above any message pile, which may be at the center of the ring. */
-const ABOVE_PILES = 40;
+const CENTER_LABEL_OFFSET = 40;
 
 interface Hull extends ServerGroup {
   readonly path: string;
@@ -26,7 +26,7 @@ export function groupOutlinesOf(groups: readonly ServerGroup[], { positions, rin
   return groups.flatMap((group) => {
     const members = group.servers.flatMap((id) => positions[id] ?? []);
     const nonMembers = positions.slice(1).filter((p) => !members.includes(p));
-    const [reach, clearance] = [REACH[group.look] * ring.radius, CLEARANCE * ring.radius];
+    const [reach, clearance] = [OUTLINE_RADII[group.look] * ring.radius, CLEARANCE * ring.radius];
     const problem = { members, nonMembers, centre: ring.centre, reach, clearance };
     const path = hullPath(problem);
     return path === '' ? [] : [{ ...group, path, spine: hullSpine(problem) }];
@@ -58,14 +58,14 @@ export const DisjointMajorityLabels = memo(function DisjointMajorityLabels(props
   const { groups, hulls, arrangement } = props;
   const { positions, ring } = arrangement;
   if (groups[0]?.look !== 'first') return null;
-  const corner = ({ x, y }: Point) => ({ x: x - ring.radius, y: y - ring.radius });
+  const upperLeftOf = ({ x, y }: Point) => ({ x: x - ring.radius, y: y - ring.radius });
   return (
     <>
       {groups.flatMap(({ look, servers }, i) => {
         const segment = hulls.find((hull) => hull.look === look)?.spine[0];
         const places = segment
           ? [pointBetween(segment.a, segment.b, 0.5)]
-          : servers.flatMap((id) => positions[id] ?? []).map(corner);
+          : servers.flatMap((id) => positions[id] ?? []).map(upperLeftOf);
         return places.map(({ x, y }) => (
           <g key={`${look} ${x} ${y}`} className={styles.number} transform={`translate(${x} ${y})`}>
             <rect x="-11" y="-11" width="22" height="22" rx="3" />
@@ -74,7 +74,7 @@ export const DisjointMajorityLabels = memo(function DisjointMajorityLabels(props
         ));
       })}
       {ring.mode === 'ring' && (
-        <text className={styles.apart} x={ring.centre.x} y={ring.centre.y - ABOVE_PILES}>
+        <text className={styles.apart} x={ring.centre.x} y={ring.centre.y - CENTER_LABEL_OFFSET}>
           {stageText.groups.noServer}
           <tspan x={ring.centre.x} dy="19">
             {stageText.groups.inBoth}

@@ -37,12 +37,12 @@ export function useServerGroups({ members }: Pick<StageCluster, 'members'>): rea
 
 /** Returns the two quorums of a conflict if they are disjoint (Figure 10). */
 function disjointGroups({ decisions, overlap }: QuorumConflict): readonly ServerGroup[] {
-  const [first, second] = decisions;
-  if (!first || !second || overlap.length > 0) return [];
+  const [firstDecision, secondDecision] = decisions;
+  if (!firstDecision || !secondDecision || overlap.length > 0) return [];
   const quorum = ({ configuration, agreed }: QuorumConflict['decisions'][number]) => votersAmong(configuration, agreed);
   return [
-    { look: 'first', servers: quorum(first) },
-    { look: 'second', servers: quorum(second) },
+    { look: 'first', servers: quorum(firstDecision) },
+    { look: 'second', servers: quorum(secondDecision) },
   ];
 }
 
@@ -62,6 +62,6 @@ export function clusterForLabels(cluster: StageCluster, groups: readonly ServerG
 
 /** Returns the servers in C_old and in C_new that have agreed to the next commit or election. */
 export function jointQuorumProgress(cluster: StageCluster): readonly QuorumRow[] {
-  const { now } = cluster.members;
-  return quorumRows(now, nextDecision(cluster)?.agreed ?? []);
+  const { now: configuration } = cluster.members;
+  return quorumRows(configuration, nextDecision(cluster)?.agreed ?? []);
 }

@@ -11,11 +11,11 @@ export const membershipCardText = {
   change: 'Apply change',
   alsoAdd: (id: number) => `Also add S${id}`,
   cancel: 'Cancel',
-  replace: (old: number, fresh: number) => `Replace S${old} with S${fresh}`,
+  replace: (oldId: number, newId: number) => `Replace S${oldId} with S${newId}`,
   unaware: (id: number, isProtected: boolean) =>
     `S${id} doesn’t know that it was removed, so it ${isProtected ? 'keeps requesting votes' : 'can depose leaders'} (dissertation §4.2.3).`,
   shutDown: (id: number) => `Shut down S${id}`,
-  replaced: (old: number, fresh: number) => `S${fresh} has replaced S${old}, which can stay shut down.`,
+  replaced: (oldId: number, newId: number) => `S${newId} has replaced S${oldId}, which can stay shut down.`,
   catchUp: (servers: readonly number[], round: number, upTo: number) =>
     `${serverNames(servers)} ${plural(servers.length, 'is', 'are')} catching up with the leader’s log (round ${round}, up to entry ${upTo}).`,
   joint: 'During joint consensus, every decision needs majorities of both C_old and C_new.',

@@ -25,9 +25,9 @@ import { stageText } from '../text.ts';
 export function selectStageClients(state: State): number {
   const { clients, selection, network } = state;
   const selectedClient = selection.kind === 'client' ? Math.min(selection.client, network.clients.length) : 0;
-  const waiting = clients.filter(({ outcome }) => outcome === 'pending').map(({ client }) => client);
+  const waitingClients = clients.filter(({ outcome }) => outcome === 'pending').map(({ client }) => client);
   const isNeeded = clients.length > 0 || selectClientsAreNumbered(state) || network.clients[0]?.cutFrom !== undefined;
-  return Math.max(isNeeded ? network.dials.clients : 0, selectedClient, ...waiting);
+  return Math.max(isNeeded ? network.dials.clients : 0, selectedClient, ...waitingClients);
 }
 
 interface ClientsProps {
@@ -41,29 +41,29 @@ interface ClientsProps {
 /** Draws the clients. They use a neutral color, because they have no term. */
 export const Clients = memo(function Clients({ arrangement, selected, unknown }: ClientsProps) {
   const clients = useStore((state) => state.clients);
-  const isAlone = !useStore(selectClientsAreNumbered);
+  const isSingleClient = !useStore(selectClientsAreNumbered);
   const conflict = useStore(selectConflict);
   return arrangement.clients.map((place) => {
     const { id, token } = place;
     const operation = unknown ? undefined : selectClient({ clients }, id);
-    const wrong = wrongResponseLine(conflict, operation);
-    const isWrong = wrong !== undefined;
+    const wrongResponse = wrongResponseLine(conflict, operation);
+    const isWrong = wrongResponse !== undefined;
     const { x, y } = boxCenter(token);
-    const size = Math.max(place.lines === 2 ? 16 : 14, (token.bottom - token.top) * 0.46);
+    const fontSize = Math.max(place.lines === 2 ? 16 : 14, (token.bottom - token.top) * 0.46);
     return (
       <g
         key={id}
         className={styles.client}
         textAnchor="middle"
-        data-alone={isAlone || undefined}
+        data-alone={isSingleClient || undefined}
         data-wrong={isWrong || undefined}
         data-outcome={operation?.outcome}
         data-unknown={unknown || undefined}
       >
         <rect className={styles.token} {...rectOf(token, 0)} />
         {selected === id && <rect className={styles.selected} {...rectOf(token, 4)} />}
-        <text className={styles.name} x={x} y={y + size * 0.35} fontSize={size}>
-          {isAlone ? stageText.client : stageText.targetName({ kind: 'client', client: id })}
+        <text className={styles.name} x={x} y={y + fontSize * 0.35} fontSize={fontSize}>
+          {isSingleClient ? stageText.client : stageText.targetName({ kind: 'client', client: id })}
         </text>
         {isWrong && (
           <g className={styles.alarm} transform={`translate(${token.right - 1} ${token.top + 1})`}>
@@ -71,7 +71,12 @@ export const Clients = memo(function Clients({ arrangement, selected, unknown }:
             <path d="M0,-4.5v5.5m0,1.5v2" />
           </g>
         )}
-        {operation && <StatusLines place={place} lines={[clientStatusLine(operation), wrong ?? sourceOf(operation)]} />}
+        {operation && (
+          <StatusLines
+            place={place}
+            lines={[clientStatusLine(operation), wrongResponse ?? responseSourceTexts(operation)]}
+          />
+        )}
       </g>
     );
   });
@@ -85,7 +90,7 @@ const rectOf = ({ left, top, right, bottom }: Box, margin: number) => ({
   rx: 5 + margin,
 });
 
-function sourceOf({ outcome, target }: ClientOperationState): readonly string[] {
+function responseSourceTexts({ outcome, target }: ClientOperationState): readonly string[] {
   if (outcome === 'done') return stageText.answeredBy(target);
   return outcome === 'pending' ? stageText.noAnswerYet : [];
 }
@@ -102,23 +107,23 @@ function StatusLines({
   readonly lines: readonly (readonly string[])[];
 }) {
   const { token, right, bottom } = place;
-  const beside = place.port !== undefined;
-  const left = beside ? token.right + GAP : place.left;
-  const top = beside ? boxCenter(token).y - (place.lines * LINE_HEIGHT) / 2 : bottom - place.lines * LINE_HEIGHT;
-  const size = beside ? 13.5 : 14.5;
+  const isBesideToken = place.port !== undefined;
+  const left = isBesideToken ? token.right + GAP : place.left;
+  const top = isBesideToken ? boxCenter(token).y - (place.lines * LINE_HEIGHT) / 2 : bottom - place.lines * LINE_HEIGHT;
+  const fontSize = isBesideToken ? 13.5 : 14.5;
   return lines.slice(0, place.lines).map((texts, i) => (
     <text
       key={i}
       className={i === 0 ? styles.line : styles.more}
-      x={beside ? left : (left + right) / 2}
+      x={isBesideToken ? left : (left + right) / 2}
       y={top + (i + 1) * LINE_HEIGHT - 5}
-      fontSize={size}
-      textAnchor={beside ? 'start' : undefined}
+      fontSize={fontSize}
+      textAnchor={isBesideToken ? 'start' : undefined}
       // `data-spoiler` hides text during a lesson question. A numbered client's status stays, because questions rely on
       // it.
-      data-spoiler={beside ? undefined : ''}
+      data-spoiler={isBesideToken ? undefined : ''}
     >
-      {firstThatFits(texts, right - left, size)}
+      {firstThatFits(texts, right - left, fontSize)}
     </text>
   ));
 }
@@ -132,8 +137,8 @@ export const PendingRequestLines = memo(function PendingRequestLines({
     serversAwaitedBy(operations.filter(({ client }) => client === id)).flatMap((to) => {
       const route = routeBetween({ from: 0, to, client: id, fate: 'arrive', duplicate: false }, arrangement);
       // For a client in the second column, first draw a segment that leads out of the list.
-      const exit = port && port.x < token.left ? segmentsPath([{ a: { ...port, x: token.left }, b: port }]) : '';
-      return route ? [exit + routePath(route)] : [];
+      const exitPath = port && port.x < token.left ? segmentsPath([{ a: { ...port, x: token.left }, b: port }]) : '';
+      return route ? [exitPath + routePath(route)] : [];
     }),
   );
   return paths.length > 0 && <path className={styles.waits} d={paths.join('')} />;

@@ -10,12 +10,15 @@ import styles from './network.module.css';
 /** Places the link faults, and returns an arrangement in which their labels are marked as occupied. */
 export function useLinkFaults(
   network: NetworkState,
-  base: Arrangement,
+  baseArrangement: Arrangement,
 ): { linkFaults: readonly LinkFaultArrow[]; arrangement: Arrangement } {
   return useMemo(() => {
-    const linkFaults = linkFaultArrows(network, base);
-    return { linkFaults, arrangement: { ...base, texts: [...base.texts, ...linkFaults.map(({ box }) => box)] } };
-  }, [network, base]);
+    const linkFaults = linkFaultArrows(network, baseArrangement);
+    return {
+      linkFaults,
+      arrangement: { ...baseArrangement, texts: [...baseArrangement.texts, ...linkFaults.map(({ box }) => box)] },
+    };
+  }, [network, baseArrangement]);
 }
 
 /** Draws each flaky or slow direction as a labeled arrow, and each cut client link with a stop sign. */

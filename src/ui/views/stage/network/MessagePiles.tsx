@@ -20,27 +20,30 @@ const NONE: readonly never[] = [];
  * Collapses old messages into piles. Returns the remaining messages, the piles, and an arrangement that reserves their
  * space. An opened pile stays open until the next scenario step.
  */
-export function useMessagePiles(flying: readonly MessageInFlight[], arrangement: Arrangement, selection: Selection) {
-  const until = useStore(selectOldMessageCutoff);
+export function useMessagePiles(inFlight: readonly MessageInFlight[], arrangement: Arrangement, selection: Selection) {
+  const cutoffTime = useStore(selectOldMessageCutoff);
   const scenarioCommands = useStore((state) => state.scenario?.acts ?? NONE);
-  const [opened, setOpened] = useState<{ readonly until: number; readonly links: readonly string[] }>({
-    until,
+  const [openedPiles, setOpenedPiles] = useState<{ readonly until: number; readonly links: readonly string[] }>({
+    until: cutoffTime,
     links: NONE,
   });
-  const open = opened.until === until ? opened.links : NONE;
-  const selected = selection.kind === 'message' ? selection.message : 0;
-  const sorted = useMemo(() => {
-    const old = flying.filter(
+  const openLinkKeys = openedPiles.until === cutoffTime ? openedPiles.links : NONE;
+  const selectedMessageId = selection.kind === 'message' ? selection.message : 0;
+  const layout = useMemo(() => {
+    const oldMessages = inFlight.filter(
       (message) =>
-        message.id !== selected && !open.includes(pileKey(message)) && isOldMessage(message, until, scenarioCommands),
+        message.id !== selectedMessageId &&
+        !openLinkKeys.includes(pileKey(message)) &&
+        isOldMessage(message, cutoffTime, scenarioCommands),
     );
-    if (old.length === 0) return { messages: flying, piles: NONE, arrangement };
-    const messages = flying.filter((message) => !old.includes(message));
-    const piles = placePiles(old, messages, arrangement);
+    if (oldMessages.length === 0) return { messages: inFlight, piles: NONE, arrangement };
+    const messages = inFlight.filter((message) => !oldMessages.includes(message));
+    const piles = placePiles(oldMessages, messages, arrangement);
     return { messages, piles, arrangement: { ...arrangement, texts: [...arrangement.texts, ...piles.map(boxOfPile)] } };
-  }, [flying, arrangement, until, scenarioCommands, open, selected]);
-  const onOpen = ({ a, b }: MessagePile) => setOpened({ until, links: [...open, pileKey({ from: a, to: b })] });
-  return { ...sorted, onOpen };
+  }, [inFlight, arrangement, cutoffTime, scenarioCommands, openLinkKeys, selectedMessageId]);
+  const onOpen = ({ a, b }: MessagePile) =>
+    setOpenedPiles({ until: cutoffTime, links: [...openLinkKeys, pileKey({ from: a, to: b })] });
+  return { ...layout, onOpen };
 }
 
 /** A button for each pile of old messages. It shows their count, and expands the pile when clicked. */
@@ -52,7 +55,7 @@ export function MessagePiles({
   readonly onOpen: (pile: MessagePile) => void;
 }) {
   return piles.map((pile) => {
-    const { a, b, count, newest, at } = pile;
+    const { a, b, count, newest: newestMessageId, at } = pile;
     const name = stageText.pile(count, a, b);
     return (
       <button
@@ -66,8 +69,8 @@ export function MessagePiles({
         onClick={() => {
           // Expanding removes this button, so move the focus to the pile's newest message.
           flushSync(() => onOpen(pile));
-          const shown = document.querySelector<HTMLElement>(`[data-thing="message ${newest}"]`);
-          if (shown) shown.focus();
+          const messageButton = document.querySelector<HTMLElement>(`[data-thing="message ${newestMessageId}"]`);
+          if (messageButton) messageButton.focus();
           else recoverFocus();
         }}
       >

@@ -49,8 +49,8 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
   const pausedTime = useStore(selectPausedTime);
   const labeledIds = useMemo(() => chooseLabeledMessages(messages), [messages]);
   const { fractions, counts, folded } = useMemo(() => {
-    const waiting = messages.filter(({ deliverAt }) => reducedMotion || !Number.isFinite(deliverAt));
-    const list = waiting.map((message) => {
+    const parkedMessages = messages.filter(({ deliverAt }) => reducedMotion || !Number.isFinite(deliverAt));
+    const list = parkedMessages.map((message) => {
       // Negative ids give each client its own queues.
       const { id, from, to, client = 0 } = message;
       return { id, from: from || -client, to: to || -client, length: routeBetween(message, arrangement)?.length ?? 0 };
@@ -65,12 +65,12 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
       const route = routeBetween(message, arrangement);
       // Of the messages that are collapsed into a count, only the one that shows the count takes up space.
       if (!route || (folded.has(id) && !counts.has(id))) return [];
-      const along = route.length * (fractions.get(id) ?? flightProgress(sentAt, deliverAt, pausedTime));
+      const routeDistance = route.length * (fractions.get(id) ?? flightProgress(sentAt, deliverAt, pausedTime));
       const width =
         folded.has(id) || hasSnapshotNote(message, snapshots)
           ? 0
           : textWidth(inFlightMessageLabel(message), LABEL_SIZE, true);
-      return [{ id, group: `${from} ${kind}`, route, along, width }];
+      return [{ id, group: `${from} ${kind}`, route, along: routeDistance, width }];
     });
     const { positions, ring, texts } = arrangement;
     return placeRestingLabels(list, {
@@ -80,16 +80,16 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
     });
   }, [messages, snapshots, arrangement, glyphs, hasRoomForLabels, fractions, counts, folded, pausedTime]);
   // Draw the counts last, so that they are above the other messages' lines.
-  const inOrder = [...messages.filter(({ id }) => !folded.has(id)), ...messages.filter(({ id }) => folded.has(id))];
-  return inOrder.map((message) => {
+  const drawOrder = [...messages.filter(({ id }) => !folded.has(id)), ...messages.filter(({ id }) => folded.has(id))];
+  return drawOrder.map((message) => {
     const { id, from } = message;
     if (!routeBetween(message, arrangement)) return null;
-    const common = { arrangement, message, unknown: viewAs !== 0 && from !== viewAs };
-    if (!glyphs) return <LineView key={id} {...common} />;
+    const sharedProps = { arrangement, message, unknown: viewAs !== 0 && from !== viewAs };
+    if (!glyphs) return <LineView key={id} {...sharedProps} />;
     return (
       <FlightView
         key={id}
-        {...common}
+        {...sharedProps}
         folded={folded.has(id) ? (counts.get(id) ?? 0) : null}
         isLabeled={
           !folded.has(id) &&
@@ -111,7 +111,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
 const hasSnapshotNote = ({ kind, from, to }: MessageInFlight, snapshots: readonly SnapshotNote[]): boolean =>
   kind === 'snapshot' && snapshots.some((note) => note.from === from && note.to === to);
 
-const slotOf = (message: MessageInFlight) =>
+const colorSlotOf = (message: MessageInFlight) =>
   isClientMessage(message) ? undefined : termColorSlot(colorTermOfMessage(message.kind, message.term));
 
 interface RouteProps {
@@ -135,7 +135,7 @@ const LineView = memo(function LineView(props: RouteProps) {
     <g
       className={styles.flight}
       data-kind={message.kind}
-      data-term={slotOf(message)}
+      data-term={colorSlotOf(message)}
       data-unknown={unknown || undefined}
     >
       <path className={styles.behind} d={routePath(route)} />
@@ -180,43 +180,43 @@ const FlightView = memo(function FlightView(props: FlightProps) {
     if (text === '' || pausedLabel) return pausedLabel;
     const { positions, ring, texts } = arrangement;
     // The clearance also keeps labels off a candidate's timer ring and term.
-    const found = placeMessageLabel(route, width, positions.slice(1), ring.radius * TOKEN_CLEARANCE_RADII, texts);
+    const placement = placeMessageLabel(route, width, positions.slice(1), ring.radius * TOKEN_CLEARANCE_RADII, texts);
     // If the label would overlap other text, show it only when the message is selected.
-    return found.isFree || selected ? found : null;
+    return placement.isFree || selected ? placement : null;
   }, [text, width, pausedLabel, route, arrangement, selected]);
 
-  const whole = useRef<SVGGElement>(null);
-  const behind = useRef<SVGGElement>(null);
+  const root = useRef<SVGGElement>(null);
+  const trail = useRef<SVGGElement>(null);
   const glyph = useRef<SVGGElement>(null);
   const label = useRef<SVGGElement>(null);
   useLayoutEffect(() => {
     animator.fly(
       id,
       { route, sentAt, deliverAt, parkedAt, labelPlacement, width },
-      { root: whole.current!, trail: behind.current!, glyph: glyph.current!, label: label.current },
+      { root: root.current!, trail: trail.current!, glyph: glyph.current!, label: label.current },
     );
     return () => animator.land(id);
   }, [animator, id, route, sentAt, deliverAt, parkedAt, labelPlacement, width]);
 
   // The unit shape that the animator stretches into the trail. Any part of a curved route is an affine image of y = x².
-  const unit = route.bow ? 'M0,0Q0.5,0 1,1' : 'M0,0H1';
-  const upright = `rotate(${(-route.angle * 180) / Math.PI})`;
+  const unitTrailPath = route.bow ? 'M0,0Q0.5,0 1,1' : 'M0,0H1';
+  const uprightTransform = `rotate(${(-route.angle * 180) / Math.PI})`;
   return (
     <g
-      ref={whole}
+      ref={root}
       className={styles.flight}
       data-kind={kind}
-      data-term={slotOf(message)}
+      data-term={colorSlotOf(message)}
       data-unknown={unknown || undefined}
     >
       {!isFolded && <path className={reducedMotion ? styles.behind : styles.ahead} d={localRoutePath(route)} />}
-      <g ref={behind}>
-        {!isFolded && <path className={styles.under} d={unit} />}
-        {!isFolded && <path className={styles.behind} d={unit} />}
+      <g ref={trail}>
+        {!isFolded && <path className={styles.under} d={unitTrailPath} />}
+        {!isFolded && <path className={styles.behind} d={unitTrailPath} />}
       </g>
       {reducedMotion && !isFolded && <path className={styles.arrow} d="M0,0l-9,5.5v-11Z" transform={tipOf(route)} />}
       <g ref={glyph}>
-        <g transform={upright}>
+        <g transform={uprightTransform}>
           {selected && <circle className={styles.selection} r={MESSAGE_GLYPH_HALF_HEIGHT * 2} />}
           {!isFolded && (
             <MessageShape
@@ -235,7 +235,7 @@ const FlightView = memo(function FlightView(props: FlightProps) {
         <g ref={label}>
           <text
             className={styles.label}
-            transform={upright}
+            transform={uprightTransform}
             x={labelPlacement.x}
             y={labelPlacement.y}
             textAnchor={labelPlacement.anchor}

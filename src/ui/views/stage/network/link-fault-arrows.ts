@@ -23,14 +23,14 @@ export interface LinkFaultArrow {
 export const LINK_FAULT_FONT_SIZE = 13;
 const HALF_HEIGHT = 10;
 /** Candidate positions as fractions of the route, best first. */
-const SHARES = [0.35, 0.5, 0.2, 0.65, 0.8];
+const CANDIDATE_FRACTIONS = [0.35, 0.5, 0.2, 0.65, 0.8];
 
 export function linkFaultArrows(
   { degradedLinks, clients, cuts }: NetworkState,
   arrangement: Arrangement,
 ): readonly LinkFaultArrow[] {
   const { texts, positions, ring } = arrangement;
-  const faulty = [
+  const faultyLinks = [
     ...degradedLinks
       .filter(({ from, to }) => !isDirectionCut(cuts, from, to))
       .map((link) => ({ from: link.from, to: link.to, client: 0, text: describeDegradation(link) })),
@@ -40,15 +40,15 @@ export function linkFaultArrows(
   const isFree = (box: Box) =>
     ![...texts, ...linkFaults.map((fault) => fault.box)].some((other) => boxesOverlap(box, other)) &&
     positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_CLEARANCE_RADII);
-  for (const link of faulty) {
+  for (const link of faultyLinks) {
     const route = routeBetween({ ...link, fate: 'arrive', duplicate: false }, arrangement);
     if (!route) continue;
     const halfWidth = Math.max(HALF_HEIGHT, textWidth(link.text, LINK_FAULT_FONT_SIZE, true) / 2 + 4);
     // Put the label on the outer side of its lane, so that the labels of the two directions don't get confused.
     const [dx, dy] = [-Math.sin(route.angle), Math.cos(route.angle)];
     const offset = link.text === '' ? 0 : halfWidth * Math.abs(dx) + HALF_HEIGHT * Math.abs(dy);
-    const boxes = SHARES.map((share) => {
-      const point = pointOnRoute(route, route.length * share);
+    const boxes = CANDIDATE_FRACTIONS.map((fraction) => {
+      const point = pointOnRoute(route, route.length * fraction);
       const [x, y] = [point.x + dx * offset, point.y + dy * offset];
       return { left: x - halfWidth, right: x + halfWidth, top: y - HALF_HEIGHT, bottom: y + HALF_HEIGHT };
     });

@@ -41,8 +41,8 @@ export const NetworkLinks = memo(function NetworkLinks({ arrangement, selected, 
   const { centre, rx, ry } = ring;
   const linksWithState = (state: LinkShape['state']) => links.filter((link) => link.state === state);
   const cuts = linksWithState('cut');
-  const many = cuts.length > 4;
-  const marked = links.filter(
+  const hasManyCuts = cuts.length > 4;
+  const highlightedLinks = links.filter(
     (link) =>
       crossed.includes(link) ||
       (selected !== null && linkKey(link.from, link.to) === linkKey(selected.from, selected.to)),
@@ -53,17 +53,17 @@ export const NetworkLinks = memo(function NetworkLinks({ arrangement, selected, 
       {ring.mode === 'tokens' && <ellipse className={styles.ring} cx={centre.x} cy={centre.y} rx={rx} ry={ry} />}
       <path className={styles.open} d={segmentsPath(linksWithState('open'))} />
       <path className={styles.crossing} d={segmentsPath(linksWithState('crossing'))} />
-      <path className={many ? styles.manyCut : styles.cut} d={segmentsPath(cuts)} />
+      <path className={hasManyCuts ? styles.manyCut : styles.cut} d={segmentsPath(cuts)} />
       {linksWithState('oneWay').map((link) => (
         <OneWay key={linkKey(link.from, link.to)} link={link} arrangement={arrangement} />
       ))}
-      {marked.map((link) => (
+      {highlightedLinks.map((link) => (
         <path key={linkKey(link.from, link.to)} className={styles.marked} d={segmentsPath([link])} />
       ))}
       {band && <Hatching band={band} />}
       {cuts.map(({ from, to, stop }) => (
         <g key={linkKey(from, to)} transform={`translate(${stop!.x} ${stop!.y})`}>
-          <FaultShape kind="stop" unit={many ? 7.2 : STOP_RADIUS} />
+          <FaultShape kind="stop" unit={hasManyCuts ? 7.2 : STOP_RADIUS} />
         </g>
       ))}
     </g>
@@ -73,20 +73,20 @@ export const NetworkLinks = memo(function NetworkLinks({ arrangement, selected, 
 /** Draws a one-way cut: an arrow for the working direction, next to a stub with a stop sign for the other. */
 function OneWay({ link, arrangement }: { link: LinkShape; arrangement: Arrangement }) {
   const [fromClearance, toClearance] = [serverClearance(arrangement, link.from), serverClearance(arrangement, link.to)];
-  const works = shortenRoute(createRoute(link.b, link.a, 0, 5), toClearance, fromClearance);
+  const workingRoute = shortenRoute(createRoute(link.b, link.a, 0, 5), toClearance, fromClearance);
   const blocked = shortenRoute(createRoute(link.a, link.b, 0, 5), fromClearance, toClearance);
-  const stub = Math.min(60, blocked.length * 0.25);
+  const stubLength = Math.min(60, blocked.length * 0.25);
   const toDegrees = (angle: number) => (angle * 180) / Math.PI;
   return (
     <>
       <path
         className={styles.works}
-        d={`M0,0H${works.length}m-9,-5l9,5 -9,5`}
-        transform={`translate(${works.from.x} ${works.from.y}) rotate(${toDegrees(works.angle)})`}
+        d={`M0,0H${workingRoute.length}m-9,-5l9,5 -9,5`}
+        transform={`translate(${workingRoute.from.x} ${workingRoute.from.y}) rotate(${toDegrees(workingRoute.angle)})`}
       />
       <g transform={`translate(${blocked.from.x} ${blocked.from.y}) rotate(${toDegrees(blocked.angle)})`}>
-        <path className={styles.cut} d={`M0,0H${stub}`} />
-        <g transform={`translate(${stub + STOP_RADIUS} 0) rotate(${-toDegrees(blocked.angle)})`}>
+        <path className={styles.cut} d={`M0,0H${stubLength}`} />
+        <g transform={`translate(${stubLength + STOP_RADIUS} 0) rotate(${-toDegrees(blocked.angle)})`}>
           <FaultShape kind="stop" unit={STOP_RADIUS} />
         </g>
       </g>
@@ -97,11 +97,11 @@ function OneWay({ link, arrangement }: { link: LinkShape; arrangement: Arrangeme
 function Hatching({ band }: { band: PartitionBand }) {
   const length = Math.hypot(band.b.x - band.a.x, band.b.y - band.a.y);
   const angle = (Math.atan2(band.b.y - band.a.y, band.b.x - band.a.x) * 180) / Math.PI;
-  const half = BAND_WIDTH / 2;
+  const halfWidth = BAND_WIDTH / 2;
   return (
     <g className={styles.band} transform={`translate(${band.a.x} ${band.a.y}) rotate(${angle})`}>
-      <rect fill="url(#hatch-danger)" y={-half} width={length} height={BAND_WIDTH} />
-      <path className={styles.keyline} d={horizontalLinesPath(0, length, -half, half)} />
+      <rect fill="url(#hatch-danger)" y={-halfWidth} width={length} height={BAND_WIDTH} />
+      <path className={styles.keyline} d={horizontalLinesPath(0, length, -halfWidth, halfWidth)} />
     </g>
   );
 }
@@ -112,23 +112,24 @@ const MAX_BLOCKED = 60;
 
 /** Returns the messages that cut links have recently blocked. */
 export function useBlockedMessages(): readonly TimelineMessage[] {
-  const cut = useStore((state) => state.network.cuts.length > 0);
-  const span = useStore(selectFlightTime);
-  const when = useStore((state) => (state.playing && state.speed > 1 ? -1 : state.clock));
+  const hasCuts = useStore((state) => state.network.cuts.length > 0);
+  const flightTime = useStore(selectFlightTime);
+  const queryTime = useStore((state) => (state.playing && state.speed > 1 ? -1 : state.clock));
   const { epoch } = useStoreFields('epoch');
   const [messages, setMessages] = useState<readonly TimelineMessage[]>([]);
 
   useEffect(() => {
-    let current = true;
-    if (cut && when >= 0)
-      void actions.fetchTimeline(Math.max(0, when - span), when, MAX_BLOCKED).then((timeline) => {
-        if (current) setMessages(timeline.messages.filter(({ end, endAt }) => end === 'cut' && endAt > when - span));
+    let isCurrent = true;
+    if (hasCuts && queryTime >= 0)
+      void actions.fetchTimeline(Math.max(0, queryTime - flightTime), queryTime, MAX_BLOCKED).then((timeline) => {
+        if (isCurrent)
+          setMessages(timeline.messages.filter(({ end, endAt }) => end === 'cut' && endAt > queryTime - flightTime));
       });
     return () => {
-      current = false;
+      isCurrent = false;
     };
-  }, [cut, span, when, epoch]);
-  return cut && when >= 0 ? messages : [];
+  }, [hasCuts, flightTime, queryTime, epoch]);
+  return hasCuts && queryTime >= 0 ? messages : [];
 }
 
 interface BlockedProps {
@@ -143,16 +144,16 @@ interface BlockedProps {
 export function BlockedMessages({ blocked, arrangement }: BlockedProps) {
   const { positions, band, links, ring } = arrangement;
   if (ring.mode !== 'ring') return null;
-  const newest = new Map(blocked.map((message) => [`${message.from} ${message.to}`, message]));
-  return [...newest].map(([key, { from, to, term }]) => {
+  const newestByDirection = new Map(blocked.map((message) => [`${message.from} ${message.to}`, message]));
+  return [...newestByDirection].map(([key, { from, to, term }]) => {
     const [a, b] = [positions[from], positions[to]];
     if (!a || !b) return null;
     const stop = links.find((shape) => linkKey(shape.from, shape.to) === linkKey(from, to))?.stop;
-    const atBand = band && bandCrossingFraction(a, b, band, STOP_RADIUS + 9);
-    const share = atBand ?? (stop ? distance(a, stop) / distance(a, b) : null);
-    if (share === null) return null;
-    const start = pointBetween(a, b, Math.min(share, serverClearance(arrangement, from) / distance(a, b)));
-    const end = pointBetween(a, b, share);
+    const bandFraction = band && bandCrossingFraction(a, b, band, STOP_RADIUS + 9);
+    const stopFraction = bandFraction ?? (stop ? distance(a, stop) / distance(a, b) : null);
+    if (stopFraction === null) return null;
+    const start = pointBetween(a, b, Math.min(stopFraction, serverClearance(arrangement, from) / distance(a, b)));
+    const end = pointBetween(a, b, stopFraction);
     return (
       <g key={key} data-term={termColorSlot(term)} fill="none">
         <path className={styles.blocked} d={segmentsPath([{ a: start, b: end }])} />
@@ -182,20 +183,20 @@ interface LossesProps {
 export const LostMessages = memo(function LostMessages({ arrangement, messages, glyphs }: LossesProps) {
   const { servers, run, jumps } = useStoreFields('servers', 'run', 'jumps');
   const [losses, setLosses] = useState<readonly Loss[]>([]);
-  const [jumped, setJumped] = useState(jumps);
-  if (jumps !== jumped) {
-    setJumped(jumps);
+  const [seenJumps, setSeenJumps] = useState(jumps);
+  if (jumps !== seenJumps) {
+    setSeenJumps(jumps);
     setLosses([]);
   }
-  const last = useRef({ messages, jumps, glyphs });
+  const previousRender = useRef({ messages, jumps, glyphs });
 
   useEffect(() => {
-    const before = last.current;
-    last.current = { messages, jumps, glyphs };
+    const previous = previousRender.current;
+    previousRender.current = { messages, jumps, glyphs };
     // Messages that disappear because of a jump in time weren't lost.
-    if (before.jumps !== jumps || !before.glyphs) return;
+    if (previous.jumps !== jumps || !previous.glyphs) return;
     const stillInFlight = new Set(messages.map(({ id }) => id));
-    const lost = before.messages.flatMap((message) => {
+    const newLosses = previous.messages.flatMap((message) => {
       const { id, sentAt, deliverAt } = message;
       const route =
         stillInFlight.has(id) || !wasLost(message, servers, run) ? null : routeBetween(message, arrangement);
@@ -203,7 +204,7 @@ export const LostMessages = memo(function LostMessages({ arrangement, messages, 
         ? [{ id, at: pointOnRoute(route, route.length * flightProgress(sentAt, deliverAt, live.playhead)) }]
         : [];
     });
-    if (lost.length > 0) setLosses((now) => [...now, ...lost].slice(-MAX_LOSSES));
+    if (newLosses.length > 0) setLosses((currentLosses) => [...currentLosses, ...newLosses].slice(-MAX_LOSSES));
   }, [arrangement, messages, glyphs, servers, run, jumps]);
 
   return losses.map(({ id, at }) => (
@@ -211,7 +212,7 @@ export const LostMessages = memo(function LostMessages({ arrangement, messages, 
       key={id}
       className={styles.loss}
       transform={`translate(${at.x} ${at.y})`}
-      onAnimationEnd={() => setLosses((now) => now.filter((loss) => loss.id !== id))}
+      onAnimationEnd={() => setLosses((currentLosses) => currentLosses.filter((loss) => loss.id !== id))}
     >
       <FaultShape kind="lost" unit={10} />
     </g>
@@ -222,6 +223,6 @@ export const LostMessages = memo(function LostMessages({ arrangement, messages, 
 function wasLost(message: MessageInFlight, servers: readonly ServerState[], run: Run | null): boolean {
   const { id, fate, deliverAt, to } = message;
   if (fate === 'lose' || servers[to]?.status === 'down') return true;
-  const delivered = run?.commands.some(({ name, args }) => name === 'deliver' && args['message'] === id);
-  return deliverAt > live.playhead && !delivered;
+  const wasDelivered = run?.commands.some(({ name, args }) => name === 'deliver' && args['message'] === id);
+  return deliverAt > live.playhead && !wasDelivered;
 }

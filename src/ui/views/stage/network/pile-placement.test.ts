@@ -4,19 +4,19 @@ import { distance } from '../../../geometry/plane.ts';
 import { arrangeStage } from '../layout/arrangement.ts';
 import { isOldMessage, placePiles } from './pile-placement.ts';
 
-const waiting = (id: number, from: number, to: number, sentAt = 10) =>
+const heldMessage = (id: number, from: number, to: number, sentAt = 10) =>
   makeMessage(id, { from, to, sentAt, deliverAt: Infinity });
 
 describe('a message is old', () => {
   test('if it has been waiting since before the previous step', () => {
-    expect(isOldMessage(waiting(1, 1, 2), 20, [])).toBe(true);
-    expect(isOldMessage(waiting(1, 1, 2, 30), 20, [])).toBe(false);
+    expect(isOldMessage(heldMessage(1, 1, 2), 20, [])).toBe(true);
+    expect(isOldMessage(heldMessage(1, 1, 2, 30), 20, [])).toBe(false);
   });
 
   test('unless it has an arrival time, involves a client, or is used by a later command', () => {
-    expect(isOldMessage({ ...waiting(1, 1, 2), deliverAt: 99 }, 20, [])).toBe(false);
-    expect(isOldMessage(waiting(1, 0, 2), 20, [])).toBe(false);
-    expect(isOldMessage(waiting(1, 1, 2), 20, [{ args: { message: 1 } }])).toBe(false);
+    expect(isOldMessage({ ...heldMessage(1, 1, 2), deliverAt: 99 }, 20, [])).toBe(false);
+    expect(isOldMessage(heldMessage(1, 0, 2), 20, [])).toBe(false);
+    expect(isOldMessage(heldMessage(1, 1, 2), 20, [{ args: { message: 1 } }])).toBe(false);
   });
 });
 
@@ -30,13 +30,13 @@ test('both directions of a link share one pile, which avoids the link’s curren
     moved: new Map(),
     labelled: [],
   });
-  const old = [waiting(1, 1, 4), waiting(2, 4, 1), waiting(3, 1, 4), waiting(4, 2, 3)];
-  const piles = placePiles(old, [waiting(5, 1, 4, 30)], arrangement);
+  const oldMessages = [heldMessage(1, 1, 4), heldMessage(2, 4, 1), heldMessage(3, 1, 4), heldMessage(4, 2, 3)];
+  const piles = placePiles(oldMessages, [heldMessage(5, 1, 4, 30)], arrangement);
   expect(piles.map(({ a, b, count }) => [a, b, count])).toEqual([
     [1, 4, 3],
     [2, 3, 1],
   ]);
-  const [first, second] = [arrangement.positions[1]!, arrangement.positions[4]!];
-  const middle = { x: (first.x + second.x) / 2, y: (first.y + second.y) / 2 };
+  const [s1, s4] = [arrangement.positions[1]!, arrangement.positions[4]!];
+  const middle = { x: (s1.x + s4.x) / 2, y: (s1.y + s4.y) / 2 };
   expect(distance(piles[0]!.at, middle)).toBeGreaterThan(26);
 });

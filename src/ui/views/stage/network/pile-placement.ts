@@ -35,18 +35,18 @@ export function selectOldMessageCutoff(state: State): number {
 
 export function isOldMessage(
   { id, from, to, sentAt, deliverAt }: MessageInFlight,
-  until: number,
+  cutoffTime: number,
   commands: readonly { readonly args: Readonly<Record<string, unknown>> }[],
 ): boolean {
-  const waits = !Number.isFinite(deliverAt) && from !== 0 && to !== 0;
-  return waits && sentAt <= until && !commands.some(({ args }) => args['message'] === id);
+  const isHeldBetweenServers = !Number.isFinite(deliverAt) && from !== 0 && to !== 0;
+  return isHeldBetweenServers && sentAt <= cutoffTime && !commands.some(({ args }) => args['message'] === id);
 }
 
 /** Half the width and height of a pile, including a margin. */
 const HALF_SIZE = { x: 20, y: 16 };
 /** The preferred minimum distance between the centers of a pile and a message glyph. */
 const MIN_DISTANCE = 31;
-const SHARES = [0.5, 0.45, 0.55, 0.4, 0.6, 0.35, 0.65, 0.3, 0.7, 0.25, 0.75, 0.2, 0.8];
+const CANDIDATE_FRACTIONS = [0.5, 0.45, 0.55, 0.4, 0.6, 0.35, 0.65, 0.3, 0.7, 0.25, 0.75, 0.2, 0.8];
 /** A pile may move this many pixels off its link, at the cost of an overlap of `OFF_LINK_COST` pixels. */
 const OFF_LINK_DISTANCE = 28;
 const OFF_LINK_COST = 6;
@@ -62,26 +62,30 @@ export const boxOfPile = ({ at: { x, y } }: MessagePile): Box => ({
 
 /** Places each pile on or next to its link, where it covers the fewest servers, labels, glyphs and other piles. */
 export function placePiles(
-  old: readonly MessageInFlight[],
-  others: readonly MessageInFlight[],
+  oldMessages: readonly MessageInFlight[],
+  otherMessages: readonly MessageInFlight[],
   arrangement: Arrangement,
 ): readonly MessagePile[] {
   const { positions, ring, texts } = arrangement;
-  const routes = others.flatMap((message) => {
+  const routes = otherMessages.flatMap((message) => {
     const route = Number.isFinite(message.deliverAt) ? null : routeBetween(message, arrangement);
     return route ? [{ ...message, way: route, length: route.length }] : [];
   });
   const { fractions } = layOutQueues(routes, 0);
-  const taken = routes.map(({ id, way: route }) => pointOnRoute(route, route.length * fractions.get(id)!));
-  return [...group(old, pileKey).values()].map((pile) => {
+  const occupiedPoints = routes.map(({ id, way: route }) => pointOnRoute(route, route.length * fractions.get(id)!));
+  return [...group(oldMessages, pileKey).values()].map((pile) => {
     const { from, to } = pile[0]!;
     const [a, b] = [Math.min(from, to), Math.max(from, to)];
     const [start, end] = [positions[a]!, positions[b]!];
     const offset = OFF_LINK_DISTANCE / (distance(start, end) || 1);
-    const spots = [0, offset, -offset].flatMap((by) =>
-      SHARES.map((share) => {
-        const { x, y } = pointBetween(start, end, share);
-        return { x: x - by * (end.y - start.y), y: y + by * (end.x - start.x), cost: by === 0 ? 0 : OFF_LINK_COST };
+    const spots = [0, offset, -offset].flatMap((sideOffset) =>
+      CANDIDATE_FRACTIONS.map((fraction) => {
+        const { x, y } = pointBetween(start, end, fraction);
+        return {
+          x: x - sideOffset * (end.y - start.y),
+          y: y + sideOffset * (end.x - start.x),
+          cost: sideOffset === 0 ? 0 : OFF_LINK_COST,
+        };
       }),
     );
     const costOf = (at: (typeof spots)[number]) =>
@@ -90,9 +94,9 @@ export function placePiles(
         positions.slice(1).filter((token) => distance(token, at) < ring.radius * TOKEN_CLEARANCE_RADII + HALF_SIZE.y)
           .length +
       COVER_COST * texts.filter((box) => distanceToBox(at, box) < HALF_SIZE.x).length +
-      sum(taken, (glyph) => Math.max(0, MIN_DISTANCE - distance(glyph, at)));
+      sum(occupiedPoints, (glyph) => Math.max(0, MIN_DISTANCE - distance(glyph, at)));
     const at = least(spots, costOf)!;
-    taken.push(at);
+    occupiedPoints.push(at);
     return { a, b, count: pile.length, newest: pile.at(-1)!.id, at };
   });
 }

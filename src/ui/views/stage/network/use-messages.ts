@@ -20,8 +20,8 @@ const SHORTEST_FLIGHT = 50;
 export const selectStagePace = ({ playing, speed, network: { dials } }: State): StagePace => {
   if (!playing || speed <= MAX_REACHABLE_SPEED) return 'reachable';
   if (speed > 50) return 'votes';
-  const flight = (dials.latency + dials.jitter / 2) / 1000 / speed;
-  return speed > 20 || flight < SHORTEST_FLIGHT ? 'lines' : 'flights';
+  const flightDuration = (dials.latency + dials.jitter / 2) / 1000 / speed;
+  return speed > 20 || flightDuration < SHORTEST_FLIGHT ? 'lines' : 'flights';
 };
 
 /** Returns the current time while paused, and NaN during playback. */
@@ -35,34 +35,36 @@ const LINES_INTERVAL = 250;
 
 /** Returns the messages to draw. They update on every frame, or four times a second if they are drawn as lines. */
 export function useVisibleMessages(pace: StagePace): readonly MessageInFlight[] {
-  const { messages: published, jumps } = useStoreFields('messages', 'jumps');
-  const [shown, setShown] = useState(published);
-  const lines = pace === 'lines' || pace === 'votes';
+  const { messages: storeMessages, jumps } = useStoreFields('messages', 'jumps');
+  const [visibleMessages, setVisibleMessages] = useState(storeMessages);
+  const drawsLines = pace === 'lines' || pace === 'votes';
   // Update immediately after a jump in time, so that the old messages are never drawn with the new state.
-  const [jumped, setJumped] = useState(jumps);
-  if (jumps !== jumped) {
-    setJumped(jumps);
-    setShown(published);
+  const [seenJumps, setSeenJumps] = useState(jumps);
+  if (jumps !== seenJumps) {
+    setSeenJumps(jumps);
+    setVisibleMessages(storeMessages);
   }
 
   useEffect(() => {
-    if (lines) return;
+    if (drawsLines) return;
     return onAnimationFrame(() => {
-      setShown(live.messages);
+      setVisibleMessages(live.messages);
       return live.playing;
     });
-  }, [lines, published]);
+  }, [drawsLines, storeMessages]);
 
   useEffect(() => {
-    if (!lines) return;
-    const refresh = () => setShown(live.messages);
-    const first = setTimeout(refresh);
+    if (!drawsLines) return;
+    const refresh = () => setVisibleMessages(live.messages);
+    const initialTimer = setTimeout(refresh);
     const timer = setInterval(refresh, LINES_INTERVAL);
     return () => {
-      clearTimeout(first);
+      clearTimeout(initialTimer);
       clearInterval(timer);
     };
-  }, [lines]);
+  }, [drawsLines]);
 
-  return pace === 'votes' ? shown.filter(({ kind }) => kind !== 'heartbeat' && kind !== 'stored') : shown;
+  return pace === 'votes'
+    ? visibleMessages.filter(({ kind }) => kind !== 'heartbeat' && kind !== 'stored')
+    : visibleMessages;
 }

@@ -11,8 +11,8 @@ interface LeaseProps extends NonNullable<ServerState['lease']> {
 }
 
 /** A bar that shows the time left on a leader's lease. It refills whenever a majority replies (LL-1). */
-export function LeaseBar({ ends, lasts, term, at, radius }: LeaseProps) {
-  const share = useStore(({ clock }) => Math.max(0, Math.min(1, (ends - clock) / lasts)));
+export function LeaseBar({ ends: expiresAt, lasts: duration, term, at, radius }: LeaseProps) {
+  const fractionLeft = useStore(({ clock }) => Math.max(0, Math.min(1, (expiresAt - clock) / duration)));
   const size = { width: 1.1 * radius, height: 0.18 * radius };
   return (
     <g
@@ -22,7 +22,7 @@ export function LeaseBar({ ends, lasts, term, at, radius }: LeaseProps) {
       transform={`translate(${at.x - 0.72 * radius} ${at.y + 0.56 * radius})`}
     >
       <rect {...size} fill="none" />
-      <rect {...size} width={share * size.width} stroke="none" />
+      <rect {...size} width={fractionLeft * size.width} stroke="none" />
     </g>
   );
 }

@@ -52,26 +52,29 @@ const DROP_DELAY = 400;
  */
 export function useQuorumResponses(cluster: StageCluster, playing: boolean): readonly (number | undefined)[] {
   // A string, so that equal counts compare as equal.
-  const now = useMemo(() => (cluster.servers.some((server) => server?.heard) ? countHeard(cluster) : ''), [cluster]);
-  const [shown, setShown] = useState(now);
-  const [counts, before] = [countsIn(now), countsIn(shown)];
-  const hasDropped = playing && counts.some((count = 0, id) => count > 0 && count < (before[id] ?? 0));
-  if (!hasDropped && shown !== now) setShown(now);
+  const currentKey = useMemo(
+    () => (cluster.servers.some((server) => server?.heard) ? serializeReplyCounts(cluster) : ''),
+    [cluster],
+  );
+  const [shownKey, setShownKey] = useState(currentKey);
+  const [counts, shownCounts] = [parseReplyCounts(currentKey), parseReplyCounts(shownKey)];
+  const hasDropped = playing && counts.some((count = 0, id) => count > 0 && count < (shownCounts[id] ?? 0));
+  if (!hasDropped && shownKey !== currentKey) setShownKey(currentKey);
 
   useEffect(() => {
     if (!hasDropped) return;
-    const timer = setTimeout(() => setShown(''), DROP_DELAY);
+    const timer = setTimeout(() => setShownKey(''), DROP_DELAY);
     return () => clearTimeout(timer);
   }, [hasDropped]);
 
-  return counts.map((count, id) => count && Math.max(count, hasDropped ? (before[id] ?? 0) : 0));
+  return counts.map((count, id) => count && Math.max(count, hasDropped ? (shownCounts[id] ?? 0) : 0));
 }
 
 /** Counts only voters, because learners reply too (LN-1). */
-const countHeard = (cluster: StageCluster): string =>
+const serializeReplyCounts = (cluster: StageCluster): string =>
   cluster.servers
     .map((server) => server?.heard?.filter((id) => quorumAt(cluster, server.id).voters.includes(id)).length)
     .join(' ');
 
-const countsIn = (text: string): readonly (number | undefined)[] =>
+const parseReplyCounts = (text: string): readonly (number | undefined)[] =>
   text === '' ? [] : text.split(' ').map((count) => (count === '' ? undefined : Number(count)));

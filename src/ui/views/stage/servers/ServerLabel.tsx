@@ -41,16 +41,16 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
   const { more = '', ballots = '', isPreVote = false, arrived = 0, totalChunks = 0 } = props;
   if (slot.lines === 0) return null;
   const width = slot.right - slot.left;
-  const x = startIn(slot, 0);
+  const x = leftEdgeIn(slot, 0);
   const roleSize = Math.max(14, 17.4 * scale);
   const lineSize = Math.max(13, 14.5 * scale);
-  const [text, second] = [line, more].map((texts) => firstThatFits(texts.split('\n'), width, lineSize));
+  const [text, secondLineText] = [line, more].map((texts) => firstThatFits(texts.split('\n'), width, lineSize));
   // `diffLabel` replaces the last line, even if that is the role, because the token's shape shows the role too.
   const lastLine = slot.lines === 3 && ballots !== '' ? 2 : slot.lines;
   const isTaken = (row: number) => diffLabel !== '' && row === lastLine;
   // With only two lines, the vote boxes replace the status line, which would say the same thing.
-  const boxesInstead = slot.lines === 2 && ballots !== '';
-  const rowTop = slot.top + roleSize * 1.3 + (boxesInstead ? 0 : lineSize * 1.5);
+  const showsBallotsInsteadOfStatus = slot.lines === 2 && ballots !== '';
+  const rowTop = slot.top + roleSize * 1.3 + (showsBallotsInsteadOfStatus ? 0 : lineSize * 1.5);
   return (
     <g className={styles.label} textAnchor={slot.anchor}>
       {!isTaken(1) && (
@@ -58,7 +58,7 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
           {firstThatFits(role.split('\n'), width, roleSize, true) || role.split('\n').at(-1)}
         </text>
       )}
-      {slot.lines > 1 && !boxesInstead && !isTaken(2) && (
+      {slot.lines > 1 && !showsBallotsInsteadOfStatus && !isTaken(2) && (
         <text
           className={styles.line}
           x={x}
@@ -72,12 +72,12 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
       {totalChunks > 0 && (
         <g
           data-term={termColorSlot(term)}
-          transform={`translate(${startIn(slot, chunksWidth(totalChunks))} ${rowTop})`}
+          transform={`translate(${leftEdgeIn(slot, chunksWidth(totalChunks))} ${rowTop})`}
         >
           <SnapshotChunks arrived={arrived} totalChunks={totalChunks} />
         </g>
       )}
-      {second !== '' && hasSecondLine(slot, ballots, diffLabel) && (
+      {secondLineText !== '' && hasSecondLine(slot, ballots, diffLabel) && (
         <text
           className={styles.line}
           x={x}
@@ -85,7 +85,7 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
           fontSize={lineSize}
           data-spoiler={hideInQuestion || undefined}
         >
-          <SubscriptText text={second!} inSvg />
+          <SubscriptText text={secondLineText!} inSvg />
         </text>
       )}
       {diffLabel !== '' && (
@@ -98,7 +98,7 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
           <SubscriptText text={diffLabel} inSvg />
         </text>
       )}
-      {ballots !== '' && slot.lines > 1 && !(boxesInstead && isTaken(2)) && (
+      {ballots !== '' && slot.lines > 1 && !(showsBallotsInsteadOfStatus && isTaken(2)) && (
         <Ballots slot={slot} top={rowTop} term={term} ballots={ballots} isPreVote={isPreVote} needed={needed} />
       )}
     </g>
@@ -109,7 +109,7 @@ export const hasSecondLine = ({ lines }: LabelSlot, ballots: string, diffLabel: 
   lines === 3 && ballots === '' && diffLabel === '';
 
 /** Returns the left edge of content of the given width in a slot. With a width of 0, that is the text anchor. */
-const startIn = ({ left, right, anchor }: LabelSlot, width: number): number =>
+const leftEdgeIn = ({ left, right, anchor }: LabelSlot, width: number): number =>
   anchor === 'start' ? left : anchor === 'end' ? right - width : (left + right - width) / 2;
 
 interface BallotsProps extends Pick<LabelProps, 'slot' | 'term' | 'needed'> {
@@ -125,32 +125,35 @@ function Ballots({ slot, top, term, ballots, isPreVote, needed }: BallotsProps) 
   const width = slot.right - slot.left;
   const gap = 3.6;
   const barGap = 10;
-  const box = Math.min(14.5, (width - barGap) / ballots.length - gap);
-  const totalWidth = ballots.length * (box + gap) + barGap - gap;
-  const left = startIn(slot, totalWidth);
-  const ordered = [...ballots].sort((a, b) => rank(a) - rank(b));
+  const boxSize = Math.min(14.5, (width - barGap) / ballots.length - gap);
+  const totalWidth = ballots.length * (boxSize + gap) + barGap - gap;
+  const left = leftEdgeIn(slot, totalWidth);
+  const sortedBallots = [...ballots].sort((a, b) => rank(a) - rank(b));
   return (
-    <g data-term={termColorSlot(term)} data-pre-vote={(isPreVote && box > MIN_DASHED_BOX) || undefined}>
-      {ordered.map((vote, i) => {
-        const x = left + i * (box + gap) + (i >= needed ? barGap : 0);
+    <g data-term={termColorSlot(term)} data-pre-vote={(isPreVote && boxSize > MIN_DASHED_BOX) || undefined}>
+      {sortedBallots.map((vote, i) => {
+        const x = left + i * (boxSize + gap) + (i >= needed ? barGap : 0);
         return (
           <g key={i} transform={`translate(${x} ${top})`}>
-            <rect className={vote === '1' ? styles.granted : styles.open} width={box} height={box} rx="2" />
+            <rect className={vote === '1' ? styles.granted : styles.open} width={boxSize} height={boxSize} rx="2" />
             {vote === '1' && isPreVote && (
               <path
                 className={styles.ballotMark}
-                d={`M3,${box / 2}l${box * 0.22},${box * 0.22}L${box - 3},${box * 0.28}`}
+                d={`M3,${boxSize / 2}l${boxSize * 0.22},${boxSize * 0.22}L${boxSize - 3},${boxSize * 0.28}`}
               />
             )}
             {vote === '2' && (
-              <path className={styles.ballotMark} d={`M3,3L${box - 3},${box - 3}M${box - 3},3L3,${box - 3}`} />
+              <path
+                className={styles.ballotMark}
+                d={`M3,3L${boxSize - 3},${boxSize - 3}M${boxSize - 3},3L3,${boxSize - 3}`}
+              />
             )}
           </g>
         );
       })}
       <path
         className={styles.bar}
-        d={`M${left + needed * (box + gap) - gap + (barGap + gap) / 2},${top - 4}v${box + 8}`}
+        d={`M${left + needed * (boxSize + gap) - gap + (barGap + gap) / 2},${top - 4}v${boxSize + 8}`}
       />
     </g>
   );
@@ -170,10 +173,10 @@ export function LeaderHint({ leader, arrangement }: { readonly leader: number; r
   const { frame, positions, ring, slots, texts, links } = arrangement;
   const at = positions[leader]!;
   const slot = slots[leader]!;
-  const touch = typeof matchMedia === 'function' && matchMedia('(pointer: coarse)').matches;
-  const text = touch ? stageText.hintTouch : stageText.hint;
+  const isTouch = typeof matchMedia === 'function' && matchMedia('(pointer: coarse)').matches;
+  const text = isTouch ? stageText.hintTouch : stageText.hint;
   const width = textWidth(text, HINT_SIZE, true);
-  const left = startIn(slot, width);
+  const left = leftEdgeIn(slot, width);
   // Use the line that a candidate's votes would take, unless a link or other text crosses it.
   const box = { left, right: left + width, top: slot.bottom - 4 - HINT_SIZE, bottom: slot.bottom };
   const isFree =
@@ -189,7 +192,7 @@ export function LeaderHint({ leader, arrangement }: { readonly leader: number; r
       </g>
       <text
         className={styles.hint}
-        x={startIn(slot, 0)}
+        x={leftEdgeIn(slot, 0)}
         y={slot.bottom - 4}
         fontSize={HINT_SIZE}
         textAnchor={slot.anchor}

@@ -32,28 +32,34 @@ export function ServerLabels({ arrangement, cluster, perspective, heard, snapsho
     const slot = slots[id]!;
     const diffLabel = diffLabels.get(id) ?? '';
     const { voters, needed } = quorumAt(cluster, id);
-    const common = { slot, scale, needed, term: currentTerm, hideInQuestion: role === 'leader', diffLabel };
+    const sharedProps = { slot, scale, needed, term: currentTerm, hideInQuestion: role === 'leader', diffLabel };
     if (viewAs !== 0 && viewAs !== id) {
       const { role = [''], line = [] } = beliefs.get(id) ?? {};
-      return <ServerLabel key={id} {...common} role={role.join('\n')} line={line.join('\n')} />;
+      return <ServerLabel key={id} {...sharedProps} role={role.join('\n')} line={line.join('\n')} />;
     }
     const ballots = ballotsOf(server, voters);
     const lines = hasSecondLine(slot, ballots, diffLabel) ? 2 : 1;
     const note = snapshots.find(({ to }) => to === id);
-    const ignores = unanswered.flatMap(({ from, to }) => (to === id ? [from] : []));
-    const [line, more] = serverStatusLines(server, cluster, { now, lines, heard: heard[id], ignores, note });
-    const incoming = lines === 1 || note ? undefined : snapshotInFlightTo(server, cluster);
+    const ignoredCandidates = unanswered.flatMap(({ from, to }) => (to === id ? [from] : []));
+    const [line, more] = serverStatusLines(server, cluster, {
+      now,
+      lines,
+      heard: heard[id],
+      ignores: ignoredCandidates,
+      note,
+    });
+    const incomingSnapshot = lines === 1 || note ? undefined : snapshotInFlightTo(server, cluster);
     return (
       <ServerLabel
         key={id}
-        {...common}
+        {...sharedProps}
         role={roleLabel(server, cluster, slot.lines)}
         line={line.join('\n')}
-        more={incoming || id === hinted ? '' : more.join('\n')}
+        more={incomingSnapshot || id === hinted ? '' : more.join('\n')}
         ballots={ballots}
         isPreVote={role === 'preCandidate'}
-        arrived={incoming?.arrived}
-        totalChunks={incoming?.total}
+        arrived={incomingSnapshot?.arrived}
+        totalChunks={incomingSnapshot?.total}
       />
     );
   });

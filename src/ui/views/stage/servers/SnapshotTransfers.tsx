@@ -20,15 +20,15 @@ import { stageText } from '../text.ts';
 
 /** Places the labels of snapshot transfers, and returns an arrangement that reserves their space. */
 export function useSnapshotNotes(arrangement: Arrangement, cluster: StageCluster, selection: Selection) {
-  const sent = useMemo(() => snapshotTransfersKey(cluster, selection), [cluster, selection]);
+  const transfersKey = useMemo(() => snapshotTransfersKey(cluster, selection), [cluster, selection]);
   return useMemo(() => {
-    const notes = sent === '' ? NONE : placeSnapshotNotes(sent, arrangement);
+    const notes = transfersKey === '' ? NONE : placeSnapshotNotes(transfersKey, arrangement);
     if (notes.length === 0) return { snapshots: NONE, arrangement };
     return {
       snapshots: notes,
       arrangement: { ...arrangement, texts: [...arrangement.texts, ...notes.map(({ box }) => box)] },
     };
-  }, [sent, arrangement]);
+  }, [transfersKey, arrangement]);
 }
 
 const NONE: readonly SnapshotNote[] = [];
@@ -60,10 +60,10 @@ interface NoteProps extends Pick<SnapshotChunksProps, 'arrived'> {
 
 /** Draws a transfer's title, its chunks, and the log entries that will be sent after it. */
 const Snapshot = memo(function Snapshot({ note, part, arrived, term, unknown }: NoteProps) {
-  const { box, last, totalChunks, isBrief } = note;
+  const { box, last: lastIncludedIndex, totalChunks, isBrief } = note;
   const { then, laterEntries } = isBrief ? NO_LATER_ENTRIES : snapshotNoteRow(note);
   const { height } = NOTE_CHUNK_BOX;
-  const base = height - 4;
+  const baselineY = height - 4;
   return (
     <g
       className={styles.snapshot}
@@ -73,19 +73,25 @@ const Snapshot = memo(function Snapshot({ note, part, arrived, term, unknown }: 
       transform={`translate(${box.left} ${box.top})`}
     >
       <text className={styles.title} y={NOTE_TITLE_FONT_SIZE * 0.95} fontSize={NOTE_TITLE_FONT_SIZE}>
-        {isBrief ? stageText.part(part, totalChunks) : stageText.snapshot(last, part, totalChunks)}
+        {isBrief ? stageText.part(part, totalChunks) : stageText.snapshot(lastIncludedIndex, part, totalChunks)}
       </text>
       <g transform="translate(0 25)">
         <SnapshotChunks arrived={arrived} totalChunks={totalChunks} />
         {laterEntries.length > 0 && (
-          <text className={styles.then} x={then} y={base} fontSize={NOTE_ENTRY_FONT_SIZE}>
+          <text className={styles.then} x={then} y={baselineY} fontSize={NOTE_ENTRY_FONT_SIZE}>
             {stageText.then}
           </text>
         )}
         {laterEntries.map(({ x, width, text }) => (
           <g key={text} transform={`translate(${x} 0)`}>
             <rect className={styles.entry} width={width} height={height} rx="3" />
-            <text className={styles.index} x={width / 2} y={base} fontSize={NOTE_ENTRY_FONT_SIZE} textAnchor="middle">
+            <text
+              className={styles.index}
+              x={width / 2}
+              y={baselineY}
+              fontSize={NOTE_ENTRY_FONT_SIZE}
+              textAnchor="middle"
+            >
               {text}
             </text>
           </g>

@@ -36,31 +36,37 @@ const selectCandidates = ({ servers, network }: State): string =>
 const MAX_MESSAGES = 300;
 const NONE: readonly TimelineMessage[] = [];
 
-/** Returns the ignored requests of each candidate's current election, which began when its timer was last set. */
+/**
+ * Returns the ignored requests of each candidate's current election, which began when its timer was last set.
+ * `live.timers` holds two numbers per server, starting with S1, and the first is that time.
+ */
 export function useUnansweredRequests(): readonly TimelineMessage[] {
   const candidates = useStore(selectCandidates);
-  const when = useStore(({ playing, speed, clock }) => (candidates === '' || (playing && speed > 1) ? -1 : clock));
+  const queryTime = useStore(({ playing, speed, clock }) => (candidates === '' || (playing && speed > 1) ? -1 : clock));
   const { epoch } = useStoreFields('epoch');
   const [requests, setRequests] = useState(NONE);
 
   useEffect(() => {
-    let current = true;
-    const since = new Map(
+    let isCurrent = true;
+    const electionStarts = new Map(
       candidates.split(' ').map((id) => [Number(id), live.timers[2 * (Number(id) - 1)] ?? Number.NaN]),
     );
-    const from = Math.min(...since.values());
-    if (when >= 0 && Number.isFinite(from))
-      void actions.fetchTimeline(from, when, MAX_MESSAGES).then((timeline) => {
-        const isOpen = ({ ignored, from, sentAt, endAt }: TimelineMessage) =>
-          ignored === true && sentAt >= (since.get(from) ?? Infinity) && endAt <= when;
-        const open = timeline.messages.filter(isOpen);
-        if (current) setRequests((before) => (idsOf(before) === idsOf(open) ? before : open));
+    const from = Math.min(...electionStarts.values());
+    if (queryTime >= 0 && Number.isFinite(from))
+      void actions.fetchTimeline(from, queryTime, MAX_MESSAGES).then((timeline) => {
+        const isIgnoredInThisElection = ({ ignored, from, sentAt, endAt }: TimelineMessage) =>
+          ignored === true && sentAt >= (electionStarts.get(from) ?? Infinity) && endAt <= queryTime;
+        const ignoredRequests = timeline.messages.filter(isIgnoredInThisElection);
+        if (isCurrent)
+          setRequests((previousRequests) =>
+            idsOf(previousRequests) === idsOf(ignoredRequests) ? previousRequests : ignoredRequests,
+          );
       });
     return () => {
-      current = false;
+      isCurrent = false;
     };
-  }, [candidates, when, epoch]);
-  return when >= 0 ? requests : NONE;
+  }, [candidates, queryTime, epoch]);
+  return queryTime >= 0 ? requests : NONE;
 }
 
 const idsOf = (requests: readonly TimelineMessage[]): string => requests.map(({ id }) => id).join();
@@ -106,13 +112,13 @@ export function placeUnanswered(requests: readonly TimelineMessage[], arrangemen
       : [];
   });
   const label = notes.map(({ dot }) => placeLabel(dot, notes, arrangement)).find((place) => place !== null) ?? null;
-  const taken = notes.map(({ dot: { x, y } }) => ({
+  const dotBoxes = notes.map(({ dot: { x, y } }) => ({
     left: x - DOT_RADIUS,
     right: x + DOT_RADIUS,
     top: y - DOT_RADIUS,
     bottom: y + DOT_RADIUS,
   }));
-  const texts = [...arrangement.texts, ...taken, ...(label ? [label.box] : [])];
+  const texts = [...arrangement.texts, ...dotBoxes, ...(label ? [label.box] : [])];
   return { notes, label, arrangement: { ...arrangement, texts } };
 }
 const NO_NOTES: readonly UnansweredNote[] = [];
@@ -120,8 +126,8 @@ const NO_NOTES: readonly UnansweredNote[] = [];
 function placeLabel({ x, y }: Point, notes: readonly UnansweredNote[], arrangement: Arrangement): NoReplyLabel | null {
   const { compact, frame, positions, ring, texts, links } = arrangement;
   if (compact || ring.mode !== 'ring') return null;
-  const half = textWidth(stageText.noAnswer, FONT_SIZE, true) / 2;
-  const offset = half + DOT_RADIUS + 6;
+  const halfWidth = textWidth(stageText.noAnswer, FONT_SIZE, true) / 2;
+  const offset = halfWidth + DOT_RADIUS + 6;
   const places = [
     { x, y: y - DOT_RADIUS - 7 },
     { x: x - offset, y: y + 4.5 },
@@ -131,7 +137,7 @@ function placeLabel({ x, y }: Point, notes: readonly UnansweredNote[], arrangeme
     { x: x + offset, y: y - DOT_RADIUS },
   ];
   for (const at of places) {
-    const box = { left: at.x - half, right: at.x + half, top: at.y - FONT_SIZE, bottom: at.y + 3 };
+    const box = { left: at.x - halfWidth, right: at.x + halfWidth, top: at.y - FONT_SIZE, bottom: at.y + 3 };
     const isFree =
       boxContains(frame, box) &&
       texts.every((text) => !boxesOverlap(text, box)) &&

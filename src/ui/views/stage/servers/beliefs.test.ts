@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import type { BranchComparisonResult, ServerKnowledge } from '../../../store/index.ts';
 import { beliefsOf, firstDifferencesOf } from './beliefs.ts';
 
-const heard = { event: 12, at: 1_276_000, term: 3, lastIndex: 5 };
+const lastContact = { event: 12, at: 1_276_000, term: 3, lastIndex: 5 };
 const knowledge: ServerKnowledge = {
   server: 3,
   others: [
-    { ...heard, server: 1, role: 'leader' },
-    { ...heard, server: 2, event: -1, role: 'unknown' },
-    { ...heard, server: 4, role: 'candidate', term: 4 },
+    { ...lastContact, server: 1, role: 'leader' },
+    { ...lastContact, server: 2, event: -1, role: 'unknown' },
+    { ...lastContact, server: 4, role: 'candidate', term: 4 },
   ],
 };
 

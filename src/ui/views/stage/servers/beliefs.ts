@@ -12,24 +12,25 @@ export interface ServerBelief {
   readonly line: readonly string[];
 }
 
-const NEVER = -1;
+const NO_EVENT = -1;
 const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
 export function beliefsOf(knowledge: ServerKnowledge, now: number): ReadonlyMap<number, ServerBelief> {
   return new Map(
-    knowledge.others.map((heard) => {
-      const believed = capitalize(plainText(believedText(heard)));
-      if (heard.event === NEVER) return [heard.server, { role: [believed, stageText.unknownRole], line: [] }];
-      const ago = formatSpan(Math.max(0, now - heard.at));
+    knowledge.others.map((lastContact) => {
+      const beliefText = capitalize(plainText(believedText(lastContact)));
+      if (lastContact.event === NO_EVENT)
+        return [lastContact.server, { role: [beliefText, stageText.unknownRole], line: [] }];
+      const elapsedText = formatSpan(Math.max(0, now - lastContact.at));
       return [
-        heard.server,
+        lastContact.server,
         {
           role: [
-            stageText.accordingTo(believed, knowledge.server),
-            believed,
-            ...stageText.believedRole(heard.role, heard.term),
+            stageText.accordingTo(beliefText, knowledge.server),
+            beliefText,
+            ...stageText.believedRole(lastContact.role, lastContact.term),
           ],
-          line: stageText.heard(ago),
+          line: stageText.heard(elapsedText),
         },
       ];
     }),
@@ -39,7 +40,8 @@ export function beliefsOf(knowledge: ServerKnowledge, now: number): ReadonlyMap<
 /** Describes each server's first difference, which is its most significant one. */
 export function firstDifferencesOf(comparison: BranchComparisonResult): ReadonlyMap<number, string> {
   const lines = new Map<number, string>();
-  for (const { what, servers, b } of comparison.differences)
-    for (const server of servers) if (!lines.has(server)) lines.set(server, otherBranchText(comparison.b, what, b));
+  for (const { what, servers, b: otherBranchValue } of comparison.differences)
+    for (const server of servers)
+      if (!lines.has(server)) lines.set(server, otherBranchText(comparison.b, what, otherBranchValue));
   return lines;
 }

@@ -6,21 +6,21 @@ import { type StageCluster, roleLabel, serverStatusLines } from './status-lines.
 type Members = State['members'];
 
 /** Returns the test cluster with one server replaced and the given membership state. */
-const cluster = (changed: ServerState, members: Partial<Members> = {}): StageCluster => ({
+const cluster = (changedServer: ServerState, members: Partial<Members> = {}): StageCluster => ({
   ...scene,
   network: { ...scene.network, cuts: [] },
-  servers: sceneServers.map((server, id) => (id === changed.id ? changed : server)),
+  servers: sceneServers.map((server, id) => (id === changedServer.id ? changedServer : server)),
   members: { ...scene.members, ...members },
 });
-const labelsOf = (changed: ServerState, members?: Partial<Members>) => {
-  const all = cluster(changed, members);
-  const [line, more] = serverStatusLines(changed, all);
-  return [roleLabel(changed, all, 3), line[0], more[0]];
+const labelsOf = (changedServer: ServerState, members?: Partial<Members>) => {
+  const state = cluster(changedServer, members);
+  const [line, secondLine] = serverStatusLines(changedServer, state);
+  return [roleLabel(changedServer, state, 3), line[0], secondLine[0]];
 };
 
 test('labels a learner as a learner and a non-voter', () => {
-  const now = { voters: [1, 2, 3, 4], outgoing: [], learners: [5] };
-  expect(labelsOf(makeServer(5, { standing: 'learner' }), { now })).toEqual([
+  const configuration = { voters: [1, 2, 3, 4], outgoing: [], learners: [5] };
+  expect(labelsOf(makeServer(5, { standing: 'learner' }), { now: configuration })).toEqual([
     'Learner',
     'receives all entries',
     'not a voter',
@@ -28,15 +28,19 @@ test('labels a learner as a learner and a non-voter', () => {
 });
 
 test('shows a new server’s catch-up round, and a removed server’s usual status', () => {
-  const now = { voters: [1, 2, 3, 4], outgoing: [], learners: [] };
-  const wanted = [{ ...now, voters: [1, 2, 3, 4, 5] }];
+  const configuration = { voters: [1, 2, 3, 4], outgoing: [], learners: [] };
+  const wanted = [{ ...configuration, voters: [1, 2, 3, 4, 5] }];
   const catchUp = { servers: [5], round: 2, upTo: 7 };
   const change = { leader: 1, wanted, catchUp, waitsFor: 'MC-7' } as const;
   const nonMember = makeServer(5, { standing: 'none' });
-  expect(labelsOf(nonMember, { now, change })).toEqual(['New server', 'catching up, round 2', 'not a voter']);
-  expect(labelsOf(nonMember, { now })).toEqual(['Non-member', 'following S1', undefined]);
+  expect(labelsOf(nonMember, { now: configuration, change })).toEqual([
+    'New server',
+    'catching up, round 2',
+    'not a voter',
+  ]);
+  expect(labelsOf(nonMember, { now: configuration })).toEqual(['Non-member', 'following S1', undefined]);
   // The Candidate role takes priority over the Non-member label.
-  expect(labelsOf(makeServer(5, { standing: 'none', role: 'candidate' }), { now })).toEqual([
+  expect(labelsOf(makeServer(5, { standing: 'none', role: 'candidate' }), { now: configuration })).toEqual([
     'Candidate',
     'has 0 votes, needs 3',
     'non-member',
@@ -44,10 +48,10 @@ test('shows a new server’s catch-up round, and a removed server’s usual stat
 });
 
 test('shows which configurations each server is in during joint consensus', () => {
-  const now = { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] };
-  expect(labelsOf(makeServer(2, { standing: 'outgoing' }), { now })[1]).toBe('only in C_old');
-  expect(labelsOf(makeServer(3), { now })[1]).toBe('in C_old and C_new');
-  expect(labelsOf(makeServer(5), { now })[1]).toBe('only in C_new');
+  const configuration = { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] };
+  expect(labelsOf(makeServer(2, { standing: 'outgoing' }), { now: configuration })[1]).toBe('only in C_old');
+  expect(labelsOf(makeServer(3), { now: configuration })[1]).toBe('in C_old and C_new');
+  expect(labelsOf(makeServer(5), { now: configuration })[1]).toBe('only in C_new');
   const leader = makeServer(1, { role: 'leader', standing: 'outgoing', matchIndex: [0, 5, 5, 5, 5, 5] });
-  expect(labelsOf(leader, { now })).toEqual(['Leader', 'only in C_old, will step down', undefined]);
+  expect(labelsOf(leader, { now: configuration })).toEqual(['Leader', 'only in C_old, will step down', undefined]);
 });

@@ -29,13 +29,13 @@ export function membershipLabel({ id, role, standing }: ServerState, { members }
 
 /** Returns alternative texts for a server's membership status, longest first, or [] for an ordinary voter. */
 export function membershipLine({ id, role, standing }: ServerState, { members }: Membership): readonly string[] {
-  const { now, change } = members;
+  const { now: configuration, change } = members;
   if (change?.catchUp?.servers.includes(id)) return stageText.standing.catchesUp(change.catchUp.round);
   if (standing === 'learner') return stageText.standing.learns;
   if (standing === 'none') return role === 'follower' ? [] : [stageText.standing.none.toLowerCase()];
-  if (now.outgoing.length === 0) return [];
-  if (!now.outgoing.includes(id)) return stageText.standing.isNew;
-  if (now.voters.includes(id)) return stageText.standing.isBoth;
+  if (configuration.outgoing.length === 0) return [];
+  if (!configuration.outgoing.includes(id)) return stageText.standing.isNew;
+  if (configuration.voters.includes(id)) return stageText.standing.isBoth;
   return role === 'leader' ? stageText.standing.leaves : stageText.standing.isOld;
 }
 
@@ -49,13 +49,13 @@ export function quorumAt(cluster: Membership & Pick<State, 'unsafe' | 'size'>, i
 
 /** Returns a label for each server that the chosen membership change would affect. */
 export const plannedChangeLabels = (
-  planned: PlannedConfiguration,
-  wanted: PlannedConfiguration,
+  currentPlan: PlannedConfiguration,
+  draft: PlannedConfiguration,
   size: number,
 ): ReadonlyMap<number, string> =>
   new Map(
     range(1, size + 1).flatMap((id) => {
-      const kind = memberKindOf(wanted, id);
-      return kind === memberKindOf(planned, id) ? [] : [[id, stageText.standing.planned[kind]] as const];
+      const kind = memberKindOf(draft, id);
+      return kind === memberKindOf(currentPlan, id) ? [] : [[id, stageText.standing.planned[kind]] as const];
     }),
   );

@@ -11,17 +11,17 @@ export function readStatusLines({ reads, lease, clockRate }: ServerState, now: n
 }
 
 function readsLine({ count, waitsFor, readIndex }: NonNullable<ServerState['reads']>): Line {
-  const awaited = { commit: 'a commit', round: 'a majority', leader: 'readIndex', apply: `entry ${readIndex}` }[
+  const awaitedText = { commit: 'a commit', round: 'a majority', leader: 'readIndex', apply: `entry ${readIndex}` }[
     waitsFor
   ];
   const reads = count === 1 ? 'read needs' : `${count} reads need`;
-  return [`${reads} ${awaited}`, `${pluralize(count, 'read', 'reads')} waiting`, pluralize(count, 'read', 'reads')];
+  return [`${reads} ${awaitedText}`, `${pluralize(count, 'read', 'reads')} waiting`, pluralize(count, 'read', 'reads')];
 }
 
-function leaseLine(left: number): Line {
-  if (left === Infinity) return ['lease timer is frozen', 'lease frozen'];
-  const span = `${Math.ceil(left / 1000)} ms`;
-  return left > 0
+function leaseLine(timeLeft: number): Line {
+  if (timeLeft === Infinity) return ['lease timer is frozen', 'lease frozen'];
+  const span = `${Math.ceil(timeLeft / 1000)} ms`;
+  return timeLeft > 0
     ? [`lease expires in ${span}`, `lease: ${span} left`, `lease ${span}`]
     : ['lease expired', 'no lease'];
 }

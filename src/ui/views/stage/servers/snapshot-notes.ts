@@ -35,21 +35,23 @@ export function snapshotTransfersKey(cluster: Pick<StageCluster, 'servers' | 'ne
   const receivers = servers.slice(1).filter(({ id }) => servers.length - 1 <= MAX_SERVERS || id === selectedServer);
   return receivers
     .flatMap((server) => {
-      const sent = snapshotInFlightTo(server, cluster);
-      return sent ? [[sent.from, server.id, sent.last, sent.total, servers[sent.from]!.lastIndex].join(' ')] : [];
+      const transfer = snapshotInFlightTo(server, cluster);
+      return transfer
+        ? [[transfer.from, server.id, transfer.last, transfer.total, servers[transfer.from]!.lastIndex].join(' ')]
+        : [];
     })
     .join('\n');
 }
 
 const readSnapshot = (line: string): StageSnapshotTransfer => {
-  const [from, to, last, totalChunks, lastIndex] = line.split(' ').map(Number) as [
+  const [from, to, lastIncludedIndex, totalChunks, lastIndex] = line.split(' ').map(Number) as [
     number,
     number,
     number,
     number,
     number,
   ];
-  return { from, to, last, totalChunks, lastIndex };
+  return { from, to, last: lastIncludedIndex, totalChunks, lastIndex };
 };
 
 /** Places the transfers in a key from `snapshotTransfersKey`, omitting those that don't fit. */
@@ -64,15 +66,15 @@ export function placeSnapshotNotes(snapshots: string, arrangement: Arrangement):
     reach: ring.radius * TOKEN_CLEARANCE_RADII,
   };
   for (const snapshot of snapshots.split('\n').filter(Boolean).map(readSnapshot)) {
-    const ends = { a: positions[snapshot.from]!, b: positions[snapshot.to]! };
-    const taken = [...texts, ...notes.map(({ box }) => box)];
+    const endpoints = { a: positions[snapshot.from]!, b: positions[snapshot.to]! };
+    const occupiedBoxes = [...texts, ...notes.map(({ box }) => box)];
     for (const isBrief of [false, true]) {
       const box = placeLinkLabel({
         ...stage,
-        ...ends,
+        ...endpoints,
         width: widthOf(snapshot, isBrief),
         height: HEIGHT,
-        texts: taken,
+        texts: occupiedBoxes,
       });
       if (!box) continue;
       notes.push({ ...snapshot, box, isBrief });
@@ -91,8 +93,10 @@ export const MAX_DRAWN_CHUNKS = 8;
 const MAX_DRAWN_ENTRIES = 3;
 
 function widthOf(snapshot: StageSnapshotTransfer, isBrief: boolean): number {
-  const { last, totalChunks } = snapshot;
-  const title = isBrief ? stageText.part(totalChunks, totalChunks) : stageText.snapshot(last, totalChunks, totalChunks);
+  const { last: lastIncludedIndex, totalChunks } = snapshot;
+  const title = isBrief
+    ? stageText.part(totalChunks, totalChunks)
+    : stageText.snapshot(lastIncludedIndex, totalChunks, totalChunks);
   return Math.max(
     textWidth(title, NOTE_TITLE_FONT_SIZE, true),
     isBrief ? chunksWidth(totalChunks) : snapshotNoteRow(snapshot).width,
@@ -109,13 +113,13 @@ interface EntryBox {
 }
 
 /** Lays out the row below the title: the chunks, the word "then", and the entries after the snapshot. */
-export function snapshotNoteRow({ last, totalChunks, lastIndex }: StageSnapshotTransfer) {
+export function snapshotNoteRow({ last: lastIncludedIndex, totalChunks, lastIndex }: StageSnapshotTransfer) {
   const chunksEnd = chunksWidth(totalChunks);
-  const count = Math.max(0, lastIndex - last);
+  const count = Math.max(0, lastIndex - lastIncludedIndex);
   const texts =
     count > MAX_DRAWN_ENTRIES
-      ? [stageText.entries(last + 1, lastIndex)]
-      : Array.from({ length: count }, (_, i) => `${last + 1 + i}`);
+      ? [stageText.entries(lastIncludedIndex + 1, lastIndex)]
+      : Array.from({ length: count }, (_, i) => `${lastIncludedIndex + 1 + i}`);
   const then = chunksEnd + 9;
   let end = count === 0 ? chunksEnd : then + textWidth(stageText.then, NOTE_ENTRY_FONT_SIZE) + 7;
   const laterEntries = texts.map((text): EntryBox => {

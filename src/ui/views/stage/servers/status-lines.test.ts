@@ -7,12 +7,12 @@ const { network, logs } = scene;
 const cluster = (changes: Partial<StageCluster> = {}): StageCluster => ({ ...scene, ...changes });
 const withCuts = (cuts: StageCluster['network']['cuts']): StageCluster['network'] => ({ ...network, cuts });
 const line = (id: number, state: StageCluster = cluster()) => serverStatusLines(state.servers[id]!, state)[0][0];
-const connectedCluster = (...changed: ReturnType<typeof makeServer>[]) =>
+const connectedCluster = (...changedServers: ReturnType<typeof makeServer>[]) =>
   cluster({
     network: withCuts([]),
     servers: [
       sceneServers[0]!,
-      ...[1, 2, 3, 4, 5].map((id) => changed.find((server) => server.id === id) ?? makeServer(id)),
+      ...[1, 2, 3, 4, 5].map((id) => changedServers.find((server) => server.id === id) ?? makeServer(id)),
     ],
   });
 
@@ -29,11 +29,13 @@ test('each server in a partitioned cluster gets the right status line', () => {
 test('a leader shows its commitIndex, or the replication progress of its next entry', () => {
   const leader = { role: 'leader', matchIndex: [0, 5, 5, 5, 5, 5] } as const;
   expect(line(1, connectedCluster(makeServer(1, leader)))).toBe('commitIndex 5');
-  const ahead = makeServer(1, { ...leader, lastIndex: 6 });
-  const [second, third] = [makeServer(2, { lastIndex: 6 }), makeServer(3, { lastIndex: 6 })];
-  expect(line(1, connectedCluster(ahead, second))).toBe('entry 6: 2 of 3 replicas');
-  const more = { ...logs, rows: logs.rows.with(3, logs.rows[2]!) };
-  expect(line(1, { ...connectedCluster(ahead, second, third), logs: more })).toBe('needs replies for entry 6');
+  const leaderWithNewEntry = makeServer(1, { ...leader, lastIndex: 6 });
+  const [s2, s3] = [makeServer(2, { lastIndex: 6 }), makeServer(3, { lastIndex: 6 })];
+  expect(line(1, connectedCluster(leaderWithNewEntry, s2))).toBe('entry 6: 2 of 3 replicas');
+  const logsWithThirdCopy = { ...logs, rows: logs.rows.with(3, logs.rows[2]!) };
+  expect(line(1, { ...connectedCluster(leaderWithNewEntry, s2, s3), logs: logsWithThirdCopy })).toBe(
+    'needs replies for entry 6',
+  );
 });
 
 test('a leader with an uncommitted entry from an earlier term needs an entry from its own term', () => {
@@ -49,8 +51,8 @@ test('a leader that can send to a majority but not receive from one cannot commi
 });
 
 test('a leader cannot commit while a majority is down', () => {
-  const down = [2, 3, 4].map((id) => makeServer(id, { status: 'down' }));
-  expect(line(1, connectedCluster(makeServer(1, { role: 'leader' }), ...down))).toBe('no new commits');
+  const downServers = [2, 3, 4].map((id) => makeServer(id, { status: 'down' }));
+  expect(line(1, connectedCluster(makeServer(1, { role: 'leader' }), ...downServers))).toBe('no new commits');
 });
 
 test('a leader with a majority can still commit while the minority side has a higher term', () => {
@@ -87,18 +89,21 @@ describe('protocol extensions', () => {
   });
 
   test('a leader with CheckQuorum shows its reply count, after any replication progress', () => {
-    const counting = connectedCluster(makeServer(1, leader));
-    expect(lines(1, counting, { heard: 4, lines: 2 })).toEqual(['heard from 4 of 5', 'recently, needs 3']);
-    expect(lines(1, counting, { heard: 4 })).toEqual(['4 of 5 active, needs 3', '']);
-    const writing = connectedCluster(makeServer(1, { ...leader, lastIndex: 6 }));
-    expect(lines(1, writing, { heard: 4, lines: 2 })).toEqual(['entry 6: 1 of 3 replicas', '4 of 5 active, needs 3']);
+    const checkQuorumCluster = connectedCluster(makeServer(1, leader));
+    expect(lines(1, checkQuorumCluster, { heard: 4, lines: 2 })).toEqual(['heard from 4 of 5', 'recently, needs 3']);
+    expect(lines(1, checkQuorumCluster, { heard: 4 })).toEqual(['4 of 5 active, needs 3', '']);
+    const replicatingCluster = connectedCluster(makeServer(1, { ...leader, lastIndex: 6 }));
+    expect(lines(1, replicatingCluster, { heard: 4, lines: 2 })).toEqual([
+      'entry 6: 1 of 3 replicas',
+      '4 of 5 active, needs 3',
+    ]);
   });
 
   test('a count that has just restarted does not look like a lost majority, unless the majority is lost', () => {
-    const healthy = connectedCluster(makeServer(1, leader));
-    expect(lines(1, healthy, { heard: 1 })).toEqual(['quorum check: 1 of 5 so far', '']);
-    expect(lines(1, healthy, { heard: 2, lines: 2 })).toEqual(['checking its quorum', '2 of 5 so far']);
-    const inboundCut = { ...healthy, network: withCuts([2, 3, 4, 5].map((id) => [id, 1])) };
+    const healthyCluster = connectedCluster(makeServer(1, leader));
+    expect(lines(1, healthyCluster, { heard: 1 })).toEqual(['quorum check: 1 of 5 so far', '']);
+    expect(lines(1, healthyCluster, { heard: 2, lines: 2 })).toEqual(['checking its quorum', '2 of 5 so far']);
+    const inboundCut = { ...healthyCluster, network: withCuts([2, 3, 4, 5].map((id) => [id, 1])) };
     expect(lines(1, inboundCut, { heard: 1 })).toEqual(['1 of 5 active, needs 3', '']);
   });
 
@@ -119,26 +124,28 @@ describe('protocol extensions', () => {
 
   test('a follower shows its incoming snapshot, or its log if the link’s label already shows the snapshot', () => {
     const sending = [{ to: 2, last: 3, part: 2, of: 4, size: 10 }];
-    const lagging = { lastIndex: 1, receiving: { last: 3, size: 10 } };
-    const sent = connectedCluster(makeServer(1, { ...leader, sending }), makeServer(2, lagging));
-    expect(line(2, sent)).toBe('receiving chunk 2 of 4');
-    expect(lines(2, sent, { lines: 2 })[0]).toBe('receiving snapshot 1–3');
-    expect(lines(2, sent, { note: { isBrief: true } })[0]).toBe('receiving snapshot 1–3');
-    expect(lines(2, sent, { note: { isBrief: false } })[0]).toBe('log ends at index 1');
-    expect(snapshotInFlightTo(sent.servers[2]!, sent)).toMatchObject({ arrived: 1, total: 4 });
-    expect(snapshotInFlightTo(sent.servers[3]!, sent)).toBeUndefined();
+    const laggingFollower = { lastIndex: 1, receiving: { last: 3, size: 10 } };
+    const transferCluster = connectedCluster(makeServer(1, { ...leader, sending }), makeServer(2, laggingFollower));
+    expect(line(2, transferCluster)).toBe('receiving chunk 2 of 4');
+    expect(lines(2, transferCluster, { lines: 2 })[0]).toBe('receiving snapshot 1–3');
+    expect(lines(2, transferCluster, { note: { isBrief: true } })[0]).toBe('receiving snapshot 1–3');
+    expect(lines(2, transferCluster, { note: { isBrief: false } })[0]).toBe('log ends at index 1');
+    expect(snapshotInFlightTo(transferCluster.servers[2]!, transferCluster)).toMatchObject({ arrived: 1, total: 4 });
+    expect(snapshotInFlightTo(transferCluster.servers[3]!, transferCluster)).toBeUndefined();
   });
 });
 
 test('half of the servers can elect a leader if the majority rule is broken', () => {
-  const four = sceneServers.slice(0, 5).map((server): ServerState => ({ ...server, role: 'follower' }));
+  const fourServers = sceneServers.slice(0, 5).map((server): ServerState => ({ ...server, role: 'follower' }));
   const crossCuts = [1, 2].flatMap((a) => [3, 4].map((b) => [a, b] as const));
-  const halves = cluster({ servers: four, size: 4, network: withCuts(crossCuts) });
-  expect(partitionSideLine([3, 4], halves)).toBe('cannot elect a leader');
-  expect(partitionSideLine([3, 4], { ...halves, unsafe: ['halfIsEnough'] })).toBe('can elect a leader and commit');
+  const evenlySplitCluster = cluster({ servers: fourServers, size: 4, network: withCuts(crossCuts) });
+  expect(partitionSideLine([3, 4], evenlySplitCluster)).toBe('cannot elect a leader');
+  expect(partitionSideLine([3, 4], { ...evenlySplitCluster, unsafe: ['halfIsEnough'] })).toBe(
+    'can elect a leader and commit',
+  );
   const withCandidate = {
-    ...halves,
-    servers: four.with(3, makeServer(3, { role: 'candidate', votes: [0, 0, 0, 1, 0] })),
+    ...evenlySplitCluster,
+    servers: fourServers.with(3, makeServer(3, { role: 'candidate', votes: [0, 0, 0, 1, 0] })),
   };
   expect(line(3, withCandidate)).toBe('has 1 vote, needs 3');
   expect(line(3, { ...withCandidate, unsafe: ['halfIsEnough'] })).toBe('has 1 vote, needs 2');
@@ -146,14 +153,14 @@ test('half of the servers can elect a leader if the majority rule is broken', ()
 
 describe('a side of a partition uses the configurations of its own servers', () => {
   const configuration = (...voters: number[]) => ({ voters, outgoing: [], learners: [] });
-  const all = configuration(1, 2, 3, 4, 5);
+  const fullConfiguration = configuration(1, 2, 3, 4, 5);
   /** S1 and S2 use a smaller configuration than the other side. */
   const members = {
     ...scene.members,
-    now: all,
+    now: fullConfiguration,
     configurationByServer: [-1, 1, 1, 0, 0, 0],
     known: [
-      { index: 0, configuration: all },
+      { index: 0, configuration: fullConfiguration },
       { index: 5, configuration: configuration(1, 2) },
     ],
   };
@@ -170,12 +177,12 @@ describe('a side of a partition uses the configurations of its own servers', () 
 test('each side of a partition shows whether it can elect a leader and commit', () => {
   expect(partitionSideLine([1, 2], cluster())).toBe('S1 is still a leader but cannot commit new entries');
   expect(partitionSideLine([3, 4, 5], cluster())).toBe('can elect a leader and commit');
-  const crashed = cluster({
+  const withCrashedServer = cluster({
     servers: sceneServers.map((server, id) => (id === 3 ? makeServer(3, { status: 'down' }) : server)),
   });
-  expect(partitionSideLine([3, 4, 5], crashed)).toBe('needs 1 more running server');
-  const split = [...cluster().network.cuts, [3, 4], [4, 5], [5, 3]] as const;
-  expect(partitionSideLine([3, 4, 5], cluster({ network: withCuts(split) }))).toBe('cannot elect a leader');
+  expect(partitionSideLine([3, 4, 5], withCrashedServer)).toBe('needs 1 more running server');
+  const cutsWithinSide = [...cluster().network.cuts, [3, 4], [4, 5], [5, 3]] as const;
+  expect(partitionSideLine([3, 4, 5], cluster({ network: withCuts(cutsWithinSide) }))).toBe('cannot elect a leader');
   const withLeader = cluster({
     servers: sceneServers.map((server, id) => (id === 4 ? makeServer(4, { role: 'leader', currentTerm: 4 }) : server)),
   });

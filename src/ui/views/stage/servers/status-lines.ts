@@ -50,14 +50,14 @@ export function serverStatusLines(
   cluster: StageCluster,
   context: ServerStatusContext = {},
 ): readonly [Line, Line] {
-  const [line, more] = roleLines(server, cluster, context);
-  const [first, second] = readStatusLines(server, context.now ?? 0);
-  if (!first) return [line, more];
+  const [line, secondLine] = roleLines(server, cluster, context);
+  const [firstReadLine, secondReadLine] = readStatusLines(server, context.now ?? 0);
+  if (!firstReadLine) return [line, secondLine];
   const isBusy = server.status !== 'up' || server.votes.length > 0;
-  if (isBusy) return [line, first];
+  if (isBusy) return [line, firstReadLine];
   // The read status takes one line, so get the one-line form of the role's status.
-  const [short] = roleLines(server, cluster, { ...context, lines: 1 });
-  return second || context.lines !== 2 ? [first, second ?? []] : [short, first];
+  const [shortRoleLine] = roleLines(server, cluster, { ...context, lines: 1 });
+  return secondReadLine || context.lines !== 2 ? [firstReadLine, secondReadLine ?? []] : [shortRoleLine, firstReadLine];
 }
 
 function roleLines(server: ServerState, cluster: StageCluster, context: ServerStatusContext): readonly [Line, Line] {
@@ -72,9 +72,9 @@ function roleLines(server: ServerState, cluster: StageCluster, context: ServerSt
   const { ignores = [], heard } = context;
   if (role === 'follower') {
     const line = followerLine(server, cluster, context);
-    const more = ignores.length > 0 ? stageText.ignores(ignores) : logStart;
-    if (standing.length === 0) return [line, more];
-    return [standing, tokenStyleOf(server) ? stageText.standing.notVoting : more];
+    const secondLine = ignores.length > 0 ? stageText.ignores(ignores) : logStart;
+    if (standing.length === 0) return [line, secondLine];
+    return [standing, tokenStyleOf(server) ? stageText.standing.notVoting : secondLine];
   }
   const { transferee = 0 } = server;
   if (heard === undefined) {
@@ -85,10 +85,10 @@ function roleLines(server: ServerState, cluster: StageCluster, context: ServerSt
   }
   // Each check restarts the count (CQ-2), so a low count is no problem if a majority can still reply.
   const isStillCounting = heard < needed && whyLeaderIsIsolated(cluster, server) === '';
-  const counted = isStillCounting ? stageText.newCount(heard, total) : stageText.quorumCount(heard, total, needed);
-  if (transferee !== 0) return [stageText.transferring(transferee), counted];
-  if (isCommitting(server, cluster)) return [leaderLine(server, cluster), counted];
-  if (context.lines !== 2) return [counted, []];
+  const countLine = isStillCounting ? stageText.newCount(heard, total) : stageText.quorumCount(heard, total, needed);
+  if (transferee !== 0) return [stageText.transferring(transferee), countLine];
+  if (isCommitting(server, cluster)) return [leaderLine(server, cluster), countLine];
+  if (context.lines !== 2) return [countLine, []];
   return isStillCounting ? stageText.newCountLines(heard, total) : stageText.quorumCountLines(heard, total, needed);
 }
 
@@ -96,8 +96,8 @@ function roleLines(server: ServerState, cluster: StageCluster, context: ServerSt
 function votesLine(server: ServerState, cluster: StageCluster): Line {
   const { configuration, agreed } = pendingElection(cluster, server);
   if (configuration.outgoing.length === 0) return stageText.votes(agreed.length, quorumAt(cluster, server.id).needed);
-  const [before, after] = quorumRows(configuration, agreed).map((row) => row.agreed.length);
-  return stageText.votesOfBoth(before!, after!);
+  const [oldVotes, newVotes] = quorumRows(configuration, agreed).map((row) => row.agreed.length);
+  return stageText.votesOfBoth(oldVotes!, newVotes!);
 }
 
 const isJoint = ({ members }: StageCluster): boolean => members.now.outgoing.length > 0;
@@ -130,11 +130,11 @@ function leaderLine(server: ServerState, cluster: StageCluster): Line {
 export function snapshotInFlightTo(server: ServerState, cluster: Pick<StageCluster, 'servers' | 'network'>) {
   const { id, currentTerm, receiving, snapshotIndex } = server;
   const leader = cluster.servers.find((other) => other?.sending && other.currentTerm >= currentTerm);
-  const sent = leader?.sending?.find(({ to }) => to === id);
-  if (!leader || !sent || server.status === 'down' || isCut(cluster, leader.id, id)) return undefined;
-  const { last, part, of: total, size } = sent;
-  const received = receiving?.last === last ? Math.ceil(receiving.size / size) : 0;
-  return { from: leader.id, last, part, total, arrived: snapshotIndex >= last ? total : received };
+  const transfer = leader?.sending?.find(({ to }) => to === id);
+  if (!leader || !transfer || server.status === 'down' || isCut(cluster, leader.id, id)) return undefined;
+  const { last, part, of: total, size } = transfer;
+  const receivedChunks = receiving?.last === last ? Math.ceil(receiving.size / size) : 0;
+  return { from: leader.id, last, part, total, arrived: snapshotIndex >= last ? total : receivedChunks };
 }
 
 function followerLine(server: ServerState, cluster: StageCluster, { note, lines }: ServerStatusContext): Line {
@@ -147,12 +147,12 @@ function followerLine(server: ServerState, cluster: StageCluster, { note, lines 
     // The chunks are already drawn next to the link, or on the second line.
     return note || lines === 2 ? stageText.getsSnapshot(last) : stageText.getsChunk(part, total);
   }
-  const hears =
+  const hearsLeader =
     leader?.role === 'leader' &&
     leader.status === 'up' &&
     leader.currentTerm === currentTerm &&
     !isCut(cluster, leaderId, id);
-  if (hears) return stageText.following(leaderId);
+  if (hearsLeader) return stageText.following(leaderId);
   if (currentTerm < highestTerm(cluster)) return stageText.stillIn(currentTerm);
   if (leaderId !== 0) return stageText.lost(leaderId);
   return votedFor !== 0 && votedFor !== id ? stageText.votedFor(votedFor) : stageText.waitingForLeader;
@@ -172,24 +172,26 @@ function highestTerm({ servers }: StageCluster): number {
 
 /** Describes whether one side of a partition can elect a leader and commit. */
 export function partitionSideLine(side: readonly number[], cluster: StageCluster): string {
-  const running = side.map((id) => cluster.servers[id]!).filter(({ status }) => status === 'up');
-  const leader = running.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm)[0];
+  const runningServers = side.map((id) => cluster.servers[id]!).filter(({ status }) => status === 'up');
+  const leader = runningServers
+    .filter(({ role }) => role === 'leader')
+    .sort((a, b) => b.currentTerm - a.currentTerm)[0];
   // Each server uses its own configuration, which may differ from the newest leader's.
   if (leader && whyLeaderIsIsolated(cluster, leader) === '') return stageText.side.leads(leader.id);
   if (shortfallOf(quorumStatusForCluster(cluster, side)) > 0) {
     if (leader) return stageText.side.stillLeads(leader.id);
-    return running.some((server) => canWin(cluster, server)) ? stageText.side.canElect : stageText.side.cannot;
+    return runningServers.some((server) => canWin(cluster, server)) ? stageText.side.canElect : stageText.side.cannot;
   }
   const runningQuorum = quorumStatusForCluster(
     cluster,
-    running.map(({ id }) => id),
+    runningServers.map(({ id }) => id),
   );
   const shortfall = shortfallOf(runningQuorum);
   if (shortfall > 0) return stageText.side.needs(shortfall);
   if (leader && !isOvertaken(leader, cluster)) return stageText.side.stillLeads(leader.id);
   const lacksQuorum = ({ id }: ServerState) =>
     shortfallOf(quorumStatusForServer(cluster, id, serverReachability(cluster, id).responding)) > 0;
-  if (running.every(lacksQuorum)) return stageText.side.cannot;
+  if (runningServers.every(lacksQuorum)) return stageText.side.cannot;
   return runningQuorum.agreed === runningQuorum.needed && side.length > 3
     ? stageText.side.canElectIfAll(runningQuorum.needed)
     : stageText.side.canElect;

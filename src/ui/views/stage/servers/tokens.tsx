@@ -39,12 +39,12 @@ interface TokenProps extends PlaceProps {
 /** Draws a server. The shape shows its role, and the bullet shows its term. */
 export const ServerToken = memo(function ServerToken(props: TokenProps) {
   const { id, x, y, radius: r, isWide, role, status, term, letter, look, unknown } = props;
-  const down = status === 'down';
+  const isDown = status === 'down';
   // Shrink the leader's crown slightly so that it fits inside the timer ring.
-  const size = role === 'leader' && isWide ? 0.92 : 1;
-  const wide = isElecting(role) && !down;
+  const outlineScale = role === 'leader' && isWide ? 0.92 : 1;
+  const isDiamond = isElecting(role) && !isDown;
   // Move the bullet down if it would cover the server's name, as a three-digit term would.
-  const low = wide || term > 99;
+  const lowersBullet = isDiamond || term > 99;
   return (
     <g
       className={styles.token}
@@ -58,10 +58,10 @@ export const ServerToken = memo(function ServerToken(props: TokenProps) {
       {/* A crashed server is always a circle, because it has no role. */}
       <path
         className={styles.outline}
-        d={outlinePath(down ? 'circle' : OUTLINE_OF_ROLE[role], r * size)}
-        {...(role === 'preCandidate' && !down && diamondDashes(5))}
+        d={outlinePath(isDown ? 'circle' : OUTLINE_OF_ROLE[role], r * outlineScale)}
+        {...(role === 'preCandidate' && !isDown && diamondDashes(5))}
       />
-      {down && (
+      {isDown && (
         <path
           className={styles.cross}
           d={`M${-0.95 * r},${-0.95 * r} ${0.95 * r},${0.95 * r}M${0.95 * r},${-0.95 * r} ${-0.95 * r},${0.95 * r}`}
@@ -73,7 +73,7 @@ export const ServerToken = memo(function ServerToken(props: TokenProps) {
       )}
       <text
         className={styles.id}
-        y={(role === 'leader' && !down ? 0.4 : 0.3) * r}
+        y={(role === 'leader' && !isDown ? 0.4 : 0.3) * r}
         fontSize={0.82 * r * (id > 9 ? 0.84 : 1)}
       >
         S{id}
@@ -81,8 +81,8 @@ export const ServerToken = memo(function ServerToken(props: TokenProps) {
       <TermBulletShape
         term={term}
         radius={Math.max(10, 0.36 * r)}
-        x={(wide ? 1.02 : 0.82) * r}
-        y={(low ? 1.02 : 0.82) * r}
+        x={(isDiamond ? 1.02 : 0.82) * r}
+        y={(lowersBullet ? 1.02 : 0.82) * r}
       />
       {letter !== '' && (
         <g transform={`translate(${-0.95 * r} ${-r})`}>
@@ -208,22 +208,25 @@ interface ShownRole {
  * Returns the role to draw for each server, indexed by id. It is exact while paused, and throttled during playback.
  */
 export function useThrottledRoles(servers: readonly ServerState[], playing: boolean): readonly GlyphRole[] {
-  const now = useMemo(() => servers.map((server) => server?.role ?? 'follower'), [servers]);
-  const [shown, setShown] = useState<readonly ShownRole[]>([]);
-  const isOutdated = playing && now.some((role, id) => shown[id]?.role !== role);
+  const currentRoles = useMemo(() => servers.map((server) => server?.role ?? 'follower'), [servers]);
+  const [shownRoles, setShownRoles] = useState<readonly ShownRole[]>([]);
+  const isOutdated = playing && currentRoles.some((role, id) => shownRoles[id]?.role !== role);
 
   useEffect(() => {
     if (!isOutdated) return;
-    const delays = now.flatMap((role, id) => {
-      const drawn = shown[id];
-      return drawn?.role === role ? [] : (drawn?.since ?? -Infinity) + MIN_ROLE_DURATION - performance.now();
+    const delays = currentRoles.flatMap((role, id) => {
+      const shownRole = shownRoles[id];
+      return shownRole?.role === role ? [] : (shownRole?.since ?? -Infinity) + MIN_ROLE_DURATION - performance.now();
     });
-    const settle = () => setShown((before) => merge(before, now, performance.now()));
+    const settle = () => setShownRoles((previousRoles) => merge(previousRoles, currentRoles, performance.now()));
     const timer = setTimeout(settle, Math.max(0, Math.min(...delays)));
     return () => clearTimeout(timer);
-  }, [isOutdated, now, shown]);
+  }, [isOutdated, currentRoles, shownRoles]);
 
-  return useMemo(() => (playing ? now.map((role, id) => shown[id]?.role ?? role) : now), [playing, now, shown]);
+  return useMemo(
+    () => (playing ? currentRoles.map((role, id) => shownRoles[id]?.role ?? role) : currentRoles),
+    [playing, currentRoles, shownRoles],
+  );
 }
 
 /** Returns the arrangement with wide timer rings for candidates, and for leaders that have a timer. */
@@ -233,28 +236,32 @@ export function useTimerRingLayout(
   roles: readonly GlyphRole[],
 ) {
   // A string, so that equal lists compare as equal.
-  const wide = useMemo(() => {
+  const wideServerIds = useMemo(() => {
     const isWide = ({ id, status, heard, transferee }: ServerState) =>
       status !== 'down' && (isElecting(roles[id]) || heard !== undefined || transferee !== undefined);
     return servers.flatMap((server) => (server && isWide(server) ? [server.id] : [])).join(' ');
   }, [servers, roles]);
   return useMemo(
-    () => (wide === '' ? arrangement : { ...arrangement, wide: wide.split(' ').map(Number) }),
-    [arrangement, wide],
+    () => (wideServerIds === '' ? arrangement : { ...arrangement, wide: wideServerIds.split(' ').map(Number) }),
+    [arrangement, wideServerIds],
   );
 }
 
-function merge(before: readonly ShownRole[], now: readonly GlyphRole[], realTime: number): readonly ShownRole[] {
-  return now.map((role, id) => {
-    const drawn = before[id];
-    return drawn && (drawn.role === role || realTime - drawn.since < MIN_ROLE_DURATION)
-      ? drawn
+function merge(
+  previousRoles: readonly ShownRole[],
+  currentRoles: readonly GlyphRole[],
+  realTime: number,
+): readonly ShownRole[] {
+  return currentRoles.map((role, id) => {
+    const shownRole = previousRoles[id];
+    return shownRole && (shownRole.role === role || realTime - shownRole.since < MIN_ROLE_DURATION)
+      ? shownRole
       : { role, since: realTime };
   });
 }
 
 /** Half the size of the disk write icon, in pixels. */
-const UNIT = 11;
+const ICON_HALF_SIZE = 11;
 
 /** Draws an icon for a pending disk write next to its server, on the side opposite the label. */
 export const DiskWrites = memo(function DiskWrites(props: {
@@ -265,12 +272,12 @@ export const DiskWrites = memo(function DiskWrites(props: {
   return props.servers.map(({ id, status, writesUnderWay }) => {
     const at = positions[id];
     if (!at || status === 'down' || writesUnderWay === 0) return null;
-    const reach = serverClearance(props.arrangement, id) + 0.1 * ring.radius + UNIT;
+    const reach = serverClearance(props.arrangement, id) + 0.1 * ring.radius + ICON_HALF_SIZE;
     const x = slots[id]?.anchor === 'end' ? at.x + reach : at.x - reach;
     return (
       <g key={id} className={styles.write} transform={`translate(${x} ${at.y})`}>
-        <circle r={UNIT * 1.5} />
-        <DiskWriteShape unit={UNIT} />
+        <circle r={ICON_HALF_SIZE * 1.5} />
+        <DiskWriteShape unit={ICON_HALF_SIZE} />
       </g>
     );
   });

@@ -18,10 +18,10 @@ export function useServerPerspective(): ServerPerspective {
   const { viewAs, comparedBranch, clock } = useStoreFields('viewAs', 'comparedBranch', 'clock');
   const beliefs = useWorkerQuery(fetchBeliefs, viewAs === 0 ? null : viewAs);
   const diffLabels = useWorkerQuery(fetchDiffLabels, comparedBranch === 0 ? null : comparedBranch);
-  const at = viewAs === 0 ? 0 : clock;
+  const beliefTime = viewAs === 0 ? 0 : clock;
   return useMemo(
-    () => ({ viewAs, beliefs: beliefs?.(at) ?? NO_BELIEFS, diffLabels: diffLabels ?? NO_DIFF_LABELS }),
-    [viewAs, beliefs, diffLabels, at],
+    () => ({ viewAs, beliefs: beliefs?.(beliefTime) ?? NO_BELIEFS, diffLabels: diffLabels ?? NO_DIFF_LABELS }),
+    [viewAs, beliefs, diffLabels, beliefTime],
   );
 }
 
