@@ -25,7 +25,7 @@ function sampleRun() {
   issueCommand(history, 'crash', { server: history.world.clients.all[0]!.leader || 1 });
   advance(history, 3_000_000);
   const hash = stateHash(history.end).toString(16).padStart(8, '0');
-  const shared = {
+  const sharedRun = {
     run: history.end.run,
     branches: null,
     moment: currentMoment(history),
@@ -33,23 +33,23 @@ function sampleRun() {
     look: {},
     title: 'A sample run',
   };
-  return { history, hash, shared };
+  return { history, hash, shared: sharedRun };
 }
 
 describe('run', () => {
   test('runs a built-in scenario by name or by link', async () => {
-    const named = await callCli('run', 'figure-8');
-    expect(named.code).toBe(0);
-    expect(named.out).toMatch(/Leaders: .*S1 in term 2.*S5 in term 3/);
-    expect(named.out).toContain('Leader Completeness violation at event');
-    expect(named.out).toContain('All expectations passed.');
-    expect(await callCli('run', '#figure-8?at=0.050.1')).toEqual(named);
-    expect(await callCli('run', 'https://example.org/raftarium/#figure-8')).toEqual(named);
+    const baseline = await callCli('run', 'figure-8');
+    expect(baseline.code).toBe(0);
+    expect(baseline.out).toMatch(/Leaders: .*S1 in term 2.*S5 in term 3/);
+    expect(baseline.out).toContain('Leader Completeness violation at event');
+    expect(baseline.out).toContain('All expectations passed.');
+    expect(await callCli('run', '#figure-8?at=0.050.1')).toEqual(baseline);
+    expect(await callCli('run', 'https://example.org/raftarium/#figure-8')).toEqual(baseline);
   });
 
   test('reaches the same state from a link, a trace and a run in JSON', async () => {
-    const { history, hash, shared } = sampleRun();
-    const link = await callCli('run', await writeRunLink(shared));
+    const { history, hash, shared: sharedRun } = sampleRun();
+    const link = await callCli('run', await writeRunLink(sharedRun));
     expect(link).toMatchObject({ code: 0, err: '' });
     expect(link.out).toContain(`State hash: ${hash}`);
     expect(link.out).toContain('A sample run');
@@ -60,31 +60,31 @@ describe('run', () => {
   });
 
   test('overrides the seed with --seed and extends the run with --until', async () => {
-    const [original, other] = [
+    const [original, reseeded] = [
       await callCli('run', '#cluster?seed=1'),
       await callCli('run', '#cluster?seed=1', '--seed', '2'),
     ];
-    expect(other.out).toContain('seed 2');
-    expect(other.out).not.toBe(original.out);
-    expect(await callCli('run', '#cluster?seed=2')).toEqual(other);
+    expect(reseeded.out).toContain('seed 2');
+    expect(reseeded.out).not.toBe(original.out);
+    expect(await callCli('run', '#cluster?seed=2')).toEqual(reseeded);
     expect((await callCli('run', '#cluster?seed=2', '--until', '0.5min')).out).toContain('in 30.000 s');
   });
 
   test('overrides the protocol options with a preset or a list of options', async () => {
-    const fresh = '#cluster?seed=1';
-    const named = await callCli('run', fresh, '--options', 'etcd');
-    expect(named.out).toContain('Options enabled at the start: etcd\n');
-    for (const last of ['configurationAtApply', 'membersAtApply', 'configurationAtApply,membersAtApply']) {
-      const all = `preVote,checkQuorum,stickiness,noop,fastBacktrack,${last}`;
-      expect(await callCli('run', fresh, '--options', all)).toEqual(named);
+    const newClusterLink = '#cluster?seed=1';
+    const baseline = await callCli('run', newClusterLink, '--options', 'etcd');
+    expect(baseline.out).toContain('Options enabled at the start: etcd\n');
+    for (const lastOptions of ['configurationAtApply', 'membersAtApply', 'configurationAtApply,membersAtApply']) {
+      const optionList = `preVote,checkQuorum,stickiness,noop,fastBacktrack,${lastOptions}`;
+      expect(await callCli('run', newClusterLink, '--options', optionList)).toEqual(baseline);
     }
-    expect((await callCli('run', fresh, '--options', 'preVote')).out).toContain(
+    expect((await callCli('run', newClusterLink, '--options', 'preVote')).out).toContain(
       'Options enabled at the start: PreVote\n',
     );
-    expect(await callCli('run', fresh, '--options', 'paper')).toEqual(await callCli('run', fresh));
-    const wrong = await callCli('run', fresh, '--options', 'prevote');
-    expect(wrong.code).toBe(2);
-    expect(wrong.err).toContain('Did you mean “preVote”?');
+    expect(await callCli('run', newClusterLink, '--options', 'paper')).toEqual(await callCli('run', newClusterLink));
+    const misspelledResult = await callCli('run', newClusterLink, '--options', 'prevote');
+    expect(misspelledResult.code).toBe(2);
+    expect(misspelledResult.err).toContain('Did you mean “preVote”?');
   });
 
   test('lists the servers that have a snapshot', async () => {
@@ -109,16 +109,16 @@ describe('run', () => {
     const path = files.path('out.ndjson');
     const { out } = await callCli('run', 'minority-partition', '--trace', path);
     const lines = readFileSync(path, 'utf8').trimEnd().split('\n');
-    const read = readTraceHeader(lines[0]!);
-    expect(read.ok && [...traceLines(playTrace(read.head))]).toEqual(lines);
+    const header = readTraceHeader(lines[0]!);
+    expect(header.ok && [...traceLines(playTrace(header.head))]).toEqual(lines);
     expect(out).toContain(`${lines.length} lines`);
   });
 
   test('prints a notice if the input was created with another simulator version', async () => {
-    const { shared } = sampleRun();
+    const { shared: sharedRun } = sampleRun();
     const { code, out } = await callCli(
       'run',
-      await writeRunLink({ ...shared, run: { ...shared.run, simulatorVersion: 99 } }),
+      await writeRunLink({ ...sharedRun, run: { ...sharedRun.run, simulatorVersion: 99 } }),
     );
     expect(code).toBe(0);
     expect(out).toContain('created with simulator version 99');
@@ -139,26 +139,26 @@ describe('check', () => {
   });
 
   test('reports a failed step or expectation with its line and column', async () => {
-    const good = files.file('good.json', scenario({ leader: 'S1' }));
-    const bad = files.file(
+    const passingFile = files.file('good.json', scenario({ leader: 'S1' }));
+    const failingFile = files.file(
       'bad.json',
       scenario({ leader: 'S2' }, [
         { do: 'crash', server: 'S1', expect: { role: { S2: 'follower', S1: 'leader' } } },
         { do: 'crash', server: 'S1' },
       ]),
     );
-    const { code, out, err } = await callCli('check', good, bad);
+    const { code, out, err } = await callCli('check', passingFile, failingFile);
     expect(code).toBe(1);
     expect(out).toMatch(/^ok .*good\.json/);
     expect(err).toMatch(/^FAILED .*bad\.json/);
-    const lines = readFileSync(bad, 'utf8').split('\n');
-    const place = (part: string) => {
-      const line = lines.findIndex((text) => text.includes(part));
-      return `${line + 1}:${lines[line]!.indexOf(part) + part.lastIndexOf('"', part.length - 2) + 1}`;
+    const lines = readFileSync(failingFile, 'utf8').split('\n');
+    const positionOf = (snippet: string) => {
+      const line = lines.findIndex((text) => text.includes(snippet));
+      return `${line + 1}:${lines[line]!.indexOf(snippet) + snippet.lastIndexOf('"', snippet.length - 2) + 1}`;
     };
-    expect(err).toContain(`bad.json:${place('"S1": "leader"')}: steps[1].expect.role.S1: Step 2:`);
+    expect(err).toContain(`bad.json:${positionOf('"S1": "leader"')}: steps[1].expect.role.S1: Step 2:`);
     expect(err).toMatch(/bad\.json:\d+:\d+: steps\[2\]: Step 3: S1 is down\. Restart it first\./);
-    expect(err).toContain(`bad.json:${place('"leader": "S2"')}: expect.leader: At the end: `);
+    expect(err).toContain(`bad.json:${positionOf('"leader": "S2"')}: expect.leader: At the end: `);
   });
 
   test('fails a scenario with an unexpected safety violation', async () => {
@@ -172,19 +172,24 @@ describe('check', () => {
 
   test('accepts a commit rule violation if the file expects stateMachineSafety to be violated', async () => {
     const text = SCENARIO_LIBRARY.find(({ name }) => name === 'figure-8')!.text;
-    const released = text.replaceAll('"commitRule", ', '').replaceAll('"commitRule"', '"stateMachineSafety"');
-    expect(await callCli('check', files.file('released.json', released))).toMatchObject({ code: 0, err: '' });
+    const textWithoutCommitRule = text
+      .replaceAll('"commitRule", ', '')
+      .replaceAll('"commitRule"', '"stateMachineSafety"');
+    expect(await callCli('check', files.file('released.json', textWithoutCommitRule))).toMatchObject({
+      code: 0,
+      err: '',
+    });
   });
 
   test('reports unreadable input with its location and the valid values, and still checks the other inputs', async () => {
-    const wrong = files.file(
+    const wrongFile = files.file(
       'wrong.json',
       scenario({}, [
         { do: 'crahs', server: 'S1' },
         { do: 'crash', server: 'S9' },
       ]),
     );
-    const { code, out, err } = await callCli('check', wrong, 'figure-7', files.path('none.json'));
+    const { code, out, err } = await callCli('check', wrongFile, 'figure-7', files.path('none.json'));
     expect(code).toBe(2);
     expect(out).toContain('ok figure-7');
     expect(err).toMatch(/wrong\.json:\d+:\d+: steps\[1\]\.do: .*crash/);
@@ -260,10 +265,10 @@ describe('invalid input', () => {
     [['swarm', '--unsafe', 'losesTail,forgetsVote'], 'the same part of the protocol'],
     [['rum'], 'run, check, swarm'],
     [['constructor'], 'run, check, swarm'],
-  ])('exits with code 2 for %j', async (args, part) => {
+  ])('exits with code 2 for %j', async (args, snippet) => {
     const { code, err } = await callCli(...args);
     expect(code).toBe(2);
-    expect(err).toContain(part);
+    expect(err).toContain(snippet);
   });
 
   test.each([

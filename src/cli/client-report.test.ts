@@ -8,7 +8,7 @@ afterAll(() => {
   files.remove();
 });
 
-const STALE = [
+const STALE_READ_STEPS = [
   { do: 'client', key: 'x', value: '1' },
   { do: 'deliverAll' },
   { do: 'clientRead', client: 'C2', target: 'S3', way: 'any' },
@@ -33,18 +33,18 @@ test('run reports on linearizability if clients retry, but not if they only writ
 });
 
 test('check reports a stale read, but fails only if the scenario expects linearizability', async () => {
-  const lenient = files.file('silent.json', scenario({ leader: 'S1' }, STALE));
-  expect(await callCli('check', lenient)).toMatchObject({
+  const lenientFile = files.file('silent.json', scenario({ leader: 'S1' }, STALE_READ_STEPS));
+  expect(await callCli('check', lenientFile)).toMatchObject({
     code: 0,
     out: expect.stringContaining(', not linearizable)'),
   });
-  expect((await callCli('run', lenient)).code).toBe(0);
-  const strict = files.file('strict.json', scenario({ linearizable: true }, STALE));
-  expect(await callCli('check', strict)).toMatchObject({
+  expect((await callCli('run', lenientFile)).code).toBe(0);
+  const strictFile = files.file('strict.json', scenario({ linearizable: true }, STALE_READ_STEPS));
+  expect(await callCli('check', strictFile)).toMatchObject({
     code: 1,
     err: expect.stringContaining('expect.linearizable'),
   });
-  expect((await callCli('check', lenient, '--expect', strict)).code).toBe(1);
+  expect((await callCli('check', lenientFile, '--expect', strictFile)).code).toBe(1);
 });
 
 test.each([
@@ -52,10 +52,10 @@ test.each([
   ['read-index', 4, 0],
 ])(
   '--history exports the client history of %s in a format that the history command reads',
-  async (name, lines, code) => {
+  async (name, lineCount, code) => {
     const path = files.path(`${name}.jsonl`);
-    expect((await callCli('run', name, '--history', path)).out).toContain(`History: ${path}, ${lines} operations`);
-    expect(readFileSync(path, 'utf8').trim().split('\n')).toHaveLength(lines);
+    expect((await callCli('run', name, '--history', path)).out).toContain(`History: ${path}, ${lineCount} operations`);
+    expect(readFileSync(path, 'utf8').trim().split('\n')).toHaveLength(lineCount);
     expect((await callCli('history', path)).code).toBe(code);
   },
 );

@@ -8,7 +8,7 @@ import type { World } from '../sim/index.ts';
 import { clientCommandText } from '../sim/state/state-machine.ts';
 import { timeText } from './summary.ts';
 
-const MAX_SHOWN = 10;
+const MAX_SHOWN_OPERATIONS = 10;
 
 export const VERDICT_LABELS: Readonly<Record<LinearizabilityVerdict['kind'], string>> = {
   linearizable: 'linearizable',
@@ -16,44 +16,55 @@ export const VERDICT_LABELS: Readonly<Record<LinearizabilityVerdict['kind'], str
   undecided: 'linearizability undecided',
 };
 
-interface Checked {
+interface CheckedHistory {
   readonly operations: readonly SimOperation[];
   readonly verdict: LinearizabilityVerdict;
 }
 
 /** Returns null if no client read or retried, because the five safety properties are then sufficient. */
-export function checkClients(world: World): Checked | null {
-  const { operations, recorded } = clientHistory(world);
-  if (!operations.some(({ way, retries }) => way !== null || retries > 0)) return null;
-  return { operations, verdict: checkHistory(recorded) };
+export function checkClients(world: World): CheckedHistory | null {
+  const { operations, recorded: recordedHistory } = clientHistory(world);
+  if (!operations.some(({ way: readMode, retries }) => readMode !== null || retries > 0)) return null;
+  return { operations, verdict: checkHistory(recordedHistory) };
 }
 
 export function clientLines(world: World): string[] {
-  const checked = checkClients(world);
-  if (checked === null) return [];
-  const { operations, verdict } = checked;
-  const reads = operations.filter(({ way }) => way !== null).length;
-  const unanswered = operations.filter(({ outcome }) => outcome !== 'done').length;
-  const size = `${pluralize(operations.length - reads, 'write', 'writes')}, ${pluralize(reads, 'read', 'reads')}, ${unanswered} without a result`;
-  const head = `Clients: ${VERDICT_LABELS[verdict.kind]} (${size})`;
-  if (verdict.kind !== 'notLinearizable') return [head];
+  const checkedHistory = checkClients(world);
+  if (checkedHistory === null) return [];
+  const { operations, verdict } = checkedHistory;
+  const readCount = operations.filter(({ way: readMode }) => readMode !== null).length;
+  const unansweredCount = operations.filter(({ outcome }) => outcome !== 'done').length;
+  const sizeText = `${pluralize(operations.length - readCount, 'write', 'writes')}, ${pluralize(readCount, 'read', 'reads')}, ${unansweredCount} without a result`;
+  const heading = `Clients: ${VERDICT_LABELS[verdict.kind]} (${sizeText})`;
+  if (verdict.kind !== 'notLinearizable') return [heading];
   const conflict = verdict.conflict.operations.flatMap((i) => operations[i] ?? []);
   const subject =
-    conflict.length > MAX_SHOWN
-      ? `these ${conflict.length} operations (only the last ${MAX_SHOWN} are shown)`
+    conflict.length > MAX_SHOWN_OPERATIONS
+      ? `these ${conflict.length} operations (only the last ${MAX_SHOWN_OPERATIONS} are shown)`
       : plural(conflict.length, 'this operation', 'these operations');
   return [
-    head,
+    heading,
     `  No sequential order explains ${subject}:`,
-    ...conflict.slice(-MAX_SHOWN).map((operation) => `  ${operationText(operation)}`),
+    ...conflict.slice(-MAX_SHOWN_OPERATIONS).map((operation) => `  ${operationText(operation)}`),
   ];
 }
 
 function operationText(operation: SimOperation): string {
-  const { client, command, way, invokedAt, returnedAt, asked, retries, result, remark } = operation;
-  const call = way === null ? `sends ${clientCommandText(command)}` : `reads ${command['key']} ${readModeOf(way).how}`;
+  const {
+    client,
+    command,
+    way: readMode,
+    invokedAt,
+    returnedAt,
+    asked: respondingServer,
+    retries,
+    result,
+    remark,
+  } = operation;
+  const call =
+    readMode === null ? `sends ${clientCommandText(command)}` : `reads ${command['key']} ${readModeOf(readMode).how}`;
   const retryText = retries === 0 ? '' : ` and retries ${retries === 1 ? 'once' : `${retries} times`}`;
   const value = remark === 'noValue' ? 'no value' : `“${result}”`;
   const response = command['op'] === 'set' ? 'confirms the write' : `returns ${value}`;
-  return `${timeText(invokedAt)} to ${timeText(returnedAt)}: C${client} ${call}${retryText}; S${asked} ${response}`;
+  return `${timeText(invokedAt)} to ${timeText(returnedAt)}: C${client} ${call}${retryText}; S${respondingServer} ${response}`;
 }

@@ -23,11 +23,11 @@ const MAX_BYTES = 500_000_000;
 /** An existing file takes precedence over a built-in scenario of the same name. Throws `UsageError`. */
 export async function readSource(name: string): Promise<CliInput> {
   const path = resolveUserPath(name);
-  const found = name === '' ? undefined : statUserPath(path);
-  if (found?.isDirectory() === false) return readFile(name, path, found);
+  const stats = name === '' ? undefined : statUserPath(path);
+  if (stats?.isDirectory() === false) return readFile(name, path, stats);
   const entry = findLibraryScenario(name);
   if (entry !== undefined) return readScenarioText(name, entry.text);
-  if (found !== undefined) throw new UsageError(`${name} is a directory. Specify a file instead.`);
+  if (stats !== undefined) throw new UsageError(`${name} is a directory. Specify a file instead.`);
   if (/[\\/.]|^$/.test(name) && !/[#?]/.test(name)) throw new UsageError(`File not found: “${name}”.`);
   return readLinkInput(name);
 }
@@ -54,10 +54,10 @@ export async function readTextFile(name: string): Promise<string> {
     return textOf(name, bytes.length, () => bytes);
   }
   const path = resolveUserPath(name);
-  const found = name === '' ? undefined : statUserPath(path);
-  if (found === undefined) throw new UsageError(`File not found: “${name}”.`);
-  if (found.isDirectory()) throw new UsageError(`${name} is a directory. Specify a file instead.`);
-  return textOf(name, found.size, () => readFileSync(path));
+  const stats = name === '' ? undefined : statUserPath(path);
+  if (stats === undefined) throw new UsageError(`File not found: “${name}”.`);
+  if (stats.isDirectory()) throw new UsageError(`${name} is a directory. Specify a file instead.`);
+  return textOf(name, stats.size, () => readFileSync(path));
 }
 
 function textOf(name: string, size: number, read: () => Uint8Array): string {
@@ -81,9 +81,9 @@ function readFile(name: string, path: string, { size }: Stats): CliInput {
 
 function readTraceText(name: string, text: string): CliInput {
   const [line = ''] = text.trimStart().split('\n', 1);
-  const read = readTraceHeader(line);
-  if (!read.ok) throw new UsageError(`${name}:1: ${read.problem}`);
-  return { kind: 'run', title: '', run: read.head.run, end: read.head.end };
+  const parsed = readTraceHeader(line);
+  if (!parsed.ok) throw new UsageError(`${name}:1: ${parsed.problem}`);
+  return { kind: 'run', title: '', run: parsed.head.run, end: parsed.head.end };
 }
 
 /** Parses a bare run in JSON, as failing tests print it. Returns null if the text does not look like a run. */

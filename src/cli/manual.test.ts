@@ -35,8 +35,8 @@ async function runInTerminal(line: string): Promise<{ exitCode: number; output: 
   return { exitCode, output: lines.join('\n') };
 }
 
-function outputPattern(shown: string): RegExp {
-  const literals = shown.split('...').map((part) => part.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
+function outputPattern(shownOutput: string): RegExp {
+  const literals = shownOutput.split('...').map((part) => part.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
   return new RegExp(`^${literals.join('.*')}$`, 's');
 }
 

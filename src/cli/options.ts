@@ -32,15 +32,15 @@ export interface ParsedArguments {
   readonly flags: ReadonlySet<string>;
 }
 
-/** `known` options take a value and `knownFlags` take none. `terminal` receives the warnings about repeated options. */
+/** `knownOptions` take a value and `knownFlags` take none. `terminal` receives the warnings about repeated options. */
 export function readOptions(
   args: readonly string[],
-  known: readonly string[],
+  knownOptions: readonly string[],
   terminal: Terminal,
   knownFlags: readonly string[] = [],
 ): ParsedArguments {
   const options: ParseArgsConfig['options'] = Object.fromEntries(
-    known.map((name) => [name, { type: 'string', multiple: true }]),
+    knownOptions.map((name) => [name, { type: 'string', multiple: true }]),
   );
   const { values, positionals, tokens } = parseArgs({
     args: [...args],
@@ -49,13 +49,13 @@ export function readOptions(
     strict: false,
     tokens: true,
   });
-  for (const token of tokens) if (token.kind === 'option') requireKnown(token, known, knownFlags);
-  const merged = Object.entries(values)
-    .filter(([name]) => known.includes(name))
-    .map(([name, all]) => [name, mergeValues(name, all as string[], terminal)]);
+  for (const token of tokens) if (token.kind === 'option') requireKnown(token, knownOptions, knownFlags);
+  const mergedEntries = Object.entries(values)
+    .filter(([name]) => knownOptions.includes(name))
+    .map(([name, optionValues]) => [name, mergeValues(name, optionValues as string[], terminal)]);
   return {
     names: positionals,
-    values: Object.fromEntries(merged),
+    values: Object.fromEntries(mergedEntries),
     flags: new Set(knownFlags.filter((name) => name in values)),
   };
 }
@@ -66,15 +66,15 @@ const CHECK_OPTIONS: readonly string[] = ['can', 'cannot', 'rule', 'expect'];
 /** Combines the values of a repeated list option. For any other option, the last value wins, with a warning. */
 function mergeValues(name: string, values: readonly string[], terminal: Terminal): string {
   if (name === 'logs' && values.length > 1) return values.map((log) => (log.trim() === '' ? '-' : log)).join('\n');
-  const distinct = [...new Set(values)];
-  if (name === 'options' || name === 'unsafe') return distinct.join(',');
-  const last = values.at(-1)!;
-  if (distinct.length === 1) return last;
-  const quoted = distinct.map((value) => `“${value}”`);
-  const repeated = `--${name} takes one value, but was given ${formatList(quoted, 'and')}.`;
-  if (CHECK_OPTIONS.includes(name)) throw new UsageError(`${repeated} Run the command once for each value.`);
-  terminal.err(`Warning: ${repeated} Only the last value, “${last}”, is used.`);
-  return last;
+  const distinctValues = [...new Set(values)];
+  if (name === 'options' || name === 'unsafe') return distinctValues.join(',');
+  const lastValue = values.at(-1)!;
+  if (distinctValues.length === 1) return lastValue;
+  const quotedValues = distinctValues.map((value) => `“${value}”`);
+  const problem = `--${name} takes one value, but was given ${formatList(quotedValues, 'and')}.`;
+  if (CHECK_OPTIONS.includes(name)) throw new UsageError(`${problem} Run the command once for each value.`);
+  terminal.err(`Warning: ${problem} Only the last value, “${lastValue}”, is used.`);
+  return lastValue;
 }
 
 interface Option {
@@ -84,8 +84,12 @@ interface Option {
   readonly value?: string | undefined;
 }
 
-function requireKnown({ name, rawName, value }: Option, known: readonly string[], flags: readonly string[]): void {
-  const names = [...known, ...flags].map((word) => `--${word}`);
+function requireKnown(
+  { name, rawName, value }: Option,
+  knownOptions: readonly string[],
+  flags: readonly string[],
+): void {
+  const names = [...knownOptions, ...flags].map((word) => `--${word}`);
   if (!names.includes(rawName)) throw new UsageError(unknownNameMessage('Unknown option', rawName, names));
   if (flags.includes(name)) {
     if (value !== undefined) throw new UsageError(`${rawName} does not take a value.`);
@@ -113,10 +117,10 @@ export function readDuration(option: string, text: string): Micros {
 
 /** Parses a range such as `1-1000`, or a single number. */
 export function readRange(option: string, text: string, max: number): readonly [from: number, to: number] {
-  const [first = '', last = first, ...more] = text.split('-');
+  const [first = '', last = first, ...extraParts] = text.split('-');
   const from = readNumber(option, first, 0, max);
   const to = readNumber(option, last, 0, max);
-  if (more.length === 0 && from <= to) return [from, to];
+  if (extraParts.length === 0 && from <= to) return [from, to];
   throw new UsageError(`${option} must be an ascending range, such as 1-1000, not “${text}”.`);
 }
 

@@ -40,17 +40,20 @@ export interface PlayOverrides {
 /** How long a run continues after its last command if the input specifies no end. */
 const DEFAULT_EXTRA_TIME: Micros = 5_000_000;
 
-export function playInput(source: CliInput, { seed, on, until, task, onProgress }: PlayOverrides = {}): PlayedInput {
+export function playInput(
+  source: CliInput,
+  { seed, on: enabledOptions, until, task, onProgress }: PlayOverrides = {},
+): PlayedInput {
   const start = source.kind === 'scenario' ? source.scenario.start : source.run;
-  const switches = on && Object.fromEntries(OPTIONS.map(({ id }) => [id, on.includes(id)]));
+  const switches = enabledOptions && Object.fromEntries(OPTIONS.map(({ id }) => [id, enabledOptions.includes(id)]));
   const options = { ...start.options, ...switches };
   const run = { ...start, simulatorVersion: SIMULATOR_VERSION, seed: seed ?? start.seed, options };
-  const played =
+  const playResult =
     source.kind === 'scenario'
       ? playScenario({ ...source.scenario, start: run })
       : playRun(source, run, until, onProgress);
-  if (until !== undefined) playUntil(played.history, { events: Infinity, now: until }, onProgress);
-  const { failures, history } = played;
+  if (until !== undefined) playUntil(playResult.history, { events: Infinity, now: until }, onProgress);
+  const { failures, history } = playResult;
   const expectations = task ?? (source.kind === 'scenario' ? source.scenario : undefined);
   const expected = expectations === undefined ? [] : expectedBreaks(expectations);
   return {
@@ -99,7 +102,7 @@ function unexpectedViolations({ end }: History, expected: readonly unknown[]): S
   return violations
     .filter(
       ({ check }, i) =>
-        !expected.some((named) => isCoveredBy(check, named)) &&
+        !expected.some((expectedProperty) => isCoveredBy(check, expectedProperty)) &&
         violations.findIndex((other) => other.check === check) === i,
     )
     .map((violation) => ({

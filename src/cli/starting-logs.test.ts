@@ -76,8 +76,8 @@ describe('impossible starting logs', () => {
   const files = createTempFolder();
   afterAll(() => files.remove());
   const WARNING = 'Warning: Raft can’t produce these starting logs and terms. Term 2 would need two leaders';
-  const fileWith = (name: string, second: string) => {
-    const initial = { S1: { currentTerm: 2, log: '1 2' }, S2: { currentTerm: 2, log: second } };
+  const fileWith = (name: string, logOfS2: string) => {
+    const initial = { S1: { currentTerm: 2, log: '1 2' }, S2: { currentTerm: 2, log: logOfS2 } };
     const cluster = { servers: 3, clock: 'manual', initial };
     return files.file(name, JSON.stringify({ raftarium: 1, title: 'Logs', cluster, steps: [] }));
   };
@@ -85,10 +85,10 @@ describe('impossible starting logs', () => {
   test.each([['run'], ['check'], ['search', '--can', 'S1 win']])(
     '%s warns, with the same exit code',
     async (command, ...args) => {
-      const impossible = await callCli(command, fileWith('impossible.json', '2'), ...args);
-      expect(impossible).toMatchObject({ code: 0, out: expect.stringContaining(WARNING) });
-      const possible = await callCli(command, fileWith('possible.json', '1'), ...args);
-      expect(possible).toMatchObject({ code: 0, out: expect.not.stringContaining('Warning') });
+      const impossibleResult = await callCli(command, fileWith('impossible.json', '2'), ...args);
+      expect(impossibleResult).toMatchObject({ code: 0, out: expect.stringContaining(WARNING) });
+      const possibleResult = await callCli(command, fileWith('possible.json', '1'), ...args);
+      expect(possibleResult).toMatchObject({ code: 0, out: expect.not.stringContaining('Warning') });
     },
   );
 

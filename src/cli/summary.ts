@@ -43,12 +43,12 @@ function optionsOf(run: Run): string[] {
   const switches = optionValuesOf(run);
   const preset = presetOf(switches);
   // Presets don't cover the client options, so list those separately.
-  const others = OPTIONS.filter(
+  const optionsOutsidePreset = OPTIONS.filter(
     (option) => switches[option.id] && (preset === undefined || option.group === 'clients'),
   );
   const names = [
     ...(preset === undefined || preset.id === 'paper' ? [] : [preset.id]),
-    ...others.map(({ label }) => label),
+    ...optionsOutsidePreset.map(({ label }) => label),
   ];
   return names.length === 0 ? [] : [`Options enabled at the start: ${names.join(', ')}`];
 }
@@ -63,8 +63,10 @@ function configurationLines({ end }: History): string[] {
 
 function snapshotsOf({ end }: History): string[] {
   const compactedNodes = end.nodes.filter(({ server }) => server.persistent.log.base.index > 0);
-  const perServer = compactedNodes.map(({ id, server }) => `S${id} through index ${server.persistent.log.base.index}`);
-  return compactedNodes.length === 0 ? [] : [`Snapshots: ${perServer.join(', ')}`];
+  const serverTexts = compactedNodes.map(
+    ({ id, server }) => `S${id} through index ${server.persistent.log.base.index}`,
+  );
+  return compactedNodes.length === 0 ? [] : [`Snapshots: ${serverTexts.join(', ')}`];
 }
 
 /** Equal states have equal hashes, on every machine. */
@@ -74,9 +76,9 @@ export const stateHashText = ({ end }: History): string => stateHash(end).toStri
 export const timeText = (time: Micros): string => `${(time / SECOND).toFixed(3)} s`;
 
 export function violationText(history: History, { event, check, ...rest }: Violation): string {
-  const [found] = eventsFrom(history, event);
-  const when = found === undefined ? '' : ` (${timeText(found.at)})`;
-  return `${checkOf(check).label} violation at event ${event + 1}${when}: ${violationSentence({ event, check, ...rest })}`;
+  const [violatingEvent] = eventsFrom(history, event);
+  const timeSuffix = violatingEvent === undefined ? '' : ` (${timeText(violatingEvent.at)})`;
+  return `${checkOf(check).label} violation at event ${event + 1}${timeSuffix}: ${violationSentence({ event, check, ...rest })}`;
 }
 
 function leadersOf(history: History): string {
@@ -87,23 +89,25 @@ function leadersOf(history: History): string {
     leaders.push(`S${after.id} in term ${after.persistent.currentTerm} (${timeText(at)})`);
   }
   if (leaders.length === 0) return 'none elected';
-  const more = leaders.length - MAX_LEADERS;
-  return [...leaders.slice(0, MAX_LEADERS), ...(more > 0 ? [`and ${more} more`] : [])].join(', ');
+  const omittedCount = leaders.length - MAX_LEADERS;
+  return [...leaders.slice(0, MAX_LEADERS), ...(omittedCount > 0 ? [`and ${omittedCount} more`] : [])].join(', ');
 }
 
 function commitsOf({ end }: History): string {
-  const committed = toArray(end.ghost!.ledger).findLastIndex(({ claimed }) => !claimed) + 1;
+  const lastCommittedIndex = toArray(end.ghost!.ledger).findLastIndex(({ claimed }) => !claimed) + 1;
   // Entries in the starting logs may have been committed before the run began.
-  const none = end.run.initial?.some(({ log }) => log.length > 0) === true ? 'none during this run' : 'none';
-  const reached = committed === 0 ? none : `through index ${committed}`;
-  if (end.nodes.every(({ server }) => server.volatile.commitIndex === 0)) return reached;
-  const perServer = end.nodes.map(({ id, server }) => `S${id}=${server.volatile.commitIndex}`);
-  return `${reached} (commitIndex: ${perServer.join(', ')})`;
+  const noCommitsText = end.run.initial?.some(({ log }) => log.length > 0) === true ? 'none during this run' : 'none';
+  const committedText = lastCommittedIndex === 0 ? noCommitsText : `through index ${lastCommittedIndex}`;
+  if (end.nodes.every(({ server }) => server.volatile.commitIndex === 0)) return committedText;
+  const serverTexts = end.nodes.map(({ id, server }) => `S${id}=${server.volatile.commitIndex}`);
+  return `${committedText} (commitIndex: ${serverTexts.join(', ')})`;
 }
 
 function violationsOf(history: History): string[] {
   const violations = toArray(history.end.violations);
   if (violations.length === 0) return ['Violations: none'];
-  const listed = violations.slice(0, MAX_VIOLATIONS).map((violation) => `  ${violationText(history, violation)}`);
-  return [`Violations: ${violations.length}`, ...listed];
+  const violationLines = violations
+    .slice(0, MAX_VIOLATIONS)
+    .map((violation) => `  ${violationText(history, violation)}`);
+  return [`Violations: ${violations.length}`, ...violationLines];
 }

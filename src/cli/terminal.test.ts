@@ -23,16 +23,17 @@ test('leaves printable text, tabs and Windows paths unchanged', () => {
 });
 
 describe('input cannot forge a line of output', () => {
-  const FORGED = 'x\nok forged\r\u001b[2K\u009b\u2028\u202e';
+  const FORGED_TEXT = 'x\nok forged\r\u001b[2K\u009b\u2028\u202e';
   const file = (text: string): string => files.file('input.json', text);
-  const titled = (): string => file(JSON.stringify({ raftarium: 1, title: 'x\u2028ok forged\u202e', steps: [] }));
+  const fileWithForgedTitle = (): string =>
+    file(JSON.stringify({ raftarium: 1, title: 'x\u2028ok forged\u202e', steps: [] }));
   const operation = { client: 0, op: 'get', key: 'x', result: 'a\u009b\u2028\u202e', call: 1, return: 2 };
 
   /** Returns everything that the command prints, with one item per call to the terminal. */
-  async function printed(args: readonly string[]): Promise<string[]> {
+  async function printedLines(args: readonly string[]): Promise<string[]> {
     const lines: string[] = [];
-    const keep = (line: string): void => void lines.push(line);
-    await runCli(args, { out: keep, err: keep, progress: keep });
+    const collectLine = (line: string): void => void lines.push(line);
+    await runCli(args, { out: collectLine, err: collectLine, progress: collectLine });
     return lines;
   }
 
@@ -43,28 +44,28 @@ describe('input cannot forge a line of output', () => {
   }
 
   test.each<[string, () => string[]]>([
-    ['check: a verb', () => ['check', file(scenario({}, [{ do: FORGED }]))]],
-    ['check: a field name', () => ['check', file(scenario({ [FORGED]: 1 }))]],
-    ['check: an expected value', () => ['check', file(scenario({ store: { S1: { x: FORGED } } }))]],
-    ['run: a verb', () => ['run', file(scenario({}, [{ do: FORGED }]))]],
-    ['run: a title', () => ['run', titled()]],
-    ['search: a verb', () => ['search', file(scenario({}, [{ do: FORGED }])), '--can', 'S1 win']],
-    ['swarm: an argument', () => ['swarm', '--unsafe', FORGED]],
+    ['check: a verb', () => ['check', file(scenario({}, [{ do: FORGED_TEXT }]))]],
+    ['check: a field name', () => ['check', file(scenario({ [FORGED_TEXT]: 1 }))]],
+    ['check: an expected value', () => ['check', file(scenario({ store: { S1: { x: FORGED_TEXT } } }))]],
+    ['run: a verb', () => ['run', file(scenario({}, [{ do: FORGED_TEXT }]))]],
+    ['run: a title', () => ['run', fileWithForgedTitle()]],
+    ['search: a verb', () => ['search', file(scenario({}, [{ do: FORGED_TEXT }])), '--can', 'S1 win']],
+    ['swarm: an argument', () => ['swarm', '--unsafe', FORGED_TEXT]],
     ['history: a value', () => ['history', file(JSON.stringify(operation))]],
-    ['an unknown command', () => [FORGED]],
-  ])('escapes control characters for %s', async (_, args) => expectEscaped(await printed(args())));
+    ['an unknown command', () => [FORGED_TEXT]],
+  ])('escapes control characters for %s', async (_, args) => expectEscaped(await printedLines(args())));
 
   // Windows does not allow control characters in file names.
   test.skipIf(process.platform === 'win32')('escapes control characters in the name of a submitted file', async () => {
     mkdirSync(files.path('submissions'));
-    files.file(`submissions/${FORGED}`, 'no link');
+    files.file(`submissions/${FORGED_TEXT}`, 'no link');
     const task = file(scenario({ leader: 'S1' }));
-    expectEscaped(await printed(['check', files.path('submissions'), '--expect', task]));
+    expectEscaped(await printedLines(['check', files.path('submissions'), '--expect', task]));
   });
 
   test('help and lists of problems still have several lines', async () => {
     for (const args of [['--help'], ['check', '--help'], ['run', file(scenario({ one: 1 }, [{ do: 'two' }]))]]) {
-      const lines = await printed(args);
+      const lines = await printedLines(args);
       expect(lines.length).toBeGreaterThan(1);
       expect(lines.join('')).not.toContain('\\n');
     }

@@ -24,26 +24,26 @@ const PROGRESS_INTERVAL_MS = 10_000;
 
 export function processTerminal(): Terminal {
   const isTerminal = process.stderr.isTTY;
-  let shown = false;
+  let isProgressShown = false;
   let lastProgressAt = performance.now();
   const clear = () => {
-    if (shown) process.stderr.write('\r\u001b[K');
-    shown = false;
+    if (isProgressShown) process.stderr.write('\r\u001b[K');
+    isProgressShown = false;
   };
-  const line = (stream: NodeJS.WriteStream) => (text: string) => {
+  const lineWriter = (stream: NodeJS.WriteStream) => (text: string) => {
     clear();
     stream.write(`${text}\n`);
   };
   return {
-    out: line(process.stdout),
-    err: line(process.stderr),
+    out: lineWriter(process.stdout),
+    err: lineWriter(process.stderr),
     progress(text) {
       clear();
       if (text === '') return;
       if (isTerminal) process.stderr.write(text);
       else if (performance.now() - lastProgressAt > PROGRESS_INTERVAL_MS) process.stderr.write(`${text}\n`);
       else return;
-      shown = isTerminal;
+      isProgressShown = isTerminal;
       lastProgressAt = performance.now();
     },
   };

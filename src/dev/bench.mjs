@@ -17,10 +17,10 @@ const parts = {
   phone: './bench/page/phone.mjs',
   size: './bench/page/size.mjs',
 };
-const requested = process.argv.slice(2);
-const unknown = requested.filter((name) => !(name in parts));
-if (unknown.length > 0) {
-  console.error(`Unknown benchmark: ${unknown.join(', ')}. Choose from: ${Object.keys(parts).join(', ')}.`);
+const requestedParts = process.argv.slice(2);
+const unknownParts = requestedParts.filter((name) => !(name in parts));
+if (unknownParts.length > 0) {
+  console.error(`Unknown benchmark: ${unknownParts.join(', ')}. Choose from: ${Object.keys(parts).join(', ')}.`);
   process.exit(1);
 }
 const cpuModel = spawnSync('sh', ['-c', "grep -m1 'model name' /proc/cpuinfo | cut -d: -f2"], { encoding: 'utf8' });
@@ -29,7 +29,7 @@ console.log(
 );
 
 for (const [name, file] of Object.entries(parts)) {
-  if (requested.length > 0 && !requested.includes(name)) continue;
+  if (requestedParts.length > 0 && !requestedParts.includes(name)) continue;
   const { title, measure } = await import(file);
   console.log(title);
   try {
@@ -43,12 +43,12 @@ for (const [name, file] of Object.entries(parts)) {
 
 /** @param {import('./bench/harness/row.d.ts').BenchRow[]} rows */
 function printTable(rows) {
-  const cells = rows.map(({ figure, value, reference, bound, met }) => [
-    figure,
+  const cells = rows.map(({ figure: metric, value, reference, bound: target, met: isTargetMet }) => [
+    metric,
     value,
     reference ?? '',
-    bound ?? '',
-    met === undefined ? '' : met ? 'yes' : 'NO',
+    target ?? '',
+    isTargetMet === undefined ? '' : isTargetMet ? 'yes' : 'NO',
   ]);
   const table = [['metric', 'measured', 'reference', 'target', 'met'], ...cells];
   const widths = table[0]?.map((_, column) => Math.max(...table.map((row) => (row[column] ?? '').length))) ?? [];

@@ -3,9 +3,9 @@ export class StepBudget {
   left: number;
   readonly #whole: StepBudget | undefined;
 
-  constructor(steps: number, whole?: StepBudget) {
+  constructor(steps: number, parent?: StepBudget) {
     this.left = steps;
-    this.#whole = whole;
+    this.#whole = parent;
   }
 
   spend(steps: number): void {

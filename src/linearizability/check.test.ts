@@ -8,7 +8,7 @@ const put = (value: string): RegisterAction => ({ op: 'put', value });
 const get = (result: RegisterValue): RegisterAction => ({ op: 'get', result });
 const append = (value: string): RegisterAction => ({ op: 'append', value });
 const increment = (result: string): RegisterAction => ({ op: 'increment', result });
-const at = (action: RegisterAction, call: number, end?: number): HistoryOperation => ({
+const timedOperation = (action: RegisterAction, call: number, end?: number): HistoryOperation => ({
   ...action,
   client: 0,
   key: 'x',
@@ -16,7 +16,7 @@ const at = (action: RegisterAction, call: number, end?: number): HistoryOperatio
   ...(end !== undefined && { return: end }),
 });
 const sequential = (...actions: readonly RegisterAction[]): HistoryOperation[] =>
-  actions.map((action, i) => at(action, 10 * i, 10 * i + 8));
+  actions.map((action, i) => timedOperation(action, 10 * i, 10 * i + 8));
 
 function conflictOf(history: readonly HistoryOperation[]): HistoryConflict {
   const verdict = checkHistory(history);
@@ -28,15 +28,27 @@ describe('the definition of linearizability', () => {
   const cas = { op: 'cas', from: null, to: '1' } as const;
   test.each<[string, HistoryOperation[], boolean]>([
     ['an empty history is linearizable', [], true],
-    ['operations with equal timestamps are concurrent', [at(put('1'), 0, 5), at(get(null), 5, 6)], true],
-    ['an unanswered write can take effect late', [at(put('1'), -1), ...sequential(put('2'), get('2'), get('1'))], true],
+    [
+      'operations with equal timestamps are concurrent',
+      [timedOperation(put('1'), 0, 5), timedOperation(get(null), 5, 6)],
+      true,
+    ],
+    [
+      'an unanswered write can take effect late',
+      [timedOperation(put('1'), -1), ...sequential(put('2'), get('2'), get('1'))],
+      true,
+    ],
     [
       'an unanswered write cannot take effect twice',
-      [at(put('1'), -1), ...sequential(get('1'), put('2'), get('1'))],
+      [timedOperation(put('1'), -1), ...sequential(get('1'), put('2'), get('1'))],
       false,
     ],
-    ['an unanswered write cannot take effect before its call', [at(get('1'), 0, 1), at(put('1'), 2)], false],
-    ['a result without a return time is ignored', [at(get('1'), 0)], true],
+    [
+      'an unanswered write cannot take effect before its call',
+      [timedOperation(get('1'), 0, 1), timedOperation(put('1'), 2)],
+      false,
+    ],
+    ['a result without a return time is ignored', [timedOperation(get('1'), 0)], true],
     ['a get without a result is ignored', sequential(put('1'), { op: 'get' }), true],
     ['a cas that returned without a result may have failed', sequential(put('2'), cas, get('2')), true],
     ['a cas that returned without a result must succeed if the value matched', sequential(cas, get(null)), false],
@@ -78,7 +90,7 @@ describe('the reported conflict', () => {
     ['a lost append', sequential(append('a'), append('b'), get('b')), { kind: 'other', operations: [0, 2] }],
     [
       'reads that go back in time',
-      [...sequential(put('1'), get('2'), get('1')), at(put('2'), 9)],
+      [...sequential(put('1'), get('2'), get('1')), timedOperation(put('2'), 9)],
       { kind: 'backInTime', read: 2, earlier: 1, operations: [1, 2], background: [3, 0] },
     ],
     [
@@ -99,14 +111,19 @@ describe('the reported conflict', () => {
   );
 
   test('is the earliest conflict across all keys', () => {
-    const history = [...sequential(put('1'), get(null)), { ...at(get('7'), 1, 2), key: 'y' }];
+    const history = [...sequential(put('1'), get(null)), { ...timedOperation(get('7'), 1, 2), key: 'y' }];
     expect(conflictOf(history)).toMatchObject({ key: 'y', operations: [2] });
   });
 });
 
 describe('linearization points', () => {
   test('are spaced evenly, and an unanswered write that no read observed has none', () => {
-    const history = [at(get('1'), 0, 9), at(put('1'), 0, 9), at(get('1'), 10, 20), at(put('2'), 0)];
+    const history = [
+      timedOperation(get('1'), 0, 9),
+      timedOperation(put('1'), 0, 9),
+      timedOperation(get('1'), 10, 20),
+      timedOperation(put('2'), 0),
+    ];
     expect(checkHistory(history)).toEqual({ kind: 'linearizable', order: [1, 0, 2], points: [6, 3, 15, null] });
   });
 
@@ -123,9 +140,9 @@ describe('long histories', { timeout: 60_000 }, () => {
     ['store', 10, 5],
   ] as const)(
     'decides the %s workload with %i clients on one key and %i percent unanswered in 1,000 steps per operation',
-    (name, clients, lost) => {
+    (name, clients, lostPercent) => {
       const history = generateHistory(
-        { mix: OPERATION_MIXES[name], operations: 3000, clients, keys: 1, lost },
+        { mix: OPERATION_MIXES[name], operations: 3000, clients, keys: 1, lost: lostPercent },
         seededRandomInt(1),
       ).reverse();
       expect(findVerdictError(history, null, checkHistory(history, { budget: 1000 * history.length }))).toBeNull();
@@ -135,13 +152,17 @@ describe('long histories', { timeout: 60_000 }, () => {
   test.each(['appends', 'puts', 'counter'] as const)(
     'finds the first of two stale reads in the %s workload',
     (name) => {
-      const good = generateHistory(
+      const correctHistory = generateHistory(
         { mix: OPERATION_MIXES[name], operations: 3000, clients: 20, keys: 3, lost: 2 },
         seededRandomInt(1),
       );
-      const bad = withStaleRead(withStaleRead(good, 2000, 200), 1000, 200);
-      const read = bad.findIndex((operation, i) => operation !== good[i]);
-      expect(conflictOf(bad)).toMatchObject({ kind: 'staleRead', read, operations: [expect.any(Number), read] });
+      const staleHistory = withStaleRead(withStaleRead(correctHistory, 2000, 200), 1000, 200);
+      const staleReadIndex = staleHistory.findIndex((operation, i) => operation !== correctHistory[i]);
+      expect(conflictOf(staleHistory)).toMatchObject({
+        kind: 'staleRead',
+        read: staleReadIndex,
+        operations: [expect.any(Number), staleReadIndex],
+      });
     },
   );
 
@@ -157,7 +178,7 @@ describe('long histories', { timeout: 60_000 }, () => {
     'decides 100,000 operations on one key in 100 steps each, without overflowing the stack',
     { tags: ['slow'] },
     () => {
-      const history = Array.from({ length: 100_000 }, (_, i) => at(increment(`${i + 1}`), i, i + 3));
+      const history = Array.from({ length: 100_000 }, (_, i) => timedOperation(increment(`${i + 1}`), i, i + 3));
       expect(checkHistory(history, { budget: 100 * history.length }).kind).toBe('linearizable');
     },
   );

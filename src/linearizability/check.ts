@@ -22,18 +22,20 @@ export function checkHistory(
   const { initial = null, budget = defaultBudget(history.length) } = options;
   const decisions = decideAll(registersOf(history, initial), new StepBudget(budget));
   const orders: (readonly OperationInterval[])[] = [];
-  const refuted: [Register, readonly OperationInterval[]][] = [];
+  const failedRegisters: [Register, readonly OperationInterval[]][] = [];
   for (const [register, decision] of decisions) {
     if (decision.outcome === 'possible') orders.push(decision.order);
-    if (decision.outcome === 'impossible') refuted.push([register, decision.suspects]);
+    if (decision.outcome === 'impossible') failedRegisters.push([register, decision.suspects]);
   }
 
-  if (refuted.length > 0) {
-    const share = budget / refuted.length;
-    const failures = refuted.map(([register, suspects]) => firstFailure(register, suspects, new StepBudget(share / 3)));
-    const first = failures.reduce((a, b) => (timeOf(b) < timeOf(a) ? b : a));
-    const conflict = conflictOf(first, new StepBudget(budget / 2));
-    for (const failure of failures) orders.push(findBestEffortOrder(failure, new StepBudget(share / 6)));
+  if (failedRegisters.length > 0) {
+    const budgetShare = budget / failedRegisters.length;
+    const failures = failedRegisters.map(([register, suspects]) =>
+      firstFailure(register, suspects, new StepBudget(budgetShare / 3)),
+    );
+    const earliestFailure = failures.reduce((a, b) => (timeOf(b) < timeOf(a) ? b : a));
+    const conflict = conflictOf(earliestFailure, new StepBudget(budget / 2));
+    for (const failure of failures) orders.push(findBestEffortOrder(failure, new StepBudget(budgetShare / 6)));
     const points = pointsOf(history, orders);
     for (const index of conflict.operations) points[index] = null;
     return { kind: 'notLinearizable', conflict, points };
@@ -42,9 +44,9 @@ export function checkHistory(
   const points = pointsOf(history, orders);
   for (const [{ intervals }, decision] of decisions) {
     if (decision.outcome !== 'unknown') continue;
-    const { operation, index, closes } = decision.at;
-    const open = new IntervalIndex(intervals).openBetween(closes, closes, () => true).length;
-    return { kind: 'undecided', key: operation.key, at: index, open, points };
+    const { operation, index, closes: callPosition } = decision.at;
+    const openOperationCount = new IntervalIndex(intervals).openBetween(callPosition, callPosition, () => true).length;
+    return { kind: 'undecided', key: operation.key, at: index, open: openOperationCount, points };
   }
   const order = orders.flat().map(({ index }) => index);
   return { kind: 'linearizable', order: order.sort((a, b) => points[a]! - points[b]!), points };
@@ -66,17 +68,17 @@ function registersOf(history: readonly HistoryOperation[], initial: RegisterValu
  */
 function decideAll(registers: readonly Register[], budget: StepBudget): Map<Register, RegisterDecision> {
   const decisions = new Map<Register, RegisterDecision>();
-  const bySize = registers.toSorted((a, b) => a.intervals.length - b.intervals.length);
+  const registersBySize = registers.toSorted((a, b) => a.intervals.length - b.intervals.length);
   let intervals = registers.reduce((sum, register) => sum + register.intervals.length, 0);
-  const shares = bySize.map((register, i) => {
+  const shares = registersBySize.map((register, i) => {
     // Split the budget half by size and half evenly, because a short history can also be hard.
-    const share = (budget.left * (register.intervals.length / intervals + 1 / (bySize.length - i))) / 2;
-    decisions.set(register, decideRegister(register, register.answered, budget.part(share)));
+    const budgetShare = (budget.left * (register.intervals.length / intervals + 1 / (registersBySize.length - i))) / 2;
+    decisions.set(register, decideRegister(register, register.answered, budget.part(budgetShare)));
     intervals -= register.intervals.length;
-    return share;
+    return budgetShare;
   });
   if ([...decisions.values()].some(({ outcome }) => outcome === 'impossible')) return decisions;
-  for (const [i, register] of bySize.entries()) {
+  for (const [i, register] of registersBySize.entries()) {
     if (decisions.get(register)!.outcome !== 'unknown' || budget.left <= shares[i]!) continue;
     decisions.set(register, decideRegister(register, register.answered, budget));
   }

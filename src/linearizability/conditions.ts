@@ -47,20 +47,20 @@ export type Precondition = (action: RegisterAction, after: ValueCondition) => Va
 
 /** `padded` is whether the key can ever contain a number in a nonstandard form, such as 007 or -0. */
 export function createPrecondition(padded: boolean): Precondition {
-  const singles = new Map<RegisterValue, ValueCondition>();
-  const others = new Map<RegisterValue, ValueCondition>();
+  const singleValueConditions = new Map<RegisterValue, ValueCondition>();
+  const otherConditions = new Map<RegisterValue, ValueCondition>();
   let nextId = ANYTHING.id + 1;
   return (action, after) => {
     const rule = ruleBefore(action, after);
     const listed: RegisterValue[] = [];
     for (const value of specialValues(action, after, padded)) {
-      const fits = matchesRecordedResult(action, value) && holdsForValue(after, valueAfter(action, value));
-      if (fits !== admits(rule, value) && !listed.includes(value)) listed.push(value);
+      const isAllowed = matchesRecordedResult(action, value) && holdsForValue(after, valueAfter(action, value));
+      if (isAllowed !== admits(rule, value) && !listed.includes(value)) listed.push(value);
     }
     if (listed.length === 0 && !rule?.length) return rule === null ? IMPOSSIBLE : ANYTHING;
     const create = (): ValueCondition => ({ id: nextId++, rule, listed });
-    if (rule === null && listed.length === 1) return getOrCreate(singles, listed[0]!, create);
-    return getOrCreate(others, JSON.stringify([rule, listed.sort()]), create);
+    if (rule === null && listed.length === 1) return getOrCreate(singleValueConditions, listed[0]!, create);
+    return getOrCreate(otherConditions, JSON.stringify([rule, listed.sort()]), create);
   };
 }
 

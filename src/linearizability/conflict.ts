@@ -18,7 +18,7 @@ export interface RegisterFailure {
 }
 
 /** How many writes, and how many other operations, to try when looking for a conflict of just two operations. */
-const PARTNERS = 16;
+const MAX_PARTNERS = 16;
 
 /** Runs a search with a fraction of the budget, so that one trial cannot use up all of it. */
 export const trySearch = (
@@ -33,12 +33,12 @@ export function shortestFailingPrefix(
   suspects: readonly OperationInterval[],
   budget: StepBudget,
 ): OperationInterval[] {
-  const sorted = suspects.toSorted(byReturn);
+  const sortedSuspects = suspects.toSorted(byReturn);
   const last = firstWhere(
-    sorted.length - 1,
-    (i) => trySearch(register, sorted.slice(0, i + 1), budget) === 'impossible',
+    sortedSuspects.length - 1,
+    (i) => trySearch(register, sortedSuspects.slice(0, i + 1), budget) === 'impossible',
   );
-  return sorted.slice(0, last + 1);
+  return sortedSuspects.slice(0, last + 1);
 }
 
 /**
@@ -47,21 +47,21 @@ export function shortestFailingPrefix(
  */
 export function firstFailure(
   register: Register,
-  found: readonly OperationInterval[],
+  knownSuspects: readonly OperationInterval[],
   budget: StepBudget,
 ): RegisterFailure {
   const answers = register.answered.toSorted(byReturn);
-  let suspects = shortestFailingPrefix(register, found, budget.part(budget.left / 4));
+  let suspects = shortestFailingPrefix(register, knownSuspects, budget.part(budget.left / 4));
   let order: readonly OperationInterval[] = [];
-  for (let round = 0, right = 0; budget.left > 0; round++) {
-    const wrong = answers.indexOf(suspects.at(-1)!);
-    if (right >= wrong) break;
+  for (let round = 0, correctCount = 0; budget.left > 0; round++) {
+    const firstWrongIndex = answers.indexOf(suspects.at(-1)!);
+    if (correctCount >= firstWrongIndex) break;
     // Bisect, but check all earlier results every third round, because often there is no earlier failure.
-    const count = round % 3 === 0 ? wrong : Math.ceil((right + wrong) / 2);
+    const count = round % 3 === 0 ? firstWrongIndex : Math.ceil((correctCount + firstWrongIndex) / 2);
     const decision = decideRegister(register, answers.slice(0, count), budget.part(budget.left / 2));
     if (decision.outcome === 'impossible')
       suspects = shortestFailingPrefix(register, decision.suspects, budget.part(budget.left / 4));
-    else right = count;
+    else correctCount = count;
     if (decision.outcome === 'possible') order = decision.order;
   }
   return { register, suspects, order };
@@ -80,17 +80,17 @@ export function shrinkConflict(
     trySearch(register, intervals, budget) === 'impossible';
   if (suspects.length === 1 || fails([last])) return { intervals: [last], minimal: true };
 
-  const forPairs = budget.part(budget.left / 2);
+  const pairBudget = budget.part(budget.left / 2);
   const partner = partnersOf(register, last).find(
-    (interval) => trySearch(register, [interval, last], forPairs) === 'impossible',
+    (interval) => trySearch(register, [interval, last], pairBudget) === 'impossible',
   );
   let others = partner === undefined ? suspects.slice(0, -1) : [partner];
   // Delta debugging (Zeller and Hildebrandt): remove halves, then quarters, and finally single operations.
   for (let size = others.length; size > 1;) {
     size = Math.ceil(Math.min(size, others.length) / 2);
     for (let i = 0; i < others.length && budget.left > 0;) {
-      const fewer = others.toSpliced(i, size);
-      if (fails([...fewer, last])) others = fewer;
+      const reducedSet = others.toSpliced(i, size);
+      if (fails([...reducedSet, last])) others = reducedSet;
       else i += size;
     }
   }
@@ -106,27 +106,27 @@ export function shrinkConflict(
  * latest operations of any kind.
  */
 function partnersOf({ answered }: Register, last: OperationInterval): OperationInterval[] {
-  const earlier = answered.filter((interval) => byReturn(interval, last) < 0).sort((a, b) => byReturn(b, a));
-  const writes = earlier.filter((interval) => precedes(interval, last) && !isReadOnly(interval.answer));
-  return [...new Set([...writes.slice(0, PARTNERS), ...earlier.slice(0, PARTNERS)])];
+  const earlierIntervals = answered.filter((interval) => byReturn(interval, last) < 0).sort((a, b) => byReturn(b, a));
+  const writes = earlierIntervals.filter((interval) => precedes(interval, last) && !isReadOnly(interval.answer));
+  return [...new Set([...writes.slice(0, MAX_PARTNERS), ...earlierIntervals.slice(0, MAX_PARTNERS)])];
 }
 
 /** The maximum number of wrong results per key to ignore when looking for an order of the other operations. */
-const MAX_SET_ASIDE = 16;
+const MAX_IGNORED_RESULTS = 16;
 
 /** Returns an order for as many operations as the budget allows. Operations whose results it ignores are omitted. */
 export function findBestEffortOrder(
   { register, suspects, order }: RegisterFailure,
   budget: StepBudget,
 ): readonly OperationInterval[] {
-  const first = suspects.at(-1)!;
-  const wrong = new Set([first]);
-  const isRight = (interval: OperationInterval): boolean => !wrong.has(interval);
-  while (wrong.size <= MAX_SET_ASIDE && budget.left > 0) {
+  const firstWrongResult = suspects.at(-1)!;
+  const wrongResults = new Set([firstWrongResult]);
+  const isRight = (interval: OperationInterval): boolean => !wrongResults.has(interval);
+  while (wrongResults.size <= MAX_IGNORED_RESULTS && budget.left > 0) {
     const decision = decideRegister(register, register.answered.filter(isRight), budget);
     if (decision.outcome === 'possible') return decision.order.filter(isRight);
     if (decision.outcome === 'impossible')
-      wrong.add(shortestFailingPrefix(register, decision.suspects, budget).at(-1)!);
+      wrongResults.add(shortestFailingPrefix(register, decision.suspects, budget).at(-1)!);
   }
-  return order.filter((interval) => interval.answer === interval.request || byReturn(interval, first) < 0);
+  return order.filter((interval) => interval.answer === interval.request || byReturn(interval, firstWrongResult) < 0);
 }

@@ -1,6 +1,8 @@
 /**
  * Decides whether the history of one key is linearizable. When the search gets stuck, it checks just the nearby
  * operations. If those have no valid order, neither does the whole history, which saves trying every order of the rest.
+ * The search runs backward in time, so an operation's interval opens at its return and closes at its call. `trusted`
+ * operations must return their recorded results. A state's `doubt` is a penalty for unlikely assumptions in its order.
  */
 import { type OperationInterval, type IntervalIndex, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
@@ -31,7 +33,7 @@ export function decideRegister(
     return { outcome: 'impossible', suspects: orphan };
   }
   const intervals = search.space.trusted;
-  let cautious: OrderSearch | undefined;
+  let cautiousSearch: OrderSearch | undefined;
   for (let stallLimit = INITIAL_STALL_LIMIT; budget.left > 0; stallLimit *= 2) {
     const outcome = search.run(stallLimit);
     if (outcome === 'possible') return { outcome, order: search.order() };
@@ -44,8 +46,9 @@ export function decideRegister(
     if (search.furthest.doubt === 0 || stallLimit < STEPS_PER_INTERVAL * trusted.length) continue;
     // The search may have spent an unanswered write that it needs here, too long ago for backtracking to recover it. So
     // also run a search that is more reluctant to use such writes.
-    cautious ??= new OrderSearch(register, trusted, budget, CAUTIOUS_DOUBT_WEIGHT);
-    if (cautious.run(stallLimit / 2) === 'possible') return { outcome: 'possible', order: cautious.order() };
+    cautiousSearch ??= new OrderSearch(register, trusted, budget, CAUTIOUS_DOUBT_WEIGHT);
+    if (cautiousSearch.run(stallLimit / 2) === 'possible')
+      return { outcome: 'possible', order: cautiousSearch.order() };
   }
   return { outcome: 'unknown', at: register.intervals[search.furthest.position] ?? register.intervals.at(-1)! };
 }
@@ -57,11 +60,11 @@ export function decideRegister(
 function refuteEarlier(
   register: Register,
   trusted: IntervalIndex,
-  stuck: OrderSearchState,
+  stuckState: OrderSearchState,
   budget: StepBudget,
 ): readonly OperationInterval[] | null {
-  const unreached = trusted.all.length - trusted.closedAt(stuck.position);
-  for (let count = MIN_PREFIX_LENGTH; count < unreached && budget.left > 0; count *= 2) {
+  const unreachedCount = trusted.all.length - trusted.closedAt(stuckState.position);
+  for (let count = MIN_PREFIX_LENGTH; count < unreachedCount && budget.left > 0; count *= 2) {
     const prefix = trusted.all.slice(-count);
     const search = new OrderSearch(register, prefix, budget.part(budget.left / 2));
     const outcome = search.run();
@@ -75,11 +78,11 @@ function refuteEarlier(
 function refuteNear(
   register: Register,
   trusted: IntervalIndex,
-  stuck: OrderSearchState,
+  stuckState: OrderSearchState,
   budget: StepBudget,
 ): readonly OperationInterval[] | null {
   for (let reach = 1; reach < trusted.all.length && budget.left > 0; reach *= 2) {
-    const suspects = intervalsNear(trusted, stuck, reach);
+    const suspects = intervalsNear(trusted, stuckState, reach);
     const horizon = suspects.reduce((last, { closes }) => Math.max(last, closes), 0);
     const search = new OrderSearch(register, suspects, budget.part(budget.left / 2));
     if (search.run(Infinity, horizon) === 'impossible') return suspects;
@@ -91,19 +94,23 @@ function refuteNear(
  * Returns the intervals near a stuck state: about `reach` each of those placed last, those that close nearby, and those
  * that open next.
  */
-function intervalsNear(trusted: IntervalIndex, stuck: OrderSearchState, reach: number): OperationInterval[] {
+function intervalsNear(trusted: IntervalIndex, stuckState: OrderSearchState, reach: number): OperationInterval[] {
   const { all } = trusted;
-  const next = trusted.closedAt(stuck.position);
-  const near = new Set<OperationInterval>();
-  for (let state: OrderSearchState | null = stuck; state !== null && near.size < reach; state = state.parent) {
+  const next = trusted.closedAt(stuckState.position);
+  const nearbyIntervals = new Set<OperationInterval>();
+  for (
+    let state: OrderSearchState | null = stuckState;
+    state !== null && nearbyIntervals.size < reach;
+    state = state.parent
+  ) {
     const { placed } = state;
-    if (placed !== null && all[trusted.closedAt(placed.closes)] === placed) near.add(placed);
+    if (placed !== null && all[trusted.closedAt(placed.closes)] === placed) nearbyIntervals.add(placed);
   }
-  for (const interval of all.slice(Math.max(0, next - reach + 1), next + reach)) near.add(interval);
-  for (let i = next, wanted = reach; i < all.length && wanted > 0; i++) {
+  for (const interval of all.slice(Math.max(0, next - reach + 1), next + reach)) nearbyIntervals.add(interval);
+  for (let i = next, remainingCount = reach; i < all.length && remainingCount > 0; i++) {
     if (!precedes(all[i]!, all[next]!)) continue;
-    near.add(all[i]!);
-    wanted--;
+    nearbyIntervals.add(all[i]!);
+    remainingCount--;
   }
-  return [...near];
+  return [...nearbyIntervals];
 }

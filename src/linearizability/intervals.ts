@@ -55,13 +55,13 @@ export class IntervalIndex {
     test: (interval: OperationInterval) => boolean,
     limit = Infinity,
   ): OperationInterval[] {
-    const found: OperationInterval[] = [];
-    for (let i = this.closedAt(from); i < this.all.length && found.length < limit;) {
+    const matches: OperationInterval[] = [];
+    for (let i = this.closedAt(from); i < this.all.length && matches.length < limit;) {
       const interval = this.all[i]!;
       const isOpen = interval.opens <= to;
-      if (isOpen && test(interval)) found.push(interval);
+      if (isOpen && test(interval)) matches.push(interval);
       i = isOpen ? i + 1 : this.#sooner[i]!;
     }
-    return found;
+    return matches;
   }
 }

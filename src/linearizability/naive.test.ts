@@ -14,8 +14,9 @@ import { serializeHistory } from './serialization.ts';
  */
 function checkAgainstBruteForce(history: readonly HistoryOperation[], initial: RegisterValue): boolean {
   const verdict = checkHistory(history, { initial });
-  const fault = findVerdictError(history, initial, verdict);
-  if (fault !== null) expect.fail(`${fault}, from ${initial}:\n${serializeHistory(history)}${JSON.stringify(verdict)}`);
+  const verdictError = findVerdictError(history, initial, verdict);
+  if (verdictError !== null)
+    expect.fail(`${verdictError}, from ${initial}:\n${serializeHistory(history)}${JSON.stringify(verdict)}`);
   return verdict.kind === 'linearizable';
 }
 
@@ -38,14 +39,14 @@ function* allHistories(
   }
 }
 
-const REGISTER: readonly RegisterAction[] = [
+const REGISTER_ACTIONS: readonly RegisterAction[] = [
   { op: 'put', value: '1' },
   { op: 'put', value: '2' },
   { op: 'get', result: '1' },
   { op: 'get', result: '2' },
 ];
-const STORE: readonly RegisterAction[] = [
-  ...REGISTER,
+const STORE_ACTIONS: readonly RegisterAction[] = [
+  ...REGISTER_ACTIONS,
   { op: 'get', result: null },
   { op: 'get', result: '11' },
   { op: 'append', value: '1' },
@@ -57,12 +58,12 @@ const STORE: readonly RegisterAction[] = [
   { op: 'increment' },
   { op: 'increment', result: '2' },
 ];
-const MORE = cases(1) > 1 ? 1 : 0;
+const EXTRA_OPERATIONS = cases(1) > 1 ? 1 : 0;
 const TIMEOUT = cases(60_000);
 
 test.each([
-  [3 + MORE, 'of every kind', STORE],
-  [4 + MORE, 'on a register', REGISTER],
+  [3 + EXTRA_OPERATIONS, 'of every kind', STORE_ACTIONS],
+  [4 + EXTRA_OPERATIONS, 'on a register', REGISTER_ACTIONS],
 ])(
   'agrees with brute force on all histories of up to %i operations %s',
   (maxSize, _, actions) => {
@@ -95,8 +96,8 @@ function edgeCases(randomInt: RandomInt): RegisterAction {
 /** Rounds the times so that many are equal, and occasionally shifts a time, or corrupts or drops a result. */
 function perturb(operation: HistoryOperation, randomInt: RandomInt): HistoryOperation {
   const shift = randomInt(6) === 0 ? randomInt(13) - 6 : 0;
-  const coarse = (time: number): number => Math.floor(time / 40) + shift;
-  const times = { call: coarse(operation.call), ...(operation.return && { return: coarse(operation.return) }) };
+  const roundTime = (time: number): number => Math.floor(time / 40) + shift;
+  const times = { call: roundTime(operation.call), ...(operation.return && { return: roundTime(operation.return) }) };
   if (randomInt(10) === 0) return { ...requestOf(operation), client: 0, key: operation.key, ...times };
   return { ...(randomInt(12) === 0 ? withResult(operation, anyValue(randomInt)) : operation), ...times };
 }
@@ -105,7 +106,7 @@ test.each(Object.entries({ ...OPERATION_MIXES, awkward: edgeCases }))(
   'agrees with brute force on random histories of 5 to 11 operations: %s',
   (_, mix) => {
     const count = cases(500);
-    let good = 0;
+    let linearizableCount = 0;
     for (let seed = 0; seed < count; seed++) {
       const randomInt = seededRandomInt(seed);
       const initial = randomInt(2) === 0 ? null : anyValue(randomInt);
@@ -119,9 +120,9 @@ test.each(Object.entries({ ...OPERATION_MIXES, awkward: edgeCases }))(
           initial,
         )
       )
-        good++;
+        linearizableCount++;
     }
-    expect(Math.min(good, count - good)).toBeGreaterThan(count / 10);
+    expect(Math.min(linearizableCount, count - linearizableCount)).toBeGreaterThan(count / 10);
   },
   TIMEOUT,
 );

@@ -21,7 +21,7 @@ export interface ValueReader {
 /** A reader with more possible sources than this is not worth tracking. */
 const MAX_SOURCES = 8;
 /** How far to follow a chain of unanswered increments that was already followed for another reader. */
-const MAX_RETRACED = 4;
+const MAX_RETRACED_INCREMENTS = 4;
 
 export class ReaderIndex {
   readonly byWrite = new Map<OperationInterval, ValueReader[]>();
@@ -48,18 +48,18 @@ export class ReaderIndex {
   constructor(register: Register, trusted: ReadonlySet<OperationInterval>, budget: StepBudget) {
     this.#register = register;
     this.#budget = budget;
-    const counted = new Map<RegisterValue, OperationInterval[]>();
+    const incrementsByResult = new Map<RegisterValue, OperationInterval[]>();
     for (const interval of trusted) {
       const value = knownValueAfter(interval.answer);
       if (value === undefined) continue;
       this.#known.push({ interval, value, nextOther: this.#known.length + 1 });
-      if (interval.request.op === 'increment') addToGroup(counted, value, interval);
+      if (interval.request.op === 'increment') addToGroup(incrementsByResult, value, interval);
     }
     for (const known of this.#known.toReversed()) {
       const next = this.#known[known.nextOther];
       if (next?.value === known.value) known.nextOther = next.nextOther;
     }
-    for (const [value, intervals] of counted) this.#counted.set(value, new IntervalIndex(intervals));
+    for (const [value, intervals] of incrementsByResult) this.#counted.set(value, new IntervalIndex(intervals));
     const increments = register.writes.increments.all;
     this.#firstUncounted = increments.findLast(
       (interval) => !trusted.has(interval) || interval.answer === interval.request,
@@ -71,48 +71,61 @@ export class ReaderIndex {
   #trace(observer: OperationInterval): void {
     let interval = observer;
     const { writes, precondition } = this.#register;
-    let seen = precondition(interval.answer, ANYTHING);
-    for (let certain = true, gaps = 0; seen.rule === null && this.#budget.left > 0;) {
-      this.#budget.spend(stepsFor(seen));
-      const fence = this.#lastOtherValue(interval, seen);
-      const sources = this.#sourcesFor(interval, seen, fence?.closes ?? Infinity);
+    let observedValues = precondition(interval.answer, ANYTHING);
+    for (let certain = true, gapCount = 0; observedValues.rule === null && this.#budget.left > 0;) {
+      this.#budget.spend(stepsFor(observedValues));
+      const lastOverwrite = this.#lastOtherValue(interval, observedValues);
+      const sources = this.#sourcesFor(interval, observedValues, lastOverwrite?.closes ?? Infinity);
       if (sources === null) return;
-      const uncounted = this.#firstUncounted;
-      const mayBeCounted =
-        uncounted !== undefined && !precedes(interval, uncounted) && writes.sourcesOf(seen).includes(writes.increments);
-      certain &&= !mayBeCounted;
+      const unknownIncrement = this.#firstUncounted;
+      const mayComeFromIncrement =
+        unknownIncrement !== undefined &&
+        !precedes(interval, unknownIncrement) &&
+        writes.sourcesOf(observedValues).includes(writes.increments);
+      certain &&= !mayComeFromIncrement;
       const reader = { interval, sources, certain };
       for (const source of sources) addToGroup(this.byWrite, source, reader);
 
       const [source] = sources;
       if (source === undefined) {
-        if (certain) this.orphan = fence === null || fence === observer ? [observer] : [observer, fence];
-        if (!mayBeCounted || ++gaps > writes.unansweredIncrements || (gaps > MAX_RETRACED && this.gaps.has(seen)))
+        if (certain)
+          this.orphan = lastOverwrite === null || lastOverwrite === observer ? [observer] : [observer, lastOverwrite];
+        if (
+          !mayComeFromIncrement ||
+          ++gapCount > writes.unansweredIncrements ||
+          (gapCount > MAX_RETRACED_INCREMENTS && this.gaps.has(observedValues))
+        )
           return;
-        this.gaps.add(seen);
-        seen = precondition(uncounted.request, seen);
+        this.gaps.add(observedValues);
+        observedValues = precondition(unknownIncrement.request, observedValues);
       } else {
         if (sources.length > 1 || source.request.op !== 'append' || this.#followed.has(source)) return;
         // The result of an append depends on the previous value, so trace that value too.
         this.#followed.add((interval = source));
-        seen = precondition(source.request, seen);
+        observedValues = precondition(source.request, observedValues);
       }
     }
   }
 
   /**
-   * Returns the writes of `seen` that are neither too late for `interval` nor overwritten before it. Returns null if
-   * there are too many, or if the initial value explains the result.
+   * Returns the writes of `observedValues` that are neither too late for `interval` nor overwritten before it. Returns
+   * null if there are too many, or if the initial value explains the result.
    */
-  #sourcesFor(interval: OperationInterval, seen: ValueCondition, horizon: number): OperationInterval[] | null {
+  #sourcesFor(
+    interval: OperationInterval,
+    observedValues: ValueCondition,
+    horizon: number,
+  ): OperationInterval[] | null {
     const { writes, initial } = this.#register;
-    if (horizon === Infinity && holdsForValue(seen, initial)) return null;
+    if (horizon === Infinity && holdsForValue(observedValues, initial)) return null;
     const sources: OperationInterval[] = [];
-    for (const group of writes.sourcesOf(seen)) {
+    for (const group of writes.sourcesOf(observedValues)) {
       this.#budget.spend(MAX_SOURCES);
-      for (const alike of group === writes.increments ? seen.listed.map((v) => this.#counted.get(v)) : [group]) {
+      for (const equalWrites of group === writes.increments
+        ? observedValues.listed.map((v) => this.#counted.get(v))
+        : [group]) {
         sources.push(
-          ...(alike?.openBetween(interval.opens, horizon, (other) => other !== interval, MAX_SOURCES + 1) ?? []),
+          ...(equalWrites?.openBetween(interval.opens, horizon, (other) => other !== interval, MAX_SOURCES + 1) ?? []),
         );
       }
       if (sources.length > MAX_SOURCES) return null;
@@ -120,13 +133,16 @@ export class ReaderIndex {
     return sources;
   }
 
-  /** Returns the most recently called operation that precedes `interval` and left a value that is not in `seen`. */
-  #lastOtherValue(interval: OperationInterval, seen: ValueCondition): OperationInterval | null {
+  /**
+   * Returns the most recently called operation that precedes `interval` and left a value that is not in
+   * `observedValues`.
+   */
+  #lastOtherValue(interval: OperationInterval, observedValues: ValueCondition): OperationInterval | null {
     const known = this.#known;
     for (let i = firstWhere(known.length, (k) => known[k]!.interval.closes > interval.closes); i < known.length;) {
       const other = known[i]!;
       this.#budget.spend(1);
-      if (holdsForValue(seen, other.value)) i = other.nextOther;
+      if (holdsForValue(observedValues, other.value)) i = other.nextOther;
       else if (precedes(other.interval, interval)) return other.interval;
       else i++;
     }

@@ -21,11 +21,11 @@ export function createRegister(
   indexes: readonly number[],
   initial: RegisterValue,
 ): Register {
-  const sorted = indexes.toSorted((a, b) => history[b]!.call - history[a]!.call || b - a);
-  const calls = sorted.map((index) => history[index]!.call);
+  const sortedIndexes = indexes.toSorted((a, b) => history[b]!.call - history[a]!.call || b - a);
+  const calls = sortedIndexes.map((index) => history[index]!.call);
   const requests = new Map<string, RegisterAction>();
   const answers = new Map<RegisterAction, Map<RegisterValue | boolean, RegisterAction>>();
-  const intervals = sorted.map((index, closes): OperationInterval => {
+  const intervals = sortedIndexes.map((index, closes): OperationInterval => {
     const operation = history[index]!;
     const end = operation.return ?? Infinity;
     const parsedRequest = requestOf(operation);
@@ -33,19 +33,19 @@ export function createRegister(
     const result = operation.return === undefined ? undefined : resultOf(operation);
     let answer = request;
     if (result !== undefined) {
-      const byResult = getOrCreate(answers, request, () => new Map<RegisterValue | boolean, RegisterAction>());
-      answer = getOrCreate(byResult, result, () => operation);
+      const answersByResult = getOrCreate(answers, request, () => new Map<RegisterValue | boolean, RegisterAction>());
+      answer = getOrCreate(answersByResult, result, () => operation);
     }
     return { operation, index, opens: firstWhere(closes, (i) => calls[i]! <= end), closes, request, answer };
   });
-  const padded =
+  const mayHavePaddedNumbers =
     isPadded(initial) || intervals.some(({ request }) => request.op === 'append' || isPadded(valueWritten(request)));
   return {
     initial,
     intervals,
     answered: intervals.filter(isAnswered),
     writes: new WriteIndex(intervals, initial),
-    precondition: createPrecondition(padded),
+    precondition: createPrecondition(mayHavePaddedNumbers),
   };
 }
 

@@ -9,7 +9,7 @@ import { isTaken, type OrderSearchState, OrderSearchSpace } from './states.ts';
 export type OrderSearchOutcome = 'possible' | 'impossible' | 'unknown';
 
 /** The maximum number of visited states in one hash bucket, which limits the comparisons per new state. */
-const MAX_COMPARED = 64;
+const MAX_BUCKET_SIZE = 64;
 
 interface Task {
   readonly state: OrderSearchState;
@@ -42,15 +42,15 @@ export class OrderSearch {
    * position `horizon`.
    */
   run(stallLimit = Infinity, horizon = Infinity): OrderSearchOutcome {
-    let leftAtProgress = this.#budget.left;
+    let stepsLeftAtProgress = this.#budget.left;
     while (this.#waiting > 0) {
       const { left } = this.#budget;
-      if (left <= 0 || leftAtProgress - left > stallLimit || this.furthest.position > horizon) return 'unknown';
+      if (left <= 0 || stepsLeftAtProgress - left > stallLimit || this.furthest.position > horizon) return 'unknown';
       const task = this.#pop();
       const isGoal = this.space.isGoal(task.state);
       if (isGoal || task.state.position > this.furthest.position) {
         this.furthest = task.state;
-        leftAtProgress = left;
+        stepsLeftAtProgress = left;
       }
       if (isGoal) return 'possible';
       for (const state of this.#expand(task).reverse()) if (state !== null) this.#push({ state, moves: 'plain' });
@@ -62,12 +62,13 @@ export class OrderSearch {
   order(): OperationInterval[] {
     const path: OrderSearchState[] = [];
     for (let state: OrderSearchState | null = this.furthest; state !== null; state = state.parent) path.push(state);
-    const taken = new Set(path.map(({ placed }) => placed));
-    const unseen = this.space.trusted.all.filter((interval) => !taken.has(interval));
+    const placedIntervals = new Set(path.map(({ placed }) => placed));
+    const unobservedWrites = this.space.trusted.all.filter((interval) => !placedIntervals.has(interval));
     const order: OperationInterval[] = [];
     // Insert each unobserved write at the first point after its call where the value does not matter.
     for (const { position, condition, placed } of path) {
-      while (condition === ANYTHING && (unseen.at(-1)?.closes ?? -1) >= position) order.push(unseen.pop()!);
+      while (condition === ANYTHING && (unobservedWrites.at(-1)?.closes ?? -1) >= position)
+        order.push(unobservedWrites.pop()!);
       if (placed !== null) order.push(placed);
     }
     return order;
@@ -75,8 +76,8 @@ export class OrderSearch {
 
   #expand({ state, moves }: Task): (OrderSearchState | null)[] {
     if (moves === 'other') return this.space.otherMoves(state);
-    const free = this.space.freeMove(state);
-    if (free !== null) return [free];
+    const freeMove = this.space.freeMove(state);
+    if (freeMove !== null) return [freeMove];
     if (!this.#visit(state)) return [];
     this.#push({ state, moves: 'other' });
     return this.space.plainMoves(state);
@@ -86,13 +87,13 @@ export class OrderSearch {
   #visit(state: OrderSearchState): boolean {
     let hash = mixHash(mixHash(1, state.position), state.condition.id);
     for (const interval of state.taken) if (this.space.observes(interval)) hash = mixHash(hash, interval.closes);
-    let exact = mixHash(hash, state.unseenAt);
-    for (const interval of state.taken) exact = mixHash(exact, interval.closes);
-    for (const key of [hash, exact]) {
-      const alike = this.#visited.get(key) ?? [];
-      this.#budget.spend(alike.length);
-      if (alike.some((other) => this.#dominates(other, state))) return false;
-      if (alike.length >= MAX_COMPARED) continue;
+    let exactHash = mixHash(hash, state.unseenAt);
+    for (const interval of state.taken) exactHash = mixHash(exactHash, interval.closes);
+    for (const key of [hash, exactHash]) {
+      const similarStates = this.#visited.get(key) ?? [];
+      this.#budget.spend(similarStates.length);
+      if (similarStates.some((other) => this.#dominates(other, state))) return false;
+      if (similarStates.length >= MAX_BUCKET_SIZE) continue;
       addToGroup(this.#visited, key, state);
       break;
     }

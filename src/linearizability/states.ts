@@ -33,7 +33,7 @@ export interface OrderSearchState {
 /** One step is the cost of examining one interval. Creating a state costs about this many steps. */
 const STEPS_PER_STATE = 20;
 /** Penalties, in positions: the search backtracks this far to find a likelier order before it accepts the move. */
-const DOUBT = {
+const DOUBT_PENALTIES = {
   unanswered: 16,
   // A compare-and-set fits in fewer places than a put, so prefer to use it first.
   unansweredCas: 10,
@@ -110,27 +110,28 @@ export class OrderSearchSpace {
   plainMoves(state: OrderSearchState): (OrderSearchState | null)[] {
     const interval = this.#register.intervals[state.position];
     if (interval === undefined) return [];
-    const taking = this.#take(state, interval);
-    if (this.isOwed(state, interval)) return [taking];
-    return [taking, this.#next(state, null, state.condition, this.#doubtWithout(state, interval))];
+    const placingMove = this.#take(state, interval);
+    if (this.isOwed(state, interval)) return [placingMove];
+    return [placingMove, this.#next(state, null, state.condition, this.#doubtWithout(state, interval))];
   }
 
   /** Returns the moves that place an interval early. Among equivalent intervals, only the first to close is tried. */
   otherMoves(state: OrderSearchState): (OrderSearchState | null)[] {
-    const closing = this.#register.intervals[state.position];
+    const closingInterval = this.#register.intervals[state.position];
     // If the next interval to close is a get whose result is ignored, every other move can wait.
-    if (closing === undefined || (closing.request.op === 'get' && !this.observes(closing))) return [];
-    const owed = this.#available(state, this.trusted, (interval) => this.isOwed(state, interval));
-    const tried = new Set<RegisterAction>();
-    const settled = new Set<RegisterAction>();
+    if (closingInterval === undefined || (closingInterval.request.op === 'get' && !this.observes(closingInterval)))
+      return [];
+    const requiredIntervals = this.#available(state, this.trusted, (interval) => this.isOwed(state, interval));
+    const triedActions = new Set<RegisterAction>();
+    const coveredActions = new Set<RegisterAction>();
     const moves: (OrderSearchState | null)[] = [];
-    for (const interval of [...owed, ...this.#spareWrites(state)].sort(byClosing)) {
+    for (const interval of [...requiredIntervals, ...this.#spareWrites(state)].sort(byClosing)) {
       const action = this.#actionOf(interval);
       const isOwed = this.isOwed(state, interval);
-      if ((isOwed ? settled : tried).has(action)) continue;
-      tried.add(action);
+      if ((isOwed ? coveredActions : triedActions).has(action)) continue;
+      triedActions.add(action);
       // A spare write cannot replace an equivalent required one, unless it is a put, which overwrites the required one.
-      if (isOwed || action.op === 'put') settled.add(action);
+      if (isOwed || action.op === 'put') coveredActions.add(action);
       if (interval.closes > state.position) moves.push(this.#take(state, interval));
     }
     return moves;
@@ -142,7 +143,7 @@ export class OrderSearchSpace {
     const isSpare = (interval: OperationInterval): boolean => !this.isOwed(state, interval);
     if (state.condition === ANYTHING) return [];
     if (state.condition.rule !== null) return this.#available(state, writes.all, isSpare);
-    return writes.sourcesOf(state.condition).flatMap((alike) => this.#available(state, alike, isSpare, 1));
+    return writes.sourcesOf(state.condition).flatMap((equalWrites) => this.#available(state, equalWrites, isSpare, 1));
   }
 
   #available(
@@ -169,13 +170,15 @@ export class OrderSearchSpace {
     const isSpare = !this.isOwed(state, interval);
     const action = this.#actionOf(interval);
     // A spare compare-and-set is useful only if it succeeds.
-    const effective = isSpare && action.op === 'cas' ? { ...action, result: true } : action;
-    const condition = this.#register.precondition(effective, state.condition);
+    const effectiveAction = isSpare && action.op === 'cas' ? { ...action, result: true } : action;
+    const condition = this.#register.precondition(effectiveAction, state.condition);
     this.#budget.spend(stepsFor(state.condition));
     if (condition === IMPOSSIBLE || (isSpare && implies(condition, state.condition))) return null;
     if (isSpare && action.op === 'increment' && this.#isTooLow(state, condition)) return null;
     const doubt =
-      isSpare && this.#isGuess(state, interval) ? DOUBT[action.op === 'cas' ? 'unansweredCas' : 'unanswered'] : 0;
+      isSpare && this.#isGuess(state, interval)
+        ? DOUBT_PENALTIES[action.op === 'cas' ? 'unansweredCas' : 'unanswered']
+        : 0;
     return this.#next(state, interval, condition, doubt + this.#doubtWithout(state, interval));
   }
 
@@ -193,14 +196,14 @@ export class OrderSearchSpace {
    * if one of them has no other possible source.
    */
   #doubtWithout(state: OrderSearchState, write: OperationInterval): number {
-    const isLeft = (interval: OperationInterval): boolean =>
+    const isUnplaced = (interval: OperationInterval): boolean =>
       interval !== write && interval.closes >= state.position && !isTaken(state, interval);
     let doubt = 0;
     for (const { interval, sources, certain } of this.readers.byWrite.get(write) ?? []) {
       this.#budget.spend(1);
-      if (!isLeft(interval) || sources.some(isLeft)) continue;
+      if (!isUnplaced(interval) || sources.some(isUnplaced)) continue;
       if (certain) return Infinity;
-      doubt = DOUBT.readerLeftBehind;
+      doubt = DOUBT_PENALTIES.readerLeftBehind;
     }
     return doubt;
   }
@@ -210,9 +213,10 @@ export class OrderSearchSpace {
     const [next] = this.trusted.openBetween(state.position, Infinity, (interval) => !isTaken(state, interval), 1);
     if (rule !== null || next === undefined) return false;
     if (next.answer.op !== 'get' && next.answer.op !== 'increment') return false;
-    const seen = Number(next.answer.result);
+    const observedNumber = Number(next.answer.result);
     return (
-      listed.every((value) => Number(value) < seen) && this.#register.writes.onlyIncrement(state.position, next.closes)
+      listed.every((value) => Number(value) < observedNumber) &&
+      this.#register.writes.onlyIncrement(state.position, next.closes)
     );
   }
 
@@ -230,9 +234,9 @@ export class OrderSearchSpace {
     this.#budget.spend(STEPS_PER_STATE + parent.taken.length);
     let { position, taken } = parent;
     if (placed === null || placed.closes === position) {
-      let closed = 0;
-      for (position++; taken[closed]?.closes === position; position++) closed++;
-      if (closed > 0) taken = taken.slice(closed);
+      let closedCount = 0;
+      for (position++; taken[closedCount]?.closes === position; position++) closedCount++;
+      if (closedCount > 0) taken = taken.slice(closedCount);
     } else taken = taken.toSpliced(placeAmong(taken, placed), 0, placed);
     if (!this.#register.writes.canReach(condition, position, taken)) return null;
     const unseenAt = condition === ANYTHING ? position : parent.unseenAt;

@@ -52,14 +52,14 @@ export function generateHistory(
   { mix, operations, clients, keys, lost, initial = null }: HistoryWorkload,
   randomInt: RandomInt,
 ): HistoryOperation[] {
-  const freeAt = Array.from({ length: clients }, () => 0);
+  const clientFreeAt = Array.from({ length: clients }, () => 0);
   const delay = (): number => 1 + randomInt(randomInt(20) === 0 ? 1000 : 100);
   const plans = Array.from({ length: operations }, (_, n) => {
-    const client = freeAt.indexOf(Math.min(...freeAt));
-    const call = freeAt[client]! + 1 + randomInt(10);
+    const client = clientFreeAt.indexOf(Math.min(...clientFreeAt));
+    const call = clientFreeAt[client]! + 1 + randomInt(10);
     const isLost = randomInt(100) < lost;
     const at = call + delay();
-    const end = (freeAt[client] = at + delay());
+    const end = (clientFreeAt[client] = at + delay());
     const operation: HistoryOperation = { client, ...mix(randomInt, n), key: `k${randomInt(keys)}`, call };
     return { operation, at: isLost ? at + delay() : at, end, isLost };
   });
@@ -86,10 +86,13 @@ export function withResult(operation: HistoryOperation, value: RegisterValue): H
  * history may still be linearizable.
  */
 export function withStaleRead(history: readonly HistoryOperation[], index: number, age: number): HistoryOperation[] {
-  const seen = (operation: HistoryOperation): RegisterValue | undefined =>
+  const valueRead = (operation: HistoryOperation): RegisterValue | undefined =>
     operation.op === 'get' ? operation.result : undefined;
-  const at = history.findIndex((operation, i) => i >= index && seen(operation) !== undefined);
+  const at = history.findIndex((operation, i) => i >= index && valueRead(operation) !== undefined);
   const read = history[at]!;
-  const values = history.filter(({ key }, i) => i <= at - age && key === read.key).map(seen);
-  return history.with(at, withResult(read, values.findLast((old) => old !== undefined && old !== seen(read)) ?? null));
+  const values = history.filter(({ key }, i) => i <= at - age && key === read.key).map(valueRead);
+  return history.with(
+    at,
+    withResult(read, values.findLast((oldValue) => oldValue !== undefined && oldValue !== valueRead(read)) ?? null),
+  );
 }

@@ -24,8 +24,8 @@ export class WriteIndex {
     this.#initial = initial;
     const byRequest = new Map<RegisterAction, OperationInterval[]>();
     for (const interval of this.all.all) addToGroup(byRequest, interval.request, interval);
-    for (const [request, alike] of byRequest) {
-      const group = new IntervalIndex(alike);
+    for (const [request, equalWrites] of byRequest) {
+      const group = new IntervalIndex(equalWrites);
       if (request.op === 'increment') this.increments = group;
       else if (request.op === 'append') {
         this.#bySuffix.set(request.value, group);
@@ -60,10 +60,10 @@ export class WriteIndex {
   canReach(condition: ValueCondition, position: number, taken: readonly OperationInterval[]): boolean {
     if (condition.rule !== null || holdsForValue(condition, this.#initial)) return true;
     return this.sourcesOf(condition).some((group) => {
-      let left = group.all.length - group.closedAt(position);
-      for (const { request } of taken) if (request === group.all[0]!.request) left--;
-      if (group !== this.increments || this.#bySuffix.size > 0) return left > 0;
-      return condition.listed.some((value) => this.#incrementsTo(Number(value)) <= left);
+      let remainingWrites = group.all.length - group.closedAt(position);
+      for (const { request } of taken) if (request === group.all[0]!.request) remainingWrites--;
+      if (group !== this.increments || this.#bySuffix.size > 0) return remainingWrites > 0;
+      return condition.listed.some((value) => this.#incrementsTo(Number(value)) <= remainingWrites);
     });
   }
 
@@ -73,7 +73,7 @@ export class WriteIndex {
   }
 
   #incrementsTo(number: number): number {
-    const above = firstWhere(this.#bases.length, (i) => this.#bases[i]! >= number);
-    return number - (this.#bases[above - 1] ?? -Infinity);
+    const firstHigherIndex = firstWhere(this.#bases.length, (i) => this.#bases[i]! >= number);
+    return number - (this.#bases[firstHigherIndex - 1] ?? -Infinity);
   }
 }

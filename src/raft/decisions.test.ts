@@ -18,11 +18,11 @@ const isQuorum = ({ voters, outgoing }: Omit<Configuration, 'learners'>, servers
 
 test('CM-1, JC-1: an index is committed when a majority of both C_old and C_new stores it', () => {
   fc.assert(
-    fc.property(configurations, fc.array(fc.nat(5), { minLength: 6, maxLength: 6 }), (configuration, copies) => {
-      const matchIndex = Object.fromEntries(IDS.map((id, i) => [id, copies[i]!]));
+    fc.property(configurations, fc.array(fc.nat(5), { minLength: 6, maxLength: 6 }), (configuration, matchIndexes) => {
+      const matchIndex = Object.fromEntries(IDS.map((id, i) => [id, matchIndexes[i]!]));
       const holders = (index: number) => IDS.filter((id) => matchIndex[id]! >= index);
-      const highest = [5, 4, 3, 2, 1].find((index) => isQuorum(configuration, holders(index))) ?? 0;
-      expect(committedIndex(configuration, matchIndex)).toBe(highest);
+      const highestCommittedIndex = [5, 4, 3, 2, 1].find((index) => isQuorum(configuration, holders(index))) ?? 0;
+      expect(committedIndex(configuration, matchIndex)).toBe(highestCommittedIndex);
     }),
   );
 });
@@ -34,9 +34,13 @@ test('EL-3, JC-1: an election is won with a majority of both configurations, and
       fc.array(fc.constantFrom(true, false, undefined), { minLength: 6 }),
       (configuration, replies) => {
         const votes = Object.fromEntries(IDS.flatMap((id, i) => (replies[i] === undefined ? [] : [[id, replies[i]]])));
-        const yes = IDS.filter((id) => votes[id] === true);
-        const yesOrOpen = IDS.filter((id) => votes[id] !== false);
-        const result = isQuorum(configuration, yes) ? 'won' : isQuorum(configuration, yesOrOpen) ? 'pending' : 'lost';
+        const grantingServers = IDS.filter((id) => votes[id] === true);
+        const grantingOrSilentServers = IDS.filter((id) => votes[id] !== false);
+        const result = isQuorum(configuration, grantingServers)
+          ? 'won'
+          : isQuorum(configuration, grantingOrSilentServers)
+            ? 'pending'
+            : 'lost';
         expect(voteResult(configuration, votes)).toBe(result);
       },
     ),
@@ -45,8 +49,8 @@ test('EL-3, JC-1: an election is won with a majority of both configurations, and
 
 /** Whether some majority of `a` is disjoint from some majority of `b`. */
 function hasDisjointMajorities(a: Configuration, b: Configuration): boolean {
-  for (let set = 0; set < 2 ** IDS.length; set++) {
-    const isIn = (id: ServerId) => Math.trunc(set / 2 ** (id - 1)) % 2 === 1;
+  for (let subsetMask = 0; subsetMask < 2 ** IDS.length; subsetMask++) {
+    const isIn = (id: ServerId) => Math.trunc(subsetMask / 2 ** (id - 1)) % 2 === 1;
     const [servers, others] = [IDS.filter(isIn), IDS.filter((id) => !isIn(id))];
     if (isQuorum(a, servers) && isQuorum(b, others)) return true;
   }
@@ -54,10 +58,10 @@ function hasDisjointMajorities(a: Configuration, b: Configuration): boolean {
 }
 
 /** Returns every configuration of the change from `from` to `to`, in order. */
-function transition(from: ServerId[], to: ServerId[], table = rules): Configuration[] {
-  const wanted: Configuration = { voters: to, outgoing: [], learners: [] };
+function transition(from: ServerId[], to: ServerId[], ruleTable = rules): Configuration[] {
+  const targetConfiguration: Configuration = { voters: to, outgoing: [], learners: [] };
   const steps: Configuration[] = [{ voters: from, outgoing: [], learners: [] }];
-  do steps.push(nextConfiguration(steps.at(-1)!, wanted, table));
+  do steps.push(nextConfiguration(steps.at(-1)!, targetConfiguration, ruleTable));
   while (steps.at(-1)!.outgoing.length > 0);
   return steps;
 }

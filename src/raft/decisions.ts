@@ -24,11 +24,14 @@ export type VoteResult = 'won' | 'lost' | 'pending';
 /** EL-3, JC-1: returns the result of an election so far. A server that is missing from `votes` has not replied. */
 export function voteResult(members: ConfigurationSpec, votes: Readonly<Record<ServerId, boolean>>): VoteResult {
   const configuration = configurationFromSpec(members);
-  const [no, open, yes] = [0, 1, 2];
+  const [deniedVote, missingVote, grantedVote] = [0, 1, 2];
   const slots: ServerSlots = Object.fromEntries(
-    allVotersIn(configuration).map((server) => [server, votes[server] === undefined ? open : votes[server] ? yes : no]),
+    allVotersIn(configuration).map((server) => [
+      server,
+      votes[server] === undefined ? missingVote : votes[server] ? grantedVote : deniedVote,
+    ]),
   );
-  const wins = (threshold: number) =>
+  const hasQuorumAt = (threshold: number) =>
     hasQuorum(countQuorum(slots, threshold, rules.groups(configuration), NOBODY, rules));
-  return wins(yes) ? 'won' : wins(open) ? 'pending' : 'lost';
+  return hasQuorumAt(grantedVote) ? 'won' : hasQuorumAt(missingVote) ? 'pending' : 'lost';
 }

@@ -14,9 +14,9 @@ const EXAMPLE_BLOCK = /(<!-- src\/raft\/(\S+) -->\n\n```ts\n).*?```/gs;
 // After you change an example, run this test with `-u` to copy it into the page.
 test('docs/package.md shows each example exactly as it is in its file', async () => {
   const shownPaths: string[] = [];
-  const page = read(PAGE).replaceAll(EXAMPLE_BLOCK, (_, opening: string, path: string) => {
+  const page = read(PAGE).replaceAll(EXAMPLE_BLOCK, (_, blockOpening: string, path: string) => {
     shownPaths.push(path);
-    return `${opening}${read(path).replace("'../index.ts'", "'raftarium'")}\`\`\``;
+    return `${blockOpening}${read(path).replace("'../index.ts'", "'raftarium'")}\`\`\``;
   });
   expect(shownPaths).toEqual([
     'testing/example.ts',
@@ -29,8 +29,8 @@ test('docs/package.md shows each example exactly as it is in its file', async ()
 
 test('the first example in docs/package.md makes a candidate that sends four RequestVote RPCs', () => {
   const options = defaultOptions(5);
-  const started = step(bootServer(1), { type: 'start' }, options);
-  const { server, effects } = step(started.server, { type: 'timeout', timer: 'election' }, options);
+  const startResult = step(bootServer(1), { type: 'start' }, options);
+  const { server, effects } = step(startResult.server, { type: 'timeout', timer: 'election' }, options);
   expect(server.volatile.role.name).toBe('candidate');
   expect(effects.map(({ type }) => type)).toEqual(['persist', 'setTimer', 'send', 'send', 'send', 'send']);
 });

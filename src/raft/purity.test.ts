@@ -1,4 +1,9 @@
-/** Tests that `step` never mutates its arguments, and that it reuses objects that did not change. */
+/**
+ * Tests that `step` never mutates its arguments, and that it reuses objects that did not change.
+ *
+ * A log is written as the term of each entry: '1 1 2'. `appendEntriesResponse` takes the term, success, matchIndex,
+ * prevLogIndex, conflictTerm and conflictIndex.
+ */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Log } from './core/log.ts';
@@ -28,9 +33,9 @@ test('a step is deterministic and never mutates earlier states', () => {
       const cluster = randomRun(steps, 3, randomOptions);
       const originals = cluster.history.map(({ before, after }) => serialize({ before, after }));
       cluster.history.forEach(({ before, input, after, fired }, i) => {
-        const again = step(before, input, cluster.options);
-        expect(serialize(again.server)).toBe(serialize(after));
-        expect(again.fired).toEqual(fired);
+        const replayedStep = step(before, input, cluster.options);
+        expect(serialize(replayedStep.server)).toBe(serialize(after));
+        expect(replayedStep.fired).toEqual(fired);
         expect(serialize({ before, after })).toBe(originals[i]);
       });
     }),
@@ -47,27 +52,31 @@ const serialize = (value: unknown): string =>
 const isLog = (part: unknown): part is Log => typeof part === 'object' && part !== null && 'base' in part;
 
 describe('an input that changes nothing returns the same server object', () => {
-  const caughtUp = { log: '1 1', commitIndex: 2, leaderId: 2 };
+  const caughtUpState = { log: '1 1', commitIndex: 2, leaderId: 2 };
   test.each([
     [
       'a heartbeat at a follower that has everything',
-      follower(caughtUp),
+      follower(caughtUpState),
       appendEntriesInput(2, 1, '1 1', { first: 3, commit: 2 }),
     ],
-    ['the same entries again', follower(caughtUp), appendEntriesInput(2, 1, '1 1', { first: 1, commit: 2 })],
+    ['the same entries again', follower(caughtUpState), appendEntriesInput(2, 1, '1 1', { first: 1, commit: 2 })],
     [
       'the reply to a heartbeat',
-      leader(options, { ...caughtUp, matchIndex: { 2: 2, 3: 2 } }),
+      leader(options, { ...caughtUpState, matchIndex: { 2: 2, 3: 2 } }),
       from(2, appendEntriesResponse(1, true, 2, 2, 0, 0)),
     ],
-    ['a heartbeat timeout', leader(options, { ...caughtUp, matchIndex: { 2: 2, 3: 2 } }), HEARTBEAT_TIMEOUT],
-    ['a heartbeat timeout at a follower', follower(caughtUp), HEARTBEAT_TIMEOUT],
+    ['a heartbeat timeout', leader(options, { ...caughtUpState, matchIndex: { 2: 2, 3: 2 } }), HEARTBEAT_TIMEOUT],
+    ['a heartbeat timeout at a follower', follower(caughtUpState), HEARTBEAT_TIMEOUT],
     ['an election timeout at a leader', leader(options), ELECTION_TIMEOUT],
     ['an AppendEntries reply at a candidate', candidate(options), from(2, appendEntriesResponse(1, true, 2, 2, 0, 0))],
-    ['a client request at a follower', follower(caughtUp), { type: 'clientRequest', request: 1, command: {} } as const],
-    ['a snapshot of entries that are already applied', follower(caughtUp), installSnapshotInput(2, 1, [2, 1])],
-    ['a pre-vote', follower(caughtUp), preVoteInput(3, 2, '1 1')],
-    ['a silence timeout at a follower without recent leader contact', follower(caughtUp), SILENCE_TIMEOUT],
+    [
+      'a client request at a follower',
+      follower(caughtUpState),
+      { type: 'clientRequest', request: 1, command: {} } as const,
+    ],
+    ['a snapshot of entries that are already applied', follower(caughtUpState), installSnapshotInput(2, 1, [2, 1])],
+    ['a pre-vote', follower(caughtUpState), preVoteInput(3, 2, '1 1')],
+    ['a silence timeout at a follower without recent leader contact', follower(caughtUpState), SILENCE_TIMEOUT],
   ])('%s', (_, server, input) => {
     expect(step(server, input, options).server).toBe(server);
   });

@@ -25,9 +25,9 @@ interface Variant {
 function isSafe(
   choices: readonly RandomStep[],
   voters: number,
-  { noop, membersAtApply = false, off = [] }: Variant,
+  { noop, membersAtApply = false, off: disabledRules = [] }: Variant,
 ): boolean {
-  const rules = { ...rulesWith(off), mustCatchUp: () => false };
+  const rules = { ...rulesWith(disabledRules), mustCatchUp: () => false };
   const options = { noop, membersAtApply, rules };
   const cluster = new Cluster({ servers: voters, newServers: SERVERS - voters, options });
   for (const choice of choices) {
@@ -39,9 +39,9 @@ function isSafe(
 
 function performStep(cluster: Cluster, { action, operand }: RandomStep): void {
   const server = 1 + (operand % SERVERS);
-  const rest = Math.trunc(operand / SERVERS);
-  // Each bit of `rest` selects one server.
-  const subset = cluster.ids.filter((_, i) => Math.trunc(rest / 2 ** i) % 2 === 1);
+  const remainingOperand = Math.trunc(operand / SERVERS);
+  // Each bit of `remainingOperand` selects one server.
+  const subset = cluster.ids.filter((_, i) => Math.trunc(remainingOperand / 2 ** i) % 2 === 1);
   const leaders = cluster.ids.filter((id) => cluster.isLeader(id));
   const leader = leaders[operand % leaders.length];
   if (action < 3) {
@@ -52,7 +52,7 @@ function performStep(cluster: Cluster, { action, operand }: RandomStep): void {
     tryElect(cluster, server, ...subset);
   } else if (action === 10) cluster.compact(server);
   else if (leader === undefined) return;
-  else if (action < 7) cluster.replicate(leader, 1 + (rest % SERVERS));
+  else if (action < 7) cluster.replicate(leader, 1 + (remainingOperand % SERVERS));
   else if (action < 8) cluster.client(leader);
   else cluster.changeMembers(leader, subset);
 }
@@ -75,9 +75,9 @@ test.each([
   'newMembersDecide',
   'changesAgainAtOnce',
   'countsRemovedLeader',
-] as const)('random runs detect the broken rule %s', (off) => {
+] as const)('random runs detect the broken rule %s', (disabledRule) => {
   const property = fc.property(steps, servers, fc.boolean(), (choices, voters, noop) =>
-    isSafe(choices, voters, { noop, off: [off] }),
+    isSafe(choices, voters, { noop, off: [disabledRule] }),
   );
   expect(fc.check(property, { numRuns: 5000, endOnFailure: true, seed: 1 }).failed).toBe(true);
 });

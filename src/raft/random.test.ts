@@ -42,36 +42,37 @@ test('each server’s state is internally consistent after every event', () => {
 });
 
 function brokenInvariants({ persistent: { currentTerm, log }, volatile }: Server): string[] {
-  const faults: string[] = [];
+  const problems: string[] = [];
   const { issued, written, term, log: logWrite } = volatile.writes;
-  if (volatile.lastApplied !== volatile.commitIndex) faults.push('not applied');
-  if (volatile.commitIndex > lastIndex(log)) faults.push('committed beyond the log');
-  if (lastTerm(log) > currentTerm) faults.push('an entry from the future');
-  if (Math.max(written, term, logWrite) > issued) faults.push('a write that was never issued');
+  if (volatile.lastApplied !== volatile.commitIndex) problems.push('not applied');
+  if (volatile.commitIndex > lastIndex(log)) problems.push('committed beyond the log');
+  if (lastTerm(log) > currentTerm) problems.push('an entry from the future');
+  if (Math.max(written, term, logWrite) > issued) problems.push('a write that was never issued');
   for (let index = log.base.index + 1; index <= lastIndex(log); index++) {
     const entry = entryAt(log, index)!;
-    if (entry.index !== index || entry.prevTerm !== termAt(log, index - 1)) faults.push(`entry ${index} is misplaced`);
-    if (entry.term < entry.prevTerm) faults.push(`the term decreases at ${index}`);
+    if (entry.index !== index || entry.prevTerm !== termAt(log, index - 1))
+      problems.push(`entry ${index} is misplaced`);
+    if (entry.term < entry.prevTerm) problems.push(`the term decreases at ${index}`);
   }
-  return faults;
+  return problems;
 }
 
 /** Returns the values that decreased, although they may only increase between restarts. */
 function regressions(before: Server, after: Server): string[] {
-  const faults: string[] = [];
-  if (after.persistent.currentTerm < before.persistent.currentTerm) faults.push('the term went back');
-  if (after.volatile.commitIndex < before.volatile.commitIndex) faults.push('commitIndex went back');
+  const problems: string[] = [];
+  if (after.persistent.currentTerm < before.persistent.currentTerm) problems.push('the term went back');
+  if (after.volatile.commitIndex < before.volatile.commitIndex) problems.push('commitIndex went back');
   const oldRole = before.volatile.role;
   const newRole = after.volatile.role;
-  if (oldRole.name !== 'leader' || newRole.name !== 'leader') return faults;
+  if (oldRole.name !== 'leader' || newRole.name !== 'leader') return problems;
   // Check only voters, because the leader resets matchIndex when a server starts catching up to become one (MC-7).
   for (const id of configurationOf(before, defaultOptions(3)).voters) {
     const match = newRole.matchIndex[id]!;
-    if (match < oldRole.matchIndex[id]!) faults.push(`matchIndex of S${id} went back`);
+    if (match < oldRole.matchIndex[id]!) problems.push(`matchIndex of S${id} went back`);
     if (id !== after.id && newRole.nextIndex[id]! <= match)
-      faults.push(`nextIndex of S${id} is not above its matchIndex`);
+      problems.push(`nextIndex of S${id} is not above its matchIndex`);
   }
-  return faults;
+  return problems;
 }
 
 test.each(['votesTwice', 'votesForAnyLog', 'appendsUnchecked', 'losesTail'] as const)(
@@ -107,7 +108,7 @@ test('a cluster elects a leader and commits once the faults stop', () => {
       heartbeatAndSettle(cluster);
       expect(cluster.answers.get(request)).toMatchObject({ status: 'applied' });
       // The commit may have unblocked membership changes, which may in turn remove the leader.
-      for (let beats = 0; beats < 4; beats++) heartbeatAndSettle(cluster);
+      for (let heartbeats = 0; heartbeats < 4; heartbeats++) heartbeatAndSettle(cluster);
       for (const id of leaders(cluster)) {
         const members = membersIn(configurationOf(cluster.server(id), cluster.options));
         expect(new Set(members.map((member) => cluster.server(member).volatile.lastApplied)).size).toBe(1);

@@ -65,27 +65,31 @@ export function serverFromSpec(spec: ServerSpec, options: Options): Server {
   const { id, currentTerm = 0, votedFor = NOBODY, log = [], leaderId = NOBODY } = spec;
   const serverLog = 'base' in log ? log : logFromSpec(log, spec.members);
   const { commitIndex = serverLog.base.index } = spec;
-  const boot = bootServer(id, persistentOf(currentTerm, votedFor, serverLog));
-  const members = union(membersOf(boot, options), [id]);
+  const bootedServer = bootServer(id, persistentOf(currentTerm, votedFor, serverLog));
+  const members = union(membersOf(bootedServer, options), [id]);
   const volatile = volatileOf(
     commitIndex,
     spec.lastApplied ?? commitIndex,
     leaderId,
     roleFromSpec(spec, lastIndex(serverLog), members),
-    boot.volatile.writes,
+    bootedServer.volatile.writes,
   );
-  return serverOf(id, boot.persistent, volatile);
+  return serverOf(id, bootedServer.persistent, volatile);
 }
 
-function roleFromSpec(spec: ServerSpec, last: Index, members: readonly ServerId[]): Role {
+function roleFromSpec(spec: ServerSpec, lastLogIndex: Index, members: readonly ServerId[]): Role {
   const { id, role, hearsLeader = false, votes = [id], nextIndex = {}, matchIndex = {} } = spec;
   const ballots = slotsFor(members, 0).map((zero, voter) => (votes.includes(voter) ? 1 : zero));
   if (role === 'candidate') return candidateOf(ballots);
   if (role === 'preCandidate') return preCandidateOf(ballots);
   if (role !== 'leader') return followerOf(hearsLeader, null);
-  const match = slotsFor(members, 0).map((zero, server) => matchIndex[server] ?? (server === id ? last : zero));
-  const next = match.map((matched, server) => nextIndex[server] ?? (matched === 0 ? last : matched) + 1);
-  return leaderRoleOf(next, match, slotsFor(members, last), []);
+  const matchSlots = slotsFor(members, 0).map(
+    (zero, server) => matchIndex[server] ?? (server === id ? lastLogIndex : zero),
+  );
+  const nextSlots = matchSlots.map(
+    (matchedIndex, server) => nextIndex[server] ?? (matchedIndex === 0 ? lastLogIndex : matchedIndex) + 1,
+  );
+  return leaderRoleOf(nextSlots, matchSlots, slotsFor(members, lastLogIndex), []);
 }
 
 /** Builds a log whose commands depend only on index and term, so that separately built logs satisfy Log Matching. */

@@ -35,6 +35,6 @@ export function handleTimeout(turn: Turn, timer: TimerKind, options: Options): v
 
 /** A leader uses its election timer only to abort a leadership transfer and for CheckQuorum. */
 function leaderTimeout(turn: Turn, leader: Leader, options: Options): void {
-  const updated = extrasIn(leader).transferee === NOBODY ? leader : abortTransfer(turn, leader);
-  if (options.checkQuorum === true) checkQuorum(turn, updated, options);
+  const updatedLeader = extrasIn(leader).transferee === NOBODY ? leader : abortTransfer(turn, leader);
+  if (options.checkQuorum === true) checkQuorum(turn, updatedLeader, options);
 }

@@ -31,12 +31,14 @@ test('reports an empty history as linearizable with 0 operations', async () =>
   }));
 
 test('reports a stale read from standard input with its line numbers', async () => {
-  const stale = '{"client":2,"op":"get","key":"x","result":"12","call":23,"return":24}';
-  const input = Readable.from([[...EXAMPLE, '', stale].join('\n')]);
+  const staleRead = '{"client":2,"op":"get","key":"x","result":"12","call":23,"return":24}';
+  const input = Readable.from([[...EXAMPLE, '', staleRead].join('\n')]);
   vi.spyOn(process, 'stdin', 'get').mockReturnValue(input as typeof process.stdin);
   const { code, out } = await callCli('history', '-');
   expect(code).toBe(1);
-  expect(out).toContain(`No sequential order explains these 2 operations:\n  -:4: ${EXAMPLE[3]}\n  -:6: ${stale}\n`);
+  expect(out).toContain(
+    `No sequential order explains these 2 operations:\n  -:4: ${EXAMPLE[3]}\n  -:6: ${staleRead}\n`,
+  );
   expect(out).toContain('Stale read: the write on line 4 completed before the read on line 6 started');
 });
 
@@ -115,16 +117,19 @@ test('--order prints the linearization order', async () => {
 test('points out when a Jepsen history may assume another initial value or another meaning of nil', async () => {
   const read = (value: string): string => `1 :invoke :read nil\n1 :ok :read ${value}`;
   expect((await callCli('history', files.file('zero', read('0')))).out).toContain('add --initial "0"');
-  const lost = files.file('lost', `0 :invoke :write 1\n0 :ok :write 1\n${read('nil')}`);
-  expect(await callCli('history', lost)).toMatchObject({ code: 1, out: expect.stringContaining('Knossos differs') });
+  const lostWriteFile = files.file('lost', `0 :invoke :write 1\n0 :ok :write 1\n${read('nil')}`);
+  expect(await callCli('history', lostWriteFile)).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('Knossos differs'),
+  });
 });
 
 test('reports a history as undecided when the budget runs out', async () => {
-  const hard = generateHistory(
+  const hardHistory = generateHistory(
     { mix: OPERATION_MIXES.store, operations: 2000, clients: 500, keys: 1, lost: 5 },
     seededRandomInt(1),
   );
-  const result = await callCli('history', files.file('hard', serializeHistory(hard)), '--budget', '1');
+  const result = await callCli('history', files.file('hard', serializeHistory(hardHistory)), '--budget', '1');
   expect(result).toMatchObject({ code: 3, out: expect.stringContaining('The checker ran out of steps on key "k0"') });
 });
 

@@ -54,14 +54,15 @@ Exit codes:
 
 const MILLION = 1_000_000;
 const MAX_BUDGET = MAX_STEPS / MILLION;
-const MAX_SHOWN = 20;
+const MAX_SHOWN_OPERATIONS = 20;
 
 export async function historyCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   const { names, values, flags } = readOptions(args, ['initial', 'budget'], terminal, ['order']);
   const [name] = names;
   if (name === undefined || names.length > 1)
     throw new UsageError('The history command requires exactly one file, or - for standard input.');
-  const millions = values['budget'] === undefined ? null : readNumber('--budget', values['budget'], 1, MAX_BUDGET);
+  const budgetInMillions =
+    values['budget'] === undefined ? null : readNumber('--budget', values['budget'], 1, MAX_BUDGET);
   const initial = values['initial'] ?? null;
   const file = readHistory(await readTextFile(name), initial);
   if (!file.ok) {
@@ -71,48 +72,50 @@ export async function historyCommand(args: readonly string[], terminal: Terminal
   const { operations } = file;
   for (const [warning, line] of file.warnings) terminal.err(`${name}:${line}: ${warning}`);
 
-  const budget = millions === null ? defaultBudget(operations.length) : millions * MILLION;
+  const budget = budgetInMillions === null ? defaultBudget(operations.length) : budgetInMillions * MILLION;
   const verdict = checkHistory(operations, { initial, budget });
-  const size = describeSize(file);
-  const cite = (index: number): string =>
+  const sizeText = describeSize(file);
+  const citeOperation = (index: number): string =>
     `${name}:${positionOf(file, index)}: ${quoteSource(file.text, file.spans[index]!)}`;
-  const quote = (heading: string, indexes: readonly number[]): void => {
+  const printOperations = (heading: string, indexes: readonly number[]): void => {
     if (indexes.length > 0) terminal.out(heading);
-    if (indexes.length > MAX_SHOWN) terminal.out(`  (only the last ${MAX_SHOWN} are shown)`);
-    for (const index of indexes.slice(-MAX_SHOWN)) terminal.out(`  ${cite(index)}`);
+    if (indexes.length > MAX_SHOWN_OPERATIONS) terminal.out(`  (only the last ${MAX_SHOWN_OPERATIONS} are shown)`);
+    for (const index of indexes.slice(-MAX_SHOWN_OPERATIONS)) terminal.out(`  ${citeOperation(index)}`);
   };
 
   switch (verdict.kind) {
     case 'linearizable': {
-      terminal.out(`Linearizable: ${size}.`);
+      terminal.out(`Linearizable: ${sizeText}.`);
       if (!flags.has('order')) return 0;
       const { order } = verdict;
       if (order.length > 0) terminal.out('One valid linearization order:');
-      for (const [i, index] of order.entries()) terminal.out(`  ${i + 1}. ${cite(index)}`);
-      const omitted = operations.length - order.length;
-      if (omitted > 0) {
-        terminal.out(`The order leaves out ${pluralize(omitted, 'operation', 'operations')} with an unknown outcome.`);
+      for (const [i, index] of order.entries()) terminal.out(`  ${i + 1}. ${citeOperation(index)}`);
+      const omittedCount = operations.length - order.length;
+      if (omittedCount > 0) {
+        terminal.out(
+          `The order leaves out ${pluralize(omittedCount, 'operation', 'operations')} with an unknown outcome.`,
+        );
       }
       return 0;
     }
     case 'notLinearizable': {
       const { conflict } = verdict;
       const { length } = conflict.operations;
-      terminal.out(`Not linearizable: ${size}.`);
-      quote(
+      terminal.out(`Not linearizable: ${sizeText}.`);
+      printOperations(
         `No sequential order explains ${length === 1 ? 'this operation' : `these ${length} operations`}:`,
         conflict.operations,
       );
-      quote('The values that were observed come from these writes:', conflict.background);
+      printOperations('The values that were observed come from these writes:', conflict.background);
       for (const sentence of explainConflict(file, conflict)) terminal.out(sentence);
-      const suggested = initial === null ? suggestInitial(file, conflict) : null;
-      if (suggested !== null)
-        terminal.out(`If keys start with the value "${suggested}", add --initial "${suggested}".`);
+      const suggestedValue = initial === null ? suggestInitial(file, conflict) : null;
+      if (suggestedValue !== null)
+        terminal.out(`If keys start with the value "${suggestedValue}", add --initial "${suggestedValue}".`);
       return 1;
     }
     case 'undecided':
-      terminal.out(`Undecided: ${size}.`);
-      quote(
+      terminal.out(`Undecided: ${sizeText}.`);
+      printOperations(
         `The checker ran out of steps on key ${JSON.stringify(verdict.key)}, with ${pluralize(verdict.open, 'operation', 'operations')} in progress at this point:`,
         [verdict.at],
       );

@@ -77,37 +77,40 @@ export async function runCommand(args: readonly string[], terminal: Terminal): P
   return failures.length === 0 ? 0 : 1;
 }
 
-const unwritable = (name: string, error: unknown): UsageError =>
+const writeError = (name: string, error: unknown): UsageError =>
   new UsageError(`Cannot write ${name}: ${error instanceof Error ? error.message : String(error)}`);
 
 function saveHistory({ end }: History, name: string, terminal: Terminal): void {
-  const { recorded } = clientHistory(end);
+  const { recorded: operations } = clientHistory(end);
   try {
-    writeFileSync(resolveUserPath(name), serializeHistory(recorded));
+    writeFileSync(resolveUserPath(name), serializeHistory(operations));
   } catch (error) {
-    throw unwritable(name, error);
+    throw writeError(name, error);
   }
-  terminal.out(`History: ${name}, ${pluralize(recorded.length, 'operation', 'operations')}`);
+  terminal.out(`History: ${name}, ${pluralize(operations.length, 'operation', 'operations')}`);
 }
 
 const EVENTS_PER_PROGRESS_REPORT = 1000;
 
 async function writeTrace(history: History, name: string, terminal: Terminal): Promise<void> {
+  // A trace has one line per event, plus a header line and a line for the initial state.
+  const lineCount = history.end.events + 2;
   const file = createWriteStream(resolveUserPath(name));
-  const ended = finished(file);
+  const streamFinished = finished(file);
   try {
-    let written = 0;
+    let writtenLines = 0;
     for (const line of traceLines(history)) {
-      // Wait for the stream to drain when its buffer is full. `ended` rejects if the file cannot be written.
-      if (!file.write(`${line}\n`)) await Promise.race([new Promise<void>((done) => file.once('drain', done)), ended]);
-      if (++written % EVENTS_PER_PROGRESS_REPORT === 0)
-        terminal.progress(`Trace: ${written} of ${history.end.events + 2} lines`);
+      // Wait for the stream to drain when its buffer is full. `streamFinished` rejects if the file cannot be written.
+      if (!file.write(`${line}\n`))
+        await Promise.race([new Promise<void>((done) => file.once('drain', done)), streamFinished]);
+      if (++writtenLines % EVENTS_PER_PROGRESS_REPORT === 0)
+        terminal.progress(`Trace: ${writtenLines} of ${lineCount} lines`);
     }
     file.end();
-    await ended;
+    await streamFinished;
   } catch (error) {
-    throw unwritable(name, error);
+    throw writeError(name, error);
   }
   terminal.progress('');
-  terminal.out(`Trace: ${name}, ${history.end.events + 2} lines`);
+  terminal.out(`Trace: ${name}, ${lineCount} lines`);
 }

@@ -96,7 +96,7 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
   if (names.length > 0)
     throw new UsageError(`Unexpected argument “${names[0]}”. Run “raftarium swarm --help” to see the options.`);
   const minutes = values['minutes'] === undefined ? Infinity : readNumber('--minutes', values['minutes'], 1, 100_000);
-  const [from, to] =
+  const [firstSeed, lastSeed] =
     values['seeds'] === undefined
       ? [1, minutes === Infinity ? 1000 : LAST_SEED]
       : readRange('--seeds', values['seeds'], LAST_SEED);
@@ -107,13 +107,13 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
   };
   const clients = clientOptions(values);
   const hasClients = Object.keys(clients).length > 0 || options.unsafe?.some((id) => id in CLIENT_MUTANTS) === true;
-  const only = values['only'] === undefined ? undefined : oneOf('--only', values['only'], KINDS);
-  const page = values['page'] ?? DEFAULT_PAGE_URL;
-  const start = performance.now();
+  const onlyKind = values['only'] === undefined ? undefined : oneOf('--only', values['only'], KINDS);
+  const pageUrl = values['page'] ?? DEFAULT_PAGE_URL;
+  const startTime = performance.now();
   let [runs, events, failures] = [0, 0, 0];
-  for (let seed = from; seed <= to && failures < MAX_FAILURES; seed++) {
-    if (performance.now() - start > minutes * MILLISECONDS_PER_MINUTE) break;
-    const kinds = only === undefined && seed % SEEDS_PER_COMBINED_RUN === 0 ? KINDS : [only ?? 'basic'];
+  for (let seed = firstSeed; seed <= lastSeed && failures < MAX_FAILURES; seed++) {
+    if (performance.now() - startTime > minutes * MILLISECONDS_PER_MINUTE) break;
+    const kinds = onlyKind === undefined && seed % SEEDS_PER_COMBINED_RUN === 0 ? KINDS : [onlyKind ?? 'basic'];
     for (const kind of kinds) {
       const simulate = kind === 'combined' ? simulateCombinedRun : hasClients ? simulateClientRun : simulateFaultRun;
       const outcome: RandomRun = simulate(seed, { ...options, ...clients });
@@ -121,10 +121,11 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
       events += outcome.events;
       if (hasFailed(outcome) && failures < MAX_FAILURES) {
         failures++;
-        for (const line of await describeFinding(seed, outcome, page)) terminal.err(line);
+        for (const line of await describeFinding(seed, outcome, pageUrl)) terminal.err(line);
       }
     }
-    if (seed % 10 === 0) terminal.progress(progressText(seed - from + 1, to - from + 1, minutes, start));
+    if (seed % 10 === 0)
+      terminal.progress(progressText(seed - firstSeed + 1, lastSeed - firstSeed + 1, minutes, startTime));
   }
   terminal.progress('');
   terminal.out(
@@ -162,9 +163,9 @@ interface Finding {
 function findingIn(outcome: RandomRun): Finding | null {
   const [violation] = outcome.violations;
   if (violation !== undefined) return { event: violation.event, sentence: namedViolationSentence(violation) };
-  const paused = 'pausedActivity' in outcome ? outcome.pausedActivity : null;
-  if (paused !== null)
-    return { event: paused.event, sentence: `S${paused.server} took an action while it was paused.` };
+  const pausedActivity = 'pausedActivity' in outcome ? outcome.pausedActivity : null;
+  if (pausedActivity !== null)
+    return { event: pausedActivity.event, sentence: `S${pausedActivity.server} took an action while it was paused.` };
   return linearizabilityFinding(outcome);
 }
 
@@ -185,8 +186,8 @@ function linearizabilityFinding(outcome: RandomRun): Finding | null {
   };
 }
 
-function progressText(seeds: number, totalSeeds: number, minutes: number, start: number): string {
-  const seconds = Math.round((performance.now() - start) / 1000);
+function progressText(seeds: number, totalSeeds: number, minutes: number, startTime: number): string {
+  const seconds = Math.round((performance.now() - startTime) / 1000);
   return minutes === Infinity ? `${seeds} of ${totalSeeds} seeds` : `${seeds} seeds, ${seconds} of ${minutes * 60} s`;
 }
 
@@ -200,22 +201,22 @@ const RECOVERY_FAILURES: Readonly<Record<RandomRunResult['missing'], string>> = 
   read: 'a read received no response',
 };
 
-async function describeFinding(seed: number, outcome: RandomRun, page: string): Promise<string[]> {
-  const found = findingIn(outcome);
+async function describeFinding(seed: number, outcome: RandomRun, pageUrl: string): Promise<string[]> {
+  const finding = findingIn(outcome);
   const description =
-    found === null
+    finding === null
       ? `after the faults stopped, ${RECOVERY_FAILURES[outcome.missing]}.`
-      : `event ${found.event + 1}: ${found.sentence}`;
+      : `event ${finding.event + 1}: ${finding.sentence}`;
   return [
     `FAILED seed ${seed}: ${description}${'pausedActivity' in outcome ? ' (combined run)' : ''}`,
-    `  ${page}${await linkTo(outcome, found)}`,
+    `  ${pageUrl}${await linkTo(outcome, finding)}`,
   ];
 }
 
 /** Returns a link to the whole run that opens at the failing event, or at the end if there is no such event. */
-function linkTo({ run, events, now }: RandomRunResult, found: Finding | null): Promise<string> {
+function linkTo({ run, events, now }: RandomRunResult, finding: Finding | null): Promise<string> {
   const end = { events, now };
-  const moment = found === null ? end : momentAfter(run, found.event + 1);
+  const moment = finding === null ? end : momentAfter(run, finding.event + 1);
   return writeRunLink({ run, branches: null, moment, end, look: {}, title: `Swarm, seed ${run.seed}` });
 }
 

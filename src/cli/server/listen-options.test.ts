@@ -36,6 +36,6 @@ test.each([
   ['--host 0.0.0.0 --port 8080', ['0.0.0.0', '8080'], { host: 'true', port: 'true' }, { host: '0.0.0.0', port: 8080 }],
   ['--host=0.0.0.0 --port=8080', [], { host: '0.0.0.0', port: '8080' }, { host: '0.0.0.0', port: 8080 }],
 ])('restores %s after npm has consumed the options', (_, remainingArgs, npmConfig, expected) => {
-  const variables = Object.fromEntries(Object.entries(npmConfig).map(([name, value]) => [`npm_config_${name}`, value]));
-  expect(readListenOptions(restoreNpmArguments(remainingArgs, variables))).toEqual(expected);
+  const env = Object.fromEntries(Object.entries(npmConfig).map(([name, value]) => [`npm_config_${name}`, value]));
+  expect(readListenOptions(restoreNpmArguments(remainingArgs, env))).toEqual(expected);
 });

@@ -5,10 +5,10 @@ import { serveFolder, type StaticServer } from './static-server.ts';
 
 const files = createTempFolder();
 const servers: StaticServer[] = [];
-const start = async (port: number) => {
-  const served = await serveFolder(files.path('page'), { host: '127.0.0.1', port });
-  servers.push(served);
-  return served.addresses[0]!;
+const startServer = async (port: number) => {
+  const staticServer = await serveFolder(files.path('page'), { host: '127.0.0.1', port });
+  servers.push(staticServer);
+  return staticServer.addresses[0]!;
 };
 let address = '';
 beforeAll(async () => {
@@ -16,7 +16,7 @@ beforeAll(async () => {
   files.file('page/index.html', 'the page');
   files.file('page/assets/a.js', 'a part');
   files.file('secret.txt', 'not of the page');
-  address = await start(0);
+  address = await startServer(0);
 });
 afterAll(() => {
   for (const { server } of servers) server.close();
@@ -39,6 +39,6 @@ test('serves no directories or files outside the folder, and rejects POST', asyn
 });
 
 test('uses the next free port if the requested port is taken', async () => {
-  const taken = Number(new URL(address).port);
-  expect(Number(new URL(await start(taken)).port)).toBeGreaterThan(taken);
+  const takenPort = Number(new URL(address).port);
+  expect(Number(new URL(await startServer(takenPort)).port)).toBeGreaterThan(takenPort);
 });

@@ -5,7 +5,7 @@ import { type AddressInfo, type ListenOptions } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { extname, join } from 'node:path';
 
-const TYPES: Readonly<Record<string, string>> = {
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -35,15 +35,15 @@ export async function serveFolder(
     if (method !== 'GET' && method !== 'HEAD') response.writeHead(405, { allow: 'GET, HEAD' }).end();
     else if (content === undefined) response.writeHead(404).end();
     else {
-      const type = TYPES[extname(name)] ?? 'application/octet-stream';
+      const type = CONTENT_TYPES[extname(name)] ?? 'application/octet-stream';
       // `no-cache` makes a new version visible immediately. The service worker keeps its own copy for offline use.
       response.writeHead(200, { 'content-type': type, 'cache-control': 'no-cache' }).end(content);
     }
   });
   await listen(server, host === true ? { port } : { port, host });
   const { port: actualPort } = server.address() as AddressInfo;
-  const names = host === true ? ['localhost', ...ownAddresses()] : [host.includes(':') ? `[${host}]` : host];
-  return { addresses: names.map((name) => `http://${name}:${actualPort}/`), server };
+  const hostNames = host === true ? ['localhost', ...ownAddresses()] : [host.includes(':') ? `[${host}]` : host];
+  return { addresses: hostNames.map((name) => `http://${name}:${actualPort}/`), server };
 }
 
 /** Returns the contents of every file in the folder, keyed by URL path. */

@@ -61,16 +61,19 @@ export const commandExamples: readonly CommandExample[] = codeExamples.flatMap(
       .flatMap((line) => COMMAND.exec(line)?.[1] ?? [])
       .filter((line) => language === 'sh' || isCompleteCommand(line));
     const exitCodes = /^exit: (.*)/.exec(marker)?.[1]?.split(',') ?? [];
-    const next = codeExamples[i + 1];
+    const nextExample = codeExamples[i + 1];
     return lines.map((line, position) => ({
       page,
       line,
       exitCode: Number(exitCodes[position] ?? 0),
-      output: position === lines.length - 1 && next?.marker === 'output' ? next.text : null,
+      output: position === lines.length - 1 && nextExample?.marker === 'output' ? nextExample.text : null,
     }));
   },
 );
 
 /** Splits a command line as a shell would, for words and quoted strings only. */
 export const splitArguments = (line: string): string[] =>
-  Array.from(line.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g), ([, double, single, word]) => double ?? single ?? word!);
+  Array.from(
+    line.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g),
+    ([, doubleQuotedText, singleQuotedText, word]) => doubleQuotedText ?? singleQuotedText ?? word!,
+  );

@@ -14,34 +14,34 @@ import { parseSource, sourceFiles, textFiles } from './testing/repository.ts';
 
 describe('the source tree', () => {
   const sources = sourceFiles.filter(({ path }) => !isTestFile(path));
-  const code = textFiles.filter(({ path }) => /\.(tsx?|mjs|css)$/.test(path));
-  const styleSheets = code.filter(({ path }) => path.endsWith('.css'));
+  const codeFiles = textFiles.filter(({ path }) => /\.(tsx?|mjs|css)$/.test(path));
+  const styleSheets = codeFiles.filter(({ path }) => path.endsWith('.css'));
 
   test(`has at most ${MAX_FILES_PER_FOLDER} source files in a folder`, () =>
-    expect(findCrowdedFolders(code.map(({ path }) => path))).toEqual([]));
+    expect(findCrowdedFolders(codeFiles.map(({ path }) => path))).toEqual([]));
 
   test('names components in PascalCase and everything else in kebab-case', () =>
-    expect(findMisnamedFiles(code.map(({ path }) => path))).toEqual([]));
+    expect(findMisnamedFiles(codeFiles.map(({ path }) => path))).toEqual([]));
 
   test(`has at most ${MAX_LINES} lines in a source file`, () =>
-    expect(code.filter(({ path }) => !isTestFile(path)).flatMap(({ path, text }) => findLongFile(path, text))).toEqual(
-      [],
-    ));
+    expect(
+      codeFiles.filter(({ path }) => !isTestFile(path)).flatMap(({ path, text }) => findLongFile(path, text)),
+    ).toEqual([]));
 
   test('is deterministic in raft, linearizability, sim and history', () => {
-    const deterministic = sources.filter(({ path }) => /^(raft|linearizability|sim|history)\//.test(path));
-    expect(deterministic).not.toEqual([]);
-    expect(deterministic.flatMap(({ path, source }) => findNondeterminism(path, source))).toEqual([]);
+    const deterministicSources = sources.filter(({ path }) => /^(raft|linearizability|sim|history)\//.test(path));
+    expect(deterministicSources).not.toEqual([]);
+    expect(deterministicSources.flatMap(({ path, source }) => findNondeterminism(path, source))).toEqual([]);
   });
 
   test('defines colors only in ui/kit', () => {
-    const outside = ({ path }: { path: string }) => !path.includes('ui/kit/');
-    expect(sources.filter(outside).flatMap(({ path, source }) => findColorLiterals(path, source))).toEqual([]);
-    expect(styleSheets.filter(outside).flatMap(({ path, text }) => findStyleColors(path, text))).toEqual([]);
+    const isOutsideKit = ({ path }: { path: string }) => !path.includes('ui/kit/');
+    expect(sources.filter(isOutsideKit).flatMap(({ path, source }) => findColorLiterals(path, source))).toEqual([]);
+    expect(styleSheets.filter(isOutsideKit).flatMap(({ path, text }) => findStyleColors(path, text))).toEqual([]);
   });
 
   test('uses exactly the classes that its CSS modules define', () => {
-    const scripts = code.filter(({ path }) => /\.tsx?$/.test(path) && !isTestFile(path));
+    const scripts = codeFiles.filter(({ path }) => /\.tsx?$/.test(path) && !isTestFile(path));
     const modules = styleSheets.filter(({ path }) => path.endsWith('.module.css'));
     expect(modules).not.toEqual([]);
     expect(findMismatchedClasses(scripts, modules)).toEqual([]);
@@ -53,15 +53,21 @@ describe('the source tree', () => {
 
 describe('the layout checks', () => {
   test('find a crowded folder, without counting tests or subfolders', () => {
-    const full = Array.from({ length: MAX_FILES_PER_FOLDER }, (_, i) => `a/${i}.ts`);
-    expect(findCrowdedFolders([...full, 'a/x.test.ts', 'a/b/x.ts'])).toEqual([]);
-    expect(findCrowdedFolders([...full, 'a/x.css'])).toHaveLength(1);
+    const fullFolder = Array.from({ length: MAX_FILES_PER_FOLDER }, (_, i) => `a/${i}.ts`);
+    expect(findCrowdedFolders([...fullFolder, 'a/x.test.ts', 'a/b/x.ts'])).toEqual([]);
+    expect(findCrowdedFolders([...fullFolder, 'a/x.css'])).toHaveLength(1);
   });
 
   test('find misnamed files and folders', () => {
-    const misnamed = ['a/useSize.ts', 'a/Stage.ts', 'a/side_panel.tsx', 'sidePanel/a.ts'];
-    const wellNamed = ['a/use-size.ts', 'a/Stage.tsx', 'a/Stage.module.css', 'a/Stage.test.tsx', 'a/figure-8.test.ts'];
-    expect(findMisnamedFiles([...misnamed, ...wellNamed])).toEqual(misnamed);
+    const misnamedPaths = ['a/useSize.ts', 'a/Stage.ts', 'a/side_panel.tsx', 'sidePanel/a.ts'];
+    const wellNamedPaths = [
+      'a/use-size.ts',
+      'a/Stage.tsx',
+      'a/Stage.module.css',
+      'a/Stage.test.tsx',
+      'a/figure-8.test.ts',
+    ];
+    expect(findMisnamedFiles([...misnamedPaths, ...wellNamedPaths])).toEqual(misnamedPaths);
   });
 
   test('find a file that is too long', () => {

@@ -11,27 +11,29 @@ interface TextFile {
 export function findMismatchedClasses(sources: readonly TextFile[], sheets: readonly TextFile[]): string[] {
   const usedClasses = new Map(sheets.map(({ path }) => [path, new Set<string>()]));
   const skippedSheets = new Set<string>();
-  const missing = sources.flatMap(({ path, text }) =>
+  const undefinedClassProblems = sources.flatMap(({ path, text }) =>
     [...text.matchAll(/import (\w+) from '([^']+\.module\.css)';/g)].flatMap(([line, name, specifier]) => {
       const sheet = new URL(specifier!, `file:///${path}`).pathname.slice(1);
-      const rest = text.replace(line, '');
-      const classes = [...rest.matchAll(new RegExp(`\\b${name}\\.(\\w+)`, 'g'))].map(([, className]) => className!);
-      if (new RegExp(`(?<![./\\w])${name}\\b(?!\\.\\w)`).test(rest)) skippedSheets.add(sheet);
+      const textWithoutImport = text.replace(line, '');
+      const classes = [...textWithoutImport.matchAll(new RegExp(`\\b${name}\\.(\\w+)`, 'g'))].map(
+        ([, className]) => className!,
+      );
+      if (new RegExp(`(?<![./\\w])${name}\\b(?!\\.\\w)`).test(textWithoutImport)) skippedSheets.add(sheet);
       for (const className of classes) usedClasses.get(sheet)?.add(className);
-      const defined = classesOf(sheets.find((other) => other.path === sheet)?.text ?? '');
+      const definedClasses = classesOf(sheets.find((other) => other.path === sheet)?.text ?? '');
       return classes
-        .filter((className) => !defined.has(className))
+        .filter((className) => !definedClasses.has(className))
         .map((className) => `${path} uses .${className}, which ${sheet} does not define`);
     }),
   );
-  const unused = sheets.flatMap(({ path, text }) =>
+  const unusedClassProblems = sheets.flatMap(({ path, text }) =>
     skippedSheets.has(path)
       ? []
       : [...classesOf(text)]
           .filter((className) => !usedClasses.get(path)!.has(className))
           .map((className) => `${path}: .${className} is not used`),
   );
-  return [...new Set(missing), ...unused];
+  return [...new Set(undefinedClassProblems), ...unusedClassProblems];
 }
 
 function classesOf(sheet: string): ReadonlySet<string> {

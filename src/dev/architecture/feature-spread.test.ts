@@ -32,12 +32,12 @@ const sources = textFiles.filter(({ path }) => /^src\/.*\.(tsx?|mjs)$/.test(path
 
 /** Returns the names that occur in no file or in more than `MAX_FILES` files, each with the files that contain it. */
 function findOutOfBounds(names: readonly string[], patternOf: (name: string) => RegExp): Record<string, string[]> {
-  const spreads = names.map((name): [string, string[]] => {
+  const filesByName = names.map((name): [string, string[]] => {
     const pattern = patternOf(name);
     return [name, sources.filter(({ text }) => pattern.test(text)).map(({ path }) => path)];
   });
   // The table that defines a name always contains it, so finding no file means that the pattern is wrong.
-  return Object.fromEntries(spreads.filter(([, files]) => files.length === 0 || files.length > MAX_FILES));
+  return Object.fromEntries(filesByName.filter(([, files]) => files.length === 0 || files.length > MAX_FILES));
 }
 
 test(`each rule is named in at most ${MAX_FILES} source files`, () => {
@@ -45,7 +45,7 @@ test(`each rule is named in at most ${MAX_FILES} source files`, () => {
 });
 
 test(`each small option is named in at most ${MAX_FILES} source files`, () => {
-  const small = OPTION_IDS.filter((id) => !(id in LARGE_OPTIONS));
-  expect(small).not.toEqual([]);
-  expect(findOutOfBounds(small, (id) => new RegExp(`\\b${id}\\b`))).toEqual({});
+  const smallOptions = OPTION_IDS.filter((id) => !(id in LARGE_OPTIONS));
+  expect(smallOptions).not.toEqual([]);
+  expect(findOutOfBounds(smallOptions, (id) => new RegExp(`\\b${id}\\b`))).toEqual({});
 });

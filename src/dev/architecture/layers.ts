@@ -75,24 +75,32 @@ export function findForbiddenImports(imports: readonly SourceImport[]): string[]
 }
 
 function checkImport({ from, to, isPackage, typeOnly }: SourceImport): string | undefined {
-  const importer = layerOf(from);
-  if (importer === undefined) return 'the importing file is in no layer';
+  const importingLayer = layerOf(from);
+  if (importingLayer === undefined) return 'the importing file is in no layer';
   if (isPackage)
-    return (ALLOWED_PACKAGES[importer] ?? /./).test(to) ? undefined : `${importer} may not use this package`;
+    return (ALLOWED_PACKAGES[importingLayer] ?? /./).test(to)
+      ? undefined
+      : `${importingLayer} may not use this package`;
   // Development scripts are the top layer, and they also read files such as package.json.
-  if (importer === 'dev') return undefined;
+  if (importingLayer === 'dev') return undefined;
   if (isTestFile(to)) return 'only tests may import test helpers';
 
-  const imported = layerOf(to);
-  if (imported === undefined) return 'the imported file is in no layer';
-  if (LAYERS.indexOf(imported) > LAYERS.indexOf(importer)) return `${imported} is a higher layer than ${importer}`;
-  if (imported !== importer && ALLOWED_LAYERS[importer]?.includes(imported) === false)
-    return `${importer} must not depend on ${imported}`;
-  if (DRAWING_LAYERS.includes(importer) && SIMULATION_LAYERS.includes(imported) && !typeOnly)
-    return `${importer} may import only types from ${imported}`;
+  const importedLayer = layerOf(to);
+  if (importedLayer === undefined) return 'the imported file is in no layer';
+  if (LAYERS.indexOf(importedLayer) > LAYERS.indexOf(importingLayer))
+    return `${importedLayer} is a higher layer than ${importingLayer}`;
+  if (importedLayer !== importingLayer && ALLOWED_LAYERS[importingLayer]?.includes(importedLayer) === false)
+    return `${importingLayer} must not depend on ${importedLayer}`;
+  if (DRAWING_LAYERS.includes(importingLayer) && SIMULATION_LAYERS.includes(importedLayer) && !typeOnly)
+    return `${importingLayer} may import only types from ${importedLayer}`;
 
-  const [outer, inner] = [viewOf(from), viewOf(to)];
-  if (outer && inner && outer !== inner && !NESTED_VIEWS[outer]?.includes(inner))
+  const [importingView, importedView] = [viewOf(from), viewOf(to)];
+  if (
+    importingView &&
+    importedView &&
+    importingView !== importedView &&
+    !NESTED_VIEWS[importingView]?.includes(importedView)
+  )
     return 'code that two views share belongs in ui/components';
   return undefined;
 }

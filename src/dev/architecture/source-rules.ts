@@ -12,7 +12,8 @@ const impureNames =
 
 const localeMethods = /^(toLocale\w*|localeCompare)$/;
 
-const colors = /(?<!url\()#([0-9a-f]{3,4}|[0-9a-f]{6}|[0-9a-f]{8})(?![\w-])|\b(rgba?|hsla?|hwb|lab|lch|oklab|oklch)\(/i;
+const colorPattern =
+  /(?<!url\()#([0-9a-f]{3,4}|[0-9a-f]{6}|[0-9a-f]{8})(?![\w-])|\b(rgba?|hsla?|hwb|lab|lch|oklab|oklch)\(/i;
 
 /** Code that could make a run differ between machines or JavaScript engines. */
 export function findNondeterminism(path: string, source: ts.SourceFile): string[] {
@@ -46,20 +47,20 @@ export function findColorLiterals(path: string, source: ts.SourceFile): string[]
   return everyNode(source, (node) => {
     if (ts.isJsxAttribute(node)) {
       const value = node.initializer && ts.isStringLiteral(node.initializer) ? node.initializer.text : undefined;
-      const named = /^(fill|stroke|color)$/.test(node.name.getText(source)) && /^[a-z]+$/.test(value ?? '');
-      return named && value !== 'none' ? value : undefined;
+      const isNamedColor = /^(fill|stroke|color)$/.test(node.name.getText(source)) && /^[a-z]+$/.test(value ?? '');
+      return isNamedColor && value !== 'none' ? value : undefined;
     }
     const isText = ts.isStringLiteralLike(node) || ts.isTemplateHead(node) || ts.isTemplateMiddleOrTemplateTail(node);
-    return isText ? colors.exec(node.text)?.[0] : undefined;
+    return isText ? colorPattern.exec(node.text)?.[0] : undefined;
   }).map((finding) => `${path}: the color ${finding} belongs in a token in src/ui/kit`);
 }
 
 /** Colors in a style sheet, which should use the design tokens instead. */
 export function findStyleColors(path: string, css: string): string[] {
-  const withoutComments = css.replace(/\/\*[^]*?\*\//g, '');
-  const values = withoutComments.match(/(?<=:)[^:;{}]+(?=[;}])/g) ?? [];
+  const cssWithoutComments = css.replace(/\/\*[^]*?\*\//g, '');
+  const values = cssWithoutComments.match(/(?<=:)[^:;{}]+(?=[;}])/g) ?? [];
   return values.flatMap((value) => {
-    const color = colors.exec(value)?.[0];
+    const color = colorPattern.exec(value)?.[0];
     return color ? [`${path}: the color ${color} belongs in a token in src/ui/kit`] : [];
   });
 }
@@ -80,12 +81,12 @@ export function findLongFile(path: string, text: string): string[] {
 }
 
 function everyNode(source: ts.SourceFile, examine: (node: ts.Node) => string | undefined): string[] {
-  const found: string[] = [];
+  const findings: string[] = [];
   const visit = (node: ts.Node): void => {
     const finding = examine(node);
-    if (finding !== undefined) found.push(finding);
+    if (finding !== undefined) findings.push(finding);
     ts.forEachChild(node, visit);
   };
   ts.forEachChild(source, visit);
-  return found;
+  return findings;
 }

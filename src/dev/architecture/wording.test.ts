@@ -4,7 +4,7 @@ import { parseSource, sourceFiles, textFiles } from './testing/repository.ts';
 import { commentsAndTitlesIn, findNonstandardPhrases, proseStringsIn, withoutCode } from './wording.ts';
 
 /** These files list what users may type, or values that the package exports, so they keep the released wording. */
-const EXEMPT = [
+const EXEMPT_FILES = [
   'formats/history-file/outcomes.ts',
   'model-checker/parser/grammar.ts',
   'model-checker/parser/legacy-phrases.ts',
@@ -17,7 +17,7 @@ test('user-facing text has no nonstandard phrases', () => {
     .filter(({ path }) => /^src\/content\/.*\.json$/.test(path))
     .map(({ path, text }) => ({ path, source: parseSource(path, text) }));
   const scripts = sourceFiles.filter(
-    ({ path }) => !isTestFile(path) && !path.startsWith('dev/') && !EXEMPT.includes(path),
+    ({ path }) => !isTestFile(path) && !path.startsWith('dev/') && !EXEMPT_FILES.includes(path),
   );
   const files = [...scenarios, ...scripts].map(({ path, source }) => ({ path, texts: proseStringsIn(source) }));
   expect(files.flatMap(({ texts }) => texts).length).toBeGreaterThan(5000);

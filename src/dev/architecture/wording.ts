@@ -46,9 +46,9 @@ const PHRASES: readonly (readonly [avoid: RegExp, write: string])[] = [
 
 export function findNonstandardPhrases(path: string, texts: readonly string[]): string[] {
   return texts.flatMap((text) =>
-    PHRASES.flatMap(([avoid, write]) => {
-      const [found] = avoid.exec(text) ?? [];
-      return found === undefined ? [] : [`${path}: instead of "${found.trim()}", write: ${write}`];
+    PHRASES.flatMap(([pattern, replacement]) => {
+      const [phrase] = pattern.exec(text) ?? [];
+      return phrase === undefined ? [] : [`${path}: instead of "${phrase.trim()}", write: ${replacement}`];
     }),
   );
 }

@@ -33,17 +33,19 @@ const INSTALLERS = [
  * @returns {Promise<string>}
  */
 export async function ensureChromium() {
-  const chosen = process.env[CHROMIUM_VARIABLE];
-  if (chosen) {
-    if (await canLaunch(chosen)) return chosen;
-    throw new Error(`${CHROMIUM_VARIABLE} is set to '${chosen}', but that program could not be launched as Chromium.`);
+  const configuredPath = process.env[CHROMIUM_VARIABLE];
+  if (configuredPath) {
+    if (await canLaunch(configuredPath)) return configuredPath;
+    throw new Error(
+      `${CHROMIUM_VARIABLE} is set to '${configuredPath}', but that program could not be launched as Chromium.`,
+    );
   }
-  const found = await findBrowser();
-  if (found) return found;
+  const existingPath = await findBrowser();
+  if (existingPath) return existingPath;
   for (const install of INSTALLERS) {
     install();
-    const installed = await findBrowser();
-    if (installed) return installed;
+    const installedPath = await findBrowser();
+    if (installedPath) return installedPath;
   }
   throw new Error(
     'Could not find or install a working Chromium. Install Chrome, Edge or Chromium, ' +

@@ -22,7 +22,14 @@ export function installDebianPackages(packages, { recommended = true } = {}) {
   if (!existsSync('/etc/debian_version') || process.getuid?.() !== 0) return;
   console.log(`Installing ${packages.join(', ')} with apt-get ...`);
   /** @type {import('node:child_process').SpawnSyncOptions} */
-  const quiet = { stdio: ['ignore', 'ignore', 'inherit'], env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } };
-  spawnSync('apt-get', ['update', '-qq'], quiet);
-  spawnSync('apt-get', ['install', '-y', '-qq', `--${recommended ? '' : 'no-'}install-recommends`, ...packages], quiet);
+  const spawnOptions = {
+    stdio: ['ignore', 'ignore', 'inherit'],
+    env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' },
+  };
+  spawnSync('apt-get', ['update', '-qq'], spawnOptions);
+  spawnSync(
+    'apt-get',
+    ['install', '-y', '-qq', `--${recommended ? '' : 'no-'}install-recommends`, ...packages],
+    spawnOptions,
+  );
 }

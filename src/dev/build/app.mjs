@@ -3,9 +3,9 @@ import { build } from 'vite';
 import { root } from '../setup/install.mjs';
 
 /** @type {Promise<unknown> | undefined} */
-let built;
+let buildPromise;
 
 export function buildApp() {
-  built ??= build({ root, logLevel: 'warn' });
-  return built;
+  buildPromise ??= build({ root, logLevel: 'warn' });
+  return buildPromise;
 }

@@ -20,10 +20,10 @@ export function serviceWorker(): Plugin {
       // Run last, so that the bundle already contains the page, the workers and all other files.
       order: 'post',
       async handler(_, bundle) {
-        const built = Object.values(bundle)
+        const builtFiles = Object.values(bundle)
           .filter(({ fileName }) => !fileName.endsWith('.map'))
           .map((file) => [file.fileName, file.type === 'chunk' ? file.code : file.source] as const);
-        const files = [...built, ...publicFiles(publicFolder)]
+        const files = [...builtFiles, ...publicFiles(publicFolder)]
           .map(([path, content]) => [path === 'index.html' ? '' : path, integrityOf(content)] as const)
           .sort(([a], [b]) => (a < b ? -1 : 1));
         const version = createHash('sha256').update(JSON.stringify(files)).digest('hex').slice(0, 16);

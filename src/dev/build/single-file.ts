@@ -85,10 +85,10 @@ const escapeScript = (code: string) => code.trim().replace(/<(?=\/script|!--)/gi
  * runs.
  */
 function assembleHtml(html: string, script: string, style: string): string {
-  const bare = html.replace(/\s*<(script|link)[^>]*(src|href)="\.\/assets\/[^>]*>(<\/script>)?/g, '');
+  const htmlWithoutAssets = html.replace(/\s*<(script|link)[^>]*(src|href)="\.\/assets\/[^>]*>(<\/script>)?/g, '');
   const { tag, attrs } = policyTag(policy(script, style));
   const meta = `<${tag} http-equiv="${attrs['http-equiv']}" content="${attrs.content}">`;
-  return bare
+  return htmlWithoutAssets
     .replace('<head>', () => `<head>\n    ${meta}`)
     .replace('</head>', () => `  <style>${style}</style>\n  </head>`)
     .replace('</body>', () => `  <script>${script}</script>\n  </body>`);

@@ -19,7 +19,7 @@ describe('the documentation', () => {
 
   test('names only source files and npm scripts that exist', () => {
     const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-    const missing = documents.flatMap(({ markdown }) => [
+    const missingNames = documents.flatMap(({ markdown }) => [
       ...Array.from(markdown.matchAll(/`((?:src|e2e)\/[\w./-]+)`/g), ([, path]) => path!).filter(
         (path) => !existsSync(join(root, path)),
       ),
@@ -27,7 +27,7 @@ describe('the documentation', () => {
         (name) => !(name in scripts),
       ),
     ]);
-    expect(missing).toEqual([]);
+    expect(missingNames).toEqual([]);
   });
 
   test('lists every page of docs/ in the README', () =>
@@ -43,7 +43,7 @@ describe('the manual on the site', () => {
   test('contains every file and heading that it links to', () => {
     const files = buildManual(root);
     const pages = [...files].filter(([name]) => name.endsWith('.html'));
-    const broken = pages.flatMap(([name, html]) =>
+    const brokenLinks = pages.flatMap(([name, html]) =>
       Array.from(String(html).matchAll(/ (?:href|src)="(?!https:|\.\.\/)([^"#]*)#?([^"]*)"/g))
         .filter(([, file, anchor]) => {
           const target = files.get(file || name);
@@ -52,7 +52,7 @@ describe('the manual on the site', () => {
         .map(([link]) => name + link),
     );
     expect(pages.length).toBeGreaterThan(10);
-    expect(broken).toEqual([]);
+    expect(brokenLinks).toEqual([]);
   });
 
   test('keeps links to pages and other sites, and turns links to source files into text', () => {

@@ -53,15 +53,17 @@ export function readManual(root: string): MarkdownPage[] {
   const read = (path: string) => parsePage(path, readFileSync(join(root, path), 'utf8'));
   const home = read(HOME);
   // The table comes last, so the last link to each page decides its position.
-  const linked = home.links.map(({ path }) => path).filter((path) => /^(docs\/[\w-]+|CONTRIBUTING)\.md$/.test(path));
-  return [home, ...[...new Set(linked.toReversed())].toReversed().map(read)];
+  const linkedPaths = home.links
+    .map(({ path }) => path)
+    .filter((path) => /^(docs\/[\w-]+|CONTRIBUTING)\.md$/.test(path));
+  return [home, ...[...new Set(linkedPaths.toReversed())].toReversed().map(read)];
 }
 
 /** The name of a page or an image in the manual's folder. */
 export const fileNameOf = (path: string): string =>
   path === HOME ? 'index.html' : posix.basename(path).toLowerCase().replace(/\.md$/, '.html');
 
-const escapeHtml = (text: string): string => text.replaceAll(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+const escapeHtml = (text: string): string => text.replaceAll(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 
 /** Links to source files become plain text, because the site doesn't include the sources. */
 function renderBody(page: MarkdownPage, manual: readonly MarkdownPage[]): string {
@@ -88,8 +90,8 @@ function renderBody(page: MarkdownPage, manual: readonly MarkdownPage[]): string
 /** Returns a complete HTML document without scripts. `policy` is its Content Security Policy. */
 export function renderPage(page: MarkdownPage, manual: readonly MarkdownPage[], policy: string): string {
   const items = manual.map(({ path, title }) => {
-    const current = path === page.path ? ' aria-current="page"' : '';
-    return `<li><a href="${fileNameOf(path)}"${current}>${path === HOME ? 'Overview' : escapeHtml(title)}</a></li>`;
+    const currentAttribute = path === page.path ? ' aria-current="page"' : '';
+    return `<li><a href="${fileNameOf(path)}"${currentAttribute}>${path === HOME ? 'Overview' : escapeHtml(title)}</a></li>`;
   });
   return `<!doctype html>
 <html lang="en">

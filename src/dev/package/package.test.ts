@@ -10,25 +10,25 @@ import { buildPackageCode } from './build.mjs';
 // Installs the package into a temporary project, as npm would. A stub replaces the page, which is slow to build.
 
 const project = createTempFolder();
-const installed = project.path('node_modules/raftarium');
+const packageFolder = project.path('node_modules/raftarium');
 const { bin, dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
   bin: { raftarium: string };
   dependencies?: object;
 };
-const program = join(installed, bin.raftarium);
+const program = join(packageFolder, bin.raftarium);
 
 beforeAll(async () => {
-  await buildPackageCode(join(installed, 'package/dist'));
-  cpSync(join(root, 'package.json'), join(installed, 'package.json'));
-  mkdirSync(join(installed, 'package/dist/page'));
-  writeFileSync(join(installed, 'package/dist/page/index.html'), '<title>Raftarium</title>');
+  await buildPackageCode(join(packageFolder, 'package/dist'));
+  cpSync(join(root, 'package.json'), join(packageFolder, 'package.json'));
+  mkdirSync(join(packageFolder, 'package/dist/page'));
+  writeFileSync(join(packageFolder, 'package/dist/page/index.html'), '<title>Raftarium</title>');
 });
 afterAll(() => {
   project.remove();
 });
 
 /** Runs Node in the temporary project, like an npm script that was started from another folder. */
-const node = (...args: readonly string[]) =>
+const runNode = (...args: readonly string[]) =>
   spawnSync(process.execPath, args, {
     cwd: project.path(''),
     encoding: 'utf8',
@@ -36,10 +36,10 @@ const node = (...args: readonly string[]) =>
   });
 
 test('contains only built files and has no dependencies', () => {
-  mkdirSync(join(installed, 'src'));
-  writeFileSync(join(installed, 'src/a.test.ts'), '');
-  const packed = spawnSync('npm pack --dry-run --json --ignore-scripts', { cwd: installed, shell: true });
-  const paths = [...packed.stdout.toString().matchAll(/"path": "(.*)"/g)].map(([, path = '']) => path);
+  mkdirSync(join(packageFolder, 'src'));
+  writeFileSync(join(packageFolder, 'src/a.test.ts'), '');
+  const packResult = spawnSync('npm pack --dry-run --json --ignore-scripts', { cwd: packageFolder, shell: true });
+  const paths = [...packResult.stdout.toString().matchAll(/"path": "(.*)"/g)].map(([, path = '']) => path);
   expect(paths).toContain('package/dist/page/index.html');
   expect(paths.filter((path) => !/^package(\.json$|\/dist\/)/.test(path) || path.includes('.test.'))).toEqual([]);
   expect(dependencies).toBeUndefined();
@@ -47,27 +47,34 @@ test('contains only built files and has no dependencies', () => {
 
 test('includes a working CLI', () => {
   project.file('own.json', scenario({ leader: 'S1' }));
-  expect(node(program, 'check', 'own.json')).toMatchObject({ status: 0, stderr: '' });
-  expect(node(program, 'check', 'figure-9').status).toBe(2);
-  expect(node(program, '--help').stdout).toContain('npx raftarium');
+  expect(runNode(program, 'check', 'own.json')).toMatchObject({ status: 0, stderr: '' });
+  expect(runNode(program, 'check', 'figure-9').status).toBe(2);
+  expect(runNode(program, '--help').stdout).toContain('npx raftarium');
 });
 
 test('exits with 2 for an invalid port, and escapes control characters in the error', () => {
-  const result = node(program, '--port', 'abc\u001b');
+  const result = runNode(program, '--port', 'abc\u001b');
   expect(result).toMatchObject({ status: 2, stderr: expect.stringContaining('not “abc\\u001b”') });
 });
 
 test('exports the Raft library with type declarations', () => {
-  const use = `
+  const usageCode = `
     import { bootServer, defaultOptions, step } from 'raftarium';
     const { server } = step(bootServer(3), { type: 'start' }, defaultOptions(5));
     console.log(server.id, server.persistent.currentTerm);
     // @ts-expect-error: it is a number.
     server.id.length;`;
-  expect(node(project.file('use.mjs', use))).toMatchObject({ stderr: '', stdout: '3 0\n' });
+  expect(runNode(project.file('use.mjs', usageCode))).toMatchObject({ stderr: '', stdout: '3 0\n' });
   const compiler = join(root, 'node_modules/typescript-native/bin/tsc');
-  const checked = node(compiler, '--noEmit', '--strict', '--module', 'nodenext', project.file('use.mts', use));
-  expect(checked.stdout).toBe('');
+  const typeCheck = runNode(
+    compiler,
+    '--noEmit',
+    '--strict',
+    '--module',
+    'nodenext',
+    project.file('use.mts', usageCode),
+  );
+  expect(typeCheck.stdout).toBe('');
 });
 
 test('serves the page and prints its URL', async () => {

@@ -23,13 +23,13 @@ export function requireNode() {
  * @param {string} version
  */
 export function satisfiesVersionRange(range, version) {
-  const [major = 0, ...rest] = numbersOf(version);
+  const [major = 0, ...minorAndPatch] = numbersOf(version);
   return range.split('||').some((part) => {
     if (part.trim() === '*') return true;
-    const [minMajor = 0, ...others] = numbersOf(part);
+    const [minMajor = 0, ...minMinorAndPatch] = numbersOf(part);
     if (major !== minMajor) return major > minMajor && part.includes('>=');
-    const differs = others.findIndex((number, i) => number !== rest[i]);
-    return differs < 0 || (rest[differs] || 0) > (others[differs] || 0);
+    const firstDifference = minMinorAndPatch.findIndex((number, i) => number !== minorAndPatch[i]);
+    return firstDifference < 0 || (minorAndPatch[firstDifference] || 0) > (minMinorAndPatch[firstDifference] || 0);
   });
 }
 
@@ -43,11 +43,14 @@ const numbersOf = (text) => (text.match(/\d+/g) || []).map(Number);
  * @returns {string[]} their paths, relative to the folder
  */
 export function missingPackages(folder = root) {
-  const wanted = readPackages(`${folder}/package-lock.json`);
+  const lockedPackages = readPackages(`${folder}/package-lock.json`);
   // npm writes this file at the very end of an install, so an interrupted install doesn't leave one.
-  const installed = readPackages(`${folder}/node_modules/.package-lock.json`);
-  return Object.keys(wanted).filter(
-    (path) => path !== '' && !wanted[path]?.optional && wanted[path]?.version !== installed[path]?.version,
+  const installedPackages = readPackages(`${folder}/node_modules/.package-lock.json`);
+  return Object.keys(lockedPackages).filter(
+    (path) =>
+      path !== '' &&
+      !lockedPackages[path]?.optional &&
+      lockedPackages[path]?.version !== installedPackages[path]?.version,
   );
 }
 

@@ -8,8 +8,10 @@ test.each([
   ['*', ['0.10.0', '24.1.0'], []],
   ['>= 10', ['10.0.0', '24.1.0'], ['8.17.0']],
   ['^10 || ^13.7', ['10.1.0', '13.7.0'], ['11.0.0', '13.6.9', '14.0.0']],
-])('accepts only the Node versions in the range %s', (range, inside, outside) => {
-  expect([...inside, ...outside].filter((version) => satisfiesVersionRange(range, version))).toEqual(inside);
+])('accepts only the Node versions in the range %s', (range, acceptedVersions, rejectedVersions) => {
+  expect([...acceptedVersions, ...rejectedVersions].filter((version) => satisfiesVersionRange(range, version))).toEqual(
+    acceptedVersions,
+  );
 });
 
 test('every Node version that package.json allows is supported by all dependencies', () => {
@@ -19,11 +21,11 @@ test('every Node version that package.json allows is supported by all dependenci
   const ranges = Object.entries(packages).map(([path, { engines }]) => [path, engines?.node ?? '>=0'] as const);
   const versions = Array.from({ length: 30 }, (_, major) => [0, 5, 12, 13, 19].map((minor) => `${major}.${minor}.0`));
   const [[, ownRange]] = ranges as [(typeof ranges)[number]];
-  const allowed = versions.flat().filter((version) => satisfiesVersionRange(ownRange, version));
-  expect(allowed).toContain('20.19.0');
-  expect(allowed.flatMap((version) => ranges.filter(([, range]) => !satisfiesVersionRange(range, version)))).toEqual(
-    [],
-  );
+  const allowedVersions = versions.flat().filter((version) => satisfiesVersionRange(ownRange, version));
+  expect(allowedVersions).toContain('20.19.0');
+  expect(
+    allowedVersions.flatMap((version) => ranges.filter(([, range]) => !satisfiesVersionRange(range, version))),
+  ).toEqual([]);
 });
 
 test.each([

@@ -35,14 +35,14 @@ function isLocked(packages: Packages, from: string, name: string): boolean {
 
 describe('lock file', () => {
   test('the check reports missing platform packages, missing hashes and registry URLs', () => {
-    const valid = { integrity: 'sha512-' };
+    const validEntry = { integrity: 'sha512-' };
     expect(
       findLockProblems({
         '': {},
-        'node_modules/a': { ...valid, optionalDependencies: { 'a-linux': '1', 'a-mac': '1' } },
-        'node_modules/a/node_modules/a-linux': valid,
+        'node_modules/a': { ...validEntry, optionalDependencies: { 'a-linux': '1', 'a-mac': '1' } },
+        'node_modules/a/node_modules/a-linux': validEntry,
         'node_modules/b': {},
-        'node_modules/c': { ...valid, resolved: 'https://registry.example/c.tgz' },
+        'node_modules/c': { ...validEntry, resolved: 'https://registry.example/c.tgz' },
       }),
     ).toEqual([
       'node_modules/a is missing a-mac, which another platform needs',
@@ -52,9 +52,11 @@ describe('lock file', () => {
   });
 
   test('the check resolves a nested package’s dependency from the top-level node_modules', () => {
-    const valid = { integrity: 'sha512-' };
-    const deep = { ...valid, optionalDependencies: { d: '1' } };
-    expect(findLockProblems({ 'node_modules/a/node_modules/b': deep, 'node_modules/d': valid })).toEqual([]);
+    const validEntry = { integrity: 'sha512-' };
+    const nestedEntry = { ...validEntry, optionalDependencies: { d: '1' } };
+    expect(findLockProblems({ 'node_modules/a/node_modules/b': nestedEntry, 'node_modules/d': validEntry })).toEqual(
+      [],
+    );
   });
 
   test('package-lock.json can be installed on every platform and from any registry', () => {

@@ -21,7 +21,7 @@ function execute(operation: HistoryOperation, value: RegisterValue): [RegisterVa
   }
 }
 
-const fits = (operation: HistoryOperation, results: readonly unknown[]): boolean =>
+const matchesResults = (operation: HistoryOperation, results: readonly unknown[]): boolean =>
   !('result' in operation) || results.includes(operation.result);
 const isAnswered = (operation: HistoryOperation): boolean =>
   operation.return !== undefined && (operation.op !== 'get' || 'result' in operation);
@@ -39,10 +39,10 @@ export function hasOrder(
   if (trusted.length === 0) return true;
   return history.some((first) => {
     if (trusted.some((other) => endOf(other) < first.call)) return false;
-    const [after, ...results] = execute(first, value);
-    if (trusted.includes(first) ? !fits(first, results) : after === value) return false;
-    const isLeft = (other: HistoryOperation): boolean => other !== first && endOf(other) >= first.call;
-    return hasOrder(history.filter(isLeft), after, trusted.filter(isLeft));
+    const [nextValue, ...results] = execute(first, value);
+    if (trusted.includes(first) ? !matchesResults(first, results) : nextValue === value) return false;
+    const isRemaining = (other: HistoryOperation): boolean => other !== first && endOf(other) >= first.call;
+    return hasOrder(history.filter(isRemaining), nextValue, trusted.filter(isRemaining));
   });
 }
 
@@ -65,21 +65,23 @@ export function findVerdictError(
     if (hasOrder(history, initial)) return 'there is an order';
     if (hasOrder(history, initial, conflict)) return 'the conflict has an order';
     if (conflict.some((_, i) => !hasOrder(history, initial, conflict.toSpliced(i, 1)))) return 'not minimal';
-    const earlier = history.filter((operation) => isAnswered(operation) && endOf(operation) < endOf(conflict.at(-1)!));
-    return hasOrder(history, initial, earlier) ? null : 'there is an earlier conflict';
+    const earlierOperations = history.filter(
+      (operation) => isAnswered(operation) && endOf(operation) < endOf(conflict.at(-1)!),
+    );
+    return hasOrder(history, initial, earlierOperations) ? null : 'there is an earlier conflict';
   }
-  const placed = new Set(verdict.order);
-  if (placed.size < verdict.order.length) return 'an operation comes twice';
-  if (history.some((operation, i) => isAnswered(operation) && !placed.has(i))) return 'an operation is missing';
-  if (points.some((point, i) => (point !== null) !== placed.has(i))) return 'points and order differ';
+  const placedIndexes = new Set(verdict.order);
+  if (placedIndexes.size < verdict.order.length) return 'an operation comes twice';
+  if (history.some((operation, i) => isAnswered(operation) && !placedIndexes.has(i))) return 'an operation is missing';
+  if (points.some((point, i) => (point !== null) !== placedIndexes.has(i))) return 'points and order differ';
   const store = new Map<string, RegisterValue>();
   let now = -Infinity;
   for (const i of verdict.order) {
     const operation = history[i]!;
-    const [after, ...results] = execute(operation, store.has(operation.key) ? store.get(operation.key)! : initial);
-    if (isAnswered(operation) && !fits(operation, results)) return 'the order gives another result';
+    const [nextValue, ...results] = execute(operation, store.has(operation.key) ? store.get(operation.key)! : initial);
+    if (isAnswered(operation) && !matchesResults(operation, results)) return 'the order gives another result';
     if (points[i]! < now) return 'the points go back in time';
-    store.set(operation.key, after);
+    store.set(operation.key, nextValue);
     now = points[i]!;
   }
   return null;

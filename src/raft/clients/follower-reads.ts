@@ -53,6 +53,6 @@ export function handleReadIndexResponse(turn: Turn, response: ReadIndexResponse,
   if (lastApplied < readIndex) report(turn, rejectedReport('RI-4', { readIndex, lastApplied }));
   changeReads(turn, reads.with(position, { ...read, waitsFor: 'apply', readIndex }));
   // An earlier request that is still unanswered may have been lost. Resend it, or its read could wait forever.
-  const overtaken = reads.slice(0, position).findLast(({ waitsFor }) => waitsFor === 'leader');
-  if (overtaken !== undefined) sendRequest(turn, overtaken, options);
+  const unansweredRead = reads.slice(0, position).findLast(({ waitsFor }) => waitsFor === 'leader');
+  if (unansweredRead !== undefined) sendRequest(turn, unansweredRead, options);
 }

@@ -45,8 +45,8 @@ export function enqueueRead(turn: Turn, read: WaitingRead, options: Options): vo
  */
 export function continueReads(turn: Turn, options: Options): void {
   advanceAll(turn, options);
-  const oldest = waitingReadsOf(turn.server).find(({ waitsFor }) => waitsFor === 'round');
-  if (oldest === undefined || oldest.round <= roundsOf(turn.server).round) return;
+  const oldestRead = waitingReadsOf(turn.server).find(({ waitsFor }) => waitsFor === 'round');
+  if (oldestRead === undefined || oldestRead.round <= roundsOf(turn.server).round) return;
   beginRound(turn, options);
   replicate(turn, 0, options);
   // A leader that is the only voter completes the round immediately.
@@ -54,9 +54,9 @@ export function continueReads(turn: Turn, options: Options): void {
 }
 
 function advanceAll(turn: Turn, options: Options): void {
-  const before = waitingReadsOf(turn.server);
-  const after = before.flatMap((read) => advance(turn, read, options) ?? []);
-  if (before.some((read, i) => read !== after[i])) changeReads(turn, after);
+  const oldReads = waitingReadsOf(turn.server);
+  const newReads = oldReads.flatMap((read) => advance(turn, read, options) ?? []);
+  if (oldReads.some((read, i) => read !== newReads[i])) changeReads(turn, newReads);
 }
 
 /** Advances a read as far as possible. Returns null once the read has been served or rejected. */
@@ -84,9 +84,9 @@ function awaitCommit(turn: Turn, read: WaitingRead, options: Options): WaitingRe
  */
 function awaitRound(turn: Turn, read: WaitingRead, options: Options): WaitingRead | null {
   const { request, follower, readIndex, round } = read;
-  const { agreed, needed } = countRound(turn.server, round, options);
-  if (!options.rules.stillLeads(agreed, needed)) return read;
-  report(turn, actedReportWithFacts('RI-3', { round, heard: agreed, needed }));
+  const { agreed: ackCount, needed } = countRound(turn.server, round, options);
+  if (!options.rules.stillLeads(ackCount, needed)) return read;
+  report(turn, actedReportWithFacts('RI-3', { round, heard: ackCount, needed }));
   if (follower === NOBODY) return awaitApply(turn, { ...read, waitsFor: 'apply' });
   sendAfterTermWrite(
     turn,

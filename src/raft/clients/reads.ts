@@ -8,16 +8,23 @@ import { report, type Turn } from '../core/turn.ts';
 import { type Index, NOBODY, type Options, type ReadMode, type RequestId, type WaitingRead } from '../core/types.ts';
 
 /**
- * RI-6: in every mode, the read waits until lastApplied reaches `seen`, the highest index that the client has seen.
+ * RI-6: in every mode, the read waits until lastApplied reaches `lastSeenIndex`, the highest index that the client has
+ * seen.
  */
-export function handleRead(turn: Turn, request: RequestId, mode: ReadMode, seen: Index, options: Options): void {
+export function handleRead(
+  turn: Turn,
+  request: RequestId,
+  mode: ReadMode,
+  lastSeenIndex: Index,
+  options: Options,
+): void {
   const { role, leaderId, lastApplied } = turn.server.volatile;
-  const read: WaitingRead = { request, follower: NOBODY, waitsFor: 'apply', readIndex: seen, round: 0 };
+  const read: WaitingRead = { request, follower: NOBODY, waitsFor: 'apply', readIndex: lastSeenIndex, round: 0 };
   if (role.name !== 'leader' && mode !== 'any') {
     if (mode === 'follower' && leaderId !== NOBODY) requestReadIndex(turn, read, options);
     else redirectClient(turn, request, 'CL-1');
   } else if (mode === 'any' || mode === 'leader' || (mode === 'lease' && holdsLease(turn, options))) {
-    if (seen > lastApplied) report(turn, rejectedReport('RI-6', { seen, lastApplied }));
+    if (lastSeenIndex > lastApplied) report(turn, rejectedReport('RI-6', { seen: lastSeenIndex, lastApplied }));
     enqueueRead(turn, read, options);
   } else {
     beginReadIndex(turn, read, options);
@@ -36,9 +43,9 @@ function holdsLease(turn: Turn, options: Options): boolean {
     return false;
   }
   const facts = { now: clock.now, leaseUntil: roundsOf(server).leaseUntil };
-  const holds = facts.now < facts.leaseUntil;
-  report(turn, holds ? actedReportWithFacts('LL-3', facts) : rejectedReport('LL-1', facts));
-  return holds;
+  const isLeaseValid = facts.now < facts.leaseUntil;
+  report(turn, isLeaseValid ? actedReportWithFacts('LL-3', facts) : rejectedReport('LL-1', facts));
+  return isLeaseValid;
 }
 
 /** Whether a report says that a leader served a read from its lease. */

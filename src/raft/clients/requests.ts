@@ -10,8 +10,8 @@ import { leaderRoleOf } from '../core/state.ts';
 import { changeRole, emit, report, type Turn } from '../core/turn.ts';
 import { type Command, NOBODY, type Options, type RequestId } from '../core/types.ts';
 
-const APPENDED = actedReport('LR-1');
-const REDIRECTED = actedReport('AE-9');
+const APPENDED_REPORT = actedReport('LR-1');
+const REDIRECTED_REPORT = actedReport('AE-9');
 
 /** LR-1: the leader appends the command and replicates it. It responds only after applying the entry (LR-2). */
 export function handleClientRequest(turn: Turn, request: RequestId, command: Command, options: Options): void {
@@ -25,12 +25,12 @@ export function handleClientRequest(turn: Turn, request: RequestId, command: Com
     return;
   }
   const { currentTerm, log } = turn.server.persistent;
-  const before = lastIndex(log);
-  report(turn, APPENDED);
+  const oldLastIndex = lastIndex(log);
+  report(turn, APPENDED_REPORT);
   changeLog(turn, append(log, currentTerm, { kind: 'command', command: options.rules.logged(command) }));
-  const pending = role.pending.concat({ index: before + 1, request });
-  changeRole(turn, leaderRoleOf(role.nextIndex, role.matchIndex, role.sentIndex, pending, role.extras));
-  replicate(turn, before, options);
+  const pendingRequests = role.pending.concat({ index: oldLastIndex + 1, request });
+  changeRole(turn, leaderRoleOf(role.nextIndex, role.matchIndex, role.sentIndex, pendingRequests, role.extras));
+  replicate(turn, oldLastIndex, options);
   // These calls have an effect only if a rule is broken, because the new entry is not yet on disk or applied.
   countOwnCopy(turn, role.matchIndex[turn.server.id]!, options);
   respondToApplied(turn, options);
@@ -40,6 +40,6 @@ export function handleClientRequest(turn: Turn, request: RequestId, command: Com
 export function redirectClient(turn: Turn, request: RequestId, rule: 'LR-1' | 'CL-1'): void {
   const { leaderId } = turn.server.volatile;
   report(turn, rejectedReport(rule, { leaderId }));
-  if (leaderId !== NOBODY) report(turn, REDIRECTED);
+  if (leaderId !== NOBODY) report(turn, REDIRECTED_REPORT);
   emit(turn, clientResponse(request, { status: 'notLeader', leaderId }));
 }

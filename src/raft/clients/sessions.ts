@@ -44,12 +44,12 @@ export function serialOf({ clientId, sequenceNum, firstUnanswered }: Command): S
  * server evicts a session at the same entry.
  */
 export function registerClient(sessions: Sessions, index: Index, maxSessions: number): SessionStep {
-  const all = [...sessions, { clientId: index, firstUnanswered: 1, responses: [] }];
-  const expiries = all
+  const allSessions = [...sessions, { clientId: index, firstUnanswered: 1, responses: [] }];
+  const expiryReports = allSessions
     .slice(0, -maxSessions)
     .flatMap(({ clientId }) => actedReportWithFacts('CL-5', { clientId, most: maxSessions }));
-  const fired = [...actedReportWithFacts('CL-2', { clientId: index }), ...expiries];
-  return { sessions: all.slice(-maxSessions), outcome: 'executed', response: String(index), fired };
+  const fired = [...actedReportWithFacts('CL-2', { clientId: index }), ...expiryReports];
+  return { sessions: allSessions.slice(-maxSessions), outcome: 'executed', response: String(index), fired };
 }
 
 /**
@@ -63,16 +63,16 @@ export function executeOnce(sessions: Sessions, serial: Serial, execute: () => s
   if (session === undefined || sequenceNum < session.firstUnanswered) {
     return { sessions, outcome: 'expired', response: '', fired: rejectedReport(session ? 'CL-7' : 'CL-4', facts) };
   }
-  const stored = session.responses.find((saved) => saved.sequenceNum === sequenceNum);
-  const response = stored?.response ?? execute();
+  const savedResponse = session.responses.find((saved) => saved.sequenceNum === sequenceNum);
+  const response = savedResponse?.response ?? execute();
   const firstUnanswered = Math.max(session.firstUnanswered, serial.firstUnanswered);
-  const retained = session.responses.filter((saved) => saved.sequenceNum >= firstUnanswered);
-  const responses = stored ? retained : [...retained, { sequenceNum, response }];
+  const retainedResponses = session.responses.filter((saved) => saved.sequenceNum >= firstUnanswered);
+  const responses = savedResponse ? retainedResponses : [...retainedResponses, { sequenceNum, response }];
   return {
     sessions: [...sessions.filter((other) => other !== session), { clientId, firstUnanswered, responses }],
-    outcome: stored ? 'repeated' : 'executed',
+    outcome: savedResponse ? 'repeated' : 'executed',
     response,
-    fired: stored ? rejectedReport('CL-3', facts) : actedReportWithFacts('CL-3', facts),
+    fired: savedResponse ? rejectedReport('CL-3', facts) : actedReportWithFacts('CL-3', facts),
   };
 }
 

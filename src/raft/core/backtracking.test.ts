@@ -6,32 +6,32 @@ import { rules } from './rules.ts';
 import { termAt } from './log.ts';
 import { logOf } from '../testing/logs.ts';
 
-const terms = fc.array(fc.constantFrom(0, 0, 1, 2), { minLength: 1, maxLength: 10 }).map((increments) => {
+const anyLog = fc.array(fc.constantFrom(0, 0, 1, 2), { minLength: 1, maxLength: 10 }).map((increments) => {
   let term = 1;
   return logOf(increments.map((increment) => (term += increment)).join(' '));
 });
 
 test('LR-5, LR-6: nextIndex decreases with every rejection and never skips past the last matching entry', () => {
   fc.assert(
-    fc.property(terms, terms, fc.boolean(), (leader, follower, hints) => {
+    fc.property(anyLog, anyLog, fc.boolean(), (leaderLog, followerLog, usesHints) => {
       let lastMatch = 0;
-      while (lastMatch < leader.length && termAt(leader, lastMatch + 1) === termAt(follower, lastMatch + 1))
+      while (lastMatch < leaderLog.length && termAt(leaderLog, lastMatch + 1) === termAt(followerLog, lastMatch + 1))
         lastMatch++;
-      let nextIndex = leader.length + 1;
-      while (termAt(leader, nextIndex - 1) !== termAt(follower, nextIndex - 1)) {
-        const prev = nextIndex - 1;
+      let nextIndex = leaderLog.length + 1;
+      while (termAt(leaderLog, nextIndex - 1) !== termAt(followerLog, nextIndex - 1)) {
+        const prevLogIndex = nextIndex - 1;
         const rejection = appendEntriesResponse(
           9,
           false,
           0,
-          prev,
-          hints ? rules.conflictTerm(follower, prev) : 0,
-          hints ? rules.conflictIndex(follower, prev) : 0,
+          prevLogIndex,
+          usesHints ? rules.conflictTerm(followerLog, prevLogIndex) : 0,
+          usesHints ? rules.conflictIndex(followerLog, prevLogIndex) : 0,
         );
-        const next = nextIndexAfterRejection(leader, nextIndex, 0, rejection);
-        expect(next).toBeLessThan(nextIndex);
-        expect(next).toBeGreaterThan(lastMatch);
-        nextIndex = next;
+        const newNextIndex = nextIndexAfterRejection(leaderLog, nextIndex, 0, rejection);
+        expect(newNextIndex).toBeLessThan(nextIndex);
+        expect(newNextIndex).toBeGreaterThan(lastMatch);
+        nextIndex = newNextIndex;
       }
     }),
   );

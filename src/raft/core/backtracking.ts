@@ -13,8 +13,8 @@ export function nextIndexAfterRejection(
   matchIndex: Index,
   { conflictTerm, conflictIndex }: AppendEntriesResponse,
 ): Index {
-  const next = conflictIndex === 0 ? nextIndex - 1 : skipTerm(log, nextIndex - 1, conflictTerm, conflictIndex);
-  return Math.max(matchIndex + 1, Math.min(next, nextIndex - 1));
+  const proposedIndex = conflictIndex === 0 ? nextIndex - 1 : skipTerm(log, nextIndex - 1, conflictTerm, conflictIndex);
+  return Math.max(matchIndex + 1, Math.min(proposedIndex, nextIndex - 1));
 }
 
 /**
@@ -23,6 +23,6 @@ export function nextIndexAfterRejection(
  * even if the leader has that term at a later index.
  */
 function skipTerm(log: Log, prevLogIndex: Index, conflictTerm: number, conflictIndex: Index): Index {
-  const last = conflictTerm === 0 ? 0 : lastOfTerm(log, conflictTerm, prevLogIndex);
-  return last === 0 ? conflictIndex : last + 1;
+  const lastIndexOfTerm = conflictTerm === 0 ? 0 : lastOfTerm(log, conflictTerm, prevLogIndex);
+  return lastIndexOfTerm === 0 ? conflictIndex : lastIndexOfTerm + 1;
 }

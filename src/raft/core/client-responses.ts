@@ -4,8 +4,8 @@ import { leaderRoleOf } from './state.ts';
 import { changeRole, emit, report, type Turn } from './turn.ts';
 import type { Answer, Effect, Options, PendingRequest, RequestId } from './types.ts';
 
-const ANSWERED = actedReport('LR-2');
-const UNKNOWN: Answer = { status: 'unknown' };
+const RESPONDED_REPORT = actedReport('LR-2');
+const UNKNOWN_OUTCOME: Answer = { status: 'unknown' };
 export const NO_PENDING_REQUESTS: readonly PendingRequest[] = [];
 
 export function clientResponse(request: RequestId, answer: Answer): Effect {
@@ -17,20 +17,20 @@ export function respondToApplied(turn: Turn, options: Options): void {
   const { role, lastApplied } = turn.server.volatile;
   if (role.name !== 'leader') return;
   const { pending } = role;
-  let answered = 0;
-  while (answered < pending.length && options.rules.mayAnswer(pending[answered]!.index, lastApplied)) {
-    const { index, request } = pending[answered++]!;
+  let answeredCount = 0;
+  while (answeredCount < pending.length && options.rules.mayAnswer(pending[answeredCount]!.index, lastApplied)) {
+    const { index, request } = pending[answeredCount++]!;
     emit(turn, clientResponse(request, { status: 'applied', index }));
   }
-  if (answered === 0) return;
-  report(turn, ANSWERED);
-  const waiting = answered === pending.length ? NO_PENDING_REQUESTS : pending.slice(answered);
-  changeRole(turn, leaderRoleOf(role.nextIndex, role.matchIndex, role.sentIndex, waiting, role.extras));
+  if (answeredCount === 0) return;
+  report(turn, RESPONDED_REPORT);
+  const remainingRequests = answeredCount === pending.length ? NO_PENDING_REQUESTS : pending.slice(answeredCount);
+  changeRole(turn, leaderRoleOf(role.nextIndex, role.matchIndex, role.sentIndex, remainingRequests, role.extras));
 }
 
 /**
  * A leader that steps down doesn't know the outcome of pending commands: each may still be committed or overwritten.
  */
 export function respondUnknown(turn: Turn, pending: readonly PendingRequest[]): void {
-  for (const { request } of pending) emit(turn, clientResponse(request, UNKNOWN));
+  for (const { request } of pending) emit(turn, clientResponse(request, UNKNOWN_OUTCOME));
 }

@@ -4,7 +4,7 @@ import type { Rules } from './rules.ts';
 import { extrasIn } from './state.ts';
 import type { Configuration, Index, Leader, Options, Server, ServerId } from './types.ts';
 
-const NONE: readonly ServerId[] = [];
+const NO_SERVERS: readonly ServerId[] = [];
 
 /** Returns the voters of the initial configuration in ascending order. That configuration is not stored in the log. */
 export const votersOf = (options: Options): readonly ServerId[] => options.voters;
@@ -38,8 +38,8 @@ function activeConfigurationEntry(
  * voter in it. `false` only means that the caller has to look up the configuration.
  */
 export function isInitialVoter({ id, persistent }: Server, { voters }: Options): boolean {
-  const { change, base } = persistent.log;
-  if (change || base.index !== 0 || voters[id - 1] !== id) return false;
+  const { change: configurationEntry, base } = persistent.log;
+  if (configurationEntry || base.index !== 0 || voters[id - 1] !== id) return false;
   const { lastConfig } = base;
   return (
     lastConfig === undefined ||
@@ -48,7 +48,7 @@ export function isInitialVoter({ id, persistent }: Server, { voters }: Options):
 }
 
 /** Returns the index of the latest configuration entry, even if it is not in effect yet. */
-export const changeIndexOf = ({ change, base }: Log): Index => (change ?? base).index;
+export const changeIndexOf = ({ change: configurationEntry, base }: Log): Index => (configurationEntry ?? base).index;
 
 export const latestConfiguration = (log: Log, options: Options): Configuration =>
   configurationFrom(log.change ?? null, log, options);
@@ -62,15 +62,15 @@ export function configurationAt(log: Log, index: Index, options: Options): Confi
   return configuration.voters.length === 0 ? initialConfiguration(options) : configuration;
 }
 
-function configurationFrom(change: Entry | null, { base }: Log, options: Options): Configuration {
-  if (change?.payload.kind === 'configuration') return change.payload.configuration;
+function configurationFrom(configurationEntry: Entry | null, { base }: Log, options: Options): Configuration {
+  if (configurationEntry?.payload.kind === 'configuration') return configurationEntry.payload.configuration;
   return base.lastConfig ?? initialConfiguration(options);
 }
 
 const initialConfiguration = (options: Options): Configuration => ({
   voters: votersOf(options),
-  outgoing: NONE,
-  learners: NONE,
+  outgoing: NO_SERVERS,
+  learners: NO_SERVERS,
 });
 
 /** JC-1: returns the groups that each need their own majority: the voters, plus C_old during joint consensus. */
@@ -102,13 +102,15 @@ export const countDifferences = (a: readonly ServerId[], b: readonly ServerId[])
 /** LR-3, LN-1: returns the servers that a leader replicates to: all members, plus new servers catching up (MC-7). */
 export function receiversOf(server: Server, leader: Leader, options: Options): readonly ServerId[] {
   const members = isInitialVoter(server, options) ? votersOf(options) : membersOf(server, options);
-  return union(members, extrasIn(leader).catchUp?.servers ?? NONE);
+  return union(members, extrasIn(leader).catchUp?.servers ?? NO_SERVERS);
 }
 
 /** Returns a leader's voters and learners. With `membersAtApply`, includes servers that are being added or removed. */
 export function membersOf(server: Server, options: Options): readonly ServerId[] {
-  const latest = membersIn(latestConfiguration(server.persistent.log, options));
-  return options.membersAtApply === true ? union(latest, membersIn(configurationOf(server, options))) : latest;
+  const latestMembers = membersIn(latestConfiguration(server.persistent.log, options));
+  return options.membersAtApply === true
+    ? union(latestMembers, membersIn(configurationOf(server, options)))
+    : latestMembers;
 }
 
 /** Whether this is C_old,new, the configuration of joint consensus. */
@@ -126,7 +128,7 @@ export function nextConfiguration(current: Configuration, target: Configuration,
 /** Returns C_new: the configuration without the outgoing voters. */
 export const finalConfiguration = ({ voters, learners }: Configuration): Configuration => ({
   voters,
-  outgoing: NONE,
+  outgoing: NO_SERVERS,
   learners,
 });
 

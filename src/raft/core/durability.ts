@@ -10,9 +10,9 @@ import { emit, report, type Turn } from './turn.ts';
 import type { Message } from './messages.ts';
 import type { Effect, Options, Persistent, ServerId, Step, Term, WriteId } from './types.ts';
 
-const TERM_FIRST = actedReport('PS-1');
-const VOTE_FIRST = actedReport('RV-4');
-const LOG_FIRST = actedReport('PS-3');
+const WAITS_FOR_TERM_REPORT = actedReport('PS-1');
+const WAITS_FOR_VOTE_REPORT = actedReport('RV-4');
+const WAITS_FOR_LOG_REPORT = actedReport('PS-3');
 
 /** Changes currentTerm or votedFor, and issues a disk write (PS-1, PS-2). */
 export function changeTerm(turn: Turn, currentTerm: Term, votedFor: ServerId): void {
@@ -34,13 +34,13 @@ function issueWrite(turn: Turn): WriteId {
   return turn.write;
 }
 
-function changePersistent(turn: Turn, persistent: Persistent, term: WriteId, log: WriteId): void {
+function changePersistent(turn: Turn, persistent: Persistent, termWrite: WriteId, logWrite: WriteId): void {
   const { commitIndex, lastApplied, leaderId, role, writes, reads } = turn.server.volatile;
-  const issued = writesOf(turn.write, writes.written, term, log);
+  const updatedWrites = writesOf(turn.write, writes.written, termWrite, logWrite);
   turn.server = serverOf(
     turn.server.id,
     persistent,
-    volatileOf(commitIndex, lastApplied, leaderId, role, issued, reads),
+    volatileOf(commitIndex, lastApplied, leaderId, role, updatedWrites, reads),
   );
 }
 
@@ -56,29 +56,29 @@ export function finishTurn(turn: Turn): Step {
 
 /** PS-1: sends a message that contains currentTerm once that term is on disk. */
 export function sendAfterTermWrite(turn: Turn, to: ServerId, message: Message, options: Options): void {
-  const after = options.rules.waitsForTerm(turn.server.volatile.writes);
-  if (after > 0) report(turn, TERM_FIRST);
-  emit(turn, send(to, message, after));
+  const awaitedWrite = options.rules.waitsForTerm(turn.server.volatile.writes);
+  if (awaitedWrite > 0) report(turn, WAITS_FOR_TERM_REPORT);
+  emit(turn, send(to, message, awaitedWrite));
 }
 
 /** RV-4: sends a granted vote once votedFor is on disk. The same write contains currentTerm. */
 export function sendVote(turn: Turn, to: ServerId, message: Message, options: Options): void {
-  const after = options.rules.waitsForTerm(turn.server.volatile.writes);
-  if (after > 0) report(turn, VOTE_FIRST);
-  emit(turn, send(to, message, after));
+  const awaitedWrite = options.rules.waitsForTerm(turn.server.volatile.writes);
+  if (awaitedWrite > 0) report(turn, WAITS_FOR_VOTE_REPORT);
+  emit(turn, send(to, message, awaitedWrite));
 }
 
 /** PS-3: sends an acknowledgment once both the log and currentTerm are on disk. */
 export function sendAcknowledgment(turn: Turn, to: ServerId, message: Message, options: Options): void {
   const { writes } = turn.server.volatile;
-  const term = options.rules.waitsForTerm(writes);
-  const log = options.rules.waitsForLog(writes);
-  if (term > 0) report(turn, TERM_FIRST);
-  if (log > 0) report(turn, LOG_FIRST);
-  emit(turn, send(to, message, Math.max(term, log)));
+  const termWrite = options.rules.waitsForTerm(writes);
+  const logWrite = options.rules.waitsForLog(writes);
+  if (termWrite > 0) report(turn, WAITS_FOR_TERM_REPORT);
+  if (logWrite > 0) report(turn, WAITS_FOR_LOG_REPORT);
+  emit(turn, send(to, message, Math.max(termWrite, logWrite)));
 }
 
-/** `after` is the write that must be durable before the message is sent, or 0 for none. */
-function send(to: ServerId, message: Message, after: WriteId): Effect {
-  return { type: 'send', to, message, after };
+/** `awaitedWrite` is the write that must be durable before the message is sent, or 0 for none. */
+function send(to: ServerId, message: Message, awaitedWrite: WriteId): Effect {
+  return { type: 'send', to, message, after: awaitedWrite };
 }

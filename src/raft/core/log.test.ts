@@ -67,31 +67,35 @@ describe('a compacted log', () => {
   test('agrees with the uncompacted log after the snapshot, even after a second snapshot', () => {
     fc.assert(
       fc.property(terms, fc.nat(12), fc.nat(12), fc.integer({ min: 1, max: 14 }), (logTerms, first, second, index) => {
-        const whole = logFromTerms(logTerms);
-        const base = Math.min(Math.max(first, second), logTerms.length);
-        let log = whole;
-        for (const last of [Math.min(first, base), base]) {
-          if (last > log.base.index) log = compacted(log, snapshotAt(last, termAt(whole, last)));
+        const fullLog = logFromTerms(logTerms);
+        const snapshotIndex = Math.min(Math.max(first, second), logTerms.length);
+        let log = fullLog;
+        for (const last of [Math.min(first, snapshotIndex), snapshotIndex]) {
+          if (last > log.base.index) log = compacted(log, snapshotAt(last, termAt(fullLog, last)));
         }
-        expect([log.base.index, lastIndex(log), lastTerm(log)]).toEqual([base, lastIndex(whole), lastTerm(whole)]);
-        expect(termAt(log, base)).toBe(termAt(whole, base));
-        expect(entriesFrom(log, base + 1, 99)).toEqual(entriesFrom(whole, base + 1, 99));
-        if (index <= base) return;
-        expect(entryAt(log, index)).toBe(entryAt(whole, index));
+        expect([log.base.index, lastIndex(log), lastTerm(log)]).toEqual([
+          snapshotIndex,
+          lastIndex(fullLog),
+          lastTerm(fullLog),
+        ]);
+        expect(termAt(log, snapshotIndex)).toBe(termAt(fullLog, snapshotIndex));
+        expect(entriesFrom(log, snapshotIndex + 1, 99)).toEqual(entriesFrom(fullLog, snapshotIndex + 1, 99));
+        if (index <= snapshotIndex) return;
+        expect(entryAt(log, index)).toBe(entryAt(fullLog, index));
         if (index <= logTerms.length)
-          expect(firstOfTerm(log, index)).toBe(Math.max(firstOfTerm(whole, index), base + 1));
+          expect(firstOfTerm(log, index)).toBe(Math.max(firstOfTerm(fullLog, index), snapshotIndex + 1));
         for (const term of logTerms) {
-          const last = lastOfTerm(whole, term, index);
-          expect(lastOfTerm(log, term, index)).toBe(last < base ? 0 : last);
+          const last = lastOfTerm(fullLog, term, index);
+          expect(lastOfTerm(log, term, index)).toBe(last < snapshotIndex ? 0 : last);
         }
       }),
     );
   });
 
   test('and the original log are unaffected by appends to each other', () => {
-    const whole = logOf('1 1 2');
-    const short = append(compacted(whole, snapshotAt(2, 1)), 4, NOOP);
-    expect([termsOf(append(whole, 3, NOOP)), termsOf(short), termsOf(whole)]).toEqual([
+    const fullLog = logOf('1 1 2');
+    const compactedLog = append(compacted(fullLog, snapshotAt(2, 1)), 4, NOOP);
+    expect([termsOf(append(fullLog, 3, NOOP)), termsOf(compactedLog), termsOf(fullLog)]).toEqual([
       '1 1 2 3',
       '[2:1] 2 4',
       '1 1 2',
@@ -99,39 +103,39 @@ describe('a compacted log', () => {
   });
 
   test('does not bring back truncated entries from the shared array', () => {
-    const early = truncate(logOf('1 1 2 2'), 3);
-    expect(termsOf(append(compacted(early, snapshotAt(2, 1)), 3, NOOP))).toBe('[2:1] 2 3');
+    const truncatedLog = truncate(logOf('1 1 2 2'), 3);
+    expect(termsOf(append(compacted(truncatedLog, snapshotAt(2, 1)), 3, NOOP))).toBe('[2:1] 2 3');
   });
 });
 
 describe('logs that share an array', () => {
   test('appending to the same log twice gives two independent logs', () => {
     fc.assert(
-      fc.property(terms, terms, terms, (shared, left, right) => {
-        const log = logFromTerms(shared);
+      fc.property(terms, terms, terms, (sharedTerms, termsOfA, termsOfB) => {
+        const log = logFromTerms(sharedTerms);
         let a = log;
         let b = log;
-        for (let i = 0; i < Math.max(left.length, right.length); i++) {
-          if (i < left.length) a = append(a, left[i]!, NOOP);
-          if (i < right.length)
-            b = extend(b, [{ index: lastIndex(b) + 1, term: right[i]!, prevTerm: 0, payload: NOOP }], 0);
+        for (let i = 0; i < Math.max(termsOfA.length, termsOfB.length); i++) {
+          if (i < termsOfA.length) a = append(a, termsOfA[i]!, NOOP);
+          if (i < termsOfB.length)
+            b = extend(b, [{ index: lastIndex(b) + 1, term: termsOfB[i]!, prevTerm: 0, payload: NOOP }], 0);
         }
-        expect(termsOf(log)).toBe(shared.join(' '));
-        expect(termsOf(a)).toBe([...shared, ...left].join(' '));
-        expect(termsOf(b)).toBe([...shared, ...right].join(' '));
+        expect(termsOf(log)).toBe(sharedTerms.join(' '));
+        expect(termsOf(a)).toBe([...sharedTerms, ...termsOfA].join(' '));
+        expect(termsOf(b)).toBe([...sharedTerms, ...termsOfB].join(' '));
       }),
     );
   });
 
   test('truncating a log and appending to it leaves the original unchanged', () => {
     fc.assert(
-      fc.property(terms, fc.nat(12), terms, (whole, cut, more) => {
-        const log = logFromTerms(whole);
-        const kept = Math.min(cut, whole.length);
-        let shorter = truncate(log, kept);
-        for (const term of more) shorter = append(shorter, term, NOOP);
-        expect(termsOf(log)).toBe(whole.join(' '));
-        expect(termsOf(shorter)).toBe([...whole.slice(0, kept), ...more].join(' '));
+      fc.property(terms, fc.nat(12), terms, (logTerms, cutIndex, appendedTerms) => {
+        const log = logFromTerms(logTerms);
+        const keptLength = Math.min(cutIndex, logTerms.length);
+        let truncatedLog = truncate(log, keptLength);
+        for (const term of appendedTerms) truncatedLog = append(truncatedLog, term, NOOP);
+        expect(termsOf(log)).toBe(logTerms.join(' '));
+        expect(termsOf(truncatedLog)).toBe([...logTerms.slice(0, keptLength), ...appendedTerms].join(' '));
       }),
     );
   });
@@ -147,14 +151,14 @@ describe('logs that share an array', () => {
 
 test('a log that appends the same entries again shares the array until it appends a different entry', () => {
   const original = logFromTerms([1, 1, 2, 2]);
-  const early = truncate(original, 2);
+  const truncatedLog = truncate(original, 2);
   const command = (value: string) => ({ kind: 'command', command: { op: 'set', key: 'x', value } }) as const;
-  const again = append(early, 2, original.entries[2]!.payload);
-  expect([again.entries === original.entries, again.length]).toEqual([true, 3]);
-  const received = [...original.entries.slice(2)].map((entry) => ({ ...entry }));
-  expect(extend(early, received, 0)).toEqual(original);
-  expect(extend(early, received, 0).entries).toBe(original.entries);
-  for (const other of [append(again, 3, NOOP), append(again, 2, command('another'))]) {
+  const replayedLog = append(truncatedLog, 2, original.entries[2]!.payload);
+  expect([replayedLog.entries === original.entries, replayedLog.length]).toEqual([true, 3]);
+  const receivedEntries = [...original.entries.slice(2)].map((entry) => ({ ...entry }));
+  expect(extend(truncatedLog, receivedEntries, 0)).toEqual(original);
+  expect(extend(truncatedLog, receivedEntries, 0).entries).toBe(original.entries);
+  for (const other of [append(replayedLog, 3, NOOP), append(replayedLog, 2, command('another'))]) {
     expect(other.entries).not.toBe(original.entries);
     expect(termsOf(original)).toEqual(termsOf(logFromTerms([1, 1, 2, 2])));
     expect(lastIndex(other)).toBe(4);
@@ -162,11 +166,11 @@ test('a log that appends the same entries again shares the array until it append
 });
 
 test('an entry that a broken rule puts at the wrong index is not confused with the original entry at that index', () => {
-  const whole = logFromTerms([1, 1, 1]);
-  const moved = { ...entryAt(whole, 3)!, index: 2 };
-  expect(entryAt(extend(logFromTerms([1, 1, 1]), [moved], 0), 4)).toBe(moved);
-  const early = truncate(whole, 2);
-  expect(entryAt(extend(early, [moved], 0), 3)!.index).toBe(2);
+  const fullLog = logFromTerms([1, 1, 1]);
+  const misplacedEntry = { ...entryAt(fullLog, 3)!, index: 2 };
+  expect(entryAt(extend(logFromTerms([1, 1, 1]), [misplacedEntry], 0), 4)).toBe(misplacedEntry);
+  const truncatedLog = truncate(fullLog, 2);
+  expect(entryAt(extend(truncatedLog, [misplacedEntry], 0), 3)!.index).toBe(2);
 });
 
 describe('searching by term', () => {
@@ -175,8 +179,8 @@ describe('searching by term', () => {
       fc.property(
         terms.filter((logTerms) => logTerms.length > 0),
         fc.nat(),
-        (logTerms, pick) => {
-          const index = (pick % logTerms.length) + 1;
+        (logTerms, randomNumber) => {
+          const index = (randomNumber % logTerms.length) + 1;
           expect(firstOfTerm(logFromTerms(logTerms), index)).toBe(logTerms.indexOf(logTerms[index - 1]!) + 1);
         },
       ),
@@ -185,11 +189,16 @@ describe('searching by term', () => {
 
   test('lastOfTerm returns the last index of a term before a given index, or 0 if there is none', () => {
     fc.assert(
-      fc.property(terms, fc.integer({ min: 1, max: 30 }), fc.integer({ min: 1, max: 14 }), (logTerms, term, before) => {
-        expect(lastOfTerm(logFromTerms(logTerms), term, before)).toBe(
-          logTerms.slice(0, before - 1).lastIndexOf(term) + 1,
-        );
-      }),
+      fc.property(
+        terms,
+        fc.integer({ min: 1, max: 30 }),
+        fc.integer({ min: 1, max: 14 }),
+        (logTerms, term, beforeIndex) => {
+          expect(lastOfTerm(logFromTerms(logTerms), term, beforeIndex)).toBe(
+            logTerms.slice(0, beforeIndex - 1).lastIndexOf(term) + 1,
+          );
+        },
+      ),
     );
   });
 });

@@ -50,14 +50,14 @@ export interface Log {
 
 export const NOOP: Payload = { kind: 'noop' };
 const NO_ENTRIES: readonly Entry[] = [];
-const START: LogBase = { index: 0, term: 0 };
+const EMPTY_BASE: LogBase = { index: 0, term: 0 };
 
 /**
  * Returns an empty log with its own array, because the first append writes to that array. `lastConfig` is the initial
  * configuration. Without it, `Options.voters` applies.
  */
 export const emptyLog = (lastConfig?: Configuration): Log =>
-  logOf(lastConfig === undefined ? START : { index: 0, term: 0, lastConfig }, [], 0, null);
+  logOf(lastConfig === undefined ? EMPTY_BASE : { index: 0, term: 0, lastConfig }, [], 0, null);
 
 /** MC-13: returns the log of a new server, which has no configuration until it receives one from a leader. */
 export const newServerLog = (): Log => emptyLog(NO_MEMBERS);
@@ -97,9 +97,9 @@ export function extend(log: Log, received: readonly Entry[], from: number): Log 
     length++;
     next++;
   }
-  const change = lastChange(received, from, received.length, log.change ?? null);
+  const change = lastConfigurationEntry(received, from, received.length, log.change ?? null);
   if (next === received.length) return logOf(log.base, log.entries, length, change, log.applied);
-  const entries = writable(log, length);
+  const entries = writableEntries(log, length);
   for (; next < received.length; next++) entries.push(received[next]!);
   return logOf(log.base, entries, entries.length, change, log.applied);
 }
@@ -118,11 +118,16 @@ export function truncate(log: Log, index: Index): Log {
 export function configurationEntryUpTo({ change = null, entries, length, base }: Log, index: Index): Entry | null {
   if (change === null || change.index <= index) return change;
   // A broken rule can leave a gap in the log, so an entry's index may not match its position in the array.
-  return lastChange(entries, 0, Math.min(index - base.index, length), null);
+  return lastConfigurationEntry(entries, 0, Math.min(index - base.index, length), null);
 }
 
 /** Returns the last configuration entry from `entries[from]` to `entries[end - 1]`, or `fallback` if there is none. */
-function lastChange(entries: readonly Entry[], from: number, end: number, fallback: Entry | null): Entry | null {
+function lastConfigurationEntry(
+  entries: readonly Entry[],
+  from: number,
+  end: number,
+  fallback: Entry | null,
+): Entry | null {
   for (let i = end - 1; i >= from; i--) if (entries[i]!.payload.kind === 'configuration') return entries[i]!;
   return fallback;
 }
@@ -131,8 +136,8 @@ function lastChange(entries: readonly Entry[], from: number, end: number, fallba
 export function compacted(log: Log, snapshot: Snapshot): Log {
   const entries = log.entries.slice(snapshot.index - log.base.index, log.length);
   const { change = null } = log;
-  const kept = change !== null && change.index > snapshot.index ? change : null;
-  return logOf(snapshot, entries, entries.length, kept, log.applied);
+  const keptConfigurationEntry = change !== null && change.index > snapshot.index ? change : null;
+  return logOf(snapshot, entries, entries.length, keptConfigurationEntry, log.applied);
 }
 
 /** Records that the configuration entry at index `applied` has been applied. */
@@ -189,7 +194,7 @@ function logOf(
 }
 
 /** Returns an array that is safe to push to: the shared array if it ends at `length`, and otherwise a copy. */
-const writable = ({ entries }: Log, length: number): Entry[] =>
+const writableEntries = ({ entries }: Log, length: number): Entry[] =>
   entries.length === length ? (entries as Entry[]) : entries.slice(0, length);
 
 /** Compares two entries by value. */

@@ -7,18 +7,18 @@ import { rules } from './rules.ts';
 const copiesOf = (index: number, matchIndex: number[], voters: number[]) =>
   countQuorum(matchIndex, index, [voters], 1, rules).agreed;
 
-const cluster = fc.array(fc.nat(9), { minLength: 1, maxLength: 9 }).map((copies) => ({
-  voters: copies.map((_, i) => i + 1),
-  matchIndex: [0, ...copies],
+const cluster = fc.array(fc.nat(9), { minLength: 1, maxLength: 9 }).map((matchIndexes) => ({
+  voters: matchIndexes.map((_, i) => i + 1),
+  matchIndex: [0, ...matchIndexes],
 }));
 
 test('CM-1: agreedIndex is the median matchIndex, or commitIndex if that is higher', () => {
   fc.assert(
     fc.property(cluster, fc.nat(9), ({ voters, matchIndex }, commitIndex) => {
-      const needed = majorityOf(voters);
-      const sorted = matchIndex.slice(1).sort((a, b) => b - a);
-      const naive = Math.max(commitIndex, sorted[needed - 1]!);
-      expect(agreedIndex(matchIndex, voters, needed, commitIndex)).toBe(naive);
+      const quorumSize = majorityOf(voters);
+      const sortedIndexes = matchIndex.slice(1).sort((a, b) => b - a);
+      const expectedIndex = Math.max(commitIndex, sortedIndexes[quorumSize - 1]!);
+      expect(agreedIndex(matchIndex, voters, quorumSize, commitIndex)).toBe(expectedIndex);
     }),
   );
 });
@@ -26,10 +26,10 @@ test('CM-1: agreedIndex is the median matchIndex, or commitIndex if that is high
 test('CM-1: a majority stores the entry at agreedIndex, and no majority stores the next entry', () => {
   fc.assert(
     fc.property(cluster, ({ voters, matchIndex }) => {
-      const needed = majorityOf(voters);
-      const agreed = agreedIndex(matchIndex, voters, needed, 0);
-      expect(copiesOf(agreed, matchIndex, voters)).toBeGreaterThanOrEqual(needed);
-      expect(copiesOf(agreed + 1, matchIndex, voters)).toBeLessThan(needed);
+      const quorumSize = majorityOf(voters);
+      const majorityIndex = agreedIndex(matchIndex, voters, quorumSize, 0);
+      expect(copiesOf(majorityIndex, matchIndex, voters)).toBeGreaterThanOrEqual(quorumSize);
+      expect(copiesOf(majorityIndex + 1, matchIndex, voters)).toBeLessThan(quorumSize);
     }),
   );
 });

@@ -17,20 +17,20 @@ export function agreedIndex(
   needed: number,
   commitIndex: Index,
 ): Index {
-  let agreed = commitIndex;
+  let majorityIndex = commitIndex;
   for (;;) {
-    let holders = 0;
-    let lowest = Infinity;
+    let replicaCount = 0;
+    let lowestMatch = Infinity;
     for (const voter of voters) {
       const match = matchIndex[voter]!;
-      if (match > agreed) {
-        holders++;
-        if (match < lowest) lowest = match;
+      if (match > majorityIndex) {
+        replicaCount++;
+        if (match < lowestMatch) lowestMatch = match;
       }
     }
-    // Also stop when there are no holders, because a broken quorum rule can make `needed` 0.
-    if (holders < needed || holders === 0) return agreed;
-    agreed = lowest;
+    // Also stop when there are no replicas, because a broken quorum rule can make `needed` 0.
+    if (replicaCount < needed || replicaCount === 0) return majorityIndex;
+    majorityIndex = lowestMatch;
   }
 }
 
@@ -55,11 +55,11 @@ export function agreedIndexOfAllGroups(
   self: ServerId,
   rules: Rules,
 ): Index {
-  if (groups.length === 1) return agreedIn(matchIndex, groups[0]!, commitIndex, self, rules);
-  return Math.min(...groups.map((group) => agreedIn(matchIndex, group, commitIndex, self, rules)));
+  if (groups.length === 1) return agreedIndexOfGroup(matchIndex, groups[0]!, commitIndex, self, rules);
+  return Math.min(...groups.map((group) => agreedIndexOfGroup(matchIndex, group, commitIndex, self, rules)));
 }
 
-const agreedIn = (
+const agreedIndexOfGroup = (
   matchIndex: ServerSlots,
   group: readonly ServerId[],
   commitIndex: Index,
@@ -75,10 +75,10 @@ export function countQuorum(
   self: ServerId,
   rules: Rules,
 ): QuorumCount {
-  const first = countIn(slots, threshold, groups, 0, self, rules);
-  if (groups.length === 1 || !hasQuorum(first)) return first;
-  const second = countIn(slots, threshold, groups, 1, self, rules);
-  return hasQuorum(second) ? first : second;
+  const newVotersCount = countIn(slots, threshold, groups, 0, self, rules);
+  if (groups.length === 1 || !hasQuorum(newVotersCount)) return newVotersCount;
+  const oldVotersCount = countIn(slots, threshold, groups, 1, self, rules);
+  return hasQuorum(oldVotersCount) ? newVotersCount : oldVotersCount;
 }
 
 function countIn(

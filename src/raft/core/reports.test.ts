@@ -12,13 +12,13 @@ const catalog: Record<RuleId, RuleEntry> = RULES;
 const holdsByConstruction = (id: RuleId) => catalog[id].byConstruction !== undefined;
 
 /** The reports from random runs: 'RV-2' if the rule acted, and 'RV-2!' if it rejected something. */
-const reported = runAll();
+const reportedVerdicts = runAll();
 
 function runAll(): ReadonlySet<string> {
-  const found = new Set<string>();
+  const verdicts = new Set<string>();
   const collect = (steps: readonly { fired: readonly Fired[] }[]) => {
     for (const { fired } of steps) {
-      for (const { rule, verdict } of fired) found.add(verdict === 'acted' ? rule : `${rule}!`);
+      for (const { rule, verdict } of fired) verdicts.add(verdict === 'acted' ? rule : `${rule}!`);
     }
   };
   fc.sample(fc.tuple(randomMembershipSteps, anyOptions), { numRuns: 200, seed: 1 }).forEach(([steps, options]) => {
@@ -26,21 +26,25 @@ function runAll(): ReadonlySet<string> {
     collect(randomRunWithReads(steps, options).history);
   });
   // The session rules are reported by the state machine, not by `step`.
-  let last = registerClient(registerClient([], 1, 1).sessions, 2, 1);
+  let lastSessionStep = registerClient(registerClient([], 1, 1).sessions, 2, 1);
   for (const [clientId, sequenceNum] of fc.sample(fc.tuple(fc.nat(2), fc.nat(3)), { numRuns: 50, seed: 1 })) {
-    collect([last]);
-    last = executeOnce(last.sessions, { clientId, sequenceNum, firstUnanswered: sequenceNum }, () => '');
+    collect([lastSessionStep]);
+    lastSessionStep = executeOnce(
+      lastSessionStep.sessions,
+      { clientId, sequenceNum, firstUnanswered: sequenceNum },
+      () => '',
+    );
   }
-  return found;
+  return verdicts;
 }
 
 test('every rule is reported or holds by construction, never both', () => {
-  const isReported = (id: RuleId) => reported.has(id) || reported.has(`${id}!`);
+  const isReported = (id: RuleId) => reportedVerdicts.has(id) || reportedVerdicts.has(`${id}!`);
   expect(ids.filter((id) => !isReported(id))).toEqual(ids.filter(holdsByConstruction));
 });
 
 test('random runs report exactly these verdicts', () => {
-  expect([...reported].sort()).toMatchInlineSnapshot(`
+  expect([...reportedVerdicts].sort()).toMatchInlineSnapshot(`
     [
       "AE-1!",
       "AE-2",

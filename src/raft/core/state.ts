@@ -36,8 +36,8 @@ export const NO_EXTRAS: LeaderExtras = { heard: [], transferee: NOBODY, sending:
 
 /** Returns the extras with `changed` applied, reusing `NO_EXTRAS` if the result is empty. */
 export function extrasWith(extras: LeaderExtras, changed: Partial<LeaderExtras>): LeaderExtras {
-  const merged = { ...extras, ...changed };
-  return isIdle(merged) && merged.hasHandedOver === undefined ? NO_EXTRAS : merged;
+  const mergedExtras = { ...extras, ...changed };
+  return isIdle(mergedExtras) && mergedExtras.hasHandedOver === undefined ? NO_EXTRAS : mergedExtras;
 }
 
 /** Whether the leader is not using any extension beyond Figure 2 right now. */
@@ -119,12 +119,12 @@ export function withSlot(slots: readonly number[], slot: number, value: number):
 
 /** Sets the slots of the given servers to `value`, growing the array for new servers. */
 export function withSlots(slots: readonly number[], servers: readonly ServerId[], value: number): readonly number[] {
-  const changed = slots.slice();
+  const updatedSlots = slots.slice();
   for (const server of servers) {
-    while (changed.length < server) changed.push(0);
-    changed[server] = value;
+    while (updatedSlots.length < server) updatedSlots.push(0);
+    updatedSlots[server] = value;
   }
-  return changed;
+  return updatedSlots;
 }
 
 /** Returns an array filled with `value` and indexed by server id. `servers` must be sorted. Slot 0 is unused. */

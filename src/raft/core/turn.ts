@@ -16,18 +16,18 @@ export interface Turn extends Step {
 }
 
 const NO_EFFECTS: readonly Effect[] = [];
-const NO_FIRED: readonly Fired[] = [];
+const NO_REPORTS: readonly Fired[] = [];
 
 export const turnOf = (server: Server, clock?: Clock): Turn => ({
   server,
   effects: NO_EFFECTS,
-  fired: NO_FIRED,
+  fired: NO_REPORTS,
   write: 0,
   clock,
 });
 
 export function emit(turn: Turn, effect: Effect): void {
-  turn.effects = added(turn.effects, effect);
+  turn.effects = withItem(turn.effects, effect);
 }
 
 /**
@@ -36,7 +36,7 @@ export function emit(turn: Turn, effect: Effect): void {
  */
 export function report(turn: Turn, fired: readonly Fired[]): void {
   if (turn.fired.length === 0) turn.fired = fired;
-  else if (!turn.fired.includes(fired[0]!)) turn.fired = added(turn.fired, fired[0]!);
+  else if (!turn.fired.includes(fired[0]!)) turn.fired = withItem(turn.fired, fired[0]!);
 }
 
 export function changeVolatile(turn: Turn, volatile: Volatile): void {
@@ -44,8 +44,8 @@ export function changeVolatile(turn: Turn, volatile: Volatile): void {
 }
 
 export function changeRole(turn: Turn, role: Role): void {
-  const { commitIndex, lastApplied, leaderId, role: before, writes, reads } = turn.server.volatile;
-  if (role === before) return;
+  const { commitIndex, lastApplied, leaderId, role: oldRole, writes, reads } = turn.server.volatile;
+  if (role === oldRole) return;
   changeVolatile(turn, volatileOf(commitIndex, lastApplied, leaderId, role, writes, reads));
 }
 
@@ -59,9 +59,9 @@ export function changeCommitment(turn: Turn, commitIndex: Index, lastApplied: In
   changeVolatile(turn, volatileOf(commitIndex, lastApplied, leaderId, role, writes, reads));
 }
 
-export function changeReads(turn: Turn, waiting: readonly WaitingRead[]): void {
+export function changeReads(turn: Turn, waitingReads: readonly WaitingRead[]): void {
   const { commitIndex, lastApplied, leaderId, role, writes } = turn.server.volatile;
-  const reads = waiting.length === 0 ? undefined : waiting;
+  const reads = waitingReads.length === 0 ? undefined : waitingReads;
   changeVolatile(turn, volatileOf(commitIndex, lastApplied, leaderId, role, writes, reads));
 }
 
@@ -69,7 +69,7 @@ export function changeReads(turn: Turn, waiting: readonly WaitingRead[]): void {
  * Appends an item. Short lists are copied at their exact length, because `push` reserves space for 17 items and the
  * history keeps thousands of these lists. A list of three or more belongs to this turn and grows in place.
  */
-function added<T>(list: readonly T[], item: T): readonly T[] {
+function withItem<T>(list: readonly T[], item: T): readonly T[] {
   switch (list.length) {
     case 0:
       return [item];

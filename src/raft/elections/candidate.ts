@@ -13,11 +13,11 @@ import { CLEAR_ELECTION_TIMER, SET_ELECTION_TIMER } from '../core/timers.ts';
 import { changeLeaderId, changeRole, emit, report, type Turn } from '../core/turn.ts';
 import type { Options, Server, ServerId } from '../core/types.ts';
 
-const STARTED = actedReport('EL-1');
-const STARTED_AGAIN = actedReport('EL-4');
-const TIMER_DRAWN = actedReport('EL-2');
-const LEADING = actedReport('EL-5');
-const NOOP_APPENDED = actedReport('EL-6');
+const ELECTION_STARTED_REPORT = actedReport('EL-1');
+const ELECTION_RETRY_REPORT = actedReport('EL-4');
+const RANDOM_TIMEOUT_REPORT = actedReport('EL-2');
+const BECAME_LEADER_REPORT = actedReport('EL-5');
+const NOOP_APPENDED_REPORT = actedReport('EL-6');
 
 /**
  * EL-1, EL-4: starts an election: increments currentTerm, votes for itself and resets the election timer. `transfer` is
@@ -26,7 +26,7 @@ const NOOP_APPENDED = actedReport('EL-6');
 export function campaign(turn: Turn, options: Options, transfer: boolean): void {
   const { id, persistent, volatile } = turn.server;
   const { rules } = options;
-  report(turn, volatile.role.name === 'candidate' ? STARTED_AGAIN : STARTED);
+  report(turn, volatile.role.name === 'candidate' ? ELECTION_RETRY_REPORT : ELECTION_STARTED_REPORT);
   changeTerm(turn, rules.campaignTerm(persistent.currentTerm), id);
   forgetLeader(turn, options);
   changeRole(turn, candidateOf(emptyVoteSlots(turn.server, options)));
@@ -41,7 +41,7 @@ export const emptyVoteSlots = (server: Server, options: Options): readonly numbe
 
 /** EL-2: a new random timeout makes it unlikely that two candidates collide again. */
 export function startElectionTimer(turn: Turn): void {
-  report(turn, TIMER_DRAWN);
+  report(turn, RANDOM_TIMEOUT_REPORT);
   emit(turn, SET_ELECTION_TIMER);
 }
 
@@ -111,17 +111,17 @@ function becomeLeader(turn: Turn, options: Options): void {
   const { rules } = options;
   const { currentTerm, log } = persistent;
   const members = union(membersOf(turn.server, options), [id]);
-  const last = lastIndex(log);
-  report(turn, LEADING);
+  const lastLogIndex = lastIndex(log);
+  report(turn, BECAME_LEADER_REPORT);
   emit(turn, options.checkQuorum === true ? SET_ELECTION_TIMER : CLEAR_ELECTION_TIMER);
   if (options.noop) {
-    report(turn, NOOP_APPENDED);
+    report(turn, NOOP_APPENDED_REPORT);
     changeLog(turn, append(log, currentTerm, NOOP));
   }
-  const nextIndex = slotsFor(members, rules.initialNextIndex(last));
-  const matchIndex = slotsFor(members, rules.initialMatchIndex(last));
-  const durable = volatile.writes.log <= volatile.writes.written ? last : 0;
-  matchIndex[id] = rules.ownCopy(durable, lastIndex(turn.server.persistent.log));
+  const nextIndex = slotsFor(members, rules.initialNextIndex(lastLogIndex));
+  const matchIndex = slotsFor(members, rules.initialMatchIndex(lastLogIndex));
+  const durableIndex = volatile.writes.log <= volatile.writes.written ? lastLogIndex : 0;
+  matchIndex[id] = rules.ownCopy(durableIndex, lastIndex(turn.server.persistent.log));
   changeRole(turn, leaderRoleOf(nextIndex, matchIndex, slotsFor(members, 0), NO_PENDING_REQUESTS));
   changeLeaderId(turn, id);
   sendHeartbeats(turn, options);

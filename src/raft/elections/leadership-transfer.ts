@@ -27,13 +27,13 @@ export function transferLeadership(turn: Turn, to: ServerId, options: Options): 
     report(turn, rejectedReport('LT-1', { transferee: to, leaderId }));
     return;
   }
-  const former = extrasIn(role).transferee === NOBODY ? role : abortTransfer(turn, role);
+  const leaderWithoutTransfer = extrasIn(role).transferee === NOBODY ? role : abortTransfer(turn, role);
   if (to === id) {
     report(turn, rejectedReport('LT-1', { transferee: to, leaderId }));
     return;
   }
   report(turn, actedReportWithFacts('LT-1', { transferee: to }));
-  const leader = withTransferTarget(former, to);
+  const leader = withTransferTarget(leaderWithoutTransfer, to);
   changeRole(turn, leader);
   emit(turn, SET_ELECTION_TIMER);
   if (options.rules.isLevel(leader.matchIndex[to]!, lastIndex(persistent.log))) sendTimeoutNow(turn, to, options);
@@ -51,9 +51,9 @@ export function rejectsCommandDuringTransfer(turn: Turn, leader: Leader, { rules
 /** LT-4: aborts a transfer that timed out or was canceled, so the leader accepts commands again. */
 export function abortTransfer(turn: Turn, leader: Leader): Leader {
   report(turn, actedReportWithFacts('LT-4', { transferee: extrasIn(leader).transferee }));
-  const resumed = withTransferTarget(leader, NOBODY);
-  changeRole(turn, resumed);
-  return resumed;
+  const resumedLeader = withTransferTarget(leader, NOBODY);
+  changeRole(turn, resumedLeader);
+  return resumedLeader;
 }
 
 const withTransferTarget = (leader: Leader, transferee: ServerId): Leader => withExtras(leader, { transferee });

@@ -40,8 +40,8 @@ export function haveCaughtUp(turn: Turn, servers: readonly ServerId[], options: 
 function beginCatchUp(turn: Turn, leader: Leader, servers: readonly ServerId[], options: Options): void {
   const members = membersOf(turn.server, options);
   const nonMembers = servers.filter((server) => !members.includes(server));
-  const updated = withNewServers(leader, nonMembers, lastIndex(turn.server.persistent.log));
-  const { nextIndex, matchIndex, sentIndex, pending, extras } = updated;
+  const updatedLeader = withNewServers(leader, nonMembers, lastIndex(turn.server.persistent.log));
+  const { nextIndex, matchIndex, sentIndex, pending, extras } = updatedLeader;
   beginRound(turn, leaderRoleOf(nextIndex, withSlots(matchIndex, servers, 0), sentIndex, pending, extras), servers, 1);
   for (const server of servers) sendAppendEntries(turn, turn.server.volatile.role as Leader, server, options);
 }
@@ -50,7 +50,7 @@ function beginRound(turn: Turn, leader: Leader, servers: readonly ServerId[], ro
   const upTo = lastIndex(turn.server.persistent.log);
   report(turn, rejectedReport('MC-7', { round, upTo }));
   emit(turn, SET_SILENCE_TIMER);
-  const catchUp = { servers, round, upTo, isSlow: false, ...measure(leader, { servers, upTo }), isLevel: false };
+  const catchUp = { servers, round, upTo, isSlow: false, ...measureRound(leader, { servers, upTo }), isLevel: false };
   changeRole(turn, withExtras(leader, { catchUp }));
 }
 
@@ -62,15 +62,15 @@ function beginRound(turn: Turn, leader: Leader, servers: readonly ServerId[], ro
 export function handleCatchUpTimeout(turn: Turn, leader: Leader, { rules }: Options): void {
   const { catchUp } = extrasIn(leader);
   if (catchUp === null || catchUp.isLevel) return;
-  const current = measure(leader, catchUp);
+  const measurement = measureRound(leader, catchUp);
   const extendsRound = (server: ServerId): boolean =>
-    current.progress[server] !== catchUp.progress[server] && rules.extendsRound(catchUp.lagging.includes(server));
-  if (current.lagging.length > 0 && !catchUp.servers.some(extendsRound)) {
+    measurement.progress[server] !== catchUp.progress[server] && rules.extendsRound(catchUp.lagging.includes(server));
+  if (measurement.lagging.length > 0 && !catchUp.servers.some(extendsRound)) {
     abortChanges(turn, leader, catchUp);
     return;
   }
   emit(turn, SET_SILENCE_TIMER);
-  changeRole(turn, withExtras(leader, { catchUp: { ...catchUp, isSlow: true, ...current } }));
+  changeRole(turn, withExtras(leader, { catchUp: { ...catchUp, isSlow: true, ...measurement } }));
 }
 
 /** MC-7: aborts this change and all queued ones, so that no server is removed when its replacement failed (MC-14). */
@@ -81,7 +81,7 @@ function abortChanges(turn: Turn, leader: Leader, { round }: CatchUp): void {
 
 type Round = Pick<CatchUp, 'servers' | 'upTo'>;
 
-const measure = (leader: Leader, round: Round): Pick<CatchUp, 'progress' | 'lagging'> => ({
+const measureRound = (leader: Leader, round: Round): Pick<CatchUp, 'progress' | 'lagging'> => ({
   progress: progressOf(leader, round.servers),
   lagging: laggingServers(leader, round),
 });
@@ -106,18 +106,18 @@ function progressOf(leader: Leader, servers: readonly ServerId[]): readonly numb
 /**
  * Resets the leader's progress for new servers. A former member may have lost its data since it was removed (PS-6).
  */
-export function withNewServers(leader: Leader, newServers: readonly ServerId[], last: Index): Leader {
+export function withNewServers(leader: Leader, newServers: readonly ServerId[], lastLogIndex: Index): Leader {
   if (newServers.length === 0) return leader;
   const { nextIndex, matchIndex, sentIndex, pending } = leader;
   const extras = extrasIn(leader);
-  const updated = leaderRoleOf(
-    withSlots(nextIndex, newServers, last + 1),
+  const updatedLeader = leaderRoleOf(
+    withSlots(nextIndex, newServers, lastLogIndex + 1),
     withSlots(matchIndex, newServers, 0),
-    withSlots(sentIndex, newServers, last),
+    withSlots(sentIndex, newServers, lastLogIndex),
     pending,
     extras,
   );
-  return withExtras(updated, { sending: extras.sending.filter(({ to }) => !newServers.includes(to)) });
+  return withExtras(updatedLeader, { sending: extras.sending.filter(({ to }) => !newServers.includes(to)) });
 }
 
 /** The rule that delays a membership change while new servers are behind. */

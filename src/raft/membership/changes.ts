@@ -50,16 +50,16 @@ export function changeMembership(
 
 /** Sorts the requested servers and removes duplicates. A server in both lists becomes a voter. */
 function requestedConfiguration(voters: readonly ServerId[], learners: readonly ServerId[]): Configuration {
-  const others = learners.filter((server) => !voters.includes(server));
-  return { voters: union([], voters), outgoing: [], learners: union([], others) };
+  const nonVoters = learners.filter((server) => !voters.includes(server));
+  return { voters: union([], voters), outgoing: [], learners: union([], nonVoters) };
 }
 
 /**
  * Returns the configuration after all queued changes. Only a leader has a queue, so other servers return the latest.
  */
 export function plannedConfiguration({ persistent, volatile }: Server, options: Options): Configuration {
-  const planned = volatile.role.name === 'leader' ? extrasIn(volatile.role).changes.at(-1) : undefined;
-  return planned ?? finalConfiguration(latestConfiguration(persistent.log, options));
+  const lastQueuedChange = volatile.role.name === 'leader' ? extrasIn(volatile.role).changes.at(-1) : undefined;
+  return lastQueuedChange ?? finalConfiguration(latestConfiguration(persistent.log, options));
 }
 
 /** Called at the end of every step of a leader. Advances the current membership change if it is no longer blocked. */
@@ -68,53 +68,56 @@ export function continueChange(turn: Turn, options: Options): void {
   const { role, commitIndex } = volatile;
   if (role.name !== 'leader' || (isInitialVoter(turn.server, options) && extrasIn(role).changes.length === 0)) return;
   const { rules } = options;
-  const latest = latestConfiguration(persistent.log, options);
-  const index = changeIndexOf(persistent.log);
+  const latestConfig = latestConfiguration(persistent.log, options);
+  const changeIndex = changeIndexOf(persistent.log);
   // The leader was removed or demoted to learner (LN-3). After joint consensus, this happens once C_new commits (JC-5).
-  if (!isVoterIn(latest, id) && !rules.leadsOnRemoved(index, commitIndex)) {
-    report(turn, actedReportWithFacts('MC-9', { index }));
+  if (!isVoterIn(latestConfig, id) && !rules.leadsOnRemoved(changeIndex, commitIndex)) {
+    report(turn, actedReportWithFacts('MC-9', { index: changeIndex }));
     // With `membersAtApply`, the followers still count on this server until they learn that the change is committed.
     if (options.membersAtApply === true) replicate(turn, 0, options);
     stepDown(turn, options);
     return;
   }
   const { changes, transferee } = extrasIn(role);
-  if (isJoint(latest)) {
+  if (isJoint(latestConfig)) {
     // JC-4: also finishes a change that an earlier leader started. This need not wait for a commit in the current term
     // (MC-5), because every leader would append the same C_new.
-    if (transferee === NOBODY && rules.mayChangeAfter(index, commitIndex)) {
-      appendConfiguration(turn, nextConfiguration(latest, latest, rules), options);
+    if (transferee === NOBODY && rules.mayChangeAfter(changeIndex, commitIndex)) {
+      appendConfiguration(turn, nextConfiguration(latestConfig, latestConfig, rules), options);
       report(turn, actedReportWithFacts('JC-2', { index: lastIndex(turn.server.persistent.log) }));
     }
     return;
   }
   const [target] = changes;
   if (target === undefined) return;
-  const newServers = target.voters.filter((server) => server !== id && !latest.voters.includes(server));
+  const newServers = target.voters.filter((server) => server !== id && !latestConfig.voters.includes(server));
   if (haveCaughtUp(turn, newServers, options) && changeBlockerOf(turn.server, options) === null)
     beginChange(turn, target, options);
 }
 
 /** MC-1, JC-1: appends the configuration entry for the first queued change. */
 function beginChange(turn: Turn, target: Configuration, options: Options): void {
-  const latest = latestConfiguration(turn.server.persistent.log, options);
-  const next = nextConfiguration(latest, target, options.rules);
-  appendConfiguration(turn, next, options);
+  const latestConfig = latestConfiguration(turn.server.persistent.log, options);
+  const nextConfig = nextConfiguration(latestConfig, target, options.rules);
+  appendConfiguration(turn, nextConfig, options);
   const leader = turn.server.volatile.role as Leader;
   changeRole(turn, withExtras(leader, { changes: extrasIn(leader).changes.slice(1), catchUp: null }));
-  report(turn, actedReportWithFacts(isJoint(next) ? 'JC-1' : 'MC-1', { index: lastIndex(turn.server.persistent.log) }));
+  report(
+    turn,
+    actedReportWithFacts(isJoint(nextConfig) ? 'JC-1' : 'MC-1', { index: lastIndex(turn.server.persistent.log) }),
+  );
 }
 
 /** MC-2: the configuration takes effect on append, so the leader stops replicating to removed servers (MC-8). */
 function appendConfiguration(turn: Turn, configuration: Configuration, options: Options): void {
   const leader = turn.server.volatile.role as Leader;
   const { currentTerm, log } = turn.server.persistent;
-  const before = lastIndex(log);
-  const known = union(receiversOf(turn.server, leader, options), [turn.server.id]);
-  const newServers = membersIn(configuration).filter((server) => !known.includes(server));
-  changeRole(turn, withNewServers(leader, newServers, before));
+  const oldLastIndex = lastIndex(log);
+  const knownServers = union(receiversOf(turn.server, leader, options), [turn.server.id]);
+  const newServers = membersIn(configuration).filter((server) => !knownServers.includes(server));
+  changeRole(turn, withNewServers(leader, newServers, oldLastIndex));
   changeLog(turn, append(log, currentTerm, { kind: 'configuration', configuration }));
-  replicate(turn, before, options);
+  replicate(turn, oldLastIndex, options);
 }
 
 /** The rules that keep a leader from starting a membership change. */

@@ -1,4 +1,8 @@
-/** Deliberately broken rules for PreVote, CheckQuorum and leader stickiness. */
+/**
+ * Deliberately broken rules for PreVote, CheckQuorum and leader stickiness.
+ *
+ * `number` is a stable reference number, `short` names the broken rule, and `change` replaces one function of `Rules`.
+ */
 import type { Mutant } from './define.ts';
 
 export const AVAILABILITY_MUTANTS = {
@@ -8,7 +12,7 @@ export const AVAILABILITY_MUTANTS = {
     short: 'use of the proposed term in granted pre-votes',
     label: 'A granted pre-vote carries the voter’s own term',
     help: 'A granted pre-vote carries the proposed term. If it carried the voter’s own term, it could look stale and would not be counted.',
-    change: { termOfPreVote: (_asked, currentTerm) => currentTerm },
+    change: { termOfPreVote: (_proposedTerm, currentTerm) => currentTerm },
   },
   timerHearsPreVotes: {
     rule: 'PV-4',

@@ -1,4 +1,8 @@
-/** Broken rules that preserve all five safety properties but still give a client a wrong result. */
+/**
+ * Broken rules that preserve all five safety properties but still give a client a wrong result.
+ *
+ * `number` is a stable reference number, `short` names the broken rule, and `change` replaces one function of `Rules`.
+ */
 import type { Mutant } from './define.ts';
 
 export const CLIENT_MUTANTS = {

@@ -1,4 +1,8 @@
-/** Deliberately broken rules of Figure 2, in the order of its boxes. */
+/**
+ * Deliberately broken rules of Figure 2, in the order of its boxes.
+ *
+ * `number` is a stable reference number, `short` names the broken rule, and `change` replaces one function of `Rules`.
+ */
 import { lastIndex } from '../core/log.ts';
 import { rules } from '../core/rules.ts';
 import { persistentOf } from '../core/state.ts';
@@ -39,7 +43,7 @@ export const FIGURE_2_MUTANTS = {
     short: 'rule that a leader counts its own replica only once it is on disk',
     label: 'A leader counts its own replica before writing it to disk',
     help: 'A leader counts its own replica only after the entry is on its disk. Otherwise, a crash can destroy a replica that was already counted.',
-    change: { ownCopy: (_durable, last) => last },
+    change: { ownCopy: (_durableIndex, lastLogIndex) => lastLogIndex },
   },
   ignoresTermOfReplies: {
     rule: 'TM-1',
@@ -125,7 +129,7 @@ export const FIGURE_2_MUTANTS = {
     short: 'randomization of election timeouts',
     label: 'All election timeouts have the same length',
     help: 'Each election timeout is chosen at random from a range. Without randomization, split votes can repeat indefinitely.',
-    change: { electionTimeout: (_drawn, min) => min },
+    change: { electionTimeout: (_randomTimeout, min) => min },
   },
   halfIsEnough: {
     rule: 'EL-3',
@@ -182,8 +186,8 @@ export const FIGURE_2_MUTANTS = {
     label: 'A follower advances commitIndex over unchecked entries',
     help: 'A follower advances commitIndex only over entries that the current AppendEntries has confirmed to match the leader’s log.',
     change: {
-      followerCommitIndex: (commitIndex, leaderCommit, _verified, last) =>
-        Math.max(commitIndex, Math.min(leaderCommit, last)),
+      followerCommitIndex: (commitIndex, leaderCommit, _verified, lastLogIndex) =>
+        Math.max(commitIndex, Math.min(leaderCommit, lastLogIndex)),
     },
   },
   commitsByCount: {

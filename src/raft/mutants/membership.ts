@@ -1,4 +1,8 @@
-/** Deliberately broken rules for membership changes. */
+/**
+ * Deliberately broken rules for membership changes.
+ *
+ * `number` is a stable reference number, `short` names the broken rule, and `change` replaces one function of `Rules`.
+ */
 import { union } from '../core/configuration.ts';
 import type { Mutant } from './define.ts';
 

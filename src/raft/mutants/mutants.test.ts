@@ -3,9 +3,9 @@ import { RULES, rules } from '../index.ts';
 import { sortMutants, isMutantId, MUTANT_IDS, MUTANT_RULES, MUTANTS, conflictingMutant, rulesWith } from './index.ts';
 
 test.each(MUTANT_IDS)('%s replaces one function, breaks an existing rule, and has a description', (id) => {
-  const changed = Object.entries(MUTANTS[id].change);
-  expect(changed).toHaveLength(1);
-  const [[name, change]] = changed as [[keyof typeof rules, unknown]];
+  const replacements = Object.entries(MUTANTS[id].change);
+  expect(replacements).toHaveLength(1);
+  const [[name, change]] = replacements as [[keyof typeof rules, unknown]];
   expect(change).not.toBe(rules[name]);
   expect(Object.keys(RULES)).toContain(MUTANT_RULES[id]);
   const { number, short, label, help } = MUTANTS[id];
@@ -22,8 +22,8 @@ test('numbers are unique', () => {
 test('the rule table differs from the published one only in the rules that are off', () => {
   expect(rulesWith([])).toBe(rules);
   const table = rulesWith(['commitsByCount', 'forgetsVote']);
-  const differing = Object.keys(rules).filter((name) => table[name as 'quorum'] !== rules[name as 'quorum']);
-  expect(differing).toEqual(['recovered', 'mayCommit']);
+  const differingRules = Object.keys(rules).filter((name) => table[name as 'quorum'] !== rules[name as 'quorum']);
+  expect(differingRules).toEqual(['recovered', 'mayCommit']);
   // The table keeps one shape for the JavaScript engine, whichever rules are off.
   expect(Object.keys(table)).toEqual(Object.keys(rules));
 });

@@ -1,4 +1,8 @@
-/** Deliberately broken rules for snapshots. */
+/**
+ * Deliberately broken rules for snapshots.
+ *
+ * `number` is a stable reference number, `short` names the broken rule, and `change` replaces one function of `Rules`.
+ */
 import { termAt } from '../core/log.ts';
 import type { Mutant } from './define.ts';
 

@@ -1,4 +1,11 @@
-/** Tests each statement in §5.1 of the paper, "Raft basics". */
+/**
+ * Tests each statement in §5.1 of the paper, "Raft basics".
+ *
+ * Ids such as EL-3 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'LR-1!' means that the
+ * rule rejected something. A log is written as the term of each entry: '1 1 2'. `appendEntriesResponse` takes the
+ * term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex. On a `Cluster`, `take` removes messages
+ * from the network, `arrive` delivers removed messages, and `client` sends a write.
+ */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, majorityOf, type Message, NOBODY, step } from '../index.ts';
 import {
@@ -119,14 +126,14 @@ describe('terms', () => {
   });
 
   test('PS-2: votedFor is cleared only when the term increases', () => {
-    const voted = follower({ term: 3, votedFor: 4 });
+    const followerThatVoted = follower({ term: 3, votedFor: 4 });
     const votedFor = (term: number) =>
-      messages(term).map((message) => step(voted, from(2, message), options).server.persistent.votedFor);
+      messages(term).map((message) => step(followerThatVoted, from(2, message), options).server.persistent.votedFor);
     expect(votedFor(2)).toEqual([4, 4, 4, 4]);
     expect(votedFor(3)).toEqual([4, 4, 4, 4]);
     // The first message is a RequestVote from S2, which gets the vote in the new term.
     expect(votedFor(4)).toEqual([2, NOBODY, NOBODY, NOBODY]);
-    expect(step(voted, { type: 'restart' }, options).server.persistent.votedFor).toBe(4);
+    expect(step(followerThatVoted, { type: 'restart' }, options).server.persistent.votedFor).toBe(4);
   });
 
   test('PS-1: a message from an earlier term does not decrease currentTerm', () => {

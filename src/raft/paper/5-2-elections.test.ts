@@ -1,4 +1,11 @@
-/** Tests each statement in §5.2 of the paper, "Leader election". */
+/**
+ * Tests each statement in §5.2 of the paper, "Leader election".
+ *
+ * Ids such as RO-1 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'RV-2!' means that the
+ * rule rejected something. A log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by
+ * server id, so slot 0 is unused. In `votes`, 0 is no reply, 1 is granted and 2 is denied. On a `Cluster`, `take`
+ * removes messages from the network.
+ */
 import { describe, expect, test } from 'vitest';
 import { bootServer, defaultOptions, NOBODY, step } from '../index.ts';
 import { requestVoteRequest, requestVoteResponse } from '../core/messages.ts';
@@ -61,32 +68,32 @@ describe('staying a follower', () => {
 });
 
 describe('starting an election', () => {
-  const started = step(follower({ term: 3, log: '1 3' }), ELECTION_TIMEOUT, options);
+  const electionStart = step(follower({ term: 3, log: '1 3' }), ELECTION_TIMEOUT, options);
 
   test('EL-1: a follower that times out increments its term, becomes a candidate and votes for itself', () => {
-    expect(started.server.persistent).toMatchObject({ currentTerm: 4, votedFor: 1 });
-    expect(started.server.volatile.role.name).toBe('candidate');
-    expect(firedOf(started)).toEqual(['EL-1', 'EL-2', 'PS-1']);
+    expect(electionStart.server.persistent).toMatchObject({ currentTerm: 4, votedFor: 1 });
+    expect(electionStart.server.volatile.role.name).toBe('candidate');
+    expect(firedOf(electionStart)).toEqual(['EL-1', 'EL-2', 'PS-1']);
   });
 
   test('EL-1: a candidate sends RequestVote to all other servers in parallel', () => {
-    expect(effectsOf(started, 'send').map((sent) => sent.to)).toEqual([2, 3, 4, 5]);
-    expect(messagesOf(started)).toEqual(Array(4).fill(requestVoteRequest(4, 1, 2, 3)));
+    expect(effectsOf(electionStart, 'send').map((sent) => sent.to)).toEqual([2, 3, 4, 5]);
+    expect(messagesOf(electionStart)).toEqual(Array(4).fill(requestVoteRequest(4, 1, 2, 3)));
   });
 
   test('EL-2: a candidate resets its election timer when the election starts', () => {
-    expect(setsTimer(started, 'election')).toBe(true);
+    expect(setsTimer(electionStart, 'election')).toBe(true);
   });
 });
 
 describe('winning', () => {
   test('EL-3: a candidate needs three of five votes to become leader', () => {
-    const two = step(candidate(options), from(2, requestVoteResponse(1, true)), options);
-    expect(two.server.volatile.role.name).toBe('candidate');
-    expect(factsOf(two, 'EL-3')).toEqual({ votes: 2, needed: 3 });
-    const three = step(two.server, from(3, requestVoteResponse(1, true)), options);
-    expect(three.server.volatile.role.name).toBe('leader');
-    expect(factsOf(three, 'EL-3')).toEqual({ votes: 3, needed: 3 });
+    const afterTwoVotes = step(candidate(options), from(2, requestVoteResponse(1, true)), options);
+    expect(afterTwoVotes.server.volatile.role.name).toBe('candidate');
+    expect(factsOf(afterTwoVotes, 'EL-3')).toEqual({ votes: 2, needed: 3 });
+    const afterThreeVotes = step(afterTwoVotes.server, from(3, requestVoteResponse(1, true)), options);
+    expect(afterThreeVotes.server.volatile.role.name).toBe('leader');
+    expect(factsOf(afterThreeVotes, 'EL-3')).toEqual({ votes: 3, needed: 3 });
   });
 
   test('EL-3: a denied vote is recorded but not counted', () => {
@@ -105,19 +112,19 @@ describe('winning', () => {
   });
 
   test('RV-2: a server votes only for the first candidate that asks in a term', () => {
-    const first = step(follower({ term: 2 }), requestVoteInput(2, 2), options);
-    expect(messagesOf(first)).toEqual([requestVoteResponse(2, true)]);
-    const second = step(first.server, requestVoteInput(3, 2), options);
-    expect(messagesOf(second)).toEqual([requestVoteResponse(2, false)]);
-    expect(factsOf(second, 'RV-2')).toEqual({ votedFor: 2, term: 2 });
-    expect(second.server).toBe(first.server);
+    const firstResult = step(follower({ term: 2 }), requestVoteInput(2, 2), options);
+    expect(messagesOf(firstResult)).toEqual([requestVoteResponse(2, true)]);
+    const secondResult = step(firstResult.server, requestVoteInput(3, 2), options);
+    expect(messagesOf(secondResult)).toEqual([requestVoteResponse(2, false)]);
+    expect(factsOf(secondResult, 'RV-2')).toEqual({ votedFor: 2, term: 2 });
+    expect(secondResult.server).toBe(firstResult.server);
   });
 
   test('RV-2: a server grants a repeated request from the same candidate', () => {
-    const first = step(follower({ term: 2 }), requestVoteInput(2, 2), options);
-    const again = step(first.server, requestVoteInput(2, 2), options);
-    expect(messagesOf(again)).toEqual([requestVoteResponse(2, true)]);
-    expect(again.server).toBe(first.server);
+    const firstResult = step(follower({ term: 2 }), requestVoteInput(2, 2), options);
+    const repeatedResult = step(firstResult.server, requestVoteInput(2, 2), options);
+    expect(messagesOf(repeatedResult)).toEqual([requestVoteResponse(2, true)]);
+    expect(repeatedResult.server).toBe(firstResult.server);
   });
 
   test('RV-2: a server can vote again in a new term', () => {

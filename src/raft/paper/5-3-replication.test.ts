@@ -1,4 +1,12 @@
-/** Tests each statement in §5.3 of the paper, "Log replication". */
+/**
+ * Tests each statement in §5.3 of the paper, "Log replication".
+ *
+ * Ids such as LR-1 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'CM-3!' means that the
+ * rule rejected something. A log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by
+ * server id, so slot 0 is unused. `appendEntriesResponse` takes the term, success, matchIndex, prevLogIndex,
+ * conflictTerm and conflictIndex. On a `Cluster`, `take` removes messages from the network, and `client` sends a
+ * write.
+ */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, entryAt, step } from '../index.ts';
 import { appendEntriesResponse } from '../core/messages.ts';
@@ -86,8 +94,8 @@ describe('commitment', () => {
   });
 
   test('CM-2: committing an entry commits all earlier entries, including those from earlier terms', () => {
-    const older = leader(options, { term: 2, log: '1 2 2' });
-    const afterOneAck = step(older, from(2, appendEntriesResponse(2, true, 2, 1, 0, 0)), options).server;
+    const leaderWithOldEntry = leader(options, { term: 2, log: '1 2 2' });
+    const afterOneAck = step(leaderWithOldEntry, from(2, appendEntriesResponse(2, true, 2, 1, 0, 0)), options).server;
     const afterTwoAcks = step(afterOneAck, from(3, appendEntriesResponse(2, true, 2, 1, 0, 0)), options);
     expect(effectsOf(afterTwoAcks, 'apply').map(({ index, entry }) => `${index}:${entry.term}`)).toEqual([
       '1:1',
@@ -104,16 +112,16 @@ describe('commitment', () => {
   });
 
   test('LR-3: a follower that is far behind gets one batch at a time, even if heartbeats resend the batch', () => {
-    const batches = { ...options, maxEntries: 2 };
-    const far = leader(batches, { log: '1 1 1 1 1 1', matchIndex: { 2: 2 } });
-    const once = step(far, HEARTBEAT_TIMEOUT, batches);
-    const twice = step(once.server, HEARTBEAT_TIMEOUT, batches);
-    for (const heartbeats of [once, twice])
+    const smallBatchOptions = { ...options, maxEntries: 2 };
+    const leaderWithBacklog = leader(smallBatchOptions, { log: '1 1 1 1 1 1', matchIndex: { 2: 2 } });
+    const firstHeartbeat = step(leaderWithBacklog, HEARTBEAT_TIMEOUT, smallBatchOptions);
+    const secondHeartbeat = step(firstHeartbeat.server, HEARTBEAT_TIMEOUT, smallBatchOptions);
+    for (const heartbeats of [firstHeartbeat, secondHeartbeat])
       expect(messagesOf(heartbeats)[0]).toMatchObject({ prevLogIndex: 2, entries: [{ index: 3 }, { index: 4 }] });
-    const stored = from(2, appendEntriesResponse(1, true, 4, 2, 0, 0));
-    const answered = step(twice.server, stored, batches);
-    expect(messagesOf(answered)).toMatchObject([{ prevLogIndex: 4, entries: [{ index: 5 }, { index: 6 }] }]);
-    expect(messagesOf(step(answered.server, stored, batches))).toEqual([]);
+    const batchAck = from(2, appendEntriesResponse(1, true, 4, 2, 0, 0));
+    const afterAck = step(secondHeartbeat.server, batchAck, smallBatchOptions);
+    expect(messagesOf(afterAck)).toMatchObject([{ prevLogIndex: 4, entries: [{ index: 5 }, { index: 6 }] }]);
+    expect(messagesOf(step(afterAck.server, batchAck, smallBatchOptions))).toEqual([]);
   });
 
   test('AE-5, AP-1: a follower that learns of committed entries applies them in log order', () => {
@@ -123,7 +131,7 @@ describe('commitment', () => {
       options,
     );
     expect(result.server.volatile).toMatchObject({ commitIndex: 3, lastApplied: 3 });
-    expect(effectsOf(result, 'apply').map((applied) => applied.index)).toEqual([1, 2, 3]);
+    expect(effectsOf(result, 'apply').map((applyEffect) => applyEffect.index)).toEqual([1, 2, 3]);
     expect(firedOf(result)).toEqual(['AE-2', 'AE-5', 'AP-1']);
   });
 
@@ -175,8 +183,8 @@ describe('the consistency check', () => {
     const result = step(follower({ log: '1 1 1' }), appendEntriesInput(2, 1, '1 1 1', { first: 2, last: 2 }), options);
     expect(messagesOf(result)).toEqual([appendEntriesResponse(1, true, 2, 1, 0, 0)]);
     const s2 = leader(options, { id: 2, log: '1 1 1' });
-    const next = step(s2, from(1, messagesOf(result)[0]!), options).server.volatile.role;
-    expect(next).toMatchObject({ matchIndex: [0, 2, 3, 0, 0, 0], nextIndex: [4, 3, 4, 4, 4, 4] });
+    const leaderRole = step(s2, from(1, messagesOf(result)[0]!), options).server.volatile.role;
+    expect(leaderRole).toMatchObject({ matchIndex: [0, 2, 3, 0, 0, 0], nextIndex: [4, 3, 4, 4, 4, 4] });
   });
 });
 
@@ -226,16 +234,20 @@ describe('repairing a follower’s log', () => {
   });
 
   test('LR-6: with a conflict hint, the leader skips back a whole term', () => {
-    const short = step(follower({ term: 6, log: '1 1' }), appendEntriesInput(2, 6, '1 1 4 4 6', { first: 6 }), options);
-    expect(messagesOf(short)).toMatchObject([{ conflictTerm: 0, conflictIndex: 3 }]);
-    const other = step(
+    const shortLogResult = step(
+      follower({ term: 6, log: '1 1' }),
+      appendEntriesInput(2, 6, '1 1 4 4 6', { first: 6 }),
+      options,
+    );
+    expect(messagesOf(shortLogResult)).toMatchObject([{ conflictTerm: 0, conflictIndex: 3 }]);
+    const conflictResult = step(
       follower({ term: 6, log: '1 2 2 2 2' }),
       appendEntriesInput(2, 6, '1 1 4 4 6', { first: 6 }),
       options,
     );
-    expect(messagesOf(other)).toMatchObject([{ conflictTerm: 2, conflictIndex: 2 }]);
+    expect(messagesOf(conflictResult)).toMatchObject([{ conflictTerm: 2, conflictIndex: 2 }]);
     const s2 = leader(options, { id: 2, term: 6, log: '1 1 4 4 6' });
-    const result = step(s2, from(1, messagesOf(other)[0]!), options);
+    const result = step(s2, from(1, messagesOf(conflictResult)[0]!), options);
     expect(result.server.volatile.role).toMatchObject({ nextIndex: [6, 2, 6, 6, 6, 6] });
     expect(firedOf(result)).toEqual(['LR-6', 'LR-3']);
   });

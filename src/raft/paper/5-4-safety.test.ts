@@ -1,4 +1,11 @@
-/** Tests §5.4 of the paper, "Safety": the election restriction and the commit rule. See also `figure8.test.ts`. */
+/**
+ * Tests §5.4 of the paper, "Safety": the election restriction and the commit rule. See also `figure8.test.ts`.
+ *
+ * Ids such as RV-3 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'RV-3!' means that the
+ * rule rejected something. A log is written as the term of each entry: '1 1 2'. `appendEntriesResponse` takes the
+ * term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex. On a `Cluster`, `take` removes messages
+ * from the network, and `client` sends a write.
+ */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, step } from '../index.ts';
 import { appendEntriesResponse, requestVoteResponse } from '../core/messages.ts';
@@ -17,8 +24,8 @@ describe('§5.4.1, election restriction', () => {
     ['an earlier last term, though longer', '1 2', '1 1 1 1', false],
     ['only the candidate has entries', '', '1', true],
     ['only the voter has entries', '1', '', false],
-  ])('RV-3: %s: voter %j, candidate %j, vote granted: %s', (_, voter, candidate, granted) => {
-    const result = step(follower({ term: 2, log: voter }), requestVoteInput(2, 3, candidate), options);
+  ])('RV-3: %s: voter %j, candidate %j, vote granted: %s', (_, voterLog, candidateLog, granted) => {
+    const result = step(follower({ term: 2, log: voterLog }), requestVoteInput(2, 3, candidateLog), options);
     expect(messagesOf(result)).toEqual([requestVoteResponse(3, granted)]);
     expect(firedOf(result).includes(granted ? 'RV-3' : 'RV-3!')).toBe(true);
   });
@@ -83,9 +90,9 @@ describe('§5.5, crashes of followers and candidates', () => {
     cluster.crash(2);
     cluster.restart(2);
     cluster.heartbeat(1);
-    const before = cluster.server(2).persistent;
+    const stateBeforeRetry = cluster.server(2).persistent;
     cluster.deliver(1, 2);
-    expect(cluster.server(2).persistent).toBe(before);
+    expect(cluster.server(2).persistent).toBe(stateBeforeRetry);
     cluster.deliver(2, 1);
     expect(cluster.server(1).volatile.commitIndex).toBe(1);
   });

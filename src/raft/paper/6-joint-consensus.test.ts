@@ -1,4 +1,10 @@
-/** Tests joint consensus (§6, diss. §4.3), in which decisions need a majority of both C_old and C_new. */
+/**
+ * Tests joint consensus (§6, diss. §4.3), in which decisions need a majority of both C_old and C_new.
+ *
+ * Ids such as JC-1 name rules in `../catalog`. `appendEntriesResponse` takes the term, success, matchIndex,
+ * prevLogIndex, conflictTerm and conflictIndex. On a `Cluster`, `take` removes messages from the network, `arrive`
+ * delivers removed messages, and `client` sends a write. `oracle.broken` holds the violated safety properties.
+ */
 import { describe, expect, test } from 'vitest';
 import { configurationOf, defaultOptions, type ServerSpec, type Input, serverFromSpec, step } from '../index.ts';
 import { appendEntriesResponse, preVoteResponse, requestVoteResponse } from '../core/messages.ts';
@@ -6,34 +12,34 @@ import { Cluster } from '../testing/cluster.ts';
 import { ELECTION_TIMEOUT, factsOf, from, HEARTBEAT_TIMEOUT } from '../testing/servers.ts';
 
 const options = { ...defaultOptions(3), noop: false };
-const joint = { term: 1, voters: [3, 4, 5], outgoing: [1, 2, 3] };
-const spec: ServerSpec = { id: 1, currentTerm: 1, log: [1, joint], commitIndex: 1 };
-const acknowledges = (id: number, index: number): Input => from(id, appendEntriesResponse(1, true, index, index, 0, 0));
+const jointEntry = { term: 1, voters: [3, 4, 5], outgoing: [1, 2, 3] };
+const spec: ServerSpec = { id: 1, currentTerm: 1, log: [1, jointEntry], commitIndex: 1 };
+const ackFrom = (id: number, index: number): Input => from(id, appendEntriesResponse(1, true, index, index, 0, 0));
 const roleAfter = (server: ReturnType<typeof serverFromSpec>, ...inputs: Input[]) =>
   inputs.reduce((state, input) => step(state, input, options).server, server).volatile.role.name;
 
 describe('during joint consensus', () => {
   test('JC-1: a commit needs separate majorities of C_old and C_new', () => {
     const s1 = serverFromSpec({ ...spec, role: 'leader', matchIndex: { 2: 1, 3: 1, 4: 1, 5: 1 } }, options);
-    const commits = (...ids: number[]) => {
-      const inputs = ids.map((id) => acknowledges(id, 2));
+    const isCommittedWith = (...ids: number[]) => {
+      const inputs = ids.map((id) => ackFrom(id, 2));
       return inputs.reduce((state, input) => step(state, input, options).server, s1).volatile.commitIndex === 2;
     };
     // {S1, S2, S4} and {S1, S4, S5} are majorities of all five servers, but that is not enough.
-    expect([commits(2), commits(2, 4), commits(4, 5), commits(2, 4, 5), commits(3, 4)]).toEqual([
-      false,
-      false,
-      false,
-      true,
-      true,
-    ]);
-    expect(factsOf(step(s1, acknowledges(4, 2), options), 'CM-1')).toMatchObject({ copies: 1, needed: 2, outgoing: 0 });
-    const onlyNew = step(
+    expect([
+      isCommittedWith(2),
+      isCommittedWith(2, 4),
+      isCommittedWith(4, 5),
+      isCommittedWith(2, 4, 5),
+      isCommittedWith(3, 4),
+    ]).toEqual([false, false, false, true, true]);
+    expect(factsOf(step(s1, ackFrom(4, 2), options), 'CM-1')).toMatchObject({ copies: 1, needed: 2, outgoing: 0 });
+    const newMajorityResult = step(
       serverFromSpec({ ...spec, role: 'leader', matchIndex: { 1: 1, 4: 2 } }, options),
-      acknowledges(5, 2),
+      ackFrom(5, 2),
       options,
     );
-    expect(factsOf(onlyNew, 'CM-1')).toMatchObject({ copies: 0, needed: 2, outgoing: 1 });
+    expect(factsOf(newMajorityResult, 'CM-1')).toMatchObject({ copies: 0, needed: 2, outgoing: 1 });
   });
 
   test('JC-1, EL-3: an election needs separate majorities of C_old and C_new', () => {
@@ -45,20 +51,20 @@ describe('during joint consensus', () => {
   });
 
   test('JC-1, PV-4, CQ-1: PreVote and CheckQuorum also need both majorities', () => {
-    const withExtensions = { ...options, preVote: true, checkQuorum: true };
-    const preCandidate = step(serverFromSpec(spec, options), ELECTION_TIMEOUT, withExtensions).server;
+    const extendedOptions = { ...options, preVote: true, checkQuorum: true };
+    const preCandidate = step(serverFromSpec(spec, options), ELECTION_TIMEOUT, extendedOptions).server;
     const withNewMajority = [4, 5].reduce(
-      (state, id) => step(state, from(id, preVoteResponse(2, true)), withExtensions).server,
+      (state, id) => step(state, from(id, preVoteResponse(2, true)), extendedOptions).server,
       preCandidate,
     );
     expect(withNewMajority.volatile.role.name).toBe('preCandidate');
-    expect(step(withNewMajority, from(2, preVoteResponse(2, true)), withExtensions).server.volatile.role.name).toBe(
+    expect(step(withNewMajority, from(2, preVoteResponse(2, true)), extendedOptions).server.volatile.role.name).toBe(
       'candidate',
     );
     const s1 = serverFromSpec({ ...spec, role: 'leader' }, options);
     const remainsLeader = (...ids: number[]) => {
-      const heard = ids.reduce((state, id) => step(state, acknowledges(id, 1), withExtensions).server, s1);
-      return step(heard, ELECTION_TIMEOUT, withExtensions).server.volatile.role.name === 'leader';
+      const leaderAfterAcks = ids.reduce((state, id) => step(state, ackFrom(id, 1), extendedOptions).server, s1);
+      return step(leaderAfterAcks, ELECTION_TIMEOUT, extendedOptions).server.volatile.role.name === 'leader';
     };
     expect([remainsLeader(4, 5), remainsLeader(2, 3), remainsLeader(3, 4)]).toEqual([false, false, true]);
   });
@@ -69,9 +75,9 @@ describe('during joint consensus', () => {
       const others = [1, 2, 3, 4, 5].filter((other) => other !== id);
       const recipients = effects.flatMap((effect) => (effect.type === 'send' ? [effect.to] : []));
       expect(recipients).toEqual(others);
-      const written: Input = { type: 'written', write: server.volatile.writes.issued, lastIndex: 2 };
+      const writeCompletion: Input = { type: 'written', write: server.volatile.writes.issued, lastIndex: 2 };
       const votes = others.map((other) => from(other, requestVoteResponse(2, true)));
-      expect(roleAfter(server, written, ...votes)).toBe('leader');
+      expect(roleAfter(server, writeCompletion, ...votes)).toBe('leader');
     }
   });
 });
@@ -89,8 +95,10 @@ describe('the transition from C_old to C_new', () => {
     const cluster = createCluster();
     cluster.changeMembers(1, [1, 2, 3, 4, 5]);
     cluster.settle();
-    const seen = cluster.history.filter(({ server }) => server === 1).map(({ after }) => after.persistent.log.change);
-    expect(new Set(seen.map((entry) => entry?.payload))).toEqual(
+    const configurationEntries = cluster.history
+      .filter(({ server }) => server === 1)
+      .map(({ after }) => after.persistent.log.change);
+    expect(new Set(configurationEntries.map((entry) => entry?.payload))).toEqual(
       new Set([
         undefined,
         ...[[1, 2, 3], []].map((outgoing) => ({
@@ -147,13 +155,13 @@ describe('the transition from C_old to C_new', () => {
 
 test('JC-4: the cluster ends up in C_old or C_new, no matter when the leader crashes', () => {
   const outcomes: string[] = [];
-  for (let crash = 0, isOver = false; !isOver; crash++) {
+  for (let messagesBeforeCrash = 0, isOver = false; !isOver; messagesBeforeCrash++) {
     const cluster = createCluster();
     cluster.changeMembers(1, [3, 4, 5]);
-    for (let delivered = 0; delivered < crash; delivered++) {
-      const [next] = cluster.inFlight;
-      if (next === undefined) isOver = true;
-      else cluster.arrive(cluster.take((sent) => sent === next));
+    for (let delivered = 0; delivered < messagesBeforeCrash; delivered++) {
+      const [nextMessage] = cluster.inFlight;
+      if (nextMessage === undefined) isOver = true;
+      else cluster.arrive(cluster.take((sent) => sent === nextMessage));
     }
     cluster.take(() => true);
     cluster.crash(1);

@@ -1,4 +1,13 @@
-/** Tests single-server membership changes (diss. §4.1 to §4.4), including Ongaro's 2015 safety fix (MC-5). */
+/**
+ * Tests single-server membership changes (diss. §4.1 to §4.4), including Ongaro's 2015 safety fix (MC-5).
+ *
+ * Ids such as MC-1 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'LN-1!' means that the
+ * rule rejected something. A log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by
+ * server id, so slot 0 is unused. `appendEntriesResponse` takes the term, success, matchIndex, prevLogIndex,
+ * conflictTerm and conflictIndex. On a `Cluster`, `take` removes messages from the network, `talk` delivers all
+ * messages between two servers, `client` sends a write, and `silence` lets the minimum election timeout pass on a
+ * server.
+ */
 import { describe, expect, test } from 'vitest';
 import { configurationOf, defaultOptions, type Input, type Server, serverFromSpec, step } from '../index.ts';
 import { appendEntriesResponse } from '../core/messages.ts';
@@ -20,11 +29,11 @@ import {
 const options = { ...defaultOptions(3), noop: false };
 const changeTo = (...voters: number[]): Input => ({ type: 'changeMembers', voters, learners: [] });
 const members = (server: Server) => formatTestConfiguration(configurationOf(server, options));
-const acknowledges = (id: number, index: number): Input => from(id, appendEntriesResponse(1, true, index, index, 0, 0));
+const ackFrom = (id: number, index: number): Input => from(id, appendEntriesResponse(1, true, index, index, 0, 0));
 
 /** Returns a cluster in which S1 is the leader and has committed one entry. */
 function createCluster(servers = 3, newServers = 1, overrides: Partial<typeof options> = {}): Cluster {
-  const cluster = new Cluster({ servers, newServers: newServers, options: overrides });
+  const cluster = new Cluster({ servers, newServers, options: overrides });
   const others = cluster.options.voters.filter((id) => id > 1);
   cluster.elect(1, ...others);
   cluster.settle();
@@ -49,26 +58,29 @@ describe('a membership change', () => {
   test('MC-2: a configuration takes effect before it is committed, and is reverted if its entry is deleted', () => {
     const s2 = serverFromSpec({ id: 2, currentTerm: 1, log: [1, { term: 1, voters: [1, 2] }] }, options);
     expect(members(s2)).toBe('1 2');
-    const replaced = step(s2, appendEntriesInput(3, 2, '1 2', { first: 2 }), options);
-    expect(firedOf(replaced)).toContain('AE-3');
-    expect(members(replaced.server)).toBe('1 2 3');
+    const afterOverwrite = step(s2, appendEntriesInput(3, 2, '1 2', { first: 2 }), options);
+    expect(firedOf(afterOverwrite)).toContain('AE-3');
+    expect(members(afterOverwrite.server)).toBe('1 2 3');
   });
 
   test('MC-2: deleting a configuration entry restores the previous configuration, from the log or the snapshot', () => {
     const log = [1, { term: 1, voters: [1, 2, 3, 4] }, 1, { term: 1, voters: [1, 2, 3] }];
     const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 3 }, options);
-    const without4 = appendEntriesInput(3, 2, '1 1 1 2', { first: 4 });
-    expect([s2, step(s2, without4, options).server].map(members)).toEqual(['1 2 3', '1 2 3 4']);
-    const compacted = step(s2, { type: 'compact', index: 3, data: '' }, options).server;
-    expect([compacted, step(compacted, without4, options).server].map(members)).toEqual(['1 2 3', '1 2 3 4']);
+    const overwriteEntry4 = appendEntriesInput(3, 2, '1 1 1 2', { first: 4 });
+    expect([s2, step(s2, overwriteEntry4, options).server].map(members)).toEqual(['1 2 3', '1 2 3 4']);
+    const compactedServer = step(s2, { type: 'compact', index: 3, data: '' }, options).server;
+    expect([compactedServer, step(compactedServer, overwriteEntry4, options).server].map(members)).toEqual([
+      '1 2 3',
+      '1 2 3 4',
+    ]);
   });
 
   test('MC-3: the entry that adds a fourth voter needs three replicas to commit', () => {
     const spec = { id: 1, role: 'leader', currentTerm: 1, log: [1, { term: 1, voters: [1, 2, 3, 4] }] } as const;
     const s1 = serverFromSpec({ ...spec, commitIndex: 1, matchIndex: { 2: 1, 3: 1, 4: 1 } }, options);
-    const two = step(s1, acknowledges(4, 2), options);
-    expect(factsOf(two, 'CM-1')).toEqual({ index: 2, copies: 2, needed: 3 });
-    expect(step(two.server, acknowledges(2, 2), options).server.volatile.commitIndex).toBe(2);
+    const afterTwoReplicas = step(s1, ackFrom(4, 2), options);
+    expect(factsOf(afterTwoReplicas, 'CM-1')).toEqual({ index: 2, copies: 2, needed: 3 });
+    expect(step(afterTwoReplicas.server, ackFrom(2, 2), options).server.volatile.commitIndex).toBe(2);
   });
 
   test('MC-4: a change waits until the previous change is committed', () => {
@@ -106,9 +118,9 @@ describe('a membership change', () => {
 
   test('MC-6: a follower rejects a change with a leader hint, and the leader ignores an empty or unchanged configuration', () => {
     const s2 = follower({ id: 2, leaderId: 1 });
-    const atFollower = step(s2, changeTo(1, 2), options);
-    expect(atFollower).toMatchObject({ server: s2, effects: [] });
-    expect(factsOf(atFollower, 'MC-6')).toEqual({ leaderId: 1 });
+    const followerResult = step(s2, changeTo(1, 2), options);
+    expect(followerResult).toMatchObject({ server: s2, effects: [] });
+    expect(factsOf(followerResult, 'MC-6')).toEqual({ leaderId: 1 });
     const s1 = leader(options, { log: '1', commitIndex: 1 });
     for (const voters of [[], [1, 2, 3], [3, 2, 1, 1]]) {
       expect(step(s1, changeTo(...voters), options)).toMatchObject({ server: s1, effects: [] });
@@ -143,8 +155,8 @@ describe('a removed server', () => {
     cluster.client(1);
     cluster.deliver(1, 3);
     cluster.changeMembers(1, [1, 2]);
-    const toS3 = cluster.inFlight.filter(({ to }) => to === 3);
-    expect(toS3).toEqual([]);
+    const messagesToS3 = cluster.inFlight.filter(({ to }) => to === 3);
+    expect(messagesToS3).toEqual([]);
     cluster.deliver(3, 1);
     expect(cluster.history.at(-1)!.fired).toMatchObject([{ rule: 'MC-8', verdict: 'refused', facts: { server: 3 } }]);
     cluster.heartbeat(1);

@@ -1,4 +1,13 @@
-/** Tests log compaction: §7 and Figure 13 of the paper, and chapter 5 of the dissertation. */
+/**
+ * Tests log compaction: §7 and Figure 13 of the paper, and chapter 5 of the dissertation.
+ *
+ * Ids such as SN-1 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'SN-5!' means that the
+ * rule rejected something. A log is written as the term of each entry: '1 1 2'. '[3:1]' is a snapshot through index 3
+ * with term 1. Per-server arrays are indexed by server id, so slot 0 is unused. `appendEntriesResponse` takes the
+ * term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex. On a `Cluster`, `take` removes messages
+ * from the network, `talk` delivers all messages between two servers, and `client` sends a write. `oracle.broken`
+ * holds the violated safety properties.
+ */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Input, type Server, snapshotOf, step } from '../index.ts';
 import { appendEntriesResponse, installSnapshotResponse } from '../core/messages.ts';
@@ -27,10 +36,10 @@ const log = ({ persistent }: Server) => termsOf(persistent.log);
 const isSnapshot = ({ message }: SentMessage) => message.type === 'InstallSnapshotRequest';
 
 describe('taking a snapshot', () => {
-  const applied = follower({ term: 2, log: '1 1 2 2', commitIndex: 3 });
+  const appliedFollower = follower({ term: 2, log: '1 1 2 2', commitIndex: 3 });
 
   test('SN-1: a snapshot replaces the entries up to its last included entry and keeps later ones', () => {
-    const { server, effects } = step(applied, compact(2), options);
+    const { server, effects } = step(appliedFollower, compact(2), options);
     expect(log(server)).toBe('[2:1] 2 2');
     expect(snapshotOf(server.persistent.log)).toEqual({
       index: 2,
@@ -44,10 +53,10 @@ describe('taking a snapshot', () => {
   });
 
   test('SN-1: a server does not compact entries that are unapplied or already compacted', () => {
-    const result = step(applied, compact(4), options);
-    expect(result.server).toBe(applied);
+    const result = step(appliedFollower, compact(4), options);
+    expect(result.server).toBe(appliedFollower);
     expect(factsOf(result, 'SN-1')).toEqual({ index: 4, lastApplied: 3, lastIncludedIndex: 0 });
-    const { server } = step(applied, compact(2), options);
+    const { server } = step(appliedFollower, compact(2), options);
     for (const index of [0, 1, 2]) expect(step(server, compact(index), options).server).toBe(server);
   });
 
@@ -61,7 +70,7 @@ describe('taking a snapshot', () => {
   });
 
   test('SN-2: storing the snapshot and discarding the entries is atomic across a crash', () => {
-    const crashed = (isWritten: boolean) => {
+    const stateAfterCrash = (isWritten: boolean) => {
       const cluster = new Cluster({ servers: 1, slowDisks: true });
       cluster.timeout(1);
       cluster.flush(1);
@@ -74,7 +83,7 @@ describe('taking a snapshot', () => {
       cluster.restart(1);
       return [cluster.log(1), cluster.applied[1]!.length];
     };
-    expect([crashed(false), crashed(true)]).toEqual([
+    expect([stateAfterCrash(false), stateAfterCrash(true)]).toEqual([
       ['1 1', 0],
       ['[2:1]', 2],
     ]);
@@ -110,22 +119,22 @@ describe('sending a snapshot', () => {
   test('SN-5: the leader resends a chunk with each heartbeat, and sends the next one after it is acknowledged', () => {
     let { server, effects } = step(s1, HEARTBEAT_TIMEOUT, { ...options, snapshotParts: 3 });
     const { data } = snapshotAt(4, 1);
-    const sent: unknown[] = [];
+    const sentChunks: unknown[] = [];
     for (let received = 0; received < data.length;) {
       const chunk = effects.flatMap((effect) =>
         effect.type === 'send' && effect.to === 3 ? [effect.message] : [],
       )[0]!;
       if (chunk.type !== 'InstallSnapshotRequest')
         throw new Error('Expected a snapshot chunk, but got another message.');
-      sent.push([chunk.offset, chunk.data, chunk.done]);
-      const again = step(server, HEARTBEAT_TIMEOUT, options);
-      expect(again.server).toBe(server);
-      expect(messagesOf(again)).toContainEqual(chunk);
+      sentChunks.push([chunk.offset, chunk.data, chunk.done]);
+      const heartbeatResult = step(server, HEARTBEAT_TIMEOUT, options);
+      expect(heartbeatResult.server).toBe(server);
+      expect(messagesOf(heartbeatResult)).toContainEqual(chunk);
       received += chunk.data.length;
       const answer = installSnapshotResponse(1, chunk, received, chunk.done);
       ({ server, effects } = step(server, from(3, answer), options));
     }
-    expect(sent).toEqual([
+    expect(sentChunks).toEqual([
       [0, 'all ', false],
       [4, 'up t', false],
       [8, 'o 4', true],
@@ -137,13 +146,13 @@ describe('sending a snapshot', () => {
 
   test('SN-5: the leader ignores a reply for a different chunk or snapshot', () => {
     const { server } = step(s1, HEARTBEAT_TIMEOUT, options);
-    for (const late of [
+    for (const staleReply of [
       { lastIncludedIndex: 4, offset: 3 },
       { lastIncludedIndex: 2, offset: 0 },
     ]) {
-      const result = step(server, from(3, installSnapshotResponse(1, late, 6, false)), options);
+      const result = step(server, from(3, installSnapshotResponse(1, staleReply, 6, false)), options);
       expect(result).toMatchObject({ server, effects: [] });
-      expect(factsOf(result, 'SN-5')).toEqual(late);
+      expect(factsOf(result, 'SN-5')).toEqual(staleReply);
     }
   });
 
@@ -168,14 +177,14 @@ describe('sending a snapshot', () => {
     cluster.client(1);
     cluster.talk(1, 2);
     cluster.compact(1);
-    const before = cluster.history.length;
+    const earlierEventCount = cluster.history.length;
     cluster.talk(1, 3);
-    const installed = cluster.history
-      .slice(before)
+    const installedIndexes = cluster.history
+      .slice(earlierEventCount)
       .flatMap(({ effects }) =>
         effects.flatMap((effect) => (effect.type === 'restore' ? [effect.snapshot.index] : [])),
       );
-    expect(installed).toEqual([2, 3]);
+    expect(installedIndexes).toEqual([2, 3]);
     expect(cluster.applied[3]).toEqual(cluster.applied[1]);
   });
 
@@ -227,17 +236,21 @@ describe('receiving a snapshot', () => {
   });
 
   test('SN-5: a late chunk of another snapshot does not affect the snapshot being received', () => {
-    const half = step(follower({ id: 2 }), installSnapshotInput(1, 1, [8, 1], [0, 5]), options).server;
-    const { server } = step(half, installSnapshotInput(1, 1, [4, 1], [5, 8]), options);
-    expect(server.volatile.role).toBe(half.volatile.role);
+    const partialReceiver = step(follower({ id: 2 }), installSnapshotInput(1, 1, [8, 1], [0, 5]), options).server;
+    const { server } = step(partialReceiver, installSnapshotInput(1, 1, [4, 1], [5, 8]), options);
+    expect(server.volatile.role).toBe(partialReceiver.volatile.role);
     expect(log(step(server, installSnapshotInput(1, 1, [8, 1], [5, 11]), options).server)).toBe('[8:1]');
   });
 
   test('SN-5: a partly received snapshot is discarded after a leader change or a restart', () => {
-    const half = step(follower({ id: 2 }), installSnapshotInput(1, 1, [8, 1], [0, 5]), options).server;
+    const partialReceiver = step(follower({ id: 2 }), installSnapshotInput(1, 1, [8, 1], [0, 5]), options).server;
     const answers = [
-      step(half, installSnapshotInput(3, 2, [8, 1], [5, 11]), options),
-      step(step(half, { type: 'restart' }, options).server, installSnapshotInput(1, 1, [8, 1], [5, 11]), options),
+      step(partialReceiver, installSnapshotInput(3, 2, [8, 1], [5, 11]), options),
+      step(
+        step(partialReceiver, { type: 'restart' }, options).server,
+        installSnapshotInput(1, 1, [8, 1], [5, 11]),
+        options,
+      ),
     ].map(messagesOf);
     expect(answers).toMatchObject([[{ received: 0, installed: false }], [{ received: 0, installed: false }]]);
   });
@@ -275,28 +288,28 @@ describe('receiving a snapshot', () => {
 
   test('PS-3, SN-8: the reply to the last chunk waits for the disk, but replies to earlier chunks do not', () => {
     const s2 = follower({ id: 2 });
-    const after = (end?: number) =>
+    const awaitedWrites = (end?: number) =>
       effectsOf(step(s2, installSnapshotInput(1, 1, [4, 1], [0, end ?? Infinity]), options), 'send').map(
         (sent) => sent.after,
       );
-    expect([after(), after(5)]).toEqual([[1], [0]]);
+    expect([awaitedWrites(), awaitedWrites(5)]).toEqual([[1], [0]]);
   });
 });
 
 describe('running with a compacted log', () => {
   test('SN-9: the consistency check uses lastIncludedTerm at lastIncludedIndex, and always passes below it', () => {
     const s2 = follower({ id: 2, term: 2, leaderId: 1, log: '[3:1] 2', commitIndex: 3 });
-    const matched = (entries: string, first: number) => {
+    const logAndReply = (entries: string, first: number) => {
       const result = step(s2, appendEntriesInput(1, 2, entries, { first }), options);
       return [log(result.server), messagesOf(result)[0]];
     };
-    expect(matched('1 1 1 2 2', 4)).toMatchObject(['[3:1] 2 2', { success: true, matchIndex: 5 }]);
-    expect(matched('1 2 2 2 2', 4)).toMatchObject(['[3:1] 2', { success: false }]);
+    expect(logAndReply('1 1 1 2 2', 4)).toMatchObject(['[3:1] 2 2', { success: true, matchIndex: 5 }]);
+    expect(logAndReply('1 2 2 2 2', 4)).toMatchObject(['[3:1] 2', { success: false }]);
     // Requests whose prevLogIndex is inside the snapshot, first without new entries and then with them.
-    expect(matched('1 1 1', 2)).toMatchObject(['[3:1] 2', { success: true, matchIndex: 3 }]);
-    expect(matched('1 1', 3)).toMatchObject(['[3:1] 2', { success: true, matchIndex: 2 }]);
-    expect(matched('1 1 1 2 2 2', 2)).toMatchObject(['[3:1] 2 2 2', { success: true, matchIndex: 6 }]);
-    expect(matched('1 1 1 1', 2)).toMatchObject(['[3:1] 1', { success: true, matchIndex: 4 }]);
+    expect(logAndReply('1 1 1', 2)).toMatchObject(['[3:1] 2', { success: true, matchIndex: 3 }]);
+    expect(logAndReply('1 1', 3)).toMatchObject(['[3:1] 2', { success: true, matchIndex: 2 }]);
+    expect(logAndReply('1 1 1 2 2 2', 2)).toMatchObject(['[3:1] 2 2 2', { success: true, matchIndex: 6 }]);
+    expect(logAndReply('1 1 1 1', 2)).toMatchObject(['[3:1] 1', { success: true, matchIndex: 4 }]);
   });
 
   test('SN-1, PS-4: a restarted server restores its snapshot and treats it as committed and applied', () => {

@@ -1,6 +1,10 @@
 /**
  * Tests reads that bypass the log (§8, diss. §6.4). Each response includes the applied index, which shows whether the
  * read is stale.
+ *
+ * Ids such as CL-1 name rules in `../catalog`. On a `Cluster`, `take` removes messages from the network, `arrive`
+ * delivers removed messages, `talk` delivers all messages between two servers, and `silence` lets the minimum election
+ * timeout pass on a server.
  */
 import { describe, expect, test } from 'vitest';
 import { type MutantId, rulesWith } from '../mutants/index.ts';
@@ -10,7 +14,7 @@ import { crashAndRestart, tryElect, write } from '../testing/safety-counterexamp
 import type { Options, ReadMode } from '../core/types.ts';
 
 /** Returns a cluster in which S1 is the leader and all three servers have applied entry 1. */
-function settled(options: Partial<Options> = {}, ...mutants: MutantId[]) {
+function createCluster(options: Partial<Options> = {}, ...mutants: MutantId[]) {
   const cluster = new Cluster({ servers: 3, options: { ...options, rules: rulesWith(mutants) } });
   for (const id of cluster.ids) cluster.silence(id);
   cluster.elect(1, 2);
@@ -21,7 +25,7 @@ function settled(options: Partial<Options> = {}, ...mutants: MutantId[]) {
 }
 
 /** Elects S3 and commits entry 2 without S1 finding out. */
-function depose(cluster: Cluster) {
+function deposeS1(cluster: Cluster) {
   cluster.elect(3, 2);
   write(cluster, 3, 2);
   cluster.take(() => true);
@@ -33,7 +37,7 @@ const immediateResponse = (cluster: Cluster, id: number, mode: ReadMode) => clus
 
 describe('local reads', () => {
   test('a deposed leader and a lagging follower both return stale results', () => {
-    const cluster = depose(settled());
+    const cluster = deposeS1(createCluster());
     expect([
       immediateResponse(cluster, 1, 'leader'),
       immediateResponse(cluster, 2, 'any'),
@@ -43,12 +47,12 @@ describe('local reads', () => {
 
   test('CL-1: a follower redirects a leader-only read to the leader', () => {
     for (const mode of ['leader', 'readIndex', 'lease'] as const) {
-      expect(immediateResponse(settled(), 2, mode)).toEqual({ status: 'notLeader', leaderId: 1 });
+      expect(immediateResponse(createCluster(), 2, mode)).toEqual({ status: 'notLeader', leaderId: 1 });
     }
   });
 
   test('RI-6: a server that is behind the client’s last seen index waits to catch up, even if its role changes', () => {
-    const cluster = depose(settled());
+    const cluster = deposeS1(createCluster());
     const request = cluster.read(1, 'leader', 2);
     expect(cluster.answers.has(request)).toBe(false);
     cluster.replicate(3, 1);
@@ -58,7 +62,7 @@ describe('local reads', () => {
 
 describe('ReadIndex', () => {
   test('RI-3: a read is served once a majority acknowledges a heartbeat, and adds no log entry', () => {
-    const cluster = settled();
+    const cluster = createCluster();
     const request = cluster.read(1, 'readIndex');
     expect(cluster.answers.has(request)).toBe(false);
     cluster.talk(1, 2);
@@ -66,38 +70,38 @@ describe('ReadIndex', () => {
   });
 
   test('RI-3: a deposed leader rejects the read, but returns a stale result without the leadership check', () => {
-    const cluster = depose(settled());
+    const cluster = deposeS1(createCluster());
     const request = cluster.read(1, 'readIndex');
     cluster.settle();
     expect(cluster.answers.get(request)).toMatchObject({ status: 'notLeader' });
-    expect(immediateResponse(depose(settled({}, 'readsUnconfirmed')), 1, 'readIndex')).toEqual(readAt(1));
+    expect(immediateResponse(deposeS1(createCluster({}, 'readsUnconfirmed')), 1, 'readIndex')).toEqual(readAt(1));
   });
 
   test('RI-3: replies to heartbeats sent before the read do not count', () => {
-    const cluster = settled();
-    const early = cluster.read(1, 'readIndex');
+    const cluster = createCluster();
+    const earlierRead = cluster.read(1, 'readIndex');
     cluster.deliver(1, 2);
-    const late = cluster.take(({ to }) => to === 1);
-    const request = depose(cluster).read(1, 'readIndex');
-    cluster.arrive(late);
-    expect([cluster.answers.get(early), cluster.answers.get(request)]).toEqual([readAt(1), undefined]);
+    const delayedMessages = cluster.take(({ to }) => to === 1);
+    const request = deposeS1(cluster).read(1, 'readIndex');
+    cluster.arrive(delayedMessages);
+    expect([cluster.answers.get(earlierRead), cluster.answers.get(request)]).toEqual([readAt(1), undefined]);
   });
 
   test('RI-3: a reply to a round from the same leader’s earlier term does not count', () => {
-    const cluster = settled();
+    const cluster = createCluster();
     cluster.read(1, 'readIndex');
-    const old = cluster.take(({ to }) => to === 2);
+    const oldTermMessages = cluster.take(({ to }) => to === 2);
     crashAndRestart(cluster, 1);
     cluster.elect(1, 2);
     write(cluster, 1, 2);
-    cluster.arrive(old);
+    cluster.arrive(oldTermMessages);
     const request = cluster.read(1, 'readIndex');
     cluster.deliver(2, 1);
     expect(cluster.answers.has(request)).toBe(false);
   });
 
   test('RI-3: one round serves all reads that arrived during the previous round', () => {
-    const cluster = settled();
+    const cluster = createCluster();
     const requests = Array.from({ length: 10 }, () => cluster.read(1, 'readIndex'));
     cluster.talk(1, 2);
     expect(requests.filter((request) => cluster.answers.has(request))).toEqual(requests);
@@ -105,14 +109,14 @@ describe('ReadIndex', () => {
   });
 
   test('RI-3: the next heartbeat replaces a lost round', () => {
-    const cluster = settled();
+    const cluster = createCluster();
     const request = cluster.read(1, 'readIndex');
     cluster.replicate(1, 3);
     expect(cluster.answers.get(request)).toEqual(readAt(1));
   });
 
   test('RI-3: during joint consensus, a read needs a majority of both configurations', () => {
-    const cluster = settled();
+    const cluster = createCluster();
     cluster.changeMembers(1, [1]);
     const request = cluster.read(1, 'readIndex');
     expect(cluster.answers.has(request)).toBe(false);
@@ -123,7 +127,7 @@ describe('ReadIndex', () => {
 
   test('RI-1, RI-2: a new leader waits for its first commit, and without that rule it misses an acknowledged write', () => {
     const run = (...mutants: MutantId[]) => {
-      const cluster = settled({}, ...mutants);
+      const cluster = createCluster({}, ...mutants);
       write(cluster, 1, 2);
       cluster.elect(2, 3);
       const request = cluster.read(2, 'readIndex');
@@ -135,16 +139,16 @@ describe('ReadIndex', () => {
   });
 
   test('an isolated leader queues a bounded number of reads', () => {
-    const cluster = settled();
-    const [oldest] = Array.from({ length: MAX_WAITING_READS + 1 }, () => cluster.read(1, 'readIndex'));
+    const cluster = createCluster();
+    const [oldestRead] = Array.from({ length: MAX_WAITING_READS + 1 }, () => cluster.read(1, 'readIndex'));
     expect(cluster.server(1).volatile.reads).toHaveLength(MAX_WAITING_READS);
-    expect(cluster.answers.get(oldest!)).toMatchObject({ status: 'notLeader' });
+    expect(cluster.answers.get(oldestRead!)).toMatchObject({ status: 'notLeader' });
   });
 });
 
 describe('follower reads', () => {
   test('RI-4, RI-5: the follower gets a readIndex and responds once it has applied that index', () => {
-    const cluster = settled();
+    const cluster = createCluster();
     write(cluster, 1, 2);
     const request = cluster.read(3, 'follower');
     cluster.deliver(3, 1);
@@ -157,7 +161,7 @@ describe('follower reads', () => {
   });
 
   test('RI-5: a lost ReadIndex request is resent when a later one gets a reply', () => {
-    const cluster = settled();
+    const cluster = createCluster();
     const request = cluster.read(3, 'follower');
     cluster.take(() => true);
     cluster.read(3, 'follower');
@@ -166,7 +170,7 @@ describe('follower reads', () => {
   });
 
   test('RI-5: the read is rejected if the leader has lost its role or the follower times out', () => {
-    const cluster = settled();
+    const cluster = createCluster();
     const requests = [cluster.read(2, 'follower'), cluster.read(3, 'follower')];
     crashAndRestart(cluster, 1);
     cluster.talk(1, 2);
@@ -176,10 +180,10 @@ describe('follower reads', () => {
 });
 
 describe('leases', () => {
-  const LEASES = { leases: true, stickiness: true };
+  const LEASE_OPTIONS = { leases: true, stickiness: true };
 
   test('LL-1: a lease starts when the heartbeat is sent, and reads fall back to ReadIndex after it expires', () => {
-    const cluster = settled(LEASES);
+    const cluster = createCluster(LEASE_OPTIONS);
     cluster.now = 1000;
     cluster.heartbeat(1);
     expect(immediateResponse(cluster, 1, 'lease')).toBeUndefined();
@@ -195,13 +199,13 @@ describe('leases', () => {
 
   test('LL-2: there is no lease without leader stickiness, or a read could be stale even with perfect clocks', () => {
     const run = (...mutants: MutantId[]) =>
-      immediateResponse(depose(settled({ leases: true }, ...mutants)), 1, 'lease');
+      immediateResponse(deposeS1(createCluster({ leases: true }, ...mutants)), 1, 'lease');
     expect([run(), run('leasesWithoutLoyalty')]).toEqual([undefined, readAt(1)]);
   });
 
   test('LL-2: a restarted server waits before it votes, or a new leader could be elected during the lease', () => {
     const run = (...mutants: MutantId[]) => {
-      const cluster = settled(LEASES, ...mutants);
+      const cluster = createCluster(LEASE_OPTIONS, ...mutants);
       crashAndRestart(cluster, 2);
       tryElect(cluster, 3, 2);
       return cluster.isLeader(3);
@@ -210,7 +214,7 @@ describe('leases', () => {
   });
 
   test('LL-2: leader stickiness still applies after a voter learns a higher term from a late reply', () => {
-    const cluster = settled(LEASES);
+    const cluster = createCluster(LEASE_OPTIONS);
     cluster.timeout(3);
     cluster.arrive([{ from: 3, to: 2, message: { type: 'PreVoteResponse', term: 2, voteGranted: false } }]);
     cluster.talk(3, 2);
@@ -221,7 +225,7 @@ describe('leases', () => {
   });
 
   test('LL-3: a leader does not use its lease before it commits an entry from its term', () => {
-    const cluster = settled(LEASES);
+    const cluster = createCluster(LEASE_OPTIONS);
     cluster.transfer(1, 2);
     cluster.settle();
     expect(immediateResponse(cluster, 2, 'lease')).toBeUndefined();
@@ -230,12 +234,12 @@ describe('leases', () => {
   });
 
   test('LT-5: a leader has no lease after sending TimeoutNow, even if the transfer is aborted', () => {
-    const cluster = settled(LEASES);
+    const cluster = createCluster(LEASE_OPTIONS);
     cluster.transfer(1, 3);
-    const late = cluster.take(() => true);
+    const delayedMessages = cluster.take(() => true);
     cluster.timeout(1);
     cluster.replicate(1, 2);
-    cluster.arrive(late);
+    cluster.arrive(delayedMessages);
     cluster.talk(3, 2);
     expect([cluster.isLeader(3), immediateResponse(cluster, 1, 'lease')]).toEqual([true, undefined]);
   });

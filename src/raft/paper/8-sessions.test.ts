@@ -1,4 +1,8 @@
-/** Tests client sessions (§8, diss. §6.3), with a counter as the state machine. */
+/**
+ * Tests client sessions (§8, diss. §6.3), with a counter as the state machine.
+ *
+ * Ids such as CL-2 name rules in `../catalog`. On a `Cluster`, `client` sends a write.
+ */
 import { expect, test } from 'vitest';
 import { type MutantId, rulesWith } from '../mutants/index.ts';
 import { executeOnce, registerClient, serialOf, type Sessions } from '../clients/sessions.ts';

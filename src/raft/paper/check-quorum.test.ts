@@ -1,4 +1,12 @@
-/** Tests CheckQuorum (diss. §6.2) and leader stickiness (§6, diss. §4.2.3). */
+/**
+ * Tests CheckQuorum (diss. §6.2) and leader stickiness (§6, diss. §4.2.3).
+ *
+ * Ids such as CQ-1 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'CQ-3!' means that the
+ * rule rejected something. A log is written as the term of each entry: '1 1 2'. `appendEntriesResponse` takes the
+ * term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex. On a `Cluster`, `take` removes messages
+ * from the network, `talk` delivers all messages between two servers, and `silence` lets the minimum election timeout
+ * pass on a server.
+ */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, step } from '../index.ts';
 import { appendEntriesResponse, installSnapshotResponse, requestVoteResponse } from '../core/messages.ts';
@@ -42,13 +50,15 @@ describe('a leader with CheckQuorum', () => {
 
   test('CQ-1: after stepping down, tells waiting clients that the outcome is unknown and gives new clients no leader hint', () => {
     const withPendingRequest = step(s1, { type: 'clientRequest', request: 7, command: {} }, options).server;
-    const resigned = step(withPendingRequest, ELECTION_TIMEOUT, options);
-    expect(effectsOf(resigned, 'answer')).toMatchObject([{ request: 7, answer: { status: 'unknown' } }]);
-    const next = step(resigned.server, { type: 'clientRequest', request: 8, command: {} }, options);
-    expect(effectsOf(next, 'answer')).toMatchObject([{ answer: { status: 'notLeader', leaderId: NOBODY } }]);
+    const afterStepDown = step(withPendingRequest, ELECTION_TIMEOUT, options);
+    expect(effectsOf(afterStepDown, 'answer')).toMatchObject([{ request: 7, answer: { status: 'unknown' } }]);
+    const nextRequestResult = step(afterStepDown.server, { type: 'clientRequest', request: 8, command: {} }, options);
+    expect(effectsOf(nextRequestResult, 'answer')).toMatchObject([
+      { answer: { status: 'notLeader', leaderId: NOBODY } },
+    ]);
     // Followers may still store the entry, but the former leader ignores their replies.
-    const late = step(resigned.server, from(2, appendEntriesResponse(3, true, 3, 2, 0, 0)), options);
-    expect(late).toMatchObject({ server: resigned.server, effects: [] });
+    const lateReplyResult = step(afterStepDown.server, from(2, appendEntriesResponse(3, true, 3, 2, 0, 0)), options);
+    expect(lateReplyResult).toMatchObject({ server: afterStepDown.server, effects: [] });
   });
 
   test('CQ-1: remains leader if a majority has replied, and checks again after another election timeout', () => {
@@ -59,8 +69,8 @@ describe('a leader with CheckQuorum', () => {
   });
 
   test('CQ-2: starts a new count after each check', () => {
-    const checked = step(afterRepliesFrom(2, 3), ELECTION_TIMEOUT, options).server;
-    expect(factsOf(step(checked, ELECTION_TIMEOUT, options), 'CQ-1')).toEqual({ heard: 1, needed: 3 });
+    const leaderAfterCheck = step(afterRepliesFrom(2, 3), ELECTION_TIMEOUT, options).server;
+    expect(factsOf(step(leaderAfterCheck, ELECTION_TIMEOUT, options), 'CQ-1')).toEqual({ heard: 1, needed: 3 });
   });
 
   test('CQ-2: counts each follower once for any AppendEntries or InstallSnapshot reply in its term, even a rejection', () => {
@@ -81,12 +91,15 @@ describe('a leader with CheckQuorum', () => {
   });
 
   test('CQ-1: starts its election timer when elected, unlike a leader without CheckQuorum', () => {
-    const elected = (checkQuorum: boolean) => {
+    const electionResult = (checkQuorum: boolean) => {
       const leaderOptions = { ...defaultOptions(3), checkQuorum };
       return step(candidate(leaderOptions), from(2, requestVoteResponse(1, true)), leaderOptions);
     };
-    expect([elected(true), elected(false)].map((result) => setsTimer(result, 'election'))).toEqual([true, false]);
-    expect(effectsOf(elected(false), 'clearTimer')).toEqual([{ type: 'clearTimer', timer: 'election' }]);
+    expect([electionResult(true), electionResult(false)].map((result) => setsTimer(result, 'election'))).toEqual([
+      true,
+      false,
+    ]);
+    expect(effectsOf(electionResult(false), 'clearTimer')).toEqual([{ type: 'clearTimer', timer: 'election' }]);
   });
 });
 
@@ -112,29 +125,36 @@ describe('a server with leader stickiness', () => {
   });
 
   test('CQ-3: votes again once it has not heard from the leader for the minimum election timeout', () => {
-    const silent = step(s2, SILENCE_TIMEOUT, options);
-    expect(firedOf(silent)).toEqual(['CQ-3']);
-    expect(silent.server.volatile.leaderId).toBe(3);
-    expect(messagesOf(step(silent.server, requestVoteInput(1, 4), options))).toEqual([requestVoteResponse(4, true)]);
+    const afterSilence = step(s2, SILENCE_TIMEOUT, options);
+    expect(firedOf(afterSilence)).toEqual(['CQ-3']);
+    expect(afterSilence.server.volatile.leaderId).toBe(3);
+    expect(messagesOf(step(afterSilence.server, requestVoteInput(1, 4), options))).toEqual([
+      requestVoteResponse(4, true),
+    ]);
     // A second timeout has no effect.
-    expect(step(silent.server, SILENCE_TIMEOUT, options)).toMatchObject({ server: silent.server, fired: [] });
+    expect(step(afterSilence.server, SILENCE_TIMEOUT, options)).toMatchObject({
+      server: afterSilence.server,
+      fired: [],
+    });
   });
 
   test('CQ-3: ignores candidates from the first AppendEntries on, until its term changes or it restarts', () => {
-    const heard = step(follower({ id: 2, term: 3 }), appendEntriesInput(3, 3, '', { first: 1 }), options);
-    expect(setsTimer(heard, 'silence')).toBe(true);
-    expect(messagesOf(step(heard.server, requestVoteInput(1, 4), options))).toEqual([]);
-    const newer = step(heard.server, from(4, requestVoteResponse(4, false)), options).server;
-    const restarted = step(heard.server, { type: 'restart' }, options).server;
-    for (const server of [newer, restarted])
+    const afterHeartbeat = step(follower({ id: 2, term: 3 }), appendEntriesInput(3, 3, '', { first: 1 }), options);
+    expect(setsTimer(afterHeartbeat, 'silence')).toBe(true);
+    expect(messagesOf(step(afterHeartbeat.server, requestVoteInput(1, 4), options))).toEqual([]);
+    const serverInNewTerm = step(afterHeartbeat.server, from(4, requestVoteResponse(4, false)), options).server;
+    const restartedServer = step(afterHeartbeat.server, { type: 'restart' }, options).server;
+    for (const server of [serverInNewTerm, restartedServer])
       expect(messagesOf(step(server, requestVoteInput(1, 5), options))).toHaveLength(1);
   });
 
   test('CQ-3: ignores candidates as the leader too, but not after it starts its own election', () => {
     const s1 = leader(options, { term: 3 });
     expect(step(s1, requestVoteInput(2, 4), options)).toMatchObject({ server: s1, effects: [] });
-    const campaigning = step(s2, ELECTION_TIMEOUT, options).server;
-    expect(messagesOf(step(campaigning, requestVoteInput(1, 5), options))).toEqual([requestVoteResponse(5, true)]);
+    const campaigningServer = step(s2, ELECTION_TIMEOUT, options).server;
+    expect(messagesOf(step(campaigningServer, requestVoteInput(1, 5), options))).toEqual([
+      requestVoteResponse(5, true),
+    ]);
   });
 
   test('CQ-3: is not deposed as leader by a returning server’s RequestVote, only by its reply to a heartbeat', () => {

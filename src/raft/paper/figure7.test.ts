@@ -9,6 +9,9 @@
  *   d       1  1  1  4  4  5  5  6  6  6  7  7
  *   e       1  1  1  4  4  4  4
  *   f       1  1  1  2  2  2  3  3  3  3  3
+ *
+ * Ids such as RV-3 name rules in `../catalog`. On a `Cluster`, `talk` delivers all messages between two servers, and
+ * `client` sends a write.
  */
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '../testing/cluster.ts';
@@ -27,7 +30,7 @@ const NAMES = ['', ...Object.keys(LOGS)];
 const idOf = (name: string) => NAMES.indexOf(name);
 const FOLLOWERS = ['a', 'b', 'c', 'd', 'e', 'f'];
 
-function elected(fastBacktrack: boolean): Cluster {
+function clusterWithLeader(fastBacktrack: boolean): Cluster {
   const cluster = new Cluster({ servers: 7, logs: Object.values(LOGS), term: 7, options: { fastBacktrack } });
   cluster.timeout(1);
   for (const name of FOLLOWERS) cluster.deliver(1, idOf(name));
@@ -39,11 +42,11 @@ function elected(fastBacktrack: boolean): Cluster {
 function repair(cluster: Cluster): Record<string, number> {
   const rejections: Record<string, number> = {};
   for (const name of FOLLOWERS) {
-    const before = cluster.history.length;
+    const earlierEventCount = cluster.history.length;
     cluster.talk(1, idOf(name));
-    const steps = cluster.history.slice(before);
+    const steps = cluster.history.slice(earlierEventCount);
     rejections[name] = steps.filter(({ fired }) =>
-      fired.some((f) => f.rule === 'AE-2' && f.verdict === 'refused'),
+      fired.some((report) => report.rule === 'AE-2' && report.verdict === 'refused'),
     ).length;
   }
   return rejections;
@@ -52,7 +55,7 @@ function repair(cluster: Cluster): Record<string, number> {
 const logs = (cluster: Cluster) => FOLLOWERS.map((name) => `${name} ${cluster.log(idOf(name))}`);
 
 test('RV-3: a, b, e and f vote for L, but c and d do not', () => {
-  const cluster = elected(true);
+  const cluster = clusterWithLeader(true);
   expect(cluster.server(1).persistent.currentTerm).toBe(8);
   expect(FOLLOWERS.filter((name) => cluster.server(idOf(name)).persistent.votedFor === 1)).toEqual([
     'a',
@@ -64,15 +67,15 @@ test('RV-3: a, b, e and f vote for L, but c and d do not', () => {
 });
 
 test('LR-5: backtracking one entry at a time takes 1, 6, 0, 0, 5 and 7 rejections', () => {
-  expect(repair(elected(false))).toEqual({ a: 1, b: 6, c: 0, d: 0, e: 5, f: 7 });
+  expect(repair(clusterWithLeader(false))).toEqual({ a: 1, b: 6, c: 0, d: 0, e: 5, f: 7 });
 });
 
 test('LR-6: backtracking one term at a time takes 1, 1, 0, 0, 2 and 2 rejections', () => {
-  expect(repair(elected(true))).toEqual({ a: 1, b: 1, c: 0, d: 0, e: 2, f: 2 });
+  expect(repair(clusterWithLeader(true))).toEqual({ a: 1, b: 1, c: 0, d: 0, e: 2, f: 2 });
 });
 
 test('AE-3: the extra entries of c and d survive heartbeats and are deleted by the first entry of term 8', () => {
-  const cluster = elected(true);
+  const cluster = clusterWithLeader(true);
   repair(cluster);
   cluster.heartbeat(1);
   cluster.settle();
@@ -89,7 +92,7 @@ describe('golden transcript', () => {
     ['a term at a time', true, 'figure7-skipping.txt'],
     ['an entry at a time', false, 'figure7-decrementing.txt'],
   ])('matches when backtracking %s', async (_, fastBacktrack, file) => {
-    const cluster = elected(fastBacktrack);
+    const cluster = clusterWithLeader(fastBacktrack);
     repair(cluster);
     cluster.client(1);
     cluster.settle();

@@ -7,6 +7,9 @@
  *   S3     1       1       1 2       1 3     1 2 4
  *   S4     1       1       1         1 3     1
  *   S5     1       1 3     1 3       1 3     1 3
+ *
+ * Ids such as CM-1 name rules in `../catalog`. On a `Cluster`, `take` removes messages from the network, and `client`
+ * sends a write. `oracle.broken` holds the violated safety properties.
  */
 import { expect, test } from 'vitest';
 import { Cluster } from '../testing/cluster.ts';
@@ -14,7 +17,7 @@ import { rulesWith } from '../mutants/index.ts';
 import type { Rules } from '../core/rules.ts';
 
 /** Plays up to (c): S1 is the leader of term 4, and S1, S2 and S3 store entry 2 of term 2. S1 has no entry 3 yet. */
-function untilC(options: { rules?: Rules } = {}): Cluster {
+function playThroughPanelC(options: { rules?: Rules } = {}): Cluster {
   const cluster = new Cluster({ servers: 5, logs: Array(5).fill('1'), options });
   cluster.elect(1, 2, 3);
   cluster.client(1);
@@ -32,7 +35,7 @@ function untilC(options: { rules?: Rules } = {}): Cluster {
 }
 
 /** Plays (d): S1 crashes, and S5 is elected by S2, S3 and S4 and replicates its log to them. */
-function thenD(cluster: Cluster): void {
+function playPanelD(cluster: Cluster): void {
   cluster.crash(1);
   cluster.restart(5);
   cluster.elect(5, 2, 3, 4);
@@ -45,7 +48,7 @@ function thenD(cluster: Cluster): void {
 const commitIndexes = (cluster: Cluster) => cluster.all.map((server) => server.volatile.commitIndex);
 
 test('CM-1: in (c), entry 2 is on a majority but is not committed', () => {
-  const cluster = untilC();
+  const cluster = playThroughPanelC();
   expect([1, 2, 3].map((id) => cluster.log(id))).toEqual(['1 2', '1 2', '1 2']);
   expect(cluster.server(1).persistent.currentTerm).toBe(4);
   expect(cluster.server(1).volatile.commitIndex).toBe(0);
@@ -57,14 +60,14 @@ test('CM-1: in (c), entry 2 is on a majority but is not committed', () => {
 });
 
 test('in (d), S5 overwrites entry 2 without violating safety', () => {
-  const cluster = untilC();
-  thenD(cluster);
+  const cluster = playThroughPanelC();
+  playPanelD(cluster);
   expect([2, 3, 4, 5].map((id) => cluster.log(id))).toEqual(Array(4).fill('1 3 5'));
   expect([...cluster.oracle.broken]).toEqual([]);
 });
 
 test('CM-1, CM-2: in (e), replicating an entry of term 4 commits both entries, and S5 can no longer win', () => {
-  const cluster = untilC();
+  const cluster = playThroughPanelC();
   cluster.client(1);
   cluster.replicate(1, 2);
   cluster.replicate(1, 3);
@@ -80,8 +83,8 @@ test('CM-1, CM-2: in (e), replicating an entry of term 4 commits both entries, a
 });
 
 test('without the current-term commit rule, (c) commits entry 2 and (d) overwrites it', () => {
-  const cluster = untilC({ rules: rulesWith(['commitsByCount']) });
+  const cluster = playThroughPanelC({ rules: rulesWith(['commitsByCount']) });
   expect(cluster.server(1).volatile.commitIndex).toBe(2);
-  thenD(cluster);
+  playPanelD(cluster);
   expect([...cluster.oracle.broken].sort()).toEqual(['Leader Completeness', 'State Machine Safety']);
 });

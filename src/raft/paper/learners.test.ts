@@ -1,4 +1,10 @@
-/** Tests learners and the catch-up phase for new voters (diss. §4.2.1). */
+/**
+ * Tests learners and the catch-up phase for new voters (diss. §4.2.1).
+ *
+ * Ids such as LN-1 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'LT-1!' means that the
+ * rule rejected something. On a `Cluster`, `take` removes messages from the network, `arrive` delivers removed
+ * messages, `client` sends a write, and `silence` lets the minimum election timeout pass on a server.
+ */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, emptyLog, type MutantId, rulesWith, serverFromSpec, step } from '../index.ts';
 import { timeoutNowRequest } from '../core/messages.ts';
@@ -135,7 +141,7 @@ describe('a server that is being added as a voter', () => {
     const cluster = createCluster();
     if (isLearner) cluster.changeMembers(1, [1, 2, 3], [4]);
     cluster.settle();
-    const before = cluster.members(1);
+    const membersBefore = cluster.members(1);
     cluster.crash(4);
     cluster.changeMembers(1, [1, 2, 3, 4]);
     cluster.changeMembers(1, [1, 2, 4]);
@@ -145,7 +151,7 @@ describe('a server that is being added as a voter', () => {
     cluster.restart(4);
     cluster.heartbeat(1);
     cluster.settle();
-    expect(cluster.members(1)).toBe(before);
+    expect(cluster.members(1)).toBe(membersBefore);
     // The late replies from S4 did not revive the aborted change, but a new request succeeds.
     cluster.changeMembers(1, [1, 2, 3, 4]);
     cluster.settle();
@@ -168,14 +174,14 @@ describe('a server that is being added as a voter', () => {
   });
 
   test('MC-7: without catch-up, adding three crashed servers in a row makes the cluster unavailable', () => {
-    const added = (mutants: readonly MutantId[]) => {
+    const resultOfAdding = (mutants: readonly MutantId[]) => {
       const cluster = new Cluster({ servers: 3, newServers: 3, options: { rules: rulesWith(mutants) } });
       for (const id of [4, 5, 6]) cluster.crash(id);
       cluster.elect(1, 2);
       cluster.client(1);
       cluster.settle();
-      for (const last of [4, 5, 6]) {
-        cluster.changeMembers(1, [1, 2, 3, 4, 5, 6].slice(0, last));
+      for (const clusterSize of [4, 5, 6]) {
+        cluster.changeMembers(1, [1, 2, 3, 4, 5, 6].slice(0, clusterSize));
         cluster.settle();
         cluster.silence(1);
       }
@@ -183,9 +189,9 @@ describe('a server that is being added as a voter', () => {
       cluster.settle();
       return [cluster.members(1), cluster.answers.get(request)?.status];
     };
-    expect(added([])).toEqual(['1 2 3', 'applied']);
+    expect(resultOfAdding([])).toEqual(['1 2 3', 'applied']);
     // The third change needs four of six servers, and only three are up.
-    expect(added(['addsBehind'])).toEqual(['1 2 3 4 5 6', undefined]);
+    expect(resultOfAdding(['addsBehind'])).toEqual(['1 2 3 4 5 6', undefined]);
   });
 
   test('MC-7: a new server that has caught up and keeps acknowledging writes does not hide a dead one', () => {
@@ -243,9 +249,9 @@ describe('with configurations that take effect at apply time', () => {
     cluster.settle();
     cluster.heartbeat(1);
     cluster.deliver(1, 4);
-    const heard = cluster.history.findLast(({ server, input }) => server === 4 && input.type === 'message')!;
-    expect([heard.before, heard.after].map(({ volatile }) => volatile.lastApplied)).toEqual([1, 2]);
-    expect(setsTimer({ ...heard, server: heard.after }, 'election')).toBe(true);
+    const heartbeatEvent = cluster.history.findLast(({ server, input }) => server === 4 && input.type === 'message')!;
+    expect([heartbeatEvent.before, heartbeatEvent.after].map(({ volatile }) => volatile.lastApplied)).toEqual([1, 2]);
+    expect(setsTimer({ ...heartbeatEvent, server: heartbeatEvent.after }, 'election')).toBe(true);
   });
 
   test('PS-4: an applied configuration is still in effect and committed after a restart', () => {

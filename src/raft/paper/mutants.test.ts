@@ -1,6 +1,9 @@
 /**
  * Runs each counterexample twice: it is harmless with the correct rules, and fails when one rule is broken. This shows
  * why each rule is needed, and that each one can be replaced by itself.
+ *
+ * On a `Cluster`, `take` removes messages from the network, `arrive` delivers removed messages, `talk` delivers all
+ * messages between two servers, and `client` sends a write. `oracle.broken` holds the violated safety properties.
  */
 import { expect, test } from 'vitest';
 import { MUTANT_IDS, type MutantId, rulesWith, MUTANTS } from '../mutants/index.ts';
@@ -10,32 +13,32 @@ import { SAFETY_COUNTEREXAMPLES, write } from '../testing/safety-counterexamples
 import { MEMBERSHIP_COUNTEREXAMPLES } from '../testing/membership-counterexamples.ts';
 import { AVAILABILITY_COUNTEREXAMPLES } from '../testing/availability-counterexamples.ts';
 
-const titleOf = (off: MutantId): string => `${MUTANTS[off].number}: ${MUTANTS[off].label}`;
+const titleOf = (disabledRule: MutantId): string => `${MUTANTS[disabledRule].number}: ${MUTANTS[disabledRule].label}`;
 
 const safetyCounterexamples = [...SAFETY_COUNTEREXAMPLES, ...MEMBERSHIP_COUNTEREXAMPLES];
 test.each(safetyCounterexamples.map((run) => [titleOf(run.off), run] as const))(
   '%s',
-  (_, { off, violates, setup, run }) => {
-    const correct = new Cluster(setup);
-    run(correct);
-    expect([...correct.oracle.broken]).toEqual([]);
-    const mutant = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([off]) } });
-    run(mutant);
-    expect([...mutant.oracle.broken]).toContain(violates);
+  (_, { off: disabledRule, violates, setup, run }) => {
+    const correctCluster = new Cluster(setup);
+    run(correctCluster);
+    expect([...correctCluster.oracle.broken]).toEqual([]);
+    const mutantCluster = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([disabledRule]) } });
+    run(mutantCluster);
+    expect([...mutantCluster.oracle.broken]).toContain(violates);
   },
 );
 
 const availabilityCases = AVAILABILITY_COUNTEREXAMPLES.map(
   (run) => [`${titleOf(run.off)}: the cluster makes no progress, but safety holds`, run] as const,
 );
-test.each(availabilityCases)('%s', (_, { off, setup, run, reachesGoal }) => {
-  const correct = new Cluster(setup);
-  run(correct);
-  expect(reachesGoal(correct)).toBe(true);
-  const mutant = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([off]) } });
-  run(mutant);
-  expect(reachesGoal(mutant)).toBe(false);
-  for (const { oracle } of [correct, mutant]) expect([...oracle.broken]).toEqual([]);
+test.each(availabilityCases)('%s', (_, { off: disabledRule, setup, run, reachesGoal }) => {
+  const correctCluster = new Cluster(setup);
+  run(correctCluster);
+  expect(reachesGoal(correctCluster)).toBe(true);
+  const mutantCluster = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([disabledRule]) } });
+  run(mutantCluster);
+  expect(reachesGoal(mutantCluster)).toBe(false);
+  for (const { oracle } of [correctCluster, mutantCluster]) expect([...oracle.broken]).toEqual([]);
 });
 
 test(titleOf('fixedTimeouts'), () => {
@@ -43,8 +46,8 @@ test(titleOf('fixedTimeouts'), () => {
 });
 
 test(`${titleOf('ignoresTermOfReplies')}: a stale leader does not step down, but safety holds`, () => {
-  const run = (off: readonly MutantId[]) => {
-    const cluster = new Cluster({ servers: 3, options: { rules: rulesWith(off) } });
+  const run = (disabledRules: readonly MutantId[]) => {
+    const cluster = new Cluster({ servers: 3, options: { rules: rulesWith(disabledRules) } });
     cluster.elect(1, 2);
     cluster.elect(2, 3);
     cluster.client(1);
@@ -58,16 +61,16 @@ test(`${titleOf('ignoresTermOfReplies')}: a stale leader does not step down, but
 
 /** The published TLA+ specification allows this. It is safe, but lastApplied ends up above commitIndex. */
 test(`${titleOf('lowersCommitIndex')}: commitIndex drops below lastApplied, but safety holds`, () => {
-  const run = (off: readonly MutantId[]) => {
-    const cluster = new Cluster({ servers: 3, options: { rules: rulesWith(off) } });
+  const run = (disabledRules: readonly MutantId[]) => {
+    const cluster = new Cluster({ servers: 3, options: { rules: rulesWith(disabledRules) } });
     cluster.elect(1, 2);
     write(cluster, 1, 3);
     cluster.heartbeat(1);
-    const late = cluster.take((sent) => sent.to === 2);
+    const delayedMessages = cluster.take((sent) => sent.to === 2);
     for (let i = 0; i < 2; i++) write(cluster, 1, 2, 3);
     cluster.heartbeat(1);
     cluster.deliver(1, 2);
-    cluster.arrive(late);
+    cluster.arrive(delayedMessages);
     return cluster;
   };
   const stateOf = (cluster: Cluster) => cluster.server(2).volatile;
@@ -78,7 +81,7 @@ test(`${titleOf('lowersCommitIndex')}: commitIndex drops below lastApplied, but 
 
 test('every mutant has a test, in this file or elsewhere in this folder', () => {
   const testedHere = [...safetyCounterexamples, ...AVAILABILITY_COUNTEREXAMPLES].map(({ off }) => off);
-  const harmless = ['fixedTimeouts', 'ignoresTermOfReplies', 'lowersCommitIndex'];
+  const harmlessMutants = ['fixedTimeouts', 'ignoresTermOfReplies', 'lowersCommitIndex'];
   const testedInOtherFiles = ['commitsByCount', 'wantsLongerLog', 'timerHearsRefusals', ...Object.keys(CLIENT_MUTANTS)];
-  expect([...testedHere, ...harmless, ...testedInOtherFiles].sort()).toEqual([...MUTANT_IDS].sort());
+  expect([...testedHere, ...harmlessMutants, ...testedInOtherFiles].sort()).toEqual([...MUTANT_IDS].sort());
 });

@@ -1,4 +1,12 @@
-/** Tests what must be on disk before a server sends or counts it, and what a crash loses (Figure 2, diss. §3.8). */
+/**
+ * Tests what must be on disk before a server sends or counts it, and what a crash loses (Figure 2, diss. §3.8).
+ *
+ * Ids such as PS-1 name rules in `../catalog`. A log is written as the term of each entry: '1 1 2'. Per-server arrays
+ * are indexed by server id, so slot 0 is unused. In `votes`, 0 is no reply, 1 is granted and 2 is denied.
+ * `appendEntriesResponse` takes the term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex. On a
+ * `Cluster`, `take` removes messages from the network, `talk` delivers all messages between two servers, and `client`
+ * sends a write. `oracle.broken` holds the violated safety properties.
+ */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, step } from '../index.ts';
 import { appendEntriesResponse, requestVoteResponse } from '../core/messages.ts';
@@ -55,8 +63,10 @@ describe('persisting before sending', () => {
   });
 
   test('PS-1: a rejection for a log mismatch does not wait for log writes', () => {
-    const entries = step(follower(), appendEntriesInput(2, 1, '1', { first: 1 }), options);
-    expect(awaitedWrites(step(entries.server, appendEntriesInput(2, 1, '1 1 1', { first: 3 }), options))).toEqual([0]);
+    const afterAppend = step(follower(), appendEntriesInput(2, 1, '1', { first: 1 }), options);
+    expect(awaitedWrites(step(afterAppend.server, appendEntriesInput(2, 1, '1 1 1', { first: 3 }), options))).toEqual([
+      0,
+    ]);
   });
 
   test('PS-3: a leader sends entries before its own disk has them', () => {
@@ -93,10 +103,10 @@ describe('persisting before counting', () => {
 
   test('PS-3: a leader counts its own replica only once it is on disk', () => {
     const s1 = leader(options, { term: 2, log: '2', commitIndex: 1, matchIndex: { 2: 1 } });
-    const sent = step(s1, { type: 'clientRequest', request: 1, command: {} }, options).server;
-    const acknowledged = step(sent, from(2, appendEntriesResponse(2, true, 2, 1, 0, 0)), options);
-    expect(acknowledged.server.volatile.commitIndex).toBe(1);
-    const result = step(acknowledged.server, { type: 'written', write: 1, lastIndex: 2 }, options);
+    const leaderAfterRequest = step(s1, { type: 'clientRequest', request: 1, command: {} }, options).server;
+    const afterAck = step(leaderAfterRequest, from(2, appendEntriesResponse(2, true, 2, 1, 0, 0)), options);
+    expect(afterAck.server.volatile.commitIndex).toBe(1);
+    const result = step(afterAck.server, { type: 'written', write: 1, lastIndex: 2 }, options);
     expect(result.server.volatile.commitIndex).toBe(2);
     expect(firedOf(result)).toEqual(['PS-3', 'CM-1', 'AP-1', 'LR-2']);
   });
@@ -111,8 +121,8 @@ describe('persisting before counting', () => {
 
   test('a duplicate write completion changes nothing', () => {
     const { server } = step(follower(), requestVoteInput(2, 1), options);
-    const once = step(server, { type: 'written', write: 1, lastIndex: 0 }, options).server;
-    expect(step(once, { type: 'written', write: 1, lastIndex: 0 }, options).server).toBe(once);
+    const afterCompletion = step(server, { type: 'written', write: 1, lastIndex: 0 }, options).server;
+    expect(step(afterCompletion, { type: 'written', write: 1, lastIndex: 0 }, options).server).toBe(afterCompletion);
   });
 });
 
@@ -133,9 +143,9 @@ describe('a crash', () => {
 
   test('PS-3: makes the server ignore completions of writes from before the crash', () => {
     const { server } = step(follower(), requestVoteInput(2, 1), options);
-    const restarted = step({ ...server, persistent: follower().persistent }, { type: 'restart' }, options).server;
-    expect(step(restarted, { type: 'written', write: 1, lastIndex: 0 }, options).server).toBe(restarted);
-    expect(awaitedWrites(step(restarted, requestVoteInput(2, 1), options))).toEqual([2]);
+    const restartedServer = step({ ...server, persistent: follower().persistent }, { type: 'restart' }, options).server;
+    expect(step(restartedServer, { type: 'written', write: 1, lastIndex: 0 }, options).server).toBe(restartedServer);
+    expect(awaitedWrites(step(restartedServer, requestVoteInput(2, 1), options))).toEqual([2]);
   });
 
   test('PS-2, PS-6: does not let a server vote for a second candidate in the same term', () => {

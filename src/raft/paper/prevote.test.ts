@@ -1,4 +1,11 @@
-/** Tests PreVote (diss. §9.6). Where the dissertation leaves a case open, the behavior follows etcd. */
+/**
+ * Tests PreVote (diss. §9.6). Where the dissertation leaves a case open, the behavior follows etcd.
+ *
+ * Ids such as PV-1 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'TM-3!' means that the
+ * rule rejected something. A log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by
+ * server id, so slot 0 is unused. In `votes`, 0 is no reply, 1 is granted and 2 is denied. On a `Cluster`, `take`
+ * removes messages from the network.
+ */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, step } from '../index.ts';
 import { preVoteRequest, preVoteResponse, requestVoteRequest, requestVoteResponse } from '../core/messages.ts';
@@ -25,24 +32,24 @@ const options = { ...defaultOptions(5), noop: false, preVote: true };
 
 describe('requesting pre-votes', () => {
   const s1 = follower({ term: 3, votedFor: 2, log: '1 3', leaderId: 2, hearsLeader: true });
-  const preVoting = step(s1, ELECTION_TIMEOUT, options);
+  const preVoteStart = step(s1, ELECTION_TIMEOUT, options);
 
   test('PV-1: a server sends PreVote for the next term to all other servers, without changing its term or vote', () => {
-    expect(effectsOf(preVoting, 'send').map(({ to }) => to)).toEqual([2, 3, 4, 5]);
-    expect(messagesOf(preVoting)).toEqual(Array(4).fill(preVoteRequest(4, 1, 2, 3)));
-    expect(preVoting.server.persistent).toBe(s1.persistent);
-    expect(effectsOf(preVoting, 'persist')).toEqual([]);
-    expect(preVoting.server.volatile).toMatchObject({ role: { name: 'preCandidate', votes: [0, 1, 0, 0, 0, 0] } });
+    expect(effectsOf(preVoteStart, 'send').map(({ to }) => to)).toEqual([2, 3, 4, 5]);
+    expect(messagesOf(preVoteStart)).toEqual(Array(4).fill(preVoteRequest(4, 1, 2, 3)));
+    expect(preVoteStart.server.persistent).toBe(s1.persistent);
+    expect(effectsOf(preVoteStart, 'persist')).toEqual([]);
+    expect(preVoteStart.server.volatile).toMatchObject({ role: { name: 'preCandidate', votes: [0, 1, 0, 0, 0, 0] } });
   });
 
   test('PV-1, EL-2: a pre-candidate retries after another timeout, still without a new term', () => {
-    const again = step(preVoting.server, ELECTION_TIMEOUT, options);
-    expect(messagesOf(again)).toEqual(messagesOf(preVoting));
-    for (const result of [preVoting, again]) expect(setsTimer(result, 'election')).toBe(true);
+    const retryResult = step(preVoteStart.server, ELECTION_TIMEOUT, options);
+    expect(messagesOf(retryResult)).toEqual(messagesOf(preVoteStart));
+    for (const result of [preVoteStart, retryResult]) expect(setsTimer(result, 'election')).toBe(true);
   });
 
   test('PV-1, EL-8: a pre-candidate forgets the old leader', () => {
-    expect(preVoting.server.volatile.leaderId).toBe(NOBODY);
+    expect(preVoteStart.server.volatile.leaderId).toBe(NOBODY);
   });
 
   test('PV-1: a candidate that times out also runs PreVote before it starts another term', () => {
@@ -50,8 +57,8 @@ describe('requesting pre-votes', () => {
     expect(messagesOf(result)).toEqual(Array(4).fill(preVoteRequest(4, 1, 0, 0)));
     expect(result.server.persistent).toMatchObject({ currentTerm: 3, votedFor: 1 });
     // A late vote from the failed election does not count as a pre-vote.
-    const late = step(result.server, from(2, requestVoteResponse(3, true)), options);
-    expect(late).toMatchObject({ server: result.server, effects: [] });
+    const lateVoteResult = step(result.server, from(2, requestVoteResponse(3, true)), options);
+    expect(lateVoteResult).toMatchObject({ server: result.server, effects: [] });
   });
 
   test('PV-4: the only server in a cluster starts the election immediately', () => {
@@ -87,9 +94,9 @@ describe('replying to PreVote', () => {
     const voter = follower({ id: 2, term: 3, leaderId: 3, hearsLeader: true });
     expect(replyOf(voter, preVoteInput(1, 4))).toEqual(denied(3));
     expect(factsOf(step(voter, preVoteInput(1, 4), options), 'PV-2')).toEqual({ leaderId: 3, term: 4 });
-    const silent = step(voter, SILENCE_TIMEOUT, options);
-    expect(firedOf(silent)).toEqual(['PV-2']);
-    expect(replyOf(silent.server, preVoteInput(1, 4))).toEqual(granted(4));
+    const afterSilence = step(voter, SILENCE_TIMEOUT, options);
+    expect(firedOf(afterSilence)).toEqual(['PV-2']);
+    expect(replyOf(afterSilence.server, preVoteInput(1, 4))).toEqual(granted(4));
   });
 
   test('PV-2: heartbeats, mismatched entries and snapshot chunks all count as hearing from the current leader', () => {
@@ -102,8 +109,8 @@ describe('replying to PreVote', () => {
       expect(setsTimer(result, 'silence')).toBe(true);
       expect(replyOf(result.server, preVoteInput(1, 4, '1 1'))).toEqual(denied(3));
     }
-    const old = step(follower({ id: 2, term: 3 }), appendEntriesInput(3, 2, '', { first: 1 }), options);
-    expect(replyOf(old.server, preVoteInput(1, 4))).toEqual(granted(4));
+    const staleLeaderResult = step(follower({ id: 2, term: 3 }), appendEntriesInput(3, 2, '', { first: 1 }), options);
+    expect(replyOf(staleLeaderResult.server, preVoteInput(1, 4))).toEqual(granted(4));
   });
 
   test('PV-2: a leader denies a pre-vote, and a candidate grants one', () => {
@@ -132,21 +139,23 @@ describe('counting pre-votes', () => {
   const s1 = step(follower({ term: 3 }), ELECTION_TIMEOUT, options).server;
 
   test('PV-4: a majority of pre-votes starts a real election in the next term', () => {
-    const two = step(s1, from(2, preVoteResponse(4, true)), options);
-    expect(factsOf(two, 'PV-4')).toEqual({ votes: 2, needed: 3 });
-    expect(two.server.persistent).toBe(s1.persistent);
-    const three = step(two.server, from(3, preVoteResponse(4, true)), options);
-    expect(three.server.persistent).toMatchObject({ currentTerm: 4, votedFor: 1 });
-    expect(three.server.volatile.role).toEqual({ name: 'candidate', votes: [0, 0, 0, 0, 0, 0] });
-    expect(messagesOf(three)).toEqual(Array(4).fill(requestVoteRequest(4, 1, 0, 0)));
+    const afterTwoPreVotes = step(s1, from(2, preVoteResponse(4, true)), options);
+    expect(factsOf(afterTwoPreVotes, 'PV-4')).toEqual({ votes: 2, needed: 3 });
+    expect(afterTwoPreVotes.server.persistent).toBe(s1.persistent);
+    const afterThreePreVotes = step(afterTwoPreVotes.server, from(3, preVoteResponse(4, true)), options);
+    expect(afterThreePreVotes.server.persistent).toMatchObject({ currentTerm: 4, votedFor: 1 });
+    expect(afterThreePreVotes.server.volatile.role).toEqual({ name: 'candidate', votes: [0, 0, 0, 0, 0, 0] });
+    expect(messagesOf(afterThreePreVotes)).toEqual(Array(4).fill(requestVoteRequest(4, 1, 0, 0)));
     // A late pre-vote does not count as a vote.
-    expect(step(three.server, from(4, preVoteResponse(4, true)), options).server).toBe(three.server);
+    expect(step(afterThreePreVotes.server, from(4, preVoteResponse(4, true)), options).server).toBe(
+      afterThreePreVotes.server,
+    );
   });
 
   test('PV-4: a duplicate pre-vote counts once, and a denial from the current term is recorded', () => {
-    const once = step(s1, from(2, preVoteResponse(4, true)), options).server;
-    expect(step(once, from(2, preVoteResponse(4, true)), options).server).toBe(once);
-    const afterDenial = step(once, from(3, preVoteResponse(3, false)), options).server;
+    const afterFirstPreVote = step(s1, from(2, preVoteResponse(4, true)), options).server;
+    expect(step(afterFirstPreVote, from(2, preVoteResponse(4, true)), options).server).toBe(afterFirstPreVote);
+    const afterDenial = step(afterFirstPreVote, from(3, preVoteResponse(3, false)), options).server;
     expect(afterDenial.volatile.role).toEqual({ name: 'preCandidate', votes: [0, 1, 1, 2, 0, 0] });
   });
 
@@ -197,9 +206,9 @@ describe('PreVote in a cluster', () => {
 
   test('PV-7: a server stuck in a higher term rejoins by rejecting the leader’s RPCs with that term', () => {
     // S3 increased its term while PreVote was off, and cannot win because the other servers still hear from the leader.
-    const stranded = candidate(options, { id: 3, term: 7 });
+    const strandedCandidate = candidate(options, { id: 3, term: 7 });
     for (const input of [appendEntriesInput(1, 2, '1', { first: 2 }), installSnapshotInput(1, 2, [1, 1])]) {
-      const [reply] = messagesOf(step(stranded, input, options));
+      const [reply] = messagesOf(step(strandedCandidate, input, options));
       expect(reply).toMatchObject({ term: 7 });
       const { persistent, volatile } = step(leader(options, { term: 2, log: '1' }), from(3, reply!), options).server;
       expect([persistent.currentTerm, volatile.role.name]).toEqual([7, 'follower']);

@@ -1,4 +1,12 @@
-/** Tests leadership transfer (diss. §3.10). Where the dissertation leaves a case open, the behavior follows etcd. */
+/**
+ * Tests leadership transfer (diss. §3.10). Where the dissertation leaves a case open, the behavior follows etcd.
+ *
+ * Ids such as LT-3 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'CQ-1!' means that the
+ * rule rejected something. A log is written as the term of each entry: '1 1 2'. '[3:1]' is a snapshot through index 3
+ * with term 1. `appendEntriesResponse` takes the term, success, matchIndex, prevLogIndex, conflictTerm and
+ * conflictIndex. On a `Cluster`, `take` removes messages from the network, `talk` delivers all messages between two
+ * servers, and `client` sends a write.
+ */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Input, NOBODY, step } from '../index.ts';
 import { appendEntriesResponse, requestVoteResponse, timeoutNowRequest } from '../core/messages.ts';
@@ -37,8 +45,8 @@ describe('the leader', () => {
   test('LT-2: sends a lagging target its missing entries, and TimeoutNow after they are acknowledged', () => {
     const result = step(s1, transfer(3), options);
     expect(messagesOf(result)).toMatchObject([{ type: 'AppendEntriesRequest', entries: [{ index: 2 }] }]);
-    const caughtUp = step(result.server, from(3, appendEntriesResponse(3, true, 2, 1, 0, 0)), options);
-    expect(messagesOf(caughtUp)).toEqual([TIMEOUT_NOW]);
+    const afterAck = step(result.server, from(3, appendEntriesResponse(3, true, 2, 1, 0, 0)), options);
+    expect(messagesOf(afterAck)).toEqual([TIMEOUT_NOW]);
   });
 
   test('LT-2, SN-3: sends the target a snapshot if the missing entries have been compacted', () => {
@@ -81,9 +89,9 @@ describe('the leader', () => {
   });
 
   test('LT-4, CQ-1: runs the quorum check immediately after aborting the transfer', () => {
-    const checking = { ...options, checkQuorum: true };
-    const { server } = step(s1, transfer(3), checking);
-    const result = step(server, ELECTION_TIMEOUT, checking);
+    const checkQuorumOptions = { ...options, checkQuorum: true };
+    const { server } = step(s1, transfer(3), checkQuorumOptions);
+    const result = step(server, ELECTION_TIMEOUT, checkQuorumOptions);
     expect(firedOf(result)).toEqual(['LT-4', 'CQ-1!']);
     expect(result.server.volatile.role.name).toBe('follower');
   });
@@ -95,19 +103,19 @@ describe('the leader', () => {
 
   test('LT-1, LT-4: switches to a new target on request, and cancels the transfer if it is the new target itself', () => {
     const { server } = step(s1, transfer(3), options);
-    const other = step(server, transfer(2), options);
-    expect(messagesOf(other)).toEqual([TIMEOUT_NOW]);
-    expect(setsTimer(other, 'election')).toBe(true);
-    const canceled = step(server, transfer(1), options);
-    expect(canceled.server).toEqual(s1);
-    expect(firedOf(canceled)).toEqual(['LT-4', 'LT-1!']);
+    const switchResult = step(server, transfer(2), options);
+    expect(messagesOf(switchResult)).toEqual([TIMEOUT_NOW]);
+    expect(setsTimer(switchResult, 'election')).toBe(true);
+    const cancelResult = step(server, transfer(1), options);
+    expect(cancelResult.server).toEqual(s1);
+    expect(firedOf(cancelResult)).toEqual(['LT-4', 'LT-1!']);
   });
 
   test('LT-1: rejects a transfer to itself or a non-member, and other roles reject every transfer', () => {
     for (const to of [1, 4, 0]) expect(step(s1, transfer(to), options)).toMatchObject({ server: s1, effects: [] });
-    for (const other of [follower({ leaderId: 2 }), candidate(options)]) {
-      const result = step(other, transfer(2), options);
-      expect(result).toMatchObject({ server: other, effects: [] });
+    for (const nonLeader of [follower({ leaderId: 2 }), candidate(options)]) {
+      const result = step(nonLeader, transfer(2), options);
+      expect(result).toMatchObject({ server: nonLeader, effects: [] });
       expect(firedOf(result)).toEqual(['LT-1!']);
     }
   });
@@ -129,8 +137,11 @@ describe('the transfer target', () => {
   test('LT-3: ignores a duplicate or late TimeoutNow from an earlier term', () => {
     const { server } = step(s2, from(1, TIMEOUT_NOW), options);
     expect(step(server, from(1, TIMEOUT_NOW), options)).toMatchObject({ server, effects: [] });
-    const later = follower({ id: 2, term: 5, leaderId: 3 });
-    expect(step(later, from(1, TIMEOUT_NOW), options)).toMatchObject({ server: later, effects: [] });
+    const followerInLaterTerm = follower({ id: 2, term: 5, leaderId: 3 });
+    expect(step(followerInLaterTerm, from(1, TIMEOUT_NOW), options)).toMatchObject({
+      server: followerInLaterTerm,
+      effects: [],
+    });
   });
 
   test('LT-3: ignores TimeoutNow unless it is a follower', () => {
@@ -173,11 +184,14 @@ describe('a transfer in a cluster', () => {
     cluster.settle();
     cluster.crash(3);
     cluster.transfer(1, 3);
-    const rejected = cluster.client(1);
+    const rejectedRequest = cluster.client(1);
     cluster.timeout(1);
-    const accepted = cluster.client(1);
+    const acceptedRequest = cluster.client(1);
     cluster.settle();
-    expect([rejected, accepted].map((id) => cluster.answers.get(id)?.status)).toEqual(['notLeader', 'applied']);
+    expect([rejectedRequest, acceptedRequest].map((id) => cluster.answers.get(id)?.status)).toEqual([
+      'notLeader',
+      'applied',
+    ]);
   });
 
   test('LT-1, TM-1: a higher term deposes a leader during a transfer', () => {

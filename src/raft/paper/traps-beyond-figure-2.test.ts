@@ -1,6 +1,10 @@
 /**
  * Tests for common implementation mistakes in snapshots, PreVote, leader stickiness, leadership transfer and membership
  * changes. Most tests run both with the correct rule and with the mistake.
+ *
+ * `firedOf` lists the rules that a step used, and 'AE-1!' means that the rule rejected something. A log is written as
+ * the term of each entry: '1 1 2'. '[3:1]' is a snapshot through index 3 with term 1. `appendEntriesResponse` takes
+ * the term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex.
  */
 import { expect, test } from 'vitest';
 import {
@@ -30,15 +34,15 @@ import {
 } from '../testing/servers.ts';
 
 const options = { ...defaultOptions(3), noop: false };
-const without = (rule: MutantId) => ({ ...options, rules: rulesWith([rule]) });
+const optionsWithMutant = (rule: MutantId) => ({ ...options, rules: rulesWith([rule]) });
 
 test('a snapshot older than lastApplied does not roll back the state machine', () => {
-  const late = installSnapshotInput(1, 1, [3, 1]);
+  const staleSnapshot = installSnapshotInput(1, 1, [3, 1]);
   const s2 = follower({ id: 2, leaderId: 1, log: '[5:1] 1', commitIndex: 6 });
-  expect(step(s2, late, options).server).toBe(s2);
-  const back = step(s2, late, without('installsOlder'));
-  expect(back.server.volatile.lastApplied).toBe(3);
-  expect(back.effects).toContainEqual({ type: 'restore', snapshot: expect.objectContaining({ index: 3 }) });
+  expect(step(s2, staleSnapshot, options).server).toBe(s2);
+  const rolledBackResult = step(s2, staleSnapshot, optionsWithMutant('installsOlder'));
+  expect(rolledBackResult.server.volatile.lastApplied).toBe(3);
+  expect(rolledBackResult.effects).toContainEqual({ type: 'restore', snapshot: expect.objectContaining({ index: 3 }) });
 });
 
 test('a snapshot does not delete matching entries after it, which may have been acknowledged', () => {
@@ -46,7 +50,7 @@ test('a snapshot does not delete matching entries after it, which may have been 
   const logAfterSnapshot = (testOptions: typeof options) =>
     termsOf(step(s2, installSnapshotInput(1, 1, [3, 1]), testOptions).server.persistent.log);
   expect(logAfterSnapshot(options)).toBe('1 1 1 1');
-  expect(logAfterSnapshot(without('dropsLogForSnapshot'))).toBe('[3:1]');
+  expect(logAfterSnapshot(optionsWithMutant('dropsLogForSnapshot'))).toBe('[3:1]');
 });
 
 test('a snapshot records the configuration as of its last entry, not a later uncommitted one', () => {
@@ -60,7 +64,7 @@ test('AppendEntries that starts inside the snapshot is accepted, or the leader w
   const s2 = follower({ id: 2, leaderId: 1, log: '[3:1]', commitIndex: 3 });
   const entries = appendEntriesInput(1, 1, '1 1 1 1', { first: 3 });
   expect(messagesOf(step(s2, entries, options))).toMatchObject([{ success: true, matchIndex: 4 }]);
-  const rejection = messagesOf(step(s2, entries, without('refusesBelowSnapshot')))[0]!;
+  const rejection = messagesOf(step(s2, entries, optionsWithMutant('refusesBelowSnapshot')))[0]!;
   expect(rejection).toMatchObject({ success: false });
   // The leader's matchIndex for S2 is 2, so it cannot backtrack any further.
   const s1 = leader(options, { log: '1 1 1 1', matchIndex: { 2: 2 } });
@@ -74,7 +78,7 @@ test('a lagging voter’s pre-vote carries the proposed term, or it would be ign
     const [preVote] = messagesOf(step(follower({ id: 2, term: 2 }), preVoteInput(1, 6), testOptions));
     return step(s1, from(2, preVote!), withPreVote).server.volatile.role.name;
   };
-  expect([options, without('preVoteNamesOwnTerm')].map(rolesAfter)).toEqual(['candidate', 'preCandidate']);
+  expect([options, optionsWithMutant('preVoteNamesOwnTerm')].map(rolesAfter)).toEqual(['candidate', 'preCandidate']);
 });
 
 test('a pre-vote neither resets the election timer nor counts as a vote', () => {
@@ -82,7 +86,7 @@ test('a pre-vote neither resets the election timer nor counts as a vote', () => 
   const result = step(s2, preVoteInput(1, 3), options);
   expect(result.server).toBe(s2);
   expect(setsTimer(result, 'election')).toBe(false);
-  expect(setsTimer(step(s2, preVoteInput(1, 3), without('timerHearsPreVotes')), 'election')).toBe(true);
+  expect(setsTimer(step(s2, preVoteInput(1, 3), optionsWithMutant('timerHearsPreVotes')), 'election')).toBe(true);
 });
 
 test('leader stickiness does not block the transfer target, or the cluster would be left without a leader', () => {
@@ -92,10 +96,10 @@ test('leader stickiness does not block the transfer target, or the cluster would
     cluster.settle();
     cluster.transfer(1, 2);
     cluster.settle();
-    const leads = cluster.isLeader(2);
+    const targetBecameLeader = cluster.isLeader(2);
     cluster.heartbeat(1);
     cluster.settle();
-    return [leads, cluster.isLeader(1)];
+    return [targetBecameLeader, cluster.isLeader(1)];
   };
   expect(run([])).toEqual([true, false]);
   // S2's reply to the next heartbeat carries its higher term and deposes S1, so there is no leader.
@@ -103,8 +107,8 @@ test('leader stickiness does not block the transfer target, or the cluster would
 });
 
 test('a server stuck in a higher term replies to the leader, which adopts that term', () => {
-  const stranded = candidate(options, { id: 3, term: 9 });
-  const rejection = step(stranded, appendEntriesInput(1, 2, '', { first: 1 }), {
+  const strandedCandidate = candidate(options, { id: 3, term: 9 });
+  const rejection = step(strandedCandidate, appendEntriesInput(1, 2, '', { first: 1 }), {
     ...options,
     stickiness: true,
     checkQuorum: true,
@@ -119,7 +123,7 @@ const members = (server: Server) => formatTestConfiguration(configurationOf(serv
 /** S1 is the leader of four servers in term 2. */
 const leaderOfFour = { id: 1, role: 'leader', currentTerm: 2, members: { voters: [1, 2, 3, 4] } } as const;
 const changeTo = (...voters: number[]) => ({ type: 'changeMembers', voters, learners: [] }) as const;
-const acknowledges = (id: number, index: number) => from(id, appendEntriesResponse(2, true, index, index, 0, 0));
+const ackFrom = (id: number, index: number) => from(id, appendEntriesResponse(2, true, index, index, 0, 0));
 
 test('a server uses an uncommitted configuration, and reverts it when the entry is deleted', () => {
   const log = [1, { term: 1, voters: [1, 2] }];
@@ -133,33 +137,33 @@ test('a server uses an uncommitted configuration, and reverts it when the entry 
 test('a membership change waits until the previous one is committed', () => {
   const log = [2, { term: 2, voters: [1, 2, 3] }];
   const s1 = serverFromSpec({ ...leaderOfFour, log, commitIndex: 1 }, options);
-  const after = (testOptions: typeof options) => members(step(s1, changeTo(1, 2), testOptions).server);
-  expect([after(options), after(without('changesAgainAtOnce'))]).toEqual(['1 2 3', '1 2']);
+  const outcomeWith = (testOptions: typeof options) => members(step(s1, changeTo(1, 2), testOptions).server);
+  expect([outcomeWith(options), outcomeWith(optionsWithMutant('changesAgainAtOnce'))]).toEqual(['1 2 3', '1 2']);
 });
 
 test('a new leader does not change the configuration until it has committed an entry from its term', () => {
   const s1 = serverFromSpec({ ...leaderOfFour, log: [1, 2], commitIndex: 1 }, options);
-  const after = (testOptions: typeof options) => members(step(s1, changeTo(1, 2, 3), testOptions).server);
-  expect([after(options), after(without('changesBeforeCommit'))]).toEqual(['1 2 3 4', '1 2 3']);
+  const outcomeWith = (testOptions: typeof options) => members(step(s1, changeTo(1, 2, 3), testOptions).server);
+  expect([outcomeWith(options), outcomeWith(optionsWithMutant('changesBeforeCommit'))]).toEqual(['1 2 3 4', '1 2 3']);
 });
 
 test('a removed leader does not count its own replica', () => {
   const log = [2, { term: 2, voters: [2, 3, 4] }];
   const s1 = serverFromSpec({ ...leaderOfFour, log, commitIndex: 1 }, options);
-  const after = (testOptions: typeof options) => step(s1, acknowledges(2, 2), testOptions).server.volatile.commitIndex;
-  expect([after(options), after(without('countsRemovedLeader'))]).toEqual([1, 2]);
+  const outcomeWith = (testOptions: typeof options) => step(s1, ackFrom(2, 2), testOptions).server.volatile.commitIndex;
+  expect([outcomeWith(options), outcomeWith(optionsWithMutant('countsRemovedLeader'))]).toEqual([1, 2]);
 });
 
 test('a removed leader remains leader until its removal is committed', () => {
   const log = [2, { term: 2, voters: [2, 3, 4] }];
   const s1 = serverFromSpec({ ...leaderOfFour, log, commitIndex: 1 }, options);
-  const after = (testOptions: typeof options) => step(s1, acknowledges(2, 2), testOptions).server.volatile.role.name;
-  expect([after(options), after(without('resignsEarly'))]).toEqual(['leader', 'follower']);
+  const outcomeWith = (testOptions: typeof options) => step(s1, ackFrom(2, 2), testOptions).server.volatile.role.name;
+  expect([outcomeWith(options), outcomeWith(optionsWithMutant('resignsEarly'))]).toEqual(['leader', 'follower']);
 });
 
 test('joint consensus needs a majority of each configuration, not of their union', () => {
   const log = [2, { term: 2, voters: [1, 4, 5], outgoing: [1, 2, 3] }];
   const s1 = serverFromSpec({ ...leaderOfFour, log, commitIndex: 1, matchIndex: { 4: 2 } }, options);
-  const after = (testOptions: typeof options) => step(s1, acknowledges(5, 2), testOptions).server.volatile.commitIndex;
-  expect([after(options), after(without('countsUnion'))]).toEqual([1, 2]);
+  const outcomeWith = (testOptions: typeof options) => step(s1, ackFrom(5, 2), testOptions).server.volatile.commitIndex;
+  expect([outcomeWith(options), outcomeWith(optionsWithMutant('countsUnion'))]).toEqual([1, 2]);
 });

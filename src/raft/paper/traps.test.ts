@@ -1,6 +1,13 @@
 /**
  * Tests for common mistakes in implementations of basic Raft. If a mistake corresponds to one broken rule, the test
  * runs both with the correct rule and with the mistake.
+ *
+ * Ids such as LR-4 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'TM-3!' means that the
+ * rule rejected something. A log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by
+ * server id, so slot 0 is unused. In `votes`, 0 is no reply, 1 is granted and 2 is denied. `appendEntriesResponse`
+ * takes the term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex. On a `Cluster`, `take` removes
+ * messages from the network, `arrive` delivers removed messages, `talk` delivers all messages between two servers, and
+ * `client` sends a write. `oracle.broken` holds the violated safety properties.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, rules, type Rules, step } from '../index.ts';
@@ -24,15 +31,17 @@ import {
 } from '../testing/servers.ts';
 
 const options = { ...defaultOptions(5), noop: false };
-const without = (change: Partial<Rules>) => ({ ...options, rules: { ...rules, ...change } });
-const appends = (sent: SentMessage) => sent.message.type === 'AppendEntriesRequest';
+const optionsWithBrokenRule = (change: Partial<Rules>) => ({ ...options, rules: { ...rules, ...change } });
+const isAppendEntries = (sent: SentMessage) => sent.message.type === 'AppendEntriesRequest';
 
 describe('elections', () => {
   test('denying a vote does not reset the election timer, so a losing candidate cannot delay other servers', () => {
-    const stale = requestVoteInput(3, 4, '1');
+    const outdatedLogRequest = requestVoteInput(3, 4, '1');
     const voter = follower({ term: 3, log: '1 3' });
-    expect(setsTimer(step(voter, stale, options), 'election')).toBe(false);
-    expect(setsTimer(step(voter, stale, without(MUTANTS.timerHearsRefusals.change)), 'election')).toBe(true);
+    expect(setsTimer(step(voter, outdatedLogRequest, options), 'election')).toBe(false);
+    expect(
+      setsTimer(step(voter, outdatedLogRequest, optionsWithBrokenRule(MUTANTS.timerHearsRefusals.change)), 'election'),
+    ).toBe(true);
   });
 
   test('AppendEntries from an earlier term does not reset the election timer', () => {
@@ -109,17 +118,17 @@ describe('elections', () => {
   });
 
   test('a vote from an earlier term does not count', () => {
-    const once = step(candidate(options, { term: 3 }), from(2, requestVoteResponse(2, true)), options);
-    expect(once.server.volatile.role).toMatchObject({ votes: [0, 1, 0, 0, 0, 0] });
-    expect(firedOf(once)).toEqual(['TM-3!']);
+    const firstResult = step(candidate(options, { term: 3 }), from(2, requestVoteResponse(2, true)), options);
+    expect(firstResult.server.volatile.role).toMatchObject({ votes: [0, 1, 0, 0, 0, 0] });
+    expect(firedOf(firstResult)).toEqual(['TM-3!']);
   });
 
   test('a duplicate vote counts once', () => {
     const vote = from(2, requestVoteResponse(1, true));
-    const once = step(candidate(options), vote, options);
-    const twice = step(once.server, vote, options);
-    expect(twice.server).toBe(once.server);
-    expect(factsOf(twice, 'EL-3')).toEqual({ votes: 2, needed: 3 });
+    const firstResult = step(candidate(options), vote, options);
+    const secondResult = step(firstResult.server, vote, options);
+    expect(secondResult.server).toBe(firstResult.server);
+    expect(factsOf(secondResult, 'EL-3')).toEqual({ votes: 2, needed: 3 });
   });
 
   test('a long log with an earlier last term is less up-to-date than a short log with a later one', () => {
@@ -145,9 +154,12 @@ describe('elections', () => {
 describe('AppendEntries', () => {
   test('a heartbeat must pass the consistency check before it advances commitIndex', () => {
     const heartbeat = appendEntriesInput(2, 2, '1 1 2', { first: 4, commit: 3 });
-    const lagging = follower({ term: 2, log: '1' });
-    expect(step(lagging, heartbeat, options).server.volatile.commitIndex).toBe(0);
-    expect(step(lagging, heartbeat, without(MUTANTS.skipsCheckOnHeartbeat.change)).server.volatile.commitIndex).toBe(3);
+    const laggingFollower = follower({ term: 2, log: '1' });
+    expect(step(laggingFollower, heartbeat, options).server.volatile.commitIndex).toBe(0);
+    expect(
+      step(laggingFollower, heartbeat, optionsWithBrokenRule(MUTANTS.skipsCheckOnHeartbeat.change)).server.volatile
+        .commitIndex,
+    ).toBe(3);
   });
 
   test('a late request with fewer entries does not truncate the log', () => {
@@ -157,14 +169,16 @@ describe('AppendEntries', () => {
       step(step(follower(), longRequest, testOptions).server, shortRequest, testOptions);
     expect(termsOf(run(options).server.persistent.log)).toBe('1 1');
     expect(firedOf(run(options))).toContain('AE-8');
-    expect(termsOf(run(without(MUTANTS.truncatesAlways.change)).server.persistent.log)).toBe('1');
+    expect(termsOf(run(optionsWithBrokenRule(MUTANTS.truncatesAlways.change)).server.persistent.log)).toBe('1');
   });
 
   test('a follower does not advance commitIndex over entries that the request did not confirm', () => {
-    const old = follower({ term: 2, log: '1 1 1' });
+    const staleFollower = follower({ term: 2, log: '1 1 1' });
     const heartbeat = appendEntriesInput(2, 2, '1', { first: 2, commit: 3 });
-    expect(step(old, heartbeat, options).server.volatile.commitIndex).toBe(1);
-    expect(step(old, heartbeat, without(MUTANTS.commitsOwnEnd.change)).server.volatile.commitIndex).toBe(3);
+    expect(step(staleFollower, heartbeat, options).server.volatile.commitIndex).toBe(1);
+    expect(
+      step(staleFollower, heartbeat, optionsWithBrokenRule(MUTANTS.commitsOwnEnd.change)).server.volatile.commitIndex,
+    ).toBe(3);
   });
 
   test('matchIndex comes from the reply, not from the current length of the leader’s log', () => {
@@ -222,7 +236,7 @@ describe('commitment', () => {
     const s1 = leader(options, { term: 4, log: '1 2', commitIndex: 1, matchIndex: { 2: 2 } });
     const reply = from(3, appendEntriesResponse(4, true, 2, 1, 0, 0));
     expect(step(s1, reply, options).server.volatile.commitIndex).toBe(1);
-    expect(step(s1, reply, without(MUTANTS.commitsByCount.change)).server.volatile.commitIndex).toBe(2);
+    expect(step(s1, reply, optionsWithBrokenRule(MUTANTS.commitsByCount.change)).server.volatile.commitIndex).toBe(2);
   });
 
   test('uncommitted entries from earlier terms do not block the commit of a current-term entry', () => {
@@ -283,15 +297,17 @@ describe('clients', () => {
 
   test('the leader responds only after applying the entry', () => {
     const s1 = leader(options, { log: '1', commitIndex: 1, matchIndex: { 2: 1, 3: 1 } });
-    const appended = step(s1, request, options);
-    expect(effectsOf(appended, 'answer')).toEqual([]);
-    let { server } = step(appended.server, { type: 'written', write: 1, lastIndex: 2 }, options);
+    const afterAppend = step(s1, request, options);
+    expect(effectsOf(afterAppend, 'answer')).toEqual([]);
+    let { server } = step(afterAppend.server, { type: 'written', write: 1, lastIndex: 2 }, options);
     server = step(server, from(2, appendEntriesResponse(1, true, 2, 1, 0, 0)), options).server;
-    const done = step(server, from(3, appendEntriesResponse(1, true, 2, 1, 0, 0)), options);
-    const order = done.effects.map((effect) => effect.type).filter((type) => type === 'apply' || type === 'answer');
+    const afterCommit = step(server, from(3, appendEntriesResponse(1, true, 2, 1, 0, 0)), options);
+    const order = afterCommit.effects
+      .map((effect) => effect.type)
+      .filter((type) => type === 'apply' || type === 'answer');
     expect(order).toEqual(['apply', 'answer']);
-    const tooEarly = step(s1, request, without({ mayAnswer: () => true }));
-    expect(effectsOf(tooEarly, 'answer')).toMatchObject([{ answer: { status: 'applied' } }]);
+    const earlyResponseResult = step(s1, request, optionsWithBrokenRule({ mayAnswer: () => true }));
+    expect(effectsOf(earlyResponseResult, 'answer')).toMatchObject([{ answer: { status: 'applied' } }]);
   });
 
   test('a deposed leader tells its clients that the outcome is unknown, and the entry may still commit', () => {
@@ -313,19 +329,19 @@ describe('message traffic', () => {
   test('LR-5: a duplicate rejection decreases nextIndex only once', () => {
     const s1 = leader(options, { term: 2, log: '1 1 2' });
     const rejection = from(2, appendEntriesResponse(2, false, 0, 3, 0, 0));
-    const once = step(s1, rejection, options);
-    const twice = step(once.server, rejection, options);
-    expect(twice.server).toBe(once.server);
-    expect(factsOf(twice, 'LR-5')).toEqual({ prevLogIndex: 3, nextIndex: 3 });
-    expect(messagesOf(twice)).toEqual([]);
+    const firstResult = step(s1, rejection, options);
+    const secondResult = step(firstResult.server, rejection, options);
+    expect(secondResult.server).toBe(firstResult.server);
+    expect(factsOf(secondResult, 'LR-5')).toEqual({ prevLogIndex: 3, nextIndex: 3 });
+    expect(messagesOf(secondResult)).toEqual([]);
   });
 
   test('LR-3: entries in flight are not resent after each reply', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
     for (let i = 0; i < 10; i++) cluster.client(1);
-    const toS2 = cluster.take((sent) => appends(sent) && sent.to === 2);
-    cluster.arrive(toS2);
+    const messagesToS2 = cluster.take((sent) => isAppendEntries(sent) && sent.to === 2);
+    cluster.arrive(messagesToS2);
     cluster.deliver(2, 1);
     expect(cluster.inFlight.filter((sent) => sent.to === 2)).toEqual([]);
   });
@@ -336,10 +352,10 @@ describe('message traffic', () => {
     cluster.elect(1, 3);
     cluster.take(() => true);
     cluster.heartbeat(1);
-    const before = cluster.history.length;
+    const earlierEventCount = cluster.history.length;
     cluster.talk(1, 2);
     const sizes = cluster.history
-      .slice(before)
+      .slice(earlierEventCount)
       .flatMap(({ input }) =>
         input.type === 'message' && input.message.type === 'AppendEntriesRequest' ? [input.message.entries.length] : [],
       );

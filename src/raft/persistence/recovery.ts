@@ -55,6 +55,10 @@ function applyChanges(turn: Turn, options: Options): void {
   if (appliedIndex > turn.server.volatile.commitIndex) commitTo(turn, appliedIndex, options);
 }
 
-function freshServer(id: ServerId, persistent: Persistent, issued: WriteId): Server {
-  return serverOf(id, persistent, freshVolatile(persistent.log, writesOf(issued, issued, issued, issued)));
+function freshServer(id: ServerId, persistent: Persistent, lastWriteId: WriteId): Server {
+  return serverOf(
+    id,
+    persistent,
+    freshVolatile(persistent.log, writesOf(lastWriteId, lastWriteId, lastWriteId, lastWriteId)),
+  );
 }

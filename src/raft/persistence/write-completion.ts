@@ -9,8 +9,8 @@ import type { Index, Options, WriteId } from '../core/types.ts';
 export function handleWriteCompleted(turn: Turn, write: WriteId, lastIndex: Index, options: Options): void {
   const { commitIndex, lastApplied, leaderId, role, writes, reads } = turn.server.volatile;
   if (write <= writes.written) return;
-  const reached = writesOf(writes.issued, write, writes.term, writes.log);
-  changeVolatile(turn, volatileOf(commitIndex, lastApplied, leaderId, role, reached, reads));
+  const updatedWrites = writesOf(writes.issued, write, writes.term, writes.log);
+  changeVolatile(turn, volatileOf(commitIndex, lastApplied, leaderId, role, updatedWrites, reads));
   countOwnVote(turn, options);
   countOwnCopy(turn, lastIndex, options);
 }

@@ -10,61 +10,64 @@ import { leaderRoleOf, withSlot } from '../core/state.ts';
 import { changeCommitment, changeRole, emit, report, type Turn } from '../core/turn.ts';
 import type { Index, Options } from '../core/types.ts';
 
-const OWN_COPY = actedReport('PS-3');
-const EARLIER_TERMS = actedReport('CM-2');
-const APPLIED = actedReport('AP-1');
+const OWN_REPLICA_REPORT = actedReport('PS-3');
+const INDIRECT_COMMIT_REPORT = actedReport('CM-2');
+const APPLIED_REPORT = actedReport('AP-1');
 
 /** PS-3: the leader counts its own replica toward a majority only up to the last index on its disk. */
 export function countOwnCopy(turn: Turn, durableIndex: Index, options: Options): void {
   const { id, persistent, volatile } = turn.server;
   const { role } = volatile;
   if (role.name !== 'leader') return;
-  const before = role.matchIndex[id]!;
-  const copy = options.rules.ownCopy(durableIndex, lastIndex(persistent.log));
-  if (copy <= before) return;
-  report(turn, OWN_COPY);
-  const matchIndex = withSlot(role.matchIndex, id, copy);
+  const oldMatch = role.matchIndex[id]!;
+  const ownMatch = options.rules.ownCopy(durableIndex, lastIndex(persistent.log));
+  if (ownMatch <= oldMatch) return;
+  report(turn, OWN_REPLICA_REPORT);
+  const matchIndex = withSlot(role.matchIndex, id, ownMatch);
   changeRole(turn, leaderRoleOf(role.nextIndex, matchIndex, role.sentIndex, role.pending, role.extras));
-  advanceCommitIndex(turn, before, copy, options);
+  advanceCommitIndex(turn, oldMatch, ownMatch, options);
 }
 
 /**
- * CM-1: called when a server's matchIndex has grown from `before` to `copied`. Advances commitIndex to the highest
+ * CM-1: called when a server's matchIndex has grown from `oldMatch` to `newMatch`. Advances commitIndex to the highest
  * entry on a majority, if that entry is from the leader's term. If it is older, so are all entries before it, and a
  * majority of replicas does not protect such entries (Figure 8).
  * MC-3: a configuration entry is committed by the configuration that it introduces, which the leader already uses.
  */
-export function advanceCommitIndex(turn: Turn, before: Index, copied: Index, options: Options): void {
+export function advanceCommitIndex(turn: Turn, oldMatch: Index, newMatch: Index, options: Options): void {
   const { id, persistent, volatile } = turn.server;
   const { commitIndex, role } = volatile;
-  if (role.name !== 'leader' || copied <= commitIndex) return;
+  if (role.name !== 'leader' || newMatch <= commitIndex) return;
   const { rules } = options;
   const { currentTerm, log } = persistent;
   const { matchIndex } = role;
   const groups = rules.groups(configurationOf(turn.server, options));
-  const agreed = agreedIndexOfAllGroups(matchIndex, groups, commitIndex, id, rules);
-  const commits = agreed > commitIndex && rules.mayCommit(log, agreed, currentTerm, commitIndex);
+  const majorityIndex = agreedIndexOfAllGroups(matchIndex, groups, commitIndex, id, rules);
+  const canCommit = majorityIndex > commitIndex && rules.mayCommit(log, majorityIndex, currentTerm, commitIndex);
   // Choose the entry to report on. A majority that existed before this update was already reported, so report on
-  // `copied` instead, unless the majority now commits (as after a configuration change, MC-2).
-  const index = commits || agreed > Math.max(before, commitIndex) ? agreed : copied;
+  // `newMatch` instead, unless the majority now commits (as after a configuration change, MC-2).
+  const index = canCommit || majorityIndex > Math.max(oldMatch, commitIndex) ? majorityIndex : newMatch;
   const count = countQuorum(matchIndex, index, groups, id, rules);
   const { agreed: copies, needed } = count;
-  if (commits) {
+  if (canCommit) {
     report(
       turn,
-      actedReportWithFacts('CM-1', withGroup({ from: commitIndex + 1, to: agreed, copies, needed }, groups, count)),
+      actedReportWithFacts(
+        'CM-1',
+        withGroup({ from: commitIndex + 1, to: majorityIndex, copies, needed }, groups, count),
+      ),
     );
-    if (termAt(log, commitIndex + 1) < currentTerm) report(turn, EARLIER_TERMS);
-    commitTo(turn, agreed, options);
+    if (termAt(log, commitIndex + 1) < currentTerm) report(turn, INDIRECT_COMMIT_REPORT);
+    commitTo(turn, majorityIndex, options);
     // The newly applied configuration may need fewer replicas, which later entries may already have.
     if (changesAtApply(log, turn.server.persistent.log, options)) {
-      advanceCommitIndex(turn, agreed, lastIndex(log), options);
+      advanceCommitIndex(turn, majorityIndex, lastIndex(log), options);
     }
   } else if (!hasQuorum(count)) {
     report(turn, rejectedReport('CM-1', withGroup({ index, copies, needed }, groups, count)));
   } else {
-    const older = { index, term: termAt(log, index), copies, needed, currentTerm };
-    report(turn, rejectedReport('CM-1', withGroup(older, groups, count)));
+    const earlierTermFacts = { index, term: termAt(log, index), copies, needed, currentTerm };
+    report(turn, rejectedReport('CM-1', withGroup(earlierTermFacts, groups, count)));
   }
 }
 
@@ -75,7 +78,7 @@ export function advanceCommitIndex(turn: Turn, before: Index, copied: Index, opt
 export function commitTo(turn: Turn, commitIndex: Index, options: Options): void {
   const { log } = turn.server.persistent;
   let { lastApplied } = turn.server.volatile;
-  const before = lastApplied;
+  const oldLastApplied = lastApplied;
   while (lastApplied < commitIndex) {
     const entry = entryAt(log, lastApplied + 1);
     // Only a broken rule can move commitIndex past the end of the log.
@@ -84,9 +87,9 @@ export function commitTo(turn: Turn, commitIndex: Index, options: Options): void
     emit(turn, { type: 'apply', index: lastApplied, entry });
   }
   changeCommitment(turn, commitIndex, lastApplied);
-  if (lastApplied === before) return;
+  if (lastApplied === oldLastApplied) return;
   if (log.change) keepAppliedChange(turn, lastApplied, options);
-  report(turn, APPLIED);
+  report(turn, APPLIED_REPORT);
   respondToApplied(turn, options);
 }
 
@@ -99,8 +102,8 @@ function keepAppliedChange(turn: Turn, lastApplied: Index, options: Options): vo
   if (options.membersAtApply === true) syncElectionTimer(turn, options);
 }
 
-const changesAtApply = (before: Log, after: Log, { membersAtApply }: Options): boolean =>
-  membersAtApply === true && before.applied !== after.applied;
+const changesAtApply = (oldLog: Log, newLog: Log, { membersAtApply }: Options): boolean =>
+  membersAtApply === true && oldLog.applied !== newLog.applied;
 
 /** Whether a report comes from a leader counting the replicas of an entry. The three outcomes follow below. */
 export const isCopyCount = ({ rule }: Fired): boolean => rule === 'CM-1';

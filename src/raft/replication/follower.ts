@@ -11,11 +11,11 @@ import { changeLeaderId, report, type Turn } from '../core/turn.ts';
 import type { Options, ServerId } from '../core/types.ts';
 import type { AppendOutcome } from '../core/rules.ts';
 
-const YIELDED = actedReport('RO-2');
-const CONSISTENT = actedReport('AE-2');
-const APPENDED = actedReport('AE-4');
-const COMMIT_LEARNED = actedReport('AE-5');
-const HELD_ALREADY = actedReport('AE-8');
+const BECAME_FOLLOWER_REPORT = actedReport('RO-2');
+const CONSISTENT_REPORT = actedReport('AE-2');
+const APPENDED_REPORT = actedReport('AE-4');
+const COMMIT_LEARNED_REPORT = actedReport('AE-5');
+const DUPLICATE_ENTRIES_REPORT = actedReport('AE-8');
 
 export function handleAppendEntriesRequest(
   turn: Turn,
@@ -39,7 +39,7 @@ export function handleAppendEntriesRequest(
     rejectRequest(turn, from, request, 'mismatch', options);
     return;
   }
-  report(turn, CONSISTENT);
+  report(turn, CONSISTENT_REPORT);
   acceptRequest(turn, from, request, options);
 }
 
@@ -55,7 +55,7 @@ export function acceptLeader(turn: Turn, request: FromLeader, options: Options):
       report(turn, rejectedReport('RO-2', { leaderId: request.leaderId, term: request.term }));
       return false;
     }
-    report(turn, YIELDED);
+    report(turn, BECAME_FOLLOWER_REPORT);
   }
   followTerm(turn, request.term, options);
   if (turn.server.volatile.leaderId !== request.leaderId) changeLeaderId(turn, request.leaderId);
@@ -79,9 +79,9 @@ function rejectRequest(
   const { currentTerm, log } = turn.server.persistent;
   const { prevLogIndex } = request;
   if (rules.restartsTimerOnAppend(outcome)) restartElectionTimer(turn, options);
-  const hint = outcome === 'mismatch' && options.fastBacktrack;
-  const conflictTerm = hint ? rules.conflictTerm(log, prevLogIndex) : 0;
-  const conflictIndex = hint ? rules.conflictIndex(log, prevLogIndex) : 0;
+  const sendsHint = outcome === 'mismatch' && options.fastBacktrack;
+  const conflictTerm = sendsHint ? rules.conflictTerm(log, prevLogIndex) : 0;
+  const conflictIndex = sendsHint ? rules.conflictIndex(log, prevLogIndex) : 0;
   const isStale = outcome === 'old';
   const response = appendEntriesResponse(currentTerm, false, 0, prevLogIndex, conflictTerm, conflictIndex, isStale);
   // Round numbers restart in each term, so a round from an earlier term could be mistaken for a current one (RI-3).
@@ -92,12 +92,12 @@ function rejectRequest(
 function acceptRequest(turn: Turn, to: ServerId, request: AppendEntriesRequest, options: Options): void {
   const { rules } = options;
   const { prevLogIndex, entries } = request;
-  const verified = prevLogIndex + entries.length;
+  const lastVerifiedIndex = prevLogIndex + entries.length;
   if (rules.restartsTimerOnAppend('taken')) restartElectionTimer(turn, options);
   mergeEntries(turn, request, options);
-  learnCommitIndex(turn, request, verified, options);
+  learnCommitIndex(turn, request, lastVerifiedIndex, options);
   const { currentTerm } = turn.server.persistent;
-  const response = appendEntriesResponse(currentTerm, true, verified, prevLogIndex, 0, 0);
+  const response = appendEntriesResponse(currentTerm, true, lastVerifiedIndex, prevLogIndex, 0, 0);
   sendAcknowledgment(turn, to, inRound(response, request.round), options);
 }
 
@@ -109,29 +109,35 @@ function mergeEntries(turn: Turn, request: AppendEntriesRequest, options: Option
   const { rules } = options;
   const { entries } = request;
   const { log } = turn.server.persistent;
-  const conflict = rules.conflict(log, request);
-  if (conflict > 0) report(turn, actedReportWithFacts('AE-3', { from: conflict, to: lastIndex(log) }));
-  const kept = conflict > 0 ? truncate(log, conflict - 1) : log;
-  const held = Math.max(0, rules.heldAlready(kept, request));
-  if (held < entries.length) {
-    report(turn, APPENDED);
-    changeLog(turn, extend(kept, entries, held));
+  const firstConflictIndex = rules.conflict(log, request);
+  if (firstConflictIndex > 0)
+    report(turn, actedReportWithFacts('AE-3', { from: firstConflictIndex, to: lastIndex(log) }));
+  const keptLog = firstConflictIndex > 0 ? truncate(log, firstConflictIndex - 1) : log;
+  const duplicateCount = Math.max(0, rules.heldAlready(keptLog, request));
+  if (duplicateCount < entries.length) {
+    report(turn, APPENDED_REPORT);
+    changeLog(turn, extend(keptLog, entries, duplicateCount));
   } else {
-    if (entries.length > 0) report(turn, HELD_ALREADY);
-    if (kept !== log) changeLog(turn, kept);
+    if (entries.length > 0) report(turn, DUPLICATE_ENTRIES_REPORT);
+    if (keptLog !== log) changeLog(turn, keptLog);
   }
   if (turn.server.persistent.log.change !== log.change) syncElectionTimer(turn, options);
 }
 
 /** AE-5, CM-3: advances commitIndex to leaderCommit, but never past the entries that this request confirmed. */
-function learnCommitIndex(turn: Turn, request: AppendEntriesRequest, verified: number, options: Options): void {
+function learnCommitIndex(
+  turn: Turn,
+  request: AppendEntriesRequest,
+  lastVerifiedIndex: number,
+  options: Options,
+): void {
   const { commitIndex, lastApplied } = turn.server.volatile;
   const { leaderCommit } = request;
-  const last = lastIndex(turn.server.persistent.log);
-  const next = options.rules.followerCommitIndex(commitIndex, leaderCommit, verified, last);
-  if (next !== commitIndex) report(turn, COMMIT_LEARNED);
-  if (next !== commitIndex || next > lastApplied) {
-    commitTo(turn, next, options);
+  const lastLogIndex = lastIndex(turn.server.persistent.log);
+  const newCommitIndex = options.rules.followerCommitIndex(commitIndex, leaderCommit, lastVerifiedIndex, lastLogIndex);
+  if (newCommitIndex !== commitIndex) report(turn, COMMIT_LEARNED_REPORT);
+  if (newCommitIndex !== commitIndex || newCommitIndex > lastApplied) {
+    commitTo(turn, newCommitIndex, options);
   } else if (leaderCommit < commitIndex) {
     report(turn, rejectedReport('CM-3', { leaderCommit, commitIndex }));
   }

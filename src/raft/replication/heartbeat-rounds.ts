@@ -27,21 +27,21 @@ export const usesLeases = ({ leases, stickiness, rules }: Options): boolean =>
  */
 export function beginRound(turn: Turn, options: Options): void {
   const { clock, server } = turn;
-  const before = roundsOf(server);
-  const round = before.round + 1;
+  const oldRounds = roundsOf(server);
+  const round = oldRounds.round + 1;
   changeRounds(turn, { round });
   if (clock !== undefined && usesLeases(options) && !hasSentTimeoutNow(server)) {
-    const unexpired = before.renewals.filter(({ until }) => until > clock.now);
-    changeRounds(turn, { renewals: [...unexpired, { round, until: clock.now + clock.leaseDuration }] });
+    const unexpiredRenewals = oldRounds.renewals.filter(({ until }) => until > clock.now);
+    changeRounds(turn, { renewals: [...unexpiredRenewals, { round, until: clock.now + clock.leaseDuration }] });
   }
   recordRoundResponse(turn, server.id, round, options);
 }
 
 /** A rejection for a log mismatch also counts, because the follower has accepted the leader's term. */
 export function recordRoundResponse(turn: Turn, from: ServerId, round: number, options: Options): void {
-  const { answered, renewals } = roundsOf(turn.server);
-  if (round <= (answered[from] ?? 0)) return;
-  changeRounds(turn, { answered: withSlots(answered, [from], round) });
+  const { answered: lastRoundByServer, renewals } = roundsOf(turn.server);
+  if (round <= (lastRoundByServer[from] ?? 0)) return;
+  changeRounds(turn, { answered: withSlots(lastRoundByServer, [from], round) });
   const renewal = renewals.findLast((pending) => hasQuorum(countRound(turn.server, pending.round, options)));
   if (renewal === undefined) return;
   report(turn, actedReportWithFacts('LL-1', { round: renewal.round, leaseUntil: renewal.until }));
@@ -87,9 +87,9 @@ export function withoutLease(server: Server, now: number): Server {
 export const hasSentTimeoutNow = ({ volatile: { role } }: Server): boolean =>
   role.name === 'leader' && extrasIn(role).hasHandedOver === true;
 
-function changeRounds(turn: Turn, changed: Partial<Rounds>): void {
+function changeRounds(turn: Turn, changes: Partial<Rounds>): void {
   const { role } = turn.server.volatile;
-  if (role.name === 'leader') changeRole(turn, withExtras(role, { rounds: { ...roundsOf(turn.server), ...changed } }));
+  if (role.name === 'leader') changeRole(turn, withExtras(role, { rounds: { ...roundsOf(turn.server), ...changes } }));
 }
 
 /** Whether a report says that a leader acquired or renewed its lease. */

@@ -20,15 +20,15 @@ import { SET_HEARTBEAT_TIMER } from '../core/timers.ts';
 import { changeRole, emit, report, type Turn } from '../core/turn.ts';
 import type { Index, Leader, Options, Server, ServerId, Term } from '../core/types.ts';
 
-const HEARTBEAT = actedReport('AE-6');
-const SENT = actedReport('LR-3');
-const MATCHED = actedReport('LR-4');
-const ONE_BACK = actedReport('LR-5');
-const TERM_BACK = actedReport('LR-6');
+const HEARTBEAT_REPORT = actedReport('AE-6');
+const ENTRIES_SENT_REPORT = actedReport('LR-3');
+const MATCH_UPDATED_REPORT = actedReport('LR-4');
+const BACKTRACK_REPORT = actedReport('LR-5');
+const FAST_BACKTRACK_REPORT = actedReport('LR-6');
 
 /** AE-6, LR-3: sends AppendEntries to every follower from its nextIndex, which also resends unacknowledged entries. */
 export function sendHeartbeats(turn: Turn, options: Options): void {
-  report(turn, HEARTBEAT);
+  report(turn, HEARTBEAT_REPORT);
   emit(turn, SET_HEARTBEAT_TIMER);
   if (options.leases === true || turn.server.volatile.reads !== undefined) beginRound(turn, options);
   replicate(turn, 0, options);
@@ -44,26 +44,26 @@ export function replicate(turn: Turn, sentBefore: Index, options: Options): void
   if (role.name !== 'leader') return;
   const { nextIndex, matchIndex, sentIndex, pending, extras } = role;
   const { base } = persistent.log;
-  let behind: ServerId[] | null = null;
-  let sent: Index[] | null = null;
+  let snapshotReceivers: ServerId[] | null = null;
+  let newSentIndex: Index[] | null = null;
   let request: AppendEntriesRequest | null = null;
   for (const server of receiversOf(turn.server, role, options)) {
     if (server === id || sentIndex[server]! < sentBefore) continue;
     if (options.rules.needsSnapshot(nextIndex[server]!, base.index)) {
-      (behind ??= []).push(server);
+      (snapshotReceivers ??= []).push(server);
       continue;
     }
     // Consecutive followers with the same nextIndex share one request object.
     if (request === null || request.prevLogIndex !== nextIndex[server]! - 1) {
       request = requestFrom(turn.server, role, nextIndex[server]!, options);
-      if (request.entries.length > 0) report(turn, SENT);
+      if (request.entries.length > 0) report(turn, ENTRIES_SENT_REPORT);
     }
     sendAfterTermWrite(turn, server, request, options);
-    const last = request.prevLogIndex + request.entries.length;
-    if (last !== sentIndex[server]) (sent ??= sentIndex.slice())[server] = last;
+    const lastSentIndex = request.prevLogIndex + request.entries.length;
+    if (lastSentIndex !== sentIndex[server]) (newSentIndex ??= sentIndex.slice())[server] = lastSentIndex;
   }
-  if (sent !== null) changeRole(turn, leaderRoleOf(nextIndex, matchIndex, sent, pending, extras));
-  behind?.forEach((server) => sendSnapshotChunk(turn, turn.server.volatile.role as Leader, server, options));
+  if (newSentIndex !== null) changeRole(turn, leaderRoleOf(nextIndex, matchIndex, newSentIndex, pending, extras));
+  snapshotReceivers?.forEach((server) => sendSnapshotChunk(turn, turn.server.volatile.role as Leader, server, options));
 }
 
 /** Sends one follower an AppendEntries from its nextIndex, or a snapshot chunk if that entry is compacted (SN-3). */
@@ -74,10 +74,10 @@ export function sendAppendEntries(turn: Turn, leader: Leader, to: ServerId, opti
     return;
   }
   const request = requestFrom(turn.server, leader, nextIndex[to]!, options);
-  if (request.entries.length > 0) report(turn, SENT);
+  if (request.entries.length > 0) report(turn, ENTRIES_SENT_REPORT);
   sendAfterTermWrite(turn, to, request, options);
-  const last = request.prevLogIndex + request.entries.length;
-  changeRole(turn, leaderRoleOf(nextIndex, matchIndex, withSlot(sentIndex, to, last), pending, extras));
+  const lastSentIndex = request.prevLogIndex + request.entries.length;
+  changeRole(turn, leaderRoleOf(nextIndex, matchIndex, withSlot(sentIndex, to, lastSentIndex), pending, extras));
 }
 
 function requestFrom(server: Server, leader: Leader, nextIndex: Index, options: Options): AppendEntriesRequest {
@@ -122,24 +122,24 @@ export function acceptResponse(turn: Turn, from: ServerId, term: Term, options: 
 
 /** LR-4: records that a follower's log matches the leader's up to `verified`, the index in its reply (AE-7). */
 export function recordMatch(turn: Turn, leader: Leader, from: ServerId, verified: Index, options: Options): void {
-  const last = lastIndex(turn.server.persistent.log);
-  const before = leader.matchIndex[from]!;
-  const match = options.rules.matchAfterSuccess(before, verified, last);
-  report(turn, MATCHED);
-  if (match !== before || leader.nextIndex[from] !== match + 1) {
+  const lastLogIndex = lastIndex(turn.server.persistent.log);
+  const oldMatch = leader.matchIndex[from]!;
+  const match = options.rules.matchAfterSuccess(oldMatch, verified, lastLogIndex);
+  report(turn, MATCH_UPDATED_REPORT);
+  if (match !== oldMatch || leader.nextIndex[from] !== match + 1) {
     const nextIndex = withSlot(leader.nextIndex, from, match + 1);
     const matchIndex = withSlot(leader.matchIndex, from, match);
     const sentIndex = leader.sentIndex[from]! < match ? withSlot(leader.sentIndex, from, match) : leader.sentIndex;
     const extras = withoutObsoleteSnapshot(extrasIn(leader), from, match);
     changeRole(turn, leaderRoleOf(nextIndex, matchIndex, sentIndex, leader.pending, extras));
   }
-  if (match > before) advanceCommitIndex(turn, before, match, options);
-  if (options.rules.isLevel(match, last)) sendTimeoutNow(turn, from, options);
+  if (match > oldMatch) advanceCommitIndex(turn, oldMatch, match, options);
+  if (options.rules.isLevel(match, lastLogIndex)) sendTimeoutNow(turn, from, options);
   // Send more entries only once everything sent so far is acknowledged. Anything else is in flight, or the next
   // heartbeat resends it. Without this check, every reply would resend the same entries, and every heartbeat to a
   // lagging follower would start another chain of batches.
   const { role } = turn.server.volatile;
-  if (role.name === 'leader' && role.sentIndex[from] === match && last > match)
+  if (role.name === 'leader' && role.sentIndex[from] === match && lastLogIndex > match)
     sendAppendEntries(turn, role, from, options);
 }
 
@@ -156,16 +156,18 @@ function backtrack(
 ): void {
   const { rules } = options;
   const { prevLogIndex } = rejection;
-  const before = leader.nextIndex[from]!;
+  const oldNextIndex = leader.nextIndex[from]!;
   const match = leader.matchIndex[from]!;
-  const stale = rules.staleRefusal(prevLogIndex, before);
-  const next = stale ? before : rules.nextAfterRefusal(turn.server.persistent.log, before, match, rejection);
-  if (next === before) {
-    report(turn, rejectedReport('LR-5', { prevLogIndex, nextIndex: before }));
+  const isStale = rules.staleRefusal(prevLogIndex, oldNextIndex);
+  const newNextIndex = isStale
+    ? oldNextIndex
+    : rules.nextAfterRefusal(turn.server.persistent.log, oldNextIndex, match, rejection);
+  if (newNextIndex === oldNextIndex) {
+    report(turn, rejectedReport('LR-5', { prevLogIndex, nextIndex: oldNextIndex }));
     return;
   }
-  report(turn, rejection.conflictIndex === 0 ? ONE_BACK : TERM_BACK);
-  const nextIndex = withSlot(leader.nextIndex, from, next);
+  report(turn, rejection.conflictIndex === 0 ? BACKTRACK_REPORT : FAST_BACKTRACK_REPORT);
+  const nextIndex = withSlot(leader.nextIndex, from, newNextIndex);
   const { matchIndex, sentIndex, pending, extras } = leader;
   sendAppendEntries(turn, leaderRoleOf(nextIndex, matchIndex, sentIndex, pending, extras), from, options);
 }

@@ -31,10 +31,10 @@ export function sendSnapshotChunk(turn: Turn, leader: Leader, to: ServerId, opti
     options,
   );
   // Reset sentIndex, so that no new entries are sent until the snapshot is installed.
-  const unsent = withSlot(sentIndex, to, 0);
-  const kept = withSnapshotInFlight(extras, sending);
-  const isRepeated = unsent === sentIndex && kept === extras;
-  changeRole(turn, isRepeated ? leader : leaderRoleOf(nextIndex, matchIndex, unsent, pending, kept));
+  const resetSentIndex = withSlot(sentIndex, to, 0);
+  const newExtras = withSnapshotInFlight(extras, sending);
+  const isRepeated = resetSentIndex === sentIndex && newExtras === extras;
+  changeRole(turn, isRepeated ? leader : leaderRoleOf(nextIndex, matchIndex, resetSentIndex, pending, newExtras));
 }
 
 export const snapshotInFlightTo = ({ sending }: LeaderExtras, to: ServerId): Sending | undefined =>
@@ -42,8 +42,8 @@ export const snapshotInFlightTo = ({ sending }: LeaderExtras, to: ServerId): Sen
 
 export function withSnapshotInFlight(extras: LeaderExtras, sending: Sending): LeaderExtras {
   if (extras.sending.includes(sending)) return extras;
-  const others = extras.sending.filter(({ to }) => to !== sending.to);
-  return extrasWith(extras, { sending: [...others, sending] });
+  const otherTransfers = extras.sending.filter(({ to }) => to !== sending.to);
+  return extrasWith(extras, { sending: [...otherTransfers, sending] });
 }
 
 /** Stops sending a snapshot that ends at or before `match`, the follower's new matchIndex. */

@@ -12,21 +12,21 @@ import type { Leader, Options, ServerId } from '../core/types.ts';
 
 /** CQ-2: counts a follower toward the next check, whether its reply is a success or a rejection. */
 export function recordResponse(turn: Turn, leader: Leader, from: ServerId): Leader {
-  const { heard } = extrasIn(leader);
-  if (heard.includes(from)) return leader;
-  const updated = withExtras(leader, { heard: [...heard, from] });
-  changeRole(turn, updated);
-  return updated;
+  const { heard: repliedServers } = extrasIn(leader);
+  if (repliedServers.includes(from)) return leader;
+  const updatedLeader = withExtras(leader, { heard: [...repliedServers, from] });
+  changeRole(turn, updatedLeader);
+  return updatedLeader;
 }
 
 /** CQ-1: runs once per election timeout. The leader counts itself if it is a voter. */
 export function checkQuorum(turn: Turn, leader: Leader, options: Options): void {
-  const { heard } = extrasIn(leader);
+  const { heard: repliedServers } = extrasIn(leader);
   const { rules } = options;
   const { id } = turn.server;
   const groups = rules.groups(configurationOf(turn.server, options));
-  const answered = leader.matchIndex.map((_, server) => (server === id || heard.includes(server) ? 1 : 0));
-  const count = countQuorum(answered, 1, groups, id, rules);
+  const replyFlags = leader.matchIndex.map((_, server) => (server === id || repliedServers.includes(server) ? 1 : 0));
+  const count = countQuorum(replyFlags, 1, groups, id, rules);
   const facts = withGroup({ heard: count.agreed, needed: count.needed }, groups, count);
   if (!rules.mayLeadOn(count.agreed, count.needed)) {
     report(turn, rejectedReport('CQ-1', facts));

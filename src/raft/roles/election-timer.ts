@@ -17,8 +17,12 @@ export function syncElectionTimer(turn: Turn, options: Options): void {
 
 export function canCampaign(server: Server, options: Options): boolean {
   if (isInitialVoter(server, options)) return true;
-  const current = configurationOf(server, options);
-  return options.rules.mayCampaign(server.id, current, configurationBefore(server, current, options));
+  const currentConfiguration = configurationOf(server, options);
+  return options.rules.mayCampaign(
+    server.id,
+    currentConfiguration,
+    configurationBefore(server, currentConfiguration, options),
+  );
 }
 
 /**
@@ -28,12 +32,12 @@ export function canCampaign(server: Server, options: Options): boolean {
  */
 function configurationBefore(
   { persistent, volatile }: Server,
-  current: Configuration,
+  currentConfiguration: Configuration,
   options: Options,
 ): Configuration {
   const { log } = persistent;
   const index = changeIndexOf(log);
   // With `membersAtApply`, the configuration in use is always committed.
-  if (index <= volatile.commitIndex || options.membersAtApply === true) return current;
+  if (index <= volatile.commitIndex || options.membersAtApply === true) return currentConfiguration;
   return configurationAt(log, index - 1, options);
 }

@@ -9,9 +9,9 @@ import { CLEAR_SILENCE_TIMER, SET_SILENCE_TIMER } from '../core/timers.ts';
 import { changeRole, emit, report, type Turn } from '../core/turn.ts';
 import type { Options, Server } from '../core/types.ts';
 
-const FREE_TO_VOTE = actedReport('CQ-3');
-const HONORS_LEASE = actedReport('LL-2');
-const FREE_TO_PRE_VOTE = actedReport('PV-2');
+const MAY_VOTE_REPORT = actedReport('CQ-3');
+const HONORS_LEASE_REPORT = actedReport('LL-2');
+const MAY_PRE_VOTE_REPORT = actedReport('PV-2');
 
 /** Records that a follower has heard from its leader. This lasts for the minimum election timeout. */
 export function recordLeaderContact(turn: Turn, options: Options): void {
@@ -25,7 +25,7 @@ export function recordLeaderContact(turn: Turn, options: Options): void {
 /** LL-2: a lease may depend on a leader contact that this server has forgotten, so act as if it just had one. */
 export function honorLease(turn: Turn, options: Options): void {
   if (options.leases !== true || options.stickiness !== true) return;
-  report(turn, HONORS_LEASE);
+  report(turn, HONORS_LEASE_REPORT);
   recordLeaderContact(turn, options);
 }
 
@@ -41,7 +41,7 @@ export function clearLeaderContact(turn: Turn): void {
 export function handleSilenceTimeout(turn: Turn, options: Options): void {
   const { role } = turn.server.volatile;
   if (role.name !== 'follower' || role.hearsLeader !== true) return;
-  report(turn, options.stickiness === true ? FREE_TO_VOTE : FREE_TO_PRE_VOTE);
+  report(turn, options.stickiness === true ? MAY_VOTE_REPORT : MAY_PRE_VOTE_REPORT);
   changeRole(turn, followerOf(false, role.receiving ?? null));
 }
 
@@ -59,8 +59,8 @@ export function ignoresVoteRequest(turn: Turn, message: Message, options: Option
   if (message.type !== 'RequestVoteRequest' && message.type !== 'PreVoteRequest') return false;
   const { currentTerm } = turn.server.persistent;
   if (message.term < currentTerm || !hasRecentLeaderContact(turn.server)) return false;
-  const forced = message.type === 'RequestVoteRequest' && message.transfer === true;
-  if (!options.rules.staysLoyal(forced)) return false;
+  const isTransfer = message.type === 'RequestVoteRequest' && message.transfer === true;
+  if (!options.rules.staysLoyal(isTransfer)) return false;
   report(turn, rejectedReport('CQ-3', { term: message.term, currentTerm, leaderId: turn.server.volatile.leaderId }));
   return true;
 }

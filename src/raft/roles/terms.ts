@@ -10,7 +10,7 @@ import { CLEAR_HEARTBEAT_TIMER, CLEAR_SILENCE_TIMER } from '../core/timers.ts';
 import { changeLeaderId, changeRole, emit, report, type Turn } from '../core/turn.ts';
 import { NOBODY, type Options, type Term } from '../core/types.ts';
 
-const ADOPTED = actedReport('TM-1');
+const TERM_ADOPTED = actedReport('TM-1');
 const VOTE_CLEARED = actedReport('PS-2');
 const LEADER_FORGOTTEN = actedReport('EL-8');
 
@@ -19,7 +19,7 @@ export function updateTerm(turn: Turn, message: Message, options: Options): void
   const { persistent, volatile } = turn.server;
   if (!options.rules.adoptsTerm(message, persistent.currentTerm, volatile.role.name) || carriesProposedTerm(message))
     return;
-  report(turn, ADOPTED);
+  report(turn, TERM_ADOPTED);
   followTerm(turn, message.term, options);
   // A late reply can raise a follower's term without its leader knowing. The leader's lease may still depend on this
   // follower, so keep leader stickiness in effect.
@@ -37,9 +37,9 @@ export const carriesProposedTerm = (message: Message): boolean =>
  */
 export function followTerm(turn: Turn, term: Term, options: Options): void {
   const { currentTerm, votedFor } = turn.server.persistent;
-  const cleared = options.rules.clearsVote(term, currentTerm) && votedFor !== NOBODY;
-  if (cleared) report(turn, VOTE_CLEARED);
-  if (term > currentTerm || cleared) changeTerm(turn, Math.max(term, currentTerm), cleared ? NOBODY : votedFor);
+  const clearsVote = options.rules.clearsVote(term, currentTerm) && votedFor !== NOBODY;
+  if (clearsVote) report(turn, VOTE_CLEARED);
+  if (term > currentTerm || clearsVote) changeTerm(turn, Math.max(term, currentTerm), clearsVote ? NOBODY : votedFor);
   if (term > currentTerm) forgetLeader(turn, options);
   becomeFollower(turn, options);
 }

@@ -52,14 +52,14 @@ function receiveChunk(turn: Turn, from: ServerId, request: InstallSnapshotReques
   const { lastIncludedIndex, lastIncludedTerm, lastConfig, offset, done } = request;
   const { role } = turn.server.volatile;
   if (role.name !== 'follower') return;
-  const before = receivedData(role.receiving ?? null, request);
-  if (!options.rules.takesPart(offset, before.length)) {
-    report(turn, rejectedReport('SN-5', { offset, received: before.length }));
-    requestNextChunk(turn, from, request, before.length, options);
+  const earlierData = receivedData(role.receiving ?? null, request);
+  if (!options.rules.takesPart(offset, earlierData.length)) {
+    report(turn, rejectedReport('SN-5', { offset, received: earlierData.length }));
+    requestNextChunk(turn, from, request, earlierData.length, options);
     return;
   }
   report(turn, CHUNK_ACCEPTED);
-  const data = before + request.data;
+  const data = earlierData + request.data;
   if (done) {
     install(turn, { index: lastIncludedIndex, term: lastIncludedTerm, lastConfig, data }, options);
     acknowledge(turn, from, request, options);
@@ -74,8 +74,9 @@ function receivedData(
   receiving: Receiving | null,
   { lastIncludedIndex, lastIncludedTerm }: InstallSnapshotRequest,
 ): string {
-  const same = receiving?.lastIncludedIndex === lastIncludedIndex && receiving.lastIncludedTerm === lastIncludedTerm;
-  return same ? receiving.data : '';
+  const isSameSnapshot =
+    receiving?.lastIncludedIndex === lastIncludedIndex && receiving.lastIncludedTerm === lastIncludedTerm;
+  return isSameSnapshot ? receiving.data : '';
 }
 
 /** SN-8: the log conflicts with the snapshot or ends before it, so discard the whole log. */

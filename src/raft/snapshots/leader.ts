@@ -20,12 +20,12 @@ export function handleInstallSnapshotResponse(
   const leader = acceptResponse(turn, from, response.term, options);
   if (leader === null) return;
   const { lastIncludedIndex, offset, received, installed } = response;
-  const sending = snapshotInFlightTo(extrasIn(leader), from);
+  const snapshotTransfer = snapshotInFlightTo(extrasIn(leader), from);
   if (installed) {
     recordMatch(turn, leader, from, lastIncludedIndex, options);
-  } else if (sending?.snapshot.index === lastIncludedIndex && sending.offset === offset) {
-    const next = withSnapshotInFlight(extrasIn(leader), { ...sending, offset: received });
-    sendSnapshotChunk(turn, withExtras(leader, { sending: next.sending }), from, options);
+  } else if (snapshotTransfer?.snapshot.index === lastIncludedIndex && snapshotTransfer.offset === offset) {
+    const newExtras = withSnapshotInFlight(extrasIn(leader), { ...snapshotTransfer, offset: received });
+    sendSnapshotChunk(turn, withExtras(leader, { sending: newExtras.sending }), from, options);
   } else {
     report(turn, rejectedReport('SN-5', { offset, lastIncludedIndex }));
   }

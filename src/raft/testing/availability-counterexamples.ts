@@ -1,6 +1,10 @@
 /**
  * For each availability rule, a short run that reaches its goal only if the rule is on. Without these rules, the
  * cluster stays safe but has no leader, or a leader that can't make progress.
+ *
+ * `off` is the mutant (the broken rule) to use. On a `Cluster`, `take` removes messages from the network, `arrive`
+ * delivers removed messages, `talk` delivers all messages between two servers, and `silence` lets the minimum election
+ * timeout pass on a server.
  */
 import { timeoutNowRequest } from '../core/messages.ts';
 import type { MutantId } from '../mutants/index.ts';
@@ -20,107 +24,107 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
     // S2's snapshot extends past the leader's matchIndex for S2.
     off: 'refusesBelowSnapshot',
     setup: { servers: 3 },
-    run: (c) => {
-      c.elect(1, 3);
-      write(c, 1, 2, 3);
-      write(c, 1, 3);
-      c.heartbeat(1);
-      c.deliver(1, 2);
-      c.take(() => true);
-      c.compact(2);
-      c.crash(3);
-      write(c, 1, 2);
+    run: (cluster) => {
+      cluster.elect(1, 3);
+      write(cluster, 1, 2, 3);
+      write(cluster, 1, 3);
+      cluster.heartbeat(1);
+      cluster.deliver(1, 2);
+      cluster.take(() => true);
+      cluster.compact(2);
+      cluster.crash(3);
+      write(cluster, 1, 2);
     },
-    reachesGoal: (c) => c.answers.get(3)?.status === 'applied',
+    reachesGoal: (cluster) => cluster.answers.get(3)?.status === 'applied',
   },
   {
     // S2 has missed term 1, and S3 needs its pre-vote.
     off: 'preVoteNamesOwnTerm',
     setup: { servers: 3, options: { preVote: true } },
-    run: (c) => {
-      c.arrive([{ from: 2, to: 1, message: timeoutNowRequest(0) }]);
-      c.talk(1, 3);
-      c.take(() => true);
-      c.crash(1);
-      c.timeout(3);
-      c.settle();
+    run: (cluster) => {
+      cluster.arrive([{ from: 2, to: 1, message: timeoutNowRequest(0) }]);
+      cluster.talk(1, 3);
+      cluster.take(() => true);
+      cluster.crash(1);
+      cluster.timeout(3);
+      cluster.settle();
     },
-    reachesGoal: (c) => c.isLeader(3),
+    reachesGoal: (cluster) => cluster.isLeader(3),
   },
   {
     // S1 is missing an entry and can't win, so its PreVote must not reset S2's election timer.
     off: 'timerHearsPreVotes',
     setup: { servers: 3, logs: ['', '1', '1'], options: { preVote: true } },
-    run: (c) => {
-      c.timeout(1);
-      c.deliver(1, 2);
+    run: (cluster) => {
+      cluster.timeout(1);
+      cluster.deliver(1, 2);
     },
-    reachesGoal: (c) => !c.history.at(-1)!.effects.some(({ type }) => type === 'setTimer'),
+    reachesGoal: (cluster) => !cluster.history.at(-1)!.effects.some(({ type }) => type === 'setTimer'),
   },
   {
     // S1 can send messages but receives none (diss. §6.2).
     off: 'leadsUnheard',
     setup: { servers: 3, options: { preVote: true, checkQuorum: true } },
-    run: (c) => {
-      c.elect(1, 2);
+    run: (cluster) => {
+      cluster.elect(1, 2);
       const heartbeatWithoutReplies = () => {
-        c.heartbeat(1);
-        for (const id of [2, 3]) c.deliver(1, id);
-        c.take((sent) => sent.to === 1);
+        cluster.heartbeat(1);
+        for (const id of [2, 3]) cluster.deliver(1, id);
+        cluster.take((sent) => sent.to === 1);
       };
       heartbeatWithoutReplies();
-      c.timeout(1);
-      for (const id of [2, 3]) c.silence(id);
+      cluster.timeout(1);
+      for (const id of [2, 3]) cluster.silence(id);
       heartbeatWithoutReplies();
-      c.timeout(3);
-      c.talk(3, 2);
+      cluster.timeout(3);
+      cluster.talk(3, 2);
     },
-    reachesGoal: (c) => c.isLeader(3),
+    reachesGoal: (cluster) => cluster.isLeader(3),
   },
   {
     // S1 transfers leadership to S2 while the voters are still hearing from S1.
     off: 'ignoresSuccessor',
     setup: { servers: 3, options: { stickiness: true } },
-    run: (c) => {
-      c.elect(1, 2);
-      c.settle();
-      c.transfer(1, 2);
-      c.settle();
+    run: (cluster) => {
+      cluster.elect(1, 2);
+      cluster.settle();
+      cluster.transfer(1, 2);
+      cluster.settle();
     },
-    reachesGoal: (c) => c.isLeader(2),
+    reachesGoal: (cluster) => cluster.isLeader(2),
   },
   {
     // Only S1 has the entry that removes it, so only S1 can win. Each time, it steps down before S2 gets the entry.
     off: 'resignsEarly',
     setup: { servers: 2 },
-    run: (c) => {
-      c.elect(1, 2);
-      write(c, 1, 2);
-      c.changeMembers(1, [2]);
-      c.take(() => true);
+    run: (cluster) => {
+      cluster.elect(1, 2);
+      write(cluster, 1, 2);
+      cluster.changeMembers(1, [2]);
+      cluster.take(() => true);
       for (let tries = 0; tries < 3; tries++) {
-        c.timeout(1);
-        c.settle();
-        c.heartbeat(1);
-        c.settle();
-        c.timeout(2);
-        c.settle();
+        cluster.timeout(1);
+        cluster.settle();
+        cluster.heartbeat(1);
+        cluster.settle();
+        cluster.timeout(2);
+        cluster.settle();
       }
     },
-    reachesGoal: (c) => c.isLeader(2),
+    reachesGoal: (cluster) => cluster.isLeader(2),
   },
   {
     // S3 and the new server S4 are down. S1 and S2 are a majority of three voters, but not of four.
     off: 'addsBehind',
     setup: { servers: 3, newServers: 1 },
-    run: (c) => {
-      c.elect(1, 2);
-      write(c, 1, 2);
-      c.crash(3);
-      c.crash(4);
-      c.changeMembers(1, [1, 2, 3, 4]);
-      write(c, 1, 2);
+    run: (cluster) => {
+      cluster.elect(1, 2);
+      write(cluster, 1, 2);
+      cluster.crash(3);
+      cluster.crash(4);
+      cluster.changeMembers(1, [1, 2, 3, 4]);
+      write(cluster, 1, 2);
     },
-    reachesGoal: (c) => c.answers.get(2)?.status === 'applied',
+    reachesGoal: (cluster) => cluster.answers.get(2)?.status === 'applied',
   },
 ];

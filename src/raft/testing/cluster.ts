@@ -199,18 +199,18 @@ export class Cluster {
     for (const { write, persistent, lastIndex } of disk.writes.splice(0, count)) {
       disk.durable = persistent;
       disk.written = write;
-      const ready = disk.held.filter((send) => send.after <= write);
+      const releasedSends = disk.held.filter((send) => send.after <= write);
       disk.held = disk.held.filter((send) => send.after > write);
-      for (const { to, message } of ready) this.inFlight.push({ from: id, to, message });
+      for (const { to, message } of releasedSends) this.inFlight.push({ from: id, to, message });
       this.feed(id, { type: 'written', write, lastIndex });
     }
   }
 
   /** Removes matching messages from the network, to drop them or to deliver them later with `arrive`. */
   take(matches: (sent: SentMessage) => boolean): SentMessage[] {
-    const taken = this.inFlight.filter(matches);
-    this.inFlight = this.inFlight.filter((sent) => !taken.includes(sent));
-    return taken;
+    const takenMessages = this.inFlight.filter(matches);
+    this.inFlight = this.inFlight.filter((sent) => !takenMessages.includes(sent));
+    return takenMessages;
   }
 
   arrive(sent: readonly SentMessage[]): void {
@@ -224,8 +224,8 @@ export class Cluster {
 
   /** Delivers messages between two servers until none are left. */
   talk(a: ServerId, b: ServerId): void {
-    const between = (sent: SentMessage) => (sent.from === a && sent.to === b) || (sent.from === b && sent.to === a);
-    while (this.inFlight.some(between)) this.arrive(this.take(between));
+    const isBetween = (sent: SentMessage) => (sent.from === a && sent.to === b) || (sent.from === b && sent.to === a);
+    while (this.inFlight.some(isBetween)) this.arrive(this.take(isBetween));
   }
 
   /** Delivers messages until none are left. */

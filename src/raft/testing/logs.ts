@@ -9,8 +9,8 @@ import type { Configuration } from '../core/types.ts';
 export function logOf(notation: string): Log {
   const [, index = 0, term = 0, suffix = notation] = /^\[(\d+):(\d+)\](.*)$/.exec(notation) ?? [];
   const terms = suffix.split(' ').filter(Boolean).map(Number);
-  const whole = logFromSpec([...Array<number>(Number(index)).fill(Number(term)), ...terms]);
-  return index === 0 ? whole : compacted(whole, snapshotAt(Number(index), Number(term)));
+  const fullLog = logFromSpec([...Array<number>(Number(index)).fill(Number(term)), ...terms]);
+  return index === 0 ? fullLog : compacted(fullLog, snapshotAt(Number(index), Number(term)));
 }
 
 export const snapshotAt = (index: number, term: number): Snapshot => ({
@@ -26,6 +26,6 @@ export function termsOf({ base, entries, length }: Log): string {
 }
 
 export function formatTestConfiguration({ voters, outgoing, learners }: Configuration): string {
-  const deciding = outgoing.length === 0 ? voters.join(' ') : `${outgoing.join(' ')} -> ${voters.join(' ')}`;
-  return learners.length === 0 ? deciding : `${deciding} + ${learners.join(' ')}`;
+  const votersText = outgoing.length === 0 ? voters.join(' ') : `${outgoing.join(' ')} -> ${voters.join(' ')}`;
+  return learners.length === 0 ? votersText : `${votersText} + ${learners.join(' ')}`;
 }

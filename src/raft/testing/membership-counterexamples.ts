@@ -1,4 +1,9 @@
-/** For each membership rule, the shortest known run that violates a safety property when the rule is off. */
+/**
+ * For each membership rule, the shortest known run that violates a safety property when the rule is off.
+ *
+ * `off` is the mutant (the broken rule) to use. On a `Cluster`, `take` removes messages from the network, and `talk`
+ * delivers all messages between two servers.
+ */
 import type { Cluster } from './cluster.ts';
 import { crashAndRestart, type SafetyCounterexample, tryElect, write } from './safety-counterexamples.ts';
 
@@ -6,36 +11,36 @@ import { crashAndRestart, type SafetyCounterexample, tryElect, write } from './s
  * Figure 10: the cluster grows from three servers to five, and S2 and S3 have not received the change. {S2, S3} is a
  * majority of C_old and {S1, S4, S5} is a majority of C_new, and the two are disjoint.
  */
-const growsByTwo: Pick<SafetyCounterexample, 'violates' | 'setup' | 'run'> = {
+const addTwoVotersRun: Pick<SafetyCounterexample, 'violates' | 'setup' | 'run'> = {
   violates: 'Election Safety',
   setup: { servers: 3, newServers: 2 },
-  run: (c: Cluster) => {
-    c.elect(1, 2);
-    write(c, 1, 2);
-    c.changeMembers(1, [1, 2, 3, 4, 5]);
-    for (const newServer of [4, 5, 4]) c.talk(1, newServer);
-    c.take(() => true);
-    tryElect(c, 2, 3);
-    tryElect(c, 4, 1, 5);
+  run: (cluster: Cluster) => {
+    cluster.elect(1, 2);
+    write(cluster, 1, 2);
+    cluster.changeMembers(1, [1, 2, 3, 4, 5]);
+    for (const newServer of [4, 5, 4]) cluster.talk(1, newServer);
+    cluster.take(() => true);
+    tryElect(cluster, 2, 3);
+    tryElect(cluster, 4, 1, 5);
   },
 };
 
 export const MEMBERSHIP_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
-  { off: 'switchesDirectly', ...growsByTwo },
-  { off: 'countsUnion', ...growsByTwo },
-  { off: 'newMembersDecide', ...growsByTwo },
+  { off: 'switchesDirectly', ...addTwoVotersRun },
+  { off: 'countsUnion', ...addTwoVotersRun },
+  { off: 'newMembersDecide', ...addTwoVotersRun },
   {
     // S1 removes S3 and then immediately S2. S1 then commits by itself, while S2 and S3 are still a majority of C_old.
     off: 'changesAgainAtOnce',
     violates: 'Leader Completeness',
     setup: { servers: 3 },
-    run: (c) => {
-      c.elect(1, 2);
-      write(c, 1, 2);
-      c.changeMembers(1, [1, 2]);
-      c.changeMembers(1, [1]);
-      c.take(() => true);
-      tryElect(c, 2, 3);
+    run: (cluster) => {
+      cluster.elect(1, 2);
+      write(cluster, 1, 2);
+      cluster.changeMembers(1, [1, 2]);
+      cluster.changeMembers(1, [1]);
+      cluster.take(() => true);
+      tryElect(cluster, 2, 3);
     },
   },
   {
@@ -43,16 +48,16 @@ export const MEMBERSHIP_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     off: 'changesBeforeCommit',
     violates: 'Leader Completeness',
     setup: { servers: 4 },
-    run: (c) => {
-      c.elect(1, 2, 3);
-      c.changeMembers(1, [1, 3, 4]);
-      c.take(() => true);
-      tryElect(c, 2, 3, 4);
-      c.changeMembers(2, [2, 3, 4]);
-      c.replicate(2, 4);
+    run: (cluster) => {
+      cluster.elect(1, 2, 3);
+      cluster.changeMembers(1, [1, 3, 4]);
+      cluster.take(() => true);
+      tryElect(cluster, 2, 3, 4);
+      cluster.changeMembers(2, [2, 3, 4]);
+      cluster.replicate(2, 4);
       // S1 wins with {S1, S3}, a majority of {S1, S3, S4}. Neither server has the entry that {S2, S4} committed.
-      crashAndRestart(c, 1);
-      for (let tries = 0; tries < 2; tries++) tryElect(c, 1, 3);
+      crashAndRestart(cluster, 1);
+      for (let tries = 0; tries < 2; tries++) tryElect(cluster, 1, 3);
     },
   },
   {
@@ -60,14 +65,14 @@ export const MEMBERSHIP_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     off: 'countsRemovedLeader',
     violates: 'Leader Completeness',
     setup: { servers: 4 },
-    run: (c) => {
-      c.elect(1, 2, 3);
-      write(c, 1, 2, 3);
-      c.changeMembers(1, [2, 3, 4]);
-      c.deliver(1, 3);
-      write(c, 1, 2);
-      c.take(() => true);
-      tryElect(c, 3, 4);
+    run: (cluster) => {
+      cluster.elect(1, 2, 3);
+      write(cluster, 1, 2, 3);
+      cluster.changeMembers(1, [2, 3, 4]);
+      cluster.deliver(1, 3);
+      write(cluster, 1, 2);
+      cluster.take(() => true);
+      tryElect(cluster, 3, 4);
     },
   },
 ];

@@ -17,24 +17,25 @@ export class Oracle {
   private readonly applied = new Map<Index, Entry>();
 
   /** Checks one server's step, and compares its log with the logs of all servers. */
-  observe(before: Server, after: Server, all: readonly Server[]): void {
+  observe(before: Server, after: Server, allServers: readonly Server[]): void {
     const { currentTerm, log } = after.persistent;
-    const leads = after.volatile.role.name === 'leader';
-    if (leads && before.volatile.role.name !== 'leader') this.elected(after);
-    if (leads && before.volatile.role.name === 'leader' && before.persistent.currentTerm === currentTerm) {
+    const isLeader = after.volatile.role.name === 'leader';
+    if (isLeader && before.volatile.role.name !== 'leader') this.elected(after);
+    if (isLeader && before.volatile.role.name === 'leader' && before.persistent.currentTerm === currentTerm) {
       if (!isPrefix(before.persistent.log, log)) this.broken.add('Leader Append-Only');
     }
     for (let index = log.base.index + 1; index <= Math.min(after.volatile.commitIndex, lastIndex(log)); index++) {
       if (!this.committed.has(index)) this.committed.set(index, { entry: entryAt(log, index)!, term: currentTerm });
     }
-    for (const other of all) if (!match(log, other.persistent.log)) this.broken.add('Log Matching');
+    for (const other of allServers)
+      if (!satisfiesLogMatching(log, other.persistent.log)) this.broken.add('Log Matching');
   }
 
   /** Checks an applied entry, given the entries applied `before` it. No entry may be skipped or applied twice. */
   apply(index: Index, entry: Entry, before: readonly Entry[]): void {
-    const first = this.applied.get(index);
-    if (first === undefined) this.applied.set(index, entry);
-    else if (!same(first, entry)) this.broken.add('State Machine Safety');
+    const firstAppliedEntry = this.applied.get(index);
+    if (firstAppliedEntry === undefined) this.applied.set(index, entry);
+    else if (!isSameEntry(firstAppliedEntry, entry)) this.broken.add('State Machine Safety');
     if (index !== before.length + 1) this.broken.add('State Machine Safety');
   }
 
@@ -42,29 +43,29 @@ export class Oracle {
    * Checks a restored snapshot. It must match what other servers applied, and must not roll the state machine back.
    */
   restore(state: readonly Entry[], before: readonly Entry[]): void {
-    const isKnown = state.every((entry, i) => same(this.applied.get(i + 1), entry));
+    const isKnown = state.every((entry, i) => isSameEntry(this.applied.get(i + 1), entry));
     if (!isKnown || state.length < before.length) this.broken.add('State Machine Safety');
   }
 
   private elected({ id, persistent: { currentTerm, log } }: Server): void {
-    const first = this.leaderOf.get(currentTerm);
-    if (first !== undefined && first !== id) this.broken.add('Election Safety');
-    this.leaderOf.set(currentTerm, first ?? id);
+    const firstLeader = this.leaderOf.get(currentTerm);
+    if (firstLeader !== undefined && firstLeader !== id) this.broken.add('Election Safety');
+    this.leaderOf.set(currentTerm, firstLeader ?? id);
     for (const [index, { entry, term }] of this.committed) {
-      if (term < currentTerm && !holds(log, index, entry)) this.broken.add('Leader Completeness');
+      if (term < currentTerm && !containsEntry(log, index, entry)) this.broken.add('Leader Completeness');
     }
   }
 }
 
-const same = (a: Entry | undefined, b: Entry | undefined): boolean =>
+const isSameEntry = (a: Entry | undefined, b: Entry | undefined): boolean =>
   a === b || (a?.term === b?.term && JSON.stringify(a?.payload) === JSON.stringify(b?.payload));
 
-const holds = (log: Log, index: Index, entry: Entry | undefined): boolean =>
-  index <= log.base.index || same(entryAt(log, index), entry);
+const containsEntry = (log: Log, index: Index, entry: Entry | undefined): boolean =>
+  index <= log.base.index || isSameEntry(entryAt(log, index), entry);
 
-function isPrefix(short: Log, long: Log): boolean {
-  for (let index = short.base.index + 1; index <= lastIndex(short); index++) {
-    if (!holds(long, index, entryAt(short, index))) return false;
+function isPrefix(shorterLog: Log, longerLog: Log): boolean {
+  for (let index = shorterLog.base.index + 1; index <= lastIndex(shorterLog); index++) {
+    if (!containsEntry(longerLog, index, entryAt(shorterLog, index))) return false;
   }
   return true;
 }
@@ -72,12 +73,12 @@ function isPrefix(short: Log, long: Log): boolean {
 /**
  * Log Matching: if two logs have an entry with the same index and term, all earlier uncompacted entries are identical.
  */
-function match(a: Log, b: Log): boolean {
+function satisfiesLogMatching(a: Log, b: Log): boolean {
   const start = Math.max(a.base.index, b.base.index);
-  let agree = termAt(a, start) === termAt(b, start);
+  let prefixesMatch = termAt(a, start) === termAt(b, start);
   for (let index = start + 1; index <= Math.min(lastIndex(a), lastIndex(b)); index++) {
-    agree &&= same(entryAt(a, index), entryAt(b, index));
-    if (!agree && termAt(a, index) === termAt(b, index)) return false;
+    prefixesMatch &&= isSameEntry(entryAt(a, index), entryAt(b, index));
+    if (!prefixesMatch && termAt(a, index) === termAt(b, index)) return false;
   }
   return true;
 }

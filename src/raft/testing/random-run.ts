@@ -66,11 +66,11 @@ function performStep(cluster: Cluster, { action, operand }: RandomStep): void {
   // Prefer a leader, even a stale one, because other servers would ignore most of these inputs.
   const leaders = ids.filter((id) => cluster.isLeader(id));
   const leader = leaders[operand % leaders.length] ?? server;
-  const picked = cluster.inFlight[operand % Math.max(1, cluster.inFlight.length)];
-  const isPicked = (sent: unknown) => sent === picked;
+  const pickedMessage = cluster.inFlight[operand % Math.max(1, cluster.inFlight.length)];
+  const isPicked = (sent: unknown) => sent === pickedMessage;
   if (action < 54) cluster.arrive(cluster.take(isPicked));
   else if (action < 56) cluster.take(isPicked);
-  else if (action < 59 && picked !== undefined) cluster.arrive([picked]);
+  else if (action < 59 && pickedMessage !== undefined) cluster.arrive([pickedMessage]);
   else if (action < 82) cluster.flush(server, 1 + (operand % 4));
   else if (action < 84) cluster.timeout(server);
   else if (action < 86) cluster.silence(server);

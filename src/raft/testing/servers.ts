@@ -66,14 +66,17 @@ export function preVoteInput(candidateId: ServerId, term: Term, log = ''): Input
   return from(candidateId, preVoteRequest(term, candidateId, lastIndex(candidateLog), lastTerm(candidateLog)));
 }
 
-/** Returns the chunk from `offset` to `end` of a snapshot through `index` with term `last`. Defaults to all of it. */
+/**
+ * Returns the chunk from `offset` to `end` of a snapshot through `index` with term `lastIncludedTerm`. Defaults to all
+ * of it.
+ */
 export function installSnapshotInput(
   leaderId: ServerId,
   term: Term,
-  [index, last]: readonly [Index, Term],
+  [index, lastIncludedTerm]: readonly [Index, Term],
   [offset, end]: readonly [number, number] = [0, Infinity],
 ): Input {
-  const snapshot = snapshotAt(index, last);
+  const snapshot = snapshotAt(index, lastIncludedTerm);
   const chunk = snapshot.data.slice(offset, end);
   const done = end >= snapshot.data.length;
   return from(leaderId, installSnapshotRequest(term, leaderId, snapshot, offset, chunk, done));

@@ -15,26 +15,26 @@ afterAll(() => {
 async function createSubmission(seed: number) {
   const history = createHistory(defaultRun(seed));
   advance(history, 1_000_000);
-  const before = currentMoment(history);
+  const momentBeforeCrash = currentMoment(history);
   const leader = history.world.nodes.find(({ server }) => server.volatile.role.name === 'leader')!.id;
   issueCommand(history, 'crash', { server: leader });
-  const shared = { run: history.end.run, branches: null, end: endMoment(history), look: {}, title: '' };
+  const sharedRun = { run: history.end.run, branches: null, end: endMoment(history), look: {}, title: '' };
   return {
     history,
     leader,
-    link: `https://example.org/raft/${await writeRunLink({ ...shared, moment: endMoment(history) })}`,
-    early: await writeRunLink({ ...shared, moment: before }),
+    link: `https://example.org/raft/${await writeRunLink({ ...sharedRun, moment: endMoment(history) })}`,
+    early: await writeRunLink({ ...sharedRun, moment: momentBeforeCrash }),
   };
 }
 
 /** A task that accepts any cluster. */
-const openTask = (expect: object): string => JSON.stringify({ raftarium: 1, title: 'A task', steps: [], expect });
+const anyClusterTask = (expect: object): string => JSON.stringify({ raftarium: 1, title: 'A task', steps: [], expect });
 
 let submission: Awaited<ReturnType<typeof createSubmission>>;
 let task = '';
 beforeAll(async () => {
   submission = await createSubmission(7);
-  task = files.file('task.json', openTask({ role: { [`S${submission.leader}`]: 'down' } }));
+  task = files.file('task.json', anyClusterTask({ role: { [`S${submission.leader}`]: 'down' } }));
 });
 
 describe('--expect', () => {
@@ -66,10 +66,10 @@ describe('--expect', () => {
   });
 
   test('reports a submission that contains no run, and still grades the others', async () => {
-    const empty = files.file('empty.txt', 'I am number #1.');
+    const fileWithoutLink = files.file('empty.txt', 'I am number #1.');
     const { code, out, err } = await callCli(
       'check',
-      empty,
+      fileWithoutLink,
       submission.link.slice(0, -5),
       submission.link,
       '--expect',
@@ -81,20 +81,25 @@ describe('--expect', () => {
   });
 
   test('allows a safety violation only if the task expects it', async () => {
-    const bare = files.file('bare.json', openTask({ leader: 'S5' }));
-    const breaks = files.file('breaks.json', openTask({ breaks: ['leaderCompleteness', 'stateMachineSafety'] }));
-    expect((await callCli('check', 'figure-8', '--expect', bare)).err).toContain('Unexpected violation');
-    expect(await callCli('check', 'figure-8', '--expect', breaks)).toMatchObject({ code: 0, err: '' });
+    const taskWithoutViolation = files.file('bare.json', anyClusterTask({ leader: 'S5' }));
+    const taskWithViolation = files.file(
+      'breaks.json',
+      anyClusterTask({ breaks: ['leaderCompleteness', 'stateMachineSafety'] }),
+    );
+    expect((await callCli('check', 'figure-8', '--expect', taskWithoutViolation)).err).toContain(
+      'Unexpected violation',
+    );
+    expect(await callCli('check', 'figure-8', '--expect', taskWithViolation)).toMatchObject({ code: 0, err: '' });
   });
 
   test.each([
     ['a scenario that expects nothing', scenario({}), 'has no final expectations'],
     ['a run', JSON.stringify(defaultRun(1)), 'requires a scenario file'],
     ['invalid JSON', '{', 'task-2.json:1'],
-  ])('rejects %s as a task', async (_, text, part) => {
+  ])('rejects %s as a task', async (_, text, message) => {
     const { code, err } = await callCli('check', submission.link, '--expect', files.file('task-2.json', text));
     expect(code).toBe(2);
-    expect(err).toContain(part);
+    expect(err).toContain(message);
   });
 });
 

@@ -14,9 +14,9 @@ export interface Submission {
 
 /** `name` can be a link, a file that contains links, a scenario, a trace, or a directory of such files. */
 export function findSubmissions(name: string): readonly Submission[] {
-  const found = name === '' ? undefined : statUserPath(resolveUserPath(name));
-  if (found === undefined) return [{ name, read: () => readSubmittedLink(name) }];
-  if (!found.isDirectory()) return submissionsInFile(name);
+  const stats = name === '' ? undefined : statUserPath(resolveUserPath(name));
+  if (stats === undefined) return [{ name, read: () => readSubmittedLink(name) }];
+  if (!stats.isDirectory()) return submissionsInFile(name);
   const files = readdirSync(resolveUserPath(name), { recursive: true, encoding: 'utf8' })
     .filter((path) => !/(^|[\\/])\./.test(path) && statUserPath(join(resolveUserPath(name), path))?.isFile() === true)
     .sort();
@@ -24,7 +24,7 @@ export function findSubmissions(name: string): readonly Submission[] {
   return files.flatMap((path) => submissionsInFile(join(name, path)));
 }
 
-/** Finds the links to runs in a line of any text format, such as CSV or HTML. */
+/** Finds the links to runs in a line of any text format, such as CSV or HTML. Such links contain `#1` and data. */
 const linksIn = (line: string): readonly string[] =>
   (line.match(/[^\s"'<>]+/g) ?? []).filter((word) => /(#|%23)1.{9}/.test(word));
 
@@ -32,10 +32,10 @@ const linksIn = (line: string): readonly string[] =>
 function submissionsInFile(name: string): readonly Submission[] {
   const text = readTextOrEmpty(name);
   if (/^\s*(\{|\/[/*])/.test(text)) return [{ name, read: () => readSource(name) }];
-  const seen = new Set<string>();
+  const seenLinks = new Set<string>();
   const submissions = text.split('\n').flatMap((line, i) =>
     linksIn(line)
-      .filter((link) => !seen.has(link) && seen.add(link))
+      .filter((link) => !seenLinks.has(link) && seenLinks.add(link))
       .map((link): Submission => ({ name: `${name}:${i + 1}`, read: () => readSubmittedLink(link) })),
   );
   if (submissions.length > 0) return submissions;

@@ -24,61 +24,62 @@ import type { HomeworkTask, TaskFailure } from './task.ts';
 
 /** Reports each forbidden change once. Assumes that the submission starts like the task (see `startDifferences`). */
 export function forbiddenChanges(history: History, task: HomeworkTask): TaskFailure[] {
-  const given = task.opening ?? createWorld(task.scenario.start);
-  const firstTimes = new Map<string, string>();
-  const note = (change: string | null, when: string): void => {
-    if (change !== null && !firstTimes.has(change)) firstTimes.set(change, when);
+  const taskWorld = task.opening ?? createWorld(task.scenario.start);
+  const firstTimeByChange = new Map<string, string>();
+  const recordChange = (change: string | null, timeLabel: string): void => {
+    if (change !== null && !firstTimeByChange.has(change)) firstTimeByChange.set(change, timeLabel);
   };
   for (const rule of history.end.run.options.unsafe ?? []) {
-    if (!task.definesStart) note(ruleChange(rule, 'off', task, given), 'At the start');
+    if (!task.definesStart) recordChange(ruleChange(rule, 'off', task, taskWorld), 'At the start');
   }
-  for (const { command, refusal, at } of eventsFrom(history, given.events)) {
-    if (command !== null && refusal === null) note(describeChange(command, task, given), `At ${timeText(at)}`);
+  for (const { command, refusal, at } of eventsFrom(history, taskWorld.events)) {
+    if (command !== null && refusal === null)
+      recordChange(describeChange(command, task, taskWorld), `At ${timeText(at)}`);
   }
-  return [...firstTimes].map(([change, when]) => ({
+  return [...firstTimeByChange].map(([change, timeLabel]) => ({
     path: [],
-    problem: `${when}, the submission ${change}, which the task does not allow.`,
+    problem: `${timeLabel}, the submission ${change}, which the task does not allow.`,
   }));
 }
 
 /**
- * Completes the sentence "The submission ...", or returns null if the action is allowed. `given` is the world after the
- * task's opening steps.
+ * Completes the sentence "The submission ...", or returns null if the action is allowed. `taskWorld` is the world after
+ * the task's opening steps.
  */
-function describeChange({ name, args }: RunCommand, task: HomeworkTask, given: World): string | null {
+function describeChange({ name, args }: RunCommand, task: HomeworkTask, taskWorld: World): string | null {
   switch (name) {
     case 'setRule':
-      return ruleChange(args['rule'] as MutantId, String(args['state']), task, given);
+      return ruleChange(args['rule'] as MutantId, String(args['state']), task, taskWorld);
     case 'restart':
-      if (args['lose'] === 'none' || needsUnsafeAction(task, given)) return null;
+      if (args['lose'] === 'none' || needsUnsafeAction(task, taskWorld)) return null;
       return `restarts S${String(args['server'])} without some of its persistent state ("lose": "${String(args['lose'])}")`;
     case 'setOption':
-      return optionChange({ [String(args['option'])]: args['state'] === 'on' }, task, given);
+      return optionChange({ [String(args['option'])]: args['state'] === 'on' }, task, taskWorld);
     case 'setPreset':
-      return optionChange(presetNamed(args['preset'] as PresetId).switches, task, given);
+      return optionChange(presetNamed(args['preset'] as PresetId).switches, task, taskWorld);
     case 'setReads':
       return (
-        readChange(args['way'] as ReadModeId, task, given) ??
-        optionChange(optionsRequiredBy(args['way'] as ReadModeId), task, given)
+        readChange(args['way'] as ReadModeId, task, taskWorld) ??
+        optionChange(optionsRequiredBy(args['way'] as ReadModeId), task, taskWorld)
       );
     case 'read':
-      return args['way'] === 'usual' ? null : readChange(args['way'] as ReadModeId, task, given);
+      return args['way'] === 'usual' ? null : readChange(args['way'] as ReadModeId, task, taskWorld);
     case 'setDial':
     case 'setClientDial':
-      return settingChange(String(args['dial']), Number(args['value']), task, given);
+      return settingChange(String(args['dial']), Number(args['value']), task, taskWorld);
     default:
       return null;
   }
 }
 
 /** A task that expects a safety violation with every rule on can be solved only with an unsafe action. */
-const needsUnsafeAction = ({ scenario }: HomeworkTask, given: World): boolean =>
-  given.unsafe.length === 0 && scenario.expect.some(({ name }) => name === 'breaks');
+const needsUnsafeAction = ({ scenario }: HomeworkTask, taskWorld: World): boolean =>
+  taskWorld.unsafe.length === 0 && scenario.expect.some(({ name }) => name === 'breaks');
 
-function ruleChange(rule: MutantId, state: string, task: HomeworkTask, given: World): string | null {
-  const isAsGiven = given.unsafe.includes(rule) === (state === 'off');
-  const isFreeChoice = !task.definesStart && needsUnsafeAction(task, given);
-  return isAsGiven || isFreeChoice ? null : `turns ${state} the rule ${standardName(rule)}`;
+function ruleChange(rule: MutantId, state: string, task: HomeworkTask, taskWorld: World): string | null {
+  const matchesTask = taskWorld.unsafe.includes(rule) === (state === 'off');
+  const isFreeChoice = !task.definesStart && needsUnsafeAction(task, taskWorld);
+  return matchesTask || isFreeChoice ? null : `turns ${state} the rule ${standardName(rule)}`;
 }
 
 function readChange(readMode: ReadModeId, { stated }: HomeworkTask, { run, clients }: World): string | null {
@@ -100,10 +101,10 @@ function optionChange(
     (setsPreset && PRESET_OPTIONS.some((option) => option.id === id)) ||
     run.commands.some(({ args }) => args['option'] === id) ||
     options[id] !== optionValuesOf(scenario.start)[id];
-  const changed = OPTIONS.find(({ id }) => id in switches && switches[id] !== options[id] && isFixed(id));
-  return changed === undefined
+  const changedOption = OPTIONS.find(({ id }) => id in switches && switches[id] !== options[id] && isFixed(id));
+  return changedOption === undefined
     ? null
-    : `turns ${switches[changed.id] === true ? 'on' : 'off'} the option “${changed.label}”`;
+    : `turns ${switches[changedOption.id] === true ? 'on' : 'off'} the option “${changedOption.label}”`;
 }
 
 function settingChange(id: string, value: number, { stated }: HomeworkTask, { run, dials }: World): string | null {

@@ -20,11 +20,11 @@ export function startDifferences(end: World, task: HomeworkTask): TaskFailure[] 
 
 function clusterDifferences(run: Run, { scenario: { start }, stated, opening }: HomeworkTask): TaskFailure[] {
   const servers = Math.min(start.options.servers, run.options.servers);
-  const submitted = settingsOf(run, servers);
+  const submittedSettings = settingsOf(run, servers);
   // Opening steps depend on the seed. Without them, a task that states no seed accepts any.
   const fixesSeed = stated.has('seed') || opening !== null;
   return settingsOf(start, servers).flatMap(({ path, label, value }, i) => {
-    const actual = submitted[i]!.value;
+    const actual = submittedSettings[i]!.value;
     if (actual === value || (path[0] === 'seed' && !fixesSeed)) return [];
     const problem = `The starting state differs from the task in ${label}: expected ${value}, got ${actual}.`;
     return [{ path: ['cluster', ...path], problem }];
@@ -38,8 +38,8 @@ interface Setting {
   readonly value: string;
 }
 
-/** Everything that a run starts with, in a fixed order, including the state of its first `count` servers. */
-function settingsOf({ seed, clock, options, initial = [] }: Run, count: number): Setting[] {
+/** Everything that a run starts with, in a fixed order, including the state of its first `serverCount` servers. */
+function settingsOf({ seed, clock, options, initial = [] }: Run, serverCount: number): Setting[] {
   const {
     servers,
     dials,
@@ -74,7 +74,7 @@ function settingsOf({ seed, clock, options, initial = [] }: Run, count: number):
       label: `the setting “${setting.label}”`,
       value: formatSetting(setting, dials[setting.id] ?? setting.default),
     })),
-    ...Array.from({ length: count }, (_, i) => {
+    ...Array.from({ length: serverCount }, (_, i) => {
       const name = `S${i + 1}`;
       const { currentTerm = 0, votedFor = NOBODY, log = [] } = initial.find(({ id }) => id === i + 1) ?? {};
       const vote = votedFor === NOBODY ? 'null' : `S${votedFor}`;
@@ -86,21 +86,21 @@ function settingsOf({ seed, clock, options, initial = [] }: Run, count: number):
 
 /** Returns null if the submission plays all the opening steps before the student's first action. */
 function openingDifference(end: World, opening: World): string | null {
-  const expected = opening.run.commands;
+  const expectedCommands = opening.run.commands;
   // A link also contains the commands after the point where it opens, and those don't count.
-  const executed = end.run.commands.slice(0, end.nextCommand);
-  const index = expected.findIndex((command, i) => !isDeepStrictEqual(command, executed[i]));
-  const actual = executed[index < 0 ? expected.length : index];
+  const executedCommands = end.run.commands.slice(0, end.nextCommand);
+  const index = expectedCommands.findIndex((command, i) => !isDeepStrictEqual(command, executedCommands[i]));
+  const actual = executedCommands[index < 0 ? expectedCommands.length : index];
   if (index >= 0) {
-    const instead = actual === undefined ? 'no further actions' : actionText(actual);
-    return `expected ${actionText(expected[index]!)}, got ${instead}`;
+    const actualText = actual === undefined ? 'no further actions' : actionText(actual);
+    return `expected ${actionText(expectedCommands[index]!)}, got ${actualText}`;
   }
-  const lastUntil = `the task’s steps run until ${timeText(opening.now)} (${opening.events} events)`;
+  const openingEndText = `the task’s steps run until ${timeText(opening.now)} (${opening.events} events)`;
   if (actual !== undefined && (actual.at - opening.now || actual.after - opening.takenNow) < 0) {
-    return `${lastUntil}, but the submission takes an action earlier: ${actionText(actual)}`;
+    return `${openingEndText}, but the submission takes an action earlier: ${actionText(actual)}`;
   }
   if (end.now < opening.now || end.events < opening.events) {
-    return `${lastUntil}, but the submission ends at ${timeText(end.now)} (${end.events} events)`;
+    return `${openingEndText}, but the submission ends at ${timeText(end.now)} (${end.events} events)`;
   }
   return null;
 }

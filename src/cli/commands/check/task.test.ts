@@ -10,13 +10,14 @@ afterAll(() => {
   files.remove();
 });
 
-const textOf = (parts: object): string => JSON.stringify({ raftarium: 1, title: 'A task', steps: [], ...parts });
+const textOf = (scenarioFields: object): string =>
+  JSON.stringify({ raftarium: 1, title: 'A task', steps: [], ...scenarioFields });
 
 /** Returns a link to the run of a scenario. The link opens at `moment`, or at the end by default. */
-function linkTo(parts: object, moment?: Moment): Promise<string> {
-  const read = readScenario(textOf(parts));
-  if (!read.ok) throw new Error(read.problems[0]!.problem);
-  const { history } = runScenarioWithHistory(read.scenario);
+function linkTo(scenarioFields: object, moment?: Moment): Promise<string> {
+  const parsed = readScenario(textOf(scenarioFields));
+  if (!parsed.ok) throw new Error(parsed.problems[0]!.problem);
+  const { history } = runScenarioWithHistory(parsed.scenario);
   const end = endMoment(history);
   return writeRunLink({ run: history.end.run, branches: null, moment: moment ?? end, end, look: {}, title: '' });
 }
@@ -35,15 +36,15 @@ async function expectFailure(task: object, submission: object, reason: string): 
   expect(await check(task, await linkTo(submission))).toMatchObject({ code: 1, err: expect.stringContaining(reason) });
 }
 
-const initial = { S1: { currentTerm: 2, votedFor: 'S1', log: '1 2' }, S2: { currentTerm: 2, log: '1' } };
-const cluster = { servers: 3, seed: 7, initial };
+const startingLogs = { S1: { currentTerm: 2, votedFor: 'S1', log: '1 2' }, S2: { currentTerm: 2, log: '1' } };
+const cluster = { servers: 3, seed: 7, initial: startingLogs };
 const crash = { after: 10, do: 'crash', server: 'S3' };
 const ruleOff = { do: 'setRule', rule: 'votesTwice', state: 'off' };
 const diskLoss = [crash, { do: 'restart', server: 'S3', lose: 'vote' }];
 
 describe('the starting state', () => {
   test('an empty cluster fails a task with starting logs, even if the expected leader is elected', async () => {
-    const task = { cluster: { initial }, expect: { leader: 'S2' } };
+    const task = { cluster: { initial: startingLogs }, expect: { leader: 'S2' } };
     const { code, out, err } = await check(task, '#1AAA4WlN0izbUMdQx1TGAQiUjUwMzo1QjJZ1oQyMdEyMDUwuQeGwsAA');
     expect([code, out]).toEqual([1, '']);
     expect(err).toMatch(/task\.json:1:\d+: cluster\.initial\.S1: The starting state differs/);
@@ -63,10 +64,10 @@ describe('the starting state', () => {
     [{ askWithin: 5 }, '“requestVoteWithin”: expected not set, got 5'],
     [{ dials: { latency: 9 } }, 'expected 5 ms, got 9 ms'],
     [{ unsafe: ['votesTwice'] }, 'rule votesTwice: expected on, got off'],
-    [{ initial: { ...initial, S2: { currentTerm: 2, log: '1 2' } } }, 'S2: expected'],
-    [{ initial: { ...initial, S2: { currentTerm: 3, log: '1' } } }, 'S2: expected'],
-    [{ initial: { ...initial, S2: { currentTerm: 2, votedFor: 'S1', log: '1' } } }, 'S2: expected'],
-    [{ initial: { ...initial, S3: { currentTerm: 1 } } }, 'S3: expected'],
+    [{ initial: { ...startingLogs, S2: { currentTerm: 2, log: '1 2' } } }, 'S2: expected'],
+    [{ initial: { ...startingLogs, S2: { currentTerm: 3, log: '1' } } }, 'S2: expected'],
+    [{ initial: { ...startingLogs, S2: { currentTerm: 2, votedFor: 'S1', log: '1' } } }, 'S2: expected'],
+    [{ initial: { ...startingLogs, S3: { currentTerm: 1 } } }, 'S3: expected'],
   ])('fails if the submission starts with %j', (change, reason) =>
     expectFailure({ cluster }, { cluster: { ...cluster, ...change } }, reason),
   );
@@ -74,7 +75,13 @@ describe('the starting state', () => {
   test('passes when the same state is written differently', () =>
     expectPass(
       { cluster },
-      { cluster: { ...cluster, preVote: false, initial: { S3: { currentTerm: 0 }, S2: initial.S2, S1: initial.S1 } } },
+      {
+        cluster: {
+          ...cluster,
+          preVote: false,
+          initial: { S3: { currentTerm: 0 }, S2: startingLogs.S2, S1: startingLogs.S1 },
+        },
+      },
     ));
 
   test('any seed passes if the task states none', () =>
@@ -92,9 +99,9 @@ describe('the starting state', () => {
 });
 
 describe('the opening steps', () => {
-  const elected = { when: { condition: 'leaderElected' } };
+  const waitForLeader = { when: { condition: 'leaderElected' } };
   const timeout = { do: 'timeout', server: 'S2' };
-  const task = { cluster, steps: [crash, elected] };
+  const task = { cluster, steps: [crash, waitForLeader] };
 
   test('pass when the student continues after them, as a link or a scenario file', async () => {
     const submission = { cluster, steps: [...task.steps, timeout] };
@@ -103,10 +110,10 @@ describe('the opening steps', () => {
   });
 
   test.each([
-    ['is left out', [elected], 'expected crash {"server":3} at 10 ms, got no further actions'],
-    ['is changed', [{ ...crash, server: 'S2' }, elected], 'got crash {"server":2} at 10 ms'],
-    ['is moved', [{ ...crash, after: 11 }, elected], 'got crash {"server":3} at 11 ms'],
-    ['is preceded by an action', [timeout, crash, elected], 'got timeout {"server":2}'],
+    ['is left out', [waitForLeader], 'expected crash {"server":3} at 10 ms, got no further actions'],
+    ['is changed', [{ ...crash, server: 'S2' }, waitForLeader], 'got crash {"server":2} at 10 ms'],
+    ['is moved', [{ ...crash, after: 11 }, waitForLeader], 'got crash {"server":3} at 11 ms'],
+    ['is preceded by an action', [timeout, crash, waitForLeader], 'got timeout {"server":2}'],
     [
       'is interrupted by an action',
       [crash, timeout, { after: 2000 }],
@@ -127,9 +134,9 @@ describe('the opening steps', () => {
 
   test('end at the last question', async () => {
     const ask = { question: 'Can S2 win?', answers: [{ text: 'Yes', right: true }, { text: 'No' }] };
-    const solved = { cluster, steps: [{ ask }, crash, { ask }, elected, timeout] };
-    await expectPass(solved, { cluster, steps: [crash, timeout] });
-    await expectFailure(solved, { cluster, steps: [timeout] }, 'The opening steps differ');
+    const taskWithSolution = { cluster, steps: [{ ask }, crash, { ask }, waitForLeader, timeout] };
+    await expectPass(taskWithSolution, { cluster, steps: [crash, timeout] });
+    await expectFailure(taskWithSolution, { cluster, steps: [timeout] }, 'The opening steps differ');
   });
 
   test('do not include the time at which the page stopped recording', () =>
@@ -151,7 +158,7 @@ describe('the opening steps', () => {
 });
 
 describe('changes during the run', () => {
-  const fixed = {
+  const fullySpecifiedCluster = {
     ...cluster,
     preVote: false,
     reads: 'log',
@@ -171,7 +178,7 @@ describe('changes during the run', () => {
     [[{ do: 'setDial', dial: 'loss', value: 0 }], 'changes the setting “Loss rate”'],
     [[{ do: 'setClientDial', dial: 'retries', value: 0 }], 'changes the setting “Retry limit”'],
   ])('fails a submission with the steps %j', (steps, reason) =>
-    expectFailure({ cluster: fixed }, { cluster: fixed, steps }, reason),
+    expectFailure({ cluster: fullySpecifiedCluster }, { cluster: fullySpecifiedCluster, steps }, reason),
   );
 
   test('allows ordinary faults, rejected actions and changes to settings that the task does not specify', () => {
@@ -184,7 +191,7 @@ describe('changes during the run', () => {
       { do: 'setDial', dial: 'clients', value: 3 },
       { do: 'read', key: 'x' },
     ];
-    return expectPass({ cluster: fixed }, { cluster: fixed, steps });
+    return expectPass({ cluster: fullySpecifiedCluster }, { cluster: fullySpecifiedCluster, steps });
   });
 
   test.each([
@@ -192,20 +199,28 @@ describe('changes during the run', () => {
     [{ dials: { latency: 5 } }, { do: 'changeSetting', setting: 'latency', value: 9 }],
     [{ configurationAtApply: false }, { do: 'setOption', option: 'configurationAtApply', state: 'on' }],
     [{ membersAtApply: false }, { do: 'setOption', option: 'configurationAtApply', state: 'on' }],
-  ])('forbids changing %j, whether the task uses the standard or the former name', (stated, step) =>
-    expectFailure({ cluster: stated }, { cluster: stated, steps: [step] }, 'which the task does not allow'),
+  ])('forbids changing %j, whether the task uses the standard or the former name', (statedFields, step) =>
+    expectFailure({ cluster: statedFields }, { cluster: statedFields, steps: [step] }, 'which the task does not allow'),
   );
 
   test('forbids changing a setting that an opening step sets', () => {
-    const lossy = { do: 'setDial', dial: 'loss', value: 100 };
-    return expectFailure({ steps: [lossy] }, { steps: [lossy, { ...lossy, value: 0 }] }, 'changes the setting');
+    const setLossRate = { do: 'setDial', dial: 'loss', value: 100 };
+    return expectFailure(
+      { steps: [setLossRate] },
+      { steps: [setLossRate, { ...setLossRate, value: 0 }] },
+      'changes the setting',
+    );
   });
 
   test('allows any read mode if the task specifies none, unless the mode changes an option that the task sets', async () => {
     await expectPass({ cluster }, { cluster, steps: [{ do: 'setReads', way: 'any' }] });
-    const paper = { ...cluster, preset: 'paper' };
+    const paperCluster = { ...cluster, preset: 'paper' };
     const steps = [{ do: 'setReads', way: 'lease' }];
-    await expectFailure({ cluster: paper }, { cluster: paper, steps }, 'turns on the option “CheckQuorum”');
+    await expectFailure(
+      { cluster: paperCluster },
+      { cluster: paperCluster, steps },
+      'turns on the option “CheckQuorum”',
+    );
   });
 
   test('allows changing an option unless the cluster or an opening step sets it', async () => {
@@ -225,16 +240,16 @@ describe('changes during the run', () => {
   });
 
   test('a task that expects a violation allows lost state only if it has every rule on', async () => {
-    const breaks = { breaks: ['electionSafety'] };
-    const manual = { servers: 3, clock: 'manual' };
+    const expectedViolation = { breaks: ['electionSafety'] };
+    const manualCluster = { servers: 3, clock: 'manual' };
     const steps = [{ do: 'elect', server: 'S1', via: ['S3'] }, ...diskLoss, { do: 'elect', server: 'S2', via: ['S3'] }];
-    const task = { cluster: manual, expect: breaks };
-    await expectPass(task, { cluster: manual, steps });
-    await expectFailure(task, { cluster: manual, steps: [ruleOff, ...steps] }, 'turns off the rule votesTwice');
-    const unsafe = { ...manual, unsafe: ['votesTwice'] };
+    const task = { cluster: manualCluster, expect: expectedViolation };
+    await expectPass(task, { cluster: manualCluster, steps });
+    await expectFailure(task, { cluster: manualCluster, steps: [ruleOff, ...steps] }, 'turns off the rule votesTwice');
+    const unsafeCluster = { ...manualCluster, unsafe: ['votesTwice'] };
     await expectFailure(
-      { ...task, cluster: unsafe },
-      { cluster: unsafe, steps },
+      { ...task, cluster: unsafeCluster },
+      { cluster: unsafeCluster, steps },
       'without some of its persistent state',
     );
   });

@@ -45,16 +45,16 @@ type WrittenCluster = Readonly<Record<string, unknown>>;
 
 /** A parsed scenario has its defaults filled in, so only the text shows what the teacher wrote. */
 function statedCluster(text: string): WrittenCluster | undefined {
-  const read = parseJson(text);
-  return read.ok ? (read.value as { readonly cluster?: WrittenCluster }).cluster : undefined;
+  const parsed = parseJson(text);
+  return parsed.ok ? (parsed.value as { readonly cluster?: WrittenCluster }).cluster : undefined;
 }
 
 /** The steps that every submission must play before the student acts. */
 function openingSteps(steps: readonly ScenarioStep[]): readonly ScenarioStep[] {
   // The link for students ends at a question. The steps after the last question show the solution.
-  const question = steps.findLastIndex((step) => step.question !== null);
-  const given = question >= 0 ? steps.slice(0, question + 1) : steps;
-  const opening = given.slice(0, given.findLastIndex((step) => !isEndMarker(step)) + 1);
+  const lastQuestionIndex = steps.findLastIndex((step) => step.question !== null);
+  const stepsBeforeSolution = lastQuestionIndex >= 0 ? steps.slice(0, lastQuestionIndex + 1) : steps;
+  const opening = stepsBeforeSolution.slice(0, stepsBeforeSolution.findLastIndex((step) => !isEndMarker(step)) + 1);
   return opening.some(({ wait, action }) => wait !== null || action !== null) ? opening : [];
 }
 

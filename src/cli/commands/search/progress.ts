@@ -27,9 +27,9 @@ export function searchToEnd(
   maxStates = Infinity,
 ): CompletedSearch {
   const cpuAtStart = process.cpuUsage();
-  const opened = startModelCheck(world, query, bounds, { maxStates });
-  if (!opened.ok) throw new UsageError(opened.problem);
-  const { advance, ...details } = opened.search;
+  const startResult = startModelCheck(world, query, bounds, { maxStates });
+  if (!startResult.ok) throw new UsageError(startResult.problem);
+  const { advance, ...details } = startResult.search;
   let progress = advance(STATES_PER_PROGRESS_REPORT);
   for (; progress.result === null; progress = advance(STATES_PER_PROGRESS_REPORT)) {
     terminal.progress(`Searching: step ${progress.depth + 1}, ${statesText(progress.states)}`);

@@ -11,8 +11,8 @@ test('prints a found run step by step, with a link that opens at its final state
     0,
     expect.stringContaining('  2  S1 votes for S3, so S3 becomes the leader of term 4.'),
   ]);
-  const again = await callCli('search', /http\S+/.exec(out)![0], '--can', '{"leader": "S3"}');
-  expect(again.out).toContain('This is already true');
+  const searchFromLink = await callCli('search', /http\S+/.exec(out)![0], '--can', '{"leader": "S3"}');
+  expect(searchFromLink.out).toContain('This is already true');
 });
 
 test.each([
@@ -54,11 +54,11 @@ test.each([
 test.each([
   ['skipsCatchUp', 'addsBehind'],
   ['leasesWithoutStickiness', 'leasesWithoutLoyalty'],
-])('accepts the rule %s under its former name, %s', async (standard, former) => {
-  const result = await callCli('search', '--rule', standard);
+])('accepts the rule %s under its former name, %s', async (standardName, formerName) => {
+  const result = await callCli('search', '--rule', standardName);
   expect(result.code).toBe(0);
-  expect(await callCli('search', '--rule', former)).toEqual(result);
-  expect(await callCli('search', '--rule', `${standard},${former}`)).toEqual(result);
+  expect(await callCli('search', '--rule', formerName)).toEqual(result);
+  expect(await callCli('search', '--rule', `${standardName},${formerName}`)).toEqual(result);
 });
 
 test.each([
@@ -94,7 +94,7 @@ test.each([
   ['S1 vote for S3', 'Can S1 vote for S3?'],
   ['S3 win if S1 is down', 'Can S3 still win an election while S1 is down?'],
   ['a stale read', 'Can a client read a stale value using ReadIndex?', 1],
-])('restates and answers “%s”', async (text, restated, code = 0) => {
+])('restates and answers “%s”', async (text, restatedQuestion, code = 0) => {
   const result = await callCli(...FIGURE_8, '--can', text, '--steps', '6');
-  expect(result).toEqual({ code, out: expect.stringContaining(restated), err: '' });
+  expect(result).toEqual({ code, out: expect.stringContaining(restatedQuestion), err: '' });
 });

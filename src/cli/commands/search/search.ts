@@ -143,9 +143,9 @@ export async function searchCommand(args: readonly string[], terminal: Terminal)
 }
 
 function readQuery(text: string): ModelCheckQuery {
-  const read = parseQuery(text);
-  if (read.ok) return read.query;
-  const { problem, suggestions = [] } = read;
+  const parsed = parseQuery(text);
+  if (parsed.ok) return parsed.query;
+  const { problem, suggestions = [] } = parsed;
   if (suggestions.length === 0) throw new UsageError(problem);
   const heading = `Similar supported ${plural(suggestions.length, 'question', 'questions')} (see --help for more):`;
   throw new UsageError([problem, heading, ...suggestions.map((suggestion) => `  ${suggestion}`)]);
@@ -161,11 +161,11 @@ function checkRuleNecessity(name: string, parsedArgs: ParsedArguments, terminal:
     for (const line of printRuleTables(terminal)) terminal.out(line);
     return 0;
   }
-  const [rule, ...more] = readRules('--rule', name);
-  if (rule === undefined || more.length > 0) throw new UsageError('--rule requires exactly one rule, or “all”.');
+  const [rule, ...extraRules] = readRules('--rule', name);
+  if (rule === undefined || extraRules.length > 0) throw new UsageError('--rule requires exactly one rule, or “all”.');
   const necessity = getRuleNecessity(rule);
-  const { short, rule: id, label } = MUTANTS[rule];
-  terminal.out(`The ${short} (${id}) is disabled. ${label}.`);
+  const { short: shortName, rule: id, label } = MUTANTS[rule];
+  terminal.out(`The ${shortName} (${id}) is disabled. ${label}.`);
   if (necessity.kind !== 'search') {
     terminal.out(`${necessity.why} For an example, see ${describeEvidence(necessity)}.`);
     return 0;
@@ -188,11 +188,13 @@ function searchForLogs(text: string, parsedArgs: ParsedArguments, terminal: Term
   return runModelCheck(worldAfter(run), query, bounds, parsedArgs, terminal);
 }
 
-function rejectOtherOptions(mode: string, { names, values }: ParsedArguments, others: readonly string[]): void {
-  const options = ['at', 'servers', 'unsafe', ...others].filter((option) => option in values);
-  const [extra] = [...names.map((name) => `“${name}”`), ...options.map((option) => `--${option}`)];
-  if (extra !== undefined)
-    throw new UsageError(`${mode} defines its own starting state and goal, so it cannot be combined with ${extra}.`);
+function rejectOtherOptions(mode: string, { names, values }: ParsedArguments, otherOptions: readonly string[]): void {
+  const options = ['at', 'servers', 'unsafe', ...otherOptions].filter((option) => option in values);
+  const [conflictingArgument] = [...names.map((name) => `“${name}”`), ...options.map((option) => `--${option}`)];
+  if (conflictingArgument !== undefined)
+    throw new UsageError(
+      `${mode} defines its own starting state and goal, so it cannot be combined with ${conflictingArgument}.`,
+    );
 }
 
 async function runModelCheck(
@@ -241,7 +243,7 @@ function readBounds(values: ParsedArguments['values']): Partial<ModelCheckBounds
 async function printResult(
   { run, start, steps }: WitnessRun,
   query: ModelCheckQuery,
-  page: string,
+  pageUrl: string,
   terminal: Terminal,
 ): Promise<void> {
   steps.forEach(({ description }, i) => terminal.out(`${String(i + 1).padStart(3)}  ${description}.`));
@@ -249,5 +251,5 @@ async function printResult(
   for (const sentence of new Set(violations.map(namedViolationSentence))) terminal.out(sentence);
   const end = steps.at(-1)?.end ?? start;
   const title = query.kind === 'expect' ? '' : queryText(query);
-  terminal.out(`${page}${await writeRunLink({ run, branches: null, moment: end, end, look: {}, title })}`);
+  terminal.out(`${pageUrl}${await writeRunLink({ run, branches: null, moment: end, end, look: {}, title })}`);
 }

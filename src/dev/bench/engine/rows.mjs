@@ -11,22 +11,30 @@ const millions = (perSecond) => `${(perSecond / 1e6).toFixed(2)} M/s`;
 export function engineRows({ comparisons, endurance }, hasTargets) {
   /** @type {import('../harness/row.d.ts').BenchRow[]} */
   const rows = [];
-  for (const { servers, reference, bare, full, bareRatio, fullRatio, fullPace } of comparisons) {
+  for (const {
+    servers,
+    reference: referenceRate,
+    bare: rateWithoutHistory,
+    full: rateWithHistory,
+    bareRatio: ratioWithoutHistory,
+    fullRatio: ratioWithHistory,
+    fullPace: simulatedSecondsPerSecond,
+  } of comparisons) {
     const checksRatios = hasTargets && servers === 5;
     rows.push({
       figure: `${servers} servers, message deliveries without history`,
-      value: `${millions(bare)} = ${bareRatio.toFixed(3)}x`,
-      reference: millions(reference),
-      ...(checksRatios && { bound: '>= 0.2x', met: bareRatio >= 0.2 }),
+      value: `${millions(rateWithoutHistory)} = ${ratioWithoutHistory.toFixed(3)}x`,
+      reference: millions(referenceRate),
+      ...(checksRatios && { bound: '>= 0.2x', met: ratioWithoutHistory >= 0.2 }),
     });
     rows.push({
       figure: `${servers} servers, message deliveries with history and checks`,
-      value: `${millions(full)} = ${fullRatio.toFixed(3)}x`,
-      reference: millions(reference),
-      ...(checksRatios && { bound: '>= 0.08x', met: fullRatio >= 0.08 }),
+      value: `${millions(rateWithHistory)} = ${ratioWithHistory.toFixed(3)}x`,
+      reference: millions(referenceRate),
+      ...(checksRatios && { bound: '>= 0.08x', met: ratioWithHistory >= 0.08 }),
     });
     if (servers === 51) {
-      const coreShare = 100 / fullPace;
+      const coreShare = 100 / simulatedSecondsPerSecond;
       rows.push({
         figure: '51 servers at 100x speed, fraction of one core used',
         value: coreShare.toFixed(2),

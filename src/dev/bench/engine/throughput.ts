@@ -9,7 +9,7 @@ import type { Run, RunCommand } from '../../../sim/state/types.ts';
 import { SECOND } from '../../../sim/util/time.ts';
 import { MinimalLoop } from './minimal-loop.ts';
 
-const COMMAND_EVERY = 100_000;
+const COMMAND_INTERVAL_MICROS = 100_000;
 
 export type EngineVariant = 'reference' | 'bare' | 'full';
 
@@ -29,7 +29,7 @@ interface Engine {
 function workload(servers: number, simulatedSeconds: number): Run {
   const run = defaultRun(1, servers);
   const commands: RunCommand[] = [];
-  for (let at = SECOND; at < simulatedSeconds * SECOND; at += COMMAND_EVERY) {
+  for (let at = SECOND; at < simulatedSeconds * SECOND; at += COMMAND_INTERVAL_MICROS) {
     const args = { op: 'set', key: 'x', value: String(commands.length % 1000), target: 0 };
     commands.push({ at, after: 0, name: 'write', args });
   }
@@ -57,11 +57,11 @@ function createEngine(variant: EngineVariant, servers: number, simulatedSeconds:
 
 function referenceEngine(servers: number): Engine {
   const loop = new MinimalLoop(servers, 1);
-  let next = SECOND;
+  let nextCommandAt = SECOND;
   return {
     run(until) {
-      for (; next <= until; next += COMMAND_EVERY) {
-        loop.run(next);
+      for (; nextCommandAt <= until; nextCommandAt += COMMAND_INTERVAL_MICROS) {
+        loop.run(nextCommandAt);
         loop.propose();
       }
       loop.run(until);
@@ -72,11 +72,11 @@ function referenceEngine(servers: number): Engine {
 
 /** Advances `engine` from `from` to `to`, both in simulated seconds, and measures how long that takes. */
 export function timeEngine(engine: Engine, to: number, from: number): EngineTiming {
-  const before = engine.deliveries();
+  const deliveriesBefore = engine.deliveries();
   const start = performance.now();
   engine.run(to * SECOND);
   const milliseconds = performance.now() - start;
-  return { simulatedSeconds: to - from, deliveries: engine.deliveries() - before, milliseconds };
+  return { simulatedSeconds: to - from, deliveries: engine.deliveries() - deliveriesBefore, milliseconds };
 }
 
 export interface EngineComparison {
@@ -126,16 +126,16 @@ export function measureEndurance(
   servers: number,
   repetitions = 9,
 ): { readonly minute5: number; readonly minute60: number } {
-  const early: number[] = [];
-  const late: number[] = [];
+  const minute5Rates: number[] = [];
+  const minute60Rates: number[] = [];
   for (let i = 0; i < repetitions; i++) {
     const engine = createEngine('full', servers, 3600);
     engine.run(240 * SECOND);
-    early.push(rateOf(timeEngine(engine, 300, 240)));
+    minute5Rates.push(rateOf(timeEngine(engine, 300, 240)));
     engine.run(3540 * SECOND);
-    late.push(rateOf(timeEngine(engine, 3600, 3540)));
+    minute60Rates.push(rateOf(timeEngine(engine, 3600, 3540)));
   }
-  return { minute5: median(early), minute60: median(late) };
+  return { minute5: median(minute5Rates), minute60: median(minute60Rates) };
 }
 
 const rateOf = ({ deliveries, milliseconds }: EngineTiming): number => (deliveries / milliseconds) * 1000;

@@ -14,13 +14,13 @@ import { LONG_WAIT_MS, timeoutError, withTimeout } from './deadline.mjs';
 export async function runInNode(path) {
   const name = basename(path);
   const outDir = `${root}/node_modules/.cache/bench/${name}`;
-  const built = build({
+  const pendingBuild = build({
     configFile: false,
     logLevel: 'warn',
     build: { ssr: fileURLToPath(new URL(`../${path}.node.ts`, import.meta.url)), outDir, emptyOutDir: true },
     ssr: { noExternal: true },
   });
-  await withTimeout(LONG_WAIT_MS, `the ${name} benchmark to build`, built);
+  await withTimeout(LONG_WAIT_MS, `the ${name} benchmark to build`, pendingBuild);
   const file = `${outDir}/${name}.node.js`;
   const { stdout, stderr, status, error } = spawnSync(process.execPath, ['--expose-gc', file], {
     encoding: 'utf8',

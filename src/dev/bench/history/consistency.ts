@@ -22,7 +22,7 @@ export interface ConsistencyResult {
 }
 
 /** The number of samples, each of which is `SAMPLE_LENGTH` consecutive events. */
-const SAMPLES = 400;
+const SAMPLE_COUNT = 400;
 const SAMPLE_LENGTH = 25;
 const RUN_DURATION = 9500 * SECOND;
 
@@ -36,7 +36,7 @@ export async function checkConsistency(
   const handle = createSimulationService(() => 0);
   const random = createBenchRandom();
   const tracker = new CommandTracker();
-  const seen = new Map<string, number>();
+  const hashByPosition = new Map<string, number>();
   const positions: Moment[] = [];
   let [compared, mismatches] = [0, 0];
   let branches: readonly BranchId[] = [1];
@@ -62,19 +62,19 @@ export async function checkConsistency(
     const keyframe = await toKeyframe(frame);
     const position = tracker.positionOf(keyframe);
     const hash = hashKeyframe(keyframe);
-    const before = seen.get(position);
-    if (before === undefined) seen.set(position, hash);
+    const earlierHash = hashByPosition.get(position);
+    if (earlierHash === undefined) hashByPosition.set(position, hash);
     else {
       compared++;
-      if (before !== hash) mismatches++;
+      if (earlierHash !== hash) mismatches++;
     }
   };
 
   track(frameOf(await handle({ type: 'openRun', run: createFaultyRun(servers, RUN_DURATION), at: 0 })));
-  const perSecond = await eventsPerSecond(request);
+  const eventRate = await eventsPerSecond(request);
   let frame = (await request({ type: 'seek', to: { kind: 'end' } }))!;
   for (let sample = 1; frame.events < events; sample++) {
-    const to = Math.round(((sample * events) / SAMPLES / perSecond) * SECOND);
+    const to = Math.round(((sample * events) / SAMPLE_COUNT / eventRate) * SECOND);
     frame = (await request({
       type: 'advance',
       to: Math.max(to, frame.now),
@@ -93,8 +93,8 @@ export async function checkConsistency(
   let maxBranches = 1;
   let moves = 0;
   for (; compared < comparisons; moves++) {
-    const moved = await move();
-    if (moved !== null) await compareKeyframe(moved);
+    const movedFrame = await move();
+    if (movedFrame !== null) await compareKeyframe(movedFrame);
     maxBranches = Math.max(maxBranches, branches.length);
   }
   return { events: totalEvents, moves, compared, mismatches, branches: maxBranches };

@@ -10,7 +10,7 @@ import {
 import { SECOND } from '../../../sim/util/time.ts';
 
 /** The duration of one round of faults: a crash, a restart, a partition and its healing. */
-const ROUND = 20 * SECOND;
+const ROUND_DURATION = 20 * SECOND;
 
 /** Creates a run in which a client writes every 100 ms, and one in every `faultsEvery` rounds has faults. */
 export function createFaultyRun(servers: number, duration: Micros, faultsEvery = 1): Run {
@@ -19,10 +19,10 @@ export function createFaultyRun(servers: number, duration: Micros, faultsEvery =
     commands.push({ at, after: 0, name, args });
   for (let at = SECOND; at < duration; at += SECOND / 10) {
     addCommand(at, 'write', { op: 'set', key: 'x', value: String(commands.length % 1000), target: 0 });
-    const round = Math.floor(at / ROUND);
+    const round = Math.floor(at / ROUND_DURATION);
     if (round % faultsEvery !== 0) continue;
     const victim = 1 + ((round / faultsEvery) % servers);
-    switch (at % ROUND) {
+    switch (at % ROUND_DURATION) {
       case 5 * SECOND:
         addCommand(at, 'crash', { server: victim });
         break;

@@ -6,16 +6,16 @@ export const title = 'History, worker in Chromium';
 
 export async function measure() {
   return measureInWorkers(title, async (page) => {
-    const inWorker = /** @type {any} */ (await page.evaluate('runHistoryBenchmark()'));
-    const fromPage = /** @type {any} */ (await page.evaluate('runChannelBenchmark()'));
+    const workerTimes = /** @type {any} */ (await page.evaluate('runHistoryBenchmark()'));
+    const pageTimes = /** @type {any} */ (await page.evaluate('runChannelBenchmark()'));
     // A worker's heap can't be measured from outside, so the same run is simulated on the main thread instead.
     await page.evaluate('simulateLongRun()');
     const session = await page.context().newCDPSession(page);
     await session.send('HeapProfiler.collectGarbage');
     const usage = /** @type {any} */ (await session.send('Runtime.getHeapUsage'));
     return [
-      ...navigationRows(inWorker, 'in the worker'),
-      ...navigationRows(fromPage, 'requested by the page'),
+      ...navigationRows(workerTimes, 'in the worker'),
+      ...navigationRows(pageTimes, 'requested by the page'),
       heapRow(8, usage.usedSize + (usage.backingStorageSize ?? 0)),
     ];
   });

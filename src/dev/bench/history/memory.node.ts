@@ -3,19 +3,26 @@ import { shownHistory } from '../../../history/index.ts';
 import { MEMORY_RUN_HOURS, MEMORY_SEEK_COUNT } from '../harness/workloads.ts';
 import { simulateHours, loadRecentEvents, checkReachability } from './memory.ts';
 
-const bytes = (): number => {
+const usedBytes = (): number => {
   globalThis.gc!();
   const { heapUsed, arrayBuffers } = process.memoryUsage();
   return heapUsed + arrayBuffers;
 };
 
-const baseline = bytes();
+const baselineBytes = usedBytes();
 const longSession = simulateHours(5, MEMORY_RUN_HOURS);
 const { events } = shownHistory(longSession.session.branches).end;
-const heap = bytes();
+const heap = usedBytes();
 const cachedEvents = loadRecentEvents(longSession);
-const recent = (bytes() - heap) / cachedEvents;
-const reached = checkReachability(longSession, MEMORY_SEEK_COUNT);
+const bytesPerCachedEvent = (usedBytes() - heap) / cachedEvents;
+const reachability = checkReachability(longSession, MEMORY_SEEK_COUNT);
 console.log(
-  JSON.stringify({ hours: MEMORY_RUN_HOURS, events, heap, recent, old: (heap - baseline) / events, reached }),
+  JSON.stringify({
+    hours: MEMORY_RUN_HOURS,
+    events,
+    heap,
+    recent: bytesPerCachedEvent,
+    old: (heap - baselineBytes) / events,
+    reached: reachability,
+  }),
 );

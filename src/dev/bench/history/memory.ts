@@ -25,21 +25,21 @@ export interface LongSession {
 }
 
 /** The simulated time between two frames. */
-const FRAMES_EVERY = 10 * SECOND;
+const FRAME_INTERVAL = 10 * SECOND;
 const KEYFRAME_COUNT = 400;
 /** One in this many rounds has faults. */
-const FAULTS_EVERY = 30;
-const NEVER = () => false;
+const ROUNDS_PER_FAULTY_ROUND = 30;
+const neverExhausted = () => false;
 
 export function simulateHours(servers: number, hours: number): LongSession {
   const until = hours * HOUR;
-  const history = createHistory(createFaultyRun(servers, until, FAULTS_EVERY));
+  const history = createHistory(createFaultyRun(servers, until, ROUNDS_PER_FAULTY_ROUND));
   const session = createSession(createBranches(history));
   const tracker = new CommandTracker();
   const seen = new Map<string, number>();
   const keyframeInterval = until / KEYFRAME_COUNT;
-  for (let to = 0, nextKeyframeAt = keyframeInterval; to <= until; to += FRAMES_EVERY) {
-    tracker.track(buildFrame(session, advanceSession(session, { to, stopOnKey: false, exhausted: NEVER })));
+  for (let to = 0, nextKeyframeAt = keyframeInterval; to <= until; to += FRAME_INTERVAL) {
+    tracker.track(buildFrame(session, advanceSession(session, { to, stopOnKey: false, exhausted: neverExhausted })));
     if (to < nextKeyframeAt) continue;
     nextKeyframeAt += keyframeInterval;
     buildFrame(session, seekSession(session, { kind: 'start' }));
@@ -66,8 +66,8 @@ export function checkReachability({ session, tracker, seen }: LongSession, event
   for (let i = 0; i < events; i++) {
     const event = random(history.end.events - 1);
     const frame = buildFrame(session, seekSession(session, { kind: 'after', event }));
-    const found = eventById(history, event);
-    if (frame.events !== event + 1 || found?.id !== event || found.at !== frame.now) missing++;
+    const foundEvent = eventById(history, event);
+    if (frame.events !== event + 1 || foundEvent?.id !== event || foundEvent.at !== frame.now) missing++;
   }
   for (const [position, hash] of seen) {
     const [events, now] = position.split(' ').map(Number) as [number, number];

@@ -35,7 +35,7 @@ export async function measureNavigation(
   request: SimulationCall<null>,
   servers: number,
   events: number,
-  times: number,
+  repetitions: number,
 ): Promise<NavigationTimes> {
   frameOf(await request({ type: 'openRun', run: createFaultyRun(servers, RUN_DURATION), at: 0 }));
   const advanceRequest = {
@@ -56,8 +56,8 @@ export async function measureNavigation(
   const seekRandomly = () =>
     navigate({ type: 'seek', to: { kind: 'after', event: random(end.events - 1) }, view: BENCH_VIEWPORT });
   const drag = () => {
-    const near = frame.now + random(4 * SECOND) - 2 * SECOND;
-    const at = near < 0 || near > end.now ? random(end.now) : near;
+    const nearbyTime = frame.now + random(4 * SECOND) - 2 * SECOND;
+    const at = nearbyTime < 0 || nearbyTime > end.now ? random(end.now) : nearbyTime;
     return navigate({ type: 'seek', to: { kind: 'time', at }, view: BENCH_VIEWPORT });
   };
   const find = () =>
@@ -75,22 +75,26 @@ export async function measureNavigation(
   return {
     servers,
     events: end.events,
-    seek: await timed(times, seekRandomly),
-    drag: await timed(times, drag),
-    stepBack: await timed(times, () => navigate({ type: 'stepBack', view: BENCH_VIEWPORT }), seekRandomly),
-    find: await timed(times / 10, find, seekRandomly),
-    timeline: await timed(100, timeline),
+    seek: await measureLatency(repetitions, seekRandomly),
+    drag: await measureLatency(repetitions, drag),
+    stepBack: await measureLatency(
+      repetitions,
+      () => navigate({ type: 'stepBack', view: BENCH_VIEWPORT }),
+      seekRandomly,
+    ),
+    find: await measureLatency(repetitions / 10, find, seekRandomly),
+    timeline: await measureLatency(100, timeline),
   };
 }
 
 /** Times `work` repeatedly. `before` runs before each repetition and is not timed. */
-async function timed(
-  times: number,
+async function measureLatency(
+  repetitions: number,
   work: () => unknown,
   before: () => unknown = () => undefined,
 ): Promise<LatencyPercentiles> {
   const durations: number[] = [];
-  for (let i = 0; i < times; i++) {
+  for (let i = 0; i < repetitions; i++) {
     await before();
     const start = performance.now();
     await work();

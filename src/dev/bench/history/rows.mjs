@@ -50,14 +50,19 @@ export function heapRow(hours, bytes) {
  * @param {{ recent: number, old: number }} memory bytes per event
  * @returns {import('../harness/row.d.ts').BenchRow[]}
  */
-export function memoryRows({ recent, old }) {
+export function memoryRows({ recent: bytesPerCachedEvent, old: bytesPerEvent }) {
   return [
-    { figure: 'memory per cached event', value: `${recent.toFixed(0)} B`, bound: '<= 700 B', met: recent <= 700 },
+    {
+      figure: 'memory per cached event',
+      value: `${bytesPerCachedEvent.toFixed(0)} B`,
+      bound: '<= 700 B',
+      met: bytesPerCachedEvent <= 700,
+    },
     {
       figure: 'memory per event, averaged over the run',
-      value: `${old.toFixed(1)} B`,
+      value: `${bytesPerEvent.toFixed(1)} B`,
       bound: '<= 48 B',
-      met: old <= 48,
+      met: bytesPerEvent <= 48,
     },
   ];
 }
@@ -66,12 +71,12 @@ export function memoryRows({ recent, old }) {
  * @param {{ hours: number, events: number, reached: import('./memory.ts').ReachabilityResult }} memory
  * @returns {import('../harness/row.d.ts').BenchRow[]}
  */
-export function reachRows({ hours, events, reached }) {
+export function reachRows({ hours, events, reached: reachability }) {
   const prefix = `${(events / 1e6).toFixed(1)} M events in ${hours} hours`;
-  const { missing, keyframes, mismatches } = reached;
+  const { missing, keyframes, mismatches } = reachability;
   return [
     {
-      figure: `${prefix}: seeks to ${reached.events} random events`,
+      figure: `${prefix}: seeks to ${reachability.events} random events`,
       value: `${missing} not found`,
       bound: '0',
       met: missing === 0,

@@ -28,23 +28,30 @@ const WORKLOADS: readonly Workload[] = [
 ];
 
 function rowsOf([mix, operations, clients, keys, boundMs]: Workload): BenchRow[] {
-  const good = generateHistory({ mix: OPERATION_MIXES[mix], operations, clients, keys, lost: 2 }, seededRandomInt(1));
+  const correctHistory = generateHistory(
+    { mix: OPERATION_MIXES[mix], operations, clients, keys, lost: 2 },
+    seededRandomInt(1),
+  );
   // The register has only five values, so an old value is often still correct. Its stale read returns the initial state
   // instead.
-  const bad = withStaleRead(good, operations / 2, mix === 'register' ? operations : 10 * clients);
+  const staleReadHistory = withStaleRead(
+    correctHistory,
+    operations / 2,
+    mix === 'register' ? operations : 10 * clients,
+  );
   const row = (history: readonly HistoryOperation[], expected: string): BenchRow => {
     const start = performance.now();
     const { kind } = checkHistory(history);
     const ms = performance.now() - start;
     return {
-      figure: `${mix}, ${operations} operations by ${clients} clients, ${history === good ? 'correct' : 'one stale read'}`,
+      figure: `${mix}, ${operations} operations by ${clients} clients, ${history === correctHistory ? 'correct' : 'one stale read'}`,
       value: `${ms.toFixed(0)} ms, ${kind}`,
       reference: expected,
       ...(boundMs !== undefined && { bound: `<= ${boundMs} ms` }),
       met: kind === expected && ms <= (boundMs ?? Infinity),
     };
   };
-  return [row(good, 'linearizable'), row(bad, 'notLinearizable')];
+  return [row(correctHistory, 'linearizable'), row(staleReadHistory, 'notLinearizable')];
 }
 
 self.onmessage = () => self.postMessage(WORKLOADS.flatMap(rowsOf));

@@ -11,7 +11,7 @@ const formatTiming = ({ states, seconds }) =>
  * @param {string} figure
  * @param {import('./model-checker.node.ts').ModelCheckerTiming} timed
  */
-const rate = (figure, timed) => ({
+const rateRow = (figure, timed) => ({
   figure,
   value: formatTiming(timed),
   bound: '>= 100 k/s',
@@ -19,11 +19,20 @@ const rate = (figure, timed) => ({
 });
 
 export async function measure() {
-  const { real, packed, five, complete, peakBytes } = await runInNode('model-checker/model-checker');
+  const {
+    real: smallModelTiming,
+    packed: referenceTiming,
+    five: fiveServerTiming,
+    complete: allChecksTiming,
+    peakBytes,
+  } = await runInNode('model-checker/model-checker');
   return [
-    { ...rate('3 servers, 4 terms, 2 entries, vs. the bit-packed reference', real), reference: formatTiming(packed) },
-    rate('default 5-server cluster, search for a lost committed entry', five),
-    rate('3 servers, 3 terms, 2 entries, 2 messages in flight, all checks', complete),
+    {
+      ...rateRow('3 servers, 4 terms, 2 entries, vs. the bit-packed reference', smallModelTiming),
+      reference: formatTiming(referenceTiming),
+    },
+    rateRow('default 5-server cluster, search for a lost committed entry', fiveServerTiming),
+    rateRow('3 servers, 3 terms, 2 entries, 2 messages in flight, all checks', allChecksTiming),
     {
       figure: 'peak memory of the previous search',
       value: `${Math.round(peakBytes / 1e6)} MB`,

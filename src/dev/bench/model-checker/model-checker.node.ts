@@ -19,28 +19,28 @@ export interface ModelCheckerTiming {
   readonly seconds: number;
 }
 
-function timed(count: () => number): ModelCheckerTiming {
+function timeSearch(countStates: () => number): ModelCheckerTiming {
   const startUsage = process.cpuUsage();
-  const states = count();
+  const states = countStates();
   const { user, system } = process.cpuUsage(startUsage);
   return { states, seconds: (user + system) / 1e6 };
 }
 
 function statesOf(world: World, query: ModelCheckQuery, bounds: ModelCheckBounds): number {
-  const started = startModelCheck(world, query, bounds);
-  if (!started.ok) throw new Error(started.problem);
-  const { states, result } = started.search.advance(Infinity);
+  const startResult = startModelCheck(world, query, bounds);
+  if (!startResult.ok) throw new Error(startResult.problem);
+  const { states, result } = startResult.search.advance(Infinity);
   if (result?.kind !== 'none')
     throw new Error(`Expected the search to find nothing, but its result is “${result?.kind}”.`);
   return states;
 }
 
-const complete = timed(() =>
+const allChecksTiming = timeSearch(() =>
   statesOf(worldAfter(SMALL_CLUSTER_PROBLEM.run), SMALL_CLUSTER_PROBLEM.query, SMALL_CLUSTER_PROBLEM.bounds),
 );
 const peakBytes = process.resourceUsage().maxRSS * 1024;
 
-const five = timed(() => {
+const fiveServerTiming = timeSearch(() => {
   const world = createWorld(defaultRun(1));
   advanceTo(world, 1_000_000);
   const query: ModelCheckQuery = { kind: 'committedLost' };
@@ -48,7 +48,7 @@ const five = timed(() => {
 });
 
 const bounds = { term: 4, entries: 2, flights: 0 };
-const real = timed(() => {
+const smallModelTiming = timeSearch(() => {
   const exploration = new BreadthFirstSearch(
     new StateSpace(createPlainModel({ servers: 3, fastBacktrack: false }, bounds)),
     {},
@@ -56,6 +56,14 @@ const real = timed(() => {
   exploration.advance(Infinity);
   return exploration.states;
 });
-const packed = timed(() => referenceStates(bounds).length);
+const referenceTiming = timeSearch(() => referenceStates(bounds).length);
 
-console.log(JSON.stringify({ real, packed, five, complete, peakBytes }));
+console.log(
+  JSON.stringify({
+    real: smallModelTiming,
+    packed: referenceTiming,
+    five: fiveServerTiming,
+    complete: allChecksTiming,
+    peakBytes,
+  }),
+);

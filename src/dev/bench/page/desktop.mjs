@@ -10,7 +10,7 @@ const cases = [
   { servers: 25, work: 8, bytes: 40_000 },
   { servers: 51, work: 12, bytes: 50_000 },
 ];
-const SEEKS = 40;
+const SEEK_COUNT = 40;
 const VIEWPORT = { width: 1440, height: 900 };
 
 export async function measure() {
@@ -20,7 +20,7 @@ export async function measure() {
     for (const speed of [1, 100]) {
       const name = `${servers} servers, ${speed}x`;
       const result = await measureApp(name, VIEWPORT, (page, url) => measurePlayback(page, url, servers, speed));
-      const dropped = (100 * result.dropped) / (result.frames + result.dropped);
+      const droppedPercent = (100 * result.dropped) / (result.frames + result.dropped);
       rows.push(
         {
           figure: `${name}, frame p95`,
@@ -28,7 +28,12 @@ export async function measure() {
           bound: '<= 17.5 ms',
           met: result.p95 <= 17.5,
         },
-        { figure: `${name}, dropped frames`, value: `${dropped.toFixed(1)}%`, bound: '<= 2%', met: dropped <= 2 },
+        {
+          figure: `${name}, dropped frames`,
+          value: `${droppedPercent.toFixed(1)}%`,
+          bound: '<= 2%',
+          met: droppedPercent <= 2,
+        },
         {
           figure: `${name}, main-thread work per frame`,
           value: `${result.work.toFixed(2)} ms`,
@@ -53,7 +58,7 @@ export async function measure() {
  * @param {number} servers
  */
 async function seekRow(servers) {
-  const waits = await measureApp(`${servers} servers, slider`, VIEWPORT, async (page, url) => {
+  const frameDelays = await measureApp(`${servers} servers, slider`, VIEWPORT, async (page, url) => {
     await page.addInitScript(installSeekCounter);
     await startPlaying(page, url, servers, 100);
     await page.waitForTimeout(WARM_UP_MS);
@@ -62,8 +67,8 @@ async function seekRow(servers) {
     if (box === null) throw new Error('The timeline slider is not visible.');
     /** @type {number[]} */
     const frames = [];
-    for (let i = 0; i < SEEKS; i++) {
-      const fraction = 0.02 + (((i * 37) % SEEKS) / SEEKS) * 0.8;
+    for (let i = 0; i < SEEK_COUNT; i++) {
+      const fraction = 0.02 + (((i * 37) % SEEK_COUNT) / SEEK_COUNT) * 0.8;
       // The listener must be in place before the click: otherwise the click can overtake it and is never counted.
       await page.evaluate('countFromNextPress()');
       await page.mouse.click(box.x + fraction * box.width, box.y + box.height / 2);
@@ -72,12 +77,12 @@ async function seekRow(servers) {
     }
     return frames.sort((a, b) => a - b);
   });
-  const worst = waits[Math.floor(waits.length * 0.95)] ?? Infinity;
+  const p95Delay = frameDelays[Math.floor(frameDelays.length * 0.95)] ?? Infinity;
   return {
     figure: `${servers} servers, delay from a timeline click to the update, p50 and p95`,
-    value: `${waits[waits.length >> 1]} and ${worst} frames`,
+    value: `${frameDelays[frameDelays.length >> 1]} and ${p95Delay} frames`,
     bound: '<= 2 frames',
-    met: worst <= 2,
+    met: p95Delay <= 2,
   };
 }
 
@@ -91,7 +96,7 @@ async function spaceTimeRows(servers, work) {
   const rows = [];
   for (const speed of [1, 100]) {
     const name = `${servers} servers, ${speed}x, space-time`;
-    const { p95, perFrame } = await measureApp(name, VIEWPORT, async (page, url) => {
+    const { p95, perFrame: workMsPerFrame } = await measureApp(name, VIEWPORT, async (page, url) => {
       await startPlaying(page, url, servers, speed);
       await page.keyboard.press('e');
       await page
@@ -104,9 +109,9 @@ async function spaceTimeRows(servers, work) {
     });
     rows.push({
       figure: `${name}: frame p95, main-thread work per frame`,
-      value: `${p95.toFixed(1)} ms, ${perFrame.toFixed(2)} ms`,
+      value: `${p95.toFixed(1)} ms, ${workMsPerFrame.toFixed(2)} ms`,
       bound: `<= 17.5 ms, ${work} ms`,
-      met: p95 <= 17.5 && perFrame <= work,
+      met: p95 <= 17.5 && workMsPerFrame <= work,
     });
   }
   return rows;
@@ -123,7 +128,7 @@ async function measurePlayback(page, url, servers, speed) {
   await startPlaying(page, url, servers, speed);
   await page.waitForTimeout(WARM_UP_MS);
   const { frames, seconds } = await recordFrameTimes(page);
-  const counted = /** @type {{ messages: number, animationFrames: number, largest: number }} */ (
+  const messageStats = /** @type {{ messages: number, animationFrames: number, largest: number }} */ (
     await withTimeout(SHORT_WAIT_MS, 'the worker’s messages', page.evaluate('measureMessages(1500)'))
   );
   return {
@@ -131,9 +136,9 @@ async function measurePlayback(page, url, servers, speed) {
     p95: p95FrameTime(frames),
     dropped: countDroppedFrames(frames),
     work: (seconds * 1000) / frames.length,
-    messages: counted.messages,
-    animationFrames: counted.animationFrames,
-    largest: counted.largest,
+    messages: messageStats.messages,
+    animationFrames: messageStats.animationFrames,
+    largest: messageStats.largest,
   };
 }
 
@@ -146,12 +151,12 @@ function installSeekCounter() {
         addEventListener(
           'pointerdown',
           () => {
-            const before = clock();
+            const clockBefore = clock();
             let frames = 0;
             const next = () => {
               // This callback runs before the frame is painted, so the frame includes any change made so far.
               frames++;
-              if (clock() !== before || frames > 100) resolve(frames);
+              if (clock() !== clockBefore || frames > 100) resolve(frames);
               else requestAnimationFrame(next);
             };
             requestAnimationFrame(next);
@@ -166,25 +171,25 @@ function installSeekCounter() {
 
 /** An init script that defines `measureMessages`, which counts and sizes the messages from workers. */
 function installMessageCounter() {
-  let measuring = false;
+  let isMeasuring = false;
   let count = 0;
   let largest = 0;
   const sizeOf = (/** @type {any} */ value) => {
-    let typed = 0;
+    let typedArrayBytes = 0;
     const text = JSON.stringify(value, (_, item) => {
       if (!ArrayBuffer.isView(item)) return item;
-      typed += item.byteLength;
+      typedArrayBytes += item.byteLength;
       return 0;
     });
-    return text.length + typed;
+    return text.length + typedArrayBytes;
   };
-  const Original = window.Worker;
-  window.Worker = class extends Original {
+  const OriginalWorker = window.Worker;
+  window.Worker = class extends OriginalWorker {
     /** @param {string | URL} url @param {WorkerOptions} [options] */
     constructor(url, options) {
       super(url, options);
       this.addEventListener('message', (event) => {
-        if (!measuring) return;
+        if (!isMeasuring) return;
         if (event.data.reply.value?.keyframe !== undefined) count++;
         largest = Math.max(largest, sizeOf(event.data));
       });
@@ -193,13 +198,13 @@ function installMessageCounter() {
   Object.assign(window, {
     measureMessages: (/** @type {number} */ milliseconds) =>
       new Promise((resolve) => {
-        measuring = true;
+        isMeasuring = true;
         let frames = 0;
         const start = performance.now();
         requestAnimationFrame(function frame(now) {
           frames++;
           if (now - start < milliseconds) return requestAnimationFrame(frame);
-          measuring = false;
+          isMeasuring = false;
           return resolve({ messages: count, animationFrames: frames, largest });
         });
       }),

@@ -27,9 +27,9 @@ export async function startPlaying(page, url, servers, speed) {
 export async function recordFrameTimes(page) {
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Performance.enable');
-  const before = await taskSeconds(devtools);
+  const secondsBefore = await taskSeconds(devtools);
   const frames = await withTimeout(SHORT_WAIT_MS, 'animation frames', page.evaluate(recordFrames, MEASURE_MS));
-  return { frames, seconds: (await taskSeconds(devtools)) - before };
+  return { frames, seconds: (await taskSeconds(devtools)) - secondsBefore };
 }
 
 /**
@@ -66,11 +66,11 @@ function recordFrames(milliseconds) {
   return new Promise((/** @type {(frames: number[]) => void} */ resolve) => {
     /** @type {number[]} */
     const frames = [];
-    let last = 0;
+    let lastFrameAt = 0;
     const start = performance.now();
     requestAnimationFrame(function frame(now) {
-      if (last > 0) frames.push(now - last);
-      last = now;
+      if (lastFrameAt > 0) frames.push(now - lastFrameAt);
+      lastFrameAt = now;
       if (now - start < milliseconds) requestAnimationFrame(frame);
       else resolve(frames);
     });

@@ -23,12 +23,12 @@ export async function measure() {
         return recordFrameTimes(page);
       },
     );
-    const dropped = (100 * countDroppedFrames(frames)) / (frames.length + countDroppedFrames(frames));
+    const droppedPercent = (100 * countDroppedFrames(frames)) / (frames.length + countDroppedFrames(frames));
     rows.push({
       figure: `5 servers, ${speed === 'follow' ? 'Auto' : `${speed}x`}, dropped frames; frame p95, main-thread work per frame`,
-      value: `${dropped.toFixed(1)}%; ${p95FrameTime(frames).toFixed(1)} ms, ${((seconds * 1000) / frames.length).toFixed(2)} ms`,
+      value: `${droppedPercent.toFixed(1)}%; ${p95FrameTime(frames).toFixed(1)} ms, ${((seconds * 1000) / frames.length).toFixed(2)} ms`,
       bound: `<= ${MAX_DROPPED_PERCENT}%`,
-      met: dropped <= MAX_DROPPED_PERCENT,
+      met: droppedPercent <= MAX_DROPPED_PERCENT,
     });
   }
   return rows;
