@@ -39,8 +39,8 @@ const dialogs = {
   qrCode: QrCodeDialog,
 };
 
-const mac = /Mac|iPhone|iPad/.test(navigator.userAgent);
-const rows = { page: shortcutRows(mac), presentation: projectorShortcutRows(mac) };
+const isMac = /Mac|iPhone|iPad/.test(navigator.userAgent);
+const shortcutRowsByLayout = { page: shortcutRows(isMac), presentation: projectorShortcutRows(isMac) };
 
 export function Dialogs({ dialog }: { readonly dialog: Exclude<State['dialog'], 'none'> }) {
   const presenting = useStore((state) => state.presenting);
@@ -48,7 +48,13 @@ export function Dialogs({ dialog }: { readonly dialog: Exclude<State['dialog'], 
   const close = () => {
     if (useStore.getState().dialog === dialog) actions.openDialog('none');
   };
-  if (dialog === 'keys') return <ShortcutsDialog rows={presenting ? rows.presentation : rows.page} onClose={close} />;
+  if (dialog === 'keys')
+    return (
+      <ShortcutsDialog
+        rows={presenting ? shortcutRowsByLayout.presentation : shortcutRowsByLayout.page}
+        onClose={close}
+      />
+    );
   const DialogComponent = dialogs[dialog];
   return <DialogComponent onClose={close} />;
 }

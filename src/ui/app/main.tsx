@@ -10,13 +10,13 @@ import { App, ErrorBoundary } from './App.tsx';
 const root = createRoot(document.getElementById('root')!);
 const show = (page: ReactNode) => root.render(<ErrorBoundary>{page}</ErrorBoundary>);
 
-const presentation = /[?&]speaker=(\w*)/.exec(window.location.search)?.[1];
-if (presentation === undefined) {
+const presentationName = /[?&]speaker=(\w*)/.exec(window.location.search)?.[1];
+if (presentationName === undefined) {
   show(<App />);
   start();
 } else
   void import('../views/notes-window/NotesWindow.tsx').then(({ connectNotesWindow }) =>
-    show(connectNotesWindow(presentation)),
+    show(connectNotesWindow(presentationName)),
   );
 
 // Load the print code in advance, because the browser's Print command doesn't wait for an import.

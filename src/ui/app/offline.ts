@@ -15,27 +15,27 @@ export async function registerServiceWorker(): Promise<void> {
   const registration = await navigator.serviceWorker
     .register('./sw.js', { updateViaCache: 'none' })
     .catch(() => undefined);
-  if (registration) await watch(registration);
+  if (registration) await watchForUpdates(registration);
 }
 
-async function watch(registration: ServiceWorkerRegistration): Promise<void> {
+async function watchForUpdates(registration: ServiceWorkerRegistration): Promise<void> {
   const { controller } = navigator.serviceWorker;
   // No controller means that this is the first visit, so the version being installed is not an update.
   if (controller === null) return;
-  if (registration.waiting) offer(registration.waiting);
+  if (registration.waiting) offerUpdate(registration.waiting);
   registration.addEventListener('updatefound', () => {
     const { installing } = registration;
-    installing?.addEventListener('statechange', () => installing.state === 'installed' && offer(installing));
+    installing?.addEventListener('statechange', () => installing.state === 'installed' && offerUpdate(installing));
   });
   await registration.update().catch(() => actions.showNotice(labels.checkFailed));
 }
 
-function offer(newer: ServiceWorker): void {
-  actions.showNotice(labels.newer, { label: labels.reload, run: () => void activateUpdate(newer) });
+function offerUpdate(newWorker: ServiceWorker): void {
+  actions.showNotice(labels.newer, { label: labels.reload, run: () => void activateUpdate(newWorker) });
 }
 
 /** Activates the new version, and reloads the page at the current time of the run. */
-async function activateUpdate(newer: ServiceWorker): Promise<void> {
+async function activateUpdate(newWorker: ServiceWorker): Promise<void> {
   actions.pause();
   const link = await actions.fetchLink('moment');
   const reload = () => {
@@ -45,5 +45,5 @@ async function activateUpdate(newer: ServiceWorker): Promise<void> {
     window.location.reload();
   };
   navigator.serviceWorker.addEventListener('controllerchange', reload, { once: true });
-  newer.postMessage(SKIP_WAITING_MESSAGE);
+  newWorker.postMessage(SKIP_WAITING_MESSAGE);
 }

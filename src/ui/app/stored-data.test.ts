@@ -20,12 +20,12 @@ interface Release {
 }
 
 /** Opens the stored `text` of one key in the current version. */
-type Check = (scene: TestStore, text: string, release: Release) => void | Promise<void>;
+type Check = (testStore: TestStore, text: string, release: Release) => void | Promise<void>;
 
 const CHECKS: Readonly<Record<string, Check>> = {
-  async run({ actions, state }, _, { shown: { digest, ...moment } }) {
+  async run({ actions, state }, _, { shown: { digest, ...position } }) {
     actions.continuePreviousRun();
-    await vi.waitFor(() => expect(state()).toMatchObject(moment), 20_000);
+    await vi.waitFor(() => expect(state()).toMatchObject(position), 20_000);
     expect(await actions.fetchStateHash()).toBe(digest);
     expect(state().branches.map(({ name }) => name)).toEqual(['', 'With a cut link']);
     expect(state().bookmarks.map(({ note }) => note)).toEqual(['After the crash', 'After the cut']);
@@ -51,9 +51,9 @@ const CHECKS: Readonly<Record<string, Check>> = {
     for (const name of state().completedScenarios) expect(await loadScenarioText(name)).not.toBeNull();
   },
   async scenarios({ actions }, text) {
-    const saved = await actions.fetchSavedScenarios();
-    expect(saved).toEqual(JSON.parse(text));
-    for (const scenario of saved) expect(await actions.testScenario(scenario.text)).toEqual([]);
+    const savedScenarios = await actions.fetchSavedScenarios();
+    expect(savedScenarios).toEqual(JSON.parse(text));
+    for (const scenario of savedScenarios) expect(await actions.testScenario(scenario.text)).toEqual([]);
   },
   draft: async ({ actions }, text) => expect(await actions.fetchDraft()).toBe(text),
   address: ({ actions }) => expect(actions.getShareBaseUrl()).toBe('https://example.org/class/'),
@@ -63,8 +63,8 @@ const CHECKS: Readonly<Record<string, Check>> = {
     await environment.advance(10_000);
     expect(state().hint).toBe('none');
   },
-  async scores(scene, text) {
-    const game = createGame(scene.storage, createFakeModelCheckerWorkers().start);
+  async scores(testStore, text) {
+    const game = createGame(testStore.storage, createFakeModelCheckerWorkers().start);
     await game.enter();
     const { scores, levels } = game.useGame.getState();
     game.leave();
@@ -83,10 +83,10 @@ const CHECKS: Readonly<Record<string, Check>> = {
   // `wall`, `talk` and `place` are a presentation's name, timer and position.
   async wall(_, text) {
     // The module remembers the first name that it reads, so each release needs a fresh copy of it.
-    const fresh = (await import(/* @vite-ignore */ `../store/presentation/environment.ts?${text}`)) as {
+    const freshModule = (await import(/* @vite-ignore */ `../store/presentation/environment.ts?${text}`)) as {
       browserPresentationEnvironment: typeof browserPresentationEnvironment;
     };
-    expect(fresh.browserPresentationEnvironment.presentationName()).toBe(text);
+    expect(freshModule.browserPresentationEnvironment.presentationName()).toBe(text);
   },
   talk: (_, text) => expect(parseTalkTimer(browserPresentationEnvironment.loadTalkTimer())).toEqual(JSON.parse(text)),
   place() {
@@ -110,19 +110,19 @@ afterEach(() => {
 describe.each([
   ['c5dc288', first],
   ['9dcba91c', second],
-])('data stored by release %s', (_, copy) => {
-  const release = JSON.parse(copy) as Release;
+])('data stored by release %s', (_, releaseJson) => {
+  const release = JSON.parse(releaseJson) as Release;
 
   test.each(Object.entries({ ...release.localStorage, ...release.sessionStorage }))(
     '%s can still be read',
     async (key, text) => {
-      const local = storageOf(release.localStorage);
-      vi.stubGlobal('localStorage', local);
-      const scene = await startTestStore((environment) => (environment.store = local));
+      const fakeLocalStorage = storageOf(release.localStorage);
+      vi.stubGlobal('localStorage', fakeLocalStorage);
+      const testStore = await startTestStore((environment) => (environment.store = fakeLocalStorage));
       // After the start, because resuming a presentation needs a real window.
       vi.stubGlobal('sessionStorage', storageOf(release.sessionStorage));
-      await CHECKS[key.replace('raftarium.', '')]!(scene, text, release);
-      expect(scene.state().notices.filter(({ tone }) => tone === 'problem')).toEqual([]);
+      await CHECKS[key.replace('raftarium.', '')]!(testStore, text, release);
+      expect(testStore.state().notices.filter(({ tone }) => tone === 'problem')).toEqual([]);
     },
   );
 });

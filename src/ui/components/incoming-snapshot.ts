@@ -15,17 +15,17 @@ export interface IncomingSnapshot {
  * Returns the snapshot that a leader is sending to server `id`, or null if there is none that remains to be installed.
  */
 export function findIncomingSnapshot({ servers }: Pick<State, 'servers'>, id: ServerId): IncomingSnapshot | null {
-  const { receiving = null, commitIndex = 0 } = servers[id] ?? {};
-  const [newest] = servers
-    .flatMap((leader) => (leader?.sending ?? []).map((sending) => ({ ...sending, leader })))
-    .filter(({ to, last }) => to === id && last > commitIndex)
+  const { receiving: partialSnapshot = null, commitIndex = 0 } = servers[id] ?? {};
+  const [newestTransfer] = servers
+    .flatMap((leader) => (leader?.sending ?? []).map((transfer) => ({ ...transfer, leader })))
+    .filter(({ to, last: lastIncludedIndex }) => to === id && lastIncludedIndex > commitIndex)
     .sort((a, b) => b.leader.currentTerm - a.leader.currentTerm);
-  if (newest === undefined) return null;
-  const { leader, last, of, size } = newest;
+  if (newestTransfer === undefined) return null;
+  const { leader, last: lastIncludedIndex, of: totalChunks, size: chunkSize } = newestTransfer;
   return {
     from: leader.id,
-    last,
-    receivedChunks: receiving?.last === last ? Math.ceil(receiving.size / size) : 0,
-    totalChunks: of,
+    last: lastIncludedIndex,
+    receivedChunks: partialSnapshot?.last === lastIncludedIndex ? Math.ceil(partialSnapshot.size / chunkSize) : 0,
+    totalChunks,
   };
 }

@@ -7,8 +7,8 @@ const keyOf = (name: Preference): string => `raftarium.${name}`;
 const FORMER_KEYS: Readonly<Partial<Record<Preference, string>>> = { panelWidth: 'raftarium.railWidth' };
 
 export function readPreference(name: Preference): string | null {
-  const former = FORMER_KEYS[name];
-  return readStoredValue(keyOf(name)) ?? (former === undefined ? null : readStoredValue(former));
+  const formerKey = FORMER_KEYS[name];
+  return readStoredValue(keyOf(name)) ?? (formerKey === undefined ? null : readStoredValue(formerKey));
 }
 
 export function savePreference(name: Preference, choice: string): void {

@@ -20,10 +20,10 @@ export const browserEnvironment: StoreEnvironment = {
   onHashChange: (callback) => window.addEventListener('hashchange', callback),
   setHash(hash, entry) {
     const { pathname, search } = window.location;
-    const to = hash === '' ? pathname + search : `#${hash}`;
+    const url = hash === '' ? pathname + search : `#${hash}`;
     try {
-      if (entry === 'push') window.history.pushState(null, '', to);
-      else window.history.replaceState(null, '', to);
+      if (entry === 'push') window.history.pushState(null, '', url);
+      else window.history.replaceState(null, '', url);
     } catch {
       // The browser may reject this for a local file, in an iframe, or if it happens too often. Share still has the
       // right link.

@@ -4,6 +4,6 @@ export const CSV_LINE_END = '\r\n';
 /** Quotes a cell if needed. A leading apostrophe stops spreadsheets from evaluating text that looks like a formula. */
 export function formatCsvCell(value: string | number): string {
   const text = String(value);
-  const safe = /^[=+\-@\t\r]/.test(text) ? `'${text}` : text;
-  return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+  const escapedText = /^[=+\-@\t\r]/.test(text) ? `'${text}` : text;
+  return /[",\r\n]/.test(escapedText) ? `"${escapedText.replaceAll('"', '""')}"` : escapedText;
 }

@@ -13,18 +13,18 @@ const KEY = 'preferences';
  */
 export function persistPreferences(store: SliceStore<Preferences>, storage: DeviceStorage): void {
   const { reducedMotion: systemReducedMotion } = store.getState();
-  store.setState(storage.load(KEY, read) ?? {});
-  let stored = pick(store.getState());
+  store.setState(storage.load(KEY, readPreferences) ?? {});
+  let savedPreferences = pickPreferences(store.getState());
   store.subscribe((state) => {
-    const current = pick(state);
-    if (keys.every((key) => current[key] === stored[key])) return;
-    stored = current;
-    const { reducedMotion, ...others } = current;
-    storage.save(KEY, reducedMotion === systemReducedMotion ? others : current);
+    const currentPreferences = pickPreferences(state);
+    if (keys.every((key) => currentPreferences[key] === savedPreferences[key])) return;
+    savedPreferences = currentPreferences;
+    const { reducedMotion, ...withoutReducedMotion } = currentPreferences;
+    storage.save(KEY, reducedMotion === systemReducedMotion ? withoutReducedMotion : currentPreferences);
   });
 }
 
-const valid: { readonly [K in keyof Preferences]: (value: unknown) => boolean } = {
+const validators: { readonly [K in keyof Preferences]: (value: unknown) => boolean } = {
   theme: (value) => value === 'system' || value === 'light' || value === 'dark',
   reducedMotion: (value) => typeof value === 'boolean',
   singleKeys: (value) => typeof value === 'boolean',
@@ -33,9 +33,9 @@ const valid: { readonly [K in keyof Preferences]: (value: unknown) => boolean } 
     Array.isArray(value) && value.every((kind) => (KEY_EVENT_KINDS as readonly unknown[]).includes(kind)),
   dock: (value) => value === 'timeline' || value === 'spaceTime',
 };
-const keys = Object.keys(valid) as (keyof Preferences)[];
+const keys = Object.keys(validators) as (keyof Preferences)[];
 
-function pick(state: Preferences): Preferences {
+function pickPreferences(state: Preferences): Preferences {
   return {
     theme: state.theme,
     reducedMotion: state.reducedMotion,
@@ -47,8 +47,8 @@ function pick(state: Preferences): Preferences {
 }
 
 /** Missing or invalid fields keep their defaults. Returns null only if the value is not an object. */
-function read(value: unknown): Partial<Preferences> | null {
+function readPreferences(value: unknown): Partial<Preferences> | null {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return null;
   const fields = value as Record<string, unknown>;
-  return Object.fromEntries(keys.filter((key) => valid[key](fields[key])).map((key) => [key, fields[key]]));
+  return Object.fromEntries(keys.filter((key) => validators[key](fields[key])).map((key) => [key, fields[key]]));
 }

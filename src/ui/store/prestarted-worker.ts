@@ -2,16 +2,16 @@
 import type { WorkerLike } from '../../workers/rpc/port.ts';
 import { startSimulationWorker } from './workers.ts';
 
-let prestarted: WorkerLike | null = null;
+let prestartedWorker: WorkerLike | null = null;
 
 export function prestartSimulationWorker(): void {
-  prestarted = startSimulationWorker();
+  prestartedWorker = startSimulationWorker();
   // Discard a worker that fails early. The store then starts another one and handles its error.
-  prestarted.addEventListener('error', () => (prestarted = null));
+  prestartedWorker.addEventListener('error', () => (prestartedWorker = null));
 }
 
 export function takeSimulationWorker(): WorkerLike {
-  const worker = prestarted ?? startSimulationWorker();
-  prestarted = null;
+  const worker = prestartedWorker ?? startSimulationWorker();
+  prestartedWorker = null;
   return worker;
 }

@@ -9,7 +9,7 @@ describe('the first ten seconds', () => {
     const { state, until } = await startTestStore();
     expect(state()).toMatchObject({ phase: 'ready', playing: true, speedMode: { kind: 'auto' }, size: 5 });
     const candidateAt = await until(({ servers }) => servers.some((server) => server?.role === 'candidate'));
-    const leaderAt = candidateAt + (await until((now) => findLeader(now) !== null));
+    const leaderAt = candidateAt + (await until((currentState) => findLeader(currentState) !== null));
     expect(candidateAt).toBeGreaterThan(1000);
     expect(candidateAt).toBeLessThan(3000);
     expect(leaderAt).toBeGreaterThan(2500);
@@ -18,23 +18,27 @@ describe('the first ten seconds', () => {
 
   test('the hint appears after eight seconds, and never again once it is dismissed', async () => {
     const storage = new FakeStorage();
-    const { state, until, environment, actions } = await startTestStore((s) => (s.store = storage));
+    const { state, until, environment, actions } = await startTestStore(
+      (fakeEnvironment) => (fakeEnvironment.store = storage),
+    );
     await until(({ hint }) => hint === 'crashLeader');
     expect(environment.now).toBeGreaterThanOrEqual(8000);
     actions.dismissHint();
     await environment.advance(2000);
     expect(state().hint).toBe('none');
-    const later = await startTestStore((s) => (s.store = storage));
-    await later.environment.advance(12_000);
-    expect(later.state().hint).toBe('none');
+    const secondVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    await secondVisit.environment.advance(12_000);
+    expect(secondVisit.state().hint).toBe('none');
   });
 
   test('with reduced motion it starts paused, and playing steps at most twice a second', async () => {
-    const { state, actions, environment, store } = await startTestStore((s) => (s.reducedMotion = true));
+    const { state, actions, environment, store } = await startTestStore(
+      (fakeEnvironment) => (fakeEnvironment.reducedMotion = true),
+    );
     await environment.advance(1000);
     expect(state()).toMatchObject({ phase: 'ready', playing: false, clock: 0 });
     let changes = 0;
-    store.subscribe((now, before) => (changes += Number(now.clock !== before.clock)));
+    store.subscribe((currentState, previousState) => (changes += Number(currentState.clock !== previousState.clock)));
     actions.play();
     await environment.advance(5000);
     expect(state().clock).toBeGreaterThan(0);
@@ -45,12 +49,12 @@ describe('the first ten seconds', () => {
 describe('playback speed', () => {
   test('at 100x no slice of the state changes more than about twelve times a second', async () => {
     const { store, actions, environment, until } = await startTestStore();
-    await until((now) => findLeader(now) !== null);
+    await until((currentState) => findLeader(currentState) !== null);
     actions.setSpeed(100);
     const changes = { servers: 0, messages: 0, logs: 0, clock: 0 };
-    store.subscribe((now, before) => {
+    store.subscribe((currentState, previousState) => {
       for (const key of ['servers', 'messages', 'logs', 'clock'] as const)
-        changes[key] += Number(now[key] !== before[key]);
+        changes[key] += Number(currentState[key] !== previousState[key]);
     });
     await environment.advance(2000);
     for (const count of Object.values(changes)) expect(count).toBeLessThanOrEqual(26);
@@ -60,9 +64,9 @@ describe('playback speed', () => {
   test('a fixed speed is honored, faster and slower move between the steps, and Auto can be restored', async () => {
     const { state, actions, environment } = await startTestStore();
     actions.setSpeed(1);
-    const before = state().clock;
+    const clockBefore = state().clock;
     await environment.advance(1000);
-    expect((state().clock - before) / 1_000_000).toBeCloseTo(1, 0);
+    expect((state().clock - clockBefore) / 1_000_000).toBeCloseTo(1, 0);
     actions.faster();
     expect(state().speedMode).toEqual({ kind: 'fixed', speed: 2 });
     actions.slower();
@@ -102,7 +106,7 @@ describe('playback speed', () => {
 describe('commands', () => {
   test('a command can be undone and redone, and the button labels name it', async () => {
     const { state, actions, until } = await startTestStore();
-    await until((now) => findLeader(now) !== null);
+    await until((currentState) => findLeader(currentState) !== null);
     const { id } = findLeader(state())!;
     expect(await actions.command('crash', { server: id })).toBe('');
     actions.pause();
@@ -138,7 +142,7 @@ describe('commands', () => {
 
   test('an invalid command returns an error message and leaves the run unchanged', async () => {
     const { state, actions } = await startTestStore();
-    for (const sentence of [
+    for (const errorMessage of [
       await actions.command('restart', { server: 1 }),
       await actions.command('crash', { server: 77 }),
       await actions.command('write', { op: 'set', key: 'far too long a key', value: '1', target: 0 }),
@@ -146,7 +150,7 @@ describe('commands', () => {
       await actions.command('fly', {}),
       await actions.changeSetting('loss', 5000),
     ])
-      expect(sentence).toMatch(/\.$/);
+      expect(errorMessage).toMatch(/\.$/);
     expect(state()).toMatchObject({ phase: 'ready', playing: true });
     expect(state().run!.commands).toHaveLength(0);
   });
@@ -161,7 +165,7 @@ describe('commands', () => {
   });
 
   test('a step advances by one event and announces it', async () => {
-    const { state, actions } = await startTestStore((s) => (s.reducedMotion = true));
+    const { state, actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.reducedMotion = true));
     const { events } = state();
     actions.step();
     await flushPromises();
@@ -227,7 +231,7 @@ describe('runs', () => {
   test.each(['#nonsense', '#cluster?servers=99', '#1broken'])(
     'the invalid link %s shows an error and opens the default run',
     async (hash) => {
-      const { state } = await startTestStore((s) => (s.hash = hash.slice(1)));
+      const { state } = await startTestStore((fakeEnvironment) => (fakeEnvironment.hash = hash.slice(1)));
       expect(state().notices[0]).toMatchObject({ tone: 'problem' });
       expect(state()).toMatchObject({ phase: 'ready', size: 5 });
     },
@@ -250,7 +254,7 @@ describe('runs', () => {
   });
 
   test('a link can specify the seed and the cluster size', async () => {
-    const { state } = await startTestStore((s) => (s.hash = 'cluster?seed=7&servers=9'));
+    const { state } = await startTestStore((fakeEnvironment) => (fakeEnvironment.hash = 'cluster?seed=7&servers=9'));
     expect(state()).toMatchObject({ size: 9, run: { seed: 7 }, notices: [] });
   });
 });

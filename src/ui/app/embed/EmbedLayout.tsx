@@ -20,12 +20,12 @@ const selectViewFromLink = ({ dock, phoneView }: State): View =>
 
 type View = NonNullable<EmbedAttributes['view']>;
 
-function show(view: View): void {
+function showView(view: View): void {
   actions.setDock(view === 'space-time' ? 'spaceTime' : 'timeline');
   actions.setPhoneView(view === 'logs' ? 'logs' : 'stage');
 }
 
-const visibleViews: Readonly<Record<View, FrameRegions>> = {
+const regionsByView: Readonly<Record<View, FrameRegions>> = {
   cluster: { stage: <Stage />, logs: <EmbedLogs termsOnly /> },
   logs: { whole: <EmbedLogs termsOnly={false} /> },
   'space-time': { whole: <SpaceTime bare /> },
@@ -51,7 +51,7 @@ export function EmbedLayout() {
   useEffect(() => {
     // Apply the `view` parameter after the link has set its own view. From then on, the user can change the view.
     void afterFirstPaint().then(() => {
-      if (attributes.view !== null) show(attributes.view);
+      if (attributes.view !== null) showView(attributes.view);
       setRequestedView(null);
     });
   }, [attributes]);
@@ -63,7 +63,7 @@ export function EmbedLayout() {
         kind="embed"
         className={styles.embed}
         headline={<EmbedHeadline />}
-        main={loading ? {} : visibleViews[view]}
+        main={loading ? {} : regionsByView[view]}
         beside={{ transport: <EmbedTransport onPlay={play} /> }}
         keys={keys}
         autoDismiss
@@ -97,8 +97,8 @@ const sharedShortcuts = shortcutsExcept(
   ['spaceTime', 'announce', 'escape'],
 ).map(
   // An embed offers no choice of the next event, so a run with the manual clock can't go past its last event.
-  overrideShortcut(['step', 'nextKey', 'nextArrival', 'nudgeForward'], (pressed, runOriginal) =>
-    isPlaybackOver(pressed.state) ? pressed.enter({ kind: 'status', text: embedText.endOfRun }) : runOriginal(pressed),
+  overrideShortcut(['step', 'nextKey', 'nextArrival', 'nudgeForward'], (context, runOriginal) =>
+    isPlaybackOver(context.state) ? context.enter({ kind: 'status', text: embedText.endOfRun }) : runOriginal(context),
   ),
 );
 

@@ -11,9 +11,9 @@ import styles from './EmbedLayout.module.css';
 import { embedText } from './text.ts';
 
 /** The size to use until the element has been measured. */
-const UNMEASURED = { width: 220, height: 292 };
+const FALLBACK_SIZE = { width: 220, height: 292 };
 
-const ROW = { most: 46, least: 26 };
+const ROW_HEIGHT_LIMITS = { most: 46, least: 26 };
 /** Pixels for the index row above the cells, and for the server icon and id to their left. */
 const HEADER_HEIGHT = 22;
 const ROW_HEAD_WIDTH = 64;
@@ -29,27 +29,30 @@ const renderHead = (id: number) => <ServerHead id={id} glyphSize={26} className=
 /** The logs of all servers. Next to the cluster, entries show only their terms and not their commands. */
 export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
   const element = useRef<HTMLElement>(null);
-  const { width, height } = useSize(element, UNMEASURED);
-  const size = useStore((state) => state.size);
-  const window = useStore((state) => state.logs);
-  const ids = useMemo(() => range(1, size + 1), [size]);
+  const { width, height } = useSize(element, FALLBACK_SIZE);
+  const serverCount = useStore((state) => state.size);
+  const logWindow = useStore((state) => state.logs);
+  const ids = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const availableWidth = Math.max(20, width - ROW_HEAD_WIDTH - SIDE_MARGINS);
   const hasSnapshot = useStore(selectHasSnapshot);
   const layout = useMemo(
     () =>
       termsOnly
-        ? termColumns(availableWidth, window.entries)
-        : logColumns(availableWidth, window, false, { hasSnapshot }),
-    [availableWidth, window, termsOnly, hasSnapshot],
+        ? termColumns(availableWidth, logWindow.entries)
+        : logColumns(availableWidth, logWindow, false, { hasSnapshot }),
+    [availableWidth, logWindow, termsOnly, hasSnapshot],
   );
-  const visible = useVisibleLogs(window, layout, undefined, termsOnly ? SNAPSHOT_WIDTH : undefined);
-  const row = Math.max(ROW.least, Math.min(ROW.most, Math.floor((height - HEADER_HEIGHT) / size)));
+  const visibleLogs = useVisibleLogs(logWindow, layout, undefined, termsOnly ? SNAPSHOT_WIDTH : undefined);
+  const rowHeight = Math.max(
+    ROW_HEIGHT_LIMITS.least,
+    Math.min(ROW_HEIGHT_LIMITS.most, Math.floor((height - HEADER_HEIGHT) / serverCount)),
+  );
   return (
     <section ref={element} className={styles.logs} aria-label={embedText.logs}>
       <LogTable
-        {...{ visible, ids, layout, row, availableWidth, renderHead }}
+        {...{ visible: visibleLogs, ids, layout, row: rowHeight, availableWidth, renderHead }}
         className={styles.rows}
-        style={{ height: HEADER_HEIGHT + size * row }}
+        style={{ height: HEADER_HEIGHT + serverCount * rowHeight }}
         header={HEADER_HEIGHT}
         left={ROW_HEAD_WIDTH}
       />
@@ -60,12 +63,12 @@ export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
 /** Returns columns that are just wide enough for the digits of the highest term. */
 function termColumns(availableWidth: number, entries: LogWindow['entries']): LogColumns {
   const digits = String(Math.max(0, ...entries.map(({ term }) => term))).length;
-  const cell = digits * DIGIT_WIDTH + CELL_PADDING;
-  const pitch = cell + CELL_GAP;
+  const cellWidth = digits * DIGIT_WIDTH + CELL_PADDING;
+  const columnSpacing = cellWidth + CELL_GAP;
   return {
-    columns: Math.max(1, Math.floor((availableWidth + CELL_GAP) / pitch)),
-    pitch,
-    cell,
+    columns: Math.max(1, Math.floor((availableWidth + CELL_GAP) / columnSpacing)),
+    pitch: columnSpacing,
+    cell: cellWidth,
     termsOnly: true,
     whole: false,
   };

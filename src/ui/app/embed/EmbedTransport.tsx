@@ -17,21 +17,21 @@ export function EmbedTransport({ onPlay }: { readonly onPlay: () => void }) {
   const playing = useStore((state) => state.playing);
   const clock = `${formatClock(useStore((state) => state.clock))} s`;
   const isOver = useStore(isPlaybackOver);
-  const empty = useStore(isRunEmpty);
-  const name = playing ? embedText.pause : embedText.play;
+  const isEmpty = useStore(isRunEmpty);
+  const playLabel = playing ? embedText.pause : embedText.play;
   return (
     <section id="transport" className={styles.transport} aria-label={embedText.region}>
       <Button
         id="play"
         look="primary"
         className={styles.play}
-        unavailable={empty}
-        aria-label={empty ? embedText.nothingToPlay : name}
-        tip={empty ? embedText.nothingToPlay : ''}
+        unavailable={isEmpty}
+        aria-label={isEmpty ? embedText.nothingToPlay : playLabel}
+        tip={isEmpty ? embedText.nothingToPlay : ''}
         onClick={onPlay}
       >
         {playing ? <icons.Pause /> : <icons.Play />}
-        {name}
+        {playLabel}
       </Button>
       <IconButton label={embedText.stepBack} onClick={actions.stepBack}>
         <icons.StepBack />
@@ -48,8 +48,8 @@ export function EmbedTransport({ onPlay }: { readonly onPlay: () => void }) {
 
 /** Opens the full app in a new tab, at the current time. */
 function OpenLink({ clock }: { readonly clock: string }) {
-  const [page] = useState(() => window.location.href.replace(/[?#].*$/s, ''));
-  const open = (event: MouseEvent) => {
+  const [pageUrl] = useState(() => window.location.href.replace(/[?#].*$/s, ''));
+  const openInNewTab = (event: MouseEvent) => {
     actions.pause();
     // Building the link is asynchronous, but browsers allow a new tab only during the click, so open an empty tab
     // first. If that is blocked or a modifier key is held, the browser follows `href`, which is the embed's original
@@ -58,16 +58,18 @@ function OpenLink({ clock }: { readonly clock: string }) {
     if (tab === null) return;
     event.preventDefault();
     tab.opener = null;
-    void actions.fetchLink('moment').then((link) => tab.location.replace(page + (link?.hash ?? window.location.hash)));
+    void actions
+      .fetchLink('moment')
+      .then((link) => tab.location.replace(pageUrl + (link?.hash ?? window.location.hash)));
   };
   return (
     <a
       className={styles.open}
-      href={page + window.location.hash}
+      href={pageUrl + window.location.hash}
       target="_blank"
       rel="noopener"
       aria-label={embedText.openIn(clock)}
-      onClick={open}
+      onClick={openInNewTab}
     >
       {embedText.open}
     </a>
@@ -75,10 +77,10 @@ function OpenLink({ clock }: { readonly clock: string }) {
 }
 
 /** The size to use until the element has been measured. */
-const UNMEASURED = { width: 220, height: 292 };
+const FALLBACK_SIZE = { width: 220, height: 292 };
 
 /** Pixels above the first row and below the last. */
-const EDGE = 3;
+const VERTICAL_PADDING = 3;
 const MAX_ROW_HEIGHT = 11;
 /** The shortest span, in microseconds, with the manual clock, where each chosen event takes one millisecond. */
 const MANUAL_CLOCK_SPAN = 12_000;
@@ -89,48 +91,63 @@ const selectSpan = ({ end, clock, manual }: State) =>
 /** A thumbnail of the whole run that also serves as the time slider. */
 function EmbedTimeline() {
   const element = useRef<HTMLDivElement>(null);
-  const { width, height } = useSize(element, UNMEASURED);
-  const size = useStore((state) => state.size);
+  const { width, height } = useSize(element, FALLBACK_SIZE);
+  const serverCount = useStore((state) => state.size);
   const span = useStore(selectSpan);
   const end = useStore((state) => Math.max(state.end.now, state.clock, 1));
   const clock = useStore((state) => state.clock);
-  const ids = useMemo(() => range(1, size + 1), [size]);
-  const row = Math.min(MAX_ROW_HEIGHT, (height - 2 * EDGE) / Math.max(1, size));
-  const scale = width / span;
-  const now = usePlayhead(scale);
-  const place = embedText.position(formatClock(clock), formatClock(end));
+  const ids = useMemo(() => range(1, serverCount + 1), [serverCount]);
+  const rowHeight = Math.min(MAX_ROW_HEIGHT, (height - 2 * VERTICAL_PADDING) / Math.max(1, serverCount));
+  const pixelsPerMicrosecond = width / span;
+  const playheadRef = usePlayhead(pixelsPerMicrosecond);
+  const positionText = embedText.position(formatClock(clock), formatClock(end));
   return (
     <div
       ref={element}
       className={styles.timeline}
-      {...timeSliderProps({ label: embedText.timeline, clock, end, place })}
-      {...useDrag(scale)}
+      {...timeSliderProps({ label: embedText.timeline, clock, end, place: positionText })}
+      {...useDrag(pixelsPerMicrosecond)}
     >
-      {row > 0 && <RunThumbnail ids={ids} width={width} row={row} top={EDGE} until={end} scale={scale} />}
-      <i ref={now} className={styles.now} />
+      {rowHeight > 0 && (
+        <RunThumbnail
+          ids={ids}
+          width={width}
+          row={rowHeight}
+          top={VERTICAL_PADDING}
+          until={end}
+          scale={pixelsPerMicrosecond}
+        />
+      )}
+      <i ref={playheadRef} className={styles.now} />
     </div>
   );
 }
 
 /** Moves the playhead, and the overlay that dims the future, with a transform instead of a render. */
-function usePlayhead(scale: number) {
-  const now = useRef<HTMLElement>(null);
+function usePlayhead(pixelsPerMicrosecond: number) {
+  const playheadRef = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     const move = () => {
-      if (now.current) now.current.style.transform = `translateX(${Math.round(live.playhead * scale)}px)`;
+      if (playheadRef.current)
+        playheadRef.current.style.transform = `translateX(${Math.round(live.playhead * pixelsPerMicrosecond)}px)`;
       return live.playing;
     };
     move();
     const unsubscribers = [onAnimationFrame(move), useStore.subscribe(wakeAnimationLoop)];
     return () => unsubscribers.forEach((unsubscribe) => unsubscribe());
-  }, [scale]);
-  return now;
+  }, [pixelsPerMicrosecond]);
+  return playheadRef;
 }
 
 /** Seeks to the time under the pointer, up to the end of the recorded run. */
-function useDrag(scale: number) {
+function useDrag(pixelsPerMicrosecond: number) {
   const seek = ({ clientX, currentTarget }: PointerEvent) =>
-    actions.seek(Math.min((clientX - currentTarget.getBoundingClientRect().left) / scale, useStore.getState().end.now));
+    actions.seek(
+      Math.min(
+        (clientX - currentTarget.getBoundingClientRect().left) / pixelsPerMicrosecond,
+        useStore.getState().end.now,
+      ),
+    );
   return {
     onPointerDown(event: PointerEvent) {
       if (event.button !== 0) return;

@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readEmbedAttributes } from './attributes.ts';
 
-const NONE = { autoplay: false, view: null, from: null, to: null, theme: null };
+const DEFAULT_ATTRIBUTES = { autoplay: false, view: null, from: null, to: null, theme: null };
 
 test('uses the defaults when there are no parameters', () => {
-  expect(readEmbedAttributes('?embed')).toEqual({ attributes: NONE, problems: [] });
+  expect(readEmbedAttributes('?embed')).toEqual({ attributes: DEFAULT_ATTRIBUTES, problems: [] });
 });
 
 test('reads every parameter, and converts seconds to microseconds', () => {
@@ -16,7 +16,7 @@ test('reads every parameter, and converts seconds to microseconds', () => {
 
 test.each(['cluster', 'stage'])('view=%s shows the cluster', (view) => {
   expect(readEmbedAttributes(`?embed&view=${view}`)).toEqual({
-    attributes: { ...NONE, view: 'cluster' },
+    attributes: { ...DEFAULT_ATTRIBUTES, view: 'cluster' },
     problems: [],
   });
 });
@@ -37,11 +37,11 @@ test.each([
   ['to=99999999', /seconds/],
   ['from=2&to=1', /later than/],
   ['to=0', /later than/],
-])('%s is reported and ignored', (text, sentence) => {
+])('%s is reported and ignored', (text, expectedMessage) => {
   const { attributes, problems } = readEmbedAttributes(`?embed&${text}`);
   expect(problems).toHaveLength(1);
-  expect(problems[0]).toMatch(sentence);
-  expect({ ...attributes, from: null }).toEqual(NONE);
+  expect(problems[0]).toMatch(expectedMessage);
+  expect({ ...attributes, from: null }).toEqual(DEFAULT_ATTRIBUTES);
 });
 
 test('ignores query parameters that are not embed options', () => {

@@ -33,14 +33,14 @@ export function readEmbedAttributes(search: string): ParsedAttributes {
   if (params.get('view') === 'stage') params.set('view', 'cluster');
   const problems: string[] = [];
 
-  function oneOf<T extends string>(name: string, known: readonly T[]): T | null {
+  function readChoice<T extends string>(name: string, allowedValues: readonly T[]): T | null {
     const text = params.get(name);
     if (text === null) return null;
-    const found = known.find((value) => value === text) ?? null;
-    if (found === null) problems.push(embedText.invalidChoice(name, text, known));
-    return found;
+    const choice = allowedValues.find((value) => value === text) ?? null;
+    if (choice === null) problems.push(embedText.invalidChoice(name, text, allowedValues));
+    return choice;
   }
-  function seconds(name: string): Micros | null {
+  function readSeconds(name: string): Micros | null {
     const text = params.get(name);
     if (text === null) return null;
     const value = /^\d+(\.\d+)?$/.test(text) ? Number(text) : Infinity;
@@ -49,13 +49,13 @@ export function readEmbedAttributes(search: string): ParsedAttributes {
     return null;
   }
 
-  const span = { from: seconds('from'), to: seconds('to') };
+  const span = { from: readSeconds('from'), to: readSeconds('to') };
   const isEmpty = span.to !== null && span.to <= (span.from ?? 0);
   if (isEmpty) problems.push(embedText.emptySpan);
   const attributes: EmbedAttributes = {
     autoplay: !['0', 'false'].includes(params.get('autoplay') ?? 'false'),
-    view: oneOf('view', VIEWS),
-    theme: oneOf('theme', THEMES),
+    view: readChoice('view', VIEWS),
+    theme: readChoice('theme', THEMES),
     from: span.from,
     to: isEmpty ? null : span.to,
   };

@@ -18,8 +18,8 @@ export const embedText = {
   openIn: (clock: string) => `Open in Raftarium at ${clock} (new tab)`,
   logs: 'Logs',
   untitled: 'Raft',
-  invalidChoice: (name: string, text: string, known: readonly string[]) =>
-    `Invalid embed parameter “${name}=${truncate(text)}”: expected ${formatList(known, 'or')}.`,
+  invalidChoice: (name: string, text: string, allowedValues: readonly string[]) =>
+    `Invalid embed parameter “${name}=${truncate(text)}”: expected ${formatList(allowedValues, 'or')}.`,
   invalidTime: (name: string, text: string) =>
     `Invalid embed parameter “${name}=${truncate(text)}”: expected a time in seconds, such as 1.25.`,
   emptySpan: 'Invalid embed parameters: “to” must be later than “from”.',

@@ -99,16 +99,20 @@ export function useLayout(): { readonly layout: Layout; readonly screen: ScreenC
  * Returns the CSS variables that size the timeline and the logs, which have a row per server below the branch rows.
  */
 export function useRegionHeights(screen: ScreenClass): CSSProperties {
-  const size = useStore((state) => state.size || 5);
-  const branches = useStore((state) => state.branches.length);
-  const clients = useStore((state) => state.verdict.clients);
-  const { height, overview, visible } = rowLayout(size, screen, useTimelineHeight(), clients);
-  const above = branchesHeight(branches, screen);
+  const serverCount = useStore((state) => state.size || 5);
+  const branchCount = useStore((state) => state.branches.length);
+  const clientCount = useStore((state) => state.verdict.clients);
+  const {
+    height,
+    overview: overviewHeight,
+    visible: visibleRowCount,
+  } = rowLayout(serverCount, screen, useTimelineHeight(), clientCount);
+  const branchRowsHeight = branchesHeight(branchCount, screen);
   return {
-    '--branches-height': `${above}px`,
-    '--timeline-height': `${above + height + overview}px`,
-    '--rows': visible,
-    '--servers': size,
+    '--branches-height': `${branchRowsHeight}px`,
+    '--timeline-height': `${branchRowsHeight + height + overviewHeight}px`,
+    '--rows': visibleRowCount,
+    '--servers': serverCount,
   } as CSSProperties;
 }
 

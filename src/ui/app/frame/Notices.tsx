@@ -11,7 +11,7 @@ export function NoticeBars() {
   const previousRun = useStore((state) => state.previousRun);
   const stopped = useStore((state) => state.phase === 'stopped');
   const presenting = useStore((state) => state.presenting);
-  if (stopped) return <Stopped />;
+  if (stopped) return <SimulationStoppedBar />;
   if (!previousRun || presenting) return null;
   return (
     <section className={styles.bar} data-bar="" aria-label={appText.continueRegion}>
@@ -24,7 +24,7 @@ export function NoticeBars() {
   );
 }
 
-function Stopped() {
+function SimulationStoppedBar() {
   return (
     <section className={styles.bar} data-bar="" role="alert">
       <p>{appText.stopped(useStore((state) => state.clock))}</p>
@@ -69,20 +69,20 @@ function NoticeItem({
   readonly notice: Notice;
   readonly autoDismiss: boolean;
 }) {
-  const [held, setHeld] = useState(false);
+  const [isHoveredOrFocused, setHoveredOrFocused] = useState(false);
   useEffect(() => {
-    if (((tone === 'problem' || button) && !autoDismiss) || held) return undefined;
+    if (((tone === 'problem' || button) && !autoDismiss) || isHoveredOrFocused) return undefined;
     const timer = window.setTimeout(() => actions.dismissNotice(id), DISMISS_AFTER_MS);
     return () => clearTimeout(timer);
-  }, [id, tone, button, held, autoDismiss]);
+  }, [id, tone, button, isHoveredOrFocused, autoDismiss]);
   return (
     <li
       data-tone={tone}
       data-has-button={button ? '' : undefined}
-      onPointerEnter={() => setHeld(true)}
-      onPointerLeave={() => setHeld(false)}
-      onFocus={() => setHeld(true)}
-      onBlur={() => setHeld(false)}
+      onPointerEnter={() => setHoveredOrFocused(true)}
+      onPointerLeave={() => setHoveredOrFocused(false)}
+      onFocus={() => setHoveredOrFocused(true)}
+      onBlur={() => setHoveredOrFocused(false)}
     >
       <p>{text}</p>
       {button && <Button onClick={button.run}>{button.label}</Button>}

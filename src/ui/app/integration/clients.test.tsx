@@ -42,11 +42,11 @@ test('a deposed leader that reads from its own state machine returns a stale val
   expect(button('C2, knows that x=2 succeeded.', stage())).toBeVisible();
 
   await chooseFromServerMenu(1, /^Read here/);
-  const key = within(dialog()).getByLabelText('Key');
-  await fill(key, 'ä');
+  const keyField = within(dialog()).getByLabelText('Key');
+  await fill(keyField, 'ä');
   await user.click(button('Send', dialog()));
-  expect(key).toHaveAccessibleDescription(/^Read: Key can contain only/);
-  await fill(key, 'x');
+  expect(keyField).toHaveAccessibleDescription(/^Read: Key can contain only/);
+  await fill(keyField, 'x');
   await user.click(within(dialog()).getByRole('radio', { name: /^Local read \(leader\)/ }));
   await user.click(button('Send', dialog()));
   expect(screen.queryByRole('dialog')).toBeNull();
@@ -54,8 +54,14 @@ test('a deposed leader that reads from its own state machine returns a stale val
   await user.click(button('Play', transport()));
   await waitUntil(() => expect(headline()).toMatch(/^Stale read/));
   expect(button('C1, read of x returned 1, stale: x is now 2.', stage())).toBeVisible();
-  const stores = screen.getAllByRole('rowheader', { name: /Its state machine has/ });
-  expect(stores.map(({ textContent }) => /x=\d/.exec(textContent)?.[0])).toEqual(['x=1', 'x=1', 'x=2', 'x=2', 'x=2']);
+  const serverHeaders = screen.getAllByRole('rowheader', { name: /Its state machine has/ });
+  expect(serverHeaders.map(({ textContent }) => /x=\d/.exec(textContent)?.[0])).toEqual([
+    'x=1',
+    'x=1',
+    'x=2',
+    'x=2',
+    'x=2',
+  ]);
 });
 
 test('with ReadIndex, a deposed leader does not respond until the partition heals', async () => {

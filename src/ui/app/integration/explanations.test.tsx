@@ -23,13 +23,16 @@ test('Why? names the servers whose acknowledgments an uncommitted entry lacks', 
   await openCluster({ reducedMotion: true });
   await seekHeadline(/^S\d is the leader of term 1/);
   const leader = leaderId();
-  const [reachable, ...isolated] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, ...number[]];
-  await press('l', String(leader), String(reachable), 'Enter', String(leader), 'w');
+  const [reachableFollower, ...isolatedFollowers] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [
+    number,
+    ...number[],
+  ];
+  await press('l', String(leader), String(reachableFollower), 'Enter', String(leader), 'w');
   expect(dialog('Client write')).toBeVisible();
   await press('Enter');
   expect(screen.queryByRole('dialog')).toBeNull();
   // The entry is then on two servers, and a majority is three.
-  await pressUntil('ArrowRight', () => logSummary(reachable).startsWith('last log index 2'));
+  await pressUntil('ArrowRight', () => logSummary(reachableFollower).startsWith('last log index 2'));
 
   const logs = screen.getByRole('grid', { name: /^Logs/ });
   await navigateTo(logs);
@@ -37,9 +40,9 @@ test('Why? names the servers whose acknowledgments an uncommitted entry lacks', 
   const entry = within(logs).getByRole('gridcell', { name: new RegExp(`^Entry 2 on S${leader}, .*not committed`) });
   await navigateTo(entry, 'ArrowRight');
   await press('Enter', 'y');
-  const why = panel('Why?');
-  for (const id of isolated) expect(why).toHaveTextContent(new RegExp(`S${id}.*unreachable`));
-  expect(why).not.toHaveTextContent(new RegExp(`S${reachable}[^S]*unreachable`));
+  const whyPanel = panel('Why?');
+  for (const id of isolatedFollowers) expect(whyPanel).toHaveTextContent(new RegExp(`S${id}.*unreachable`));
+  expect(whyPanel).not.toHaveTextContent(new RegExp(`S${reachableFollower}[^S]*unreachable`));
 });
 
 test('"Run until" finds the violation that a broken rule causes, and Why? leads to the faulty step', async () => {
@@ -61,11 +64,11 @@ test('"Run until" finds the violation that a broken rule causes, and Why? leads 
   await press('Enter');
   await waitUntil(() => expect(headline()).toBe('Safety violation: two leaders in term 1'));
 
-  const why = panel('Why?');
-  expect(within(why).getByRole('heading', { name: /Two leaders in term 1/ })).toBeVisible();
-  await navigateTo(button(/^Show \d+ more$/, why));
+  const whyPanel = panel('Why?');
+  expect(within(whyPanel).getByRole('heading', { name: /Two leaders in term 1/ })).toBeVisible();
+  await navigateTo(button(/^Show \d+ more$/, whyPanel));
   await press('Enter');
-  const causes = within(why).getByRole('list', { name: 'Causes' });
+  const causes = within(whyPanel).getByRole('list', { name: 'Causes' });
   const secondVote = firstVote === 'S1' ? 'S3' : 'S1';
   for (const cause of [`S2 votes for ${firstVote}`, 'You restart S2', `S2 votes for ${secondVote}`])
     expect(causes).toHaveTextContent(cause);
@@ -85,17 +88,17 @@ test('"View as" shows only what one server has heard, until the user leaves it',
   expect(server(leader)).toHaveAccessibleName(/leader/);
 
   await press(String(viewer), 'i');
-  const inspect = panel('Inspect');
-  const viewAs = button(`View as S${viewer}`, inspect);
-  await navigateTo(viewAs);
+  const inspectPanel = panel('Inspect');
+  const viewAsButton = button(`View as S${viewer}`, inspectPanel);
+  await navigateTo(viewAsButton);
   await press('Enter');
-  expect(viewAs).toBePressed();
+  expect(viewAsButton).toBePressed();
   expect(screen.getByText(`Viewing as S${viewer}`)).toBeVisible();
-  expect(within(inspect).getByText(`What S${viewer} knows`)).toBeVisible();
-  const heard = within(inspect)
+  expect(within(inspectPanel).getByText(`What S${viewer} knows`)).toBeVisible();
+  const leaderItem = within(inspectPanel)
     .getAllByRole('listitem')
     .find(({ textContent }) => textContent.includes(`S${leader}`));
-  expect(heard).toHaveTextContent(/candidate|term 1/);
+  expect(leaderItem).toHaveTextContent(/candidate|term 1/);
   expect(server(viewer)).toHaveAccessibleName(/follower/);
   expect(server(leader)).toHaveAccessibleName(/according to S\d|last heard/);
   expect(server(leader)).not.toHaveAccessibleName(/leader|last log index/);

@@ -18,20 +18,20 @@ import { user } from '../../testing/render-app.tsx';
 test('keys and the context menu drop, delay, duplicate and deliver messages', async () => {
   await openCluster({ seed: 4 });
   await seekHeadline(/is requesting votes/);
-  const name = /^RequestVote from/;
-  const requests = () => within(stage()).getAllByRole('button', { name });
-  const selected = () => within(stage()).getByRole('button', { name, pressed: true });
+  const requestName = /^RequestVote from/;
+  const requests = () => within(stage()).getAllByRole('button', { name: requestName });
+  const selectedRequest = () => within(stage()).getByRole('button', { name: requestName, pressed: true });
   expect(requests()).toHaveLength(4);
   await press('m', 'x');
   expect(requests()).toHaveLength(3);
 
   await press('m');
-  expect(selected()).toHaveAccessibleName(/arrives in \d/);
-  const undelayed = selected().getAttribute('aria-label');
+  expect(selectedRequest()).toHaveAccessibleName(/arrives in \d/);
+  const labelBeforeDelay = selectedRequest().getAttribute('aria-label');
   await press('d', '2', '0', '0');
   expect(screen.getByText(/^Delay message m\d+ by 200 ms/)).toBeVisible();
   await press('Enter');
-  expect(selected().getAttribute('aria-label')).not.toBe(undelayed);
+  expect(selectedRequest().getAttribute('aria-label')).not.toBe(labelBeforeDelay);
 
   await press('Shift+D');
   expect(requests()).toHaveLength(4);

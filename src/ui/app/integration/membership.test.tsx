@@ -24,16 +24,16 @@ test('the replacement of a crashed server continues after the leader crashes', a
   await openWithLeaderS3(5);
   await press('1', 'c');
   await user.click(tab('Inspect'));
-  const inspect = panel('Inspect');
-  await user.click(button('Replace with a new server', inspect));
-  const currentStep = () => within(inspect).getByRole('listitem', { current: 'step' }).textContent;
-  expect(within(inspect).getByRole('heading', { name: 'Replacing S1 with S6' })).toBeVisible();
+  const inspectPanel = panel('Inspect');
+  await user.click(button('Replace with a new server', inspectPanel));
+  const currentStep = () => within(inspectPanel).getByRole('listitem', { current: 'step' }).textContent;
+  expect(within(inspectPanel).getByRole('heading', { name: 'Replacing S1 with S6' })).toBeVisible();
   expect(currentStep()).toBe('S6 catches up with the leader’s log, without counting toward a majority.');
 
   await press('3', 'c', '1');
-  const resume = () => button('Continue', inspect);
-  await pressUntil('Shift+ArrowRight', () => resume().getAttribute('aria-disabled') !== 'true');
-  await user.click(resume());
+  const continueButton = () => button('Continue', inspectPanel);
+  await pressUntil('Shift+ArrowRight', () => continueButton().getAttribute('aria-disabled') !== 'true');
+  await user.click(continueButton());
   await pressUntil('Shift+ArrowRight', () => currentStep() === 'S1 is shut down permanently.');
 });
 
@@ -42,21 +42,21 @@ test('Inspect warns that a removed server keeps running, and offers to shut it d
   await pressUntil('Shift+ArrowRight', () => screen.queryAllByText('commitIndex 1').length > 0);
   await press('1');
   await user.click(tab('Inspect'));
-  const inspect = panel('Inspect');
-  await user.click(button('Remove from the cluster', inspect));
-  expect(inspect).toHaveTextContent('S1 doesn’t know that it was removed from the cluster.');
-  await user.click(button('Shut down S1', inspect));
-  expect(within(inspect).getByRole('heading', { name: /^S1, Down/ })).toBeVisible();
+  const inspectPanel = panel('Inspect');
+  await user.click(button('Remove from the cluster', inspectPanel));
+  expect(inspectPanel).toHaveTextContent('S1 doesn’t know that it was removed from the cluster.');
+  await user.click(button('Shut down S1', inspectPanel));
+  expect(within(inspectPanel).getByRole('heading', { name: /^S1, Down/ })).toBeVisible();
   expect(queryButton('Shut down S1')).toBeNull();
 });
 
 test('leadership is transferred with a shortcut and from the context menu', async () => {
   await openCluster({ servers: 3 });
   await seekHeadline(/^S\d is the leader of term 1/);
-  const first = leaderId();
-  const [second, third] = [1, 2, 3].filter((id) => id !== first) as [number, number];
-  await press(String(first), 'Shift+T', String(second));
-  await seekHeadline(new RegExp(`^S${second} is the leader of term 2`));
-  await chooseFromServerMenu(second, /^Transfer leadership/, new RegExp(`S${third}`));
-  await seekHeadline(new RegExp(`^S${third} is the leader of term 3`));
+  const firstLeader = leaderId();
+  const [secondLeader, thirdLeader] = [1, 2, 3].filter((id) => id !== firstLeader) as [number, number];
+  await press(String(firstLeader), 'Shift+T', String(secondLeader));
+  await seekHeadline(new RegExp(`^S${secondLeader} is the leader of term 2`));
+  await chooseFromServerMenu(secondLeader, /^Transfer leadership/, new RegExp(`S${thirdLeader}`));
+  await seekHeadline(new RegExp(`^S${thirdLeader} is the leader of term 3`));
 });

@@ -19,13 +19,13 @@ import {
 } from '../../testing/playground.ts';
 import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
 
-const speed = () => within(transport()).getByRole('combobox', { name: 'Speed' });
+const speedMenu = () => within(transport()).getByRole('combobox', { name: 'Speed' });
 
 describe('without a link', () => {
   test('the page plays immediately at the automatic speed', async () => {
     await renderApp('/');
     expect(button('Pause', transport())).toBeVisible();
-    expect(speed()).toHaveValue('follow');
+    expect(speedMenu()).toHaveValue('follow');
     await waitUntil(() => expect(headline()).toMatch(/^S\d is the leader of term 1/));
   });
 
@@ -39,7 +39,7 @@ describe('without a link', () => {
 test('the speed menu lists fixed steps, and keys choose among them', async () => {
   await openCluster();
   expect(
-    within(speed())
+    within(speedMenu())
       .getAllByRole('option')
       .map((option) => option.textContent),
   ).toEqual([
@@ -48,11 +48,11 @@ test('the speed menu lists fixed steps, and keys choose among them', async () =>
     ...['1×', '2×', '5×', '10×', '20×', '50×', '100×'],
   ]);
   await press('0');
-  expect(speed()).toHaveValue('1');
+  expect(speedMenu()).toHaveValue('1');
   await press('-');
-  expect(speed()).toHaveValue('0.5');
+  expect(speedMenu()).toHaveValue('0.5');
   await press('a');
-  expect(speed()).toHaveValue('follow');
+  expect(speedMenu()).toHaveValue('follow');
 });
 
 test('Undo and Redo name the action and apply to it', async () => {
@@ -82,15 +82,15 @@ describe('a new run', () => {
       await user.click(button('Start', dialog()));
       expect(clock()).toBe('0.000 s');
     };
-    const first = await play();
+    const firstOutcome = await play();
     // With reduced motion, a new run starts paused.
     await user.click(button(/^View/, screen.getByRole('navigation', { name: 'Main' })));
     await user.click(screen.getByRole('switch', { name: /^Reduce motion/ }));
     await user.click(button(/^View/, screen.getByRole('navigation', { name: 'Main' })));
     await restart('8');
-    expect(await play()).not.toEqual(first);
+    expect(await play()).not.toEqual(firstOutcome);
     await restart('7');
-    expect(await play()).toEqual(first);
+    expect(await play()).toEqual(firstOutcome);
   });
 
   test('rejects an invalid seed in the dialog, and starts with the chosen size', async () => {

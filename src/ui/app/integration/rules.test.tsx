@@ -29,9 +29,9 @@ test('a rule lists its firings, and a click on a firing goes to its time', async
   const count = Number(/(?:fired|of) (\d+) time/.exec(toggle.textContent)?.[1]);
   expect(firingsOf(rule)).toHaveLength(Math.min(8, count));
 
-  const oldest = firingsOf(rule).at(-1)!;
-  const time = timeOf(oldest);
-  await user.click(oldest);
+  const oldestFiring = firingsOf(rule).at(-1)!;
+  const time = timeOf(oldestFiring);
+  await user.click(oldestFiring);
   expect(clock()).toBe(time);
   expect(time).not.toBe(electionTime);
   expect(firingsOf(rule).at(-1)).toHaveAttribute('aria-current', 'true');
@@ -45,13 +45,13 @@ test('the keyboard reaches the firings of a rule, and [ and ] move between them'
   await press('Enter');
   await navigateTo(firingsOf(rule));
   await press('Enter');
-  const [newest, previous] = firingsOf(rule).map(timeOf);
+  const [newestTime, previousTime] = firingsOf(rule).map(timeOf);
   expect(firingsOf(rule)[0]).toHaveAttribute('aria-current', 'true');
-  expect(clock()).toBe(newest);
+  expect(clock()).toBe(newestTime);
 
   await press('[');
-  expect(clock()).toBe(previous);
-  expect(timeOf(within(rule).getByRole('button', { current: true }))).toBe(previous);
+  expect(clock()).toBe(previousTime);
+  expect(timeOf(within(rule).getByRole('button', { current: true }))).toBe(previousTime);
   await press(']');
   expect(firingsOf(rule)[0]).toHaveAttribute('aria-current', 'true');
 });

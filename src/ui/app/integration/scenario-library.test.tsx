@@ -40,11 +40,11 @@ test('a keyboard user searches, moves through the results and starts a scenario'
   const title = () => within(details()).getByRole('heading').textContent;
   expect(title()).toContain('Figure 8');
   await press('Enter');
-  const [first, second] = cards();
-  expect(first).toHaveFocus();
+  const [firstCard, secondCard] = cards();
+  expect(firstCard).toHaveFocus();
   await press('ArrowRight');
-  expect(second).toHaveFocus();
-  expect(second).toHaveTextContent(title());
+  expect(secondCard).toHaveFocus();
+  expect(secondCard).toHaveTextContent(title());
 
   await press('Escape');
   expect(screen.queryByRole('dialog')).toBeNull();
@@ -61,15 +61,15 @@ test('an action in the middle of a scenario starts a branch, and a button return
   await openLibrary();
   await user.click(within(library()).getByText('Slow and crashed followers'));
   await user.click(button('Start paused', details()));
-  const strip = region('Scenario');
-  expect(strip).toHaveTextContent('Slow and crashed followers');
-  await user.click(button(/^Next step/, strip));
+  const scenarioBar = region('Scenario');
+  expect(scenarioBar).toHaveTextContent('Slow and crashed followers');
+  await user.click(button(/^Next step/, scenarioBar));
   await doubleClickServer(2);
   expect(region(/^Branches/)).toBeVisible();
-  expect(strip).toHaveTextContent('You have branched off from the scenario.');
-  await user.click(button('Back to the scenario', strip));
-  expect(strip).not.toHaveTextContent('You have branched off from the scenario.');
-  expect(within(strip).getByText(/^1 of \d+$/)).toBeVisible();
+  expect(scenarioBar).toHaveTextContent('You have branched off from the scenario.');
+  await user.click(button('Back to the scenario', scenarioBar));
+  expect(scenarioBar).not.toHaveTextContent('You have branched off from the scenario.');
+  expect(within(scenarioBar).getByText(/^1 of \d+$/)).toBeVisible();
   expect(document.body).toHaveTextContent('Branch 1 of 2');
 });
 

@@ -23,11 +23,11 @@ test('corrects a misspelled term, defines it, and expands and collapses a group 
   expect(field()).toHaveFocus();
 
   const lessonCount = () => group('Lessons').getAllByRole('option').length;
-  const collapsed = lessonCount();
+  const collapsedCount = lessonCount();
   await press('ArrowDown');
   expect(activeOption()).toHaveTextContent('Cluster size and fault tolerance');
   await user.click(group('Lessons').getByRole('option', { name: /^Show all \d+$/ }));
-  expect(lessonCount()).toBeGreaterThan(collapsed);
+  expect(lessonCount()).toBeGreaterThan(collapsedCount);
   expect(search().queryByRole('group', { name: 'Rules' })).toBeNull();
   await press('Escape');
   expect(search().getByRole('group', { name: 'Rules' })).toBeVisible();

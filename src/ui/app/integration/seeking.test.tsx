@@ -19,27 +19,27 @@ const visibleState = () => [clock(), eventCount(), serverLabels()];
 
 test('stepping and jumping in either direction always shows the same state for the same event', async () => {
   await openCluster();
-  const seen = [visibleState()];
+  const stateAfterEvent = [visibleState()];
   for (let event = 1; event <= 12; event++) {
     await stepEvents();
-    seen.push(visibleState());
+    stateAfterEvent.push(visibleState());
   }
   for (let event = 11; event >= 6; event--) {
     await press('ArrowLeft');
-    expect(visibleState()).toEqual(seen[event]);
+    expect(visibleState()).toEqual(stateAfterEvent[event]);
   }
   await press('End');
-  expect(visibleState()).toEqual(seen[12]);
+  expect(visibleState()).toEqual(stateAfterEvent[12]);
   await press('Home');
   expect(clock()).toBe('0.000 s');
 
   await press('Shift+ArrowRight');
   expect(headline()).toMatch(/is requesting votes$/);
-  const candidate = visibleState();
+  const stateAtElection = visibleState();
   await press('Shift+ArrowRight');
-  expect(visibleState()).not.toEqual(candidate);
+  expect(visibleState()).not.toEqual(stateAtElection);
   await press('Shift+ArrowLeft');
-  expect(visibleState()).toEqual(candidate);
+  expect(visibleState()).toEqual(stateAtElection);
 });
 
 test('"Go to time" explains an invalid time, keeps the input, and goes to a valid time', async () => {
@@ -61,19 +61,19 @@ test('"Go to time" explains an invalid time, keeps the input, and goes to a vali
 test('the overview of the whole run is a slider that responds to keys', async () => {
   await openCluster();
   await seekHeadline(/^S\d is the leader of term 1/);
-  const end = clock();
+  const endTime = clock();
   const slider = within(region('Whole run')).getByRole('slider');
   const secondsAfter = async (key: string) => {
     await pressOn(slider, key);
     return Number.parseFloat(clock());
   };
   expect(await secondsAfter('Home')).toBe(0);
-  const tenth = await secondsAfter('PageUp');
-  expect(tenth).toBeCloseTo(Number.parseFloat(end) / 10, 2);
-  expect(await secondsAfter('ArrowUp')).toBeGreaterThan(tenth);
-  expect(await secondsAfter('ArrowDown')).toBe(tenth);
+  const tenthOfRun = await secondsAfter('PageUp');
+  expect(tenthOfRun).toBeCloseTo(Number.parseFloat(endTime) / 10, 2);
+  expect(await secondsAfter('ArrowUp')).toBeGreaterThan(tenthOfRun);
+  expect(await secondsAfter('ArrowDown')).toBe(tenthOfRun);
   expect(await secondsAfter('PageDown')).toBe(0);
   await press('End');
-  expect(clock()).toBe(end);
+  expect(clock()).toBe(endTime);
   await waitUntil(() => expect(slider.getAttribute('aria-valuetext')).toMatch(/S\d is the leader of term 1/));
 });

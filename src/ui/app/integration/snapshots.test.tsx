@@ -18,11 +18,11 @@ test('a follower that missed ten entries receives a snapshot of eight, then the 
   await openCluster({ servers: 3 });
   await seekHeadline(/^S\d is the leader of term 1/);
   const leader = leaderId();
-  const isolated = leader === 3 ? 2 : 3;
+  const isolatedFollower = leader === 3 ? 2 : 3;
   const logs = screen.getByRole('grid', { name: /^Logs of all servers/ });
   const rowHeader = (id: number) => within(logs).getByRole('rowheader', { name: new RegExp(`^S${id}, `) });
 
-  await press('l', String(isolated), 'Enter', String(leader));
+  await press('l', String(isolatedFollower), 'Enter', String(leader));
   for (let write = 1; write <= 10; write++) {
     await press('w');
     const form = focusedElement().closest('dialog');
@@ -38,6 +38,6 @@ test('a follower that missed ten entries receives a snapshot of eight, then the 
   expect(rowHeader(leader)).toHaveTextContent('Entries 1 to 8, in a snapshot.');
 
   await press('h');
-  await pressUntil('Shift+ArrowRight', () => logSummary(isolated).startsWith('last log index 11'));
-  expect(rowHeader(isolated)).toHaveTextContent('Entries 1 to 8, in a snapshot.');
+  await pressUntil('Shift+ArrowRight', () => logSummary(isolatedFollower).startsWith('last log index 11'));
+  expect(rowHeader(isolatedFollower)).toHaveTextContent('Entries 1 to 8, in a snapshot.');
 });

@@ -22,7 +22,7 @@ test.each([
   ['Esc', press('Escape')],
   ['[', press('[', { ctrlKey: true, altKey: true })],
   ['Alt+ArrowRight', press('ArrowRight', { altKey: true })],
-])('formats a key press as %s', (chord, pressed) => expect(chordOf(pressed)).toBe(chord));
+])('formats a key press as %s', (chord, keyPress) => expect(chordOf(keyPress)).toBe(chord));
 
 test('only keys that type a character count as character keys', () => {
   expect(['Space', 'K', 'Shift+K', '+', '?', '\\', '7'].filter(isCharacterKey)).toHaveLength(7);

@@ -1,7 +1,7 @@
 /** One key press as text: `Space`, `K`, `Shift+K`, `Mod+Shift+Z`, `?`. Mod is Ctrl, or Cmd on a Mac. */
 export type KeyChord = string;
 
-const NAMES: Readonly<Record<string, string>> = { ' ': 'Space', Escape: 'Esc', Spacebar: 'Space' };
+const KEY_NAMES: Readonly<Record<string, string>> = { ' ': 'Space', Escape: 'Esc', Spacebar: 'Space' };
 
 export type KeyPress = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>;
 
@@ -10,13 +10,13 @@ export type KeyPress = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'met
  * Ctrl+Alt is left out for symbols such as `[`, because many keyboards report AltGr that way.
  */
 export function chordOf({ key, shiftKey, ctrlKey, metaKey, altKey }: KeyPress): KeyChord {
-  const name = NAMES[key] ?? (key.length === 1 ? key.toUpperCase() : key);
-  const symbol = key.length === 1 && key !== ' ' && !/\p{L}/u.test(key);
-  const altGr = symbol && ctrlKey && altKey;
+  const name = KEY_NAMES[key] ?? (key.length === 1 ? key.toUpperCase() : key);
+  const isSymbol = key.length === 1 && key !== ' ' && !/\p{L}/u.test(key);
+  const isAltGr = isSymbol && ctrlKey && altKey;
   return [
-    (ctrlKey || metaKey) && !altGr ? 'Mod' : '',
-    altKey && !altGr ? 'Alt' : '',
-    shiftKey && !symbol ? 'Shift' : '',
+    (ctrlKey || metaKey) && !isAltGr ? 'Mod' : '',
+    altKey && !isAltGr ? 'Alt' : '',
+    shiftKey && !isSymbol ? 'Shift' : '',
     name,
   ]
     .filter((part) => part !== '')

@@ -82,10 +82,10 @@ function pressInTransfer(mode: Extract<KeyboardMode, { kind: 'transfer' }>, to: 
 }
 
 function finishPartition(side: readonly ServerId[], size: number): KeyResult {
-  const rest = Array.from({ length: size }, (_, i) => i + 1).filter((id) => !side.includes(id));
-  if (side.length === 0 || rest.length === 0)
+  const otherSide = Array.from({ length: size }, (_, i) => i + 1).filter((id) => !side.includes(id));
+  if (side.length === 0 || otherSide.length === 0)
     return { mode: { kind: 'status', text: appText.modes.needsTwoSides } as const };
-  return { mode: { kind: 'none' } as const, command: { name: 'partition', args: { sides: [side, rest] } } };
+  return { mode: { kind: 'none' } as const, command: { name: 'partition', args: { sides: [side, otherSide] } } };
 }
 
 function pressInDelay(

@@ -9,7 +9,11 @@ const question = {
   text: 'Who?',
   prompt: { kind: 'choice', answers: [{ text: 'S1' }, { text: 'S2' }] },
 } as const;
-const asking = { lesson: { steps: [{ question }] }, position: { step: 0, phase: 'asking' }, handCounts: [0, 0] };
+const lessonAtQuestion = {
+  lesson: { steps: [{ question }] },
+  position: { step: 0, phase: 'asking' },
+  handCounts: [0, 0],
+};
 
 const show = (changes: Partial<State>) => showScene({ presenting: true, lesson: null, ...changes });
 const press = (chord: string) =>
@@ -19,32 +23,32 @@ const press = (chord: string) =>
 
 describe('presentation shortcuts', () => {
   test('bind each key only once', () => {
-    const chords = projectorShortcuts.flatMap((key) => key.chords);
+    const chords = projectorShortcuts.flatMap((shortcut) => shortcut.chords);
     expect(chords.filter((chord, i) => chords.indexOf(chord) !== i)).toEqual([]);
   });
 
   test('include the keys that presentation clickers send', () => {
-    const chords = projectorOnlyShortcuts.flatMap((key) => key.chords);
+    const chords = projectorOnlyShortcuts.flatMap((shortcut) => shortcut.chords);
     expect(chords).toEqual(expect.arrayContaining(['PageDown', 'PageUp', '.', 'B']));
   });
 
   test('do not open pages or panels that the projector view lacks', () => {
-    const does = projectorShortcuts.map((key) => key.does);
+    const actionNames = projectorShortcuts.map((shortcut) => shortcut.does);
     for (const page of ['share', 'scenarios', 'panel', 'rules', 'inspect', 'bookmark', 'present'])
-      expect(does).not.toContain(page);
+      expect(actionNames).not.toContain(page);
   });
 
   test('keep the playback, selection and fault shortcuts', () => {
-    const does = projectorShortcuts.map((key) => key.does);
+    const actionNames = projectorShortcuts.map((shortcut) => shortcut.does);
     for (const action of ['togglePlay', 'step', 'undo', 'server', 'crash', 'partition', 'keys'])
-      expect(does).toContain(action);
+      expect(actionNames).toContain(action);
   });
 });
 
 describe('counting a show of hands', () => {
   test('while a question is open, a digit counts a hand and U undoes the last one', () => {
     const undo = vi.spyOn(actions, 'undo').mockImplementation(() => {});
-    show({ lesson: asking as unknown as State['lesson'] });
+    show({ lesson: lessonAtQuestion as unknown as State['lesson'] });
     press('2');
     press('2');
     press('1');
@@ -73,47 +77,47 @@ test('going to the start during a question shows how to return to the question',
   show({});
   press('Home');
   expect(showNotice).not.toHaveBeenCalled();
-  show({ lesson: asking as unknown as State['lesson'] });
+  show({ lesson: lessonAtQuestion as unknown as State['lesson'] });
   press('Home');
   expect(showNotice).toHaveBeenCalledWith('Press End to return to the question.');
 });
 
 describe('the logs in the projector view', () => {
-  const shown = () => selectProjectorShowsLogs(useStore.getState());
-  const empty = { ...scene.logs, longest: 0 };
+  const areLogsShown = () => selectProjectorShowsLogs(useStore.getState());
+  const emptyLogs = { ...scene.logs, longest: 0 };
   const lessonWithQuestion = (shows: 'logs' | 'timeline') =>
-    ({ ...asking, lesson: { steps: [{ question, shows }] } }) as unknown as State['lesson'];
+    ({ ...lessonAtQuestion, lesson: { steps: [{ question, shows }] } }) as unknown as State['lesson'];
 
   test('appear once they have entries, and during a question only if it is about the logs', () => {
-    show({ logs: empty });
-    expect(shown()).toBe(false);
+    show({ logs: emptyLogs });
+    expect(areLogsShown()).toBe(false);
     show({});
-    expect(shown()).toBe(true);
+    expect(areLogsShown()).toBe(true);
     show({ lesson: lessonWithQuestion('timeline') });
-    expect(shown()).toBe(false);
+    expect(areLogsShown()).toBe(false);
     show({ lesson: lessonWithQuestion('logs') });
-    expect(shown()).toBe(true);
+    expect(areLogsShown()).toBe(true);
   });
 
   test('are toggled with G, which also closes the space-time diagram', () => {
     const setDock = vi.spyOn(actions, 'setDock').mockImplementation((dock) => useStore.setState({ dock }));
     show({});
     press('G');
-    expect(shown()).toBe(false);
+    expect(areLogsShown()).toBe(false);
     press('G');
-    expect(shown()).toBe(true);
+    expect(areLogsShown()).toBe(true);
     useStore.setState({ dock: 'spaceTime' });
-    expect(shown()).toBe(false);
+    expect(areLogsShown()).toBe(false);
     press('G');
-    expect(shown()).toBe(true);
+    expect(areLogsShown()).toBe(true);
     expect(setDock).toHaveBeenLastCalledWith('timeline');
   });
 });
 
 test('Esc closes one layer at a time, and exits the presentation last', () => {
-  const closed: string[] = [];
+  const closedLayers: string[] = [];
   const recordClose = (name: string, changes: Partial<State>) => () => {
-    closed.push(name);
+    closedLayers.push(name);
     useStore.setState(changes);
   };
   vi.spyOn(actions, 'setBlank').mockImplementation(recordClose('blank', { blank: false }));
@@ -131,5 +135,5 @@ test('Esc closes one layer at a time, and exits the presentation last', () => {
   });
   useStore.setState({ projectorWhy: true });
   for (let i = 0; i < 7; i++) closeTopLayer();
-  expect(closed).toEqual(['blank', 'dialog', 'pointer', 'spotlight', 'selection', 'presentation']);
+  expect(closedLayers).toEqual(['blank', 'dialog', 'pointer', 'spotlight', 'selection', 'presentation']);
 });

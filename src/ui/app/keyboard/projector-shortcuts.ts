@@ -78,22 +78,22 @@ const sharedShortcuts = shortcutsExcept(
   ['goTo', 'runUntil', 'bookmark', 'bookmarks', 'autoSpeed', 'inspectSelection', 'menu'],
   ['spaceTime', 'code', 'announce', 'keys'],
 )
-  .map((key) => ({ ...key, chords: key.chords.filter((chord) => !reboundChords.has(chord)) }))
+  .map((shortcut) => ({ ...shortcut, chords: shortcut.chords.filter((chord) => !reboundChords.has(chord)) }))
   .filter(({ chords }) => chords.length > 0)
   // While a question is open, a digit counts one hand for the answer with that number.
   .map(
-    overrideShortcut(['server'], (pressed, select) => {
-      const question = getOpenQuestion(pressed.state);
-      if (question === null) return select(pressed);
-      const option = choiceOfDigit(pollChoicesFor(question.prompt, pressed.state.size), pressed.chord);
+    overrideShortcut(['server'], (context, select) => {
+      const question = getOpenQuestion(context.state);
+      if (question === null) return select(context);
+      const option = choiceOfDigit(pollChoicesFor(question.prompt, context.state.size), context.chord);
       if (option >= 0) actions.countHand(option);
     }),
   )
   // Going to the start while a question is open also shows how to return to the question.
   .map(
-    overrideShortcut(['start'], (pressed, goToStart) => {
-      goToStart(pressed);
-      if (getOpenQuestion(pressed.state) !== null) actions.showNotice(labels.returnToQuestion);
+    overrideShortcut(['start'], (context, goToStart) => {
+      goToStart(context);
+      if (getOpenQuestion(context.state) !== null) actions.showNotice(labels.returnToQuestion);
     }),
   );
 

@@ -14,31 +14,31 @@ export const lessonShortcuts: readonly Omit<Shortcut, 'run'>[] = [
 const groups = Object.keys(shortcutText.groups) as ShortcutGroup[];
 
 /** Returns the rows of the keyboard shortcuts dialog, by group. On a Mac, Mod is the Command key. */
-export const shortcutRows = (mac: boolean) =>
-  rowsOf(groups, [...shortcuts, ...lessonShortcuts, ...projectorOnlyShortcuts], mac);
+export const shortcutRows = (isMac: boolean) =>
+  rowsOf(groups, [...shortcuts, ...lessonShortcuts, ...projectorOnlyShortcuts], isMac);
 
 /** Returns only the rows that apply during a presentation, with the presenter's shortcuts first. */
-export const projectorShortcutRows = (mac: boolean) =>
-  rowsOf(['presentation', ...groups.filter((group) => group !== 'presentation')], projectorShortcuts, mac);
+export const projectorShortcutRows = (isMac: boolean) =>
+  rowsOf(['presentation', ...groups.filter((group) => group !== 'presentation')], projectorShortcuts, isMac);
 
 function rowsOf(
-  order: readonly ShortcutGroup[],
+  groupOrder: readonly ShortcutGroup[],
   table: readonly Omit<Shortcut, 'run'>[],
-  mac: boolean,
+  isMac: boolean,
 ): readonly ShortcutRow[] {
-  return order.flatMap((group) =>
+  return groupOrder.flatMap((group) =>
     table
-      .filter((key) => key.group === group)
-      .map(({ chords, does, needs }) => ({
+      .filter((shortcut) => shortcut.group === group)
+      .map(({ chords, does: action, needs: requiredSelection }) => ({
         group: shortcutText.groups[group],
-        keys: shorten(chords).map((chord) => formatChord(chord, mac)),
-        description: typeof does === 'string' ? shortcutText.does[does] : does.label,
-        when: needs ? shortcutText.when[needs] : '',
+        keys: shorten(chords).map((chord) => formatChord(chord, isMac)),
+        description: typeof action === 'string' ? shortcutText.does[action] : action.label,
+        when: requiredSelection ? shortcutText.when[requiredSelection] : '',
       })),
   );
 }
 
-const NAMES: Readonly<Record<string, string>> = { ArrowRight: '→', ArrowLeft: '←', ContextMenu: 'Menu' };
+const KEY_LABELS: Readonly<Record<string, string>> = { ArrowRight: '→', ArrowLeft: '←', ContextMenu: 'Menu' };
 
 /** Abbreviates a long list of keys, such as the digits, to a range. */
 function shorten(chords: readonly KeyChord[]): readonly KeyChord[] {
@@ -46,10 +46,10 @@ function shorten(chords: readonly KeyChord[]): readonly KeyChord[] {
 }
 
 /** Formats a chord for display, as in `Shift + K`. */
-export function formatChord(chord: KeyChord, mac: boolean): string {
+export function formatChord(chord: KeyChord, isMac: boolean): string {
   if (chord === '+') return chord;
   return chord
     .split('+')
-    .map((part) => (part === 'Mod' ? (mac ? '⌘' : 'Ctrl') : (NAMES[part] ?? part)))
+    .map((part) => (part === 'Mod' ? (isMac ? '⌘' : 'Ctrl') : (KEY_LABELS[part] ?? part)))
     .join(' + ');
 }

@@ -29,11 +29,11 @@ describe('the shortcut table', () => {
   });
 
   test('binds every command that declares a key to that key', () => {
-    const missing = catalog.commands.filter(
+    const unboundCommands = catalog.commands.filter(
       ({ id, key }) =>
         key !== '' && !shortcuts.some(({ chords, commands }) => chords.includes(key) && commands?.includes(id)),
     );
-    expect(missing.map(({ id }) => id)).toEqual([]);
+    expect(unboundCommands.map(({ id }) => id)).toEqual([]);
   });
 
   test('refers only to commands that exist', () => {

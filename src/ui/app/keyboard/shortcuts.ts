@@ -19,7 +19,7 @@ import { appText } from '../text.ts';
 
 type ShortcutText = typeof shortcutText;
 export type ShortcutGroup = keyof ShortcutText['groups'];
-type Condition = keyof ShortcutText['when'];
+type SelectionRequirement = keyof ShortcutText['when'];
 
 /** The state and functions that a shortcut's handler receives. */
 export interface ShortcutContext {
@@ -36,12 +36,12 @@ export interface Shortcut {
   /** The key of the description in `shortcutText`, or the label of a simulator command. */
   readonly does: keyof ShortcutText['does'] | { readonly label: string };
   /** The kind of selection that the shortcut requires. */
-  readonly needs?: Condition;
+  readonly needs?: SelectionRequirement;
   /** The simulator commands that the shortcut can run. */
   readonly commands?: readonly CommandName[];
   /** Whether the shortcut repeats while its key is held down. */
   readonly repeats?: boolean;
-  readonly run: (pressed: ShortcutContext) => void;
+  readonly run: (context: ShortcutContext) => void;
 }
 
 /** Assigns shortcuts to a group, which is their heading in the shortcuts dialog. */
@@ -65,8 +65,8 @@ const explicitShortcuts: readonly Shortcut[] = [
     { chords: ['End'], does: 'end', run: actions.goToEnd },
     { chords: ['G'], does: 'goTo', run: () => actions.openDialog('goTo') },
     { chords: ['Shift+G'], does: 'runUntil', run: () => actions.openDialog('runUntil') },
-    { chords: ['['], does: 'cause', repeats: true, run: (pressed) => followCausalLink(pressed, 'cause') },
-    { chords: [']'], does: 'effect', repeats: true, run: (pressed) => followCausalLink(pressed, 'effect') },
+    { chords: ['['], does: 'cause', repeats: true, run: (context) => followCausalLink(context, 'cause') },
+    { chords: [']'], does: 'effect', repeats: true, run: (context) => followCausalLink(context, 'effect') },
     { chords: ['B'], does: 'bookmark', run: () => actions.addBookmark() },
     { chords: ['Shift+B'], does: 'bookmarks', run: () => actions.openDialog('bookmarks') },
     { chords: ['+', '='], does: 'faster', repeats: true, run: actions.faster },
@@ -80,15 +80,15 @@ const explicitShortcuts: readonly Shortcut[] = [
     {
       chords: ['1', '2', '3', '4', '5', '6', '7', '8', '9'],
       does: 'server',
-      run: ({ state, chord, enter }) => {
+      run: ({ state, chord, enter: enterMode }) => {
         const server = Number(chord);
         const { noServer, onlyServer } = appText.modes;
         if (server <= state.size) actions.select({ kind: 'server', server });
-        else enter({ kind: 'status', text: state.size === 1 ? onlyServer(server) : noServer(server, state.size) });
+        else enterMode({ kind: 'status', text: state.size === 1 ? onlyServer(server) : noServer(server, state.size) });
       },
     },
-    { chords: ['M'], does: 'nextMessage', repeats: true, run: (pressed) => selectMessage(pressed, 1) },
-    { chords: ['Shift+M'], does: 'previousMessage', repeats: true, run: (pressed) => selectMessage(pressed, -1) },
+    { chords: ['M'], does: 'nextMessage', repeats: true, run: (context) => selectMessage(context, 1) },
+    { chords: ['Shift+M'], does: 'previousMessage', repeats: true, run: (context) => selectMessage(context, -1) },
     { chords: ['Enter'], does: 'inspectSelection', needs: 'selection', run: () => actions.openPanel('inspect') },
     { chords: ['.', 'Shift+F10', 'ContextMenu'], does: 'menu', needs: 'selection', run: openSelectionMenu },
   ]),
@@ -110,9 +110,9 @@ const explicitShortcuts: readonly Shortcut[] = [
       does: 'transfer',
       needs: 'server',
       commands: ['transfer'],
-      run: onSelectedServer((server, { state, enter }) => {
+      run: onSelectedServer((server, { state, enter: enterMode }) => {
         const isLeader = state.servers[server]?.role === 'leader';
-        enter(isLeader ? { kind: 'transfer', server } : { kind: 'status', text: appText.modes.notLeader(server) });
+        enterMode(isLeader ? { kind: 'transfer', server } : { kind: 'status', text: appText.modes.notLeader(server) });
       }),
     },
   ]),
@@ -122,19 +122,19 @@ const explicitShortcuts: readonly Shortcut[] = [
       does: 'delay',
       needs: 'message',
       commands: ['delay'],
-      run: onSelectedMessage((message, { enter }) => enter({ kind: 'delay', message, digits: '' })),
+      run: onSelectedMessage((message, { enter: enterMode }) => enterMode({ kind: 'delay', message, digits: '' })),
     },
   ]),
   ...shortcutsInGroup('network', [
     { chords: ['W'], does: 'write', commands: ['write'], run: () => actions.openDialog('write') },
     { chords: ['R'], does: 'read', commands: ['read'], run: () => actions.openDialog('read') },
-    { chords: ['K'], does: 'cut', commands: ['cut', 'healLink'], run: (pressed) => startCut(pressed, false) },
-    { chords: ['Shift+K'], does: 'cutOneWay', commands: ['cutOneWay'], run: (pressed) => startCut(pressed, true) },
+    { chords: ['K'], does: 'cut', commands: ['cut', 'healLink'], run: (context) => startCut(context, false) },
+    { chords: ['Shift+K'], does: 'cutOneWay', commands: ['cutOneWay'], run: (context) => startCut(context, true) },
     {
       chords: ['L'],
       does: 'partition',
       commands: ['partition'],
-      run: ({ enter }) => enter({ kind: 'partition', side: [] }),
+      run: ({ enter: enterMode }) => enterMode({ kind: 'partition', side: [] }),
     },
     {
       chords: ['Shift+I'],
@@ -192,22 +192,22 @@ export const shortcutsExcept = (
 
 /** Returns a `map` callback that replaces the handler of the named shortcuts. `handler` can call the original one. */
 export const overrideShortcut =
-  (names: readonly Shortcut['does'][], handler: (pressed: ShortcutContext, original: Shortcut['run']) => void) =>
+  (names: readonly Shortcut['does'][], handler: (context: ShortcutContext, original: Shortcut['run']) => void) =>
   (key: Shortcut): Shortcut =>
-    names.includes(key.does) ? { ...key, run: (pressed) => handler(pressed, key.run) } : key;
+    names.includes(key.does) ? { ...key, run: (context) => handler(context, key.run) } : key;
 
 function shortcutsForCommand({ id, label, key, subject, params }: CatalogCommand): readonly Shortcut[] {
   const entry = { chords: [key], does: { label }, commands: [id] };
-  const [only, ...others] = params.filter((param) => !('default' in param));
-  if (others.length > 0) return [];
-  if (!only && subject === 'network')
+  const [requiredParam, ...otherRequiredParams] = params.filter((param) => !('default' in param));
+  if (otherRequiredParams.length > 0) return [];
+  if (!requiredParam && subject === 'network')
     return shortcutsInGroup('network', [{ ...entry, run: ({ command }) => command(id, {}) }]);
-  if (only?.type === 'server') {
-    const run = onSelectedServer((server, { command }) => command(id, { [only.name]: server }));
+  if (requiredParam?.type === 'server') {
+    const run = onSelectedServer((server, { command }) => command(id, { [requiredParam.name]: server }));
     return shortcutsInGroup('servers', [{ ...entry, needs: 'server', run }]);
   }
-  if (only?.type === 'message') {
-    const run = onSelectedMessage((message, { command }) => command(id, { [only.name]: message }));
+  if (requiredParam?.type === 'message') {
+    const run = onSelectedMessage((message, { command }) => command(id, { [requiredParam.name]: message }));
     return shortcutsInGroup('messages', [{ ...entry, needs: 'message', run }]);
   }
   return [];
@@ -217,9 +217,9 @@ function shortcutsForCommand({ id, label, key, subject, params }: CatalogCommand
  * Cycles through the timeline strip, the timeline rows and the space-time diagram. Only short windows have the strip.
  */
 function cycleTimeView(dock: State['dock']): void {
-  const folded = isTimelineFolded();
-  actions.setTimelineUnfolded(dock === 'timeline' && folded);
-  if (dock === 'spaceTime' || !folded) actions.setDock(dock === 'timeline' ? 'spaceTime' : 'timeline');
+  const isFolded = isTimelineFolded();
+  actions.setTimelineUnfolded(dock === 'timeline' && isFolded);
+  if (dock === 'spaceTime' || !isFolded) actions.setDock(dock === 'timeline' ? 'spaceTime' : 'timeline');
 }
 
 /** The cluster view owns the context menu, so this sends the menu key to the selected element there. */
@@ -231,12 +231,12 @@ function openSelectionMenu(): void {
 
 /** Goes to the cause or the first effect of the event that Why? explains, and selects it. */
 async function followCausalLink(
-  { state: { explanationQuery, selection }, enter }: ShortcutContext,
+  { state: { explanationQuery, selection }, enter: enterMode }: ShortcutContext,
   to: 'cause' | 'effect',
 ): Promise<void> {
   const explanation = await loadExplanation(explanationQuery ?? whyQueryFor(selection) ?? LATEST_KEY_EVENT);
   const event = explanation && (to === 'cause' ? previousCause(explanation) : firstEffect(explanation));
-  if (event === null) enter({ kind: 'status', text: appText.modes.noMore[to] });
+  if (event === null) enterMode({ kind: 'status', text: appText.modes.noMore[to] });
   else actions.seekEvent(event);
 }
 
@@ -248,8 +248,8 @@ function cancelOrDeselect({ state }: ShortcutContext): void {
   else if (state.comparedBranch !== 0) actions.compareWith(0);
 }
 
-function startCut({ enter }: ShortcutContext, oneWay: boolean): void {
-  enter({ kind: 'cut', oneWay, from: 0 });
+function startCut({ enter: enterMode }: ShortcutContext, oneWay: boolean): void {
+  enterMode({ kind: 'cut', oneWay, from: 0 });
 }
 
 /** Builds one shortcut that toggles: it runs `revert` if the server already has `status`, and `apply` otherwise. */
@@ -264,26 +264,27 @@ function toggleStatus(
   return { needs: 'server', commands: [apply, revert], run };
 }
 
-export function onSelectedServer(handler: (server: ServerId, pressed: ShortcutContext) => void): Shortcut['run'] {
-  return (pressed) => {
-    const { selection } = pressed.state;
-    if (selection.kind === 'server') handler(selection.server, pressed);
+export function onSelectedServer(handler: (server: ServerId, context: ShortcutContext) => void): Shortcut['run'] {
+  return (context) => {
+    const { selection } = context.state;
+    if (selection.kind === 'server') handler(selection.server, context);
   };
 }
 
-export function onSelectedMessage(handler: (message: MessageId, pressed: ShortcutContext) => void): Shortcut['run'] {
-  return (pressed) => {
-    const { selection } = pressed.state;
-    if (selection.kind === 'message') handler(selection.message, pressed);
+export function onSelectedMessage(handler: (message: MessageId, context: ShortcutContext) => void): Shortcut['run'] {
+  return (context) => {
+    const { selection } = context.state;
+    if (selection.kind === 'message') handler(selection.message, context);
   };
 }
 
-function selectMessage({ state, enter }: ShortcutContext, step: 1 | -1): void {
-  const byArrival = [...state.messages].sort((a, b) => a.deliverAt - b.deliverAt || a.id - b.id);
+function selectMessage({ state, enter: enterMode }: ShortcutContext, step: 1 | -1): void {
+  const messagesByArrival = [...state.messages].sort((a, b) => a.deliverAt - b.deliverAt || a.id - b.id);
   const { selection } = state;
-  const selectedIndex = selection.kind === 'message' ? byArrival.findIndex(({ id }) => id === selection.message) : -1;
+  const selectedIndex =
+    selection.kind === 'message' ? messagesByArrival.findIndex(({ id }) => id === selection.message) : -1;
   const start = selectedIndex < 0 && step < 0 ? 0 : selectedIndex;
-  const next = byArrival[(start + step + byArrival.length) % byArrival.length];
+  const next = messagesByArrival[(start + step + messagesByArrival.length) % messagesByArrival.length];
   if (next) actions.select({ kind: 'message', message: next.id });
-  else enter({ kind: 'status', text: appText.modes.noMessages });
+  else enterMode({ kind: 'status', text: appText.modes.noMessages });
 }

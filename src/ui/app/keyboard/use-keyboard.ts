@@ -7,7 +7,7 @@ import { shortcuts, type Shortcut, type ShortcutContext } from './shortcuts.ts';
 import { pressInMode, type KeyboardMode } from './modes.ts';
 import { appText } from '../text.ts';
 
-const NONE: KeyboardMode = { kind: 'none' };
+const NO_MODE: KeyboardMode = { kind: 'none' };
 
 /** The part of a shortcut that is needed to run it, with or without a key press. */
 type ShortcutAction = Pick<Shortcut, 'needs' | 'run'>;
@@ -22,9 +22,9 @@ export const triggerShortcut = (action: ShortcutAction): boolean =>
 
 /** Handles a layout's keyboard shortcuts, and returns the current keyboard mode. */
 export function useKeyboard(layoutShortcuts: readonly Shortcut[] = shortcuts): KeyboardMode {
-  const [mode, setMode] = useState<KeyboardMode>(NONE);
-  const table = useMemo(
-    () => new Map(layoutShortcuts.flatMap((key) => key.chords.map((chord) => [chord, key] as const))),
+  const [mode, setMode] = useState<KeyboardMode>(NO_MODE);
+  const shortcutsByChord = useMemo(
+    () => new Map(layoutShortcuts.flatMap((shortcut) => shortcut.chords.map((chord) => [chord, shortcut] as const))),
     [layoutShortcuts],
   );
   useEffect(() => {
@@ -33,24 +33,24 @@ export function useKeyboard(layoutShortcuts: readonly Shortcut[] = shortcuts): K
       const text = await rejection;
       if (text !== '') setMode({ kind: 'status', text });
     };
-    const listen = (event: KeyboardEvent) => {
+    const onKeyDown = (event: KeyboardEvent) => {
       const state = useStore.getState();
       const chord = chordOf(event);
       if (!areShortcutsActive(event, chord, state)) return;
-      const next = pressInMode(mode, chord, state);
-      if (next) {
-        setMode(next.mode);
-        if (next.command) command(next.command.name, next.command.args);
+      const modeResult = pressInMode(mode, chord, state);
+      if (modeResult) {
+        setMode(modeResult.mode);
+        if (modeResult.command) command(modeResult.command.name, modeResult.command.args);
         return event.preventDefault();
       }
-      const key = table.get(chord);
-      if (!key || (event.repeat && !key.repeats) || isHandledByControl(event, chord)) return;
-      setMode(NONE);
-      if (press(key, { state, chord, enter: setMode, command })) event.preventDefault();
+      const shortcut = shortcutsByChord.get(chord);
+      if (!shortcut || (event.repeat && !shortcut.repeats) || isHandledByControl(event, chord)) return;
+      setMode(NO_MODE);
+      if (runShortcut(shortcut, { state, chord, enter: setMode, command })) event.preventDefault();
     };
     const onTrigger = (event: Event) => {
-      setMode(NONE);
-      press((event as CustomEvent<ShortcutAction>).detail, {
+      setMode(NO_MODE);
+      runShortcut((event as CustomEvent<ShortcutAction>).detail, {
         state: useStore.getState(),
         chord: '',
         enter: setMode,
@@ -58,30 +58,30 @@ export function useKeyboard(layoutShortcuts: readonly Shortcut[] = shortcuts): K
       });
     };
     // This listener runs in the capture phase, because otherwise the focused control would consume the key.
-    const listenInCapture = (event: KeyboardEvent) => {
+    const onKeyDownCapture = (event: KeyboardEvent) => {
       if (!bypassesControl(event, chordOf(event))) return;
-      listen(event);
+      onKeyDown(event);
       if (event.defaultPrevented) event.stopPropagation();
     };
-    window.addEventListener('keydown', listenInCapture, { capture: true });
-    window.addEventListener('keydown', listen);
+    window.addEventListener('keydown', onKeyDownCapture, { capture: true });
+    window.addEventListener('keydown', onKeyDown);
     window.addEventListener(TRIGGER_EVENT, onTrigger);
     return () => {
-      window.removeEventListener('keydown', listenInCapture, { capture: true });
-      window.removeEventListener('keydown', listen);
+      window.removeEventListener('keydown', onKeyDownCapture, { capture: true });
+      window.removeEventListener('keydown', onKeyDown);
       window.removeEventListener(TRIGGER_EVENT, onTrigger);
     };
-  }, [mode, table]);
+  }, [mode, shortcutsByChord]);
   return mode;
 }
 
 /** Runs the shortcut. Returns false if the browser should keep its default behavior for the key. */
-function press(key: ShortcutAction, pressed: ShortcutContext): boolean {
-  if (key.needs && !isSelected(key, pressed.state)) {
+function runShortcut(shortcut: ShortcutAction, context: ShortcutContext): boolean {
+  if (shortcut.needs && !isSelected(shortcut, context.state)) {
     // Enter and the menu keys have other uses, so don't report a missing selection for them.
-    if (key.needs === 'selection') return false;
-    pressed.enter({ kind: 'status', text: appText.missing[key.needs] });
-  } else key.run(pressed);
+    if (shortcut.needs === 'selection') return false;
+    context.enter({ kind: 'status', text: appText.missing[shortcut.needs] });
+  } else shortcut.run(context);
   return true;
 }
 
@@ -95,13 +95,13 @@ const SWITCHES = 'input[type=checkbox]';
 const FIELDS = `input:not(${RADIOS}, ${SWITCHES}), select, textarea, [contenteditable]`;
 const HANDLES_OWN_KEYS = 'dialog, [role=dialog], [role=menu], [popover]';
 const MODAL = 'dialog:modal';
-const OPEN_PANEL = '[popover=auto]:popover-open';
+const OPEN_POPOVER = '[popover=auto]:popover-open';
 const BUTTONS = 'button, a, summary, [role=button], [role=gridcell], [role=row], [role=slider], [role=separator]';
-const CLOSED = 'dialog:not([open])';
+const CLOSED_DIALOG = 'dialog:not([open])';
 
 /** The browser leaves the focus in a dialog briefly after closing it. Treat that as a key press on the body. */
 const targetOf = ({ target }: KeyboardEvent) =>
-  target instanceof Element && !target.closest(CLOSED) ? target : document.body;
+  target instanceof Element && !target.closest(CLOSED_DIALOG) ? target : document.body;
 
 /** Whether shortcuts may handle the key. A focused field or dialog takes precedence. */
 function areShortcutsActive(event: KeyboardEvent, chord: string, state: State): boolean {
@@ -111,11 +111,11 @@ function areShortcutsActive(event: KeyboardEvent, chord: string, state: State): 
   // Shortcuts are off while another page covers the run.
   if (state.page !== 'run') return false;
   // They are also off while a dialog is still loading.
-  if (state.dialog !== 'none' && !document.querySelector(CLOSED)) return false;
+  if (state.dialog !== 'none' && !document.querySelector(CLOSED_DIALOG)) return false;
   // An open modal dialog gets the keys even if nothing has the focus, so that Esc closes it.
   if (document.querySelector(MODAL)) return false;
   // The browser closes an open popover on Esc, but only if no shortcut handles the key.
-  if (chord === 'Esc' && document.querySelector(OPEN_PANEL)) return false;
+  if (chord === 'Esc' && document.querySelector(OPEN_POPOVER)) return false;
   return !targetOf(event).closest(`${FIELDS}, ${HANDLES_OWN_KEYS}`);
 }
 

@@ -31,7 +31,7 @@ export function LessonLayout() {
   const isSharedQuestion = useStore(({ lesson }) => lesson?.link !== undefined);
   const mainView = dock === 'spaceTime' ? <SpaceTime /> : <StageWithScenario />;
   const view = useStore((state) => state.phoneView);
-  const hasBars = useStore((state) => state.verdict.clients > 0);
+  const hasClientOperations = useStore((state) => state.verdict.clients > 0);
   const regions = {
     desk: {
       main: { stage: mainView },
@@ -45,7 +45,10 @@ export function LessonLayout() {
     // during a question, unless it also shows client operations.
     phone: {
       main: { stage: view === 'logs' ? <Logs /> : mainView },
-      beside: { transport: <PhoneLessonTransport />, timeline: (phase !== 'asking' || hasBars) && <LeaderStrip /> },
+      beside: {
+        transport: <PhoneLessonTransport />,
+        timeline: (phase !== 'asking' || hasClientOperations) && <LeaderStrip />,
+      },
     },
   };
   const { main, beside } = loading ? { main: {}, beside: {} } : regions[layout === 'phone' ? 'phone' : 'desk'];
@@ -85,33 +88,33 @@ function OutcomeAnnouncement() {
   const shouldAnnounce = useStore(
     ({ lesson }) => phase === 'observing' || (phase === 'explaining' && skippedObservation(lesson)),
   );
-  const from = useRef(0);
-  const [announced, setAnnounced] = useState<readonly string[]>([]);
+  const eventCountAtQuestion = useRef(0);
+  const [announcedSentences, setAnnouncedSentences] = useState<readonly string[]>([]);
   useEffect(() => {
-    const { events } = useStore.getState();
-    if (phase === 'asking') from.current = events;
+    const { events: eventCount } = useStore.getState();
+    if (phase === 'asking') eventCountAtQuestion.current = eventCount;
     if (!shouldAnnounce) return undefined;
     let isCurrent = true;
-    const first = Math.max(from.current, events - MAX_ANNOUNCED_EVENTS);
-    const ids = Array.from({ length: Math.max(0, events - first) }, (_, i) => first + i);
+    const firstEventId = Math.max(eventCountAtQuestion.current, eventCount - MAX_ANNOUNCED_EVENTS);
+    const ids = Array.from({ length: Math.max(0, eventCount - firstEventId) }, (_, i) => firstEventId + i);
     void Promise.all(ids.map(actions.fetchEvent)).then((rows) => {
       if (isCurrent)
-        setAnnounced(
+        setAnnouncedSentences(
           withoutRepeats(rows.flatMap((row) => (row === null ? [] : [plainText(sentenceOf(row).headline)]))),
         );
     });
     return () => {
       isCurrent = false;
-      setAnnounced([]);
+      setAnnouncedSentences([]);
     };
   }, [phase, shouldAnnounce]);
   return (
     <div role="status" className="visually-hidden">
-      {announced.length > 0 && (
+      {announcedSentences.length > 0 && (
         <>
           <h2>{lessonPlayerText.happenedSince}</h2>
           <ol>
-            {announced.map((sentence, i) => (
+            {announcedSentences.map((sentence, i) => (
               <li key={i}>{sentence}.</li>
             ))}
           </ol>

@@ -13,18 +13,18 @@ const VIEWS = [
   { value: 'logs', label: lessonPlayerText.logs },
 ] as const;
 /** Whether the run has reached the point where the lesson holds it. */
-const selectHeld = ({ hold, events }: State) => hold !== null && events >= hold.events;
+const selectIsAtLessonStop = ({ hold, events }: State) => hold !== null && events >= hold.events;
 
 /** The reduced playback controls of a lesson. The full controls, with actions, appear only during tasks. */
 export function LessonTransport() {
-  const manual = useStore((state) => state.manual);
+  const hasManualClock = useStore((state) => state.manual);
   const dock = useStore((state) => state.dock);
   return (
     <section id="transport" aria-label={transportText.transport} tabIndex={-1} className={transport.transport}>
       <PlayButton />
       <StepButtons />
       <ClockDisplay />
-      {!manual && <SpeedControl />}
+      {!hasManualClock && <SpeedControl />}
       <span className={transport.actions}>
         <Button
           className={styles.spaceTime}
@@ -60,15 +60,15 @@ export function PhoneLessonTransport() {
 
 function PlayButton({ phone = false }: { readonly phone?: boolean }) {
   const playing = useStore((state) => state.playing);
-  const held = useStore(selectHeld) && !playing;
-  const asking = useStore(selectLessonPhase) === 'asking';
+  const isAtLessonStop = useStore(selectIsAtLessonStop) && !playing;
+  const isQuestionOpen = useStore(selectLessonPhase) === 'asking';
   return (
     <Button
       id="play"
       look="primary"
       className={transport.play}
-      unavailable={held}
-      tip={held && asking ? lessonPlayerText.predictFirst : ''}
+      unavailable={isAtLessonStop}
+      tip={isAtLessonStop && isQuestionOpen ? lessonPlayerText.predictFirst : ''}
       onClick={actions.togglePlay}
     >
       {playing ? <icons.Pause /> : <icons.Play />}

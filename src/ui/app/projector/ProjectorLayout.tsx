@@ -37,7 +37,7 @@ const spaceTime = (
 
 /** The full-screen layout for a class: an enlarged headline, cluster and timeline, controlled with a clicker. */
 export function ProjectorLayout() {
-  const idle = useIdlePointer();
+  const isPointerIdle = useIdlePointer();
   useFullScreen(closeTopLayer);
   useWakeLock();
   useLeaveGuard();
@@ -55,7 +55,7 @@ export function ProjectorLayout() {
   const showsVerdicts = useStore(selectShowsVerdicts);
   const hasClients = useStore((state) => state.verdict.clients > 0);
   const dock = useStore((state) => state.dock);
-  const logs = useStore(selectProjectorShowsLogs);
+  const showsLogs = useStore(selectProjectorShowsLogs);
   const spotlight = useStore(selectSpotlight);
   const heights = useRegionHeights('presentation');
   return (
@@ -64,7 +64,7 @@ export function ProjectorLayout() {
       data-presentation={showsQuestion ? 'asks' : 'shows'}
       data-lesson={phase ?? undefined}
       data-undecided={!showsVerdicts || undefined}
-      data-idle={idle || undefined}
+      data-idle={isPointerIdle || undefined}
       data-spotlight={spotlight || undefined}
       style={
         {
@@ -81,12 +81,12 @@ export function ProjectorLayout() {
         main={{
           caption: <ProjectorCaption />,
           ...(dock === 'spaceTime' ? { whole: spaceTime } : { stage: <Stage />, timeline }),
-          logs: logs && <ProjectorLogs />,
+          logs: showsLogs && <ProjectorLogs />,
           panel: <QuestionAside />,
         }}
         keys={projectorShortcuts}
         autoDismiss
-        data-shows={logs ? 'logs' : dock}
+        data-shows={showsLogs ? 'logs' : dock}
         data-has-question={showsQuestion || undefined}
         data-clients={hasClients || undefined}
       >

@@ -22,7 +22,7 @@ export function RunLayout() {
   const dock = useStore((state) => state.dock);
   const view = useStore((state) => state.phoneView);
   const loading = useStore((state) => state.phase === 'loading');
-  const short = screen === 'short';
+  const isShortWindow = screen === 'short';
   const mainView: FrameRegions = dock === 'spaceTime' ? { whole: <SpaceTime /> } : { stage: <StageWithScenario /> };
   const timeline = dock === 'timeline' && <Timeline />;
   const transport = <Transport />;
@@ -30,10 +30,10 @@ export function RunLayout() {
     wide: {
       main: mainView,
       beside: {
-        panel: <Deferred>{short ? <Sheet /> : <SidePanel />}</Deferred>,
+        panel: <Deferred>{isShortWindow ? <Sheet /> : <SidePanel />}</Deferred>,
         transport,
         timeline,
-        logs: timeline && !short && <Logs />,
+        logs: timeline && !isShortWindow && <Logs />,
       },
     },
     // The side panel becomes a bottom sheet, with the logs as one of its pages.

@@ -37,21 +37,21 @@ export function Sheet() {
 
 /** Resizes the sheet on a drag, a tap or an arrow key. */
 function Handle({ size, onSize }: { readonly size: Size; readonly onSize: (size: Size) => void }) {
-  const from = useRef<number | null>(null);
-  const move = (by: number) => onSize(SIZES[Math.max(0, Math.min(2, SIZES.indexOf(size) + by))]!);
-  const next = () => onSize(SIZES[(SIZES.indexOf(size) + 1) % SIZES.length]!);
+  const dragStartY = useRef<number | null>(null);
+  const resizeBy = (sizeSteps: number) => onSize(SIZES[Math.max(0, Math.min(2, SIZES.indexOf(size) + sizeSteps))]!);
+  const cycleSize = () => onSize(SIZES[(SIZES.indexOf(size) + 1) % SIZES.length]!);
 
   const onKeyDown = (event: KeyboardEvent) => {
-    const by = { ArrowUp: 1, ArrowDown: -1 }[event.key];
-    if (by === undefined) return;
+    const sizeSteps = { ArrowUp: 1, ArrowDown: -1 }[event.key];
+    if (sizeSteps === undefined) return;
     event.preventDefault();
-    move(by);
+    resizeBy(sizeSteps);
   };
   const onPointerUp = (event: PointerEvent) => {
-    const dragged = (from.current ?? event.clientY) - event.clientY;
-    from.current = null;
-    if (Math.abs(dragged) >= 8) move(Math.round(dragged / PIXELS_PER_SIZE) || Math.sign(dragged));
-    else next();
+    const dragDistance = (dragStartY.current ?? event.clientY) - event.clientY;
+    dragStartY.current = null;
+    if (Math.abs(dragDistance) >= 8) resizeBy(Math.round(dragDistance / PIXELS_PER_SIZE) || Math.sign(dragDistance));
+    else cycleSize();
   };
   return (
     <button
@@ -60,13 +60,13 @@ function Handle({ size, onSize }: { readonly size: Size; readonly onSize: (size:
       aria-label={appText.sheet.size[size]}
       onKeyDown={onKeyDown}
       onPointerDown={(event) => {
-        from.current = event.clientY;
+        dragStartY.current = event.clientY;
         event.currentTarget.setPointerCapture(event.pointerId);
       }}
       onPointerUp={onPointerUp}
-      onPointerCancel={() => (from.current = null)}
+      onPointerCancel={() => (dragStartY.current = null)}
       // A click without a pointer comes from the keyboard or from assistive technology.
-      onClick={(event) => event.detail === 0 && next()}
+      onClick={(event) => event.detail === 0 && cycleSize()}
     />
   );
 }

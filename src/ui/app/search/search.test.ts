@@ -24,7 +24,7 @@ beforeAll(async () => {
 });
 
 /** Returns the id of the top result in each group. */
-const firstOf = (typed: string) => find(typed).groups.map(({ hits }) => hits[0]!.entry.id);
+const topResultIds = (query: string) => find(query).groups.map(({ hits }) => hits[0]!.entry.id);
 
 test('citations are spelled out', () => {
   expect(searchText.citation('§5.3, §5.4.2, diss. §3.6.2')).toBe(
@@ -75,9 +75,9 @@ describe('glossary terms', () => {
     ['log compaction', 'Snapshot', 'lesson/what-may-go'],
     ['membership change', 'Membership change', 'lesson/members-in-two-minutes'],
     ['joint consensus', 'Joint consensus', 'lesson/both-must-agree'],
-  ])('%s finds the term %s and %s', (typed, topic, first) => {
-    expect(find(typed).topic?.name).toBe(topic);
-    expect(firstOf(typed)).toContain(first);
+  ])('%s finds the term %s and %s', (query, topic, expectedResultId) => {
+    expect(find(query).topic?.name).toBe(topic);
+    expect(topResultIds(query)).toContain(expectedResultId);
   });
 
   test.each([
@@ -85,8 +85,8 @@ describe('glossary terms', () => {
     ['Paxos', '§3, diss. §11.1'],
     ['Zab', '§10, diss. §11.1'],
     ['Viewstamped Replication', '§10, diss. §11.1'],
-  ])('%s, which is not simulated, cites %s', (typed, section) => {
-    const { topic } = find(typed);
+  ])('%s, which is not simulated, cites %s', (query, section) => {
+    const { topic } = find(query);
     expect(topic?.section).toBe(section);
     expect(topic?.definition).toContain('Raftarium does not simulate');
   });
@@ -115,20 +115,20 @@ test.each([
   ['bizantine', 'byzantine'],
   ['snapshots', 'snapshot'],
   ['prevote', 'pre-vote'],
-])('%s has the same results as %s', (typed, intended) => {
-  expect(find(typed).topic).toBe(find(intended).topic);
-  expect(find(typed).topic).not.toBeNull();
-  expect(firstOf(typed)).toEqual(firstOf(intended));
+])('%s has the same results as %s', (query, equivalentQuery) => {
+  expect(find(query).topic).toBe(find(equivalentQuery).topic);
+  expect(find(query).topic).not.toBeNull();
+  expect(topResultIds(query)).toEqual(topResultIds(equivalentQuery));
 });
 
 test('rules, scenarios, questions and actions are found by their own words', () => {
-  expect(firstOf('RV-3')[0]).toBe('rule/RV-3');
-  expect(firstOf('Figure 8')).toContain('scenario/figure-8');
-  expect(firstOf('bookmark')[0]).toBe('act/bookmark');
-  expect(firstOf('crash')).toContain('act/crash');
-  expect(firstOf('share')[0]).toBe('act/share');
-  expect(firstOf('add a server')[0]).toBe('act/addServer');
-  expect(firstOf('buying a sixth')).toEqual(['question/q22/2']);
+  expect(topResultIds('RV-3')[0]).toBe('rule/RV-3');
+  expect(topResultIds('Figure 8')).toContain('scenario/figure-8');
+  expect(topResultIds('bookmark')[0]).toBe('act/bookmark');
+  expect(topResultIds('crash')).toContain('act/crash');
+  expect(topResultIds('share')[0]).toBe('act/share');
+  expect(topResultIds('add a server')[0]).toBe('act/addServer');
+  expect(topResultIds('buying a sixth')).toEqual(['question/q22/2']);
 });
 
 test.each([
@@ -149,14 +149,14 @@ test.each([
   ['learner', 'act/addServer'],
   ['demote', 'act/demote'],
   ['promote S4', 'act/promote'],
-])('%s finds the action %s', (typed, actionId) => {
-  const found = find(typed).groups.flatMap(({ hits }) => hits.map(({ entry }) => entry.id));
-  expect(found).toContain(actionId);
+])('%s finds the action %s', (query, actionId) => {
+  const resultIds = find(query).groups.flatMap(({ hits }) => hits.map(({ entry }) => entry.id));
+  expect(resultIds).toContain(actionId);
 });
 
 test('an action can be searched for together with its server', () => {
   expect(find('crash S3')).toMatchObject({ server: 3 });
-  expect(firstOf('crash S3')).toContain('act/crash');
+  expect(topResultIds('crash S3')).toContain('act/crash');
   expect(find('crash')).toMatchObject({ server: 0 });
 });
 
@@ -178,7 +178,12 @@ test('later steps of the open lesson are not searchable', () => {
   const lesson = { lesson: LESSONS[1]!, position: { step: 2 } } as unknown as Parameters<
     typeof buildSearchEntries
   >[0]['lesson'];
-  const searchable = buildSearchEntries({ syllabus, library: { packs: [], cards: [] }, searchableActions: [], lesson });
-  const steps = searchable.filter(({ id }) => id.startsWith(`lesson/${LESSONS[1]!.id}/`));
+  const searchEntries = buildSearchEntries({
+    syllabus,
+    library: { packs: [], cards: [] },
+    searchableActions: [],
+    lesson,
+  });
+  const steps = searchEntries.filter(({ id }) => id.startsWith(`lesson/${LESSONS[1]!.id}/`));
   expect(steps).toHaveLength(3);
 });

@@ -36,24 +36,24 @@ const openModelChecker = (preset: State['modelCheckPreset']) => () => actions.op
 const openPage = (page: State['page']) => () => actions.setPage(page);
 
 /** Returns each available action once. On a Mac, Mod is the Command key. */
-export function searchableActions(mac: boolean): readonly SearchableAction[] {
+export function searchableActions(isMac: boolean): readonly SearchableAction[] {
   const hasPanel = useStore.getState().lesson === null;
   const shortcutActions = shortcuts.flatMap((key): readonly SearchableAction[] => {
-    const { does, chords, group, commands } = key;
-    if (typeof does !== 'string' || commands || NOT_SEARCHABLE.includes(does)) return [];
-    if (!hasPanel && PANEL_SHORTCUTS.includes(does)) return [];
+    const { does: actionName, chords, group, commands } = key;
+    if (typeof actionName !== 'string' || commands || NOT_SEARCHABLE.includes(actionName)) return [];
+    if (!hasPanel && PANEL_SHORTCUTS.includes(actionName)) return [];
     const details = {
-      title: shortcutText.does[does],
+      title: shortcutText.does[actionName],
       help: shortcutText.groups[group],
-      key: formatChord(chords[0]!, mac),
+      key: formatChord(chords[0]!, isMac),
     };
-    return [{ id: does, ...details, run: () => triggerShortcut(key) }];
+    return [{ id: actionName, ...details, run: () => triggerShortcut(key) }];
   });
   const commandActions = catalog.commands.flatMap((command): readonly SearchableAction[] => {
     const { id, label, help, key } = command;
     const run = handlerFor(command, hasPanel);
     if (run === null || COVERED_ELSEWHERE.includes(id)) return [];
-    return [{ id, title: label, help, key: key && formatChord(key, mac), run }];
+    return [{ id, title: label, help, key: key && formatChord(key, isMac), run }];
   });
   const settings = catalog.settings.map(({ id, label, description: help }): SearchableAction => ({
     id,

@@ -21,37 +21,50 @@ interface Props {
  * Draws one client operation as a bar from request to response. If the outcome is unknown, the bar is open on the
  * right, because the operation may still take effect.
  */
-export function BarShape({ placed, name, badgeText, hasRing, onClick }: Props) {
-  const { bar, number, left, right, y, height, point, badge, label } = placed;
-  const half = height / 2;
-  const gap = label?.across ? BAR_FONT_SIZE / 2 : 0;
-  const tip = Math.min(half, 6);
+export function BarShape({ placed: placedBar, name, badgeText, hasRing, onClick }: Props) {
+  const {
+    bar,
+    number: conflictNumber,
+    left: leftX,
+    right: rightX,
+    y,
+    height,
+    point: linearizationX,
+    badge: badgeX,
+    label,
+  } = placedBar;
+  const halfHeight = height / 2;
+  const labelGap = label?.across ? BAR_FONT_SIZE / 2 : 0;
+  const arrowHalfHeight = Math.min(halfHeight, 6);
   return (
     <g
       className={styles.bar}
       data-outcome={bar.outcome}
       data-stale={bar.stale}
-      data-conflict={number > 0 || undefined}
+      data-conflict={conflictNumber > 0 || undefined}
       transform={`translate(0 ${y})`}
       onClick={onClick}
     >
       <title>{name}</title>
       {bar.outcome === 'unknown' ? (
         <>
-          <path className={styles.box} d={`M${right},${-half}H${left}V${half}H${right}`} />
+          <path className={styles.box} d={`M${rightX},${-halfHeight}H${leftX}V${halfHeight}H${rightX}`} />
           <path
             className={styles.arrow}
-            d={`M${right + 2},${-tip}L${right + BAR_ARROW_WIDTH - 1},0L${right + 2},${tip}`}
+            d={`M${rightX + 2},${-arrowHalfHeight}L${rightX + BAR_ARROW_WIDTH - 1},0L${rightX + 2},${arrowHalfHeight}`}
           />
         </>
       ) : (
-        <rect className={styles.box} x={left} y={-half} width={right - left} height={height} rx="3" />
+        <rect className={styles.box} x={leftX} y={-halfHeight} width={rightX - leftX} height={height} rx="3" />
       )}
-      {point !== null && (
-        <path className={styles.point} d={`M${point},${-half - 3}V${-gap}m0,${2 * gap}V${half + 3}`} />
+      {linearizationX !== null && (
+        <path
+          className={styles.point}
+          d={`M${linearizationX},${-halfHeight - 3}V${-labelGap}m0,${2 * labelGap}V${halfHeight + 3}`}
+        />
       )}
-      {number > 0 && (
-        <g className={styles.badge} transform={`translate(${badge} 0)`}>
+      {conflictNumber > 0 && (
+        <g className={styles.badge} transform={`translate(${badgeX} 0)`}>
           <rect x={-BAR_BADGE_SIZE / 2} y={-BAR_BADGE_SIZE / 2} width={BAR_BADGE_SIZE} height={BAR_BADGE_SIZE} rx="3" />
           <text y="4.6" fontSize={BAR_FONT_SIZE} textAnchor="middle">
             {badgeText}
@@ -64,7 +77,14 @@ export function BarShape({ placed, name, badgeText, hasRing, onClick }: Props) {
         </text>
       )}
       {hasRing && (
-        <rect className={styles.ring} x={left - 5} y={-half - 3} width={right - left + 10} height={height + 6} rx="6" />
+        <rect
+          className={styles.ring}
+          x={leftX - 5}
+          y={-halfHeight - 3}
+          width={rightX - leftX + 10}
+          height={height + 6}
+          rx="6"
+        />
       )}
     </g>
   );

@@ -37,7 +37,7 @@ interface Props {
   readonly left: () => Micros;
 }
 
-const STRIPS = ['past', 'strip'] as const;
+const SLIDING_LAYERS = ['past', 'strip'] as const;
 const withoutVerdict = ({ point: _point, stale: _stale, ...bar }: OperationBar): OperationBar => bar;
 /** The width of an earlier operation's chip without its text, in pixels. */
 const CHIP_WIDTH = 34;
@@ -46,46 +46,61 @@ const CHIP_WIDTH = 34;
  * Draws each client's operations up to the current time. The rows go below the servers of a diagram and share its time
  * axis.
  */
-export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, width, scale, left }: Props) {
-  const clients = useVisibleClients(rows);
-  const { bars, base, now, playing } = useClientBars(clients, left, width / scale);
-  const conflicting = useStore(selectConflictingOperations);
+export const ClientRows = memo(function ClientRows({
+  rows: rowCount,
+  row: rowHeight,
+  top,
+  gutter: gutterWidth,
+  width,
+  scale,
+  left: getLeftEdgeTime,
+}: Props) {
+  const clients = useVisibleClients(rowCount);
+  const { bars, base: windowStart, now, playing } = useClientBars(clients, getLeftEdgeTime, width / scale);
+  const conflictingOperations = useStore(selectConflictingOperations);
   const showsVerdicts = useStore(selectShowsVerdicts);
-  const selected = useStore(selectChosenClient);
-  const event = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : -1));
+  const selectedClient = useStore(selectChosenClient);
+  const selectedEvent = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : -1));
   const isDimmed = useStore((state) => state.viewAs !== 0);
 
-  const placed = useMemo(() => {
-    const labeled = (bars ?? conflicting.toSorted((a, b) => a.id - b.id)).map((bar) => {
-      const number = conflicting.findIndex(({ id }) => id === bar.id) + 1;
-      const shown = showsVerdicts && number === 0 ? bar : withoutVerdict(bar);
-      return { bar: shown, texts: barLabels(shown), number };
+  const barsByRow = useMemo(() => {
+    const labeledBars = (bars ?? conflictingOperations.toSorted((a, b) => a.id - b.id)).map((bar) => {
+      const conflictNumber = conflictingOperations.findIndex(({ id }) => id === bar.id) + 1;
+      const displayedBar = showsVerdicts && conflictNumber === 0 ? bar : withoutVerdict(bar);
+      return { bar: displayedBar, texts: barLabels(displayedBar), number: conflictNumber };
     });
-    const layout = { base, scale, row, width, now, playing };
+    const layout = { base: windowStart, scale, row: rowHeight, width, now, playing };
     return clients.map((client) =>
       placeClientBars(
-        labeled.filter(({ bar }) => bar.client === client),
+        labeledBars.filter(({ bar }) => bar.client === client),
         layout,
         sum(
-          earlierConflictsOf(conflicting, client, base),
+          earlierConflictsOf(conflictingOperations, client, windowStart),
           (bar) => CHIP_WIDTH + textWidth(earlierLabel(bar), BAR_FONT_SIZE, true),
         ),
       ),
     );
-  }, [bars, conflicting, showsVerdicts, clients, base, now, playing, scale, row, width]);
+  }, [bars, conflictingOperations, showsVerdicts, clients, windowStart, now, playing, scale, rowHeight, width]);
 
   // During playback, the bars are clipped at the playhead, so a pending operation's bar appears to grow.
   const offsets = useCallback(() => {
-    const edge = left();
-    const end = !playing ? width : Math.max(0, Math.min(width, Math.round((live.playhead - edge) * scale) + 1));
-    const [past, strip] = showLeftOf(end, Math.round((base - edge) * scale), width);
+    const leftEdgeTime = getLeftEdgeTime();
+    const clipX = !playing
+      ? width
+      : Math.max(0, Math.min(width, Math.round((live.playhead - leftEdgeTime) * scale) + 1));
+    const [past, strip] = showLeftOf(clipX, Math.round((windowStart - leftEdgeTime) * scale), width);
     return { past, strip };
-  }, [left, playing, base, scale, width]);
-  const { past, strip } = useTranslateX(STRIPS, offsets);
+  }, [getLeftEdgeTime, playing, windowStart, scale, width]);
+  const { past, strip } = useTranslateX(SLIDING_LAYERS, offsets);
 
-  const { at, focused, gridProps, cellProps } = useRovingGrid(
+  const {
+    at: focusedCell,
+    focused,
+    gridProps,
+    cellProps,
+  } = useRovingGrid(
     clients.length,
-    (i) => 1 + (placed[i]?.length ?? 0),
+    (i) => 1 + (barsByRow[i]?.length ?? 0),
     ({ key, target }) => {
       if (key !== 'Enter' && key !== ' ') return false;
       (target as HTMLElement).click();
@@ -94,25 +109,33 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
   );
 
   return (
-    <div className={styles.rows} style={{ top, height: rows * row }} data-narrow={gutter < 80 || undefined}>
+    <div
+      className={styles.rows}
+      style={{ top, height: rowCount * rowHeight }}
+      data-narrow={gutterWidth < 80 || undefined}
+    >
       <div
         className={styles.plot}
-        style={{ left: gutter, width }}
+        style={{ left: gutterWidth, width }}
         data-dimmed={isDimmed || undefined}
         aria-hidden="true"
       >
         <div className={styles.past} ref={past}>
           <SlidingStrip moving={strip}>
-            {placed.map((clientBars, i) => (
-              <g key={clients[i]} transform={`translate(0 ${i * row})`}>
+            {barsByRow.map((clientBars, i) => (
+              <g key={clients[i]} transform={`translate(0 ${i * rowHeight})`}>
                 {clientBars.map((placedBar, j) => (
                   <BarShape
                     key={placedBar.bar.id}
                     placed={placedBar}
-                    name={barName(placedBar.bar, conflicting)}
-                    badgeText={conflictSign(placedBar.number, conflicting.length)}
+                    name={barName(placedBar.bar, conflictingOperations)}
+                    badgeText={conflictSign(placedBar.number, conflictingOperations.length)}
                     onClick={() => actions.seekEvent(placedBar.bar.event)}
-                    hasRing={focused ? at.row === i && at.column === j + 1 : placedBar.bar.event === event}
+                    hasRing={
+                      focused
+                        ? focusedCell.row === i && focusedCell.column === j + 1
+                        : placedBar.bar.event === selectedEvent
+                    }
                   />
                 ))}
               </g>
@@ -120,8 +143,8 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
           </SlidingStrip>
         </div>
         {clients.map((client, i) => (
-          <div key={client} className={styles.earlier} style={{ top: i * row, height: row }}>
-            <Earlier client={client} base={base} />
+          <div key={client} className={styles.earlier} style={{ top: i * rowHeight, height: rowHeight }}>
+            <EarlierConflictChips client={client} base={windowStart} />
           </div>
         ))}
       </div>
@@ -131,20 +154,20 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
         role="grid"
         aria-label={clientRowsText.grid}
         className={styles.grid}
-        style={{ width: gutter }}
+        style={{ width: gutterWidth }}
       >
         {clients.map((client, i) => (
-          <div key={client} role="row" className={lines.row} style={{ height: row }}>
+          <div key={client} role="row" className={lines.row} style={{ height: rowHeight }}>
             <span
               role="rowheader"
               className={styles.head}
-              aria-selected={client === selected}
+              aria-selected={client === selectedClient}
               onClick={() => actions.select({ kind: 'client', client })}
               {...cellProps(i, 0)}
             >
               <b>C{client}</b>
             </span>
-            {placed[i]!.map(({ bar }, j) => (
+            {barsByRow[i]!.map(({ bar }, j) => (
               <span
                 key={bar.id}
                 role="gridcell"
@@ -152,7 +175,7 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
                 onClick={() => actions.seekEvent(bar.event)}
                 {...cellProps(i, j + 1)}
               >
-                {barName(bar, conflicting)}
+                {barName(bar, conflictingOperations)}
               </span>
             ))}
           </div>
@@ -168,18 +191,20 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
  * another part of the conflict is visible.
  */
 const earlierConflictsOf = (
-  conflicting: readonly OperationBar[],
+  conflictingOperations: readonly OperationBar[],
   client: number,
-  base: Micros,
+  windowStart: Micros,
 ): readonly OperationBar[] =>
-  conflicting.some(({ to }) => to >= base) ? conflicting.filter((bar) => bar.client === client && bar.to < base) : [];
+  conflictingOperations.some(({ to }) => to >= windowStart)
+    ? conflictingOperations.filter((bar) => bar.client === client && bar.to < windowStart)
+    : [];
 const earlierLabel = (bar: OperationBar): string => clientRowsText.earlier(barLabels(bar)[0]!);
 
-function Earlier({ client, base }: { readonly client: number; readonly base: Micros }) {
-  const conflicting = useStore(selectConflictingOperations);
-  return earlierConflictsOf(conflicting, client, base).map((bar) => (
+function EarlierConflictChips({ client, base: windowStart }: { readonly client: number; readonly base: Micros }) {
+  const conflictingOperations = useStore(selectConflictingOperations);
+  return earlierConflictsOf(conflictingOperations, client, windowStart).map((bar) => (
     <span key={bar.id}>
-      <b>{conflicting.indexOf(bar) + 1}</b> {earlierLabel(bar)}
+      <b>{conflictingOperations.indexOf(bar) + 1}</b> {earlierLabel(bar)}
     </span>
   ));
 }
@@ -187,11 +212,11 @@ function Earlier({ client, base }: { readonly client: number; readonly base: Mic
 /** Shows how many clients have no row. A click selects the next hidden client, which gives that client a row. */
 function HiddenClientsButton({ shown }: { readonly shown: readonly number[] }) {
   const count = useStore((state) => state.network.clients.length);
-  const selected = useStore(selectChosenClient);
-  const hidden = range(1, count + 1).filter((id) => !shown.includes(id));
-  const client = hidden.find((id) => id > selected) ?? hidden[0];
+  const selectedClient = useStore(selectChosenClient);
+  const hiddenClients = range(1, count + 1).filter((id) => !shown.includes(id));
+  const client = hiddenClients.find((id) => id > selectedClient) ?? hiddenClients[0];
   if (client === undefined) return null;
-  const label = clientRowsText.more(hidden.length);
+  const label = clientRowsText.more(hiddenClients.length);
   return (
     <button
       type="button"
@@ -200,7 +225,7 @@ function HiddenClientsButton({ shown }: { readonly shown: readonly number[] }) {
       title={label}
       onClick={() => actions.select({ kind: 'client', client })}
     >
-      +{hidden.length}
+      +{hiddenClients.length}
     </button>
   );
 }

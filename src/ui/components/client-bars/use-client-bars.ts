@@ -28,18 +28,18 @@ function refreshInterval(): number {
  * second.
  */
 export function useClientBars(clients: readonly number[], left: () => Micros, span: Micros): FetchedBars {
-  const [fetched, setFetched] = useState(NO_BARS);
+  const [fetchedBars, setFetchedBars] = useState(NO_BARS);
   useEffect(() => {
-    const refresh = async (stopped: () => boolean): Promise<void> => {
-      const base = left();
-      const reply = await actions.fetchOperationBars({ from: base, to: base + span }, clients);
+    const refresh = async (isStopped: () => boolean): Promise<void> => {
+      const windowStart = left();
+      const reply = await actions.fetchOperationBars({ from: windowStart, to: windowStart + span }, clients);
       const { clock: now, playing } = useStore.getState();
-      if (reply !== null && !stopped()) setFetched({ bars: reply.bars, base, now, playing });
+      if (reply !== null && !isStopped()) setFetchedBars({ bars: reply.bars, base: windowStart, now, playing });
     };
     return keepRefreshing(refresh, refreshInterval, (onChange) => [
-      useStore.subscribe((state, before) => !isSameMoment(state, before) && onChange()),
+      useStore.subscribe((state, previousState) => !isSameMoment(state, previousState) && onChange()),
       useTimelineViewport.subscribe(onChange),
     ]);
   }, [clients, left, span]);
-  return fetched;
+  return fetchedBars;
 }

@@ -18,19 +18,19 @@ export const selectChosenClient = ({ selection }: State): number =>
 
 const selectConflictEvent = (state: State): number => selectConflictingOperations(state).at(-1)?.event ?? -1;
 
-export function useVisibleClients(rows: number): readonly number[] {
-  const count = useStore((state) => state.verdict.clients);
-  const selected = useStore(selectChosenClient);
-  const conflicting = useStore(selectConflictingOperations);
-  const conflict = useStore(selectConflictEvent);
+export function useVisibleClients(rowCount: number): readonly number[] {
+  const clientCount = useStore((state) => state.verdict.clients);
+  const selectedClient = useStore(selectChosenClient);
+  const conflictingOperations = useStore(selectConflictingOperations);
+  const conflictEvent = useStore(selectConflictEvent);
   useEffect(() => {
-    if (selected > 0) actions.pinClient(selected, selectConflictEvent(useStore.getState()));
-  }, [selected]);
-  const pinned = useStore((state) => state.pinnedClient);
+    if (selectedClient > 0) actions.pinClient(selectedClient, selectConflictEvent(useStore.getState()));
+  }, [selectedClient]);
+  const pin = useStore((state) => state.pinnedClient);
   return useMemo(() => {
-    const conflictingClients = conflicting.map(({ client }) => client).reverse();
-    return conflict === -1 || conflict === pinned.conflictEvent
-      ? chooseVisibleClients(count, rows, pinned.client, conflictingClients)
-      : chooseVisibleClients(count, rows, 0, [...conflictingClients, pinned.client]);
-  }, [count, rows, pinned, conflict, conflicting]);
+    const conflictingClients = conflictingOperations.map(({ client }) => client).reverse();
+    return conflictEvent === -1 || conflictEvent === pin.conflictEvent
+      ? chooseVisibleClients(clientCount, rowCount, pin.client, conflictingClients)
+      : chooseVisibleClients(clientCount, rowCount, 0, [...conflictingClients, pin.client]);
+  }, [clientCount, rowCount, pin, conflictEvent, conflictingOperations]);
 }

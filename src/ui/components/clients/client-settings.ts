@@ -11,7 +11,9 @@ export function toggleClientLinkArgs(
   client: number,
   server: number,
 ): { client: number; servers: number[] } {
-  const cut = clients[client - 1]?.cutFrom ?? [];
-  const servers = cut.includes(server) ? cut.filter((id) => id !== server) : [...cut, server].sort((a, b) => a - b);
+  const unreachableServers = clients[client - 1]?.cutFrom ?? [];
+  const servers = unreachableServers.includes(server)
+    ? unreachableServers.filter((id) => id !== server)
+    : [...unreachableServers, server].sort((a, b) => a - b);
   return { client, servers };
 }

@@ -18,16 +18,20 @@ test.each([
   ['done', 'done: x=8', 'Client, knows that x=8 succeeded.'],
   ['unknown', 'unknown: x=8', 'Client, cannot know whether x=8 was executed.'],
   ['gaveUp', 'gave up: x=8', 'Client, gave up, and x=8 was not executed.'],
-] as const)('describes a client in state "%s" in its status line and for screen readers', (state, line, name) => {
-  const status = operation({ state });
-  expect(clientStatusLine(status)[0]).toBe(line);
-  expect(describeClient(status)).toBe(name);
-});
+] as const)(
+  'describes a client in state "%s" in its status line and for screen readers',
+  (state, statusLine, spokenDescription) => {
+    const status = operation({ state });
+    expect(clientStatusLine(status)[0]).toBe(statusLine);
+    expect(describeClient(status)).toBe(spokenDescription);
+  },
+);
 
 test('selects the operation whose state changed most recently', () => {
-  const early = operation({ request: 1, state: 'unknown', since: 30 });
-  const late = operation({ request: 2, state: 'done', since: 20 });
-  expect(selectClient({ clients: [early, late] })).toBe(early);
+  // `since` is the time of the last state change.
+  const earlierRequest = operation({ request: 1, state: 'unknown', since: 30 });
+  const laterRequest = operation({ request: 2, state: 'done', since: 20 });
+  expect(selectClient({ clients: [earlierRequest, laterRequest] })).toBe(earlierRequest);
   expect(selectClient({ clients: [] })).toBeUndefined();
 });
 
@@ -42,12 +46,13 @@ test.each([
   [{ command: 'get x', state: 'done', result: '1' }, 'C2, read of x returned 1.'],
   [{ command: 'get x', state: 'done', remark: 'noValue' }, 'C2, read x: no value.'],
   [{ command: 'get x', state: 'unknown' }, 'C2, read of x got no response.'],
+  // `registers` means that the client is still opening its session.
   [{ registers: true }, 'C2, opening a session with S1, no response yet.'],
   [{ state: 'repeats' }, 'C2, retrying x=8 at S1, no response yet.'],
   [{ state: 'done', remark: 'repeated', result: '8' }, 'C2, done: x=8, saved response 8.'],
   [{ state: 'unknown', remark: 'expired' }, 'C2, unknown: x=8, session expired.'],
-] as const)('describes reads and sessions: %j', (changes, name) => {
-  expect(describeClient(operation(changes), 'C2')).toBe(name);
+] as const)('describes reads and sessions: %j', (changes, spokenDescription) => {
+  expect(describeClient(operation(changes), 'C2')).toBe(spokenDescription);
 });
 
 test('shows the result of an increment, but not of a write whose value looks like an increment', () => {

@@ -34,16 +34,20 @@ export const selectConflict = (state: State): LinearizabilityConflict | undefine
 export function wrongResponseLine(
   conflict: LinearizabilityConflict | undefined,
   operation: ClientOperationState | undefined,
-): Line | undefined {
+): LineVariants | undefined {
   if (conflict === undefined || operation === undefined) return undefined;
-  const { wrong, newer, cause } = conflict;
-  if (wrong.id !== operation.request)
-    return operation.stale && operation.returnedAt >= wrong.to ? ['stale'] : undefined;
-  if (cause?.kind === 'twice' && cause.write.id === wrong.id) return ['executed twice', 'twice'];
+  const { wrong: wrongOperation, newer: currentValue, cause } = conflict;
+  if (wrongOperation.id !== operation.request)
+    return operation.stale && operation.returnedAt >= wrongOperation.to ? ['stale'] : undefined;
+  if (cause?.kind === 'twice' && cause.write.id === wrongOperation.id) return ['executed twice', 'twice'];
   if (cause?.kind !== 'stale') return ['not linearizable', 'wrong'];
-  return newer === null
+  return currentValue === null
     ? ['stale']
-    : [`stale: ${wrong.key} is now ${newer}`, `stale: ${wrong.key} is ${newer}`, 'stale'];
+    : [
+        `stale: ${wrongOperation.key} is now ${currentValue}`,
+        `stale: ${wrongOperation.key} is ${currentValue}`,
+        'stale',
+      ];
 }
 
 /**
@@ -64,25 +68,33 @@ export function selectClientName(state: State, id = 1): string {
 export const serversAwaitedBy = (clients: readonly ClientStatus[]): readonly number[] => [
   ...new Set(clients.filter(({ state }) => WAITING_STATES.has(state)).map(({ target }) => target)),
 ];
+/** The request has been sent (`asks`), redirected (`sentOn`), sent to another server (`tries`) or retried (`repeats`). */
 const WAITING_STATES: ReadonlySet<ClientStatus['state']> = new Set(['asks', 'sentOn', 'tries', 'repeats']);
 
 /** Variants of one status line, longest first. The view shows the first variant that fits. */
-type Line = readonly string[];
+type LineVariants = readonly string[];
 
-export const clientStatusLine = (operation: OperationStatus): Line =>
+export const clientStatusLine = (operation: OperationStatus): LineVariants =>
   sessionLine(operation) ?? readLine(operation) ?? writeLine(operation);
 
-function sessionLine({ state, target, command, registers, remark, result }: OperationStatus): Line | undefined {
+function sessionLine({
+  state,
+  target,
+  command,
+  registers: isOpeningSession,
+  remark,
+  result,
+}: OperationStatus): LineVariants | undefined {
   if (remark === 'expired')
     return [`${state === 'unknown' ? state : 'gave up'}: ${command}, session expired`, 'session expired', 'expired'];
   if (remark === 'repeated')
     return [`done: ${command}, saved response ${result}`, `saved response ${result}`, 'saved response', 'done'];
-  return registers && WAITING_STATES.has(state)
+  return isOpeningSession && WAITING_STATES.has(state)
     ? [`opening a session with S${target}`, 'opening a session', 'registering']
     : undefined;
 }
 
-function readLine({ state, target, command, result, remark }: OperationStatus): Line | undefined {
+function readLine({ state, target, command, result, remark }: OperationStatus): LineVariants | undefined {
   const key = /^get (\S+)$/.exec(command)?.[1];
   if (key === undefined) return undefined;
   if (remark === 'noValue') return [`read ${key}: no value`, `${key} has no value`, 'no value'];
@@ -95,7 +107,7 @@ function readLine({ state, target, command, result, remark }: OperationStatus): 
   return [`reading ${key} from S${target}`, `sent to S${target}`, `to S${target}`];
 }
 
-function writeLine({ state, target, command, result }: OperationStatus): Line {
+function writeLine({ state, target, command, result }: OperationStatus): LineVariants {
   // The result of an increment shows how many times the increment was executed.
   if (state === 'done' && result && /^[^=]+\+1$/.test(command))
     return [`${command} returned ${result}`, `got ${result}`, state];

@@ -24,8 +24,11 @@ export const commandsForMessage = (message: MessageInFlight): readonly CatalogCo
 /**
  * Returns the parameter that the user must still provide, or undefined if the command can run with the given arguments.
  */
-export const extraParameterOf = ({ params, fault }: CatalogCommand, given: CommandArgs): CommandParam | undefined =>
-  params.find((param) => !(param.name in given) && !('unsafe' in param) && !isOptional(param, fault));
+export const extraParameterOf = (
+  { params, fault }: CatalogCommand,
+  providedArgs: CommandArgs,
+): CommandParam | undefined =>
+  params.find((param) => !(param.name in providedArgs) && !('unsafe' in param) && !isOptional(param, fault));
 
 /**
  * Whether a parameter can be omitted. A target defaults to the leader, and an integer can use its default unless it is
@@ -79,13 +82,19 @@ const forDirection = (label: string, from: number, to: number) => ({
   args: { from, to },
 });
 
-function isOfferedForLink(id: CommandName, network: NetworkState, ends: Readonly<Record<string, number>>): boolean {
-  const [from, to] = Object.values(ends) as [number, number];
+function isOfferedForLink(
+  id: CommandName,
+  network: NetworkState,
+  endpoints: Readonly<Record<string, number>>,
+): boolean {
+  const [from, to] = Object.values(endpoints) as [number, number];
   const { cuts } = network;
-  const poor = (findDegradedDirection(network, from, to) ?? findDegradedDirection(network, to, from)) !== undefined;
+  const isDegraded =
+    (findDegradedDirection(network, from, to) ?? findDegradedDirection(network, to, from)) !== undefined;
   return (
     findCommand(id)?.isOffered?.({
-      link: { poor, there: isDirectionCut(cuts, from, to), back: isDirectionCut(cuts, to, from) },
+      // `there` and `back` say whether each direction is cut.
+      link: { poor: isDegraded, there: isDirectionCut(cuts, from, to), back: isDirectionCut(cuts, to, from) },
     }) ?? true
   );
 }

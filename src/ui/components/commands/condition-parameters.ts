@@ -4,7 +4,7 @@ import type { NamedCondition } from '../../../sim/conditions/parse.ts';
 import type { CommandArgs, CommandParam } from '../../../sim/index.ts';
 import { catalog, MAX_CLIENTS } from '../../store/index.ts';
 
-const CHOICES: Readonly<Record<string, string>> = {
+const CHOICE_LABELS: Readonly<Record<string, string>> = {
   voteRequest: 'RequestVote',
   voteGranted: 'Vote granted',
   voteRefused: 'Vote denied',
@@ -32,16 +32,19 @@ const CHOICES: Readonly<Record<string, string>> = {
 
 /** Builds a condition. Without `args`, each parameter gets the initial value of its form field. */
 export function buildCondition({ id, params }: OfferedCondition, args?: CommandArgs): NamedCondition {
-  const initial = params.map((param) => [
+  const initialArgs = params.map((param) => [
     param.name,
     'default' in param ? param.default : Number(initialParameterValue(param)),
   ]);
-  return { name: id as NamedCondition['name'], args: args ?? Object.fromEntries(initial) };
+  return { name: id as NamedCondition['name'], args: args ?? Object.fromEntries(initialArgs) };
 }
 
 /** Returns the [value, label] pairs for a parameter's dropdown, or null if the user types the value. */
-export function parameterOptions(param: CommandParam, size: number): readonly (readonly [string, string])[] | null {
-  const servers = Array.from({ length: size }, (_, i) => [String(i + 1), `S${i + 1}`] as const);
+export function parameterOptions(
+  param: CommandParam,
+  serverCount: number,
+): readonly (readonly [string, string])[] | null {
+  const servers = Array.from({ length: serverCount }, (_, i) => [String(i + 1), `S${i + 1}`] as const);
   switch (param.type) {
     case 'server':
       return servers;
@@ -64,4 +67,4 @@ export function initialParameterValue(param: CommandParam): string {
 }
 
 const nameOfChoice = (choice: string): string =>
-  catalog.checks.find(({ id }) => id === choice)?.label ?? CHOICES[choice] ?? choice;
+  catalog.checks.find(({ id }) => id === choice)?.label ?? CHOICE_LABELS[choice] ?? choice;

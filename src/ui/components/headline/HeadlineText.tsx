@@ -21,10 +21,10 @@ export function HeadlineText({ term, ...sentences }: SentencesProps & { readonly
 }
 
 /** The style sheet defines the type sizes for `data-shrink` from 0 to this number. */
-const SMALLEST = 3;
+const MAX_SHRINK_LEVEL = 3;
 
 /** The bar has a fixed height, so that the cluster doesn't move. The text wraps, in the largest size that fits. */
-export function HeadlineSentences({ text, support }: SentencesProps): ReactNode {
+export function HeadlineSentences({ text, support: supportingSentence }: SentencesProps): ReactNode {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = ref.current!;
@@ -32,22 +32,22 @@ export function HeadlineSentences({ text, support }: SentencesProps): ReactNode 
     const fit = () => {
       const { paddingTop, paddingBottom } = getComputedStyle(bar);
       const padding = Number.parseFloat(paddingTop) + Number.parseFloat(paddingBottom);
-      for (let step = 0; step <= SMALLEST; step++) {
-        element.dataset['shrink'] = String(step);
+      for (let shrinkLevel = 0; shrinkLevel <= MAX_SHRINK_LEVEL; shrinkLevel++) {
+        element.dataset['shrink'] = String(shrinkLevel);
         if (element.offsetHeight <= bar.clientHeight - padding) return;
       }
     };
     fit();
     window.addEventListener('resize', fit);
     return () => window.removeEventListener('resize', fit);
-  }, [text, support]);
+  }, [text, supportingSentence]);
   return (
     <div ref={ref} className={styles.text}>
       <h1 className={styles.title} title={text}>
         <SubscriptText text={text} />
       </h1>
       <p className={styles.support}>
-        <SubscriptText text={support} />
+        <SubscriptText text={supportingSentence} />
       </p>
     </div>
   );

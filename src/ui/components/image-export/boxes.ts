@@ -2,48 +2,48 @@
 import { toHexColor, isTransparent, createSvgElement, type SvgRect, type SvgSheet } from './svg.ts';
 
 const SIDES = ['Top', 'Right', 'Bottom', 'Left'] as const;
-const px = (text: string) => Number.parseFloat(text) || 0;
+const parsePixels = (text: string) => Number.parseFloat(text) || 0;
 
 /** Draws the box of an element or a pseudo-element. `rect` is its border box in screen coordinates. */
-export function drawBox(rect: SvgRect, style: CSSStyleDeclaration, into: SVGElement, sheet: SvgSheet): void {
+export function drawBox(rect: SvgRect, style: CSSStyleDeclaration, parent: SVGElement, sheet: SvgSheet): void {
   const x = rect.x - sheet.left;
   const y = rect.y - sheet.top;
   const { width, height } = rect;
   if (width <= 0 || height <= 0) return;
-  const radius = px(style.borderTopLeftRadius);
+  const radius = parsePixels(style.borderTopLeftRadius);
   const fill = backgroundFill(style, sheet);
   const corners = polygonOf(style, { x, y, width, height });
   if (corners !== '') {
     // A box that is clipped to a polygon is filled with its border color, if it has a border.
-    const color = px(style.borderTopWidth) > 0 ? toHexColor(style.borderTopColor) : fill;
-    into.append(createSvgElement('path', { d: corners, fill: color, 'fill-rule': 'nonzero' }));
+    const color = parsePixels(style.borderTopWidth) > 0 ? toHexColor(style.borderTopColor) : fill;
+    parent.append(createSvgElement('path', { d: corners, fill: color, 'fill-rule': 'nonzero' }));
     return;
   }
-  const border = uniformBorderWidth(style);
-  const inset = border / 2;
-  if (fill !== 'none' || border > 0)
-    into.append(
+  const borderWidth = uniformBorderWidth(style);
+  const inset = borderWidth / 2;
+  if (fill !== 'none' || borderWidth > 0)
+    parent.append(
       createSvgElement('rect', {
         x: x + inset,
         y: y + inset,
-        width: Math.max(0, width - border),
-        height: Math.max(0, height - border),
+        width: Math.max(0, width - borderWidth),
+        height: Math.max(0, height - borderWidth),
         ...(radius > 0 && { rx: Math.max(0, radius - inset) }),
         fill,
-        ...(border > 0 && {
+        ...(borderWidth > 0 && {
           stroke: toHexColor(style.borderTopColor),
-          'stroke-width': border,
-          ...dashes(style.borderTopStyle, border),
+          'stroke-width': borderWidth,
+          ...dashes(style.borderTopStyle, borderWidth),
         }),
       }),
     );
-  if (border === 0) drawSides({ x, y, width, height }, style, into);
-  drawOutline({ x, y, width, height }, radius, style, into);
+  if (borderWidth === 0) drawSides({ x, y, width, height }, style, parent);
+  drawOutline({ x, y, width, height }, radius, style, parent);
 }
 
 /** Returns the border width if all four sides have the same visible border, and 0 otherwise. */
 function uniformBorderWidth(style: CSSStyleDeclaration): number {
-  const width = px(style.borderTopWidth);
+  const width = parsePixels(style.borderTopWidth);
   const isUniform = SIDES.every(
     (side) =>
       style[`border${side}Width`] === style.borderTopWidth && style[`border${side}Color`] === style.borderTopColor,
@@ -51,34 +51,39 @@ function uniformBorderWidth(style: CSSStyleDeclaration): number {
   return isUniform && style.borderTopStyle !== 'none' && !isTransparent(style.borderTopColor) ? width : 0;
 }
 
-function drawSides({ x, y, width, height }: SvgRect, style: CSSStyleDeclaration, into: SVGElement): void {
+function drawSides({ x, y, width, height }: SvgRect, style: CSSStyleDeclaration, parent: SVGElement): void {
   for (const side of SIDES) {
-    const thickness = px(style[`border${side}Width`]);
+    const thickness = parsePixels(style[`border${side}Width`]);
     const color = style[`border${side}Color`];
     if (thickness === 0 || style[`border${side}Style`] === 'none' || isTransparent(color)) continue;
-    const d = {
+    const pathsBySide = {
       Top: `M${x},${y + thickness / 2}h${width}`,
       Right: `M${x + width - thickness / 2},${y}v${height}`,
       Bottom: `M${x},${y + height - thickness / 2}h${width}`,
       Left: `M${x + thickness / 2},${y}v${height}`,
     };
-    into.append(
-      createSvgElement('path', { d: d[side], stroke: toHexColor(color), 'stroke-width': thickness, fill: 'none' }),
+    parent.append(
+      createSvgElement('path', {
+        d: pathsBySide[side],
+        stroke: toHexColor(color),
+        'stroke-width': thickness,
+        fill: 'none',
+      }),
     );
   }
 }
 
-function drawOutline({ x, y, width, height }: SvgRect, radius: number, style: CSSStyleDeclaration, into: SVGElement) {
-  const thickness = px(style.outlineWidth);
+function drawOutline({ x, y, width, height }: SvgRect, radius: number, style: CSSStyleDeclaration, parent: SVGElement) {
+  const thickness = parsePixels(style.outlineWidth);
   if (style.outlineStyle === 'none' || thickness === 0 || isTransparent(style.outlineColor)) return;
-  const out = px(style.outlineOffset) + thickness / 2;
-  into.append(
+  const outset = parsePixels(style.outlineOffset) + thickness / 2;
+  parent.append(
     createSvgElement('rect', {
-      x: x - out,
-      y: y - out,
-      width: width + 2 * out,
-      height: height + 2 * out,
-      rx: radius + out,
+      x: x - outset,
+      y: y - outset,
+      width: width + 2 * outset,
+      height: height + 2 * outset,
+      rx: radius + outset,
       fill: 'none',
       stroke: toHexColor(style.outlineColor),
       'stroke-width': thickness,
@@ -97,17 +102,17 @@ function dashes(kind: string, thickness: number): { readonly 'stroke-dasharray'?
 function backgroundFill(style: CSSStyleDeclaration, sheet: SvgSheet): string {
   const gradient = /^linear-gradient\((.*)\)$/.exec(style.backgroundImage)?.[1];
   if (gradient === undefined) return isTransparent(style.backgroundColor) ? 'none' : toHexColor(style.backgroundColor);
-  const [first, ...rest] = gradient.split(/,(?![^(]*\))/).map((part) => part.trim());
-  const direction = { 'to right': [0, 0, 1, 0], 'to left': [1, 0, 0, 0] }[first ?? ''];
+  const [firstArgument, ...otherArguments] = gradient.split(/,(?![^(]*\))/).map((part) => part.trim());
+  const direction = { 'to right': [0, 0, 1, 0], 'to left': [1, 0, 0, 0] }[firstArgument ?? ''];
   const [x1, y1, x2, y2] = direction ?? [0, 0, 0, 1];
-  const stops = direction ? rest : [first ?? '', ...rest];
+  const stops = direction ? otherArguments : [firstArgument ?? '', ...otherArguments];
   const id = `ground-${++sheet.count}`;
   const element = createSvgElement('linearGradient', { id, x1: x1!, y1: y1!, x2: x2!, y2: y2! });
   stops.forEach((stop, i) => {
-    const [, color = '', at = ''] = /^(.*?\)|\w+)(?: ([\d.]+%))?$/.exec(stop) ?? [];
+    const [, color = '', offset = ''] = /^(.*?\)|\w+)(?: ([\d.]+%))?$/.exec(stop) ?? [];
     element.append(
       createSvgElement('stop', {
-        offset: at || `${(100 * i) / (stops.length - 1)}%`,
+        offset: offset || `${(100 * i) / (stops.length - 1)}%`,
         // A transparent stop takes the color of the first stop, so that only the opacity fades.
         ...(isTransparent(color)
           ? { 'stop-color': toHexColor(/^(.*?\))/.exec(stops[0]!)?.[1] ?? ''), 'stop-opacity': 0 }
@@ -123,7 +128,8 @@ function backgroundFill(style: CSSStyleDeclaration, sheet: SvgSheet): string {
 function polygonOf(style: CSSStyleDeclaration, { x, y, width, height }: SvgRect): string {
   const points = /^polygon\((.*)\)$/.exec(style.clipPath)?.[1];
   if (points === undefined) return '';
-  const toPixels = (text: string, whole: number) => (text.endsWith('%') ? (px(text) / 100) * whole : px(text));
+  const toPixels = (text: string, fullLength: number) =>
+    text.endsWith('%') ? (parsePixels(text) / 100) * fullLength : parsePixels(text);
   const corners = points.split(', ').map((point) => {
     const [left = '', top = ''] = point.split(' ');
     return `${x + toPixels(left, width)},${y + toPixels(top, height)}`;

@@ -6,13 +6,16 @@ import { lineWidth } from './text.ts';
 const VIEW_HEIGHT = 300;
 const FOOTER_HEIGHT = 40;
 const LONG_HEADLINE = 'S1 is the leader of term 2, but it cannot reach a majority of the servers in its configuration';
-const LONG_SUPPORT = 'S1 can still append entries to its own log, but none can be committed until the partition heals.';
+const LONG_SUPPORTING_SENTENCE =
+  'S1 can still append entries to its own log, but none can be committed until the partition heals.';
 
 /** Exports an empty cluster view of the given width, and returns the parts of the image that the caption affects. */
-function exportImage(width: number, text: string, support = '') {
+function exportImage(width: number, text: string, supportingSentence = '') {
   const view = render(<div data-picture="stage" style={{ backgroundColor: 'white' }} />).container.firstElementChild!;
   vi.spyOn(view, 'getBoundingClientRect').mockReturnValue(new DOMRect(0, 0, width, VIEW_HEIGHT));
-  const image = drawPicture('stage', { caption: { term: 2, text, support, link: '', time: '1.000 s' } })!;
+  const image = drawPicture('stage', {
+    caption: { term: 2, text, support: supportingSentence, link: '', time: '1.000 s' },
+  })!;
   return {
     lines: [...image.querySelectorAll('#caption > text')],
     viewTop: numberOf(image.querySelector('#stage rect')!, 'y'),
@@ -33,14 +36,14 @@ describe('the caption of an exported image', () => {
   });
 
   test.each([300, 420, 1000])('wraps long text without losing a word in an image %i px wide', (width) => {
-    const { lines } = exportImage(width, LONG_HEADLINE, LONG_SUPPORT);
+    const { lines } = exportImage(width, LONG_HEADLINE, LONG_SUPPORTING_SENTENCE);
     expect(lines.length).toBeGreaterThan(2);
-    expect(textsOf(lines).join(' ')).toBe(`${LONG_HEADLINE} ${LONG_SUPPORT}`);
+    expect(textsOf(lines).join(' ')).toBe(`${LONG_HEADLINE} ${LONG_SUPPORTING_SENTENCE}`);
     for (const line of lines) expect(rightEdgeOf(line)).toBeLessThan(width);
   });
 
   test('stacks the wrapped lines, and moves the views below them', () => {
-    const { lines, viewTop, height } = exportImage(420, LONG_HEADLINE, LONG_SUPPORT);
+    const { lines, viewTop, height } = exportImage(420, LONG_HEADLINE, LONG_SUPPORTING_SENTENCE);
     const baselines = lines.map((line) => numberOf(line, 'y'));
     for (let i = 1; i < lines.length; i++)
       expect(baselines[i]! - baselines[i - 1]!).toBeGreaterThan(numberOf(lines[i]!, 'font-size'));
@@ -56,7 +59,7 @@ describe('the caption of an exported image', () => {
   });
 
   test('draws configuration names with smaller, lowered subscripts, and returns to the baseline', () => {
-    const [headline, support] = exportImage(1000, 'C_old,new is committed', 'S1 appends C_new next.').lines;
+    const [headline, supportingSentence] = exportImage(1000, 'C_old,new is committed', 'S1 appends C_new next.').lines;
     const piecesOf = ({ children }: Element) =>
       [...children].map((span) => [span.textContent, numberOf(span, 'dy'), span.getAttribute('font-size')]);
     expect(piecesOf(headline!)).toEqual([
@@ -64,7 +67,7 @@ describe('the caption of an exported image', () => {
       ['old,new', 4.8, '18'],
       [' is committed', -4.8, null],
     ]);
-    expect(piecesOf(support!)).toEqual([
+    expect(piecesOf(supportingSentence!)).toEqual([
       ['S1 appends C', 0, null],
       ['new', 3, '11.25'],
       [' next.', -3, null],

@@ -34,11 +34,11 @@ const MARGIN = 20;
 const BULLET_RADIUS = 21;
 /** The headline uses the largest font size at which it takes at most two lines, or otherwise the smallest. */
 const HEADLINE_SIZES = [24, 19, 15];
-const SUPPORT_FONT = { size: 15 };
+const SUPPORTING_SENTENCE_FONT = { size: 15 };
 const LINE_HEIGHT = 1.25;
 /** The baseline of the headline's first line, the step to the supporting sentence, and the space below the last line. */
 const FIRST_BASELINE = 34;
-const SUPPORT_OFFSET = 23;
+const SUPPORTING_SENTENCE_OFFSET = 23;
 const CAPTION_PADDING = 19;
 
 /**
@@ -54,9 +54,9 @@ export function drawPicture(
   return withPrintStyles(patterns, () => {
     const width = Math.max(...blocks.map((block) => block.x + block.width));
     const header = caption && drawCaption(caption, width);
-    const above = header?.height ?? 0;
-    const bottom = Math.max(...blocks.map((block) => block.y + block.height)) + above;
-    const height = bottom + (caption ? FOOTER_HEIGHT : 0);
+    const captionHeight = header?.height ?? 0;
+    const footerTop = Math.max(...blocks.map((block) => block.y + block.height)) + captionHeight;
+    const height = footerTop + (caption ? FOOTER_HEIGHT : 0);
     const root = createSvgElement('svg', {
       xmlns: SVG_NAMESPACE,
       width,
@@ -67,30 +67,32 @@ export function drawPicture(
     });
     const sheet: SvgSheet = { left: 0, top: 0, defs: createSvgElement('defs'), known: new Set(), count: 0 };
     root.append(sheet.defs, createSvgElement('rect', { width, height, fill: tokenColor('--surface') }));
-    for (const { piece, element, x, y, height, alone } of blocks) {
+    for (const { piece: region, element, x, y, height, alone: hasOwnRow } of blocks) {
       const { left, top } = element.getBoundingClientRect();
       // Extend a narrower view's background to the full width of the image.
       const { backgroundColor } = getComputedStyle(element);
-      if (alone)
-        root.append(createSvgElement('rect', { y: y + above, width, height, fill: toHexColor(backgroundColor) }));
-      Object.assign(sheet, { left: left - x, top: top - y - above });
-      const part = createSvgElement('g', { id: piece });
+      if (hasOwnRow)
+        root.append(
+          createSvgElement('rect', { y: y + captionHeight, width, height, fill: toHexColor(backgroundColor) }),
+        );
+      Object.assign(sheet, { left: left - x, top: top - y - captionHeight });
+      const part = createSvgElement('g', { id: region });
       paintElement(element, part, sheet);
       root.append(part);
     }
     if (caption && header) {
       root.append(header.element);
-      drawFooter(caption, root, { x: MARGIN, y: bottom, width: width - 2 * MARGIN, height: FOOTER_HEIGHT });
+      drawFooter(caption, root, { x: MARGIN, y: footerTop, width: width - 2 * MARGIN, height: FOOTER_HEIGHT });
     }
     return root;
   });
 }
 
 function boxesOf(subject: ExportSubject) {
-  return regionsOf(subject).map((piece) => {
-    const element = findRegion(piece)!;
+  return regionsOf(subject).map((region) => {
+    const element = findRegion(region)!;
     const { left, top, width, height } = element.getBoundingClientRect();
-    return { piece, element, left, top, width, height };
+    return { piece: region, element, left, top, width, height };
   });
 }
 
@@ -128,13 +130,16 @@ function applyPatterns(): () => void {
     .flatMap((sheet) => [...sheet.cssRules])
     .filter((rule): rule is CSSMediaRule => rule instanceof CSSMediaRule)
     .filter(({ media }) => /print.*forced-colors/.test(media.mediaText));
-  const texts = rules.map(({ media }) => media.mediaText);
+  const originalQueries = rules.map(({ media }) => media.mediaText);
   for (const { media } of rules) media.mediaText = 'all';
-  return () => rules.forEach(({ media }, i) => (media.mediaText = texts[i]!));
+  return () => rules.forEach(({ media }, i) => (media.mediaText = originalQueries[i]!));
 }
 
 /** Draws the term, the headline and its supporting sentence. The text wraps, so the height depends on the image's width. */
-function drawCaption({ term, text, support }: Caption, width: number): { element: SVGElement; height: number } {
+function drawCaption(
+  { term, text, support: supportingSentence }: Caption,
+  width: number,
+): { element: SVGElement; height: number } {
   const x = MARGIN + 2 * BULLET_RADIUS + 14;
   const maxWidth = width - x - MARGIN;
   const fonts = HEADLINE_SIZES.map((size) => ({ size, weight: 700 }));
@@ -146,9 +151,9 @@ function drawCaption({ term, text, support }: Caption, width: number): { element
     if (i > 0) y += headlineFont.size * LINE_HEIGHT;
     element.append(createTextLine(line, headlineFont, { x, y, fill: tokenColor('--ink') }));
   }
-  for (const [i, line] of wrapText(support, SUPPORT_FONT, maxWidth).entries()) {
-    y += i === 0 ? SUPPORT_OFFSET : SUPPORT_FONT.size * LINE_HEIGHT;
-    element.append(createTextLine(line, SUPPORT_FONT, { x, y, fill: tokenColor('--ink-2') }));
+  for (const [i, line] of wrapText(supportingSentence, SUPPORTING_SENTENCE_FONT, maxWidth).entries()) {
+    y += i === 0 ? SUPPORTING_SENTENCE_OFFSET : SUPPORTING_SENTENCE_FONT.size * LINE_HEIGHT;
+    element.append(createTextLine(line, SUPPORTING_SENTENCE_FONT, { x, y, fill: tokenColor('--ink-2') }));
   }
   const height = Math.max(MIN_CAPTION_HEIGHT, Math.ceil(y + CAPTION_PADDING));
   element.append(drawDivider(0, width, height));
@@ -157,8 +162,8 @@ function drawCaption({ term, text, support }: Caption, width: number): { element
 
 function drawTermBullet(term: number): SVGElement {
   const group = createSvgElement('g', { transform: `translate(${MARGIN + BULLET_RADIUS} ${MIN_CAPTION_HEIGHT / 2})` });
-  const slot = termColorSlot(term);
-  const [fill, textColor] = slot === 0 ? ['--surface', '--ink'] : [`--t${slot}`, `--t${slot}-on`];
+  const colorSlot = termColorSlot(term);
+  const [fill, textColor] = colorSlot === 0 ? ['--surface', '--ink'] : [`--t${colorSlot}`, `--t${colorSlot}-on`];
   const font = { size: term > 99 ? 18 : 26, weight: 700 };
   const number = truncateText(String(term), font, 2 * BULLET_RADIUS);
   group.append(
@@ -174,12 +179,12 @@ function drawTermBullet(term: number): SVGElement {
 }
 
 /** The footer is a single line. A long link is shortened, but its `href` keeps the full URL. */
-function drawFooter({ link, time }: Caption, into: SVGElement, { x, y, width, height }: SvgRect): void {
+function drawFooter({ link, time }: Caption, parent: SVGElement, { x, y, width, height }: SvgRect): void {
   const fill = tokenColor('--ink-2');
   const baseline = y + height / 2 + 5;
   const timeFont = { size: 13.5 };
   const shownTime = truncateText(time, timeFont, width);
-  into.append(
+  parent.append(
     drawDivider(x, x + width, y + 1),
     createTextLine(shownTime, timeFont, { x: x + width, y: baseline, 'text-anchor': 'end', fill }),
   );
@@ -188,7 +193,7 @@ function drawFooter({ link, time }: Caption, into: SVGElement, { x, y, width, he
   const shownLink = truncateText(link, linkFont, width - lineWidth(shownTime, timeFont) - 24);
   const anchor = createSvgElement('a', { href: link });
   anchor.append(createTextLine(shownLink, linkFont, { x, y: baseline, fill }));
-  into.append(anchor);
+  parent.append(anchor);
 }
 
 const drawDivider = (left: number, right: number, y: number): SVGElement =>

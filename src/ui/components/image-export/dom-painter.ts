@@ -15,10 +15,11 @@ import {
 } from './svg.ts';
 
 /** Controls and text for screen readers are left out of an image. */
-const LEFT_OUT = 'button:not([role=gridcell] button), input, select, [data-control], .visually-hidden, [hidden]';
+const OMITTED_SELECTOR =
+  'button:not([role=gridcell] button), input, select, [data-control], .visually-hidden, [hidden]';
 
-export function paintElement(element: HTMLElement, into: SVGElement, sheet: SvgSheet): void {
-  if (element.matches(LEFT_OUT)) return;
+export function paintElement(element: HTMLElement, parent: SVGElement, sheet: SvgSheet): void {
+  if (element.matches(OMITTED_SELECTOR)) return;
   const style = getComputedStyle(element);
   if (style.display === 'none' || style.opacity === '0') return;
   const rect = element.getBoundingClientRect();
@@ -26,37 +27,42 @@ export function paintElement(element: HTMLElement, into: SVGElement, sheet: SvgS
   if (style.opacity !== '1') group.setAttribute('opacity', style.opacity);
   if (style.visibility !== 'hidden') drawBox(rect, style, group, sheet);
   paintPseudo(element, '::before', rect, group, sheet);
-  const inside = clips(style) ? clipped(rect, sheet) : createSvgElement('g');
+  const contentGroup = clipsOverflow(style) ? createClipGroup(rect, sheet) : createSvgElement('g');
   for (const node of inPaintOrder(element)) {
     if (node instanceof SVGSVGElement) {
-      if (getComputedStyle(node).display !== 'none') copyInlineSvg(node, inside, sheet);
-    } else if (node instanceof HTMLElement) paintElement(node, inside, sheet);
-    else if (node instanceof Text && style.visibility !== 'hidden') writeText(node, style, inside, sheet);
+      if (getComputedStyle(node).display !== 'none') copyInlineSvg(node, contentGroup, sheet);
+    } else if (node instanceof HTMLElement) paintElement(node, contentGroup, sheet);
+    else if (node instanceof Text && style.visibility !== 'hidden') writeText(node, style, contentGroup, sheet);
   }
-  if (inside.hasChildNodes()) group.append(...(inside.hasAttribute('clip-path') ? [inside] : inside.childNodes));
+  if (contentGroup.hasChildNodes())
+    group.append(...(contentGroup.hasAttribute('clip-path') ? [contentGroup] : contentGroup.childNodes));
   paintPseudo(element, '::after', rect, group, sheet);
   if (!group.hasChildNodes()) return;
-  if (group.hasAttributes()) into.append(group);
-  else into.append(...group.childNodes);
+  if (group.hasAttributes()) parent.append(group);
+  else parent.append(...group.childNodes);
 }
 
-/** Returns the child nodes in painting order. This is the part of CSS 2.2, Appendix E, that our views need. */
+/**
+ * Returns the child nodes in painting order. This is the part of CSS 2.2, Appendix E, that our views need. Unpositioned
+ * nodes get level -0.5, which is above a negative z-index and below positioned elements.
+ */
 function inPaintOrder(element: HTMLElement): readonly Node[] {
-  const level = (node: Node): number => {
+  const stackLevel = (node: Node): number => {
     if (!(node instanceof Element)) return -0.5;
     const { zIndex, position } = getComputedStyle(node);
     return zIndex === 'auto' ? (position === 'static' ? -0.5 : 0) : Number(zIndex);
   };
   return [...element.childNodes]
-    .map((node) => ({ node, level: level(node) }))
+    .map((node) => ({ node, level: stackLevel(node) }))
     .sort((a, b) => a.level - b.level)
     .map(({ node }) => node);
 }
 
-const clips = ({ overflowX, overflowY }: CSSStyleDeclaration) => overflowX !== 'visible' || overflowY !== 'visible';
+const clipsOverflow = ({ overflowX, overflowY }: CSSStyleDeclaration) =>
+  overflowX !== 'visible' || overflowY !== 'visible';
 
 /** Creates a group that clips its children to the given box. */
-function clipped({ x, y, width, height }: SvgRect, sheet: SvgSheet): SVGGElement {
+function createClipGroup({ x, y, width, height }: SvgRect, sheet: SvgSheet): SVGGElement {
   const id = `clip-${++sheet.count}`;
   const clip = createSvgElement('clipPath', { id });
   clip.append(createSvgElement('rect', { x: x - sheet.left, y: y - sheet.top, width, height }));
@@ -67,15 +73,15 @@ function clipped({ x, y, width, height }: SvgRect, sheet: SvgSheet): SVGGElement
 /** Paints the box of a pseudo-element. All of ours are absolutely positioned, so other kinds are skipped. */
 function paintPseudo(
   element: Element,
-  which: '::before' | '::after',
-  around: SvgRect,
-  into: SVGElement,
+  pseudoElement: '::before' | '::after',
+  hostRect: SvgRect,
+  parent: SVGElement,
   sheet: SvgSheet,
 ) {
-  const style = getComputedStyle(element, which);
+  const style = getComputedStyle(element, pseudoElement);
   if (style.content === 'none' || style.content === 'normal' || style.position !== 'absolute') return;
   const [left, top, width, height] = [style.left, style.top, style.width, style.height].map(Number.parseFloat);
-  drawBox({ x: around.x + left!, y: around.y + top!, width: width!, height: height! }, style, into, sheet);
+  drawBox({ x: hostRect.x + left!, y: hostRect.y + top!, width: width!, height: height! }, style, parent, sheet);
 }
 
 interface Line {
@@ -87,11 +93,11 @@ interface Line {
 }
 
 /** Writes a text node as one SVG `text` element per rendered line, each at its position on the page. */
-function writeText(node: Text, style: CSSStyleDeclaration, into: SVGElement, sheet: SvgSheet): void {
+function writeText(node: Text, style: CSSStyleDeclaration, parent: SVGElement, sheet: SvgSheet): void {
   if (node.data.trim() === '') return;
-  const cut = style.textOverflow === 'ellipsis' ? truncationEdge(node) : Infinity;
+  const truncationX = style.textOverflow === 'ellipsis' ? truncationEdge(node) : Infinity;
   for (const line of linesOf(node)) {
-    const text = shortened(line, cut, node);
+    const text = truncateLine(line, truncationX, node);
     if (text.trim() === '') continue;
     const element = createSvgElement('text', { x: line.left - sheet.left, y: baseline(line, style) - sheet.top });
     applyTextStyle(element, style);
@@ -99,7 +105,7 @@ function writeText(node: Text, style: CSSStyleDeclaration, into: SVGElement, she
     element.setAttribute('fill', toHexColor(style.color));
     element.textContent = text.trimEnd();
     fixTextWidth(element, text === line.text ? line.right - line.left : (measureText(text, fontOf(style))?.width ?? 0));
-    into.append(element);
+    parent.append(element);
   }
 }
 
@@ -110,20 +116,20 @@ function writeText(node: Text, style: CSSStyleDeclaration, into: SVGElement, she
 function linesOf(node: Text): Line[] {
   const lines: Line[] = [];
   const range = document.createRange();
-  for (let at = 0; at < node.length;) {
-    const letter = String.fromCodePoint(node.data.codePointAt(at)!);
-    range.setStart(node, at);
-    range.setEnd(node, at + letter.length);
-    at += letter.length;
+  for (let offset = 0; offset < node.length;) {
+    const letter = String.fromCodePoint(node.data.codePointAt(offset)!);
+    range.setStart(node, offset);
+    range.setEnd(node, offset + letter.length);
+    offset += letter.length;
     const box = range.getClientRects()[0];
     if (!box || box.width === 0) continue;
     const line = lines.at(-1);
-    const shown = /\s/.test(letter) ? ' ' : letter;
+    const character = /\s/.test(letter) ? ' ' : letter;
     if (line && Math.abs(line.top - box.top) < 1) {
-      line.text += shown;
-      if (shown !== ' ') line.right = box.right;
-    } else if (shown !== ' ') {
-      lines.push({ text: shown, left: box.left, right: box.right, top: box.top, bottom: box.bottom });
+      line.text += character;
+      if (character !== ' ') line.right = box.right;
+    } else if (character !== ' ') {
+      lines.push({ text: character, left: box.left, right: box.right, top: box.top, bottom: box.bottom });
     }
   }
   return lines;
@@ -133,8 +139,8 @@ function linesOf(node: Text): Line[] {
 function baseline({ top, bottom }: Line, style: CSSStyleDeclaration): number {
   const letter = measureText('x', fontOf(style));
   if (!letter) return bottom;
-  const { fontBoundingBoxAscent: up, fontBoundingBoxDescent: down } = letter;
-  return top + ((bottom - top) * up) / (up + down);
+  const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } = letter;
+  return top + ((bottom - top) * ascent) / (ascent + descent);
 }
 
 const fontOf = ({ fontWeight, fontSize, fontFamily }: CSSStyleDeclaration) => `${fontWeight} ${fontSize} ${fontFamily}`;
@@ -145,9 +151,9 @@ function truncationEdge(node: Text): number {
   return box.scrollWidth > box.clientWidth ? box.getBoundingClientRect().right : Infinity;
 }
 
-/** Truncates a line at the x coordinate `cut`. The ellipsis is assumed to be 1.5 characters wide. */
-function shortened({ text, left, right }: Line, cut: number, node: Text): string {
-  if (right <= cut + 0.5 || node.parentElement === null) return text;
+/** Truncates a line at the x coordinate `truncationX`. The ellipsis is assumed to be 1.5 characters wide. */
+function truncateLine({ text, left, right }: Line, truncationX: number, node: Text): string {
+  if (right <= truncationX + 0.5 || node.parentElement === null) return text;
   const characterWidth = (right - left) / text.length;
-  return `${text.slice(0, Math.max(0, Math.floor((cut - left) / characterWidth - 1.5)))}…`;
+  return `${text.slice(0, Math.max(0, Math.floor((truncationX - left) / characterWidth - 1.5)))}…`;
 }

@@ -2,29 +2,31 @@ import { expect, test } from 'vitest';
 import type { OpenScenario, State } from '../../store/index.ts';
 import { exportFileName } from './files.ts';
 
-const open = (name: string, title: string): OpenScenario => ({ name, title, story: [], acts: [], text: '' });
-const state = (scenario: OpenScenario | null) =>
+const makeScenario = (name: string, title: string): OpenScenario => ({ name, title, story: [], acts: [], text: '' });
+const stateWith = (scenario: OpenScenario | null) =>
   ({ scenario, size: 5, clock: 1_288_400, run: { seed: 7 } }) as Pick<State, 'scenario' | 'run' | 'size' | 'clock'>;
 
 test('names the file after a library scenario', () => {
-  expect(exportFileName(state(open('figure-8', 'Figure 8, without the rule')), 'svg')).toBe(
+  expect(exportFileName(stateWith(makeScenario('figure-8', 'Figure 8, without the rule')), 'svg')).toBe(
     'raftarium-figure-8-1.288s.svg',
   );
 });
 
 test('includes the exported view in the file name, unless all views are exported', () => {
-  expect(exportFileName(state(open('figure-8', '')), 'svg', 'logs')).toBe('raftarium-figure-8-logs-1.288s.svg');
-  expect(exportFileName(state(open('figure-8', '')), 'svg', 'all')).toBe('raftarium-figure-8-1.288s.svg');
+  expect(exportFileName(stateWith(makeScenario('figure-8', '')), 'svg', 'logs')).toBe(
+    'raftarium-figure-8-logs-1.288s.svg',
+  );
+  expect(exportFileName(stateWith(makeScenario('figure-8', '')), 'svg', 'all')).toBe('raftarium-figure-8-1.288s.svg');
 });
 
 test('uses the title of any other scenario, reduced to safe characters', () => {
-  expect(exportFileName(state(open('', 'Übung 3: "S1/S2" <cut>…')), 'png')).toBe(
+  expect(exportFileName(stateWith(makeScenario('', 'Übung 3: "S1/S2" <cut>…')), 'png')).toBe(
     'raftarium-ubung-3-s1-s2-cut-1.288s.png',
   );
-  expect(exportFileName(state(open('', '../..')), 'csv')).toBe('raftarium-5-servers-seed-7-1.288s.csv');
-  expect(exportFileName(state(open('', 'a word and '.repeat(20))), 'csv').length).toBeLessThan(75);
+  expect(exportFileName(stateWith(makeScenario('', '../..')), 'csv')).toBe('raftarium-5-servers-seed-7-1.288s.csv');
+  expect(exportFileName(stateWith(makeScenario('', 'a word and '.repeat(20))), 'csv').length).toBeLessThan(75);
 });
 
 test('uses the cluster size and the seed if no scenario is open', () => {
-  expect(exportFileName(state(null), 'ndjson')).toBe('raftarium-5-servers-seed-7-1.288s.ndjson');
+  expect(exportFileName(stateWith(null), 'ndjson')).toBe('raftarium-5-servers-seed-7-1.288s.ndjson');
 });

@@ -7,7 +7,7 @@ import type { ExportSubject } from './regions.ts';
 import { createSvgElement } from './svg.ts';
 
 /** PNG pixels per SVG unit. */
-const DENSITY = 2;
+const PIXEL_DENSITY = 2;
 
 /** Creates a self-contained SVG file, with the fonts embedded. */
 export async function svgFile(picture: SVGSVGElement): Promise<Blob> {
@@ -26,8 +26,8 @@ export async function pngFile(picture: SVGSVGElement): Promise<Blob> {
     image.src = url;
     await image.decode();
     const canvas = document.createElement('canvas');
-    canvas.width = Math.round(width * DENSITY);
-    canvas.height = Math.round(height * DENSITY);
+    canvas.width = Math.round(width * PIXEL_DENSITY);
+    canvas.height = Math.round(height * PIXEL_DENSITY);
     const context = canvas.getContext('2d');
     if (!context) throw new Error('This browser can’t create PNG images. Use SVG instead.');
     context.drawImage(image, 0, 0, canvas.width, canvas.height);
@@ -62,8 +62,8 @@ export function exportFileName(
   extension: string,
   subject: ExportSubject = 'all',
 ): string {
-  const part = subject === 'all' ? '' : `-${slugify(subject)}`;
-  return `raftarium-${runName(state)}${part}-${formatClock(state.clock)}s.${extension}`;
+  const viewSuffix = subject === 'all' ? '' : `-${slugify(subject)}`;
+  return `raftarium-${runName(state)}${viewSuffix}-${formatClock(state.clock)}s.${extension}`;
 }
 
 function runName({ scenario, run, size }: Pick<State, 'scenario' | 'run' | 'size'>): string {

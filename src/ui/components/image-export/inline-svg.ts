@@ -13,15 +13,15 @@ import {
 } from './svg.ts';
 
 /** Attributes that have no meaning outside the page. */
-const LEFT_OUT = /^(class|style|role|tabindex|id|aria-.*|data-.*)$/;
+const OMITTED_ATTRIBUTES = /^(class|style|role|tabindex|id|aria-.*|data-.*)$/;
 
 /** Copies an `svg` element to the corresponding position in the image. */
-export function copyInlineSvg(svg: SVGSVGElement, into: SVGElement, sheet: SvgSheet): void {
+export function copyInlineSvg(svg: SVGSVGElement, parent: SVGElement, sheet: SvgSheet): void {
   const style = getComputedStyle(svg);
   const group = createSvgElement('g', { transform: viewBoxTransform(svg, sheet) });
-  const inside = applyStyle(group, style, DEFAULT_SVG_STYLE);
-  copyChildren(svg, group, inside, sheet);
-  if (group.childElementCount > 0) into.append(group);
+  const childStyle = applyStyle(group, style, DEFAULT_SVG_STYLE);
+  copyChildren(svg, group, childStyle, sheet);
+  if (group.childElementCount > 0) parent.append(group);
 }
 
 /**
@@ -30,51 +30,51 @@ export function copyInlineSvg(svg: SVGSVGElement, into: SVGElement, sheet: SvgSh
  */
 function viewBoxTransform(svg: SVGSVGElement, { left, top }: SvgSheet): string {
   const { x, y, width, height } = svg.getBoundingClientRect();
-  const at = `translate(${roundCoordinate(x - left)} ${roundCoordinate(y - top)})`;
+  const translation = `translate(${roundCoordinate(x - left)} ${roundCoordinate(y - top)})`;
   const box = svg.viewBox.baseVal;
-  if (!box || box.width === 0 || box.height === 0) return at;
-  const [sx, sy] = [width / box.width, height / box.height];
+  if (!box || box.width === 0 || box.height === 0) return translation;
+  const [scaleX, scaleY] = [width / box.width, height / box.height];
   if (svg.getAttribute('preserveAspectRatio') === 'none')
-    return `${at} scale(${sx} ${sy}) translate(${-box.x} ${-box.y})`;
-  const scale = Math.min(sx, sy);
+    return `${translation} scale(${scaleX} ${scaleY}) translate(${-box.x} ${-box.y})`;
+  const scale = Math.min(scaleX, scaleY);
   const [dx, dy] = [(width - box.width * scale) / 2, (height - box.height * scale) / 2];
-  return `${at} translate(${roundCoordinate(dx)} ${roundCoordinate(dy)}) scale(${scale}) translate(${-box.x} ${-box.y})`;
+  return `${translation} translate(${roundCoordinate(dx)} ${roundCoordinate(dy)}) scale(${scale}) translate(${-box.x} ${-box.y})`;
 }
 
-function copyChildren(from: Element, into: SVGElement, inherited: SvgStyle, sheet: SvgSheet): void {
-  for (const child of from.children) if (child instanceof SVGElement) copy(child, into, inherited, sheet);
+function copyChildren(original: Element, parent: SVGElement, inheritedStyle: SvgStyle, sheet: SvgSheet): void {
+  for (const child of original.children) if (child instanceof SVGElement) copy(child, parent, inheritedStyle, sheet);
 }
 
-function copy(element: SVGElement, into: SVGElement, inherited: SvgStyle, sheet: SvgSheet): void {
+function copy(element: SVGElement, parent: SVGElement, inheritedStyle: SvgStyle, sheet: SvgSheet): void {
   if (element.matches('defs, [data-control], [transform="scale(0)"]')) return;
   const style = getComputedStyle(element);
   if (style.display === 'none' || style.visibility === 'hidden' || style.opacity === '0') return;
   const clone = shallowClone(element);
-  const inside = applyStyle(clone, style, inherited);
+  const childStyle = applyStyle(clone, style, inheritedStyle);
   plainStroke(element, style, clone);
-  copyReferencedPatterns(inside, sheet);
+  copyReferencedPatterns(childStyle, sheet);
   if (element instanceof SVGTextElement) copyText(element, clone);
-  else copyChildren(element, clone, inside, sheet);
+  else copyChildren(element, clone, childStyle, sheet);
   if (isEmpty(clone)) return;
-  if (style.paintOrder !== 'normal' && style.stroke !== 'none') into.append(splitOffStroke(clone));
-  into.append(clone);
+  if (style.paintOrder !== 'normal' && style.stroke !== 'none') parent.append(splitOffStroke(clone));
+  parent.append(clone);
 }
 
 /**
  * Moves an element's stroke to a separate element that is drawn underneath, because few programs support `paint-order`.
  */
 function splitOffStroke(clone: SVGElement): SVGElement {
-  const edge = clone.cloneNode(true) as SVGElement;
-  edge.setAttribute('fill', 'none');
+  const strokeElement = clone.cloneNode(true) as SVGElement;
+  strokeElement.setAttribute('fill', 'none');
   clone.setAttribute('stroke', 'none');
-  return edge;
+  return strokeElement;
 }
 
 /** Clones an element without its children and without the attributes that only the page needs. */
 function shallowClone(element: SVGElement): SVGElement {
   const clone = element.cloneNode(false) as SVGElement;
   for (const { name, value } of [...clone.attributes]) {
-    if (LEFT_OUT.test(name)) clone.removeAttribute(name);
+    if (OMITTED_ATTRIBUTES.test(name)) clone.removeAttribute(name);
     // A percentage refers to the original `svg` element, so convert it to an absolute length.
     else if (value.endsWith('%')) clone.setAttribute(name, String(lengthOf(element, name)));
   }
@@ -87,15 +87,15 @@ function lengthOf(element: SVGElement, name: string): number {
 }
 
 /** Copies text along with its `tspan` elements, which may have their own positions. */
-function copyText(from: SVGTextContentElement, into: SVGElement): void {
-  for (const node of from.childNodes) {
+function copyText(original: SVGTextContentElement, parent: SVGElement): void {
+  for (const node of original.childNodes) {
     if (node instanceof SVGTSpanElement) {
       const clone = shallowClone(node);
       copyText(node, clone);
-      into.append(clone);
-    } else if (node instanceof Text) into.append(node.data);
+      parent.append(clone);
+    } else if (node instanceof Text) parent.append(node.data);
   }
-  if (from.childElementCount === 0) fixTextWidth(into, from.getComputedTextLength());
+  if (original.childElementCount === 0) fixTextWidth(parent, original.getComputedTextLength());
 }
 
 const isEmpty = (element: SVGElement): boolean =>

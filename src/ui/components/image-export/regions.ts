@@ -37,7 +37,7 @@ export interface RegionBox {
   readonly width: number;
   readonly height: number;
 }
-interface Placed {
+interface Placement {
   readonly x: number;
   readonly y: number;
   /** Whether the region has its row of the image to itself. */
@@ -50,25 +50,26 @@ const GAP = 12;
  * Stacks the regions and centers them. Logs that are next to the timeline on the screen stay next to it, with their
  * rows aligned. The side panel and the playback controls leave no gap in the image.
  */
-export function arrangeRegions<Box extends RegionBox>(boxes: readonly Box[]): readonly (Box & Placed)[] {
-  const logs = boxes.find(({ piece }) => piece === 'logs');
-  const rows = boxes.find(({ piece }) => piece === 'timeline' || piece === 'heads');
-  const sideBySide = rows && logs && logs.left >= rows.left + rows.width - 1 ? [rows, logs] : [];
-  const top = Math.min(...sideBySide.map((box) => box.top));
-  const widest = Math.max(totalWidth(sideBySide), ...boxes.map(({ width }) => width));
+export function arrangeRegions<Box extends RegionBox>(boxes: readonly Box[]): readonly (Box & Placement)[] {
+  const logsBox = boxes.find(({ piece }) => piece === 'logs');
+  const timelineBox = boxes.find(({ piece }) => piece === 'timeline' || piece === 'heads');
+  const sideBySideBoxes =
+    timelineBox && logsBox && logsBox.left >= timelineBox.left + timelineBox.width - 1 ? [timelineBox, logsBox] : [];
+  const top = Math.min(...sideBySideBoxes.map((box) => box.top));
+  const imageWidth = Math.max(totalWidth(sideBySideBoxes), ...boxes.map(({ width }) => width));
   let y = 0;
-  const above = boxes
-    .filter((box) => !sideBySide.includes(box))
+  const stackedBoxes = boxes
+    .filter((box) => !sideBySideBoxes.includes(box))
     .map((box) => {
-      const placed = { ...box, x: (widest - box.width) / 2, y, alone: true };
+      const placedBox = { ...box, x: (imageWidth - box.width) / 2, y, alone: true };
       y += box.height + GAP;
-      return placed;
+      return placedBox;
     });
   return [
-    ...above,
-    ...sideBySide.map((box, i) => ({
+    ...stackedBoxes,
+    ...sideBySideBoxes.map((box, i) => ({
       ...box,
-      x: totalWidth(sideBySide.slice(0, i)),
+      x: totalWidth(sideBySideBoxes.slice(0, i)),
       y: y + box.top - top,
       alone: false,
     })),

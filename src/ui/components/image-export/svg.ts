@@ -38,7 +38,7 @@ export interface SvgSheet {
 /**
  * The inherited properties of shapes, with their initial values. `fill` has none here, so that it is always written.
  */
-const INHERITED: Readonly<Record<string, string>> = {
+const INHERITED_DEFAULTS: Readonly<Record<string, string>> = {
   fill: '',
   'fill-opacity': '1',
   'fill-rule': 'nonzero',
@@ -50,28 +50,28 @@ const INHERITED: Readonly<Record<string, string>> = {
   'stroke-dasharray': 'none',
   'stroke-dashoffset': '0px',
 };
-const NOT_INHERITED: Readonly<Record<string, string>> = { opacity: '1' };
+const NON_INHERITED_DEFAULTS: Readonly<Record<string, string>> = { opacity: '1' };
 const TEXT_PROPERTIES: Readonly<Record<string, string>> = { 'text-anchor': 'start', 'text-decoration-line': 'none' };
 
 export type SvgStyle = Readonly<Record<string, string>>;
-export const DEFAULT_SVG_STYLE: SvgStyle = INHERITED;
+export const DEFAULT_SVG_STYLE: SvgStyle = INHERITED_DEFAULTS;
 
 /**
  * Writes the properties that differ from the inherited style, and returns the style that the element's children
  * inherit.
  */
-export function applyStyle(element: SVGElement, style: CSSStyleDeclaration, inherited: SvgStyle): SvgStyle {
-  const inside: Record<string, string> = {};
-  for (const name in INHERITED) {
-    const value = (inside[name] = style.getPropertyValue(name));
-    if (value !== inherited[name]) element.setAttribute(name, toAttributeValue(value));
+export function applyStyle(element: SVGElement, style: CSSStyleDeclaration, inheritedStyle: SvgStyle): SvgStyle {
+  const childStyle: Record<string, string> = {};
+  for (const name in INHERITED_DEFAULTS) {
+    const value = (childStyle[name] = style.getPropertyValue(name));
+    if (value !== inheritedStyle[name]) element.setAttribute(name, toAttributeValue(value));
   }
-  for (const name in NOT_INHERITED) {
+  for (const name in NON_INHERITED_DEFAULTS) {
     const value = style.getPropertyValue(name);
-    if (value !== NOT_INHERITED[name]) element.setAttribute(name, toAttributeValue(value));
+    if (value !== NON_INHERITED_DEFAULTS[name]) element.setAttribute(name, toAttributeValue(value));
   }
   if (element.tagName === 'text') applyTextStyle(element, style);
-  return inside;
+  return childStyle;
 }
 
 /** Writes the text properties that the element doesn't inherit from the image's root. */

@@ -22,8 +22,8 @@ export function lineWidth(text: string, { size, weight = 400, family }: Font): n
   const fontFamily = family ?? getComputedStyle(document.body).fontFamily;
   return splitAtSubscripts(text).reduce((total, piece, i) => {
     const pieceSize = isSubscript(i) ? size * SUBSCRIPT_SCALE : size;
-    const measured = measureText(piece, `${weight} ${pieceSize}px ${fontFamily}`);
-    return total + (measured?.width ?? piece.length * pieceSize * FALLBACK_CHARACTER_WIDTH);
+    const metrics = measureText(piece, `${weight} ${pieceSize}px ${fontFamily}`);
+    return total + (metrics?.width ?? piece.length * pieceSize * FALLBACK_CHARACTER_WIDTH);
   }, 0);
 }
 
@@ -38,8 +38,8 @@ export function wrapText(text: string, font: Font, maxWidth: number): readonly s
 function fillLines(pieces: readonly string[], separator: string, fits: (line: string) => boolean): string[] {
   const lines: string[] = [];
   for (const piece of pieces) {
-    const last = lines.at(-1);
-    if (last !== undefined && fits(last + separator + piece)) lines[lines.length - 1] += separator + piece;
+    const lastLine = lines.at(-1);
+    if (lastLine !== undefined && fits(lastLine + separator + piece)) lines[lines.length - 1] += separator + piece;
     else lines.push(piece);
   }
   return lines;
@@ -47,9 +47,10 @@ function fillLines(pieces: readonly string[], separator: string, fits: (line: st
 
 /** Shortens text that doesn't fit on one line, and ends it with an ellipsis. */
 export function truncateText(text: string, font: Font, maxWidth: number): string {
-  let shown = text;
-  while (shown.length > 1 && lineWidth(shown, font) > maxWidth) shown = `${shown.slice(0, -2)}…`;
-  return shown;
+  let truncatedText = text;
+  while (truncatedText.length > 1 && lineWidth(truncatedText, font) > maxWidth)
+    truncatedText = `${truncatedText.slice(0, -2)}…`;
+  return truncatedText;
 }
 
 /** Creates a `text` element for one line, with subscripts in C_old, C_old,new and C_new. */

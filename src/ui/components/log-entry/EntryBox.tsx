@@ -56,14 +56,14 @@ export function EntryBox(props: EntryBoxProps) {
 }
 
 /** The filled part of an entry that is on a majority, as a fraction of its height. */
-const FOOT = 0.2;
+const BOTTOM_STRIP_FRACTION = 0.2;
 
 function CutOutline(size: Size) {
   const box = { x: 0, y: 0, ...size };
   return (
     <svg {...size}>
       <path d={cutCornersPath(box)} />
-      <path d={cutCornersFootPath(box, FOOT)} />
+      <path d={cutCornersFootPath(box, BOTTOM_STRIP_FRACTION)} />
     </svg>
   );
 }

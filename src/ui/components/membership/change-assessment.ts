@@ -5,12 +5,12 @@ import type { PlannedConfiguration } from './planned-configuration.ts';
 const assessmentText = {
   same: 'This is already the current configuration.',
   noVoters: 'A configuration needs at least one voter.',
-  gap: (later: string, missing: string) =>
-    `New servers are numbered in order, so add ${missing} before or together with ${later}.`,
+  gap: (laterServer: string, missingServer: string) =>
+    `New servers are numbered in order, so add ${missingServer} before or together with ${laterServer}.`,
   learners: 'This change takes one step. Learners don’t count toward a majority, so the quorums stay the same.',
   one: 'This is a single-server change. It takes one step, because the old and new majorities always overlap.',
-  joint: (old: string, others: string) =>
-    `This change uses joint consensus. C_old,new needs majorities of both {${old}} and {${others}}. Then C_new needs only a majority of {${others}}.`,
+  joint: (oldVoters: string, newVoters: string) =>
+    `This change uses joint consensus. C_old,new needs majorities of both {${oldVoters}} and {${newVoters}}. Then C_new needs only a majority of {${newVoters}}.`,
   unsafe:
     'The majority overlap requirement (MC-1) is turned off, so this change takes one step. The old and new majorities may be disjoint.',
   catchUp: (ids: string) => ` Before the change, ${ids} must catch up with the leader’s log.`,
@@ -26,30 +26,34 @@ export interface MembershipChangeAssessment {
  * `skipsJointConsensus` is set if the majority overlap requirement is turned off.
  */
 export function assessMembershipChange(
-  before: PlannedConfiguration,
-  wanted: PlannedConfiguration,
+  currentMembers: PlannedConfiguration,
+  targetMembers: PlannedConfiguration,
   size: number,
   skipsJointConsensus: boolean,
 ): MembershipChangeAssessment {
   const invalid = (text: string): MembershipChangeAssessment => ({ isPossible: false, text });
-  const newServers = [...wanted.voters, ...wanted.learners].filter((id) => id > size).sort((a, b) => a - b);
-  const gap = newServers.findIndex((id, i) => id !== size + 1 + i);
-  if (wanted.voters.length === 0) return invalid(assessmentText.noVoters);
-  if (gap >= 0) return invalid(assessmentText.gap(serverNames([newServers[gap]!]), serverNames([size + 1 + gap])));
-  const addedVoters = wanted.voters.filter((id) => !before.voters.includes(id));
-  const changedVoterCount = addedVoters.length + before.voters.filter((id) => !wanted.voters.includes(id)).length;
-  if (changedVoterCount === 0 && String(before.learners) === String(wanted.learners))
+  const newServers = [...targetMembers.voters, ...targetMembers.learners]
+    .filter((id) => id > size)
+    .sort((a, b) => a - b);
+  const gapIndex = newServers.findIndex((id, i) => id !== size + 1 + i);
+  if (targetMembers.voters.length === 0) return invalid(assessmentText.noVoters);
+  if (gapIndex >= 0)
+    return invalid(assessmentText.gap(serverNames([newServers[gapIndex]!]), serverNames([size + 1 + gapIndex])));
+  const addedVoters = targetMembers.voters.filter((id) => !currentMembers.voters.includes(id));
+  const changedVoterCount =
+    addedVoters.length + currentMembers.voters.filter((id) => !targetMembers.voters.includes(id)).length;
+  if (changedVoterCount === 0 && String(currentMembers.learners) === String(targetMembers.learners))
     return invalid(assessmentText.same);
-  const steps =
+  const stepsText =
     changedVoterCount === 0
       ? assessmentText.learners
       : changedVoterCount === 1
         ? assessmentText.one
         : skipsJointConsensus
           ? assessmentText.unsafe
-          : assessmentText.joint(serversText(before.voters), serversText(wanted.voters));
+          : assessmentText.joint(serversText(currentMembers.voters), serversText(targetMembers.voters));
   return {
     isPossible: true,
-    text: steps + (addedVoters.length > 0 ? assessmentText.catchUp(serverNames(addedVoters)) : ''),
+    text: stepsText + (addedVoters.length > 0 ? assessmentText.catchUp(serverNames(addedVoters)) : ''),
   };
 }

@@ -6,8 +6,10 @@ export type MemberKind = 'voter' | 'learner' | 'none';
 export type PlannedConfiguration = Pick<Configuration, 'voters' | 'learners'>;
 
 /** Returns the configuration that will apply once all membership changes requested from the leader are complete. */
-export const plannedConfiguration = ({ now, change }: State['members']): PlannedConfiguration =>
-  change?.wanted.at(-1) ?? now;
+export const plannedConfiguration = ({
+  now: currentConfiguration,
+  change: pendingChange,
+}: State['members']): PlannedConfiguration => pendingChange?.wanted.at(-1) ?? currentConfiguration;
 
 export const memberKindOf = ({ voters, learners }: PlannedConfiguration, id: number): MemberKind =>
   voters.includes(id) ? 'voter' : learners.includes(id) ? 'learner' : 'none';

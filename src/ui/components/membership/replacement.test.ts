@@ -1,4 +1,8 @@
-/** Tests how the progress of a server replacement is derived, using handmade states. */
+/**
+ * Tests how the progress of a server replacement is derived, using handmade states. S2 is being replaced with S4. A
+ * server's `standing` is 'none' if it is not a member. `takenNow` counts the events already processed at the time
+ * `clock`, and a command runs after `after` of them.
+ */
 import { expect, test } from 'vitest';
 import type { CommandArgs } from '../../../sim/commands/params.ts';
 import type { CommandName } from '../../../sim/index.ts';
@@ -15,19 +19,29 @@ function stateWith(standings: Readonly<Record<number, ServerState['standing']>>,
     return makeServer(id, standing && { standing });
   });
   const { options } = scene.run!;
-  const run = { ...scene.run!, options: { ...options, servers: 3 }, commands: [replaceCommand] };
+  const replacementAfter = { ...scene.run!, options: { ...options, servers: 3 }, commands: [replaceCommand] };
   const members = { ...scene.members, change: null, step: null };
-  return { ...scene, servers: [undefined!, ...servers], run, members, clock: 200, takenNow: 0, ...changes };
+  return {
+    ...scene,
+    servers: [undefined!, ...servers],
+    run: replacementAfter,
+    members,
+    clock: 200,
+    takenNow: 0,
+    ...changes,
+  };
 }
-const change = { leader: 1, wanted: [], catchUp: null, waitsFor: null };
-const changingTo = (now: 'old' | 'new') => ({ members: { ...scene.members, change, step: { now, isJoint: false } } });
+const pendingChange = { leader: 1, wanted: [], catchUp: null, waitsFor: null };
+const duringChangeWith = (activeConfiguration: 'old' | 'new') => ({
+  members: { ...scene.members, change: pendingChange, step: { now: activeConfiguration, isJoint: false } },
+});
 
 test('derives each step of a replacement from the current membership', () => {
   const steps = [
-    stateWith({ 4: 'none' }, changingTo('old')),
-    stateWith({}, changingTo('new')),
-    stateWith({}, changingTo('old')),
-    stateWith({ 2: 'none' }, changingTo('new')),
+    stateWith({ 4: 'none' }, duringChangeWith('old')),
+    stateWith({}, duringChangeWith('new')),
+    stateWith({}, duringChangeWith('old')),
+    stateWith({ 2: 'none' }, duringChangeWith('new')),
     stateWith({ 2: 'none' }),
   ].map(currentReplacement);
   expect(steps.map((replacement) => replacement?.step)).toEqual(['catchesUp', 'joins', 'leaves', 'leaves', 'done']);
@@ -43,24 +57,26 @@ test('reports no replacement before its command has run, or after another member
   expect(currentReplacement(stateWith({}, { clock: 99 }))).toBeNull();
   expect(currentReplacement(stateWith({}, { clock: 100, takenNow: 1 }))).toBeNull();
   expect(currentReplacement(stateWith({}, { clock: 100, takenNow: 2 }))).not.toBeNull();
-  const run = (...commands: readonly ReturnType<typeof command>[]) =>
+  const replacementAfter = (...commands: readonly ReturnType<typeof command>[]) =>
     currentReplacement(
       stateWith({}, { run: { ...scene.run!, options: { ...scene.run!.options, servers: 3 }, commands } }),
     );
-  expect(run(replaceCommand, command('addServer', {}))).toBeNull();
+  expect(replacementAfter(replaceCommand, command('addServer', {}))).toBeNull();
   // New servers are numbered consecutively.
-  expect(run(command('changeMembers', { voters: [1, 2, 5], learners: [4] }), replaceCommand)?.added).toBe(6);
-  expect(run(command('addServer', {}), replaceCommand)?.added).toBe(5);
+  expect(replacementAfter(command('changeMembers', { voters: [1, 2, 5], learners: [4] }), replaceCommand)?.added).toBe(
+    6,
+  );
+  expect(replacementAfter(command('addServer', {}), replaceCommand)?.added).toBe(5);
 });
 
 test('finds a removed server that still uses a configuration that includes it (MC-12)', () => {
   const configurationOf = (voters: readonly number[]) => ({ voters, outgoing: [], learners: [] });
-  const known = [
+  const knownConfigurations = [
     { index: 0, configuration: configurationOf([1, 2, 3]) },
     { index: 5, configuration: configurationOf([1, 3]) },
   ];
-  const members = { ...scene.members, known, configurationByServer: [-1, 1, 0, 1, 1] };
+  const members = { ...scene.members, known: knownConfigurations, configurationByServer: [-1, 1, 0, 1, 1] };
   expect(unawareRemovedServers(stateWith({ 2: 'none', 4: 'none' }, { members }))).toEqual([2]);
-  const informed = { ...members, configurationByServer: [-1, 1, 1, 1, 1] };
-  expect(unawareRemovedServers(stateWith({ 2: 'none', 4: 'none' }, { members: informed }))).toEqual([]);
+  const membersAfterS2Learns = { ...members, configurationByServer: [-1, 1, 1, 1, 1] };
+  expect(unawareRemovedServers(stateWith({ 2: 'none', 4: 'none' }, { members: membersAfterS2Learns }))).toEqual([]);
 });

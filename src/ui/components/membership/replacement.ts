@@ -21,10 +21,10 @@ export function currentReplacement(state: ReplacementState): ServerReplacement |
   if (request === null) return null;
   const { change, step } = state.members;
   const isMember = (id: number): boolean => state.servers[id]?.standing !== 'none';
-  const atStep = (now: ReplacementStep): ServerReplacement => ({
+  const atStep = (currentStep: ReplacementStep): ServerReplacement => ({
     ...request,
-    step: now,
-    isDropped: now !== 'done' && change === null && step === null,
+    step: currentStep,
+    isDropped: currentStep !== 'done' && change === null && step === null,
   });
   if (!isMember(request.added)) return atStep('catchesUp');
   if (isMember(request.old)) return atStep(step?.now === 'new' ? 'joins' : 'leaves');
@@ -35,16 +35,20 @@ export function currentReplacement(state: ReplacementState): ServerReplacement |
  * Finds the latest replacement command. New servers are numbered consecutively, so the earlier commands determine the
  * new server's id.
  */
-function lastRequest({ run, clock, takenNow }: ReplacementState): Pick<ServerReplacement, 'old' | 'added'> | null {
-  let size = run?.options.servers ?? 0;
+function lastRequest({
+  run,
+  clock,
+  takenNow: eventsAtCurrentTime,
+}: ReplacementState): Pick<ServerReplacement, 'old' | 'added'> | null {
+  let serverCount = run?.options.servers ?? 0;
   let request: Pick<ServerReplacement, 'old' | 'added'> | null = null;
-  for (const { at, after, name, args } of run?.commands ?? []) {
-    if (at > clock || (at === clock && after >= takenNow)) break;
-    if (name === 'replaceServer') request = { old: Number(args.server), added: ++size };
+  for (const { at, after: eventsBeforeCommand, name, args } of run?.commands ?? []) {
+    if (at > clock || (at === clock && eventsBeforeCommand >= eventsAtCurrentTime)) break;
+    if (name === 'replaceServer') request = { old: Number(args.server), added: ++serverCount };
     if (name !== 'addServer' && name !== 'changeMembers') continue;
     request = null;
-    const wanted = [args.voters, args.learners].flatMap((ids) => (Array.isArray(ids) ? ids.map(Number) : []));
-    size = name === 'addServer' ? size + 1 : Math.max(size, ...wanted);
+    const requestedIds = [args.voters, args.learners].flatMap((ids) => (Array.isArray(ids) ? ids.map(Number) : []));
+    serverCount = name === 'addServer' ? serverCount + 1 : Math.max(serverCount, ...requestedIds);
   }
   return request;
 }
@@ -56,6 +60,8 @@ function lastRequest({ run, clock, takenNow }: ReplacementState): Pick<ServerRep
 export const unawareRemovedServers = ({ servers, members }: Pick<State, 'servers' | 'members'>): readonly number[] =>
   servers.flatMap((server) => {
     if (server?.standing !== 'none' || server.status === 'down' || server.role === 'leader') return [];
-    const own = members.known[members.configurationByServer[server.id]!]?.configuration;
-    return own?.voters.includes(server.id) || own?.outgoing.includes(server.id) ? [server.id] : [];
+    const ownConfiguration = members.known[members.configurationByServer[server.id]!]?.configuration;
+    return ownConfiguration?.voters.includes(server.id) || ownConfiguration?.outgoing.includes(server.id)
+      ? [server.id]
+      : [];
   });

@@ -10,12 +10,12 @@ export function CardList(props: { readonly onMove: (name: string) => void; reado
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
     const cards = [...(list.current?.querySelectorAll<HTMLElement>('[data-card]') ?? [])];
-    const current = cards.indexOf(document.activeElement as HTMLElement);
-    const next = current < 0 ? null : nextCardIndex(event.key, current, cards.map(positionOf));
-    if (next === null) return;
+    const currentIndex = cards.indexOf(document.activeElement as HTMLElement);
+    const nextIndex = currentIndex < 0 ? null : nextCardIndex(event.key, currentIndex, cards.map(positionOf));
+    if (nextIndex === null) return;
     event.preventDefault();
-    cards[next]!.focus();
-    props.onMove(cards[next]!.dataset['card']!);
+    cards[nextIndex]!.focus();
+    props.onMove(cards[nextIndex]!.dataset['card']!);
   };
   return (
     <div ref={list} onKeyDown={onKeyDown}>

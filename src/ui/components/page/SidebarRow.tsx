@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 export function SidebarRow(props: {
   readonly title: string;
   readonly count: ReactNode;
+  /** The accessible name. */
   readonly name: string;
   readonly isChosen: boolean;
   readonly onChoose: () => void;

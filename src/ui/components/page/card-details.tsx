@@ -26,14 +26,14 @@ export function Fact({ term, text }: { readonly term: string; readonly text: str
  */
 export function CopyLink({ to, name }: { readonly to: string; readonly name: string }) {
   const field = useRef<HTMLInputElement>(null);
-  const { copied, copy } = useCopy(field);
+  const { copied: copyStatus, copy } = useCopy(field);
   const link = `${actions.getShareBaseUrl()}#${to}`;
-  const copyFailed = copied === 'refused';
+  const copyFailed = copyStatus === 'refused';
   return (
     <>
       <Button onClick={() => void copy(link)}>{pageText.copyLink}</Button>
       <p role="status" className={styles.status}>
-        {copied === 'yes' && pageText.copied}
+        {copyStatus === 'yes' && pageText.copied}
         {copyFailed && pageText.copyManually(isMac())}
       </p>
       <input

@@ -12,10 +12,10 @@ interface Search {
 /** Escape goes back one level, `/` focuses the field, and Down or Enter moves from the field to the first result. */
 export function handleSearchKey(event: KeyboardEvent, { field, escape, focusFirstResult }: Search): void {
   const inField = event.target === field.current;
-  const back = event.key === 'Escape' ? escape(inField) : null;
-  if (back) {
+  const escapeAction = event.key === 'Escape' ? escape(inField) : null;
+  if (escapeAction) {
     event.stopPropagation();
-    back();
+    escapeAction();
   } else if (event.key === '/' && !inField) field.current?.focus();
   else if ((event.key === 'ArrowDown' || event.key === 'Enter') && inField) focusFirstResult();
   else return;

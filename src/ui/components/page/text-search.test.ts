@@ -31,13 +31,13 @@ describe('matching search terms', () => {
     ["leader's", 'a leader’s log'],
     ['5.4', '§5.4.2'],
     ['major', 'A majority.'],
-  ])('finds %o in %o', (typed, text) => expect(containsAllTerms([text], searchTermsOf(typed))).toBe(true));
+  ])('finds %o in %o', (query, text) => expect(containsAllTerms([text], searchTermsOf(query))).toBe(true));
   test.each([
     ['lease', 'Release the message.'],
     ['cap', 'A landscape.'],
     ['CM-2', 'CM-1'],
     ['vote majority', 'A vote.'],
-  ])('does not find %o in %o', (typed, text) => expect(containsAllTerms([text], searchTermsOf(typed))).toBe(false));
+  ])('does not find %o in %o', (query, text) => expect(containsAllTerms([text], searchTermsOf(query))).toBe(false));
 });
 
 test('matches a whole phrase or its beginning, ignoring case, hyphens and plurals', () => {

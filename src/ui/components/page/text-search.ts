@@ -5,8 +5,8 @@ export const searchTermsOf = (text: string): readonly string[] => text.toLowerCa
 
 /** Whether every term occurs in at least one of the texts. */
 export function containsAllTerms(texts: readonly string[], terms: readonly string[]): boolean {
-  const joined = texts.join('\n');
-  return terms.every((term) => compiled(patternOf(term)).test(joined));
+  const joinedText = texts.join('\n');
+  return terms.every((term) => cachedRegExp(patternOf(term)).test(joinedText));
 }
 
 /** Splits a text into pieces that alternate between matches and other text. */
@@ -35,15 +35,15 @@ export const startsWithTerms = (text: string, terms: readonly string[]): boolean
 export const startsWithWholeTerms = (text: string, terms: readonly string[]): boolean =>
   matchesPhrase(text, terms, '^', '(?![\\p{L}\\p{N}])');
 
-const matchesPhrase = (text: string, terms: readonly string[], from: string, to: string): boolean =>
-  terms.length > 0 && compiled(from + terms.map(patternOf).join('[\\s‐‑-]+') + to).test(text);
+const matchesPhrase = (text: string, terms: readonly string[], prefix: string, suffix: string): boolean =>
+  terms.length > 0 && cachedRegExp(prefix + terms.map(patternOf).join('[\\s‐‑-]+') + suffix).test(text);
 
 /** Compiled patterns are cached, because one search tests hundreds of texts for the same terms. */
 const patterns = new Map<string, RegExp>();
-function compiled(pattern: string): RegExp {
-  const known = patterns.get(pattern) ?? new RegExp(pattern, 'u');
-  patterns.set(pattern, known);
-  return known;
+function cachedRegExp(pattern: string): RegExp {
+  const regExp = patterns.get(pattern) ?? new RegExp(pattern, 'u');
+  patterns.set(pattern, regExp);
+  return regExp;
 }
 
 /**
@@ -53,11 +53,11 @@ function compiled(pattern: string): RegExp {
  */
 function patternOf(term: string): string {
   const [stem, ending] = splitPluralEnding(term);
-  const [first = '', ...rest] = [...stem];
-  const wordStart = /[\p{L}\p{N}]/u.test(first)
-    ? `(?:(?<![\\p{L}\\p{N}])${anyCase(first)}|(?<=\\p{Ll})${escapeRegExp(first.toUpperCase())})`
-    : anyCase(first);
-  return wordStart + rest.map(anyCase).join('') + ending;
+  const [firstLetter = '', ...otherLetters] = [...stem];
+  const wordStart = /[\p{L}\p{N}]/u.test(firstLetter)
+    ? `(?:(?<![\\p{L}\\p{N}])${anyCase(firstLetter)}|(?<=\\p{Ll})${escapeRegExp(firstLetter.toUpperCase())})`
+    : anyCase(firstLetter);
+  return wordStart + otherLetters.map(anyCase).join('') + ending;
 }
 
 /** Splits a word into its stem and a pattern that matches its singular and plural endings. */

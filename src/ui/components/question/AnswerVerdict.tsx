@@ -14,10 +14,10 @@ interface Props {
 }
 
 /** A check mark or a cross, followed by a labeled answer such as "Your answer: S3". */
-export function AnswerVerdict({ right, label, strong = false, text }: Props) {
+export function AnswerVerdict({ right: isCorrect, label, strong = false, text }: Props) {
   return (
-    <p className={styles.verdict} data-look={right ? 'right' : 'wrong'}>
-      <TickOrCross right={right} />
+    <p className={styles.verdict} data-look={isCorrect ? 'right' : 'wrong'}>
+      <TickOrCross right={isCorrect} />
       <span>
         {strong ? <b>{label}:</b> : `${label}:`} <Prose text={text} plain />
       </span>
@@ -26,17 +26,17 @@ export function AnswerVerdict({ right, label, strong = false, text }: Props) {
 }
 
 /** The misconception behind a wrong answer, and its correction. */
-export function MisconceptionNote({ wrong }: { readonly wrong: WrongAnswerFeedback }) {
+export function MisconceptionNote({ wrong: feedback }: { readonly wrong: WrongAnswerFeedback }) {
   return (
     <div className={styles.mistake}>
-      {wrong.misconception !== '' && (
+      {feedback.misconception !== '' && (
         <p>
-          <b>{questionText.misconception}</b> <Prose text={asSentence(wrong.misconception)} />
+          <b>{questionText.misconception}</b> <Prose text={asSentence(feedback.misconception)} />
         </p>
       )}
       <p>
-        {wrong.misconception !== '' && wrong.because !== '' && <b>{questionText.inFact}</b>}{' '}
-        <Prose text={wrong.because} />
+        {feedback.misconception !== '' && feedback.because !== '' && <b>{questionText.inFact}</b>}{' '}
+        <Prose text={feedback.because} />
       </p>
     </div>
   );

@@ -22,7 +22,7 @@ export function OptionCards({ options, chosen, lettered = false, onChoose }: Pro
       {options.map((option, i) => (
         <label key={i} className={styles.option} data-chosen={i === chosen || undefined}>
           <input type="radio" name={name} checked={i === chosen} onChange={() => onChoose(i)} />
-          <Numbered number={lettered ? questionText.letter(i) : i + 1} {...option} />
+          <NumberedOption number={lettered ? questionText.letter(i) : i + 1} {...option} />
           {i === chosen && (
             <span className={styles.pick} aria-hidden="true">
               {questionText.yourPick}
@@ -41,7 +41,7 @@ export function OptionButtons({ options, onChoose }: Omit<Props, 'chosen' | 'let
       {options.map(({ text }, i) => (
         <li key={i}>
           <button type="button" className={styles.option} onClick={() => onChoose(i)}>
-            <Numbered number={i + 1} text={text} />
+            <NumberedOption number={i + 1} text={text} />
           </button>
         </li>
       ))}
@@ -49,7 +49,7 @@ export function OptionButtons({ options, onChoose }: Omit<Props, 'chosen' | 'let
   );
 }
 
-function Numbered({ number, text, detail }: AnswerOption & { readonly number: number | string }) {
+function NumberedOption({ number, text, detail }: AnswerOption & { readonly number: number | string }) {
   return (
     <>
       <span className={styles.number} aria-hidden="true">

@@ -14,18 +14,22 @@ interface Props {
 const MAX_HANDS = 9999;
 
 /** Counters for a show of hands, one per option. Each has plus and minus buttons and accepts a typed number. */
-export function VoteSteppers({ options, hands, onSet }: Props) {
-  const set = (option: number, count: number) => onSet(option, Math.max(0, Math.min(MAX_HANDS, count)));
+export function VoteSteppers({ options, hands: voteCounts, onSet }: Props) {
+  const setCount = (option: number, count: number) => onSet(option, Math.max(0, Math.min(MAX_HANDS, count)));
   return (
     <ul className={styles.steppers}>
       {options.map((option, i) => {
-        const count = hands[i] ?? 0;
+        const count = voteCounts[i] ?? 0;
         return (
           <li key={i}>
             <span className={cards.number} aria-hidden="true">
               {option}
             </span>
-            <Button aria-label={questionText.less(option)} unavailable={count === 0} onClick={() => set(i, count - 1)}>
+            <Button
+              aria-label={questionText.less(option)}
+              unavailable={count === 0}
+              onClick={() => setCount(i, count - 1)}
+            >
               −
             </Button>
             <input
@@ -34,9 +38,9 @@ export function VoteSteppers({ options, hands, onSet }: Props) {
               aria-label={questionText.handsFor(option)}
               value={count}
               onFocus={({ currentTarget }) => currentTarget.select()}
-              onChange={({ currentTarget }) => set(i, Number(currentTarget.value.replaceAll(/\D/g, '')))}
+              onChange={({ currentTarget }) => setCount(i, Number(currentTarget.value.replaceAll(/\D/g, '')))}
             />
-            <Button aria-label={questionText.more(option)} onClick={() => set(i, count + 1)}>
+            <Button aria-label={questionText.more(option)} onClick={() => setCount(i, count + 1)}>
               +
             </Button>
           </li>

@@ -12,16 +12,16 @@ import {
 } from './answers.ts';
 
 describe('choosing servers as an answer', () => {
-  const none = null;
+  const noAnswer = null;
   test('replaces a single choice with the next one, and clears it on a second click', () => {
-    const first = toggleServerInAnswer(none, 3, false);
-    expect(toggleServerInAnswer(first, 1, false)).toEqual({ kind: 'server', servers: [1] });
-    expect(toggleServerInAnswer(first, 3, false)).toBeNull();
+    const answerWithS3 = toggleServerInAnswer(noAnswer, 3, false);
+    expect(toggleServerInAnswer(answerWithS3, 1, false)).toEqual({ kind: 'server', servers: [1] });
+    expect(toggleServerInAnswer(answerWithS3, 3, false)).toBeNull();
   });
   test('toggles each server in a multiple choice, and keeps the ids sorted', () => {
-    const two = toggleServerInAnswer(toggleServerInAnswer(none, 5, true), 3, true);
-    expect(two).toEqual({ kind: 'server', servers: [3, 5] });
-    expect(toggleServerInAnswer(two, 3, true)).toEqual({ kind: 'server', servers: [5] });
+    const answerWithTwoServers = toggleServerInAnswer(toggleServerInAnswer(noAnswer, 5, true), 3, true);
+    expect(answerWithTwoServers).toEqual({ kind: 'server', servers: [3, 5] });
+    expect(toggleServerInAnswer(answerWithTwoServers, 3, true)).toEqual({ kind: 'server', servers: [5] });
   });
 });
 
@@ -36,20 +36,25 @@ describe('parsing a typed log', () => {
 });
 
 describe('choosing a message as an answer', () => {
-  const late = makeMessage(8, { from: 4, to: 2, kind: 'voteGranted', sentAt: 20 });
-  const early = makeMessage(9, { from: 4, to: 2, kind: 'voteRefused', sentAt: 10 });
-  const other = makeMessage(7, { from: 1, to: 2, kind: 'append' });
+  const laterMessage = makeMessage(8, { from: 4, to: 2, kind: 'voteGranted', sentAt: 20 });
+  const earlierMessage = makeMessage(9, { from: 4, to: 2, kind: 'voteRefused', sentAt: 10 });
+  const unrelatedMessage = makeMessage(7, { from: 1, to: 2, kind: 'append' });
   test('picks the earliest of several matching messages', () =>
-    expect(findMessage([late, other, early], messageRefOf(late))).toBe(early));
+    expect(findMessage([laterMessage, unrelatedMessage, earlierMessage], messageRefOf(laterMessage))).toBe(
+      earlierMessage,
+    ));
   test('offers one message per type, sender and receiver, sorted by sender', () =>
-    expect(selectableMessages([late, other, early])).toEqual([other, early]));
+    expect(selectableMessages([laterMessage, unrelatedMessage, earlierMessage])).toEqual([
+      unrelatedMessage,
+      earlierMessage,
+    ]));
 });
 
 test('distinguishes options with the same first line by their second line', () => {
-  const wrong = { misconception: '', because: '' };
+  const emptyFeedback = { misconception: '', because: '' };
   const answers = [
     { text: 'No', detail: 'It sends its snapshot instead.', right: true },
-    { text: 'No', detail: 'S2 sends the entry.', ...wrong },
+    { text: 'No', detail: 'S2 sends the entry.', ...emptyFeedback },
   ];
   const question = {
     text: '',

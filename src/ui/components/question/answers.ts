@@ -10,9 +10,9 @@ import { asSentence } from '../text/as-sentence.ts';
 import { questionText } from './text.ts';
 
 export type AnswerMessageRef = Extract<LessonAnswer, { kind: 'message' }>['message'];
-type Kinds = Readonly<Record<MessageInFlight['kind'], AnswerMessageRef['type']>>;
+type RpcTypeByKind = Readonly<Record<MessageInFlight['kind'], AnswerMessageRef['type']>>;
 
-const TYPES: Kinds = {
+const RPC_TYPE_BY_KIND: RpcTypeByKind = {
   voteRequest: 'RequestVote',
   voteGranted: 'RequestVoteResponse',
   voteRefused: 'RequestVoteResponse',
@@ -35,7 +35,7 @@ const TYPES: Kinds = {
 };
 
 export const messageRefOf = ({ kind, from, to }: Pick<MessageInFlight, 'kind' | 'from' | 'to'>): AnswerMessageRef => ({
-  type: TYPES[kind],
+  type: RPC_TYPE_BY_KIND[kind],
   from,
   to,
 });
@@ -55,8 +55,8 @@ export function findMessage(messages: readonly MessageInFlight[], ref: AnswerMes
  * receiver.
  */
 export function selectableMessages(messages: readonly MessageInFlight[]): readonly MessageInFlight[] {
-  const first = messages.filter((candidate) => findMessage(messages, messageRefOf(candidate)) === candidate);
-  return first.sort((a, b) => a.from - b.from || a.to - b.to || a.id - b.id);
+  const earliestMessages = messages.filter((candidate) => findMessage(messages, messageRefOf(candidate)) === candidate);
+  return earliestMessages.sort((a, b) => a.from - b.from || a.to - b.to || a.id - b.id);
 }
 
 /** This is longer than any log that a lesson asks for. */
@@ -77,8 +77,11 @@ export const termsOfLogAnswer = (log: string): readonly number[] => log.trim().s
  * Whether the student can choose several servers. This is the case if the correct answer or an anticipated wrong answer
  * has more than one.
  */
-export function allowsSeveralServers({ right, wrong = [] }: Extract<AnswerPrompt, { kind: 'server' }>): boolean {
-  return right.length > 1 || wrong.some(({ answer }) => [answer].flat().length > 1);
+export function allowsSeveralServers({
+  right: correctServers,
+  wrong: anticipatedMistakes = [],
+}: Extract<AnswerPrompt, { kind: 'server' }>): boolean {
+  return correctServers.length > 1 || anticipatedMistakes.some(({ answer }) => [answer].flat().length > 1);
 }
 
 /** Toggles a server in the draft answer. Unless `several` is set, the server replaces the previous choice. */
@@ -87,10 +90,10 @@ export function toggleServerInAnswer(
   server: number,
   several: boolean,
 ): LessonAnswer | null {
-  const before = draft?.kind === 'server' ? draft.servers : [];
-  const servers = before.includes(server)
-    ? before.filter((id) => id !== server)
-    : [...(several ? before : []), server].sort((a, b) => a - b);
+  const previousServers = draft?.kind === 'server' ? draft.servers : [];
+  const servers = previousServers.includes(server)
+    ? previousServers.filter((id) => id !== server)
+    : [...(several ? previousServers : []), server].sort((a, b) => a - b);
   return servers.length === 0 ? null : { kind: 'server', servers };
 }
 
@@ -131,8 +134,8 @@ export function correctAnswerText(prompt: AnswerPrompt): string {
 }
 
 /** The feedback for a wrong answer as one line. A scenario file may leave out either part. */
-export function feedbackText({ misconception, because }: WrongAnswerFeedback): string {
-  if (misconception === '') return because;
+export function feedbackText({ misconception, because: explanation }: WrongAnswerFeedback): string {
+  if (misconception === '') return explanation;
   const belief = `${questionText.misconception} ${asSentence(misconception)}`;
-  return because === '' ? belief : `${belief} ${questionText.inFact} ${because}`;
+  return explanation === '' ? belief : `${belief} ${questionText.inFact} ${explanation}`;
 }

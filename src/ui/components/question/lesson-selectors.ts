@@ -39,19 +39,20 @@ export function selectHighlights({ lesson }: State): readonly LessonHighlight[] 
 export const selectPickedAnswer = ({ lesson }: State) => (lesson ? (lesson.draft ?? lesson.position.answer) : null);
 
 /**
- * Creates a selector for the highlighted and chosen entries in one server's log. The result is a string, so that a row
- * renders again only when its own marks change.
+ * Creates a selector for the highlighted and chosen entries in one server's log, such as "pick 2,hi 3" (entry 2 is
+ * chosen and entry 3 is highlighted). The result is a string, so that a row renders again only when its own marks
+ * change.
  */
 export const markedEntries = (server: number) => (state: State) => {
   if (state.lesson === null) return '';
-  const pick = selectPickedAnswer(state);
-  const picked = pick?.kind === 'entry' && pick.server === server ? `pick ${pick.index}` : '';
-  const highlighted = selectHighlights(state).flatMap((highlight) =>
+  const answer = selectPickedAnswer(state);
+  const answerMark = answer?.kind === 'entry' && answer.server === server ? `pick ${answer.index}` : '';
+  const highlightMarks = selectHighlights(state).flatMap((highlight) =>
     highlight.kind === 'log' && highlight.server === server
       ? ['log']
       : highlight.kind === 'entry' && highlight.server === server
         ? [`hi ${highlight.index}`]
         : [],
   );
-  return [picked, ...highlighted].filter(Boolean).join(',');
+  return [answerMark, ...highlightMarks].filter(Boolean).join(',');
 };

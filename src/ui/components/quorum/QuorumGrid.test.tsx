@@ -6,8 +6,8 @@ import { renderView, textOf } from '../../testing/render-view.ts';
 import { QuorumGrid } from './QuorumGrid.tsx';
 import { quorumGridRows } from './rows.ts';
 
-const draw = (configuration: Configuration, agreed: readonly number[]) =>
-  renderView(<QuorumGrid label="Quorum" rows={quorumGridRows(configuration, agreed, 2)} />);
+const draw = (configuration: Configuration, agreedServers: readonly number[]) =>
+  renderView(<QuorumGrid label="Quorum" rows={quorumGridRows(configuration, agreedServers, 2)} />);
 
 test('draws a row each for C_old and C_new, with boxes for members and dots for other servers', () => {
   const view = draw({ voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [6] }, [1, 2, 3, 6]);
@@ -25,8 +25,8 @@ test('draws a row each for C_old and C_new, with boxes for members and dots for 
 test('draws boxes for up to nine servers, and only counts for more', () => {
   const members = (size: number) => ({ voters: range(1, size + 1), outgoing: [], learners: [] });
   expect(draw(members(9), [1]).querySelectorAll('svg')).toHaveLength(9);
-  const many = draw(members(51), range(1, 27));
-  expect(many.querySelector('svg')).toBeNull();
-  expect(textOf(many)).toContain('26 of 51 majority');
-  expect(textOf(many)).toContain('Voters (26 needed): 26 servers have agreed, but 25 servers have not.');
+  const largeGrid = draw(members(51), range(1, 27));
+  expect(largeGrid.querySelector('svg')).toBeNull();
+  expect(textOf(largeGrid)).toContain('26 of 51 majority');
+  expect(textOf(largeGrid)).toContain('Voters (26 needed): 26 servers have agreed, but 25 servers have not.');
 });

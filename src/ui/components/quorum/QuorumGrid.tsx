@@ -39,7 +39,7 @@ const MAX_COLUMNS = 9;
  * Shows which servers must agree and which have agreed. It has a column for each server, and a row for each group that
  * needs its own majority.
  */
-export function QuorumGrid({ label, rows, foot }: Props) {
+export function QuorumGrid({ label, rows, foot: footerRow }: Props) {
   const columns = useMemo(() => columnsOf(rows), [rows]);
   return (
     <div className={styles.grid}>
@@ -60,7 +60,7 @@ export function QuorumGrid({ label, rows, foot }: Props) {
         {rows.map((row, i) => (
           <Row key={i} columns={columns} {...row} />
         ))}
-        {foot && <Row columns={columns} {...foot} isFoot />}
+        {footerRow && <Row columns={columns} {...footerRow} isFoot />}
       </ul>
     </div>
   );
@@ -78,7 +78,7 @@ interface RowProps extends QuorumGridRow {
 
 function Row({ columns, isFoot = false, ...row }: RowProps) {
   const { name, note, members, agreed, count, verdict, tone, sentence, term, onOpen, isOpen } = row;
-  const [first, last] = [members[0] ?? 0, members.at(-1) ?? 0];
+  const [firstMember, lastMember] = [members[0] ?? 0, members.at(-1) ?? 0];
   return (
     <li className={styles.row} data-foot={isFoot || undefined} data-term={termColorSlot(term)}>
       {onOpen ? (
@@ -96,8 +96,8 @@ function Row({ columns, isFoot = false, ...row }: RowProps) {
           <span
             key={id}
             className={styles.cell}
-            data-before={(first < id && id <= last) || undefined}
-            data-after={(first <= id && id < last) || undefined}
+            data-before={(firstMember < id && id <= lastMember) || undefined}
+            data-after={(firstMember <= id && id < lastMember) || undefined}
           >
             {members.includes(id) || agreed.includes(id) ? <Box agreed={agreed.includes(id)} /> : <i />}
           </span>

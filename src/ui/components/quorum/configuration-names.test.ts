@@ -2,18 +2,20 @@ import { expect, test } from 'vitest';
 import { scene } from '../../testing/scene.ts';
 import { configurationName, selectHasMembershipChanged } from './configuration-names.ts';
 
-const old = { index: 0, configuration: { voters: [1, 2, 3], outgoing: [], learners: [] } };
-const joint = { index: 5, configuration: { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] } };
-const later = { index: 6, configuration: { voters: [3, 4, 5], outgoing: [], learners: [] } };
-const empty = { index: 0, configuration: { voters: [], outgoing: [], learners: [] } };
+// During joint consensus, `outgoing` has the voters of C_old.
+const oldEntry = { index: 0, configuration: { voters: [1, 2, 3], outgoing: [], learners: [] } };
+const jointEntry = { index: 5, configuration: { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] } };
+const newEntry = { index: 6, configuration: { voters: [3, 4, 5], outgoing: [], learners: [] } };
+const emptyEntry = { index: 0, configuration: { voters: [], outgoing: [], learners: [] } };
+/** `configurationByServer` maps each server id (0 is unused) to an index in `known`. `now` is the current configuration. */
 const namesOf = (members: Parameters<typeof configurationName>[0]) =>
   [1, 2, 3, 4, 5].map((id) => configurationName(members, id));
 
 test('uses the names C_old and C_old,new during joint consensus', () => {
   const members = {
     ...scene.members,
-    now: joint.configuration,
-    known: [old, joint, empty],
+    now: jointEntry.configuration,
+    known: [oldEntry, jointEntry, emptyEntry],
     configurationByServer: [-1, 1, 0, 1, 2, 1],
   };
   expect(namesOf(members)).toEqual(['C_old,new', 'C_old', 'C_old,new', 'none yet', 'C_old,new']);
@@ -22,8 +24,8 @@ test('uses the names C_old and C_old,new during joint consensus', () => {
 test('lists the voters again once no member uses C_old,new, even if a removed server still does', () => {
   const members = {
     ...scene.members,
-    now: later.configuration,
-    known: [joint, later],
+    now: newEntry.configuration,
+    known: [jointEntry, newEntry],
     configurationByServer: [-1, 0, 1, 1, 1, 0],
   };
   expect(namesOf(members), 'S5 is a member and has not heard of it').toEqual([
@@ -45,5 +47,5 @@ test('lists the voters again once no member uses C_old,new, even if a removed se
 test('detects whether the membership has ever changed', () => {
   expect(selectHasMembershipChanged(scene)).toBe(false);
   expect(selectHasMembershipChanged({ ...scene, size: 6 }), 'a server has come').toBe(true);
-  expect(selectHasMembershipChanged({ ...scene, members: { ...scene.members, known: [joint] } })).toBe(true);
+  expect(selectHasMembershipChanged({ ...scene, members: { ...scene.members, known: [jointEntry] } })).toBe(true);
 });

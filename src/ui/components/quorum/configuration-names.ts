@@ -10,12 +10,12 @@ type Members = State['members'];
 
 /** C_old, C_old,new or C_new while some member uses a joint configuration; otherwise the list of voters. */
 export function configurationName(members: Members, id: number): string {
-  const own = members.known[members.configurationByServer[id] ?? -1]?.configuration;
-  if (own === undefined) return '';
-  const { voters, outgoing } = own;
+  const ownConfiguration = members.known[members.configurationByServer[id] ?? -1]?.configuration;
+  if (ownConfiguration === undefined) return '';
+  const { voters, outgoing } = ownConfiguration;
   if (outgoing.length > 0) return configurationLabels.joint;
   if (voters.length === 0) return configurationLabels.none;
-  const joint = jointIn(members);
+  const joint = findJointConfiguration(members);
   const isSame = (ids: readonly number[]) => String(ids) === String(voters);
   if (joint && isSame(joint.outgoing)) return configurationLabels.old;
   return joint && isSame(joint.voters) ? configurationLabels.new : serversText(voters);
@@ -25,11 +25,17 @@ export function configurationName(members: Members, id: number): string {
  * Finds a joint configuration that a current member uses. Removed servers don't count, because they may keep using it
  * forever.
  */
-function jointIn({ now, configurationByServer, known }: Members): Configuration | undefined {
-  return known.find(
+function findJointConfiguration({
+  now: currentConfiguration,
+  configurationByServer,
+  known: knownConfigurations,
+}: Members): Configuration | undefined {
+  return knownConfigurations.find(
     ({ configuration }, position) =>
       configuration.outgoing.length > 0 &&
-      [...now.voters, ...now.outgoing].some((id) => configurationByServer[id] === position),
+      [...currentConfiguration.voters, ...currentConfiguration.outgoing].some(
+        (id) => configurationByServer[id] === position,
+      ),
   )?.configuration;
 }
 
@@ -37,6 +43,9 @@ function jointIn({ now, configurationByServer, known }: Members): Configuration 
 export function selectHasMembershipChanged({ run, size, members }: Pick<State, 'run' | 'size' | 'members'>): boolean {
   if (run === null) return false;
   const { servers } = run.options;
-  const first = configurationText({ voters: range(1, servers + 1), outgoing: [], learners: [] });
-  return size !== servers || members.known.some(({ configuration }) => configurationText(configuration) !== first);
+  const initialConfigurationText = configurationText({ voters: range(1, servers + 1), outgoing: [], learners: [] });
+  return (
+    size !== servers ||
+    members.known.some(({ configuration }) => configurationText(configuration) !== initialConfigurationText)
+  );
 }

@@ -7,7 +7,7 @@ const quorumRowText = {
   groups: { all: 'Voters', old: 'C_old', new: 'C_new' },
   of: (agreed: number, members: number) => `${agreed} of ${members}`,
   agreed: 'majority',
-  needs: (needed: number) => `needs ${needed}`,
+  needs: (quorumSize: number) => `needs ${quorumSize}`,
 } as const;
 
 /**
@@ -20,16 +20,16 @@ export const quorumGridRows = (
 ): readonly QuorumGridRow[] => quorumRows(configuration, agreed).map((row) => ({ ...rowOf(row), term }));
 
 function rowOf(row: QuorumRow): Omit<QuorumGridRow, 'term'> {
-  const { group, members, agreed, needed } = row;
-  const isEnough = agreed.length >= needed;
+  const { group, members, agreed, needed: quorumSize } = row;
+  const hasQuorum = agreed.length >= quorumSize;
   return {
     name: quorumRowText.groups[group],
     note: serversText(members),
     members,
     agreed,
     count: quorumRowText.of(agreed.length, members.length),
-    verdict: isEnough ? quorumRowText.agreed : quorumRowText.needs(needed),
-    ...(isEnough && { tone: 'safe' }),
+    verdict: hasQuorum ? quorumRowText.agreed : quorumRowText.needs(quorumSize),
+    ...(hasQuorum && { tone: 'safe' }),
     sentence: quorumSentence(row),
   };
 }

@@ -7,10 +7,10 @@ const tooltipFor = (label: string) => `${label}. Click to open this rule in the 
 
 /** A chip that is shown while any rule is turned off. A click opens the first such rule. */
 export function DisabledRuleChip() {
-  const unsafe = useStore((state) => state.unsafe);
-  const [first] = unsafe;
-  if (first === undefined) return null;
-  const { rule, label } = brokenRuleText(first);
+  const disabledRules = useStore((state) => state.unsafe);
+  const [firstDisabledRule] = disabledRules;
+  if (firstDisabledRule === undefined) return null;
+  const { rule, label } = brokenRuleText(firstDisabledRule);
   return (
     <button
       type="button"
@@ -23,7 +23,7 @@ export function DisabledRuleChip() {
         <circle cx="7" cy="7" r="5.6" />
         <path d="M3 11L11 3" />
       </svg>
-      <SubscriptText text={brokenRulesSummary(unsafe)} />
+      <SubscriptText text={brokenRulesSummary(disabledRules)} />
     </button>
   );
 }

@@ -17,20 +17,20 @@ const labels = {
  * mentions comes first.
  */
 export function FiredRuleCards({ row }: { row: EventRow }) {
-  const [open, setOpen] = useState(false);
+  const [isExpanded, setExpanded] = useState(false);
   const mainRule = sentenceOf(row).rule;
-  const fired = [...row.fired].sort((a, b) => Number(b.rule === mainRule) - Number(a.rule === mainRule));
-  const more = fired.length - 1;
+  const firings = [...row.fired].sort((a, b) => Number(b.rule === mainRule) - Number(a.rule === mainRule));
+  const hiddenCount = firings.length - 1;
   return (
     <>
-      {(open ? fired : fired.slice(0, 1)).map((firing, i) => (
+      {(isExpanded ? firings : firings.slice(0, 1)).map((firing, i) => (
         <RuleCard key={i} rule={firing.rule} verdict={firing.verdict}>
           <NarrationText parts={ruleSentence(firing, row)} bullets />
         </RuleCard>
       ))}
-      {more > 0 && !open && (
-        <button type="button" className={styles.more} onClick={() => setOpen(true)}>
-          {labels.more(more)}
+      {hiddenCount > 0 && !isExpanded && (
+        <button type="button" className={styles.more} onClick={() => setExpanded(true)}>
+          {labels.more(hiddenCount)}
         </button>
       )}
     </>

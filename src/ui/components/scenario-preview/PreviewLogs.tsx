@@ -21,37 +21,40 @@ const MAX_CELL_WIDTH = 120;
 
 /** The logs at the end of a scenario, with terms only. They are SVG, because a preview scales with its card. */
 export function PreviewLogs({ preview }: { readonly preview: ScenarioPreview }) {
-  const { logs, servers, size } = preview;
-  const { left, room, row, first, fontScale } = previewLayout(size);
-  const columns = columnLayout(room, logs.entries, true);
-  const visible = visibleIndexRange(logs, columns.columns);
-  const height = Math.min(MAX_CELL_HEIGHT, row - 4);
-  const to = Math.min(visible.last, logs.longest);
-  const drawn = { first: visible.first, last: to };
+  const { logs, servers, size: serverCount } = preview;
+  const { left, room: plotWidth, row: rowHeight, first: firstRowY, fontScale } = previewLayout(serverCount);
+  const columns = columnLayout(plotWidth, logs.entries, true);
+  const visibleRange = visibleIndexRange(logs, columns.columns);
+  const height = Math.min(MAX_CELL_HEIGHT, rowHeight - 4);
+  const lastDrawnIndex = Math.min(visibleRange.last, logs.longest);
+  const drawnRange = { first: visibleRange.first, last: lastDrawnIndex };
   // Short logs get wider cells, so that half of the preview isn't left empty.
-  const pitch = Math.max(columns.pitch, Math.min(MAX_CELL_WIDTH, room / (to - visible.first + 1)));
-  const box = { y: -height / 2, width: pitch - CELL_GAP, height, rx: 3 };
-  return servers.slice(1, size + 1).map(({ id, commitIndex, status, snapshotIndex }, i) => (
-    <g key={id} transform={`translate(${left} ${first + i * row})`}>
-      {snapshotIndex >= visible.first && (
+  const columnSpacing = Math.max(
+    columns.pitch,
+    Math.min(MAX_CELL_WIDTH, plotWidth / (lastDrawnIndex - visibleRange.first + 1)),
+  );
+  const box = { y: -height / 2, width: columnSpacing - CELL_GAP, height, rx: 3 };
+  return servers.slice(1, serverCount + 1).map(({ id, commitIndex, status, snapshotIndex }, i) => (
+    <g key={id} transform={`translate(${left} ${firstRowY + i * rowHeight})`}>
+      {snapshotIndex >= visibleRange.first && (
         <Snapshot
           last={snapshotIndex}
-          box={{ ...box, x: 0, width: countCoveredColumns(drawn, snapshotIndex) * pitch - CELL_GAP }}
+          box={{ ...box, x: 0, width: countCoveredColumns(drawnRange, snapshotIndex) * columnSpacing - CELL_GAP }}
           fontScale={fontScale}
         />
       )}
-      {logRowCells(logOfServer(logs, id, snapshotIndex), drawn).map(({ index, state, entry }) => {
+      {logRowCells(logOfServer(logs, id, snapshotIndex), drawnRange).map(({ index, state, entry }) => {
         if (state === 'covered') return null;
-        const place = { ...box, x: (index - visible.first) * pitch };
-        if (!entry) return <rect key={index} className={styles.missing} {...place} />;
-        return <Entry key={index} entry={entry} state={state} box={place} fontScale={fontScale} />;
+        const cellBox = { ...box, x: (index - visibleRange.first) * columnSpacing };
+        if (!entry) return <rect key={index} className={styles.missing} {...cellBox} />;
+        return <Entry key={index} entry={entry} state={state} box={cellBox} fontScale={fontScale} />;
       })}
-      {commitIndex >= visible.first && commitIndex <= to && (
+      {commitIndex >= visibleRange.first && commitIndex <= lastDrawnIndex && (
         <rect
           className={styles.bar}
           data-danger={hasUnsafeCommitIndex(logs, id, commitIndex) || undefined}
           data-hollow={status === 'down' || undefined}
-          x={(commitIndex - visible.first + 1) * pitch - CELL_GAP / 2 - 1.7}
+          x={(commitIndex - visibleRange.first + 1) * columnSpacing - CELL_GAP / 2 - 1.7}
           y={-height / 2 - 2}
           width={3.4}
           height={height + 4}
@@ -67,9 +70,9 @@ interface BoxProps {
 }
 
 /** Draws the snapshot at the start of a log as stacked sheets, labeled with the entries that it covers. */
-function Snapshot({ last, box, fontScale }: BoxProps & { readonly last: number }) {
+function Snapshot({ last: lastIncludedIndex, box, fontScale }: BoxProps & { readonly last: number }) {
   const { x, width } = box;
-  const text = formatUpTo(last);
+  const text = formatUpTo(lastIncludedIndex);
   const labelWidth = textWidth(text, 12.6 * fontScale, true) + 8;
   return (
     <g>
@@ -91,7 +94,7 @@ function Snapshot({ last, box, fontScale }: BoxProps & { readonly last: number }
 }
 
 /** The filled strip at the bottom of an entry that is stored on a majority, as a fraction of the cell's height. */
-const FOOT = 0.26;
+const BOTTOM_STRIP_FRACTION = 0.26;
 
 function Entry({
   entry,
@@ -101,7 +104,7 @@ function Entry({
 }: BoxProps & { readonly entry: LogEntryData; readonly state: EntryState }) {
   const { x, y, width, height } = box;
   const isConfiguration = entry.kind === 'configuration';
-  const foot = state === 'majority' ? FOOT * height : 0;
+  const bottomStripHeight = state === 'majority' ? BOTTOM_STRIP_FRACTION * height : 0;
   return (
     <g data-term={termColorSlot(entry.term)} data-state={state}>
       {isConfiguration ? (
@@ -109,13 +112,18 @@ function Entry({
       ) : (
         <rect className={styles.cell} {...box} />
       )}
-      {foot > 0 &&
+      {bottomStripHeight > 0 &&
         (isConfiguration ? (
-          <path className={styles.foot} d={cutCornersFootPath(box, FOOT)} />
+          <path className={styles.foot} d={cutCornersFootPath(box, BOTTOM_STRIP_FRACTION)} />
         ) : (
-          <rect className={styles.foot} {...box} y={y + height - foot} height={foot} rx={1} />
+          <rect className={styles.foot} {...box} y={y + height - bottomStripHeight} height={bottomStripHeight} rx={1} />
         ))}
-      <text className={styles.term} x={x + width / 2} y={4.5 * fontScale - foot / 2} fontSize={12.6 * fontScale}>
+      <text
+        className={styles.term}
+        x={x + width / 2}
+        y={4.5 * fontScale - bottomStripHeight / 2}
+        fontSize={12.6 * fontScale}
+      >
         {entry.term}
       </text>
       {state === 'removed' && (

@@ -22,14 +22,14 @@ export const PreviewPicture = memo(function PreviewPicture(props: {
   readonly servers: number;
 }) {
   const { preview, showsLogs, servers } = props;
-  const size = preview?.size ?? servers;
-  const { width, height, left, row, first, fontScale } = previewLayout(preview ? size : 5);
+  const serverCount = preview?.size ?? servers;
+  const { width, height, left, row: rowHeight, first: firstRowY, fontScale } = previewLayout(preview ? serverCount : 5);
   return (
     <svg className={styles.preview} viewBox={`0 0 ${width} ${height}`} data-known={preview !== null} aria-hidden="true">
       {preview ? (
         <>
-          {range(size).map((i) => (
-            <text key={i} className={styles.id} x={12} y={first + i * row + 5} fontSize={13 * fontScale}>
+          {range(serverCount).map((i) => (
+            <text key={i} className={styles.id} x={12} y={firstRowY + i * rowHeight + 5} fontSize={13 * fontScale}>
               S{i + 1}
             </text>
           ))}
@@ -37,7 +37,14 @@ export const PreviewPicture = memo(function PreviewPicture(props: {
         </>
       ) : (
         range(5).map((i) => (
-          <line key={i} className={styles.line} x1={left} x2={width - 12} y1={first + i * row} y2={first + i * row} />
+          <line
+            key={i}
+            className={styles.line}
+            x1={left}
+            x2={width - 12}
+            y1={firstRowY + i * rowHeight}
+            y2={firstRowY + i * rowHeight}
+          />
         ))
       )}
     </svg>
@@ -46,31 +53,33 @@ export const PreviewPicture = memo(function PreviewPicture(props: {
 
 /** Draws the scenario's timeline as a single tile, without an axis or labels. */
 function Timeline({ preview }: { readonly preview: ScenarioPreview }) {
-  const { timeline, end, size } = preview;
-  const { left, room, row, first } = previewLayout(size);
-  const ids = range(1, size + 1);
-  const timeRange = previewTimeRange(timeline, end, room);
+  const { timeline, end, size: serverCount } = preview;
+  const { left, room: plotWidth, row: rowHeight, first: firstRowY } = previewLayout(serverCount);
+  const ids = range(1, serverCount + 1);
+  const timeRange = previewTimeRange(timeline, end, plotWidth);
   const { from, to, scale } = timeRange;
   const tile: TimelineTile = { index: 0, from, to, timeline };
   const tracks = timeline.tracks.map(({ server, pieces }) => ({ server, pieces: previewPieces(pieces, timeRange) }));
   const simplifiedTile: TimelineTile = { ...tile, timeline: { ...timeline, tracks } };
-  const tileProps = { scale, x: 0, ids, row };
+  const tileProps = { scale, x: 0, ids, row: rowHeight };
   return (
-    <g className={styles.timeline} transform={`translate(${left} ${first - row / 2})`}>
+    <g className={styles.timeline} transform={`translate(${left} ${firstRowY - rowHeight / 2})`}>
       <PartitionBands
-        bands={partitionBandsOf(timeline.partitions, ids, row)}
+        bands={partitionBandsOf(timeline.partitions, ids, rowHeight)}
         from={from}
         to={to}
         scale={scale}
-        row={row}
+        row={rowHeight}
       />
       <TileLines tile={tile} {...tileProps} />
       <TileMarks tile={simplifiedTile} {...tileProps} />
       {from > 0 &&
         ids.map((id, i) => {
-          const piece = pieceAt(tilePieces(simplifiedTile, id), from);
-          if (!piece || piece.status === 'down' || piece.at === from) return null;
-          return <TermBulletShape key={id} term={piece.term} radius={bulletRadius(row)} y={(i + 0.5) * row} />;
+          const segment = pieceAt(tilePieces(simplifiedTile, id), from);
+          if (!segment || segment.status === 'down' || segment.at === from) return null;
+          return (
+            <TermBulletShape key={id} term={segment.term} radius={bulletRadius(rowHeight)} y={(i + 0.5) * rowHeight} />
+          );
         })}
     </g>
   );

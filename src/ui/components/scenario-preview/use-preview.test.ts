@@ -9,34 +9,34 @@ function manualFetch() {
     new Promise<ScenarioPreview | null>((resolve) => {
       requests.push({ name, resolve });
     });
-  return { asked: requests, fetch, names: () => requests.map(({ name }) => name) };
+  return { requests, fetch, names: () => requests.map(({ name }) => name) };
 }
 const preview = {} as ScenarioPreview;
-const settled = () => new Promise((resolve) => setTimeout(resolve));
+const waitForTasks = () => new Promise((resolve) => setTimeout(resolve));
 
 test('fetches two previews at a time, in the order of the requests', async () => {
-  const { asked: requests, fetch, names } = manualFetch();
+  const { requests, fetch, names } = manualFetch();
   const previewOf = createPreviewCache(fetch);
   for (const name of ['a', 'b', 'c', 'd']) void previewOf(name);
-  await settled();
+  await waitForTasks();
   expect(names()).toEqual(['a', 'b']);
   requests[1]!.resolve(preview);
-  await settled();
+  await waitForTasks();
   expect(names()).toEqual(['a', 'b', 'c']);
 });
 
 test('fetches each preview once, but retries after a failure', async () => {
-  const { asked: requests, fetch, names } = manualFetch();
+  const { requests, fetch, names } = manualFetch();
   const previewOf = createPreviewCache(fetch);
-  const first = previewOf('a');
-  expect(previewOf('a')).toBe(first);
-  await settled();
+  const firstRequest = previewOf('a');
+  expect(previewOf('a')).toBe(firstRequest);
+  await waitForTasks();
   requests[0]!.resolve(null);
-  expect(await first).toBeNull();
-  const second = previewOf('a');
-  await settled();
+  expect(await firstRequest).toBeNull();
+  const retry = previewOf('a');
+  await waitForTasks();
   requests[1]!.resolve(preview);
-  expect(await second).toBe(preview);
+  expect(await retry).toBe(preview);
   expect(names()).toEqual(['a', 'a']);
 });
 
@@ -44,6 +44,6 @@ test('continues with the other previews when one fails', async () => {
   const previewOf = createPreviewCache((name) =>
     name === 'a' ? Promise.reject(new Error('gone')) : Promise.resolve(preview),
   );
-  const all = await Promise.all(['a', 'b', 'c', 'd'].map(previewOf));
-  expect(all).toEqual([null, preview, preview, preview]);
+  const previews = await Promise.all(['a', 'b', 'c', 'd'].map(previewOf));
+  expect(previews).toEqual([null, preview, preview, preview]);
 });

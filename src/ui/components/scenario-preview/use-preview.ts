@@ -9,24 +9,25 @@ const MAX_CONCURRENT = 2;
 
 export function createPreviewCache(fetch: Fetch): Fetch {
   const cache = new Map<string, Promise<ScenarioPreview | null>>();
-  const waiting: (() => void)[] = [];
-  let inFlight = 0;
+  const queuedRequests: (() => void)[] = [];
+  let activeRequestCount = 0;
 
-  async function make(name: string): Promise<ScenarioPreview | null> {
-    if (inFlight === MAX_CONCURRENT) await new Promise<void>((begin) => waiting.push(begin));
-    else inFlight++;
+  async function fetchWhenSlotIsFree(name: string): Promise<ScenarioPreview | null> {
+    if (activeRequestCount === MAX_CONCURRENT)
+      await new Promise<void>((startRequest) => queuedRequests.push(startRequest));
+    else activeRequestCount++;
     const preview = await fetch(name).catch(() => null);
     // Don't cache a failure, so that the next request tries again.
     if (preview === null) cache.delete(name);
     // Pass this slot to the next waiting request.
-    const begin = waiting.shift();
-    if (begin) begin();
-    else inFlight--;
+    const startRequest = queuedRequests.shift();
+    if (startRequest) startRequest();
+    else activeRequestCount--;
     return preview;
   }
 
   return (name) => {
-    const preview = cache.get(name) ?? make(name);
+    const preview = cache.get(name) ?? fetchWhenSlotIsFree(name);
     cache.set(name, preview);
     return preview;
   };
@@ -41,14 +42,15 @@ const PRELOAD_MARGIN = '240px';
  * Loads a scenario's preview once `container` is in or near the viewport. Returns null until the preview has loaded.
  */
 export function usePreview(name: string, container: RefObject<Element | null>): ScenarioPreview | null {
-  const [loaded, setLoaded] = useState<{ readonly name: string; readonly preview: ScenarioPreview | null } | null>(
-    null,
-  );
+  const [loadedPreview, setLoadedPreview] = useState<{
+    readonly name: string;
+    readonly preview: ScenarioPreview | null;
+  } | null>(null);
   useEffect(() => {
     let isCurrent = true;
     const load = () =>
       void previewOf(name).then((preview) => {
-        if (isCurrent) setLoaded({ name, preview });
+        if (isCurrent) setLoadedPreview({ name, preview });
       });
     const observer = new IntersectionObserver(
       (entries) => {
@@ -64,5 +66,5 @@ export function usePreview(name: string, container: RefObject<Element | null>): 
       observer.disconnect();
     };
   }, [name, container]);
-  return loaded?.name === name ? loaded.preview : null;
+  return loadedPreview?.name === name ? loadedPreview.preview : null;
 }

@@ -2,15 +2,15 @@ import jsQR from 'jsqr';
 import { expect, test } from 'vitest';
 import { QR_MAX_READABLE_VERSION, QR_QUIET_ZONE, encodeQrCode } from './qr-code.ts';
 
-/** Rasterizes the path at `unit` pixels per QR module, and decodes the image as a scanner would. */
-function scan(path: string, size: number, unit = 4): string | undefined {
-  const side = size * unit;
-  const pixels = new Uint8ClampedArray(4 * side * side).fill(255);
+/** Rasterizes the path of a QR code, and decodes the image as a scanner would. */
+function scan(path: string, size: number, pixelsPerModule = 4): string | undefined {
+  const imageSize = size * pixelsPerModule;
+  const pixels = new Uint8ClampedArray(4 * imageSize * imageSize).fill(255);
   for (const [, x, y, width] of path.matchAll(/M(\d+),(\d+)h(\d+)v1h-\3z/g))
-    for (let py = Number(y) * unit; py < (Number(y) + 1) * unit; py++)
-      for (let px = Number(x) * unit; px < (Number(x) + Number(width)) * unit; px++)
-        pixels.fill(0, 4 * (py * side + px), 4 * (py * side + px) + 3);
-  return jsQR(pixels, side, side)?.data;
+    for (let pixelY = Number(y) * pixelsPerModule; pixelY < (Number(y) + 1) * pixelsPerModule; pixelY++)
+      for (let pixelX = Number(x) * pixelsPerModule; pixelX < (Number(x) + Number(width)) * pixelsPerModule; pixelX++)
+        pixels.fill(0, 4 * (pixelY * imageSize + pixelX), 4 * (pixelY * imageSize + pixelX) + 3);
+  return jsQR(pixels, imageSize, imageSize)?.data;
 }
 
 // Base64url characters that stand in for the payload of a link.

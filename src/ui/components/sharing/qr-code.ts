@@ -38,9 +38,9 @@ function toPath(rows: readonly (readonly boolean[])[]): string {
   let path = '';
   rows.forEach((row, y) => {
     for (let x = 0; x < row.length;) {
-      const from = x;
+      const startX = x;
       while (row[x]) x++;
-      if (x > from) path += `M${from},${y}h${x - from}v1h-${x - from}z`;
+      if (x > startX) path += `M${startX},${y}h${x - startX}v1h-${x - startX}z`;
       else x++;
     }
   });

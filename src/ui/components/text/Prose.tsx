@@ -62,15 +62,15 @@ export function parseProse(text: string, isRule: (id: string) => boolean): reado
   const parts: ParsedProse[] = [];
   let position = 0;
   for (const match of text.matchAll(TOKEN_PATTERN)) {
-    const [whole, code, server, word, term, rule] = match;
+    const [matchedText, code, server, termPrefix, term, rule] = match;
     if (rule !== undefined && !isRule(rule)) continue;
-    const before = text.slice(position, match.index) + (word ?? '');
-    if (before !== '') parts.push(before);
+    const precedingText = text.slice(position, match.index) + (termPrefix ?? '');
+    if (precedingText !== '') parts.push(precedingText);
     if (code !== undefined) parts.push({ kind: 'code', text: code });
     else if (server !== undefined) parts.push({ kind: 'server', server: Number(server) });
     else if (term !== undefined) parts.push({ kind: 'term', term: Number(term) });
     else parts.push({ kind: 'rule', rule: rule! });
-    position = match.index + whole.length;
+    position = match.index + matchedText.length;
   }
   if (position < text.length) parts.push(text.slice(position));
   return parts;

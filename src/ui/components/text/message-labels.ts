@@ -12,7 +12,7 @@ export const messageLabel = (kind: MessageKind, count: number): string =>
 const CLIENT_REQUEST_LABELS = { write: 'Client write', read: 'Client read', session: 'RegisterClient' } as const;
 
 /** A message in flight can also be labeled with its purpose. */
-export function inFlightMessageLabel({ kind, count, asks, forRead }: MessageInFlight): string {
-  if (kind === 'clientRequest') return CLIENT_REQUEST_LABELS[asks ?? 'write'];
-  return forRead ? 'Heartbeat for a read' : messageLabel(kind, count);
+export function inFlightMessageLabel({ kind, count, asks: requestKind, forRead: isForRead }: MessageInFlight): string {
+  if (kind === 'clientRequest') return CLIENT_REQUEST_LABELS[requestKind ?? 'write'];
+  return isForRead ? 'Heartbeat for a read' : messageLabel(kind, count);
 }

@@ -20,16 +20,16 @@ interface OverviewSliderProps extends TimeSlider {
 
 /** The whole run under a time axis, with the playhead and a frame around the visible range. It is a slider through time. */
 export function OverviewSlider(props: OverviewSliderProps) {
-  const { width, frameWidth, places, onDrag, coverable = false, children, ...slider } = props;
-  const { frame, now } = useTranslateX(MOVING_PARTS, places);
+  const { width, frameWidth, places: getPositions, onDrag, coverable = false, children, ...slider } = props;
+  const { frame: frameRef, now: playheadRef } = useTranslateX(MOVING_PARTS, getPositions);
   const drag = useSliderDrag(onDrag);
   return (
     <div className={styles.overview} style={{ width }} {...timeSliderProps(slider)} {...drag}>
       {children}
-      {!coverable && <i ref={now} className={styles.playhead} />}
-      <i ref={frame} className={styles.frame} style={{ width: frameWidth }} />
+      {!coverable && <i ref={playheadRef} className={styles.playhead} />}
+      <i ref={frameRef} className={styles.frame} style={{ width: frameWidth }} />
       {/* The cover is attached to the playhead, and it must hide the frame too. */}
-      {coverable && <i ref={now} className={styles.playhead} data-now="" />}
+      {coverable && <i ref={playheadRef} className={styles.playhead} data-now="" />}
     </div>
   );
 }

@@ -14,26 +14,31 @@ describe('useAxisPointer', () => {
 
   function setUp() {
     const calls = { onDragStart: vi.fn(), onDrag: vi.fn(), onPinch: vi.fn(), onTap: vi.fn() };
-    render(<Plot gutter={100} startsDrag={(across) => across >= 5} {...calls} />);
+    render(<Plot gutter={100} startsDrag={(horizontalDistance) => horizontalDistance >= 5} {...calls} />);
     return calls;
   }
-  const at = (clientX: number, pointerId = 1) => ({ clientX, clientY: 20, pointerId, isPrimary: pointerId === 1 });
+  const pointerAt = (clientX: number, pointerId = 1) => ({
+    clientX,
+    clientY: 20,
+    pointerId,
+    isPrimary: pointerId === 1,
+  });
 
   test('reports a press that barely moves as a tap, relative to the plot', () => {
     const { onTap, onDrag } = setUp();
-    fireEvent.pointerDown(plot(), at(150));
-    fireEvent.pointerMove(plot(), at(153));
-    fireEvent.pointerUp(plot(), at(153));
+    fireEvent.pointerDown(plot(), pointerAt(150));
+    fireEvent.pointerMove(plot(), pointerAt(153));
+    fireEvent.pointerUp(plot(), pointerAt(153));
     expect(onTap.mock.calls).toEqual([[{ x: 53, y: 20 }]]);
     expect(onDrag).not.toHaveBeenCalled();
   });
 
   test('reports a drag from where the pointer was pressed until it is released', () => {
     const { onDragStart, onDrag, onTap } = setUp();
-    fireEvent.pointerDown(plot(), at(150));
-    for (const x of [153, 160, 161]) fireEvent.pointerMove(plot(), at(x));
-    fireEvent.pointerUp(plot(), at(161));
-    fireEvent.pointerMove(plot(), at(300));
+    fireEvent.pointerDown(plot(), pointerAt(150));
+    for (const x of [153, 160, 161]) fireEvent.pointerMove(plot(), pointerAt(x));
+    fireEvent.pointerUp(plot(), pointerAt(161));
+    fireEvent.pointerMove(plot(), pointerAt(300));
     expect(onDragStart.mock.calls).toEqual([[50]]);
     expect(onDrag.mock.calls).toEqual([
       [60, 50],
@@ -44,11 +49,12 @@ describe('useAxisPointer', () => {
 
   test('reports two fingers as a pinch, not as a drag or a tap', () => {
     const { onPinch, onDrag, onTap } = setUp();
-    fireEvent.pointerDown(plot(), at(200));
-    fireEvent.pointerDown(plot(), at(240, 2));
-    fireEvent.pointerMove(plot(), at(300, 2));
-    fireEvent.pointerUp(plot(), at(300, 2));
-    fireEvent.pointerUp(plot(), at(200));
+    fireEvent.pointerDown(plot(), pointerAt(200));
+    fireEvent.pointerDown(plot(), pointerAt(240, 2));
+    fireEvent.pointerMove(plot(), pointerAt(300, 2));
+    fireEvent.pointerUp(plot(), pointerAt(300, 2));
+    fireEvent.pointerUp(plot(), pointerAt(200));
+    // `before` and `after` are the distances between the fingers, and `middle` is the x halfway between them.
     expect(onPinch.mock.calls).toEqual([[{ before: 40, after: 100, x: 200, middle: 150 }]]);
     expect(onDrag).not.toHaveBeenCalled();
     expect(onTap).not.toHaveBeenCalled();
@@ -56,19 +62,19 @@ describe('useAxisPointer', () => {
 
   test('forgets a pointer that was released outside the element', () => {
     const { onTap } = setUp();
-    fireEvent.pointerDown(plot(), at(200));
-    fireEvent.pointerDown(plot(), { ...at(240, 7), isPrimary: true });
-    fireEvent.pointerUp(plot(), at(240, 7));
+    fireEvent.pointerDown(plot(), pointerAt(200));
+    fireEvent.pointerDown(plot(), { ...pointerAt(240, 7), isPrimary: true });
+    fireEvent.pointerUp(plot(), pointerAt(240, 7));
     expect(onTap).toHaveBeenCalledOnce();
   });
 
   test('ignores the secondary button and a canceled pointer', () => {
     const { onTap } = setUp();
-    fireEvent.pointerDown(plot(), { ...at(150), button: 2 });
-    fireEvent.pointerUp(plot(), at(150));
-    fireEvent.pointerDown(plot(), at(150));
-    fireEvent.pointerCancel(plot(), at(150));
-    fireEvent.pointerUp(plot(), at(150));
+    fireEvent.pointerDown(plot(), { ...pointerAt(150), button: 2 });
+    fireEvent.pointerUp(plot(), pointerAt(150));
+    fireEvent.pointerDown(plot(), pointerAt(150));
+    fireEvent.pointerCancel(plot(), pointerAt(150));
+    fireEvent.pointerUp(plot(), pointerAt(150));
     expect(onTap).not.toHaveBeenCalled();
   });
 });

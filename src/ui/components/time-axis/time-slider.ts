@@ -54,26 +54,26 @@ export function timeSliderProps({ label, clock, end, place }: TimeSlider) {
  * the initial press.
  */
 export function useSliderDrag(onMove: (x: number, previousX: number | null) => void) {
-  const last = useRef<number | null>(null);
+  const previousX = useRef<number | null>(null);
   const move = ({ clientX, currentTarget }: PointerEvent) => {
     const x = clientX - currentTarget.getBoundingClientRect().left;
-    onMove(x, last.current);
-    last.current = x;
+    onMove(x, previousX.current);
+    previousX.current = x;
   };
-  const end = () => {
-    last.current = null;
+  const endDrag = () => {
+    previousX.current = null;
   };
   return {
     onPointerDown(event: PointerEvent) {
       if (event.button !== 0) return;
       event.currentTarget.setPointerCapture(event.pointerId);
-      last.current = null;
+      previousX.current = null;
       move(event);
     },
     onPointerMove(event: PointerEvent) {
-      if (last.current !== null) move(event);
+      if (previousX.current !== null) move(event);
     },
-    onPointerUp: end,
-    onPointerCancel: end,
+    onPointerUp: endDrag,
+    onPointerCancel: endDrag,
   };
 }

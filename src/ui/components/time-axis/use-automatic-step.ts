@@ -9,8 +9,8 @@ const selectSpeed = ({ speedMode }: State) => (speedMode.kind === 'auto' ? 0.1 :
 export function useAutomaticStep(): number {
   const speed = useStore(selectSpeed);
   const [step, setStep] = useState<number>(DEFAULT_WINDOW_STEP);
-  const manual = useStore((state) => state.manual);
-  const wanted = windowStep(speed, step);
-  if (wanted !== step) setStep(wanted);
-  return manual ? MANUAL_WINDOW_STEP : wanted;
+  const hasManualClock = useStore((state) => state.manual);
+  const targetStep = windowStep(speed, step);
+  if (targetStep !== step) setStep(targetStep);
+  return hasManualClock ? MANUAL_WINDOW_STEP : targetStep;
 }

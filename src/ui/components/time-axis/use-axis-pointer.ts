@@ -16,7 +16,7 @@ export interface AxisGestures {
   /** Pixels between the left edge of the element and the plot. */
   readonly gutter?: number;
   /** Whether a pointer that has moved this far from where it was pressed starts a drag. */
-  readonly startsDrag: (across: number, down: number) => boolean;
+  readonly startsDrag: (distanceX: number, distanceY: number) => boolean;
   /** A pointer was pressed, including the second finger of a pinch. */
   readonly onPress?: () => void;
   /** Called with the x of the press. A finger that stays down after a pinch drags without this call. */
@@ -30,7 +30,7 @@ export interface AxisGestures {
 /** Recognizes taps, drags and pinches on a time axis. `hasMoved` says whether the latest gesture was a drag or a pinch. */
 export function useAxisPointer(gestures: AxisGestures) {
   const pointers = useRef(new Map<number, Point>());
-  const moved = useRef(false);
+  const hasMovedRef = useRef(false);
 
   const positionOf = (event: MouseEvent): Point => {
     const { x, y } = pointerPositionIn(event);
@@ -42,33 +42,33 @@ export function useAxisPointer(gestures: AxisGestures) {
     // A pointer that was released outside the element is still in the map.
     if (event.isPrimary) pointers.current.clear();
     pointers.current.set(event.pointerId, positionOf(event));
-    moved.current = pointers.current.size > 1;
+    hasMovedRef.current = pointers.current.size > 1;
     gestures.onPress?.();
   }
 
   function onPointerMove(event: PointerEvent): void {
-    const previous = pointers.current.get(event.pointerId);
-    if (!previous) return;
+    const previousPosition = pointers.current.get(event.pointerId);
+    if (!previousPosition) return;
     const { x, y } = positionOf(event);
-    if (!moved.current) {
-      if (!gestures.startsDrag(Math.abs(x - previous.x), Math.abs(y - previous.y))) return;
-      moved.current = true;
+    if (!hasMovedRef.current) {
+      if (!gestures.startsDrag(Math.abs(x - previousPosition.x), Math.abs(y - previousPosition.y))) return;
+      hasMovedRef.current = true;
       event.currentTarget.setPointerCapture(event.pointerId);
-      gestures.onDragStart?.(previous.x);
+      gestures.onDragStart?.(previousPosition.x);
     }
     pointers.current.set(event.pointerId, { x, y });
-    const other = [...pointers.current].find(([id]) => id !== event.pointerId)?.[1];
-    if (!other) return gestures.onDrag(x, previous.x);
+    const otherPointer = [...pointers.current].find(([id]) => id !== event.pointerId)?.[1];
+    if (!otherPointer) return gestures.onDrag(x, previousPosition.x);
     gestures.onPinch({
-      before: Math.abs(previous.x - other.x),
-      after: Math.abs(x - other.x),
+      before: Math.abs(previousPosition.x - otherPointer.x),
+      after: Math.abs(x - otherPointer.x),
       x,
-      middle: (x + other.x) / 2,
+      middle: (x + otherPointer.x) / 2,
     });
   }
 
   function onPointerUp(event: PointerEvent): void {
-    if (pointers.current.delete(event.pointerId) && !moved.current) gestures.onTap?.(positionOf(event));
+    if (pointers.current.delete(event.pointerId) && !hasMovedRef.current) gestures.onTap?.(positionOf(event));
   }
 
   const onPointerCancel = (event: PointerEvent): void => void pointers.current.delete(event.pointerId);
@@ -76,6 +76,6 @@ export function useAxisPointer(gestures: AxisGestures) {
   return {
     handlers: { onPointerDown, onPointerMove, onPointerUp, onPointerCancel },
     positionOf,
-    hasMoved: (): boolean => moved.current,
+    hasMoved: (): boolean => hasMovedRef.current,
   };
 }

@@ -4,7 +4,7 @@ import { onAnimationFrame, wakeAnimationLoop } from '../../kit/animation-loop.ts
 import { useTimelineViewport } from '../../store/viewports/timeline.ts';
 
 /** A change to one of these fields moves the drawing while playback is paused. */
-const MOVES = ['clock', 'playing', 'epoch', 'end'] as const;
+const POSITION_FIELDS = ['clock', 'playing', 'epoch', 'end'] as const;
 
 /**
  * Moves elements horizontally with transforms, without rendering. `places` returns the current x of each element, in whole
@@ -18,7 +18,11 @@ export function useTranslateX<Name extends string>(
   const [{ refs, follow }] = useState(() => createTranslator(names));
   useLayoutEffect(() => follow(places), [follow, places]);
   useEffect(
-    () => useStore.subscribe((state, before) => MOVES.some((it) => state[it] !== before[it]) && wakeAnimationLoop()),
+    () =>
+      useStore.subscribe(
+        (state, previousState) =>
+          POSITION_FIELDS.some((field) => state[field] !== previousState[field]) && wakeAnimationLoop(),
+      ),
     [],
   );
   useEffect(() => useTimelineViewport.subscribe(wakeAnimationLoop), []);
@@ -32,13 +36,13 @@ function createTranslator<Name extends string>(names: readonly Name[]) {
 
   /** Moves the elements now and on each frame, until the returned function is called. */
   function follow(places: () => Readonly<Record<Name, number>>): () => void {
-    const written = new Map<Name, number>();
+    const appliedXByName = new Map<Name, number>();
     const move = () => {
-      const x = places();
+      const xByName = places();
       for (const [name, element] of elements) {
-        if (written.get(name) === x[name]) continue;
-        written.set(name, x[name]);
-        element.style.transform = `translateX(${x[name]}px)`;
+        if (appliedXByName.get(name) === xByName[name]) continue;
+        appliedXByName.set(name, xByName[name]);
+        element.style.transform = `translateX(${xByName[name]}px)`;
       }
       return live.playing;
     };

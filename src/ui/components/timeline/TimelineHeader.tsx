@@ -40,7 +40,7 @@ export const TimelineHeader = memo(function TimelineHeader({
   tiles,
   bookmarks,
   scale,
-  base,
+  base: originTime,
   height,
   rowsHeight,
   hidesLabels,
@@ -48,42 +48,44 @@ export const TimelineHeader = memo(function TimelineHeader({
 }: Props) {
   const marks = useMemo(() => {
     const items = [...itemsOfMarks(tiles, scale), ...itemsOfConfigurations(tiles), ...bookmarks.map(itemOfBookmark)];
-    const all = items.map(({ at, label, priority, shape, small }, key) => {
+    const allItems = items.map(({ at, label, priority, shape, small: isSmall }, key) => {
       const text = hidesLabels ? '' : label;
       return {
         key,
-        x: (at - base) * scale,
+        x: (at - originTime) * scale,
         text,
         width: text === '' ? 0 : headerTextWidth(text),
         priority,
         shape,
-        small,
+        small: isSmall,
       };
     });
-    const shown = chooseVisibleMarks(all);
-    const sides = headerSides(shown, flag);
-    const placed = shown.map((item) => {
-      const side = sides.get(item.key) ?? 'none';
+    const visibleItems = chooseVisibleMarks(allItems);
+    const labelSides = headerSides(visibleItems, flag);
+    const placedItems = visibleItems.map((item) => {
+      const side = labelSides.get(item.key) ?? 'none';
       const span = headerLabelSpan(item, side);
-      return { ...item, side, span, labeledFrom: base + Math.max(item.x, span.to) / scale };
+      return { ...item, side, span, labeledFrom: originTime + Math.max(item.x, span.to) / scale };
     });
-    const spans = placed.filter(({ side }) => side !== 'none').map(({ span }) => span);
+    const spans = placedItems.filter(({ side }) => side !== 'none').map(({ span }) => span);
     const isFree = (x: number) =>
       spans.every(({ from, to }) => x < from - SMALL_MARK_RADIUS || x > to + SMALL_MARK_RADIUS);
-    return placed.filter(({ x, small }) => !small || isFree(x));
-  }, [tiles, bookmarks, scale, base, hidesLabels, flag]);
+    return placedItems.filter(({ x, small: isSmall }) => !isSmall || isFree(x));
+  }, [tiles, bookmarks, scale, originTime, hidesLabels, flag]);
 
   const labeledUntil = useStore(useMemo(() => selectLabeledUntil(marks), [marks]));
 
-  const middle = height / 2 - 1;
+  const middleY = height / 2 - 1;
   return (
     <g>
-      <ConfigurationSpans tiles={tiles} base={base} scale={scale} y={height - 3} />
-      {marks.map(({ key, shape, small, x, text, side, labeledFrom }) => (
-        <g key={key} transform={`translate(${x} ${middle})`}>
-          {!small && <path className={styles.guide} d={`M0,${height - middle - 4}V${height - middle + rowsHeight}`} />}
+      <ConfigurationSpans tiles={tiles} base={originTime} scale={scale} y={height - 3} />
+      {marks.map(({ key, shape, small: isSmall, x, text, side, labeledFrom: labelShownAt }) => (
+        <g key={key} transform={`translate(${x} ${middleY})`}>
+          {!isSmall && (
+            <path className={styles.guide} d={`M0,${height - middleY - 4}V${height - middleY + rowsHeight}`} />
+          )}
           {shape}
-          {side !== 'none' && labeledFrom <= labeledUntil && (
+          {side !== 'none' && labelShownAt <= labeledUntil && (
             <text
               className={styles.label}
               textAnchor={side === 'left' ? 'end' : 'start'}
@@ -110,7 +112,7 @@ const selectLabeledUntil =
   (marks: readonly { readonly labeledFrom: number }[]) =>
   ({ playing, clock }: State): number =>
     playing
-      ? Math.max(-Infinity, ...marks.map(({ labeledFrom }) => labeledFrom).filter((at) => at <= clock))
+      ? Math.max(-Infinity, ...marks.map(({ labeledFrom: labelShownAt }) => labelShownAt).filter((at) => at <= clock))
       : Infinity;
 
 interface MarksProps extends Pick<Props, 'tiles' | 'scale' | 'base' | 'height'> {
@@ -119,13 +121,13 @@ interface MarksProps extends Pick<Props, 'tiles' | 'scale' | 'base' | 'height'> 
 
 /** Draws the marks up to the time `until`, without labels. */
 export const HeaderMarks = memo(function HeaderMarks(props: MarksProps) {
-  const { tiles, scale, base, height, until } = props;
+  const { tiles, scale, base: originTime, height, until } = props;
   const marks = useMemo(
     () => [...itemsOfMarks(tiles, scale), ...itemsOfConfigurations(tiles)].filter(({ at }) => at <= until),
     [tiles, scale, until],
   );
   return marks.map(({ at, shape }, key) => (
-    <g key={key} transform={`translate(${(at - base) * scale} ${height / 2 - 1})`}>
+    <g key={key} transform={`translate(${(at - originTime) * scale} ${height / 2 - 1})`}>
       {shape}
     </g>
   ));
@@ -148,17 +150,19 @@ interface HeaderItem {
 function itemsOfMarks(tiles: readonly TimelineTile[], scale: number): readonly HeaderItem[] {
   const marks = marksOf(tiles);
   const gaps = transferGaps(marks, (server) => rowPieces(tiles, server));
-  const crowded = findCrowdedMarks(
+  const crowdedXs = findCrowdedMarks(
     marks.filter(({ kind }) => kind === 'command' || kind === 'client').map(({ at }) => at * scale),
   );
   return marks.map((mark) => {
-    const small = isPlain(mark) && crowded.has(mark.at * scale);
+    const isSmall = isPlainCommand(mark) && crowdedXs.has(mark.at * scale);
     return {
       at: mark.at,
-      label: small ? '' : (addedBy(mark, tiles) ?? markLabel(mark, gaps.get(mark.event))),
-      priority: small ? 0 : priorityOf(mark),
-      shape: <MarkShape mark={mark} term={termAt(tiles, mark.server, mark.at)} unit={small ? SMALL_MARK_RADIUS : 7} />,
-      small,
+      label: isSmall ? '' : (addedServersLabel(mark, tiles) ?? markLabel(mark, gaps.get(mark.event))),
+      priority: isSmall ? 0 : priorityOf(mark),
+      shape: (
+        <MarkShape mark={mark} term={termAt(tiles, mark.server, mark.at)} unit={isSmall ? SMALL_MARK_RADIUS : 7} />
+      ),
+      small: isSmall,
     };
   });
 }
@@ -167,15 +171,15 @@ function itemsOfMarks(tiles: readonly TimelineTile[], scale: number): readonly H
  * Returns the label for a command that added servers. The added servers are the ones whose tracks start at the
  * command's time.
  */
-function addedBy({ at, kind, name }: TimelineMark, tiles: readonly TimelineTile[]): string | undefined {
+function addedServersLabel({ at, kind, name }: TimelineMark, tiles: readonly TimelineTile[]): string | undefined {
   if (kind !== 'command' || name !== 'addServer') return undefined;
   const tracks = tiles.find(({ from, to }) => at >= from && at < to)?.timeline.tracks ?? [];
-  const added = tracks.filter(({ pieces }) => pieces[0]?.at === at).map(({ server }) => server);
-  return added.length === 0 ? undefined : timelineText.added(serversText(added));
+  const addedServers = tracks.filter(({ pieces }) => pieces[0]?.at === at).map(({ server }) => server);
+  return addedServers.length === 0 ? undefined : timelineText.added(serversText(addedServers));
 }
 
 /** Whether the mark is a command that isn't a fault and has no glyph of its own. */
-const isPlain = ({ kind, name, args }: TimelineMark): boolean =>
+const isPlainCommand = ({ kind, name, args }: TimelineMark): boolean =>
   kind === 'command' && name !== 'timeout' && name !== 'compact' && glyphOf(name) === 'act' && !isFault(name, args);
 
 /** Builds a header item for each configuration change. */
@@ -194,7 +198,7 @@ const itemsOfConfigurations = (tiles: readonly TimelineTile[]): readonly HeaderI
  */
 function ConfigurationSpans({
   tiles,
-  base,
+  base: originTime,
   scale,
   y,
 }: {
@@ -205,16 +209,16 @@ function ConfigurationSpans({
 }) {
   const end = tiles.at(-1)?.to ?? 0;
   return configurationSpansOf(tiles).map(({ at, until, configuration }) => {
-    const x = (at - base) * scale + GAP / 2;
-    const width = (Math.min(until, end) - base) * scale - x - GAP / 2;
-    const lines = configuration.outgoing.length > 0 ? [y - 2, y + 1.5] : [y];
+    const x = (at - originTime) * scale + SPAN_GAP / 2;
+    const width = (Math.min(until, end) - originTime) * scale - x - SPAN_GAP / 2;
+    const lineYs = configuration.outgoing.length > 0 ? [y - 2, y + 1.5] : [y];
     return (
-      width > 0 && <path key={at} className={styles.configurationSpan} d={horizontalLinesPath(x, width, ...lines)} />
+      width > 0 && <path key={at} className={styles.configurationSpan} d={horizontalLinesPath(x, width, ...lineYs)} />
     );
   });
 }
 /** The gap between the lines of two consecutive configurations, in pixels. */
-const GAP = 5;
+const SPAN_GAP = 5;
 
 /** A bookmark's label has priority over all others except a safety violation. */
 const itemOfBookmark = ({ note, moment: { now } }: Bookmark): HeaderItem => ({

@@ -22,24 +22,24 @@ export function keepRefreshing(
   listen: (onChange: () => void) => readonly (() => void)[],
 ): () => void {
   let isStopped = false;
-  let busy = false;
+  let isRequestPending = false;
   let isStale = false;
   let timer = 0;
   let lastRequestAt = -Infinity;
 
   const run = async () => {
     timer = 0;
-    busy = true;
+    isRequestPending = true;
     isStale = false;
     lastRequestAt = performance.now();
     await refresh(() => isStopped).catch(() => undefined);
-    busy = false;
+    isRequestPending = false;
     if (isStale && !isStopped) schedule();
   };
   // A change during a request triggers another request after that one finishes.
   const schedule = () => {
-    if (busy) isStale = true;
-    if (busy || timer !== 0) return;
+    if (isRequestPending) isStale = true;
+    if (isRequestPending || timer !== 0) return;
     timer = window.setTimeout(() => void run(), Math.max(0, lastRequestAt + interval() - performance.now()));
   };
   schedule();
@@ -65,7 +65,7 @@ export function useWholeRunTimeline(maxMessages = 0): TimelineData | null {
       if (!stopped() && reply.tracks.length > 0) setTimeline(reply);
     };
     const listen = (onChange: () => void) => [
-      useStore.subscribe(({ end }, before) => end.events !== before.end.events && onChange()),
+      useStore.subscribe(({ end }, previousState) => end.events !== previousState.end.events && onChange()),
     ];
     return keepRefreshing(refresh, () => WHOLE_RUN_INTERVAL, listen);
   }, [epoch, maxMessages]);

@@ -12,14 +12,14 @@ import styles from './Timeline.module.css';
 /**
  * Selects the ids of the leaders and candidates as a string, so that the result is equal while the ids are unchanged.
  */
-const selectPinned = (state: State) =>
+const selectPinnedIds = (state: State) =>
   state.servers
     .filter((server) => server && server.status === 'up' && server.role !== 'follower')
     .map(({ id }) => id)
     .join(' ');
 
 /** The number of empty rows to show while the run loads. Most runs have five servers, so the layout rarely jumps. */
-const DEFAULT_SIZE = 5;
+const DEFAULT_SERVER_COUNT = 5;
 
 export interface ServerRows {
   readonly layout: RowLayout;
@@ -32,25 +32,25 @@ export interface ServerRows {
 }
 
 export function useServerRows(screen: ScreenClass): ServerRows {
-  const size = useStore((state) => state.size);
-  const pinned = useStore(selectPinned);
-  const first = useStore((state) => state.firstServerRow);
-  const clients = useStore((state) => state.verdict.clients);
+  const serverCount = useStore((state) => state.size);
+  const pinnedIdList = useStore(selectPinnedIds);
+  const firstRow = useStore((state) => state.firstServerRow);
+  const clientCount = useStore((state) => state.verdict.clients);
   const availableHeight = useTimelineHeight();
   return useMemo(() => {
-    const layout = rowLayout(size || DEFAULT_SIZE, screen, availableHeight, clients);
-    const pinnedIds = new Set(pinned.split(' ').filter(Boolean).map(Number));
-    const servers = range(1, size + 1).map((id) => ({ id, pinned: pinnedIds.has(id) }));
-    const ids = chooseVisibleRows(servers, layout.visible, first);
-    const hidden = size - ids.length;
-    const pinnedRows = hidden > 0 ? ids.filter((id) => pinnedIds.has(id)).length : 0;
-    return { layout, ids, hidden, above: Math.min(first, hidden), pinned: pinnedRows };
-  }, [size, screen, availableHeight, clients, pinned, first]);
+    const layout = rowLayout(serverCount || DEFAULT_SERVER_COUNT, screen, availableHeight, clientCount);
+    const pinnedIds = new Set(pinnedIdList.split(' ').filter(Boolean).map(Number));
+    const servers = range(1, serverCount + 1).map((id) => ({ id, pinned: pinnedIds.has(id) }));
+    const ids = chooseVisibleRows(servers, layout.visible, firstRow);
+    const hiddenCount = serverCount - ids.length;
+    const pinnedRows = hiddenCount > 0 ? ids.filter((id) => pinnedIds.has(id)).length : 0;
+    return { layout, ids, hidden: hiddenCount, above: Math.min(firstRow, hiddenCount), pinned: pinnedRows };
+  }, [serverCount, screen, availableHeight, clientCount, pinnedIdList, firstRow]);
 }
 
 /** Scrolls the timeline and the logs by a number of rows. */
-export function scrollRows(by: number, { hidden }: ServerRows): void {
-  actions.scrollServerRows(by, hidden);
+export function scrollRows(rowCount: number, { hidden: hiddenCount }: ServerRows): void {
+  actions.scrollServerRows(rowCount, hiddenCount);
 }
 
 const selectRowHeader = (id: number) => (state: State) => {

@@ -26,12 +26,12 @@ interface LifelineHeights {
  */
 export function Lifeline({ bar, y, heights }: { bar: RoleBar; y: number; heights: LifelineHeights }) {
   const { x, width, look, term, role } = bar;
-  const slot = termColorSlot(term);
+  const colorSlot = termColorSlot(term);
   if (look === 'down') return <path className={styles.down} d={horizontalLinesPath(x, width, y)} />;
   if (look === 'follower')
     return (
       <path
-        data-term={slot}
+        data-term={colorSlot}
         className={styles.follower}
         strokeWidth={heights.follower}
         d={horizontalLinesPath(x, width, y)}
@@ -41,7 +41,7 @@ export function Lifeline({ bar, y, heights }: { bar: RoleBar; y: number; heights
   const height = look === 'paused' && role === 'leader' ? heights.leader : heights[kind];
   const top = y - height / 2;
   return (
-    <g data-term={slot} className={styles[look]}>
+    <g data-term={colorSlot} className={styles[look]}>
       <rect x={x} y={top} width={width} height={height} />
       <path d={horizontalLinesPath(x, width, top, y + height / 2)} />
     </g>
@@ -60,7 +60,7 @@ export function RowMarks(props: {
   candidate: number;
   unit: number;
 }) {
-  const { row, x = 0, y, radius, candidate, unit } = props;
+  const { row, x = 0, y, radius, candidate, unit: glyphSize } = props;
   return (
     <>
       {row.bullets.map((bullet, i) => (
@@ -74,7 +74,7 @@ export function RowMarks(props: {
       ))}
       {row.signs.map((sign, i) => (
         <g key={i} transform={`translate(${x + sign.x} ${y})`}>
-          <FaultShape kind={sign.kind} unit={unit} />
+          <FaultShape kind={sign.kind} unit={glyphSize} />
         </g>
       ))}
     </>
@@ -92,8 +92,8 @@ export function StrokePaths({ paths, classes }: { paths: readonly StrokePath[]; 
 }
 
 /** Draws a hollow dot on the lifeline wherever a server ignored a request. */
-export function IgnoredRequestMarks({ at, radius }: { at: readonly Point[]; radius: number }) {
-  return at.map(({ x, y }) => <circle key={`${x} ${y}`} className={styles.ignored} cx={x} cy={y} r={radius} />);
+export function IgnoredRequestMarks({ at: positions, radius }: { at: readonly Point[]; radius: number }) {
+  return positions.map(({ x, y }) => <circle key={`${x} ${y}`} className={styles.ignored} cx={x} cy={y} r={radius} />);
 }
 
 /**
@@ -107,11 +107,11 @@ export const PreVoteMarks = memo(function PreVoteMarks({
   preVotes: readonly RowSign[];
   radius: number;
 }) {
-  const size = radius * 1.35;
+  const fontSize = radius * 1.35;
   return preVotes.map(({ x, y, term }) => (
     <g key={`${x} ${y}`} className={styles.preVote} data-term={termColorSlot(term)} transform={`translate(${x} ${y})`}>
       <circle r={radius} pathLength={10} />
-      <text y={size * 0.36} fontSize={size}>
+      <text y={fontSize * 0.36} fontSize={fontSize}>
         ?
       </text>
     </g>
@@ -130,14 +130,14 @@ const COMPACTION_MARK_SPACING = 16;
 /** Draws a mark on a server's row wherever it compacted its log. */
 export const CompactionMarks = memo(function CompactionMarks({
   snapshots,
-  unit,
+  unit: glyphSize,
 }: {
   snapshots: readonly RowSign[];
   unit: number;
 }) {
   return dropOverlappingSigns(snapshots, COMPACTION_MARK_SPACING).map(({ x, y, term }) => (
     <g key={`${x} ${y}`} transform={`translate(${x} ${y})`}>
-      <MessageShape kind="snapshot" term={term} unit={unit} />
+      <MessageShape kind="snapshot" term={term} unit={glyphSize} />
     </g>
   ));
 });

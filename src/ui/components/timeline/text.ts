@@ -19,19 +19,20 @@ export const timelineText = {
   narrow: 'Zoom in',
   unfold: 'Timeline ↑',
   fold: 'Collapse the timeline',
-  shownOf: (shown: number, all: number) => `${shown} of ${all}`,
+  shownOf: (shownCount: number, totalCount: number) => `${shownCount} of ${totalCount}`,
   noLeader: 'No leader',
   leader: (id: number) => `S${id} leads`,
   elected: (id: number) => `S${id} elected`,
-  takesOver: (id: number, gap: number) => `S${id} elected after ${Math.round(gap / 1000)} ms without a leader`,
+  takesOver: (id: number, leaderlessTime: number) =>
+    `S${id} elected after ${Math.round(leaderlessTime / 1000)} ms without a leader`,
   timesOut: (id: number) => `S${id} times out`,
   violation: 'Violation',
   joint: 'C_old,new',
   added: (servers: string) => `${servers} added`,
   commit: (id: number, index: number, at: number) => `S${id} advances commitIndex to ${index} at ${seconds(at)}.`,
   mark: (label: string, at: number) => `${label} at ${seconds(at)}.`,
-  server: (id: number, role: RoleName | 'learner', status: string, term: number, letter: string) =>
-    `S${id}, ${status !== 'up' ? status : role === 'learner' ? role : roles[role]}, term ${term}${letter === '' ? '' : `, side ${letter}`}.`,
+  server: (id: number, role: RoleName | 'learner', status: string, term: number, partitionSide: string) =>
+    `S${id}, ${status !== 'up' ? status : role === 'learner' ? role : roles[role]}, term ${term}${partitionSide === '' ? '' : `, side ${partitionSide}`}.`,
   piece: (id: number, role: RoleName, status: string, term: number, from: number) =>
     status === 'up'
       ? `S${id}, ${roles[role]} in term ${term}, starting at ${seconds(from)}.`

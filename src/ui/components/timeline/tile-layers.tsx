@@ -30,45 +30,52 @@ interface TileProps {
  * Returns the y of the middle of a server's row, measured from the top of the first row. Returns undefined if the row
  * is hidden.
  */
-export function timelineRowY(ids: readonly number[], row: number, server: number): number | undefined {
-  const position = ids.indexOf(server);
-  return position < 0 ? undefined : (position + 0.5) * row;
+export function timelineRowY(serverIds: readonly number[], rowHeight: number, server: number): number | undefined {
+  const position = serverIds.indexOf(server);
+  return position < 0 ? undefined : (position + 0.5) * rowHeight;
 }
 
 /** Half the height of a leader's bar. */
-export const leaderBarHalfHeight = (row: number): number => Math.max(5.2, row / 6);
-export const bulletRadius = (row: number): number => (row < 21 ? 9.5 : 10);
+export const leaderBarHalfHeight = (rowHeight: number): number => Math.max(5.2, rowHeight / 6);
+export const bulletRadius = (rowHeight: number): number => (rowHeight < 21 ? 9.5 : 10);
 
 /** Lays out a tile's messages, lifelines and snapshot marks. */
-function useTileLayout({ tile, scale, ids, row }: TileProps) {
+function useTileLayout({ tile, scale, ids: serverIds, row: rowHeight }: TileProps) {
   return useMemo(() => {
-    const stop = stopAtBands(partitionBandsOf(tile.timeline.partitions, ids, row), row);
+    const stopAtPartition = stopAtBands(partitionBandsOf(tile.timeline.partitions, serverIds, rowHeight), rowHeight);
     const timeRange = { from: tile.from, to: tile.to, scale };
     return {
-      strokes: layOutTileStrokes(tile.timeline.messages, timeRange, (server) => timelineRowY(ids, row, server), stop),
-      rows: ids.map((id) => layOutRow(tilePieces(tile, id), timeRange)),
+      strokes: layOutTileStrokes(
+        tile.timeline.messages,
+        timeRange,
+        (server) => timelineRowY(serverIds, rowHeight, server),
+        stopAtPartition,
+      ),
+      rows: serverIds.map((id) => layOutRow(tilePieces(tile, id), timeRange)),
       snapshots: snapshotsOf(tile).flatMap(({ server, at }) => {
-        const y = timelineRowY(ids, row, server);
+        const y = timelineRowY(serverIds, rowHeight, server);
         const term = pieceAt(tilePieces(tile, server), at)?.term ?? 0;
         return y === undefined ? [] : [{ x: (at - tile.from) * scale, y, term }];
       }),
     };
-  }, [tile, scale, ids, row]);
+  }, [tile, scale, serverIds, rowHeight]);
 }
 
 /** Draws a tile's messages and lifelines. */
 export const TileLines = memo(function TileLines(props: TileProps) {
-  const { x, ids, row } = props;
+  const { x, ids: serverIds, row: rowHeight } = props;
   const { strokes, rows } = useTileLayout(props);
-  const leader = 2 * leaderBarHalfHeight(row);
-  const heights = { follower: row < 30 ? 3 : 3.5, candidate: row / 4, leader, paused: 8 };
+  const leaderBarHeight = 2 * leaderBarHalfHeight(rowHeight);
+  const heights = { follower: rowHeight < 30 ? 3 : 3.5, candidate: rowHeight / 4, leader: leaderBarHeight, paused: 8 };
   return (
     <g transform={`translate(${x} 0)`}>
       <StrokePaths paths={strokes.paths} classes={styles} />
       {rows.map(({ bars }, i) =>
-        bars.map((bar, j) => <Lifeline key={`${ids[i]} ${j}`} bar={bar} y={(i + 0.5) * row} heights={heights} />),
+        bars.map((bar, j) => (
+          <Lifeline key={`${serverIds[i]} ${j}`} bar={bar} y={(i + 0.5) * rowHeight} heights={heights} />
+        )),
       )}
-      <HeartbeatRounds rounds={strokes.rounds} rise={leader / 2 + 2} />
+      <HeartbeatRounds rounds={strokes.rounds} rise={leaderBarHeight / 2 + 2} />
     </g>
   );
 });
@@ -78,9 +85,9 @@ export const TileLines = memo(function TileLines(props: TileProps) {
  * stop.
  */
 export const TileMarks = memo(function TileMarks(props: TileProps & { until?: number }) {
-  const { x, ids, row, until = Infinity } = props;
+  const { x, ids: serverIds, row: rowHeight, until = Infinity } = props;
   const { strokes, rows, snapshots } = useTileLayout(props);
-  const radius = bulletRadius(row);
+  const radius = bulletRadius(rowHeight);
   const isShown = (mark: { readonly x: number }) => mark.x <= until;
   return (
     <g transform={`translate(${x} 0)`}>
@@ -89,10 +96,10 @@ export const TileMarks = memo(function TileMarks(props: TileProps & { until?: nu
       <PreVoteMarks preVotes={strokes.preVotes.filter(isShown)} radius={radius} />
       <CompactionMarks snapshots={snapshots.filter(isShown)} unit={6} />
       {rows.map(({ bullets, signs }, i) => (
-        <g key={ids[i]}>
+        <g key={serverIds[i]}>
           <RowMarks
             row={{ bullets: bullets.filter(isShown), signs: signs.filter(isShown) }}
-            y={(i + 0.5) * row}
+            y={(i + 0.5) * rowHeight}
             radius={radius}
             candidate={radius + 1}
             unit={7}
@@ -104,12 +111,18 @@ export const TileMarks = memo(function TileMarks(props: TileProps & { until?: nu
 });
 
 /** Draws dotted lines to where a tile's in-flight messages will arrive, beyond the playhead. */
-export const TilePendingArrivals = memo(function TilePendingArrivals({ tile, scale, x, ids, row }: TileProps) {
+export const TilePendingArrivals = memo(function TilePendingArrivals({
+  tile,
+  scale,
+  x,
+  ids: serverIds,
+  row: rowHeight,
+}: TileProps) {
   const paths = useMemo(() => {
-    const flying = tile.timeline.messages.filter(({ end }) => end === 'flying');
+    const inFlightMessages = tile.timeline.messages.filter(({ end }) => end === 'flying');
     const timeRange = { from: tile.from, to: tile.to, scale };
-    return layOutTileStrokes(flying, timeRange, (server) => timelineRowY(ids, row, server)).paths;
-  }, [tile, scale, ids, row]);
+    return layOutTileStrokes(inFlightMessages, timeRange, (server) => timelineRowY(serverIds, rowHeight, server)).paths;
+  }, [tile, scale, serverIds, rowHeight]);
   if (paths.length === 0) return null;
   return (
     <g transform={`translate(${x} 0)`}>

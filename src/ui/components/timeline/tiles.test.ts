@@ -16,59 +16,70 @@ const timeline = (from: number, to: number, messages: readonly TimelineMessage[]
   eventsOmitted: false,
   commits: [],
 });
-const when = { sentAt: 150, endAt: 250, sentBy: 1, endedBy: -1 };
-const flying: TimelineMessage = { id: 1, from: 1, to: 2, kind: 'heartbeat', term: 1, count: 0, end: 'flying', ...when };
+const timing = { sentAt: 150, endAt: 250, sentBy: 1, endedBy: -1 };
+const inFlightMessage: TimelineMessage = {
+  id: 1,
+  from: 1,
+  to: 2,
+  kind: 'heartbeat',
+  term: 1,
+  count: 0,
+  end: 'flying',
+  ...timing,
+};
 
-const tiling = (first: number, last: number) => ({ length: 100, first, last });
+const tiling = (firstIndex: number, lastIndex: number) => ({ length: 100, first: firstIndex, last: lastIndex });
 
-function cache(reply: (from: number, to: number) => TimelineData = timeline) {
-  const fetched: number[] = [];
+function createCache(reply: (from: number, to: number) => TimelineData = timeline) {
+  const fetchedStartTimes: number[] = [];
   const tiles = new TileCache((from, to) => {
-    fetched.push(to - 100);
+    fetchedStartTimes.push(to - 100);
     return Promise.resolve(reply(from, to));
   });
-  return { asked: fetched, tiles };
+  return { fetchedStartTimes, tiles };
 }
 
 describe('TileCache', () => {
   test('fetches each tile once, and refetches only the tile that is still growing', async () => {
-    const { asked: fetched, tiles } = cache();
+    const { fetchedStartTimes, tiles } = createCache();
     await tiles.refresh(tiling(0, 9), 250);
-    expect(fetched).toEqual([200, 100, 0]);
+    expect(fetchedStartTimes).toEqual([200, 100, 0]);
     await tiles.refresh(tiling(0, 9), 260);
-    expect(fetched).toEqual([200, 100, 0, 200]);
+    expect(fetchedStartTimes).toEqual([200, 100, 0, 200]);
     await tiles.refresh(tiling(0, 9), 310);
-    expect(fetched).toEqual([200, 100, 0, 200, 300, 200]);
+    expect(fetchedStartTimes).toEqual([200, 100, 0, 200, 300, 200]);
   });
 
   test('refetches a tile while it has messages in flight', async () => {
-    const { asked: fetched, tiles } = cache((from, to) => timeline(from, to, to === 200 ? [flying] : []));
+    const { fetchedStartTimes, tiles } = createCache((from, to) =>
+      timeline(from, to, to === 200 ? [inFlightMessage] : []),
+    );
     await tiles.refresh(tiling(0, 9), 210);
     await tiles.refresh(tiling(0, 9), 220);
-    expect(fetched).toEqual([200, 100, 0, 200, 100]);
+    expect(fetchedStartTimes).toEqual([200, 100, 0, 200, 100]);
   });
 
   test('fetches no tiles outside the window or after the end of the run', async () => {
-    const { asked: fetched, tiles } = cache();
+    const { fetchedStartTimes, tiles } = createCache();
     await tiles.refresh(tiling(1, 3), 1000);
-    expect(fetched).toEqual([300, 200, 100]);
+    expect(fetchedStartTimes).toEqual([300, 200, 100]);
     await tiles.refresh(tiling(9, 12), 1050);
-    expect(fetched.slice(3)).toEqual([1000, 900]);
+    expect(fetchedStartTimes.slice(3)).toEqual([1000, 900]);
   });
 
   test('caches nothing if the reply is empty', async () => {
-    const { tiles } = cache((from, to) => ({ ...timeline(from, to), tracks: [] }));
+    const { tiles } = createCache((from, to) => ({ ...timeline(from, to), tracks: [] }));
     await tiles.refresh(tiling(0, 9), 50);
     expect(tiles.tiles(tiling(0, 0))).toEqual([]);
   });
 
   test('extends the previous tile’s roles until the next tile has been fetched', async () => {
-    const { tiles } = cache();
+    const { tiles } = createCache();
     await tiles.refresh(tiling(0, 9), 90);
-    const [first, second] = tiles.tiles(tiling(0, 1));
-    expect(second).toMatchObject({ index: 1, from: 100, to: 200 });
-    expect(second?.timeline.tracks).toEqual(first?.timeline.tracks);
-    expect(tiles.tiles(tiling(0, 1))[1]).toBe(second);
+    const [firstTile, secondTile] = tiles.tiles(tiling(0, 1));
+    expect(secondTile).toMatchObject({ index: 1, from: 100, to: 200 });
+    expect(secondTile?.timeline.tracks).toEqual(firstTile?.timeline.tracks);
+    expect(tiles.tiles(tiling(0, 1))[1]).toBe(secondTile);
   });
 });
 

@@ -56,8 +56,10 @@ export class TileCache {
       const timeline = await this.fetchTimeline(Math.max(0, from - 1), to);
       // An empty reply means that the worker is still starting, or that the run has been replaced.
       if (timeline.tracks.length === 0) break;
-      const flying = timeline.messages.some((it) => it.end === 'flying' && (this.drawsPassing || it.sentAt >= from));
-      this.kept.set(key, { index, from, to, timeline, settled: end >= to && !flying });
+      const hasMessageInFlight = timeline.messages.some(
+        (message) => message.end === 'flying' && (this.drawsPassing || message.sentAt >= from),
+      );
+      this.kept.set(key, { index, from, to, timeline, settled: end >= to && !hasMessageInFlight });
     }
     for (const [key, { index, from, to }] of this.kept)
       if (this.kept.size > MAX_CACHED_TILES && (to - from !== length || index < first - 1 || index > last + 1))
@@ -68,23 +70,23 @@ export class TileCache {
   tiles({ length, first, last }: Tiling, continues = true): readonly TimelineTile[] {
     const tiles: TimelineTile[] = [];
     for (let index = first; index <= last; index++) {
-      const kept = this.kept.get(`${length} ${index}`);
-      const before = tiles.at(-1);
-      if (kept) tiles.push(kept);
-      else if (before && continues) tiles.push(this.continued(before));
+      const cachedTile = this.kept.get(`${length} ${index}`);
+      const previous = tiles.at(-1);
+      if (cachedTile) tiles.push(cachedTile);
+      else if (previous && continues) tiles.push(this.continued(previous));
     }
     return tiles;
   }
 
-  private continued(before: TimelineTile): TimelineTile {
-    const cached = this.continuations.get(before);
+  private continued(previous: TimelineTile): TimelineTile {
+    const cached = this.continuations.get(previous);
     if (cached) return cached;
-    const from = before.to;
-    const to = from + before.to - before.from;
-    const tracks = before.timeline.tracks.map(({ server, pieces }) => ({ server, pieces: pieces.slice(-1) }));
-    const partitions = before.timeline.partitions.filter(({ until }) => until > from);
-    const tile = { index: before.index + 1, from, to, timeline: { ...EMPTY_TIMELINE, from, to, tracks, partitions } };
-    this.continuations.set(before, tile);
+    const from = previous.to;
+    const to = from + previous.to - previous.from;
+    const tracks = previous.timeline.tracks.map(({ server, pieces }) => ({ server, pieces: pieces.slice(-1) }));
+    const partitions = previous.timeline.partitions.filter(({ until }) => until > from);
+    const tile = { index: previous.index + 1, from, to, timeline: { ...EMPTY_TIMELINE, from, to, tracks, partitions } };
+    this.continuations.set(previous, tile);
     return tile;
   }
 }
@@ -105,8 +107,8 @@ const TILES_PER_ORIGIN = 64;
 export const stripOrigin = (from: Micros, length: Micros): Micros =>
   Math.floor(from / (TILES_PER_ORIGIN * length)) * TILES_PER_ORIGIN * length;
 
-export const areSameTiles = (tiles: readonly TimelineTile[], before: readonly TimelineTile[]): boolean =>
-  tiles.length === before.length && tiles.every((tile, i) => tile === before[i]);
+export const areSameTiles = (tiles: readonly TimelineTile[], previous: readonly TimelineTile[]): boolean =>
+  tiles.length === previous.length && tiles.every((tile, i) => tile === previous[i]);
 
 /** Returns the segments of a server's lifeline within a tile. */
 export const tilePieces = (tile: TimelineTile, server: number): readonly RolePiece[] =>
@@ -136,9 +138,9 @@ export const commitsOf = (tiles: readonly TimelineTile[]): readonly TimelineComm
 
 /** Returns the time span of each configuration, according to the newest tile that includes it. */
 export function configurationSpansOf(tiles: readonly TimelineTile[]): readonly TimelineConfiguration[] {
-  const found = new Map<Micros, TimelineConfiguration>();
-  for (const { timeline } of tiles) for (const span of timeline.configurations) found.set(span.at, span);
-  return [...found.values()];
+  const spansByStartTime = new Map<Micros, TimelineConfiguration>();
+  for (const { timeline } of tiles) for (const span of timeline.configurations) spansByStartTime.set(span.at, span);
+  return [...spansByStartTime.values()];
 }
 
 /**

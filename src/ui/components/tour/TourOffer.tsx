@@ -13,10 +13,10 @@ import styles from './TourOffer.module.css';
 
 /** An unobtrusive line that offers the tour to first-time visitors. */
 export function TourOffer() {
-  const opened = useStore(hasOpenedContent);
+  const hasOpenedOtherContent = useStore(hasOpenedContent);
   const [declined, setDeclined] = useState(false);
   useEffect(dismissTourOfferOnOpen, []);
-  if (opened || declined || !isFirstVisit()) return null;
+  if (hasOpenedOtherContent || declined || !isFirstVisit()) return null;
   const decline = () => {
     dismissTourOffer();
     setDeclined(true);

@@ -15,18 +15,18 @@ export const tourText = {
   decline: 'No thanks',
 } as const;
 
-let answered = false;
-let watching = false;
+let isOfferDismissed = false;
+let isSubscribed = false;
 
 export const isFirstVisit = (): boolean =>
-  !answered &&
+  !isOfferDismissed &&
   readPreference('tourOffered') === null &&
   RETURNING_VISITOR_KEYS.every((key) => readStoredValue(key) === null);
 
 /** Records that the tour should not be offered again. */
 export function dismissTourOffer(): void {
-  if (answered) return;
-  answered = true;
+  if (isOfferDismissed) return;
+  isOfferDismissed = true;
   savePreference('tourOffered', 'answered');
 }
 
@@ -36,8 +36,8 @@ export const hasOpenedContent = ({ page, scenario, lesson, previousRun, presenti
 
 /** Dismisses the offer as soon as the user opens other content, even if the offer is no longer on the screen. */
 export function dismissTourOfferOnOpen(): void {
-  if (watching) return;
-  watching = true;
+  if (isSubscribed) return;
+  isSubscribed = true;
   const check = (state: State) => {
     if (hasOpenedContent(state)) dismissTourOffer();
   };

@@ -20,29 +20,29 @@ interface Dependencies {
 
 export function createBookmarks({ store, seek, branchActions }: Dependencies): BookmarkActions {
   const { getState, setState, subscribe } = store;
-  subscribe(({ branches, bookmarks }, before) => {
-    if (branches === before.branches) return;
-    const kept = bookmarks.filter(({ branch }) => branches.some(({ id }) => id === branch));
-    if (kept.length < bookmarks.length) setState({ bookmarks: kept });
+  subscribe(({ branches, bookmarks }, previousState) => {
+    if (branches === previousState.branches) return;
+    const remainingBookmarks = bookmarks.filter(({ branch }) => branches.some(({ id }) => id === branch));
+    if (remainingBookmarks.length < bookmarks.length) setState({ bookmarks: remainingBookmarks });
   });
 
   return {
     addBookmark(note = '') {
       const { branch, events, clock, bookmarks } = getState();
       const id = Math.max(0, ...bookmarks.map((bookmark) => bookmark.id)) + 1;
-      const added: Bookmark = { id, branch, moment: { events, now: clock }, note: trimBookmarkNote(note) };
-      setState({ bookmarks: [...bookmarks, added].slice(-MAX_BOOKMARKS) });
+      const newBookmark: Bookmark = { id, branch, moment: { events, now: clock }, note: trimBookmarkNote(note) };
+      setState({ bookmarks: [...bookmarks, newBookmark].slice(-MAX_BOOKMARKS) });
     },
     renameBookmark(id, note) {
-      const bookmarks = getState().bookmarks.map((existing) =>
-        existing.id === id ? { ...existing, note: trimBookmarkNote(note) } : existing,
+      const bookmarks = getState().bookmarks.map((candidate) =>
+        candidate.id === id ? { ...candidate, note: trimBookmarkNote(note) } : candidate,
       );
       setState({ bookmarks });
     },
-    removeBookmark: (id) => setState({ bookmarks: getState().bookmarks.filter((existing) => existing.id !== id) }),
+    removeBookmark: (id) => setState({ bookmarks: getState().bookmarks.filter((candidate) => candidate.id !== id) }),
     goToBookmark(id) {
       const { bookmarks, branch } = getState();
-      const bookmark = bookmarks.find((existing) => existing.id === id);
+      const bookmark = bookmarks.find((candidate) => candidate.id === id);
       if (bookmark === undefined) return;
       if (bookmark.branch !== branch) branchActions.showBranch(bookmark.branch);
       seek.seekMoment(bookmark.moment);

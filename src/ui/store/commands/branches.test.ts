@@ -12,15 +12,15 @@ const waitForBranches = ({ state }: TestStore, branches: number) =>
 
 /** Plays three seconds, then goes back and crashes S2 at one second, which creates branch 2. */
 async function startWithTwoBranches(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
-  const scene = await startTestStore(prepare);
-  const { actions, environment } = scene;
+  const testStore = await startTestStore(prepare);
+  const { actions, environment } = testStore;
   actions.setSpeed(1);
   await environment.advance(3000);
   actions.seek(SECOND);
   await flushPromises();
   expect(await actions.command('crash', { server: 2 })).toBe('');
   await flushPromises();
-  return scene;
+  return testStore;
 }
 
 describe('branches', () => {
@@ -133,33 +133,33 @@ describe('bookmarks', () => {
 
   test('are restored after a reload, together with the run and its branches', async () => {
     const storage = new FakeStorage();
-    const first = await startWithTwoBranches((s) => (s.store = storage));
-    first.actions.renameBranch(2, 'Without S2');
-    first.actions.showBranch(1);
+    const firstVisit = await startWithTwoBranches((environmentToSetUp) => (environmentToSetUp.store = storage));
+    firstVisit.actions.renameBranch(2, 'Without S2');
+    firstVisit.actions.showBranch(1);
     await flushPromises();
-    first.actions.addBookmark('as it was');
-    first.actions.showBranch(2);
-    first.actions.play();
-    await first.environment.advance(1000);
-    first.actions.seekEvent(180);
+    firstVisit.actions.addBookmark('as it was');
+    firstVisit.actions.showBranch(2);
+    firstVisit.actions.play();
+    await firstVisit.environment.advance(1000);
+    firstVisit.actions.seekEvent(180);
     await flushPromises();
-    first.actions.addBookmark('here');
-    first.environment.leave();
-    const { end, events, clock, takenNow, branches, bookmarks, undoLabel } = first.state();
+    firstVisit.actions.addBookmark('here');
+    firstVisit.environment.leave();
+    const { end, events, clock, takenNow, branches, bookmarks, undoLabel } = firstVisit.state();
 
-    const scene = await startTestStore((s) => (s.store = storage));
-    const { state, actions } = scene;
+    const testStore = await startTestStore((environmentToSetUp) => (environmentToSetUp.store = storage));
+    const { state, actions } = testStore;
     actions.continuePreviousRun();
-    await waitForBranches(scene, 2);
-    const current = branches.find(({ id }) => id === 2)!;
+    await waitForBranches(testStore, 2);
+    const currentBranch = branches.find(({ id }) => id === 2)!;
     expect(state()).toMatchObject({ clock, events, takenNow, end, branch: 2, bookmarks, undoLabel });
-    expect(state().branches).toEqual(branches.map((info) => (info === current ? { ...info, end } : info)));
+    expect(state().branches).toEqual(branches.map((info) => (info === currentBranch ? { ...info, end } : info)));
     expect(state().notices).toEqual([]);
     actions.newSeed();
     await flushPromises();
     expect(state()).toMatchObject({ bookmarks: [], branches: [{ id: 1 }] });
     actions.undo();
-    await waitForBranches(scene, 2);
+    await waitForBranches(testStore, 2);
     expect(state()).toMatchObject({ clock, branch: 2, bookmarks });
   });
 
@@ -168,7 +168,7 @@ describe('bookmarks', () => {
     const bookmarks = [{ id: 4, branch: 3, moment: { events: 10, now: 5 }, note: 'old' }];
     const run = { ...defaultRun(1), commands: [{ at: SECOND, after: 0, name: 'crash', args: { server: 2 } }] };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: SECOND, known: 2 * SECOND, bookmarks }));
-    const { state, actions } = await startTestStore((s) => (s.store = storage));
+    const { state, actions } = await startTestStore((environmentToSetUp) => (environmentToSetUp.store = storage));
     actions.continuePreviousRun();
     await flushPromises();
     expect(state()).toMatchObject({ branch: 1, clock: SECOND, end: { now: 2 * SECOND }, undoLabel: 'Undo crash S2' });
@@ -177,13 +177,13 @@ describe('bookmarks', () => {
 
   test('survive unreadable stored branches, along with the current run, and a notice reports the loss', async () => {
     const storage = new FakeStorage();
-    const first = await startWithTwoBranches((s) => (s.store = storage));
-    first.actions.addBookmark('here');
-    first.environment.leave();
-    const stored = JSON.parse(storage.getItem('raftarium.run')!) as { branches: { list: object[] } };
-    const list = stored.branches.list.slice(1);
-    storage.setItem('raftarium.run', JSON.stringify({ ...stored, branches: { ...stored.branches, list } }));
-    const { state, actions } = await startTestStore((s) => (s.store = storage));
+    const firstVisit = await startWithTwoBranches((environmentToSetUp) => (environmentToSetUp.store = storage));
+    firstVisit.actions.addBookmark('here');
+    firstVisit.environment.leave();
+    const storedRun = JSON.parse(storage.getItem('raftarium.run')!) as { branches: { list: object[] } };
+    const list = storedRun.branches.list.slice(1);
+    storage.setItem('raftarium.run', JSON.stringify({ ...storedRun, branches: { ...storedRun.branches, list } }));
+    const { state, actions } = await startTestStore((environmentToSetUp) => (environmentToSetUp.store = storage));
     actions.continuePreviousRun();
     await vi.waitFor(() => expect(state().clock).toBe(SECOND));
     expect(state()).toMatchObject({ branch: 1, bookmarks: [{ branch: 1, note: 'here' }] });
@@ -194,12 +194,12 @@ describe('bookmarks', () => {
 
   test('are skipped if their stored data is invalid', async () => {
     const storage = new FakeStorage();
-    const first = await startWithTwoBranches((s) => (s.store = storage));
-    first.environment.leave();
-    const stored = JSON.parse(storage.getItem('raftarium.run')!) as object;
+    const firstVisit = await startWithTwoBranches((environmentToSetUp) => (environmentToSetUp.store = storage));
+    firstVisit.environment.leave();
+    const storedRun = JSON.parse(storage.getItem('raftarium.run')!) as object;
     const bookmarks = [null, 7, { note: 'x' }, { moment: { events: -1, now: 0 }, note: '' }, { moment: {}, note: 1 }];
-    storage.setItem('raftarium.run', JSON.stringify({ ...stored, bookmarks }));
-    const { state, actions } = await startTestStore((s) => (s.store = storage));
+    storage.setItem('raftarium.run', JSON.stringify({ ...storedRun, bookmarks }));
+    const { state, actions } = await startTestStore((environmentToSetUp) => (environmentToSetUp.store = storage));
     actions.continuePreviousRun();
     await vi.waitFor(() => expect(state().clock).toBe(SECOND));
     expect(state()).toMatchObject({ phase: 'ready', bookmarks: [] });
@@ -207,8 +207,8 @@ describe('bookmarks', () => {
 });
 
 test('a worker crash preserves all branches, the bookmarks and the current position', async () => {
-  const scene = await startWithTwoBranches();
-  const { state, actions, environment } = scene;
+  const testStore = await startWithTwoBranches();
+  const { state, actions, environment } = testStore;
   actions.play();
   await environment.advance(1000);
   actions.seekEvent(180);

@@ -20,7 +20,7 @@ export interface BranchActions {
   /**
    * Replays the run on a new branch with one rule, option or read mode changed. `compare` compares the two branches.
    */
-  replayWith(on: WhatIfSwitch, compare?: boolean): void;
+  replayWith(whatIfChange: WhatIfSwitch, compare?: boolean): void;
   /** 0 ends the comparison. */
   compareWith(branch: BranchId): void;
   /** With the manual clock, chooses the next event at random. */
@@ -39,8 +39,8 @@ interface Dependencies {
 export function createBranches({ store, notices, player, search, runs, policy }: Dependencies): BranchActions {
   const { getState, setState, subscribe } = store;
 
-  subscribe(({ branches, branch, comparedBranch }, before) => {
-    if (comparedBranch === 0 || (branches === before.branches && branch === before.branch)) return;
+  subscribe(({ branches, branch, comparedBranch }, previousState) => {
+    if (comparedBranch === 0 || (branches === previousState.branches && branch === previousState.branch)) return;
     // End the comparison if the other branch was removed, or if undo made it the current branch.
     if (branch === comparedBranch || branches.every(({ id }) => id !== comparedBranch)) setState({ comparedBranch: 0 });
   });
@@ -56,11 +56,11 @@ export function createBranches({ store, notices, player, search, runs, policy }:
 
   /** Removing a branch also removes its descendants, so a notice lists all removed branches. */
   async function remove(branch: BranchId): Promise<void> {
-    const before = getState().branches;
+    const branchesBefore = getState().branches;
     if (!(await change({ op: 'remove', branch }))) return;
-    const remaining = new Set(getState().branches.map(({ id }) => id));
-    const removed = before.map(({ id }) => id).filter((id) => !remaining.has(id));
-    if (removed.length > 0) notices.show('info', branchesRemovedText(removed), 'branches');
+    const remainingIds = new Set(getState().branches.map(({ id }) => id));
+    const removedIds = branchesBefore.map(({ id }) => id).filter((id) => !remainingIds.has(id));
+    if (removedIds.length > 0) notices.show('info', branchesRemovedText(removedIds), 'branches');
   }
 
   function compareWith(branch: BranchId): void {
@@ -81,18 +81,18 @@ export function createBranches({ store, notices, player, search, runs, policy }:
     },
     redo: () => void move({ type: 'redo' }),
     showBranch(branch) {
-      const { branch: before, comparedBranch } = getState();
+      const { branch: previousBranch, comparedBranch } = getState();
       // Switching to the other branch of a comparison swaps the two, so the comparison continues.
-      if (branch === comparedBranch) setState({ comparedBranch: before });
+      if (branch === comparedBranch) setState({ comparedBranch: previousBranch });
       void change({ op: 'show', branch });
     },
     renameBranch: (branch, name) => void change({ op: 'rename', branch, name }),
     removeBranch: (branch) => void remove(branch),
     compareWith,
-    async replayWith(on, compare = false) {
+    async replayWith(whatIfChange, compare = false) {
       const { branch } = getState();
       if (showIfRejected(policy.whyNoCommand())) return;
-      if ((await move({ type: 'replayWith', on })) && compare) compareWith(branch);
+      if ((await move({ type: 'replayWith', on: whatIfChange })) && compare) compareWith(branch);
     },
     takeRandomEvent: () => void (showIfRejected(policy.whyNoCommand()) || move({ type: 'takeRandomChoice' })),
   };

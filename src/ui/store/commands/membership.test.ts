@@ -7,11 +7,11 @@ import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
 /** Starts five servers, adds S6 after a second, and selects S6 once it is a voter. */
 async function startWithAddedServer(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
-  const scene = await startTestStore(prepare);
-  const { actions, environment, until, state } = scene;
+  const testStore = await startTestStore(prepare);
+  const { actions, environment, until, state } = testStore;
   actions.setSpeed(1);
   actions.play();
-  await until((now) => now.clock >= SECOND && findLeader(now) !== null);
+  await until((currentState) => currentState.clock >= SECOND && findLeader(currentState) !== null);
   expect(await actions.command('addServer', {})).toBe('');
   await until(({ members }) => members.now.voters.includes(6));
   await environment.advance(200);
@@ -20,7 +20,7 @@ async function startWithAddedServer(prepare: Parameters<typeof startTestStore>[0
   actions.select({ kind: 'server', server: 6 });
   await flushPromises();
   expect(state()).toMatchObject({ size: 6, undoLabel: 'Undo add a server' });
-  return scene;
+  return testStore;
 }
 
 describe('an added server', () => {
@@ -30,6 +30,7 @@ describe('an added server', () => {
     actions.goToStart();
     await flushPromises();
     expect(state()).toMatchObject({ size: 5, selection: { kind: 'none' }, viewAs: 0 });
+    // The array is indexed by server id, so index 0 is unused.
     expect(state().servers).toHaveLength(6);
     actions.goToEnd();
     await flushPromises();
@@ -81,13 +82,13 @@ describe('an added server', () => {
 
   test('is restored after a reload, but a new run starts with the original size', async () => {
     const storage = new FakeStorage();
-    const first = await startWithAddedServer((environment) => (environment.store = storage));
-    first.environment.leave();
+    const firstVisit = await startWithAddedServer((environment) => (environment.store = storage));
+    firstVisit.environment.leave();
     const { state, actions, until } = await startTestStore((environment) => (environment.store = storage));
     actions.continuePreviousRun();
     await until(({ size }) => size === 6);
-    expect(state()).toMatchObject({ size: 6, clock: first.state().clock });
-    expect(state().members).toEqual(first.state().members);
+    expect(state()).toMatchObject({ size: 6, clock: firstVisit.state().clock });
+    expect(state().members).toEqual(firstVisit.state().members);
     actions.newSeed();
     await until(({ size }) => size === 5);
     expect(state().run).toMatchObject({ options: { servers: 5 }, commands: [] });

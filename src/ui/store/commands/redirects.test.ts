@@ -5,24 +5,26 @@ const write = { op: 'set', key: 'x', value: '1' } as const;
 const noticeTexts = ({ state }: TestStore) => state().notices.map(({ text }) => text);
 
 async function startWithLeader(): Promise<{ scene: TestStore; leader: number }> {
-  const scene = await startTestStore();
-  scene.actions.setSpeed(1);
-  scene.actions.play();
-  await scene.until((state) => findLeader(state) !== null);
-  return { scene, leader: findLeader(scene.state())!.id };
+  const testStore = await startTestStore();
+  testStore.actions.setSpeed(1);
+  testStore.actions.play();
+  await testStore.until((state) => findLeader(state) !== null);
+  return { scene: testStore, leader: findLeader(testStore.state())!.id };
 }
 
 test('a write sent to a follower is redirected to the leader, with one notice', async () => {
-  const { scene, leader } = await startWithLeader();
+  const { scene: testStore, leader } = await startWithLeader();
   const follower = (leader % 5) + 1;
-  expect(await scene.actions.command('write', { ...write, target: follower })).toBe('');
-  await scene.until(({ clients }) => clients.at(-1)?.outcome === 'done');
-  expect(noticeTexts(scene)).toEqual([`S${follower} did not accept the write, so the client is trying S${leader}.`]);
+  expect(await testStore.actions.command('write', { ...write, target: follower })).toBe('');
+  await testStore.until(({ clients }) => clients.at(-1)?.outcome === 'done');
+  expect(noticeTexts(testStore)).toEqual([
+    `S${follower} did not accept the write, so the client is trying S${leader}.`,
+  ]);
 });
 
 test('a write sent to the leader shows no notice', async () => {
-  const { scene, leader } = await startWithLeader();
-  await scene.actions.command('write', { ...write, target: leader });
-  await scene.until(({ clients }) => clients.at(-1)?.outcome === 'done');
-  expect(noticeTexts(scene)).toEqual([]);
+  const { scene: testStore, leader } = await startWithLeader();
+  await testStore.actions.command('write', { ...write, target: leader });
+  await testStore.until(({ clients }) => clients.at(-1)?.outcome === 'done');
+  expect(noticeTexts(testStore)).toEqual([]);
 });

@@ -12,20 +12,26 @@ export function reportRedirect(
   notices: Notices,
   operations: readonly ClientOperationState[],
 ): void {
-  const sent = operations.at(-1);
-  if (!sent) return;
-  const { request, target: originalTarget } = sent;
-  let seen = false;
-  const unsubscribe = store.subscribe(({ clients, runsOpened }, before) => {
-    const current =
-      runsOpened === before.runsOpened ? clients.find((operation) => operation.request === request) : undefined;
+  const sentOperation = operations.at(-1);
+  if (!sentOperation) return;
+  const { request: requestId, target: originalTarget } = sentOperation;
+  let hasSeenOperation = false;
+  const unsubscribe = store.subscribe(({ clients, runsOpened }, previousState) => {
+    const watchedOperation =
+      runsOpened === previousState.runsOpened
+        ? clients.find((operation) => operation.request === requestId)
+        : undefined;
     // During playback the operation reaches the state a little later. If it disappears after that, it was undone.
-    if (!current && !seen && runsOpened === before.runsOpened) return;
-    seen = true;
-    if (current?.outcome === 'pending' && current.target === originalTarget) return;
+    if (!watchedOperation && !hasSeenOperation && runsOpened === previousState.runsOpened) return;
+    hasSeenOperation = true;
+    if (watchedOperation?.outcome === 'pending' && watchedOperation.target === originalTarget) return;
     unsubscribe();
     // A retry after a timeout is not a redirect, because the first server may have accepted the request.
-    if (!current || current.target === originalTarget || current.state === 'repeats') return;
-    notices.show('info', storeText.redirected(originalTarget, current.target, current.way ? 'read' : 'write'));
+    if (!watchedOperation || watchedOperation.target === originalTarget || watchedOperation.state === 'repeats') return;
+    // Only a read has a `way`, which is its read mode.
+    notices.show(
+      'info',
+      storeText.redirected(originalTarget, watchedOperation.target, watchedOperation.way ? 'read' : 'write'),
+    );
   });
 }

@@ -13,9 +13,9 @@ export const stateText = (state: RunState): string => speakState(toClusterView(s
 
 /** Returns the announcement for a seek, or for a command that started a new branch. */
 export function arrivalText(
-  { epoch, events }: Pick<RunState, 'epoch' | 'events'>,
-  { epoch: newEpoch, news, events: newEvents, now: time }: Frame,
+  { epoch, events: previousEventCount }: Pick<RunState, 'epoch' | 'events'>,
+  { epoch: newEpoch, news: newEventRows, events: newEventCount, now: time }: Frame,
 ): string {
-  if (newEpoch !== epoch) return `${newBranchText(time)} ${announcementOf(news, 0)}`;
-  return seekAnnouncement(newEvents < events ? 'back' : 'forward', time, news[0] ?? null);
+  if (newEpoch !== epoch) return `${newBranchText(time)} ${announcementOf(newEventRows, 0)}`;
+  return seekAnnouncement(newEventCount < previousEventCount ? 'back' : 'forward', time, newEventRows[0] ?? null);
 }

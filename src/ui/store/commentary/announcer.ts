@@ -32,10 +32,10 @@ interface Dependencies {
 
 export function createAnnouncer({ store, environment, frames }: Dependencies): AnnouncerActions {
   const { getState, setState } = store;
-  let waiting: EventRow[] = [];
-  let skipped = 0;
+  let pendingEvents: EventRow[] = [];
+  let skippedCount = 0;
   /** The number of events at the time of the last announcement. */
-  let announcedEvents = 0;
+  let announcedEventCount = 0;
   let announcedAt = -Infinity;
   let announcementText: typeof AnnouncementText | undefined;
 
@@ -49,13 +49,13 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
     setState({ announcements: { ...announcements, polite: text === announcements.polite ? `${text}\u00a0` : text } });
   }
   function clearPending(frame: Frame): void {
-    waiting = [];
-    skipped = 0;
-    announcedEvents = frame.events;
+    pendingEvents = [];
+    skippedCount = 0;
+    announcedEventCount = frame.events;
   }
   function announceVerdict(verdict: Frame['verdict']): void {
-    const { announcements, verdict: before } = getState();
-    if (verdict?.kind !== 'notLinearizable' || before.kind === 'notLinearizable') return;
+    const { announcements, verdict: previousVerdict } = getState();
+    if (verdict?.kind !== 'notLinearizable' || previousVerdict.kind === 'notLinearizable') return;
     setState({ announcements: { ...announcements, alert: conflictAlert(verdict.conflict) } });
   }
 
@@ -65,22 +65,22 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
     const { verbosity, playing, violations } = getState();
     if (frame.keyframe) setState({ announcements: { polite: '', alert: '' } });
     announceVerdict(frame.verdict);
-    const first = mainViolation(frame.violations ?? []);
-    if (first && first.check !== mainViolation(violations)?.check) {
-      setState({ announcements: { ...getState().announcements, alert: violationAlert(first) } });
+    const violation = mainViolation(frame.violations ?? []);
+    if (violation && violation.check !== mainViolation(violations)?.check) {
+      setState({ announcements: { ...getState().announcements, alert: violationAlert(violation) } });
     }
     if (frame.keyframe) {
       if (verbosity !== 'off' && frame.news.length > 0)
         void announcePolitely((texts, state) => texts.arrivalText(state, frame));
       return clearPending(frame);
     }
-    waiting.unshift(...frame.news);
-    skipped += frame.skipped + waiting.splice(MAX_PENDING_EVENTS).length;
-    if (waiting.length === 0 || verbosity === 'off') return clearPending(frame);
+    pendingEvents.unshift(...frame.news);
+    skippedCount += frame.skipped + pendingEvents.splice(MAX_PENDING_EVENTS).length;
+    if (pendingEvents.length === 0 || verbosity === 'off') return clearPending(frame);
     if (playing && realTime - announcedAt < MIN_INTERVAL_MS) return;
-    const others = verbosity === 'all' ? frame.events - announcedEvents - waiting.length : skipped;
-    const rows = waiting;
-    void announcePolitely((texts) => texts.announcementOf(rows, Math.max(0, others)));
+    const omittedCount = verbosity === 'all' ? frame.events - announcedEventCount - pendingEvents.length : skippedCount;
+    const rows = pendingEvents;
+    void announcePolitely((texts) => texts.announcementOf(rows, Math.max(0, omittedCount)));
     announcedAt = realTime;
     clearPending(frame);
   });

@@ -19,7 +19,7 @@ export interface EventListActions {
   setEventFilter(filter: EventListState['filter'], server: ServerId): void;
   showOlderEvents(): void;
   showWaitingEvents(): void;
-  freezeEventList(frozen: boolean): void;
+  freezeEventList(isFrozen: boolean): void;
 }
 
 export interface EventList {
@@ -46,7 +46,7 @@ interface Dependencies {
 
 export function createEventList({ store, live, session, frames, player }: Dependencies): EventList {
   const { getState, setState, subscribe } = store;
-  let frozen = false;
+  let isFrozen = false;
   let lastRowAt = -Infinity;
   /**
    * The ids of the latest request for the newest rows and of the latest reply. Replies to older requests are ignored.
@@ -55,18 +55,21 @@ export function createEventList({ store, live, session, frames, player }: Depend
   let lastReplyId = 0;
   /** The total number of events in the last reply, and how many events matched the filter up to the top row. */
   let lastTotal = -1;
-  let shownMatching = 0;
+  let shownMatchCount = 0;
   let epoch = -1;
 
   const update = (changes: Partial<EventListState>) => setState({ eventList: { ...getState().eventList, ...changes } });
 
-  async function query(before: EventsQuery['before']) {
+  async function query(beforeEventId: EventsQuery['before']) {
     const { eventList, epoch: requestEpoch } = getState();
     const { filter, server } = eventList;
-    const reply = await session.request({ type: 'getEvents', query: { filter, server, before, limit: PAGE_SIZE } });
-    const { eventList: now, epoch: current } = getState();
-    if (!reply?.ok || requestEpoch !== current) return null;
-    return now.filter === filter && now.server === server ? reply.value : null;
+    const reply = await session.request({
+      type: 'getEvents',
+      query: { filter, server, before: beforeEventId, limit: PAGE_SIZE },
+    });
+    const { eventList: currentList, epoch: currentEpoch } = getState();
+    if (!reply?.ok || requestEpoch !== currentEpoch) return null;
+    return currentList.filter === filter && currentList.server === server ? reply.value : null;
   }
 
   /** Adds at most `maxAdded` rows at the top. The others count as waiting. */
@@ -78,39 +81,39 @@ export function createEventList({ store, live, session, frames, player }: Depend
     if (page !== null) showNewest(page, maxAdded);
   }
 
-  function showNewest({ rows: newest, matching, total }: EventPage, maxAdded: number): void {
-    const { eventList, epoch: current } = getState();
-    const { rows: before } = eventList;
-    const top = before[0]?.id ?? -1;
-    const wentBack = top >= total;
-    const isReset = current !== epoch || before.length === 0;
-    epoch = current;
+  function showNewest({ rows: newestRows, matching: matchCount, total }: EventPage, maxAdded: number): void {
+    const { eventList, epoch: currentEpoch } = getState();
+    const { rows: shownRows } = eventList;
+    const topRowId = shownRows[0]?.id ?? -1;
+    const wentBack = topRowId >= total;
+    const isReset = currentEpoch !== epoch || shownRows.length === 0;
+    epoch = currentEpoch;
     lastTotal = total;
-    const fresh = newest.filter((row) => row.id > top);
-    const isContiguous = fresh.length < newest.length || fresh.length === matching;
+    const newRows = newestRows.filter((row) => row.id > topRowId);
+    const isContiguous = newRows.length < newestRows.length || newRows.length === matchCount;
     // After a seek backward, a frozen list drops only the rows that are now in the future.
-    const past = frozen && wentBack && !isReset ? before.filter(({ id }) => id < total) : [];
-    if (past.length > 0) {
-      shownMatching = matching;
-      return update({ rows: past, matching, total, waiting: 0 });
+    const pastRows = isFrozen && wentBack && !isReset ? shownRows.filter(({ id }) => id < total) : [];
+    if (pastRows.length > 0) {
+      shownMatchCount = matchCount;
+      return update({ rows: pastRows, matching: matchCount, total, waiting: 0 });
     }
-    if (isReset || wentBack || (maxAdded >= fresh.length && !isContiguous)) {
-      shownMatching = matching;
-      return update({ rows: newest, matching, total, waiting: 0 });
+    if (isReset || wentBack || (maxAdded >= newRows.length && !isContiguous)) {
+      shownMatchCount = matchCount;
+      return update({ rows: newestRows, matching: matchCount, total, waiting: 0 });
     }
     // The list must have no gaps, so add the oldest of the new rows first.
-    const added = isContiguous ? fresh.slice(Math.max(0, fresh.length - maxAdded)) : [];
-    shownMatching += added.length;
-    const rows = added.length === 0 ? before : [...added, ...before].slice(0, MAX_ROWS);
-    update({ rows, matching, total, waiting: Math.max(0, matching - shownMatching) });
+    const addedRows = isContiguous ? newRows.slice(Math.max(0, newRows.length - maxAdded)) : [];
+    shownMatchCount += addedRows.length;
+    const rows = addedRows.length === 0 ? shownRows : [...addedRows, ...shownRows].slice(0, MAX_ROWS);
+    update({ rows, matching: matchCount, total, waiting: Math.max(0, matchCount - shownMatchCount) });
   }
 
   const isShown = ({ panelOpen, panelTab, phoneView }: State) =>
     (panelOpen && panelTab === 'events') || phoneView === 'events';
-  const refresh = () => void fetchNewest(frozen ? 0 : Infinity);
-  subscribe((state, before) => {
-    const stopped = before.playing && !state.playing;
-    if (stopped || (isShown(state) && !isShown(before))) refresh();
+  const refresh = () => void fetchNewest(isFrozen ? 0 : Infinity);
+  subscribe((state, previousState) => {
+    const hasJustPaused = previousState.playing && !state.playing;
+    if (hasJustPaused || (isShown(state) && !isShown(previousState))) refresh();
   });
 
   frames.onAfterFrame(() => {
@@ -121,7 +124,7 @@ export function createEventList({ store, live, session, frames, player }: Depend
     if (realTime - lastRowAt < ROW_INTERVAL_MS || lastRequestId !== lastReplyId || !isShown(state)) return;
     if (state.events <= lastTotal && state.eventList.waiting === 0) return;
     lastRowAt = realTime;
-    void fetchNewest(frozen ? 0 : 1);
+    void fetchNewest(isFrozen ? 0 : 1);
   });
 
   const actions: EventListActions = {
@@ -131,15 +134,16 @@ export function createEventList({ store, live, session, frames, player }: Depend
     },
     async showOlderEvents() {
       const { rows } = getState().eventList;
-      const oldest = rows.at(-1);
-      if (!oldest) return;
-      const page = await query(oldest.id);
-      const { rows: now } = getState().eventList;
-      if (page !== null && now.at(-1) === oldest) update({ rows: [...now, ...page.rows].slice(0, 2 * MAX_ROWS) });
+      const oldestRow = rows.at(-1);
+      if (!oldestRow) return;
+      const page = await query(oldestRow.id);
+      const { rows: currentRows } = getState().eventList;
+      if (page !== null && currentRows.at(-1) === oldestRow)
+        update({ rows: [...currentRows, ...page.rows].slice(0, 2 * MAX_ROWS) });
     },
     showWaitingEvents: () => void fetchNewest(Infinity),
-    freezeEventList(on) {
-      frozen = on;
+    freezeEventList(shouldFreeze) {
+      isFrozen = shouldFreeze;
     },
   };
 

@@ -15,6 +15,7 @@ export interface EventListState {
   readonly server: ServerId;
   /** Newest first. */
   readonly rows: readonly EventRow[];
+  /** The number of events that pass the filter. `total` counts all events. */
   readonly matching: number;
   readonly total: number;
   /** The number of newer rows that are not shown yet, because the list is frozen or rate-limited. */

@@ -20,8 +20,8 @@ import {
 class ManualWorker extends FakeWorker<ExperimentApi> {
   /** Replies to the latest request with at most this many trials. */
   async answer(trials: number): Promise<void> {
-    let left = trials;
-    this.reply(await createExperimentService(() => (left-- > 0 ? 0 : Infinity))(this.requests.at(-1)!));
+    let remainingTrials = trials;
+    this.reply(await createExperimentService(() => (remainingTrials-- > 0 ? 0 : Infinity))(this.requests.at(-1)!));
     await flushPromises();
   }
 }
@@ -33,7 +33,7 @@ function setUp(settings = randomTimeouts.settings.slice(-2)) {
     () => workers[workers.push(new ManualWorker()) - 1]!,
     5,
   );
-  const counts = () => useExperiment.getState().lines.map(({ trials }) => trials.length);
+  const trialCounts = () => useExperiment.getState().lines.map(({ trials }) => trials.length);
   const predictAndStart = () => {
     experimentActions.setPrediction({ fastest: settings[0]!.id, longestTail: settings[1]!.id });
     experimentActions.start();
@@ -42,7 +42,7 @@ function setUp(settings = randomTimeouts.settings.slice(-2)) {
     ...experimentActions,
     state: useExperiment.getState,
     workers,
-    counts,
+    counts: trialCounts,
     predictAndStart,
   };
 }
@@ -62,26 +62,26 @@ describe('an experiment', () => {
   });
 
   test('requests the missing trials of each setting, fastest setting first, until all are done', async () => {
-    const { predictAndStart, state, workers, counts } = setUp();
+    const { predictAndStart, state, workers, counts: trialCounts } = setUp();
     predictAndStart();
     await workers[0]!.answer(2);
-    expect(counts()).toEqual([0, 2]);
+    expect(trialCounts()).toEqual([0, 2]);
     expect(workers[0]!.requests.at(-1)).toMatchObject({ setting: '150-300', firstSeed: 3, count: 3 });
     await workers[0]!.answer(9);
-    expect(counts()).toEqual([0, 5]);
+    expect(trialCounts()).toEqual([0, 5]);
     await workers[0]!.answer(9);
-    expect([state().phase, counts()]).toEqual(['done', [5, 5]]);
+    expect([state().phase, trialCounts()]).toEqual(['done', [5, 5]]);
     for (const { trials } of state().lines)
       expect(trials.map(({ seed }) => seed).sort((a, b) => a - b)).toEqual([1, 2, 3, 4, 5]);
   });
 
   test('stops immediately, keeps its results, and continues in a new worker', async () => {
-    const { predictAndStart, stop, start, state, workers, counts } = setUp();
+    const { predictAndStart, stop, start, state, workers, counts: trialCounts } = setUp();
     predictAndStart();
     await workers[0]!.answer(3);
     stop();
     await workers[0]!.answer(3);
-    expect([state().phase, counts(), workers[0]!.terminated]).toEqual(['stopped', [0, 3], true]);
+    expect([state().phase, trialCounts(), workers[0]!.terminated]).toEqual(['stopped', [0, 3], true]);
     start();
     expect(workers[1]!.requests).toMatchObject([{ firstSeed: 4, count: 2 }]);
     expect(state().phase).toBe('running');
@@ -94,17 +94,17 @@ describe('an experiment', () => {
     await workers[0]!.answer(9);
     setTrialCount(8);
     expect(state().phase).toBe('stopped');
-    expect(state().lines.map(({ wanted }) => wanted)).toEqual([8, 8]);
+    expect(state().lines.map(({ wanted: targetCount }) => targetCount)).toEqual([8, 8]);
     setTrialCount(3);
-    expect(state().lines.map(({ wanted }) => wanted)).toEqual([5, 5]);
+    expect(state().lines.map(({ wanted: targetCount }) => targetCount)).toEqual([5, 5]);
   });
 
   test('fails when its worker crashes, and can be retried', async () => {
-    const { predictAndStart, start, state, workers, counts } = setUp();
+    const { predictAndStart, start, state, workers, counts: trialCounts } = setUp();
     predictAndStart();
     await workers[0]!.answer(2);
     workers[0]!.crash();
-    expect([state().phase, counts()]).toEqual(['failed', [0, 2]]);
+    expect([state().phase, trialCounts()]).toEqual(['failed', [0, 2]]);
     start();
     // The old worker must no longer affect the state.
     workers[0]!.crash();
@@ -120,22 +120,22 @@ describe('an experiment', () => {
   });
 
   test('discards the predictions and results on reset', async () => {
-    const { predictAndStart, reset, state, workers, counts } = setUp();
+    const { predictAndStart, reset, state, workers, counts: trialCounts } = setUp();
     predictAndStart();
     await workers[0]!.answer(4);
     reset();
     expect(state()).toMatchObject({ phase: 'asking', expected: { fastest: '', longestTail: '' } });
-    expect([counts(), workers[0]!.terminated]).toEqual([[0, 0], true]);
+    expect([trialCounts(), workers[0]!.terminated]).toEqual([[0, 0], true]);
   });
 
   test('fetches a trial as a scenario', async () => {
     const { fetchTrial, leave, workers } = setUp();
-    const fetched = fetchTrial('150-200', 3);
+    const pendingTrial = fetchTrial('150-200', 3);
     await workers[0]!.answer(1);
-    expect((await fetched)?.text).toContain('Election timeouts of 150–200 ms, trial 3');
-    const lost = fetchTrial('150-200', 4);
+    expect((await pendingTrial)?.text).toContain('Election timeouts of 150–200 ms, trial 3');
+    const abandonedTrial = fetchTrial('150-200', 4);
     leave();
-    expect(await lost).toBeNull();
+    expect(await abandonedTrial).toBeNull();
   });
 });
 
@@ -148,35 +148,35 @@ describe('the statistics of an experiment', () => {
     );
 
   test('computes quantiles and the mean, or null without trials', () => {
-    const ten = series(10, 90, 20, 80, 30, 70, 40, 60, 50, 100);
-    expect([0.5, 0.9, 0.99].map((quantile) => getTimeAtQuantile(ten, quantile)?.time)).toEqual([50, 90, 100]);
-    expect(getTrialAtQuantile(ten, 0.5)).toMatchObject({ seed: 9, elapsed: 50 });
-    expect(getMeanTime(ten)).toEqual({ time: 55, atLeast: false });
+    const tenTrials = series(10, 90, 20, 80, 30, 70, 40, 60, 50, 100);
+    expect([0.5, 0.9, 0.99].map((quantile) => getTimeAtQuantile(tenTrials, quantile)?.time)).toEqual([50, 90, 100]);
+    expect(getTrialAtQuantile(tenTrials, 0.5)).toMatchObject({ seed: 9, elapsed: 50 });
+    expect(getMeanTime(tenTrials)).toEqual({ time: 55, atLeast: false });
     expect(getTimeAtQuantile(series(), 0.5)).toBeNull();
     expect(getMeanTime(series())).toBeNull();
   });
 
   test('a trial that hit the time limit sorts last, and makes the mean a lower bound', () => {
-    const four = series(null, 10, 20, 30);
-    expect(four.capped).toBe(1);
-    expect(getTimeAtQuantile(four, 0.75)).toEqual({ time: 30, atLeast: false });
-    expect(getTimeAtQuantile(four, 0.99)).toEqual({ time: 1000, atLeast: true });
-    expect(getMeanTime(four)).toEqual({ time: 265, atLeast: true });
+    const fourTrials = series(null, 10, 20, 30);
+    expect(fourTrials.capped).toBe(1);
+    expect(getTimeAtQuantile(fourTrials, 0.75)).toEqual({ time: 30, atLeast: false });
+    expect(getTimeAtQuantile(fourTrials, 0.99)).toEqual({ time: 1000, atLeast: true });
+    expect(getMeanTime(fourTrials)).toEqual({ time: 265, atLeast: true });
   });
 
   test('finds the fastest and the longest-tailed setting once every setting has trials', () => {
-    const named = (id: string, ...elapsed: readonly (number | null)[]) => ({
+    const namedSeries = (id: string, ...elapsed: readonly (number | null)[]) => ({
       ...series(...elapsed),
       setting: { ...setting, id },
     });
-    expect(findFastestSetting([named('a', 5), named('b')])).toBe('');
-    const allSeries = [named('a', 30, 40, 50), named('b', 10, 20, 60), named('c', 1, 25, null)];
+    expect(findFastestSetting([namedSeries('a', 5), namedSeries('b')])).toBe('');
+    const allSeries = [namedSeries('a', 30, 40, 50), namedSeries('b', 10, 20, 60), namedSeries('c', 1, 25, null)];
     expect([findFastestSetting(allSeries), findLongestTailSetting(allSeries)]).toEqual(['b', 'c']);
   });
 
   test('returns a published time only for a quantile that was published', () => {
-    const { published } = randomTimeouts.settings[2]!;
-    expect(getPublishedTime(published, 0.5)).toBe(287_000);
-    expect(getPublishedTime(published, 0.4)).toBeNull();
+    const { published: publishedTimes } = randomTimeouts.settings[2]!;
+    expect(getPublishedTime(publishedTimes, 0.5)).toBe(287_000);
+    expect(getPublishedTime(publishedTimes, 0.4)).toBeNull();
   });
 });

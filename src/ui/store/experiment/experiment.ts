@@ -42,10 +42,10 @@ export function createExperimentStore(
   startWorker: () => WorkerLike,
   trials: number,
 ): ExperimentStore {
-  const resizeSeries = (wanted: number, before: readonly TrialSeries[]): readonly TrialSeries[] =>
+  const resizeSeries = (targetCount: number, previousSeries: readonly TrialSeries[]): readonly TrialSeries[] =>
     settings.map((setting, i) => {
-      const series = before[i] ?? createTrialSeries(setting, 0);
-      return { ...series, wanted: Math.max(series.trials.length, Math.min(wanted, setting.trials)) };
+      const series = previousSeries[i] ?? createTrialSeries(setting, 0);
+      return { ...series, wanted: Math.max(series.trials.length, Math.min(targetCount, setting.trials)) };
     });
   const NO_PREDICTION = { phase: 'asking', expected: { fastest: '', longestTail: '' } } as const;
   const useExperiment = create<ExperimentState>()(() => ({
@@ -64,22 +64,22 @@ export function createExperimentStore(
   /** Runs the last settings first, because they are the fastest and their curves appear almost immediately. */
   async function runTrials(): Promise<void> {
     while (getState().phase === 'running') {
-      const series = getState().lines.findLast(({ trials, wanted }) => trials.length < wanted);
+      const series = getState().lines.findLast(({ trials, wanted: targetCount }) => trials.length < targetCount);
       if (series === undefined) return setState({ phase: 'done' });
-      const done = series.trials.length;
-      const count = series.wanted - done;
+      const finishedCount = series.trials.length;
+      const count = series.wanted - finishedCount;
       const reply = await client.request({
         type: 'runTrials',
         experiment: id,
         setting: series.setting.id,
-        firstSeed: done + 1,
+        firstSeed: finishedCount + 1,
         count,
       });
       // The worker crashed, or the experiment was stopped or reset.
       if (reply === null) return;
       if (!reply.ok) return fail();
-      setState(({ lines }) => ({
-        lines: lines.map((other) => (other.setting === series.setting ? withTrials(other, reply.value) : other)),
+      setState(({ lines: allSeries }) => ({
+        lines: allSeries.map((other) => (other.setting === series.setting ? withTrials(other, reply.value) : other)),
       }));
     }
   }
@@ -88,18 +88,20 @@ export function createExperimentStore(
     useExperiment,
     experimentActions: {
       setPrediction(changes) {
-        if (getState().phase === 'asking') setState(({ expected }) => ({ expected: { ...expected, ...changes } }));
+        if (getState().phase === 'asking')
+          setState(({ expected: prediction }) => ({ expected: { ...prediction, ...changes } }));
       },
-      setTrialCount(wanted) {
-        const { phase, lines } = getState();
+      setTrialCount(targetCount) {
+        const { phase, lines: allSeries } = getState();
         if (phase === 'running') return;
-        const next = resizeSeries(wanted, lines);
-        const needsMoreTrials = phase === 'done' && next.some((series) => series.trials.length < series.wanted);
-        setState({ wanted, lines: next, phase: needsMoreTrials ? 'stopped' : phase });
+        const resizedSeries = resizeSeries(targetCount, allSeries);
+        const needsMoreTrials =
+          phase === 'done' && resizedSeries.some((series) => series.trials.length < series.wanted);
+        setState({ wanted: targetCount, lines: resizedSeries, phase: needsMoreTrials ? 'stopped' : phase });
       },
       start() {
-        const { phase, expected } = getState();
-        if (phase === 'running' || expected.fastest === '' || expected.longestTail === '') return;
+        const { phase, expected: prediction } = getState();
+        if (phase === 'running' || prediction.fastest === '' || prediction.longestTail === '') return;
         setState({ phase: 'running' });
         void runTrials();
       },
@@ -110,7 +112,7 @@ export function createExperimentStore(
       },
       reset() {
         client.close();
-        setState(({ wanted }) => ({ ...NO_PREDICTION, lines: resizeSeries(wanted, []) }));
+        setState(({ wanted: targetCount }) => ({ ...NO_PREDICTION, lines: resizeSeries(targetCount, []) }));
       },
       leave() {
         if (getState().phase === 'running') setState({ phase: 'stopped' });

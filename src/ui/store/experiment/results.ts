@@ -18,18 +18,18 @@ export interface TrialTime {
   readonly atLeast: boolean;
 }
 
-export const createTrialSeries = (setting: ExperimentSetting, wanted: number): TrialSeries => ({
+export const createTrialSeries = (setting: ExperimentSetting, targetCount: number): TrialSeries => ({
   setting,
-  wanted,
+  wanted: targetCount,
   trials: [],
   capped: 0,
 });
 
-export function withTrials(series: TrialSeries, more: readonly Trial[]): TrialSeries {
-  const trials = [...series.trials, ...more].sort((a, b) => lengthOf(a) - lengthOf(b) || a.seed - b.seed);
+export function withTrials(series: TrialSeries, newTrials: readonly Trial[]): TrialSeries {
+  const trials = [...series.trials, ...newTrials].sort((a, b) => durationOf(a) - durationOf(b) || a.seed - b.seed);
   return { ...series, trials, capped: trials.filter(({ elapsed }) => elapsed === null).length };
 }
-const lengthOf = ({ elapsed }: Trial): number => elapsed ?? Infinity;
+const durationOf = ({ elapsed }: Trial): number => elapsed ?? Infinity;
 
 /** Returns the trial at a quantile from 0 to 1, or null if there are no trials. */
 export function getTrialAtQuantile({ trials }: TrialSeries, quantile: number): Trial | null {
@@ -47,10 +47,10 @@ export const getTrialTime = ({ elapsed }: Trial, { timeLimit }: ExperimentSettin
 });
 
 /** A capped trial counts with the limit as its time, so the true mean is then higher. */
-export function getMeanTime({ trials, setting, capped }: TrialSeries): TrialTime | null {
+export function getMeanTime({ trials, setting, capped: timedOutCount }: TrialSeries): TrialTime | null {
   if (trials.length === 0) return null;
   const sum = trials.reduce((sum, { elapsed }) => sum + (elapsed ?? setting.timeLimit), 0);
-  return { time: sum / trials.length, atLeast: capped > 0 };
+  return { time: sum / trials.length, atLeast: timedOutCount > 0 };
 }
 
 /** Returns null if no time was published for this quantile. */
@@ -68,9 +68,10 @@ export function findLongestTailSetting(allSeries: readonly TrialSeries[]): strin
   return settingWithLowest(allSeries, (series) => -timeOf(getTrialAtQuantile(series, 0.99)));
 }
 
-const timeOf = (trial: Trial | null): number => (trial === null ? NaN : lengthOf(trial));
+const timeOf = (trial: Trial | null): number => (trial === null ? NaN : durationOf(trial));
 
 function settingWithLowest(allSeries: readonly TrialSeries[], value: (series: TrialSeries) => number): string {
   if (allSeries.length === 0 || allSeries.some(({ trials }) => trials.length === 0)) return '';
-  return allSeries.reduce((least, series) => (value(series) < value(least) ? series : least)).setting.id;
+  return allSeries.reduce((lowestSeries, series) => (value(series) < value(lowestSeries) ? series : lowestSeries))
+    .setting.id;
 }

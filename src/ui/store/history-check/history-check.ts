@@ -19,14 +19,14 @@ export interface HistoryCheckStore {
   readonly useHistoryCheck: UseBoundStore<StoreApi<HistoryCheckState>>;
   readonly historyActions: {
     /** Cancels any check that is running. */
-    check(file: File, initial?: string | null): Promise<void>;
+    check(file: File, initialValue?: string | null): Promise<void>;
     showExcerpt(query: ExcerptQuery): void;
     close(): void;
   };
 }
 
 const MAX_MEGABYTES = 200;
-const CLOSED: HistoryCheckState = { file: null, initial: null, result: { type: 'checking' } };
+const NO_FILE_STATE: HistoryCheckState = { file: null, initial: null, result: { type: 'checking' } };
 
 const errorText = {
   tooLarge: `The file is larger than ${MAX_MEGABYTES} MB. Check it with the “raftarium history” command instead.`,
@@ -35,7 +35,7 @@ const errorText = {
 } as const;
 
 export function createHistoryCheckStore(startWorker: () => WorkerLike): HistoryCheckStore {
-  const useHistoryCheck = create<HistoryCheckState>()(() => CLOSED);
+  const useHistoryCheck = create<HistoryCheckState>()(() => NO_FILE_STATE);
   const { getState, setState } = useHistoryCheck;
   let client: RpcClient<HistoryCheckApi> | null = null;
 
@@ -49,18 +49,20 @@ export function createHistoryCheckStore(startWorker: () => WorkerLike): HistoryC
     setState({ result: { type: 'rejected', problem: { line: 0, problem, source: '' } } });
   }
 
-  async function check(file: File, initial: string | null = null): Promise<void> {
+  async function check(file: File, initialValue: string | null = null): Promise<void> {
     stopWorker();
-    setState({ file, initial, result: { type: 'checking' } });
+    setState({ file, initial: initialValue, result: { type: 'checking' } });
     if (file.size > MAX_MEGABYTES * 1_000_000) return fail(errorText.tooLarge);
-    const started = (client = connectWorker<HistoryCheckApi>(startWorker(), () => fail(errorText.crashed)));
+    const newClient = (client = connectWorker<HistoryCheckApi>(startWorker(), () => fail(errorText.crashed)));
     const buffer = await file.arrayBuffer().catch(() => null);
-    if (client !== started) return;
+    if (client !== newClient) return;
     if (buffer === null) return fail(errorText.unreadable);
-    void started.request({ type: 'checkHistory', bytes: new Uint8Array(buffer), initial }).then((reply) => {
-      if (reply?.ok) setState({ result: reply.value });
-      else if (reply) fail(errorText.crashed);
-    });
+    void newClient
+      .request({ type: 'checkHistory', bytes: new Uint8Array(buffer), initial: initialValue })
+      .then((reply) => {
+        if (reply?.ok) setState({ result: reply.value });
+        else if (reply) fail(errorText.crashed);
+      });
   }
 
   async function showExcerpt(query: ExcerptQuery): Promise<void> {
@@ -72,7 +74,7 @@ export function createHistoryCheckStore(startWorker: () => WorkerLike): HistoryC
 
   function close(): void {
     stopWorker();
-    setState(CLOSED);
+    setState(NO_FILE_STATE);
   }
 
   return {

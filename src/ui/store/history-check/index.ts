@@ -11,16 +11,16 @@ export type { HistoryProblem } from '../../../formats/history-file/types.ts';
 
 export const { useHistoryCheck, historyActions } = createHistoryCheckStore(startHistoryWorker);
 
-useStore.subscribe(({ dialog }, before) => {
-  if (before.dialog === 'history' && dialog !== 'history') historyActions.close();
+useStore.subscribe(({ dialog }, previousState) => {
+  if (previousState.dialog === 'history' && dialog !== 'history') historyActions.close();
 });
 
 const HEAD_BYTES = 65_536;
 
 /** Checks the file in the history dialog if it looks like a history. Returns whether it does. */
 export async function openIfHistory(file: File): Promise<boolean> {
-  const head = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer());
-  const isHistory = looksLikeHistory(file.name, new TextDecoder(detectEncoding(head)).decode(head));
+  const firstBytes = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer());
+  const isHistory = looksLikeHistory(file.name, new TextDecoder(detectEncoding(firstBytes)).decode(firstBytes));
   if (isHistory) {
     void historyActions.check(file);
     actions.openDialog('history');

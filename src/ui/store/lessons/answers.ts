@@ -31,35 +31,38 @@ export function createAnswerActions(
 
   return {
     draftAnswer(draft) {
-      const open = getLessonIfAsking();
-      if (open !== null) setState({ lesson: { ...open, draft } });
+      const openLesson = getLessonIfAsking();
+      if (openLesson !== null) setState({ lesson: { ...openLesson, draft } });
     },
     submitAnswer() {
-      const open = getLessonIfAsking();
-      const step = open?.lesson.steps[open.position.step];
-      if (!open || !step?.question || !isCompleteAnswer(step.question.prompt, open.draft)) return;
-      const answer = open.draft;
+      const openLesson = getLessonIfAsking();
+      const step = openLesson?.lesson.steps[openLesson.position.step];
+      if (!openLesson || !step?.question || !isCompleteAnswer(step.question.prompt, openLesson.draft)) return;
+      const answer = openLesson.draft;
       dispatch({ kind: 'lock', answer });
       const grade = getState().lesson?.grade;
-      if (open.fromScenario || !grade) return;
+      if (openLesson.fromScenario || !grade) return;
       progress.recordAnswer({
-        question: `${open.lesson.id}/${step.id}`,
+        question: `${openLesson.lesson.id}/${step.id}`,
         right: grade.right,
         given: answerText(step.question.prompt, answer),
         misconception: grade.wrong?.misconception ?? '',
       });
     },
     setHandCount(option, count) {
-      const open = getLessonIfAsking();
-      if (open?.handCounts[option] === undefined || !Number.isFinite(count)) return;
-      const counted = Math.min(MAX_HANDS, Math.max(0, Math.round(count)));
+      const openLesson = getLessonIfAsking();
+      if (openLesson?.handCounts[option] === undefined || !Number.isFinite(count)) return;
+      const clampedCount = Math.min(MAX_HANDS, Math.max(0, Math.round(count)));
       setState({
-        lesson: { ...open, handCounts: open.handCounts.map((before, i) => (i === option ? counted : before)) },
+        lesson: {
+          ...openLesson,
+          handCounts: openLesson.handCounts.map((previousCount, i) => (i === option ? clampedCount : previousCount)),
+        },
       });
     },
     revealAnswer() {
-      const open = getLessonIfAsking();
-      if (open !== null) dispatch({ kind: 'lock', answer: { kind: 'hands', hands: open.handCounts } });
+      const openLesson = getLessonIfAsking();
+      if (openLesson !== null) dispatch({ kind: 'lock', answer: { kind: 'hands', hands: openLesson.handCounts } });
     },
   };
 }

@@ -38,18 +38,19 @@ export function createLessonDriver(
   onLeft: () => void,
 ): LessonDriver {
   const { getState, subscribe } = store;
-  let run = '';
+  let runName = '';
   let activeRun: LoadedLessonRun | null = null;
-  let held: Moment | null = null;
+  let holdMoment: Moment | null = null;
   let lastDriveId = 0;
-  let opening = 0;
+  let pendingOpenCount = 0;
 
-  subscribe((state, before) => {
-    if (activeRun === null || opening > 0) return;
+  subscribe((state, previousState) => {
+    if (activeRun === null || pendingOpenCount > 0) return;
     if (state.scenario !== activeRun.stored.scenario) return void (stop(), onLeft());
-    // A worker that was restarted after a crash has lost the hold, so set it again.
-    const wasHoldLost = held !== null && state.hold === null && before.hold !== null;
-    if (wasHoldLost && isOnLessonBranch() && containsLessonRun(activeRun, state)) void control.hold(held);
+    // A worker that was restarted after a crash has lost the hold (the moment that playback may not pass), so set it
+    // again.
+    const wasHoldLost = holdMoment !== null && state.hold === null && previousState.hold !== null;
+    if (wasHoldLost && isOnLessonBranch() && containsLessonRun(activeRun, state)) void control.hold(holdMoment);
   });
 
   function isOnLessonBranch(): boolean {
@@ -57,20 +58,20 @@ export function createLessonDriver(
     return branches.length < 2 || branch === getRootBranch(branches, branch);
   }
 
-  const reload: RunOpener = ({ stored }) => runs.load(stored, false);
+  const reload: RunOpener = ({ stored: storedRun }) => runs.load(storedRun, false);
 
   async function openRun(lessonRun: LoadedLessonRun, open: RunOpener): Promise<string> {
-    opening++;
+    pendingOpenCount++;
     const problem = await open(lessonRun);
-    opening--;
+    pendingOpenCount--;
     return problem;
   }
 
   /** Shows the lesson's own branch, and reloads the run if the user has changed its commands. */
   async function returnTo(lessonRun: LoadedLessonRun): Promise<string> {
     const { branches, branch } = getState();
-    const first = getRootBranch(branches, branch);
-    if (!isOnLessonBranch()) await player.move({ type: 'changeBranch', change: { op: 'show', branch: first } });
+    const rootBranch = getRootBranch(branches, branch);
+    if (!isOnLessonBranch()) await player.move({ type: 'changeBranch', change: { op: 'show', branch: rootBranch } });
     return containsLessonRun(lessonRun, getState()) ? '' : openRun(lessonRun, reload);
   }
 
@@ -82,14 +83,14 @@ export function createLessonDriver(
     const driveId = ++lastDriveId;
     const isCurrent = () => driveId === lastDriveId;
     const moment = momentIn(lessonRun, target.to);
-    const isDifferentRun = target.run !== run;
-    [run, activeRun] = [target.run, lessonRun];
+    const isDifferentRun = target.run !== runName;
+    [runName, activeRun] = [target.run, lessonRun];
     const problem = isDifferentRun ? await openRun(lessonRun, open) : moment !== null ? await returnTo(lessonRun) : '';
     if (problem !== '' || !isCurrent()) return problem;
-    held = momentIn(lessonRun, target.limit);
-    if (isOnLessonBranch()) await control.hold(held);
-    const from = momentIn(lessonRun, target.from);
-    if (isCurrent() && from !== null && !isAtMoment(getState(), from)) await control.jumpTo(from);
+    holdMoment = momentIn(lessonRun, target.limit);
+    if (isOnLessonBranch()) await control.hold(holdMoment);
+    const startMoment = momentIn(lessonRun, target.from);
+    if (isCurrent() && startMoment !== null && !isAtMoment(getState(), startMoment)) await control.jumpTo(startMoment);
     if (!isCurrent() || (moment !== null && !(await moveTo(moment, target.mode, isCurrent)))) return '';
     if (isCurrent()) onArrived();
     return '';
@@ -107,8 +108,8 @@ export function createLessonDriver(
 
   function stop(): void {
     lastDriveId++;
-    run = '';
-    activeRun = held = null;
+    runName = '';
+    activeRun = holdMoment = null;
   }
 
   async function locateMarker(marker: RunMarker): Promise<Moment | null> {

@@ -27,36 +27,38 @@ const FRAME_MS = 50;
 const WAITING_PHASES = new Set(['reading', 'asking', 'observing', 'explaining', 'doing', 'ended']);
 
 async function playLesson(lesson: Lesson, reducedMotion: boolean): Promise<readonly Segment[]> {
-  const scene = await startTestStore((environment) => (environment.reducedMotion = reducedMotion));
-  const { actions, state, environment } = scene;
+  const testStore = await startTestStore((environment) => (environment.reducedMotion = reducedMotion));
+  const { actions, state, environment } = testStore;
   await actions.openLesson(lesson.id);
-  let seen: ShownEvent[] = [];
-  let events = Infinity;
+  let shownEvents: ShownEvent[] = [];
+  let eventCount = Infinity;
   environment.worker.addEventListener(
     'message',
     ({ data }: { readonly data: RpcReplyMessage<SimulationReply<unknown>> }) => {
       const frame = data.reply.value;
       if (!isFrame(frame)) return;
-      if (state().playing && frame.events > events) seen.push({ at: environment.now, marks: frame.stoppedOn });
-      ({ events } = frame);
+      if (state().playing && frame.events > eventCount)
+        shownEvents.push({ at: environment.now, marks: frame.stoppedOn });
+      ({ events: eventCount } = frame);
     },
   );
   const segments: Segment[] = [];
-  await playUntilWaiting(scene);
+  await playUntilWaiting(testStore);
   for (;;) {
     const { step, phase } = state().lesson!.position;
     if (phase === 'ended') return segments;
-    seen = [];
-    const from = environment.now;
+    shownEvents = [];
+    const startTime = environment.now;
     if (phase === 'asking') {
       await actions.draftAnswer(rightAnswer(lesson.steps[step]!.question!.prompt));
       await actions.submitAnswer();
     } else if (phase === 'observing') await actions.submitObservation(rightObservation(lesson.steps[step]!.question!));
     else if (phase === 'doing') await actions.skipTask();
     else await actions.continueLesson();
-    await playUntilWaiting(scene);
+    await playUntilWaiting(testStore);
     const name = `${lesson.id}/${lesson.steps[step]!.id}`;
-    if (seen.length > 0) segments.push({ name, decides: phase === 'asking', from, to: environment.now, seen });
+    if (shownEvents.length > 0)
+      segments.push({ name, decides: phase === 'asking', from: startTime, to: environment.now, seen: shownEvents });
   }
 }
 
@@ -72,14 +74,15 @@ async function playUntilWaiting({ state, environment }: TestStore): Promise<void
 
 /**
  * Returns how long each important event was on screen: the first two of each kind, and the one that decides a question.
+ * An event's kind is a set of bit flags, and `DWELL_MARKS` masks the important ones.
  */
-function dwellTimesOf({ seen, to, decides }: Segment): readonly number[] {
-  const times = new Map<number, number>();
-  return seen.flatMap(({ at, marks }, i) => {
-    const kind = marks & DWELL_MARKS;
-    times.set(kind, (times.get(kind) ?? 0) + 1);
-    const isNew = kind !== 0 && times.get(kind)! <= 2;
-    return isNew || (decides && i === seen.length - 1) ? [(seen[i + 1]?.at ?? to) - at] : [];
+function dwellTimesOf({ seen: shownEvents, to, decides: decidesQuestion }: Segment): readonly number[] {
+  const countByKind = new Map<number, number>();
+  return shownEvents.flatMap(({ at, marks: eventFlags }, i) => {
+    const kind = eventFlags & DWELL_MARKS;
+    countByKind.set(kind, (countByKind.get(kind) ?? 0) + 1);
+    const isNew = kind !== 0 && countByKind.get(kind)! <= 2;
+    return isNew || (decidesQuestion && i === shownEvents.length - 1) ? [(shownEvents[i + 1]?.at ?? to) - at] : [];
   });
 }
 
@@ -90,7 +93,7 @@ describe.each([false, true])('reduced motion: %s', (reducedMotion) => {
     '%s shows each important event long enough',
     async (_, lesson) => {
       const segments = await playLesson(lesson, reducedMotion);
-      expect(segments.some(({ decides }) => decides)).toBe(true);
+      expect(segments.some(({ decides: decidesQuestion }) => decidesQuestion)).toBe(true);
       for (const segment of segments) {
         expect(
           segment.seen[0]!.at - segment.from,

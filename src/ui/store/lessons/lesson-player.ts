@@ -68,13 +68,13 @@ export interface LessonActions extends AnswerActions {
 export interface LessonPlayer {
   readonly actions: LessonActions;
   /** If `step` is '', resumes where the user stopped. Resolves with '', or with an error message. */
-  openAt(id: string, step: string, how: LessonOpenMode): Promise<string>;
+  openAt(id: string, step: string, openMode: LessonOpenMode): Promise<string>;
   /** Opens a question that was shared through the URL hash `link`. Resolves like `openAt`. */
-  openLinkedQuestion(initialHandCounts: LinkedQuestion, link: string, how: LessonOpenMode): Promise<string>;
+  openLinkedQuestion(question: LinkedQuestion, link: string, openMode: LessonOpenMode): Promise<string>;
 }
 
 type Origin = Pick<OpenLesson, 'fromScenario' | 'sourceScenario' | 'link'>;
-const SYLLABUS: Origin = { fromScenario: false };
+const SYLLABUS_ORIGIN: Origin = { fromScenario: false };
 
 /** Returns why one of the scenario's questions is incomplete, or '' if all are complete. */
 const findIncompleteQuestion = (scenario: OpenScenario | null): string =>
@@ -113,28 +113,28 @@ export function createLessonPlayer({
   /** The hand counts by "lesson/step index", so that stepping back by mistake doesn't lose them. */
   const handCountsByStep = new Map<string, readonly number[]>();
   /** The user's choice of timeline or space-time diagram, which is restored when the lesson closes. */
-  let dockBefore: State['dock'] | null = null;
+  let savedDock: State['dock'] | null = null;
   /**
    * The scenario's run with all of its branches, which is restored on leaving, because a lesson has only one branch.
    */
-  let runBefore: StoredRun | null = null;
+  let savedRun: StoredRun | null = null;
 
   const driver = createLessonDriver({ store, player, runs, control }, () => dispatch({ kind: 'arrived' }), releaseRun);
 
   // During a task, resume playback after the user's command to show its effect.
-  subscribe((state, before) => {
-    if (state.lesson?.position.phase !== 'doing' || state.run === before.run || state.playing) return;
+  subscribe((state, previousState) => {
+    if (state.lesson?.position.phase !== 'doing' || state.run === previousState.run || state.playing) return;
     const lastCommand = state.run?.commands.at(-1);
     if (lastCommand?.at === state.clock && !isManualClockIdle(state) && !state.reducedMotion) player.play();
   });
 
   function dispatch(event: LessonEvent): void {
-    const { lesson: open } = getState();
-    if (open === null) return;
-    const { step, phase } = open.position;
-    const position = reduceLesson(open.lesson, open.position, event);
+    const { lesson: openLesson } = getState();
+    if (openLesson === null) return;
+    const { step, phase } = openLesson.position;
+    const position = reduceLesson(openLesson.lesson, openLesson.position, event);
     if (position.step === step && position.phase === phase && event.kind !== 'goTo') return;
-    setPosition(open, position);
+    setPosition(openLesson, position);
     // Stop waiting for the condition of a skipped task.
     if (phase === 'doing' && !getState().conditionMet) void control.watch(null);
     void syncRun(event.kind === 'arrived');
@@ -147,22 +147,24 @@ export function createLessonPlayer({
     const step = lesson.steps[position.step]!;
     const { phase } = position;
     const { prompt } = step.question ?? {};
-    const { lesson: before, size } = getState();
-    if (before && before.handCounts.length > 0) handCountsByStep.set(stepKeyOf(before), before.handCounts);
-    const initialHandCounts = () =>
-      handCountsByStep.get(stepKeyOf({ lesson, position })) ?? createEmptyHandCounts(prompt, size);
-    const last = sourceScenario?.story.find((_, i) => stepMarker(i) === lesson.steps[position.step - 1]?.id);
+    const { lesson: previousLesson, size } = getState();
+    if (previousLesson && previousLesson.handCounts.length > 0)
+      handCountsByStep.set(stepKeyOf(previousLesson), previousLesson.handCounts);
+    const question = () => handCountsByStep.get(stepKeyOf({ lesson, position })) ?? createEmptyHandCounts(prompt, size);
+    const previousStoryStep = sourceScenario?.story.find(
+      (_, i) => stepMarker(i) === lesson.steps[position.step - 1]?.id,
+    );
     setState({
       lesson: {
         lesson,
         fromScenario,
         ...(link !== undefined && { link }),
         ...(sourceScenario && { sourceScenario }),
-        ...(last && { previousStepTime: last.moment.now }),
+        ...(previousStoryStep && { previousStepTime: previousStoryStep.moment.now }),
         position,
         draft: null,
         grade: gradeAnswer(step, position.answer),
-        handCounts: phase === 'going' ? [] : phase === 'asking' ? initialHandCounts() : handCounts,
+        handCounts: phase === 'going' ? [] : phase === 'asking' ? question() : handCounts,
       },
     });
     if (phase === 'going') applyStepView(lesson, position.step);
@@ -174,9 +176,9 @@ export function createLessonPlayer({
   /** Switches to the view that the step prefers, and ends any branch comparison. */
   function applyStepView({ steps }: Lesson, step: number): void {
     const { dock, comparedBranch } = getState();
-    dockBefore ??= dock;
-    const shows = steps.slice(0, step + 1).findLast((earlier) => earlier.shows !== undefined)?.shows;
-    setState({ dock: shows === 'spaceTime' ? 'spaceTime' : 'timeline' });
+    savedDock ??= dock;
+    const preferredView = steps.slice(0, step + 1).findLast((candidate) => candidate.shows !== undefined)?.shows;
+    setState({ dock: preferredView === 'spaceTime' ? 'spaceTime' : 'timeline' });
     if (comparedBranch !== 0) branchActions.compareWith(0);
   }
 
@@ -184,8 +186,8 @@ export function createLessonPlayer({
     const { step, phase } = position;
     const { task, compare } = steps[step]!;
     if (phase === 'doing' && task !== undefined) void awaitTask(task, position);
-    const on = compare === 'rule' ? getState().unsafe[0] : compare;
-    if (phase === 'reading' && on !== undefined) branchActions.replayWith(on, true);
+    const whatIfChange = compare === 'rule' ? getState().unsafe[0] : compare;
+    if (phase === 'reading' && whatIfChange !== undefined) branchActions.replayWith(whatIfChange, true);
   }
 
   async function awaitTask({ until: { condition: name, args } }: LessonTask, position: LessonPosition): Promise<void> {
@@ -221,10 +223,10 @@ export function createLessonPlayer({
   function close(): void {
     driver.stop();
     loadRunByName = null;
-    runBefore = null;
+    savedRun = null;
     handCountsByStep.clear();
-    setState({ lesson: null, ...(dockBefore && { dock: dockBefore }) });
-    dockBefore = null;
+    setState({ lesson: null, ...(savedDock && { dock: savedDock }) });
+    savedDock = null;
   }
 
   function releaseRun(): void {
@@ -233,7 +235,7 @@ export function createLessonPlayer({
     void control.hold(null);
   }
 
-  async function start(lesson: Lesson, step: number, origin: Origin, how: LessonOpenMode): Promise<string> {
+  async function start(lesson: Lesson, step: number, origin: Origin, openMode: LessonOpenMode): Promise<string> {
     const loader = createLessonRunLoader(lesson, scenarios);
     const position = startLesson(lesson, step);
     const target = playbackTargetFor(lesson, position);
@@ -241,32 +243,37 @@ export function createLessonPlayer({
     // Leave the state unchanged if the lesson's run can't be loaded.
     if (lessonRun === null) return lessonText.simulationStopped;
     driver.stop();
-    runBefore = null;
+    savedRun = null;
     loadRunByName = loader;
     const problem = await driver.driveTo(target, lessonRun, ({ stored }) => {
-      const opening =
-        how === 'first'
+      const openResult =
+        openMode === 'first'
           ? runs.load(stored, false)
-          : runs.switchTo(stored, { playing: false, addHistoryEntry: how === 'entry' });
+          : runs.switchTo(stored, { playing: false, addHistoryEntry: openMode === 'entry' });
       // Set the lesson only now, so that the old history entry keeps the old run and the new entry gets the lesson's
       // URL.
       setPosition({ lesson, ...origin, position, draft: null, grade: null, handCounts: [] }, position);
       setState({ page: 'run' });
-      return opening;
+      return openResult;
     });
     if (problem !== '') close();
     return problem === '' ? '' : lessonText.cannotOpen(problem);
   }
 
-  async function openAt(id: string, stepId: string, how: LessonOpenMode): Promise<string> {
-    const found = await findLesson(id);
-    if ('problem' in found) return found.problem;
-    const { lesson } = found;
+  async function openAt(id: string, stepId: string, openMode: LessonOpenMode): Promise<string> {
+    const lookup = await findLesson(id);
+    if ('problem' in lookup) return lookup.problem;
+    const { lesson } = lookup;
     if (stepId === '')
-      return start(lesson, findResumeStep(lesson, findStep(lesson, progress.getResumeStep(id)).at), SYLLABUS, how);
-    const { at, problem } = findStep(lesson, stepId);
+      return start(
+        lesson,
+        findResumeStep(lesson, findStep(lesson, progress.getResumeStep(id)).at),
+        SYLLABUS_ORIGIN,
+        openMode,
+      );
+    const { at: stepIndex, problem } = findStep(lesson, stepId);
     if (problem !== '') notices.show('info', problem);
-    return start(lesson, at, SYLLABUS, how);
+    return start(lesson, stepIndex, SYLLABUS_ORIGIN, openMode);
   }
 
   /** A scenario that came from a link or the notes editor has no source text, so it is exported first. */
@@ -275,9 +282,9 @@ export function createLessonPlayer({
 
   async function openScenarioAsLesson(): Promise<void> {
     const { scenario, branches } = getState();
-    const before = branches.length > 1 ? capture.getCurrent() : null;
-    const played = scenario && (await scenarios.load({ text: await textOf(scenario) }));
-    const lesson = played && lessonFromScenario(played, played.text, played.result);
+    const runToRestore = branches.length > 1 ? capture.getCurrent() : null;
+    const loadedScenario = scenario && (await scenarios.load({ text: await textOf(scenario) }));
+    const lesson = loadedScenario && lessonFromScenario(loadedScenario, loadedScenario.text, loadedScenario.result);
     if (lesson === null) return notices.show('info', lessonText.noNotes(findIncompleteQuestion(scenario)));
     const reachedMarkers = Array.from({ length: getCurrentStep(getState()) + 1 }, (_, step) => stepMarker(step));
     // Not every scenario step becomes a lesson step, so start at the last one that did.
@@ -289,21 +296,24 @@ export function createLessonPlayer({
       'there',
     );
     if (problem !== '') notices.show('problem', problem);
-    else runBefore = before;
+    else savedRun = runToRestore;
   }
 
   /** Restores the run from before the lesson, at the lesson's current moment if both runs have the same commands. */
-  function restoreRun(before: StoredRun): void {
+  function restoreRun(runToRestore: StoredRun): void {
     const { run, clock, events } = getState();
-    const { known } = before;
-    const seen = events <= known.events ? { at: clock, events } : { at: known.now, events: known.events };
-    const stored = deepEqual(before.run.commands, run?.commands) ? { ...before, ...seen } : before;
+    const { known: recordedEnd } = runToRestore;
+    const position =
+      events <= recordedEnd.events ? { at: clock, events } : { at: recordedEnd.now, events: recordedEnd.events };
+    const stored = deepEqual(runToRestore.run.commands, run?.commands)
+      ? { ...runToRestore, ...position }
+      : runToRestore;
     void runs.switchTo(stored, { playing: false, addHistoryEntry: false });
   }
 
-  function openLinkedQuestion(initialHandCounts: LinkedQuestion, link: string, how: LessonOpenMode): Promise<string> {
-    const lesson = lessonFromQuestion(initialHandCounts);
-    return start(lesson, lesson.steps.length - 1, { fromScenario: true, link }, how);
+  function openLinkedQuestion(question: LinkedQuestion, link: string, openMode: LessonOpenMode): Promise<string> {
+    const lesson = lessonFromQuestion(question);
+    return start(lesson, lesson.steps.length - 1, { fromScenario: true, link }, openMode);
   }
 
   function continueLesson(): void {
@@ -329,8 +339,8 @@ export function createLessonPlayer({
   /** Returns the id of the current lesson plan if it is unfinished and contains this lesson, and otherwise ''. */
   async function getContinuingPlan(id: string): Promise<string> {
     const { PLAYLISTS } = await import('../../../content/index.ts');
-    const { lesson, progress: before } = getState();
-    const plan = PLAYLISTS.find((earlier) => earlier.id === before.plan);
+    const { lesson, progress: currentProgress } = getState();
+    const plan = PLAYLISTS.find((candidate) => candidate.id === currentProgress.plan);
     const isOver = lesson?.position.phase === 'ended' && lesson.lesson.id === plan?.lessons.at(-1);
     return plan?.lessons.includes(id) && !isOver ? plan.id : '';
   }
@@ -346,13 +356,13 @@ export function createLessonPlayer({
     leaveLesson() {
       const { lesson } = getState();
       if (lesson === null) return;
-      const before = runBefore;
+      const runToRestore = savedRun;
       releaseRun();
       // Dismiss any notice that says the run is waiting for the lesson.
       notices.dismissAll(({ place }) => place === 'transport');
       // Restore the scenario, so that its notes are shown again.
       if (lesson.sourceScenario) setState({ scenario: lesson.sourceScenario });
-      if (before) restoreRun(before);
+      if (runToRestore) restoreRun(runToRestore);
     },
     continueLesson,
     backInLesson() {

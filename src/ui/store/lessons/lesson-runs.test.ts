@@ -9,94 +9,96 @@ import type { LessonProgress } from './state.ts';
 // Tests how lessons control their runs, and the runs that prove quiz answers.
 
 /** Advances to the next task, and gives the lesson time to start watching the task's condition. */
-async function advanceToTask(scene: TestStore): Promise<void> {
-  await advanceToPhase(scene, 'doing');
-  await scene.environment.advance(200);
+async function advanceToTask(testStore: TestStore): Promise<void> {
+  await advanceToPhase(testStore, 'doing');
+  await testStore.environment.advance(200);
 }
 
 test('the user completes or skips the tasks of a lesson in order', async () => {
-  const scene = await startTestStore();
-  const { actions, state } = scene;
+  const testStore = await startTestStore();
+  const { actions, state } = testStore;
   await actions.openLesson('tour');
-  await advanceToTask(scene);
+  await advanceToTask(testStore);
   expect(state()).toMatchObject({ hold: null, playing: false });
   await actions.continueLesson();
-  expect(currentLessonPosition(scene), 'the task is not done yet').toMatchObject({ step: 0, phase: 'doing' });
+  expect(currentLessonPosition(testStore), 'the task is not done yet').toMatchObject({ step: 0, phase: 'doing' });
   actions.play();
-  await advanceToPhase(scene, 'reading');
+  await advanceToPhase(testStore, 'reading');
   expect(state().playing).toBe(false);
   const leader = findLeader(state())!;
   await actions.continueLesson();
-  await advanceToTask(scene);
+  await advanceToTask(testStore);
   expect(await actions.command('crash', { server: leader.id })).toBe('');
-  await advanceToPhase(scene, 'reading');
+  await advanceToPhase(testStore, 'reading');
   await actions.continueLesson();
-  await advanceToTask(scene);
+  await advanceToTask(testStore);
   actions.play();
-  await advanceToPhase(scene, 'reading');
+  await advanceToPhase(testStore, 'reading');
   expect(findLeader(state())!.id).not.toBe(leader.id);
   await actions.continueLesson();
-  await advanceToTask(scene);
-  expect(currentLessonPosition(scene).step).toBe(3);
+  await advanceToTask(testStore);
+  expect(currentLessonPosition(testStore).step).toBe(3);
   await actions.skipTask();
-  await advanceToTask(scene);
-  expect(currentLessonPosition(scene).step).toBe(4);
+  await advanceToTask(testStore);
+  expect(currentLessonPosition(testStore).step).toBe(4);
 
   // The user's own actions aren't saved, so the lesson restarts from its first step.
   await actions.leaveLesson();
   await actions.openLesson('tour');
-  await advanceToTask(scene);
-  expect(currentLessonPosition(scene).step).toBe(0);
+  await advanceToTask(testStore);
+  expect(currentLessonPosition(testStore).step).toBe(0);
 });
 
 test('playback resumes after the user runs a command during a task', async () => {
-  const scene = await startTestStore();
-  const { actions, state } = scene;
+  const testStore = await startTestStore();
+  const { actions, state } = testStore;
   await actions.openLesson('tour');
-  await advanceToTask(scene);
+  await advanceToTask(testStore);
   actions.play();
-  await advanceToPhase(scene, 'reading');
+  await advanceToPhase(testStore, 'reading');
   await actions.continueLesson();
-  await advanceToTask(scene);
+  await advanceToTask(testStore);
   // The task asks for a crash, so a write doesn't complete it.
   expect(await actions.command('write', { target: 0, op: 'set', key: 'x', value: '1' })).toBe('');
-  await scene.environment.advance(100);
+  await testStore.environment.advance(100);
   expect(state().playing).toBe(true);
-  expect(currentLessonPosition(scene).phase).toBe('doing');
+  expect(currentLessonPosition(testStore).phase).toBe('doing');
 });
 
 test('a lesson with several runs switches between them without adding browser history entries', async () => {
   const multiRunLesson = LESSONS.find(({ runs }) => Object.keys(runs).length > 1)!;
-  const scene = await startTestStore();
-  const { actions, state, environment } = scene;
+  const testStore = await startTestStore();
+  const { actions, state, environment } = testStore;
   await actions.openLesson(multiRunLesson.id);
-  await advanceToPhase(scene, 'reading', 'asking', 'doing');
-  const first = state().run;
-  const other = multiRunLesson.steps.findIndex(
+  await advanceToPhase(testStore, 'reading', 'asking', 'doing');
+  const firstRun = state().run;
+  const otherRunStep = multiRunLesson.steps.findIndex(
     ({ run }, i) => i > 0 && run !== undefined && run !== multiRunLesson.steps[0]!.run,
   );
-  await actions.goToLessonStep(other);
-  await advanceToPhase(scene, 'reading', 'asking', 'doing');
-  expect(state().run).not.toEqual(first);
+  await actions.goToLessonStep(otherRunStep);
+  await advanceToPhase(testStore, 'reading', 'asking', 'doing');
+  expect(state().run).not.toEqual(firstRun);
   await environment.advance(1000);
-  await until(() => expect(environment.hash).toBe(`lesson/${multiRunLesson.id}/${multiRunLesson.steps[other]!.id}`));
+  await until(() =>
+    expect(environment.hash).toBe(`lesson/${multiRunLesson.id}/${multiRunLesson.steps[otherRunStep]!.id}`),
+  );
   expect(environment.entries).toHaveLength(1);
   await actions.backInLesson();
-  await advanceToPhase(scene, 'reading', 'asking', 'doing', 'explaining');
-  expect(currentLessonPosition(scene).step).toBe(other - 1);
+  await advanceToPhase(testStore, 'reading', 'asking', 'doing', 'explaining');
+  expect(currentLessonPosition(testStore).step).toBe(otherRunStep - 1);
 });
 
 test(
-  'every step of every lesson can be opened directly, and the run stays within its hold',
+  'every step of every lesson can be opened directly, and the run never passes the moment where the lesson holds it',
   { tags: ['slow'] },
   async () => {
-    const scene = await startTestStore();
-    const { actions, state } = scene;
+    const testStore = await startTestStore();
+    const { actions, state } = testStore;
     for (const { id, steps } of LESSONS) {
       await actions.openLesson(id);
       for (const [i, step] of steps.entries()) {
         await actions.goToLessonStep(i);
-        await advanceToPhase(scene, 'reading', 'asking', 'doing');
+        await advanceToPhase(testStore, 'reading', 'asking', 'doing');
         const { events, hold, end, lesson } = state();
         const name = `${id}/${step.id}`;
         expect(lesson!.position, name).toMatchObject({ step: i });
@@ -116,22 +118,22 @@ test('a comparison step shows a run with a broken rule next to the same run with
   ];
   (LESSONS as Lesson[]).push({ ...LESSON, id: 'two-branches', runs: { one: { scenario: 'figure-8' } }, steps });
   onTestFinished(() => void (LESSONS as Lesson[]).pop());
-  const scene = await startTestStore();
-  const { actions, state } = scene;
+  const testStore = await startTestStore();
+  const { actions, state } = testStore;
   await actions.openLesson('two-branches', 'both');
-  await advanceToPhase(scene, 'reading');
+  await advanceToPhase(testStore, 'reading');
   await until(() => expect(state()).toMatchObject({ comparedBranch: 1, unsafe: [] }));
   expect(state().branches).toHaveLength(2);
   await actions.goToLessonStep(0);
-  await advanceToPhase(scene, 'reading', 'asking');
+  await advanceToPhase(testStore, 'reading', 'asking');
   expect(state()).toMatchObject({ comparedBranch: 0, branch: 1 });
 });
 
 test('a comparison step shows that with PreVote, a rejoining server does not raise the term', async () => {
-  const scene = await startTestStore();
-  const { actions, state } = scene;
+  const testStore = await startTestStore();
+  const { actions, state } = testStore;
   await actions.openLesson('back-with-term-17', 'side-by-side');
-  await advanceToPhase(scene, 'reading');
+  await advanceToPhase(testStore, 'reading');
   await until(() => expect(state()).toMatchObject({ comparedBranch: 1, branch: 2 }));
   expect(
     state()
@@ -146,12 +148,14 @@ describe('quiz questions', () => {
     expect(await actions.fetchDueQuizItems()).toEqual([]);
     const lesson = LESSONS.find(({ quiz }) => quiz.length > 0)!;
     const progress = { lessons: { [lesson.id]: { step: lesson.steps[0]!.id, done: true } }, answers: [] };
-    const [due] = await dueAfter(progress);
-    const wrong = due!.variant.answers.findIndex((option) => !option.right);
-    await actions.answerQuiz(due!, wrong);
-    await actions.answerQuiz(due!, 99);
-    const { misconception } = due!.variant.answers[wrong]!;
-    expect(state().progress.answers).toMatchObject([{ question: `${due!.item.id}/1`, right: false, misconception }]);
+    const [dueItem] = await dueAfter(progress);
+    const wrongOption = dueItem!.variant.answers.findIndex((option) => !option.right);
+    await actions.answerQuiz(dueItem!, wrongOption);
+    await actions.answerQuiz(dueItem!, 99);
+    const { misconception } = dueItem!.variant.answers[wrongOption]!;
+    expect(state().progress.answers).toMatchObject([
+      { question: `${dueItem!.item.id}/1`, right: false, misconception },
+    ]);
     expect(state().progress.answers).toHaveLength(1);
   });
 

@@ -22,26 +22,27 @@ export async function loadLessonRun(
   scenarios: Pick<Scenarios, 'load'>,
 ): Promise<LoadedLessonRun | null> {
   if ('run' in source) return fromInlineRun(source);
-  const played = await scenarios.load(source);
-  if (played === null) return null;
-  const { result, title, text } = played;
-  const { scenario, ...stored } = toScenarioRun(result, { name: '', title, text });
+  const loadedScenario = await scenarios.load(source);
+  if (loadedScenario === null) return null;
+  const { result, title, text } = loadedScenario;
+  const { scenario, ...storedRun } = toScenarioRun(result, { name: '', title, text });
   const moments = new Map(Object.entries(result.markers));
   result.story.forEach(({ moment }, i) => moments.set(stepMarker(i), moment));
-  moments.set('start', { events: stored.events ?? 0, now: stored.at });
+  moments.set('start', { events: storedRun.events ?? 0, now: storedRun.at });
   moments.set('end', result.end);
   return {
-    stored: { ...stored, scenario: scenario && { ...scenario, story: [] } },
+    stored: { ...storedRun, scenario: scenario && { ...scenario, story: [] } },
     momentOf: (marker) => moments.get(marker),
   };
 }
 
 function fromInlineRun({ title, run, markers }: InlineLessonRun): LoadedLessonRun {
   const start: Moment = { events: run.options.servers, now: 0 };
-  const known = Object.values(markers).at(-1) ?? start;
+  const recordedEnd = Object.values(markers).at(-1) ?? start;
+  // `acts` are the scenario's own commands.
   const scenario = { name: '', title, story: [], acts: run.commands, text: '' };
   return {
-    stored: { ...toStoredRun(run), events: start.events, known, scenario },
+    stored: { ...toStoredRun(run), events: start.events, known: recordedEnd, scenario },
     momentOf: (marker) => (marker === 'start' ? start : markers[marker]),
   };
 }
@@ -53,17 +54,17 @@ export function createLessonRunLoader(
 ): (run: string) => Promise<LoadedLessonRun | null> {
   const cache = new Map<string, Promise<LoadedLessonRun | null>>();
   return (run) => {
-    const cached = cache.get(run) ?? loadLessonRun(runs[run]!, scenarios);
-    cache.set(run, cached);
-    return cached;
+    const lessonRun = cache.get(run) ?? loadLessonRun(runs[run]!, scenarios);
+    cache.set(run, lessonRun);
+    return lessonRun;
   };
 }
 
 /** Whether the current branch starts with all of the commands of the lesson's run. */
-export function containsLessonRun({ stored }: LoadedLessonRun, { run }: Pick<RunState, 'run'>): boolean {
-  const [lessonCommands, branchCommands] = [stored.run.commands, run?.commands ?? []];
+export function containsLessonRun({ stored: storedRun }: LoadedLessonRun, { run }: Pick<RunState, 'run'>): boolean {
+  const [lessonCommands, branchCommands] = [storedRun.run.commands, run?.commands ?? []];
   return (
-    run?.seed === stored.run.seed &&
+    run?.seed === storedRun.run.seed &&
     branchCommands.length >= lessonCommands.length &&
     findDivergence(lessonCommands, branchCommands).inScenario === undefined
   );

@@ -21,10 +21,10 @@ import { FakeStorage } from '../testing/environment.ts';
 // Tests lessons through the whole store, with the real simulation service.
 
 test('a lesson opens at its first step in a new history entry, with the run held before the first question', async () => {
-  const scene = await openTestLesson();
-  const { state, environment } = scene;
+  const testStore = await openTestLesson();
+  const { state, environment } = testStore;
   expect(state()).toMatchObject({ page: 'run', playing: false, scenario: { story: [] } });
-  expect(currentLessonPosition(scene)).toMatchObject({ step: 0, phase: 'reading' });
+  expect(currentLessonPosition(testStore)).toMatchObject({ step: 0, phase: 'reading' });
   expect(state().hold).not.toBeNull();
   expect(state().end.events).toBeLessThanOrEqual(state().hold!.events);
   await environment.advance(1000);
@@ -36,41 +36,41 @@ test('the recorded answer and the exported results have both lines of the chosen
   const { actions, state } = await openTestLesson('s3-is-asked-twice');
   await actions.draftAnswer({ kind: 'choice', option: 0 });
   await actions.submitAnswer();
-  const given = 'No. S3 has already voted in term 1.';
-  expect(state().progress.answers).toMatchObject([{ given }]);
-  expect(await actions.fetchResultsCsv()).toContain(given);
+  const answerText = 'No. S3 has already voted in term 1.';
+  expect(state().progress.answers).toMatchObject([{ given: answerText }]);
+  expect(await actions.fetchResultsCsv()).toContain(answerText);
 });
 
 test('a question holds the run until it is answered, and a wrong observation causes a slow replay', async () => {
-  const scene = await openTestLesson('s3-is-asked-twice');
-  const { actions, state } = scene;
+  const testStore = await openTestLesson('s3-is-asked-twice');
+  const { actions, state } = testStore;
   const question = questionAt('s3-is-asked-twice');
-  const before = state().events;
-  expect(currentLessonPosition(scene).phase).toBe('asking');
+  const eventsBeforeAnswer = state().events;
+  expect(currentLessonPosition(testStore).phase).toBe('asking');
   expect(await actions.command('crash', { server: 1 })).toContain('Submit an answer to the question first');
   actions.goToEnd();
   actions.step();
-  await scene.environment.advance(500);
-  expect(state().events).toBe(before);
+  await testStore.environment.advance(500);
+  expect(state().events).toBe(eventsBeforeAnswer);
 
   actions.submitAnswer();
-  await scene.environment.advance(100);
-  expect(currentLessonPosition(scene).phase, 'no answer was chosen').toBe('asking');
-  const wrong = wrongAnswers(question.prompt, 5).at(-1)!;
-  await actions.draftAnswer(wrong);
-  expect(state().lesson!.draft).toEqual(wrong);
+  await testStore.environment.advance(100);
+  expect(currentLessonPosition(testStore).phase, 'no answer was chosen').toBe('asking');
+  const wrongAnswer = wrongAnswers(question.prompt, 5).at(-1)!;
+  await actions.draftAnswer(wrongAnswer);
+  expect(state().lesson!.draft).toEqual(wrongAnswer);
   await actions.submitAnswer();
-  expect(currentLessonPosition(scene).phase).toBe('watching');
-  await advanceToPhase(scene, 'observing');
-  const after = state().events;
-  expect(after).toBeGreaterThan(before);
+  expect(currentLessonPosition(testStore).phase).toBe('watching');
+  await advanceToPhase(testStore, 'observing');
+  const eventsAfterAnswer = state().events;
+  expect(eventsAfterAnswer).toBeGreaterThan(eventsBeforeAnswer);
   await actions.submitObservation(wrongObservation(question));
-  expect(currentLessonPosition(scene).phase).toBe('replaying');
-  await scene.until(({ events }) => events === before);
-  await advanceToPhase(scene, 'observing');
-  expect(state().events).toBe(after);
+  expect(currentLessonPosition(testStore).phase).toBe('replaying');
+  await testStore.until(({ events }) => events === eventsBeforeAnswer);
+  await advanceToPhase(testStore, 'observing');
+  expect(state().events).toBe(eventsAfterAnswer);
   await actions.submitObservation(rightObservation(question));
-  expect(currentLessonPosition(scene)).toMatchObject({
+  expect(currentLessonPosition(testStore)).toMatchObject({
     phase: 'explaining',
     observed: [wrongObservation(question), rightObservation(question)],
   });
@@ -78,87 +78,88 @@ test('a question holds the run until it is answered, and a wrong observation cau
   expect(state().lesson!.grade!.wrong!.misconception).not.toBe('');
 
   await actions.showProof('right');
-  await until(() => expect(state().selection).toEqual({ kind: 'event', event: after - 1 }));
+  await until(() => expect(state().selection).toEqual({ kind: 'event', event: eventsAfterAnswer - 1 }));
   expect(state().progress.answers).toMatchObject([{ question: `${LESSON_ID}/s3-is-asked-twice`, right: false }]);
 });
 
 /** Plays the lesson to its end with correct answers. */
-async function completeLesson(scene: TestStore): Promise<void> {
+async function completeLesson(testStore: TestStore): Promise<void> {
   for (;;) {
-    await advanceToPhase(scene, 'reading', 'asking', 'observing', 'explaining', 'ended', 'doing');
-    const { lesson } = scene.state();
+    await advanceToPhase(testStore, 'reading', 'asking', 'observing', 'explaining', 'ended', 'doing');
+    const { lesson } = testStore.state();
     const { question } = lesson!.lesson.steps[lesson!.position.step]!;
     switch (lesson!.position.phase) {
       case 'ended':
         return;
       case 'asking':
-        await scene.actions.draftAnswer(rightAnswer(question!.prompt));
-        await scene.actions.submitAnswer();
+        await testStore.actions.draftAnswer(rightAnswer(question!.prompt));
+        await testStore.actions.submitAnswer();
         break;
       case 'observing':
-        await scene.actions.submitObservation(rightObservation(question!));
+        await testStore.actions.submitObservation(rightObservation(question!));
         break;
       case 'doing':
-        await scene.actions.skipTask();
+        await testStore.actions.skipTask();
         break;
       default:
-        await scene.actions.continueLesson();
+        await testStore.actions.continueLesson();
     }
   }
 }
 
 test('finishing a lesson records the answers, and resets the resume point to the first step', async () => {
   const store = new FakeStorage();
-  const scene = await openTestLesson('', (environment) => (environment.store = store));
-  await completeLesson(scene);
-  const { progress } = scene.state();
+  const testStore = await openTestLesson('', (environment) => (environment.store = store));
+  await completeLesson(testStore);
+  const { progress } = testStore.state();
   expect(progress.lessons[LESSON_ID]).toEqual({ step: LESSON.steps[0]!.id, done: true });
   const questions = LESSON.steps.filter(({ question }) => question !== undefined);
   expect(progress.answers.map(({ right }) => right)).toEqual(questions.map(() => true));
-  const table = (await scene.actions.fetchResultsCsv()).split('\r\n');
-  expect(table[0]).toBe('when,question,given,right,misconception');
-  expect(table).toHaveLength(questions.length + 2);
-  expect(table[1]).toContain(`${LESSON_ID}/${questions[0]!.id}`);
-  await scene.actions.eraseProgress();
-  expect(scene.state().progress).toEqual({ lessons: {}, answers: [] });
+  const csvLines = (await testStore.actions.fetchResultsCsv()).split('\r\n');
+  expect(csvLines[0]).toBe('when,question,given,right,misconception');
+  // One line per answer, plus the header and the empty string after the last line break.
+  expect(csvLines).toHaveLength(questions.length + 2);
+  expect(csvLines[1]).toContain(`${LESSON_ID}/${questions[0]!.id}`);
+  await testStore.actions.eraseProgress();
+  expect(testStore.state().progress).toEqual({ lessons: {}, answers: [] });
   expect([...store.items.keys()]).not.toContain('raftarium.progress');
 });
 
 test('a lesson resumes where the user stopped, even after a reload', async () => {
   const store = new FakeStorage();
-  const first = await openTestLesson('candidates', (environment) => (environment.store = store));
-  await first.environment.advance(1000);
-  const { hash } = first.environment;
+  const firstVisit = await openTestLesson('candidates', (environment) => (environment.store = store));
+  await firstVisit.environment.advance(1000);
+  const { hash } = firstVisit.environment;
   expect(hash).toBe(`lesson/${LESSON_ID}/candidates`);
-  first.environment.leave();
+  firstVisit.environment.leave();
 
-  const again = await openTestLesson('', (environment) => (environment.store = store));
-  expect(stepOf(again)).toBe('candidates');
-  const reloaded = await startTestStore((environment) => {
+  const secondVisit = await openTestLesson('', (environment) => (environment.store = store));
+  expect(stepOf(secondVisit)).toBe('candidates');
+  const reloadedVisit = await startTestStore((environment) => {
     environment.store = store;
     environment.hash = hash;
   });
-  await advanceToPhase(reloaded, 'reading');
-  expect(stepOf(reloaded)).toBe('candidates');
-  expect(reloaded.state().events).toBe(first.state().events);
+  await advanceToPhase(reloadedVisit, 'reading');
+  expect(stepOf(reloadedVisit)).toBe('candidates');
+  expect(reloadedVisit.state().events).toBe(firstVisit.state().events);
 });
 
 describe('user actions during a lesson', () => {
   test('a command before a question creates a branch, and Continue returns to the lesson’s branch', async () => {
-    const scene = await openTestLesson('candidates');
-    const { actions, state } = scene;
+    const testStore = await openTestLesson('candidates');
+    const { actions, state } = testStore;
     const { run } = state();
     expect(await actions.command('crash', { server: 2 })).toBe('');
     await until(() => expect(state().branches.length).toBe(2));
     await actions.continueLesson();
-    await advanceToPhase(scene, 'asking');
-    expect(stepOf(scene)).toBe('s3-is-asked-twice');
+    await advanceToPhase(testStore, 'asking');
+    expect(stepOf(testStore)).toBe('s3-is-asked-twice');
     expect(state().run!.commands).toEqual(run!.commands);
   });
 
   test('undo reverts the user’s commands but not the lesson’s', async () => {
-    const scene = await openTestLesson('candidates');
-    const { actions, state } = scene;
+    const testStore = await openTestLesson('candidates');
+    const { actions, state } = testStore;
     const { events, branch } = state();
     actions.undo();
     await until(() =>
@@ -172,8 +173,8 @@ describe('user actions during a lesson', () => {
   });
 
   test('leaving the lesson keeps the run at its position and removes the hold', async () => {
-    const scene = await openTestLesson('s3-is-asked-twice');
-    const { actions, state, environment } = scene;
+    const testStore = await openTestLesson('s3-is-asked-twice');
+    const { actions, state, environment } = testStore;
     const { events, end } = state();
     await actions.leaveLesson();
     await until(() => expect(state()).toMatchObject({ lesson: null, hold: null, events }));
@@ -184,27 +185,27 @@ describe('user actions during a lesson', () => {
   });
 
   test('opening another run ends the lesson, and Back returns to the same step', async () => {
-    const scene = await openTestLesson('candidates');
-    const { actions, state, environment } = scene;
+    const testStore = await openTestLesson('candidates');
+    const { actions, state, environment } = testStore;
     await environment.advance(1000);
     await actions.openScenario('figure-8', { playing: false });
     await until(() => expect(environment.hash).toBe('figure-8'));
     await until(() => expect(state()).toMatchObject({ lesson: null, hold: null }));
     environment.back();
-    await advanceToPhase(scene, 'reading');
-    expect(stepOf(scene)).toBe('candidates');
+    await advanceToPhase(testStore, 'reading');
+    expect(stepOf(testStore)).toBe('candidates');
   });
 });
 
-test('the hold is restored after a worker crash', async () => {
-  const scene = await openTestLesson('s3-is-asked-twice');
-  const { state, environment } = scene;
+test('a lesson still holds the run at its question after a worker crash', async () => {
+  const testStore = await openTestLesson('s3-is-asked-twice');
+  const { state, environment } = testStore;
   const { events, hold, end } = state();
   environment.worker.crash();
   await until(() => expect(environment.workers).toHaveLength(2));
   await until(() => expect(state().notices.at(-1)?.text).toContain('was restarted'));
   await until(() => expect(state()).toMatchObject({ phase: 'ready', events, hold, end }));
-  expect(currentLessonPosition(scene).phase).toBe('asking');
+  expect(currentLessonPosition(testStore).phase).toBe('asking');
 });
 
 describe('links', () => {
@@ -212,17 +213,17 @@ describe('links', () => {
     ['lesson/one-leader-per-tern', 'Did you mean “one-leader-per-term”?'],
     ['lesson/zzz', 'There is no lesson named “zzz”. Open Lessons to see the full list.'],
     ['lesson/', 'is not a valid lesson link. Valid links look like #lesson/losing-a-leader'],
-  ])('the invalid link %s shows an error', async (hash, sentence) => {
+  ])('the invalid link %s shows an error', async (hash, expectedMessage) => {
     const { state } = await startTestStore((environment) => (environment.hash = hash));
-    await until(() => expect(state().notices.at(-1)?.text).toContain(sentence));
+    await until(() => expect(state().notices.at(-1)?.text).toContain(expectedMessage));
     expect(state()).toMatchObject({ phase: 'ready', lesson: null });
   });
 
   test('an unknown step shows a notice, and the lesson starts at its first step', async () => {
-    const scene = await startTestStore((environment) => (environment.hash = `lesson/${LESSON_ID}/candidatess`));
-    await advanceToPhase(scene, 'reading');
-    expect(currentLessonPosition(scene).step).toBe(0);
-    expect(scene.state().notices.at(-1)?.text).toBe(
+    const testStore = await startTestStore((environment) => (environment.hash = `lesson/${LESSON_ID}/candidatess`));
+    await advanceToPhase(testStore, 'reading');
+    expect(currentLessonPosition(testStore).step).toBe(0);
+    expect(testStore.state().notices.at(-1)?.text).toBe(
       'This lesson has no step named “candidatess”, so it will start from the beginning. Did you mean “candidates”?',
     );
   });
@@ -263,8 +264,8 @@ test('a scenario whose text has comments, curly quotes and trailing commas can b
 });
 
 test('leaving a scenario’s lesson restores the other branches and keeps the current position', async () => {
-  const scene = await startTestStore();
-  const { actions, state } = scene;
+  const testStore = await startTestStore();
+  const { actions, state } = testStore;
   const { events } = state();
   actions.step();
   await until(() => expect(state().events).toBeGreaterThan(events));
@@ -275,46 +276,46 @@ test('leaving a scenario’s lesson restores the other branches and keeps the cu
   actions.updateStoryStep(0, { note: 'S1 is down.' });
   const { branches, branch, scenario } = state();
   await actions.openScenarioAsLesson();
-  await advanceToPhase(scene, 'reading');
+  await advanceToPhase(testStore, 'reading');
   expect(state().branches).toHaveLength(1);
-  const seen = state().events;
+  const eventsInLesson = state().events;
   actions.leaveLesson();
-  await until(() => expect(state()).toMatchObject({ lesson: null, branch, scenario, events: seen }));
+  await until(() => expect(state()).toMatchObject({ lesson: null, branch, scenario, events: eventsInLesson }));
   expect(state().branches.map(({ id }) => id)).toEqual(branches.map(({ id }) => id));
 });
 
 test('a scenario becomes a lesson of its notes and questions, and no progress is saved for it', async () => {
-  const scene = await startTestStore();
-  const { actions, state } = scene;
+  const testStore = await startTestStore();
+  const { actions, state } = testStore;
   await actions.openScenario('figure-8', { playing: false });
   const { scenario } = state();
   const { story } = scenario!;
   actions.seekMoment(story[1]!.moment);
   await until(() => expect(state().events).toBe(story[1]!.moment.events));
   await actions.openScenarioAsLesson();
-  await advanceToPhase(scene, 'reading', 'asking');
+  await advanceToPhase(testStore, 'reading', 'asking');
   expect(state().lesson).toMatchObject({ fromScenario: true, lesson: { title: state().scenario!.title } });
   expect(state().lesson!.lesson.steps).toHaveLength(story.length);
-  expect(currentLessonPosition(scene).step, 'starts at the current step').toBe(1);
+  expect(currentLessonPosition(testStore).step, 'starts at the current step').toBe(1);
   expect(state().lesson!.previousStepTime, 'has the time of the previous step').toBe(story[0]!.moment.now);
   const questionIndex = story.findIndex(({ question }) => question !== null);
   await actions.goToLessonStep(questionIndex);
-  await advanceToPhase(scene, 'asking');
+  await advanceToPhase(testStore, 'asking');
   expect(state()).toMatchObject({ events: story[questionIndex]!.moment.events, hold: story[questionIndex]!.moment });
   await actions.setHandCount(0, 7);
   await actions.setHandCount(1, 3.4);
   await actions.setHandCount(99, 1);
   expect(state().lesson!.handCounts.slice(0, 2)).toEqual([7, 3]);
   await actions.revealAnswer();
-  await advanceToPhase(scene, 'explaining');
+  await advanceToPhase(testStore, 'explaining');
   expect(state().lesson).toMatchObject({ grade: null, position: { answer: { kind: 'hands' } } });
   expect(state().events).toBe(story[questionIndex + 1]!.moment.events);
   expect(state().progress).toEqual({ lessons: {}, answers: [] });
   // Stepping back by mistake must not lose the hand counts.
   await actions.backInLesson();
-  await advanceToPhase(scene, 'reading', 'asking');
+  await advanceToPhase(testStore, 'reading', 'asking');
   await actions.goToLessonStep(questionIndex);
-  await advanceToPhase(scene, 'asking');
+  await advanceToPhase(testStore, 'asking');
   expect(state().lesson!.handCounts.slice(0, 2)).toEqual([7, 3]);
   await actions.leaveLesson();
   expect(state()).toMatchObject({ lesson: null, scenario });

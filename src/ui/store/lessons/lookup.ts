@@ -15,15 +15,20 @@ export async function findLesson(id: string): Promise<{ readonly lesson: Lesson 
  * Returns the step to resume at. The user's actions in a task aren't saved, so after a task the lesson resumes at the
  * last step that sets the run's position itself.
  */
-export function findResumeStep({ steps }: Lesson, at: number): number {
-  const lastPositioned = steps.findLastIndex((step, i) => i <= at && (step.at !== undefined || step.run !== undefined));
-  const restartAt = Math.max(lastPositioned, 0);
-  return steps.slice(restartAt, at).some(({ task }) => task !== undefined) ? restartAt : at;
+export function findResumeStep({ steps }: Lesson, stepIndex: number): number {
+  const lastPositioningStep = steps.findLastIndex(
+    (step, i) => i <= stepIndex && (step.at !== undefined || step.run !== undefined),
+  );
+  const restartStep = Math.max(lastPositioningStep, 0);
+  return steps.slice(restartStep, stepIndex).some(({ task }) => task !== undefined) ? restartStep : stepIndex;
 }
 
 /** Falls back to the first step if `id` is '' or unknown. An unknown id also sets `problem`. */
 export function findStep({ steps }: Lesson, id: string): { readonly at: number; readonly problem: string } {
   const ids = steps.map((step) => step.id);
-  const at = ids.indexOf(id);
-  return { at: Math.max(at, 0), problem: at < 0 && id !== '' ? lessonText.noStep(id, closestMatch(id, ids)) : '' };
+  const stepIndex = ids.indexOf(id);
+  return {
+    at: Math.max(stepIndex, 0),
+    problem: stepIndex < 0 && id !== '' ? lessonText.noStep(id, closestMatch(id, ids)) : '',
+  };
 }

@@ -6,26 +6,26 @@ import { FakeStorage } from '../testing/environment.ts';
 // Tests that a lesson plan stays active on this device until it ends or an unrelated lesson is opened.
 
 const [plan] = PLAYLISTS;
-const [first, second] = plan!.lessons;
-const last = plan!.lessons.at(-1)!;
+const [firstLesson, secondLesson] = plan!.lessons;
+const lastLesson = plan!.lessons.at(-1)!;
 
 test('a plan stays active across its lessons and a reload, and ends when an unrelated lesson is opened', async () => {
   const store = new FakeStorage();
   const { actions, state } = await startTestStore((environment) => void (environment.store = store));
-  await actions.openLesson(first!, '', plan!.id);
-  await actions.openLesson(second!);
+  await actions.openLesson(firstLesson!, '', plan!.id);
+  await actions.openLesson(secondLesson!);
   expect(state().progress.plan).toBe(plan!.id);
 
-  const again = await startTestStore((environment) => void (environment.store = store));
-  await again.actions.fetchSyllabus();
-  expect(again.state().progress.plan).toBe(plan!.id);
-  await again.actions.openLesson('an-ordered-log');
-  expect(again.state().progress.plan).toBeUndefined();
-  expect(again.state().progress.lessons[first!]).toBeDefined();
+  const secondVisit = await startTestStore((environment) => void (environment.store = store));
+  await secondVisit.actions.fetchSyllabus();
+  expect(secondVisit.state().progress.plan).toBe(plan!.id);
+  await secondVisit.actions.openLesson('an-ordered-log');
+  expect(secondVisit.state().progress.plan).toBeUndefined();
+  expect(secondVisit.state().progress.lessons[firstLesson!]).toBeDefined();
 });
 
 test('opening a lesson does not activate a plan that was never started', async () => {
   const { actions, state } = await startTestStore();
-  await actions.openLesson(last);
+  await actions.openLesson(lastLesson);
   expect(state().progress.plan).toBeUndefined();
 });

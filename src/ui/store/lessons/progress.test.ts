@@ -5,18 +5,22 @@ import { createProgressTracker } from './progress.ts';
 
 // Tests two browser tabs that share the stored progress.
 
-function tab(store: FakeStorage | null) {
+function openTab(store: FakeStorage | null) {
   const environment = new FakeEnvironment();
   environment.store = store;
   const appStore = createAppStore(environment);
   appStore.start();
-  return { environment, progress: createProgressTracker(appStore), known: () => appStore.store.getState().progress };
+  return {
+    environment,
+    progress: createProgressTracker(appStore),
+    getProgress: () => appStore.store.getState().progress,
+  };
 }
 const answer = (question: string) => ({ question, right: true, given: 'S1', misconception: '' });
 
 test('progress from two tabs is merged without loss', () => {
   const store = new FakeStorage();
-  const [firstTab, secondTab] = [tab(store), tab(store)];
+  const [firstTab, secondTab] = [openTab(store), openTab(store)];
   firstTab.progress.setPlan('plan');
   firstTab.progress.recordStep('first', 'end', true);
   firstTab.progress.recordAnswer(answer('a'));
@@ -26,8 +30,8 @@ test('progress from two tabs is merged without loss', () => {
   expect(secondTab.progress.getResumeStep('third')).toBe('start');
   secondTab.progress.recordStep('first', 'start', false);
 
-  const stored = JSON.parse(store.getItem('raftarium.progress')!) as unknown;
-  expect(stored).toMatchObject({
+  const storedProgress = JSON.parse(store.getItem('raftarium.progress')!) as ungetProgress;
+  expect(storedProgress).toMatchObject({
     plan: 'plan',
     lessons: {
       first: { step: 'start', done: true },
@@ -36,28 +40,28 @@ test('progress from two tabs is merged without loss', () => {
     },
     answers: [{ question: 'a' }, { question: 'b' }],
   });
-  expect(firstTab.known()).not.toEqual(stored);
+  expect(firstTab.getProgress()).not.toEqual(storedProgress);
   firstTab.environment.setHidden(false);
-  expect(firstTab.known()).toEqual(stored);
+  expect(firstTab.getProgress()).toEqual(storedProgress);
 });
 
 test('progress that was erased in one tab is not restored by the other', () => {
   const store = new FakeStorage();
-  const [firstTab, secondTab] = [tab(store), tab(store)];
+  const [firstTab, secondTab] = [openTab(store), openTab(store)];
   firstTab.progress.recordAnswer(answer('a'));
   secondTab.progress.recordAnswer(answer('b'));
   firstTab.progress.erase();
   secondTab.progress.recordAnswer(answer('c'));
-  expect(secondTab.known().answers).toMatchObject([{ question: 'c' }]);
+  expect(secondTab.getProgress().answers).toMatchObject([{ question: 'c' }]);
 });
 
 test('progress stays in memory while storage fails, and is saved once storage works', () => {
-  const { progress, known, environment } = tab(null);
+  const { progress, getProgress, environment } = openTab(null);
   progress.recordAnswer(answer('a'));
   progress.recordAnswer(answer('b'));
-  expect(known().answers).toHaveLength(2);
+  expect(getProgress().answers).toHaveLength(2);
   environment.store = new FakeStorage();
-  tab(environment.store as FakeStorage).progress.recordAnswer(answer('c'));
+  openTab(environment.store as FakeStorage).progress.recordAnswer(answer('c'));
   progress.recordAnswer(answer('d'));
-  expect(known().answers.map(({ question }) => question)).toEqual(['c', 'a', 'b', 'd']);
+  expect(getProgress().answers.map(({ question }) => question)).toEqual(['c', 'a', 'b', 'd']);
 });

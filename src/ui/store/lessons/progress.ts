@@ -31,42 +31,42 @@ interface Dependencies {
 export function createProgressTracker({ store, storage }: Dependencies): ProgressTracker {
   const { getState, setState } = store;
   /** The changes that couldn't be saved because storage is blocked or full. */
-  let unsaved: readonly Change[] = [];
+  let unsavedChanges: readonly Change[] = [];
 
   /** Applies the unsaved changes to what is in storage now, because another tab may have written to it. */
-  const latest = (): LessonProgress =>
-    unsaved.reduce((progress, change) => change(progress), storage.load(KEY, readProgress) ?? NO_PROGRESS);
+  const readLatestProgress = (): LessonProgress =>
+    unsavedChanges.reduce((progress, change) => change(progress), storage.load(KEY, readProgress) ?? NO_PROGRESS);
 
   function update(change: Change): void {
-    const before = latest();
-    const progress = change(before);
+    const previousProgress = readLatestProgress();
+    const progress = change(previousProgress);
     setState({ progress });
-    if (progress === before) return;
-    unsaved = storage.save(KEY, progress) ? [] : [...unsaved, change];
+    if (progress === previousProgress) return;
+    unsavedChanges = storage.save(KEY, progress) ? [] : [...unsavedChanges, change];
   }
 
   return {
     load: () => setState({ progress: storage.load(KEY, readProgress) ?? getState().progress }),
-    getResumeStep: (lesson) => latest().lessons[lesson]?.step ?? '',
+    getResumeStep: (lesson) => readLatestProgress().lessons[lesson]?.step ?? '',
     recordStep: (lesson, step, hasEnded) =>
       update((progress) => {
-        const before = progress.lessons[lesson];
-        const done = hasEnded || (before?.done ?? false);
-        if (before?.step === step && before.done === done) return progress;
+        const previousEntry = progress.lessons[lesson];
+        const done = hasEnded || (previousEntry?.done ?? false);
+        if (previousEntry?.step === step && previousEntry.done === done) return progress;
         return { ...progress, lessons: { ...progress.lessons, [lesson]: { step, done } } };
       }),
     setPlan: (plan) =>
       update((progress) => {
-        const { plan: before = '', ...rest } = progress;
-        if (before === plan) return progress;
+        const { plan: previousPlan = '', ...rest } = progress;
+        if (previousPlan === plan) return progress;
         return plan === '' ? rest : { ...rest, plan };
       }),
     recordAnswer(answer) {
-      const given = { ...answer, when: new Date().toISOString() };
-      update((progress) => ({ ...progress, answers: [...progress.answers, given].slice(-MAX_ANSWERS) }));
+      const timestampedAnswer = { ...answer, when: new Date().toISOString() };
+      update((progress) => ({ ...progress, answers: [...progress.answers, timestampedAnswer].slice(-MAX_ANSWERS) }));
     },
     erase() {
-      unsaved = [];
+      unsavedChanges = [];
       setState({ progress: NO_PROGRESS });
       storage.remove(KEY);
     },
@@ -75,7 +75,7 @@ export function createProgressTracker({ store, storage }: Dependencies): Progres
 
 /** Returns null if the value is not valid progress data. */
 function readProgress(value: unknown): LessonProgress | null {
-  const { lessons, answers, plan } = fields(value);
+  const { lessons, answers, plan } = fieldsOf(value);
   if (typeof lessons !== 'object' || lessons === null || !Array.isArray(answers)) return null;
   const entries = Object.entries(lessons).filter(([id]) => id !== '__proto__');
   if (!entries.every(([, entry]) => isLessonEntry(entry)) || !answers.every(isAnswer)) return null;
@@ -83,16 +83,16 @@ function readProgress(value: unknown): LessonProgress | null {
   return typeof plan === 'string' ? { ...progress, plan } : progress;
 }
 
-const fields = (value: unknown): Record<string, unknown> =>
+const fieldsOf = (value: unknown): Record<string, unknown> =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
 
 function isLessonEntry(value: unknown): boolean {
-  const { step, done } = fields(value);
+  const { step, done } = fieldsOf(value);
   return typeof step === 'string' && typeof done === 'boolean';
 }
 
 function isAnswer(value: unknown): value is GivenAnswer {
-  const { question, right, given, misconception, when } = fields(value);
+  const { question, right, given, misconception, when } = fieldsOf(value);
   return typeof right === 'boolean' && [question, given, misconception, when].every((text) => typeof text === 'string');
 }
 

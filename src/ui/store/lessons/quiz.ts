@@ -17,7 +17,7 @@ export interface QuizActions {
   fetchDueQuizItems(): Promise<readonly DueQuizItem[]>;
   /** Opens the quiz at this item. `form` is the zero-based index of the item's variant. */
   openQuizItem(item: string, form: number): void;
-  answerQuiz(due: DueQuizItem, option: number): void;
+  answerQuiz(dueItem: DueQuizItem, option: number): void;
   /** Opens the run that proves the item's answer, at the decisive moment. */
   openQuizProof(item: string): Promise<void>;
 }
@@ -36,20 +36,25 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
     async fetchDueQuizItems() {
       const { LESSONS, QUIZ } = await import('../../../content/index.ts');
       const { lessons, answers } = store.getState().progress;
-      const done = Object.keys(lessons).filter((id) => lessons[id]!.done);
-      return dueQuizItems(QUIZ, LESSONS, { done, answers });
+      const completedLessons = Object.keys(lessons).filter((id) => lessons[id]!.done);
+      return dueQuizItems(QUIZ, LESSONS, { done: completedLessons, answers });
     },
     openQuizItem(item, form) {
       pages.setPage('quiz');
       store.setState({ quizPreset: { item, form } });
     },
-    answerQuiz({ item, variantIndex: form, variant: asked }, option) {
-      const chosen = asked.answers[option];
-      if (chosen === undefined) return;
-      const { right, wrong } = gradeOption(chosen);
-      const given = optionText(chosen);
-      const misconception = wrong?.misconception ?? '';
-      progress.recordAnswer({ question: quizVariantKey(item.id, form), right, given, misconception });
+    answerQuiz({ item, variantIndex: form, variant }, option) {
+      const chosenOption = variant.answers[option];
+      if (chosenOption === undefined) return;
+      const { right: isCorrect, wrong: feedback } = gradeOption(chosenOption);
+      const answerText = optionText(chosenOption);
+      const misconception = feedback?.misconception ?? '';
+      progress.recordAnswer({
+        question: quizVariantKey(item.id, form),
+        right: isCorrect,
+        given: answerText,
+        misconception,
+      });
     },
     async openQuizProof(id) {
       const { QUIZ } = await import('../../../content/index.ts');
@@ -60,9 +65,9 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
       const moment = lessonRun?.momentOf(at);
       if (lessonRun === null || moment === undefined) return notices.show('problem', lessonText.noProof);
       // Open a library scenario with its notes, which give more context.
-      const stored = ('scenario' in run ? await scenarios.loadRun(run.scenario) : null) ?? lessonRun.stored;
-      const positioned = { ...stored, at: moment.now, events: moment.events };
-      const problem = await runs.switchTo(positioned, { playing: false, addHistoryEntry: true });
+      const storedRun = ('scenario' in run ? await scenarios.loadRun(run.scenario) : null) ?? lessonRun.stored;
+      const runAtProof = { ...storedRun, at: moment.now, events: moment.events };
+      const problem = await runs.switchTo(runAtProof, { playing: false, addHistoryEntry: true });
       if (problem !== '') return notices.show('problem', lessonText.cannotOpen(problem));
       const event = moment.events - 1;
       store.setState({ page: 'run', ...(event >= 0 && { selection: { kind: 'event', event } }) });

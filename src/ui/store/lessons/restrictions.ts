@@ -11,10 +11,10 @@ import { lessonText } from './text.ts';
 type State = ViewState & RunState & LessonState;
 
 /** Commands are rejected in these phases, so that the user predicts the outcome instead of trying it out. */
-const PREDICTING: readonly LessonPhase[] = ['asking', 'watching', 'observing', 'replaying'];
+const PREDICTION_PHASES: readonly LessonPhase[] = ['asking', 'watching', 'observing', 'replaying'];
 
 export function whyNoCommand({ lesson, presenting }: State): string {
-  if (lesson === null || !PREDICTING.includes(lesson.position.phase)) return '';
+  if (lesson === null || !PREDICTION_PHASES.includes(lesson.position.phase)) return '';
   // A presentation has no Submit button. The presenter reveals the answer instead.
   return presenting ? lessonText.revealFirst : lessonText.predictFirst;
 }

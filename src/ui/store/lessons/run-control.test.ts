@@ -14,10 +14,10 @@ const VIEW = { logEnd: 0, logColumns: 40, selected: 0, inspected: 0, maxMessages
 
 /** Records a short run (two seconds, or three timeouts with the manual clock) and seeks back to its start. */
 async function startWithRecordedRun(clock: 'auto' | 'manual' = 'auto') {
-  const scene = await startTestStore();
-  await scene.runs.load(toStoredRun({ ...defaultRun(1), clock }), false);
-  const { request } = scene.session;
-  const { state, environment } = scene;
+  const testStore = await startTestStore();
+  await testStore.runs.load(toStoredRun({ ...defaultRun(1), clock }), false);
+  const { request } = testStore.session;
+  const { state, environment } = testStore;
   if (clock === 'auto') await request({ type: 'advance', to: 2 * SECOND, budgetMs: 1e9, stopOnKey: false, view: VIEW });
   else
     for (const server of [1, 2, 3])
@@ -28,22 +28,22 @@ async function startWithRecordedRun(clock: 'auto' | 'manual' = 'auto') {
     const { events, clock: now } = state();
     return { events, now };
   };
-  const half = await momentAfter(Math.floor(end.events / 2));
-  const later = await momentAfter(end.events - 2);
+  const midpoint = await momentAfter(Math.floor(end.events / 2));
+  const nearEnd = await momentAfter(end.events - 2);
   await request({ type: 'seek', to: { kind: 'start' }, view: VIEW });
   return {
-    ...scene,
+    ...testStore,
     request,
-    half,
-    later,
+    half: midpoint,
+    later: nearEnd,
     end,
-    control: createRunControl(scene),
+    control: createRunControl(testStore),
     position: (): Moment => ({ events: state().events, now: state().clock }),
     /** Plays until the run pauses, and returns the real time that took, in milliseconds. */
     untilPaused: async (): Promise<number> => {
-      const from = environment.now;
-      while (state().playing && environment.now - from < 60_000) await environment.nextFrame();
-      return environment.now - from;
+      const startTime = environment.now;
+      while (state().playing && environment.now - startTime < 60_000) await environment.nextFrame();
+      return environment.now - startTime;
     },
   };
 }
@@ -56,107 +56,132 @@ describe.each(['auto', 'manual'] as const)('with the %s clock', (clock) => {
   test.each([false, true])(
     'the run plays to a moment and pauses exactly there; reduced motion: %s',
     async (reducedMotion) => {
-      const { control, store, half, later, state, position, untilPaused } = await startWithRecordedRun(clock);
+      const {
+        control,
+        store,
+        half: midpoint,
+        later: nearEnd,
+        state,
+        position,
+        untilPaused,
+      } = await startWithRecordedRun(clock);
       store.setState({ reducedMotion });
-      const arrival = control.playTo(half, 'play');
+      const arrival = control.playTo(midpoint, 'play');
       expect(state().playing).toBe(true);
       await untilPaused();
-      expect(position()).toEqual(half);
+      expect(position()).toEqual(midpoint);
       expect(await resultOf(arrival)).toBe(true);
-      const next = control.playTo(later, 'play');
+      const secondArrival = control.playTo(nearEnd, 'play');
       await untilPaused();
-      expect([position(), await resultOf(next)]).toEqual([later, true]);
+      expect([position(), await resultOf(secondArrival)]).toEqual([nearEnd, true]);
     },
   );
 
   test('a held run plays up to the hold, and shows a notice on any attempt to go further', async () => {
-    const { control, half, state, position, actions, untilPaused, end } = await startWithRecordedRun(clock);
-    expect(await control.hold(half)).toBe(true);
-    expect(state()).toMatchObject({ hold: half, end: half });
+    const { control, half: midpoint, state, position, actions, untilPaused, end } = await startWithRecordedRun(clock);
+    expect(await control.hold(midpoint)).toBe(true);
+    expect(state()).toMatchObject({ hold: midpoint, end: midpoint });
     actions.play();
     await untilPaused();
-    expect(position()).toEqual(half);
+    expect(position()).toEqual(midpoint);
     const noticeTexts = () => state().notices.map(({ text }) => text);
     for (const press of [actions.play, actions.step, actions.goToEnd, actions.nextKeyEvent, actions.nextMessage]) {
       press();
       await flushPromises();
       await flushPromises();
-      expect([position(), state().playing, noticeTexts()]).toEqual([half, false, [storeText.waitsForLesson]]);
+      expect([position(), state().playing, noticeTexts()]).toEqual([midpoint, false, [storeText.waitsForLesson]]);
     }
     actions.nudge(10_000);
     actions.seek(end.now);
     await flushPromises();
-    expect([position(), noticeTexts()]).toEqual([half, [storeText.waitsForLesson]]);
+    expect([position(), noticeTexts()]).toEqual([midpoint, [storeText.waitsForLesson]]);
     await control.hold(null);
     expect(state()).toMatchObject({ hold: null, end });
   });
 
   test('slow playback takes longer than normal playback', async () => {
-    const { control, half, later, untilPaused } = await startWithRecordedRun(clock);
-    const times: number[] = [];
+    const { control, half: midpoint, later: nearEnd, untilPaused } = await startWithRecordedRun(clock);
+    const durations: number[] = [];
     for (const mode of ['play', 'slow'] as const) {
-      await control.jumpTo(half);
-      void control.playTo(later, mode);
-      times.push(await untilPaused());
+      await control.jumpTo(midpoint);
+      void control.playTo(nearEnd, mode);
+      durations.push(await untilPaused());
     }
-    expect(times[1]! / times[0]!).toBeGreaterThan(1.5);
+    expect(durations[1]! / durations[0]!).toBeGreaterThan(1.5);
   });
 });
 
 test('while a question is open, the notice asks for an answer', async () => {
-  const { control, store, half, actions, state } = await startWithRecordedRun();
-  await control.hold(half);
-  await control.jumpTo(half);
+  const { control, store, half: midpoint, actions, state } = await startWithRecordedRun();
+  await control.hold(midpoint);
+  await control.jumpTo(midpoint);
   store.setState({ lesson: { position: { phase: 'asking' } } as never });
   actions.play();
   expect(state().notices.map(({ text }) => text)).toEqual([storeText.waitsForAnswer]);
 });
 
 test('playback stops at the target even after a pause, and seeking to the target also counts as arriving', async () => {
-  const { control, half, later, player, position, environment, actions, untilPaused } = await startWithRecordedRun();
-  const arrival = control.playTo(half, 'play');
+  const {
+    control,
+    half: midpoint,
+    later: nearEnd,
+    player,
+    position,
+    environment,
+    actions,
+    untilPaused,
+  } = await startWithRecordedRun();
+  const arrival = control.playTo(midpoint, 'play');
   await environment.advance(50);
   player.pause();
   expect(await resultOf(arrival)).toBe('pending');
   actions.play();
   await untilPaused();
-  expect([position(), await resultOf(arrival)]).toEqual([half, true]);
-  const next = control.playTo(later, 'play');
-  actions.seekMoment(later);
-  await vi.waitFor(() => expect(position()).toEqual(later));
-  expect(await resultOf(next)).toBe(true);
+  expect([position(), await resultOf(arrival)]).toEqual([midpoint, true]);
+  const secondArrival = control.playTo(nearEnd, 'play');
+  actions.seekMoment(nearEnd);
+  await vi.waitFor(() => expect(position()).toEqual(nearEnd));
+  expect(await resultOf(secondArrival)).toBe(true);
   // Without a target, playback continues past that moment.
   actions.play();
   await environment.advance(2000);
-  expect(position().events).toBeGreaterThan(later.events);
+  expect(position().events).toBeGreaterThan(nearEnd.events);
 });
 
 test('playback to a target is canceled by a new target or a new branch', async () => {
-  const { control, half, later, request, position, environment, actions } = await startWithRecordedRun();
-  const first = control.playTo(later, 'play');
-  const second = control.playTo(half, 'play');
-  expect([await resultOf(first), await resultOf(second)]).toEqual([false, 'pending']);
+  const {
+    control,
+    half: midpoint,
+    later: nearEnd,
+    request,
+    position,
+    environment,
+    actions,
+  } = await startWithRecordedRun();
+  const firstArrival = control.playTo(nearEnd, 'play');
+  const supersedingArrival = control.playTo(midpoint, 'play');
+  expect([await resultOf(firstArrival), await resultOf(supersedingArrival)]).toEqual([false, 'pending']);
   await request({ type: 'runCommand', name: 'crash', args: { server: 2 }, view: VIEW });
-  expect(await resultOf(second)).toBe(false);
+  expect(await resultOf(supersedingArrival)).toBe(false);
   actions.setSpeed(1);
   actions.play();
   await environment.advance(4000);
-  expect(position().events).toBeGreaterThan(half.events);
+  expect(position().events).toBeGreaterThan(midpoint.events);
 });
 
 test('watching a condition resolves with true when it is met, and with false when it is canceled', async () => {
   const { control, request, state } = await startWithRecordedRun();
   const crash = { type: 'runCommand', name: 'crash', args: { server: 2 }, view: VIEW } as const;
-  const done = control.watch({ name: 'serverCrashes', args: { server: 2 } });
+  const crashWatch = control.watch({ name: 'serverCrashes', args: { server: 2 } });
   // Replies arrive in order, so the worker is watching the condition once this request resolves.
   await request({ type: 'getStateHash' });
-  expect(await resultOf(done)).toBe('pending');
+  expect(await resultOf(crashWatch)).toBe('pending');
   await vi.waitFor(async () => {
     await request(crash);
     expect(state().conditionMet).toBe(true);
   });
-  await vi.waitFor(async () => expect(await resultOf(done)).toBe(true));
-  const never = control.watch({ name: 'serverRestarts', args: { server: 0 } });
+  await vi.waitFor(async () => expect(await resultOf(crashWatch)).toBe(true));
+  const canceledWatch = control.watch({ name: 'serverRestarts', args: { server: 0 } });
   expect(await control.watch(null)).toBe(false);
-  expect(await resultOf(never)).toBe(false);
+  expect(await resultOf(canceledWatch)).toBe(false);
 });

@@ -44,9 +44,9 @@ export function createRunControl({ store, player }: Dependencies): RunControl {
     setCancel: (cancel: () => void) => void,
   ) {
     return new Promise<boolean>((resolve) => {
-      const settle = (met: boolean) => {
+      const settle = (wasMet: boolean) => {
         unsubscribe();
-        resolve(met);
+        resolve(wasMet);
       };
       const check = (state: RunState) => {
         if (isLost(state)) settle(false);

@@ -7,8 +7,10 @@ export const lessonText = {
   simulationStopped:
     'This lesson cannot be opened because the simulation has stopped. Restart the simulation and try again.',
   cannotOpen: (problem: string) => `This lesson cannot be opened. ${problem} Your current run has not changed.`,
-  noNotes: (missing: string) =>
-    missing === '' ? 'This run has no notes or questions to present.' : `Your question is incomplete. ${missing}`,
+  noNotes: (missingPart: string) =>
+    missingPart === ''
+      ? 'This run has no notes or questions to present.'
+      : `Your question is incomplete. ${missingPart}`,
   noProof: 'The example run cannot be opened because the simulation has stopped. Restart the simulation and try again.',
   noItem: (id: string) => `There is no quiz question named “${id}”. Open the quiz to see all questions.`,
   predictFirst: 'Submit an answer to the question first, and then the simulation will continue.',

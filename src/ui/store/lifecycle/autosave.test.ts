@@ -18,14 +18,16 @@ describe('saving and restoring', () => {
 
   test('a run is offered after a reload and continues where it was', async () => {
     const storage = new FakeStorage();
-    const first = await startTestStore((s) => (s.store = storage));
-    await first.environment.advance(4000);
-    await first.actions.command('crash', { server: 2 });
-    await first.environment.advance(1000);
-    first.environment.leave();
-    const { clock } = first.state();
+    const firstVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    await firstVisit.environment.advance(4000);
+    await firstVisit.actions.command('crash', { server: 2 });
+    await firstVisit.environment.advance(1000);
+    firstVisit.environment.leave();
+    const { clock } = firstVisit.state();
 
-    const { state, actions, environment } = await startTestStore((s) => (s.store = storage));
+    const { state, actions, environment } = await startTestStore(
+      (fakeEnvironment) => (fakeEnvironment.store = storage),
+    );
     expect(state().previousRun).toEqual({ at: clock, commands: 1 });
     // Only watching the default run must not overwrite the saved run.
     await environment.advance(5000);
@@ -40,14 +42,14 @@ describe('saving and restoring', () => {
   test('a saved run can have starting logs (Figure 7) and the manual clock, where each choice takes a millisecond', async () => {
     const storage = new FakeStorage();
     const log = [1, 1, 1, 4, 4, 5, 5, 6, 6];
-    const initial = [
+    const initialServers = [
       { id: 1, currentTerm: 7, votedFor: 0, log: [...log, 6] },
       { id: 2, currentTerm: 7, votedFor: 0, log },
       { id: 3, currentTerm: 7, votedFor: 0, log: log.slice(0, 4) },
     ];
-    const run = { ...defaultRun(1, 3), clock: 'manual', initial };
+    const run = { ...defaultRun(1, 3), clock: 'manual', initial: initialServers };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: 0 }));
-    const { state, actions } = await startTestStore((s) => (s.store = storage));
+    const { state, actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
     actions.continuePreviousRun();
     await flushPromises();
     expect(
@@ -82,7 +84,7 @@ describe('saving and restoring', () => {
     const oldStep = { step: 2, moment: { events: 3, now: 0 }, note: 'All have started.', question: null };
     const scenario = { name: '', title: 'Mine', text: '{}', beats: [oldStep], acts: [] };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: 5, known: { events: 4, now: 5 }, scenario }));
-    const { state, actions } = await startTestStore((s) => (s.store = storage));
+    const { state, actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
     actions.continuePreviousRun();
     await flushPromises();
     const { step: index, ...rest } = oldStep;
@@ -91,14 +93,14 @@ describe('saving and restoring', () => {
 
   test('a run that the user declined to continue is not offered again', async () => {
     const storage = new FakeStorage();
-    const first = await startTestStore((s) => (s.store = storage));
-    await first.actions.command('crash', { server: 2 });
-    await first.environment.advance(3000);
-    const second = await startTestStore((s) => (s.store = storage));
-    second.actions.discardPreviousRun();
-    await second.environment.advance(3000);
-    const third = await startTestStore((s) => (s.store = storage));
-    expect(third.state().previousRun).toBe(null);
+    const firstVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    await firstVisit.actions.command('crash', { server: 2 });
+    await firstVisit.environment.advance(3000);
+    const secondVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    secondVisit.actions.discardPreviousRun();
+    await secondVisit.environment.advance(3000);
+    const thirdVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    expect(thirdVisit.state().previousRun).toBe(null);
   });
 
   test.each(['not JSON', '{"run":{"seed":-1},"at":0}', '{"run":null,"at":5}', '[]'])(
@@ -106,7 +108,7 @@ describe('saving and restoring', () => {
     async (text) => {
       const storage = new FakeStorage();
       storage.setItem('raftarium.run', text);
-      const { state } = await startTestStore((s) => (s.store = storage));
+      const { state } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
       expect(state()).toMatchObject({ phase: 'ready', previousRun: null, playing: true });
       expect(state().notices[0]!.text).toContain('raftarium.run.unreadable');
       expect([...storage.items.values()]).toContain(text);
@@ -114,7 +116,7 @@ describe('saving and restoring', () => {
   );
 
   test('the app works without storage, and reports that once', async () => {
-    const { state, environment, actions } = await startTestStore((s) => (s.store = null));
+    const { state, environment, actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = null));
     actions.setTheme('dark');
     await actions.command('crash', { server: 1 });
     await environment.advance(5000);
@@ -124,12 +126,12 @@ describe('saving and restoring', () => {
 
   test('preferences survive a reload', async () => {
     const storage = new FakeStorage();
-    const { actions } = await startTestStore((s) => (s.store = storage));
+    const { actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
     actions.setTheme('dark');
     actions.setVerbosity('off');
     actions.setSingleKeys(false);
     actions.setReducedMotion(true);
-    const { state } = await startTestStore((s) => (s.store = storage));
+    const { state } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
     expect(state()).toMatchObject({ theme: 'dark', verbosity: 'off', singleKeys: false, reducedMotion: true });
   });
 });
@@ -185,12 +187,12 @@ describe('the event list', () => {
     actions.setEventFilter('all', 0);
     await flushPromises();
     actions.setSpeed(1);
-    const before = state().eventList.rows.length;
+    const initialRowCount = state().eventList.rows.length;
     await environment.advance(3000);
-    const { rows, waiting, matching } = state().eventList;
-    expect(rows.length - before).toBeLessThanOrEqual(13);
-    expect(waiting).toBeGreaterThan(0);
-    expect(matching).toBeGreaterThan(rows.length);
+    const { rows, waiting: waitingCount, matching: matchCount } = state().eventList;
+    expect(rows.length - initialRowCount).toBeLessThanOrEqual(13);
+    expect(waitingCount).toBeGreaterThan(0);
+    expect(matchCount).toBeGreaterThan(rows.length);
     actions.pause();
     await environment.nextFrame();
     expect(state().eventList.waiting).toBe(0);
@@ -222,11 +224,11 @@ describe('the event list', () => {
     actions.setEventFilter('all', 0);
     actions.pause();
     await flushPromises();
-    const before = state().eventList.rows.length;
+    const initialRowCount = state().eventList.rows.length;
     actions.showOlderEvents();
     await flushPromises();
     const ids = state().eventList.rows.map(({ id }) => id);
-    expect(ids.length).toBeGreaterThan(before);
+    expect(ids.length).toBeGreaterThan(initialRowCount);
     expect(ids).toEqual(ids.map((_, i) => ids[0]! - i));
   });
 });
@@ -237,7 +239,8 @@ describe('screen reader announcements', () => {
     actions.setSpeed(1);
     let announcementCount = 0;
     store.subscribe(
-      (now, before) => (announcementCount += Number(now.announcements.polite !== before.announcements.polite)),
+      (currentState, previousState) =>
+        (announcementCount += Number(currentState.announcements.polite !== previousState.announcements.polite)),
     );
     await environment.advance(10_000);
     expect(announcementCount).toBeGreaterThan(0);
@@ -252,10 +255,10 @@ describe('screen reader announcements', () => {
     actions.pause();
     actions.announceState();
     await vi.waitFor(() => expect(state().announcements.polite).toMatch(/^The simulation is paused at /));
-    const { polite } = state().announcements;
+    const { polite: firstAnnouncement } = state().announcements;
     actions.announceState();
-    await vi.waitFor(() => expect(state().announcements.polite).not.toBe(polite));
-    expect(state().announcements.polite.trim()).toBe(polite);
+    await vi.waitFor(() => expect(state().announcements.polite).not.toBe(firstAnnouncement));
+    expect(state().announcements.polite.trim()).toBe(firstAnnouncement);
   });
 
   test('alert the user to a safety violation, which pauses playback and stays in the headline after resuming', async () => {

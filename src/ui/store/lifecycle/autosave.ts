@@ -27,23 +27,23 @@ interface Dependencies {
 
 export function createAutosave({ store, environment, player, capture, previousRun, runs }: Dependencies): Autosave {
   let savedAt = -Infinity;
-  let cancel = () => {};
+  let cancelPendingSave = () => {};
 
   function save(): void {
-    cancel();
-    const stored = capture.getCurrent();
-    if (stored === null || store.getState().phase === 'loading') return;
+    cancelPendingSave();
+    const storedRun = capture.getCurrent();
+    if (storedRun === null || store.getState().phase === 'loading') return;
     // Saving before the worker has sent the other branches would lose them.
     if (!capture.hasAllBranches()) return;
     // A run that the user only watched must not replace the previous one.
-    if (previousRun.get() !== null && runs.isUntouched(stored)) return;
-    previousRun.overwrite(stored);
+    if (previousRun.get() !== null && runs.isUntouched(storedRun)) return;
+    previousRun.overwrite(storedRun);
   }
 
-  store.subscribe((state, previous) => {
-    if (SAVED_FIELDS.every((key) => state[key] === previous[key])) return;
-    cancel();
-    cancel = environment.after(DEBOUNCE_MS, save);
+  store.subscribe((state, previousState) => {
+    if (SAVED_FIELDS.every((key) => state[key] === previousState[key])) return;
+    cancelPendingSave();
+    cancelPendingSave = environment.after(DEBOUNCE_MS, save);
   });
 
   player.onTick((realTime) => {

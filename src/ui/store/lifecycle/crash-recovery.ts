@@ -36,10 +36,10 @@ export function createCrashRecovery({
   let hasCrashed = false;
 
   function restartWorker(): void {
-    const current = capture.getCurrent();
+    const currentRun = capture.getCurrent();
     // There is no current run if the worker crashed before its first frame.
-    const stored = current ? { ...current, at: Math.floor(live.playhead) } : session.getLastOpened();
-    if (stored !== null) void session.open(stored);
+    const runToRestore = currentRun ? { ...currentRun, at: Math.floor(live.playhead) } : session.getLastOpened();
+    if (runToRestore !== null) void session.open(runToRestore);
   }
 
   session.onCrash(() => {

@@ -4,14 +4,14 @@ import { toStoredRun } from '../run/stored-run.ts';
 import { flushPromises } from '../testing/environment.ts';
 import { startTestStore } from '../testing/test-store.ts';
 
-const up = (currentTerm: number, ...log: number[]) => ({ currentTerm, log, down: false });
+const runningServer = (currentTerm: number, ...log: number[]) => ({ currentTerm, log, down: false });
 
 describe('a run with starting logs', () => {
   test('opens paused with only followers and the chosen servers down, and one undo closes it', async () => {
     const { state, actions, environment } = await startTestStore();
     await environment.advance(1000);
     const { seed } = state().run!;
-    await actions.startWithLogs([up(2, 1, 2), { ...up(2, 1), down: true }, up(2, 1)]);
+    await actions.startWithLogs([runningServer(2, 1, 2), { ...runningServer(2, 1), down: true }, runningServer(2, 1)]);
     await flushPromises();
     expect(state()).toMatchObject({ size: 3, playing: false, clock: 0, undoLabel: 'Undo new run' });
     const summaries = state().servers.flatMap((server) =>
@@ -30,7 +30,7 @@ describe('a run with starting logs', () => {
 
   test('restarts with the same servers down', async () => {
     const { state, actions, environment } = await startTestStore();
-    await actions.startWithLogs([up(1, 1), { ...up(1, 1), down: true }, up(1)]);
+    await actions.startWithLogs([runningServer(1, 1), { ...runningServer(1, 1), down: true }, runningServer(1)]);
     await environment.advance(200);
     actions.sameSeedAgain();
     await flushPromises();
@@ -39,7 +39,7 @@ describe('a run with starting logs', () => {
 
   test('can be played, and undo then applies to the last command first', async () => {
     const { state, actions, until } = await startTestStore();
-    await actions.startWithLogs([up(2, 1, 2), up(2, 1), up(2, 1)]);
+    await actions.startWithLogs([runningServer(2, 1, 2), runningServer(2, 1), runningServer(2, 1)]);
     actions.play();
     await until(({ servers }) => servers.some((server) => server?.role === 'leader'));
     expect(state().servers.filter((server) => server?.role === 'leader')).toHaveLength(1);
@@ -52,13 +52,16 @@ describe('a run with starting logs', () => {
 
 test('impossible logs open with a warning, which is dismissed when another run opens', async () => {
   const { state, runs, actions } = await startTestStore();
-  const initial = [
+  const initialServers = [
     { id: 1, currentTerm: 2, votedFor: 0, log: [1, 2] },
     { id: 2, currentTerm: 2, votedFor: 0, log: [2] },
     { id: 3, currentTerm: 2, votedFor: 0, log: [] },
   ];
   expect(
-    await runs.switchTo(toStoredRun({ ...defaultRun(1, 3), initial }), { playing: false, addHistoryEntry: true }),
+    await runs.switchTo(toStoredRun({ ...defaultRun(1, 3), initial: initialServers }), {
+      playing: false,
+      addHistoryEntry: true,
+    }),
   ).toBe('');
   const warnings = () => state().notices.map(({ text }) => text);
   expect(warnings()).toEqual([

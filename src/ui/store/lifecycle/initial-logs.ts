@@ -16,12 +16,15 @@ export function createRunWithLogs(
   seed: number,
   servers: readonly StartingServer[],
 ): { readonly run: Run; readonly known: Moment } {
-  const size = servers.length;
+  const serverCount = servers.length;
   const states = servers.map(({ currentTerm, log }, i) => ({ id: i + 1, currentTerm, log }));
-  const initial = states.map((state) => ({ ...state, votedFor: inferVotedFor(state, states) }));
+  const initialServers = states.map((state) => ({ ...state, votedFor: inferVotedFor(state, states) }));
   // The crashes come after the boot events, of which there is one per server.
   const commands = servers
     .flatMap(({ down }, i) => (down ? [i + 1] : []))
-    .map((server, i): RunCommand => ({ at: 0, after: size + i, name: 'crash', args: { server } }));
-  return { run: { ...defaultRun(seed, size), initial, commands }, known: { events: size + commands.length, now: 0 } };
+    .map((server, i): RunCommand => ({ at: 0, after: serverCount + i, name: 'crash', args: { server } }));
+  return {
+    run: { ...defaultRun(seed, serverCount), initial: initialServers, commands },
+    known: { events: serverCount + commands.length, now: 0 },
+  };
 }

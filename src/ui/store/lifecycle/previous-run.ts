@@ -14,7 +14,7 @@ export interface PreviousRun {
   get(): StoredRun | null;
   /** Withdraws the offer to continue. The stored copy stays until it is overwritten. */
   discard(): void;
-  overwrite(stored: StoredRun): void;
+  overwrite(storedRun: StoredRun): void;
 }
 
 const KEY = 'run';
@@ -26,28 +26,29 @@ interface Dependencies {
 }
 
 export function createPreviousRun({ store, environment, storage }: Dependencies): PreviousRun {
-  let previous: StoredRun | null = null;
+  let savedRun: StoredRun | null = null;
 
   function load(): void {
-    previous = storage.load(KEY, readStoredRun);
+    savedRun = storage.load(KEY, readStoredRun);
     // A user who follows a link wants the link's run, so there is no offer.
-    if (previous === null || !isEmptyHash(environment.getHash())) return;
-    const { scenario, run, at } = previous;
+    if (savedRun === null || !isEmptyHash(environment.getHash())) return;
+    const { scenario, run, at } = savedRun;
     // If the user wrote the scenario, all of its notes and commands count as the user's work.
-    const notes = scenario?.name === '' && scenario.text === '' ? scenario.story.length : 0;
-    const commands = countUserCommands(notes > 0 ? [] : (scenario?.acts ?? []), run.commands);
-    if (commands + notes > 0) store.setState({ previousRun: { at, commands, ...(notes > 0 && { notes }) } });
+    const noteCount = scenario?.name === '' && scenario.text === '' ? scenario.story.length : 0;
+    const commandCount = countUserCommands(noteCount > 0 ? [] : (scenario?.acts ?? []), run.commands);
+    if (commandCount + noteCount > 0)
+      store.setState({ previousRun: { at, commands: commandCount, ...(noteCount > 0 && { notes: noteCount }) } });
   }
 
   function discard(): void {
-    previous = null;
+    savedRun = null;
     store.setState({ previousRun: null });
   }
 
-  function overwrite(stored: StoredRun): void {
-    if (previous !== null) discard();
-    storage.save(KEY, stored);
+  function overwrite(storedRun: StoredRun): void {
+    if (savedRun !== null) discard();
+    storage.save(KEY, storedRun);
   }
 
-  return { load, get: () => previous, discard, overwrite };
+  return { load, get: () => savedRun, discard, overwrite };
 }

@@ -26,48 +26,62 @@ interface Dependencies {
 
 export function createRunCapture({ store, session, policy }: Dependencies): RunCapture {
   const { getState, subscribe } = store;
-  let exported: StoredBranches | null = null;
+  let exportedBranches: StoredBranches | null = null;
 
   async function refresh(): Promise<void> {
     const { branches } = getState();
-    if (branches.length < 2) return void (exported = null);
+    if (branches.length < 2) return void (exportedBranches = null);
     const reply = await session.request({ type: 'exportBranches' });
-    if (reply?.ok && getState().branches === branches) exported = reply.value;
+    if (reply?.ok && getState().branches === branches) exportedBranches = reply.value;
   }
-  subscribe((state, before) => {
-    if (state.branches !== before.branches) void refresh();
+  subscribe((state, previousState) => {
+    if (state.branches !== previousState.branches) void refresh();
   });
 
   const hasAllBranches = () => {
     const { branches, branch } = getState();
-    return branches.length < 2 || withCurrentBranch(getState(), exported)?.shown === branch;
+    return branches.length < 2 || withCurrentBranch(getState(), exportedBranches)?.shown === branch;
   };
 
   return {
-    getCurrent: () => storedRun(getState(), exported, policy.getPresentedScenario()),
+    getCurrent: () => storedRun(getState(), exportedBranches, policy.getPresentedScenario()),
     hasAllBranches,
     async fetchBranches() {
       if (!hasAllBranches()) await refresh();
-      return withCurrentBranch(getState(), exported);
+      return withCurrentBranch(getState(), exportedBranches);
     },
   };
 }
 
-function storedRun(state: RunState, exported: StoredBranches | null, scenario = state.scenario): StoredRun | null {
+function storedRun(
+  state: RunState,
+  exportedBranches: StoredBranches | null,
+  scenario = state.scenario,
+): StoredRun | null {
   const { run, clock, events, playing, end, branch, bookmarks } = state;
   if (run === null) return null;
   const position = playing ? { at: clock } : { at: clock, events };
-  return { run, ...position, known: end, branch, branches: withCurrentBranch(state, exported), bookmarks, scenario };
+  return {
+    run,
+    ...position,
+    known: end,
+    branch,
+    branches: withCurrentBranch(state, exportedBranches),
+    bookmarks,
+    scenario,
+  };
 }
 
 /** Updates the exported branches with the current branch, which may have grown since the export. */
 function withCurrentBranch(
   { run, end, branch, branches }: RunState,
-  exported: StoredBranches | null,
+  exportedBranches: StoredBranches | null,
 ): StoredBranches | null {
-  if (run === null || branches.length < 2 || !exported?.list.some(({ id }) => id === branch)) return null;
-  const list = exported.list.map((stored) =>
-    stored.id === branch ? { ...stored, end, commands: run.commands.slice(stored.shared) } : stored,
+  if (run === null || branches.length < 2 || !exportedBranches?.list.some(({ id }) => id === branch)) return null;
+  const list = exportedBranches.list.map((storedBranch) =>
+    storedBranch.id === branch
+      ? { ...storedBranch, end, commands: run.commands.slice(storedBranch.shared) }
+      : storedBranch,
   );
-  return { ...exported, list, shown: branch };
+  return { ...exportedBranches, list, shown: branch };
 }

@@ -35,13 +35,13 @@ export interface RunActions {
 export interface Runs {
   readonly actions: RunActions;
   /** Opens a run without remembering the current one. These methods resolve with '', or with an error message. */
-  load(stored: StoredRun, playing: boolean): Promise<string>;
+  load(storedRun: StoredRun, playing: boolean): Promise<string>;
   /** Opens a run, and remembers the current one for undo. */
-  switchTo(stored: StoredRun, options: VisitOptions): Promise<string>;
+  switchTo(storedRun: StoredRun, options: VisitOptions): Promise<string>;
   /** Like `switchTo`, but paused. A single undo closes the run, instead of undoing the commands that it came with. */
-  switchToPrepared(stored: StoredRun): Promise<string>;
+  switchToPrepared(storedRun: StoredRun): Promise<string>;
   /** Whether the user has changed nothing since the run was opened. */
-  isUntouched(stored: StoredRun): boolean;
+  isUntouched(storedRun: StoredRun): boolean;
   /** Returns to the previous run if the current one has no command to undo. Returns whether it did. */
   undoNewRun(): boolean;
   /** Fires when a run that needs a new browser history entry starts to open. The state still shows the old run. */
@@ -49,7 +49,7 @@ export interface Runs {
 }
 
 /** A callback passed to `onOpened` runs once the new run is shown, and never if the worker rejects that run. */
-type LeaveListener = (left: StoredRun | null, onOpened: (callback: () => void) => void) => void;
+type LeaveListener = (departedRun: StoredRun | null, onOpened: (callback: () => void) => void) => void;
 
 export interface VisitOptions {
   readonly playing: boolean;
@@ -58,7 +58,7 @@ export interface VisitOptions {
 }
 
 /** The sizes that the UI offers. A link can specify up to 51 servers. */
-const SIZES = { min: 1, max: 9 };
+const CLUSTER_SIZE_LIMITS = { min: 1, max: 9 };
 const MAX_SEED = 0xffff_ffff;
 
 type State = ViewState & RunState & LifecycleState;
@@ -87,28 +87,28 @@ export function createRuns({
   policy,
 }: Dependencies): Runs {
   const { getState, setState } = store;
-  let before: StoredRun | null = null;
-  let opened: StoredRun | null = null;
+  let runBeforeSwitch: StoredRun | null = null;
+  let openedRun: StoredRun | null = null;
   let lastOpenId = 0;
   /** The last run that was opened with commands that undo must not remove one by one. */
-  let prepared: StoredRun | null = null;
-  const leave = createSliceEvent<Parameters<LeaveListener>>();
+  let preparedRun: StoredRun | null = null;
+  const leaveEvent = createSliceEvent<Parameters<LeaveListener>>();
 
-  async function open(stored: StoredRun, playing: boolean): Promise<string> {
+  async function open(storedRun: StoredRun, playing: boolean): Promise<string> {
     const openId = ++lastOpenId;
-    const last = opened;
+    const previousOpenedRun = openedRun;
     player.pause();
-    opened = stored;
+    openedRun = storedRun;
     // The run is replayed by this version of the simulator, so warn if it came from another version.
-    const notice = versionNotice(stored.run.simulatorVersion);
-    const run = { ...stored.run, simulatorVersion: SIMULATOR_VERSION };
-    const problem = await session.open(notice === '' ? stored : { ...stored, run });
+    const notice = versionNotice(storedRun.run.simulatorVersion);
+    const run = { ...storedRun.run, simulatorVersion: SIMULATOR_VERSION };
+    const problem = await session.open(notice === '' ? storedRun : { ...storedRun, run });
     if (problem !== '') {
-      opened = last;
+      openedRun = previousOpenedRun;
       return problem;
     }
     setState(VIEW_OF_NEW_RUN);
-    warnIfImpossible(stored.run);
+    warnIfImpossible(storedRun.run);
     if (notice !== '') notices.show('info', notice);
     // The check of `openId` below keeps this call from playing a newer run that was opened in the meantime.
     const { reducedMotion, embedded } = getState();
@@ -128,24 +128,24 @@ export function createRuns({
     if (problem !== '') notices.show('problem', problem, STARTING_LOGS_PLACE);
   }
 
-  async function switchTo(stored: StoredRun, { playing, addHistoryEntry }: VisitOptions): Promise<string> {
+  async function switchTo(storedRun: StoredRun, { playing, addHistoryEntry }: VisitOptions): Promise<string> {
     previousRun.discard();
-    const last = before;
-    before = capture.getCurrent();
-    const opening = createSliceEvent();
-    if (addHistoryEntry) leave.emit(before, opening.subscribe);
-    const problem = await open(stored, playing);
+    const previousUndoTarget = runBeforeSwitch;
+    runBeforeSwitch = capture.getCurrent();
+    const openedEvent = createSliceEvent();
+    if (addHistoryEntry) leaveEvent.emit(runBeforeSwitch, openedEvent.subscribe);
+    const problem = await open(storedRun, playing);
     if (problem !== '') {
-      before = last;
+      runBeforeSwitch = previousUndoTarget;
       return problem;
     }
     setState({ runsOpened: getState().runsOpened + 1 });
-    opening.emit();
+    openedEvent.emit();
     return '';
   }
 
-  async function switchOrReport(another: StoredRun, playing: boolean): Promise<void> {
-    const problem = await switchTo(another, { playing, addHistoryEntry: true });
+  async function switchOrReport(nextRun: StoredRun, playing: boolean): Promise<void> {
+    const problem = await switchTo(nextRun, { playing, addHistoryEntry: true });
     if (problem !== '') notices.show('problem', storeText.runRejected(problem));
   }
 
@@ -156,16 +156,18 @@ export function createRuns({
     const { seed = run.seed, servers = run.options.servers } = changes;
     const problem = validateNewRun(seed, servers, run.options.servers);
     if (problem !== '') return void notices.show('problem', problem, 'newRun');
-    if (prepared !== null && opened === prepared && seed === run.seed && servers === run.options.servers)
-      return switchOrReport(prepared, true);
+    if (preparedRun !== null && openedRun === preparedRun && seed === run.seed && servers === run.options.servers)
+      return switchOrReport(preparedRun, true);
     if (servers !== run.options.servers) notices.show('info', storeText.sizeStartsNewRun);
     await switchOrReport(toStoredRun(createFreshRun(run, seed, servers, network)), true);
   }
 
   // Undo returns to the previous run until the user gives a command in this one. A lesson has its own way to leave.
   frames.onPublish(({ run, undoLabel: commandLabel }) => {
-    const canReturn = before !== null && !policy.isLessonOpen() && run?.commands.length === opened?.run.commands.length;
-    const undoLabel = canReturn && (commandLabel === '' || opened === prepared) ? storeText.undoNewRun : commandLabel;
+    const canReturn =
+      runBeforeSwitch !== null && !policy.isLessonOpen() && run?.commands.length === openedRun?.run.commands.length;
+    const undoLabel =
+      canReturn && (commandLabel === '' || openedRun === preparedRun) ? storeText.undoNewRun : commandLabel;
     if (undoLabel !== getState().undoLabel) setState({ undoLabel });
   });
 
@@ -174,14 +176,14 @@ export function createRuns({
     sameSeedAgain: () => void restart({}),
     newSeed: () => void restart({ seed: environment.randomSeed() }),
     async startWithLogs(servers) {
-      const { run, known } = createRunWithLogs(environment.randomSeed(), servers);
-      prepared = { ...toStoredRun(run), events: known.events, known };
-      await switchOrReport(prepared, false);
+      const { run, known: recordedEnd } = createRunWithLogs(environment.randomSeed(), servers);
+      preparedRun = { ...toStoredRun(run), events: recordedEnd.events, known: recordedEnd };
+      await switchOrReport(preparedRun, false);
     },
     continuePreviousRun() {
-      const stored = previousRun.get();
+      const storedRun = previousRun.get();
       previousRun.discard();
-      if (stored) void open(stored, false);
+      if (storedRun) void open(storedRun, false);
     },
     discardPreviousRun: previousRun.discard,
   };
@@ -189,23 +191,23 @@ export function createRuns({
   return {
     actions,
     switchTo,
-    switchToPrepared(stored) {
-      prepared = stored;
-      return switchTo(stored, { playing: false, addHistoryEntry: true });
+    switchToPrepared(storedRun) {
+      preparedRun = storedRun;
+      return switchTo(storedRun, { playing: false, addHistoryEntry: true });
     },
     load: open,
     isUntouched: ({ run, branches, bookmarks, scenario }) =>
-      run.commands.length === opened?.run.commands.length &&
-      bookmarks.length === opened.bookmarks.length &&
-      scenario?.story.length === opened.scenario?.story.length &&
-      (branches === null) === (opened.branches === null),
-    onLeave: leave.subscribe,
+      run.commands.length === openedRun?.run.commands.length &&
+      bookmarks.length === openedRun.bookmarks.length &&
+      scenario?.story.length === openedRun.scenario?.story.length &&
+      (branches === null) === (openedRun.branches === null),
+    onLeave: leaveEvent.subscribe,
     undoNewRun() {
       // Commands in the current run are undone first.
-      if (before === null || getState().undoLabel !== storeText.undoNewRun) return false;
-      const stored = before;
-      before = null;
-      void open(stored, false);
+      if (runBeforeSwitch === null || getState().undoLabel !== storeText.undoNewRun) return false;
+      const storedRun = runBeforeSwitch;
+      runBeforeSwitch = null;
+      void open(storedRun, false);
       return true;
     },
   };
@@ -224,7 +226,7 @@ const VIEW_OF_NEW_RUN = {
 } as const satisfies Partial<State>;
 
 function validateNewRun(seed: number, servers: number, currentSize: number): string {
-  if (!isIntegerInRange(servers, SIZES.min, SIZES.max) && servers !== currentSize)
+  if (!isIntegerInRange(servers, CLUSTER_SIZE_LIMITS.min, CLUSTER_SIZE_LIMITS.max) && servers !== currentSize)
     return storeText.sizeOutOfRange(servers);
   return isIntegerInRange(seed, 0, MAX_SEED) ? '' : storeText.seedOutOfRange(seed);
 }
@@ -233,12 +235,12 @@ const isIntegerInRange = (n: number, low: number, high: number) => Number.isInte
 
 /** A different seed or size keeps the current settings and options. The same seed and size use the original ones. */
 function createFreshRun(run: Run, seed: number, servers: number, network: State['network']): Run {
-  const { initial, ...rest } = run;
+  const { initial: initialServers, ...rest } = run;
   const isSameSize = servers === run.options.servers;
   const options =
     isSameSize && seed === run.seed
       ? run.options
       : { ...run.options, ...network.options, reads: network.reads, servers, dials: toRunSettings(network.dials) };
   // Starting logs belong to specific servers, so they are dropped when the size changes.
-  return { ...rest, ...(isSameSize && initial ? { initial } : {}), seed, options, commands: [] };
+  return { ...rest, ...(isSameSize && initialServers ? { initial: initialServers } : {}), seed, options, commands: [] };
 }

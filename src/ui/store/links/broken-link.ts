@@ -38,23 +38,23 @@ interface Dependencies {
 
 export function createBrokenLinkNotice(
   { store, environment, notices }: Dependencies,
-  { restore, dismissed }: BrokenLinkCallbacks,
+  { restore: restoreHash, dismissed: onDismissed }: BrokenLinkCallbacks,
 ): BrokenLinkNotice {
   /** The hash of the current run at the time of the error. The broken link stays until that hash changes. */
   let hashAtError: Promise<string> | null = null;
 
-  store.subscribe((state, before) => {
-    if (hashAtError === null || state.notices === before.notices) return;
+  store.subscribe((state, previousState) => {
+    if (hashAtError === null || state.notices === previousState.notices) return;
     if (state.notices.some(({ place, tone }) => place === LINK_NOTICE_PLACE && tone === 'problem')) return;
     hashAtError = null;
-    dismissed();
+    onDismissed();
   });
 
   function show(message: string, link: BrokenLink, getCurrentHash: () => Promise<string>): void {
     const copy = async () => {
       if (await environment.copy(link.url)) return notices.show('info', linkText.copied, LINK_NOTICE_PLACE);
       // The URL may have changed since the error, so restore the link for copying by hand.
-      restore(link.hash);
+      restoreHash(link.hash);
       show(linkText.copyBlocked, link, getCurrentHash);
     };
     notices.show('problem', message, LINK_NOTICE_PLACE, { label: linkText.copy, run: () => void copy() });

@@ -24,14 +24,14 @@ export type LinkTarget =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'problem'; readonly problem: string }
   /** Lessons and pages open themselves. `open` resolves with '', or with an error message. */
-  | { readonly kind: 'lesson'; readonly open: (first: boolean) => Promise<string> }
+  | { readonly kind: 'lesson'; readonly open: (isFirstLink: boolean) => Promise<string> }
   | {
       readonly kind: 'run';
       readonly stored: StoredRun;
       /** The view state from the link; null to keep the current view. */
       readonly look: LinkViewState | null;
       /** Returns the notice to show once the run is open, or '' for none. */
-      readonly getNotice: (shown: Pick<RunState, 'clock' | 'takenNow'>) => string;
+      readonly getNotice: (position: Pick<RunState, 'clock' | 'takenNow'>) => string;
       /** The part of the notice that even an embed must show. */
       readonly warning: string;
     };
@@ -45,10 +45,10 @@ interface Dependencies {
   readonly lessons: Pick<LessonPlayer, 'openAt' | 'openLinkedQuestion'>;
 }
 
-/** `first` is true for the link that the page was loaded with. `openDefault` opens the run of an empty link. */
+/** `isFirstLink` is true for the link that the page was loaded with. `openDefault` opens the run of an empty link. */
 export type LinkResolver = (
   link: ParsedLink,
-  first: boolean,
+  isFirstLink: boolean,
   openDefault: () => Promise<string>,
 ) => Promise<LinkTarget>;
 
@@ -60,16 +60,19 @@ export function createLinkResolver({
   scenarios,
   lessons,
 }: Dependencies): LinkResolver {
-  async function readRun({ shared }: Extract<ParsedLink, { kind: 'run' }>): Promise<LinkTarget> {
-    const { run, branches, moment, end, look, title } = shared;
+  async function readRun({ shared: sharedRun }: Extract<ParsedLink, { kind: 'run' }>): Promise<LinkTarget> {
+    const { run, branches, moment, end, look: viewState, title } = sharedRun;
     const { simulatorVersion } = run;
-    const question = getLinkedQuestion(shared);
+    const question = getLinkedQuestion(sharedRun);
     if (question !== null && !store.getState().embedded) {
       const link = environment.getHash();
-      return { kind: 'lesson', open: (first) => lessons.openLinkedQuestion(question, link, first ? 'first' : 'there') };
+      return {
+        kind: 'lesson',
+        open: (isFirstLink) => lessons.openLinkedQuestion(question, link, isFirstLink ? 'first' : 'there'),
+      };
     }
-    const stored: StoredRun = {
-      // This version of the simulator replays the run. The notice warning if the link came from another version.
+    const storedRun: StoredRun = {
+      // This version of the simulator replays the run. The notice warns if the link came from another version.
       run: { ...run, simulatorVersion: SIMULATOR_VERSION },
       at: moment.now,
       events: moment.events,
@@ -77,16 +80,16 @@ export function createLinkResolver({
       branch: branches?.shown ?? FIRST_BRANCH,
       branches,
       bookmarks: [],
-      scenario: await scenarioOf(shared, scenarios),
+      scenario: await scenarioOf(sharedRun, scenarios),
     };
     const isOtherVersion = simulatorVersion !== SIMULATOR_VERSION;
     const warning = isOtherVersion ? linkText.otherVersion(simulatorVersion, SIMULATOR_VERSION) : '';
     const getNotice = ({ clock }: Pick<RunState, 'clock'>) =>
       `${linkText.shared(title, run.commands.length, clock)} ${warning}`.trimEnd();
-    return { kind: 'run', stored, look, getNotice, warning };
+    return { kind: 'run', stored: storedRun, look: viewState, getNotice, warning };
   }
 
-  return async (link, first, openDefault) => {
+  return async (link, isFirstLink, openDefault) => {
     switch (link.kind) {
       case 'none':
         return { kind: 'nothing' };
@@ -94,31 +97,31 @@ export function createLinkResolver({
         return { kind: 'problem', problem: link.problem };
       case 'cluster': {
         const { seed = DEFAULT_SEED, servers, preset } = link;
-        const stored = toStoredRun(defaultRun(seed, servers, preset));
-        return { kind: 'run', stored, look: null, getNotice: () => '', warning: '' };
+        const storedRun = toStoredRun(defaultRun(seed, servers, preset));
+        return { kind: 'run', stored: storedRun, look: null, getNotice: () => '', warning: '' };
       }
       case 'lessons':
       case 'experiment':
       case 'game':
         return {
           kind: 'lesson',
-          async open(first) {
-            const problem = first ? await openDefault() : '';
+          async open(isFirstLink) {
+            const problem = isFirstLink ? await openDefault() : '';
             pages.setPage(link.kind);
             return problem;
           },
         };
       case 'lesson': {
         const { lesson, step } = link;
-        return { kind: 'lesson', open: (first) => lessons.openAt(lesson, step, first ? 'first' : 'there') };
+        return { kind: 'lesson', open: (isFirstLink) => lessons.openAt(lesson, step, isFirstLink ? 'first' : 'there') };
       }
       case 'run': {
         const target = await readRun(link);
-        return first ? withSavedExtras(target, previousRun) : target;
+        return isFirstLink ? withSavedExtras(target, previousRun) : target;
       }
       case 'scenario': {
         const target = await readScenario(link, scenarios);
-        return first ? withSavedExtras(target, previousRun) : target;
+        return isFirstLink ? withSavedExtras(target, previousRun) : target;
       }
     }
   };
@@ -137,8 +140,8 @@ async function scenarioOf(
   scenarios: Dependencies['scenarios'],
 ): Promise<OpenScenario | null> {
   if (typeof story === 'string') {
-    const known = (await scenarios.loadRun(story))?.scenario;
-    if (known) return known;
+    const libraryScenario = (await scenarios.loadRun(story))?.scenario;
+    if (libraryScenario) return libraryScenario;
   } else if (story.length > 0) {
     const steps = story.map((step, index) => ({ ...step, index }));
     // The story in a link belongs to the branch that the link shows.
@@ -149,40 +152,52 @@ async function scenarioOf(
 }
 
 async function readScenario(
-  { name, place, look }: Extract<ParsedLink, { kind: 'scenario' }>,
+  { name, place: linkPosition, look: viewState }: Extract<ParsedLink, { kind: 'scenario' }>,
   scenarios: Dependencies['scenarios'],
 ): Promise<LinkTarget> {
-  const stored = await scenarios.loadRun(name);
-  if (stored === null) {
+  const storedRun = await scenarios.loadRun(name);
+  if (storedRun === null) {
     const { cards } = await loadLibrary();
     const names = cards.map((card) => card.name);
     return { kind: 'problem', problem: linkText.noScenario(name, closestMatch(name, names)) };
   }
-  const title = stored.scenario?.title ?? name;
-  if (place === null)
-    return { kind: 'run', stored, look, getNotice: () => linkText.scenario(title, stored.at), warning: '' };
-  const { events: _, ...rest } = stored;
-  const end = stored.known.now;
+  const title = storedRun.scenario?.title ?? name;
+  if (linkPosition === null)
+    return {
+      kind: 'run',
+      stored: storedRun,
+      look: viewState,
+      getNotice: () => linkText.scenario(title, storedRun.at),
+      warning: '',
+    };
+  const { events: _, ...rest } = storedRun;
+  const end = storedRun.known.now;
   // With the automatic clock, the run can continue past the scenario's last step.
-  const isBeyond = place.at > end && endsOnManualClock(stored.run);
-  const positioned: StoredRun = isBeyond ? { ...rest, at: end, events: stored.known.events } : { ...rest, ...place };
-  const getNotice = ({ clock, takenNow }: Pick<RunState, 'clock' | 'takenNow'>): string => {
-    if (isBeyond) return linkText.beyondEnd(title, clock, place.at);
-    const hasFewerEvents = clock === place.at && takenNow < place.taken;
-    return hasFewerEvents ? linkText.fewerEvents(title, clock, takenNow, place.taken) : linkText.scenario(title, clock);
+  const isPastEnd = linkPosition.at > end && endsOnManualClock(storedRun.run);
+  const positionedRun: StoredRun = isPastEnd
+    ? { ...rest, at: end, events: storedRun.known.events }
+    : { ...rest, ...linkPosition };
+  const getNotice = ({ clock, takenNow: eventsAtCurrentTime }: Pick<RunState, 'clock' | 'takenNow'>): string => {
+    if (isPastEnd) return linkText.beyondEnd(title, clock, linkPosition.at);
+    const hasFewerEvents = clock === linkPosition.at && eventsAtCurrentTime < linkPosition.taken;
+    return hasFewerEvents
+      ? linkText.fewerEvents(title, clock, eventsAtCurrentTime, linkPosition.taken)
+      : linkText.scenario(title, clock);
   };
-  return { kind: 'run', stored: positioned, look, getNotice, warning: '' };
+  return { kind: 'run', stored: positionedRun, look: viewState, getNotice, warning: '' };
 }
 
 /** If the link is for the saved run, as after a reload, adds the bookmarks and the scenario that links leave out. */
 function withSavedExtras(target: LinkTarget, previousRun: PreviousRun): LinkTarget {
   if (target.kind !== 'run') return target;
-  const saved = previousRun.get();
+  const savedRun = previousRun.get();
   const isSameRun =
-    saved !== null && deepEqual(saved.run, target.stored.run) && sameBranches(saved.branches, target.stored.branches);
+    savedRun !== null &&
+    deepEqual(savedRun.run, target.stored.run) &&
+    sameBranches(savedRun.branches, target.stored.branches);
   if (!isSameRun) return target;
   previousRun.discard();
-  const { bookmarks, scenario } = saved;
+  const { bookmarks, scenario } = savedRun;
   return {
     ...target,
     stored: { ...target.stored, bookmarks, scenario: scenario ?? target.stored.scenario },

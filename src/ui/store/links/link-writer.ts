@@ -65,20 +65,28 @@ interface Dependencies {
 
 export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHashWriter {
   async function runHash({ state, branches, opensAt }: LinkSource): Promise<string> {
-    const { run, events, clock, takenNow, end, scenario } = state;
+    const { run, events, clock, takenNow: eventsAtCurrentTime, end, scenario } = state;
     const start = startOf(run!);
     const isStart = opensAt === 'start' || (clock === 0 && events <= start.events);
     const viewParams = toViewParams(state);
     // The current selection may not exist at the start of the run.
-    const look = opensAt === 'start' ? pickView(viewParams) : viewParams;
+    const viewState = opensAt === 'start' ? pickView(viewParams) : viewParams;
     if (state.branches.length < 2) {
-      const shortHash = isStart && deepEqual(look, {}) ? shortClusterHash(run!) : null;
+      const shortHash = isStart && deepEqual(viewState, {}) ? shortClusterHash(run!) : null;
       if (shortHash !== null) return shortHash;
-      const place = isStart ? null : { at: clock, taken: takenNow };
-      if (await isUnmodifiedScenario(state)) return writeScenarioLink(scenario!.name, place, look);
+      const position = isStart ? null : { at: clock, taken: eventsAtCurrentTime };
+      if (await isUnmodifiedScenario(state)) return writeScenarioLink(scenario!.name, position, viewState);
     }
     const moment = isStart ? start : { events, now: clock };
-    return writeRun({ run: run!, branches, moment, end, look, title: scenario?.title ?? '', ...getSharedStory(state) });
+    return writeRun({
+      run: run!,
+      branches,
+      moment,
+      end,
+      look: viewState,
+      title: scenario?.title ?? '',
+      ...getSharedStory(state),
+    });
   }
 
   /** Encodes the run only up to the current question. Without a question, links to the current moment. */
@@ -87,9 +95,10 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
     const lastStep = story?.at(-1);
     if (!story || !lastStep) return runHash({ state, branches: null, opensAt: 'moment' });
     const { moment } = lastStep;
-    const taken = await countEventsAt(moment);
+    const eventsAtSameTime = await countEventsAt(moment);
     const commands = state.run!.commands.filter(
-      ({ at, after }) => at < moment.now || (at === moment.now && after < taken),
+      ({ at, after: eventsBeforeCommand }) =>
+        at < moment.now || (at === moment.now && eventsBeforeCommand < eventsAtSameTime),
     );
     const run = { ...state.run!, commands };
     return writeRun({ run, branches: null, moment, end: moment, look: {}, title: state.scenario?.title ?? '', story });
@@ -97,9 +106,10 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
 
   /** Counts the events up to this moment that happened at exactly its time. */
   async function countEventsAt({ events, now }: Moment): Promise<number> {
-    let taken = 0;
-    while (taken < events && (await queries.fetchEvent(events - 1 - taken))?.at === now) taken++;
-    return taken;
+    let eventsAtSameTime = 0;
+    while (eventsAtSameTime < events && (await queries.fetchEvent(events - 1 - eventsAtSameTime))?.at === now)
+      eventsAtSameTime++;
+    return eventsAtSameTime;
   }
 
   /** Whether the run is an unmodified library scenario. */
@@ -119,8 +129,8 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
 }
 
 /** Encodes a whole run. The encoder is loaded on first use. */
-const writeRun = async (shared: SharedRun): Promise<string> =>
-  (await import('../../../formats/link/writer.ts')).writeRunLink(shared);
+const writeRun = async (sharedRun: SharedRun): Promise<string> =>
+  (await import('../../../formats/link/writer.ts')).writeRunLink(sharedRun);
 
 /** Returns the hash of the same cluster without commands or starting logs. */
 function blankHash({ initial: _, ...rest }: Run): Promise<string> {

@@ -8,16 +8,16 @@ import { type TestStore, startTestStore } from '../testing/test-store.ts';
 // Tests how the notes and questions of a run are shared through a link.
 
 const until = (assertion: () => void) => vi.waitFor(assertion, { timeout: 20_000 });
-const open = (hash: string) => startTestStore((environment) => (environment.hash = hash.replace(/^#/, '')));
+const openLink = (hash: string) => startTestStore((environment) => (environment.hash = hash.replace(/^#/, '')));
 const storyIn = (state: State) => state.scenario!.story;
 
 /** Opens a scenario at its first question, before the outcome. */
 async function atQuestion(name: string): Promise<TestStore> {
-  const scene = await open(name);
-  const questionStep = storyIn(scene.state()).find(({ question }) => question !== null)!;
-  scene.actions.seekMoment(questionStep.moment);
-  await until(() => expect(scene.state().events).toBe(questionStep.moment.events));
-  return scene;
+  const testStore = await openLink(name);
+  const questionStep = storyIn(testStore.state()).find(({ question }) => question !== null)!;
+  testStore.actions.seekMoment(questionStep.moment);
+  await until(() => expect(testStore.state().events).toBe(questionStep.moment.events));
+  return testStore;
 }
 
 async function createLink({ actions }: TestStore, opensAt: 'question' | 'moment'): Promise<[string, SharedRun]> {
@@ -32,22 +32,22 @@ describe('a link to a question', () => {
     const teacher = await atQuestion('minority-partition');
     const { run, events } = teacher.state();
     const { question } = storyIn(teacher.state()).find((step) => step.question !== null)!;
-    const [, shared] = await createLink(teacher, 'question');
-    expect(shared.moment).toEqual(shared.end);
-    expect(shared.moment.events).toBe(events);
-    expect(shared.run.commands.length).toBeLessThan(run!.commands.length);
-    expect(shared.run.commands).toEqual(run!.commands.slice(0, shared.run.commands.length));
-    const questionStep = shared.story!.at(-1) as Exclude<SharedRun['story'], string | undefined>[number];
+    const [, sharedRun] = await createLink(teacher, 'question');
+    expect(sharedRun.moment).toEqual(sharedRun.end);
+    expect(sharedRun.moment.events).toBe(events);
+    expect(sharedRun.run.commands.length).toBeLessThan(run!.commands.length);
+    expect(sharedRun.run.commands).toEqual(run!.commands.slice(0, sharedRun.run.commands.length));
+    const questionStep = sharedRun.story!.at(-1) as Exclude<SharedRun['story'], string | undefined>[number];
     expect(questionStep.question!.text).toBe(question!.text);
     expect(questionStep.question!.answers).toEqual(
       question!.answers.map(({ text }) => ({ text, right: false, because: '' })),
     );
-    expect(JSON.stringify(shared)).not.toContain(question!.answers.find(({ right }) => right)!.because);
+    expect(JSON.stringify(sharedRun)).not.toContain(question!.answers.find(({ right }) => right)!.because);
   });
 
   test('is answered without a grade, and then the student can control the run', async () => {
     const [hash, { moment }] = await createLink(await atQuestion('minority-partition'), 'question');
-    const { actions, state, environment } = await open(hash);
+    const { actions, state, environment } = await openLink(hash);
     await until(() => expect(state().lesson?.position.phase).toBe('asking'));
     expect(state()).toMatchObject({ events: moment.events, end: moment, hold: moment, playing: false });
     await environment.advance(1000);
@@ -67,8 +67,8 @@ describe('a link to a question', () => {
     await teacher.actions.openScenarioAsLesson();
     await until(() => expect(teacher.state().lesson?.position.phase).toBe('asking'));
     const { question } = teacher.state().lesson!.lesson.steps[teacher.state().lesson!.position.step]!;
-    const [, shared] = await createLink(teacher, 'question');
-    expect(shared.story).toMatchObject([{ moment: shared.end, question: { text: question!.text } }]);
+    const [, sharedRun] = await createLink(teacher, 'question');
+    expect(sharedRun.story).toMatchObject([{ moment: sharedRun.end, question: { text: question!.text } }]);
     // The run that is saved during the presentation still includes the scenario's notes.
     teacher.environment.leave();
     expect(teacher.storage.load('run', readStoredRun)!.scenario!.story.length).toBeGreaterThan(1);
@@ -81,9 +81,9 @@ describe('notes and questions in a link', () => {
     const text = await author.actions.fetchScenarioText('Mine');
     expect(await author.actions.openScenarioText(text.replace(/"title": .*/, '"title": "Mine",'))).toEqual([]);
     await flushPromises();
-    const [hash, shared] = await createLink(author, 'moment');
-    expect(shared.story).toHaveLength(storyIn(author.state()).length);
-    const { actions, state } = await open(hash);
+    const [hash, sharedRun] = await createLink(author, 'moment');
+    expect(sharedRun.story).toHaveLength(storyIn(author.state()).length);
+    const { actions, state } = await openLink(hash);
     const contentOf = ({ moment, note, question }: ReturnType<typeof storyIn>[number]) => [
       moment,
       note,
@@ -98,9 +98,9 @@ describe('notes and questions in a link', () => {
   test('from a library scenario are restored even after the user adds a command', async () => {
     const author = await atQuestion('minority-partition');
     await author.actions.command('healAll', {});
-    const [hash, shared] = await createLink(author, 'moment');
-    expect(shared.story).toBe('minority-partition');
-    const { state } = await open(hash);
+    const [hash, sharedRun] = await createLink(author, 'moment');
+    expect(sharedRun.story).toBe('minority-partition');
+    const { state } = await openLink(hash);
     expect(state().scenario).toEqual(author.state().scenario);
   });
 });

@@ -22,8 +22,12 @@ export function getSharedStory(state: State): Pick<SharedRun, 'story'> {
 
 /** Links don't include step labels, so a question that plays until a labeled step plays until the end instead. */
 function toSharedStep({ moment, note, question }: StoryStep): SharedStep {
-  const complete = toCompleteQuestion(question);
-  return { moment, note, question: complete && { ...complete, until: complete.until === '' ? '' : 'end' } };
+  const completeQuestion = toCompleteQuestion(question);
+  return {
+    moment,
+    note,
+    question: completeQuestion && { ...completeQuestion, until: completeQuestion.until === '' ? '' : 'end' },
+  };
 }
 
 /** Whether the scenario is at a question that can be shared. */
@@ -32,14 +36,14 @@ export const hasShareableQuestion = (state: State): boolean => getStoryUpToQuest
 /** Returns the steps up to the current question, with the correct answer removed, or null if there is no question. */
 export function getStoryUpToQuestion(state: State): readonly SharedStep[] | null {
   if (state.lesson !== null) return getLessonQuestion(state, state.lesson);
-  const at = getCurrentStep(state);
-  const steps = state.scenario?.story.slice(0, at + 1) ?? [];
+  const stepIndex = getCurrentStep(state);
+  const steps = state.scenario?.story.slice(0, stepIndex + 1) ?? [];
   const question = toCompleteQuestion(steps.at(-1)?.question ?? null);
   if (question === null || hasLeftScenario(state)) return null;
   const { moment, note } = steps.at(-1)!;
-  const before = steps.slice(0, -1).filter((step) => step.note !== '');
+  const earlierNotes = steps.slice(0, -1).filter((step) => step.note !== '');
   return [
-    ...before.map((step) => ({ moment: step.moment, note: step.note, question: null })),
+    ...earlierNotes.map((step) => ({ moment: step.moment, note: step.note, question: null })),
     { moment, note, question: withoutSolution(question.text, question.answers) },
   ];
 }

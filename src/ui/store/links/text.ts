@@ -6,14 +6,14 @@ import type { Micros } from '../../../sim/index.ts';
 const seconds = (at: Micros): string => formatClock(at).replace(/\.?0+$/, '');
 
 export const linkText = {
-  shared: (title: string, steps: number, at: Micros) =>
-    `${title === '' ? 'Shared run' : `Shared run “${title}”`}${steps === 0 ? '' : ` with ${steps} ${steps === 1 ? 'action' : 'actions'}`}, paused at ${seconds(at)} s.`,
+  shared: (title: string, actionCount: number, at: Micros) =>
+    `${title === '' ? 'Shared run' : `Shared run “${title}”`}${actionCount === 0 ? '' : ` with ${actionCount} ${actionCount === 1 ? 'action' : 'actions'}`}, paused at ${seconds(at)} s.`,
   scenario: (title: string, at: Micros) =>
     at === 0 ? `“${title}” is paused at the start.` : `“${title}” is paused at ${seconds(at)} s.`,
   beyondEnd: (title: string, end: Micros, requested: Micros) =>
     `“${title}” is paused at its end (${seconds(end)} s), because the time in the link (${seconds(requested)} s) is past the end.`,
-  fewerEvents: (title: string, at: Micros, taken: number, requested: number) =>
-    `“${title}” is paused at ${seconds(at)} s. The link points to event ${requested} at that time, but ${taken === 0 ? 'no events occur' : taken === 1 ? 'only 1 event occurs' : `only ${taken} events occur`} then.`,
+  fewerEvents: (title: string, at: Micros, eventCount: number, requested: number) =>
+    `“${title}” is paused at ${seconds(at)} s. The link points to event ${requested} at that time, but ${eventCount === 0 ? 'no events occur' : eventCount === 1 ? 'only 1 event occurs' : `only ${eventCount} events occur`} then.`,
   otherVersion: (linkVersion: number, currentVersion: number) =>
     `The link was created with simulator version ${linkVersion}, but this is version ${currentVersion}, so the run may play differently.`,
   noScenario: (name: string, suggestion: string | undefined) =>

@@ -6,26 +6,26 @@ import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
 // Tests links with two separate stores, a sender and a receiver, that share nothing but the URL.
 
-const LONG = { timeout: 20_000 };
-const until = (assertion: () => void) => vi.waitFor(assertion, LONG);
-const open = (hash: string) => startTestStore((s) => (s.hash = hash.replace(/^#/, '')));
+const WAIT_OPTIONS = { timeout: 20_000 };
+const until = (assertion: () => void) => vi.waitFor(assertion, WAIT_OPTIONS);
+const openLink = (hash: string) => startTestStore((fakeEnvironment) => (fakeEnvironment.hash = hash.replace(/^#/, '')));
 
 async function pausedWithLeader(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
-  const scene = await startTestStore(prepare);
-  await scene.until((state) => findLeader(state) !== null);
-  scene.actions.pause();
+  const testStore = await startTestStore(prepare);
+  await testStore.until((state) => findLeader(state) !== null);
+  testStore.actions.pause();
   await flushPromises();
-  return scene;
+  return testStore;
 }
 /** Returns everything that a user could see, for comparing two stores. */
 const visibleState = async ({ state, actions }: TestStore) => {
   const { clock, events, takenNow, servers, logs, messages, network, branch, branches, end, selection, dock } = state();
-  const plain = servers.map((server) => ({ ...server, revision: 0 }));
+  const comparableServers = servers.map((server) => ({ ...server, revision: 0 }));
   const { rows, entries } = logs;
   // Leave out each branch's own end, because `end` is more up to date for the current branch.
   const forks = branches.map(({ id, fork, firstCommand, leader }) => ({ id, fork, firstCommand, leader }));
   const fields = { clock, events, takenNow, messages, cuts: network.cuts, branch, forks, end, selection, dock };
-  return { ...fields, servers: plain, rows, entries, digest: await actions.fetchStateHash() };
+  return { ...fields, servers: comparableServers, rows, entries, digest: await actions.fetchStateHash() };
 };
 
 describe('a link', () => {
@@ -42,9 +42,9 @@ describe('a link', () => {
         [3, 4, 5],
       ],
     });
-    const crashed = state().run!.commands[0]!.at;
-    actions.seek(crashed + 100_000);
-    await until(() => expect(state().clock).toBe(crashed + 100_000));
+    const crashTime = state().run!.commands[0]!.at;
+    actions.seek(crashTime + 100_000);
+    await until(() => expect(state().clock).toBe(crashTime + 100_000));
     await actions.command('restart', { server: id });
     await until(() => expect(state().branches).toHaveLength(2));
     actions.step();
@@ -55,7 +55,7 @@ describe('a link', () => {
     expect([commands, branches]).toEqual([2, 1]);
     expect(hash).toMatch(/^#1/);
 
-    const receiver = await open(hash);
+    const receiver = await openLink(hash);
     expect(await visibleState(receiver)).toEqual(await visibleState(sender));
     expect(receiver.state()).toMatchObject({ playing: false, undoLabel: expect.stringMatching(/^Undo/) as string });
     const [notice] = receiver.state().notices;
@@ -66,16 +66,16 @@ describe('a link', () => {
     const { actions, state } = await pausedWithLeader();
     await actions.command('crash', { server: 1 });
     const { end } = state();
-    const start = await open((await actions.fetchLink('start'))!.hash);
-    expect(start.state()).toMatchObject({ clock: 0, events: 5, end, playing: false });
-    const blank = (await actions.fetchLink('blank'))!;
-    expect(blank).toMatchObject({ hash: '#cluster?seed=1&servers=5', commands: 0 });
-    const fresh = await open(blank.hash);
-    expect(fresh.state()).toMatchObject({ playing: false, clock: 0, run: { commands: [] } });
+    const storeAtStart = await openLink((await actions.fetchLink('start'))!.hash);
+    expect(storeAtStart.state()).toMatchObject({ clock: 0, events: 5, end, playing: false });
+    const blankLink = (await actions.fetchLink('blank'))!;
+    expect(blankLink).toMatchObject({ hash: '#cluster?seed=1&servers=5', commands: 0 });
+    const blankStore = await openLink(blankLink.hash);
+    expect(blankStore.state()).toMatchObject({ playing: false, clock: 0, run: { commands: [] } });
   });
 
   test('preserves changed options and compacted logs', async () => {
-    const sender = await open('cluster?seed=4&servers=3&options=etcd');
+    const sender = await openLink('cluster?seed=4&servers=3&options=etcd');
     const { actions, state } = sender;
     expect(state().network.options).toMatchObject({ preVote: true, checkQuorum: true });
     actions.runTo(1_000_000);
@@ -83,7 +83,7 @@ describe('a link', () => {
     const { id } = findLeader(state())!;
     expect(await actions.command('compact', { server: id })).toBe('');
     expect(await actions.command('setOption', { option: 'stickiness', state: 'off' })).toBe('');
-    const receiver = await open((await actions.fetchLink('moment'))!.hash);
+    const receiver = await openLink((await actions.fetchLink('moment'))!.hash);
     expect(await visibleState(receiver)).toEqual(await visibleState(sender));
     expect(receiver.state().servers[id]!.snapshotIndex).toBeGreaterThan(0);
     expect(receiver.state().network.options).toEqual(state().network.options);
@@ -94,13 +94,13 @@ describe('a link', () => {
     const run = { ...defaultRun(7), simulatorVersion: 2 };
     const moment = { events: 5, now: 0 };
     const hash = await writeRunLink({ run, branches: null, moment, end: moment, look: {}, title: '' });
-    const { state } = await open(hash);
+    const { state } = await openLink(hash);
     expect(state()).toMatchObject({ playing: false, run: { seed: 7 } });
     expect(state().notices[0]!.text).toMatch(/version 2, .* may play differently/);
   });
 
   test('that is invalid can be copied from the error notice', async () => {
-    const { state, environment } = await open('1AAAA');
+    const { state, environment } = await openLink('1AAAA');
     state().notices.at(-1)!.button!.run();
     expect(environment.copied).toBe('https://example.org/raft/#1AAAA');
     await until(() => expect(state().notices.at(-1)!.text).toBe('Link copied.'));
@@ -117,7 +117,7 @@ describe('a link', () => {
     '2abc',
     '%E0%A4%A',
   ])('that is invalid, such as %s, shows one error and opens the default run', async (hash) => {
-    const { state } = await open(hash);
+    const { state } = await openLink(hash);
     expect(state().notices.filter(({ tone }) => tone === 'problem')).toHaveLength(1);
     expect(state()).toMatchObject({ phase: 'ready', size: 5, playing: true, run: { seed: 1 } });
   });
@@ -129,7 +129,7 @@ test.each([
 ])(
   'the unknown scenario name %s shows an error that suggests a similar name if there is one',
   async (hash, expected) => {
-    const { state } = await open(hash);
+    const { state } = await openLink(hash);
     expect(state().notices.at(-1)!.text).toMatch(expected);
   },
 );
@@ -140,20 +140,20 @@ describe('the URL', () => {
     expect(environment.hash).toBe('');
     await environment.advance(600);
     await until(() => expect(environment.hash).toMatch(/^1/));
-    const before = environment.hash;
+    const previousHash = environment.hash;
     actions.play();
     await environment.advance(1500);
-    expect(environment.hash).toBe(before);
+    expect(environment.hash).toBe(previousHash);
     actions.pause();
     await environment.advance(600);
-    await until(() => expect(environment.hash).not.toBe(before));
+    await until(() => expect(environment.hash).not.toBe(previousHash));
     expect(environment.entries).toEqual([]);
-    const receiver = await open(environment.hash);
+    const receiver = await openLink(environment.hash);
     expect(receiver.state().clock).toBe(state().clock);
   });
 
   test('stays empty if the user has done nothing', async () => {
-    const { environment, state } = await startTestStore((s) => (s.reducedMotion = true));
+    const { environment, state } = await startTestStore((fakeEnvironment) => (fakeEnvironment.reducedMotion = true));
     await environment.advance(2000);
     await flushPromises();
     expect(environment.hash).toBe('');
@@ -166,8 +166,8 @@ describe('the URL', () => {
     actions.newRun({ seed: 7, servers: 3 });
     await until(() => expect(environment.entries).toHaveLength(1));
     expect(environment.hash).toBe('cluster?seed=7&servers=3');
-    const [left] = environment.entries;
-    expect(left).toMatch(/^1/);
+    const [previousEntry] = environment.entries;
+    expect(previousEntry).toMatch(/^1/);
     environment.back();
     await until(() => expect(state().size).toBe(5));
     expect(state()).toMatchObject({ clock, run: run!, playing: false });
@@ -177,10 +177,10 @@ describe('the URL', () => {
 
   test('is not changed in an embed, which also stores nothing', async () => {
     const store = new FakeStorage();
-    const { environment, actions, state } = await startTestStore((s) => {
-      s.isEmbedded = true;
-      s.store = store;
-      s.hash = 'cluster?seed=3&servers=3';
+    const { environment, actions, state } = await startTestStore((fakeEnvironment) => {
+      fakeEnvironment.isEmbedded = true;
+      fakeEnvironment.store = store;
+      fakeEnvironment.hash = 'cluster?seed=3&servers=3';
     });
     await environment.advance(1000);
     await actions.command('crash', { server: 1 });
@@ -194,34 +194,36 @@ describe('the URL', () => {
 
   test('restores the saved run and its bookmarks after a reload, without an offer to continue', async () => {
     const store = new FakeStorage();
-    const { environment, actions, state } = await pausedWithLeader((s) => (s.store = store));
+    const { environment, actions, state } = await pausedWithLeader(
+      (fakeEnvironment) => (fakeEnvironment.store = store),
+    );
     await actions.command('crash', { server: 2 });
     actions.addBookmark('here');
     await environment.advance(1000);
     await until(() => expect(environment.hash).toMatch(/^1/));
-    const again = await startTestStore((s) => {
-      s.store = store;
-      s.hash = environment.hash;
+    const secondVisit = await startTestStore((fakeEnvironment) => {
+      fakeEnvironment.store = store;
+      fakeEnvironment.hash = environment.hash;
     });
-    expect(again.state()).toMatchObject({ clock: state().clock, previousRun: null, notices: [], playing: false });
-    expect(again.state().bookmarks).toMatchObject([{ note: 'here' }]);
+    expect(secondVisit.state()).toMatchObject({ clock: state().clock, previousRun: null, notices: [], playing: false });
+    expect(secondVisit.state().bookmarks).toMatchObject([{ note: 'here' }]);
   });
 
   test('of a shared run does not overwrite the saved run, which is still offered on the next visit', async () => {
     const store = new FakeStorage();
-    const own = await pausedWithLeader((s) => (s.store = store));
-    await own.actions.command('crash', { server: 2 });
-    await own.environment.advance(1000);
-    const other = await pausedWithLeader();
-    await other.actions.command('crash', { server: 3 });
-    const { hash } = (await other.actions.fetchLink('moment'))!;
-    const linked = await startTestStore((s) => {
-      s.store = store;
-      s.hash = hash.slice(1);
+    const ownVisit = await pausedWithLeader((fakeEnvironment) => (fakeEnvironment.store = store));
+    await ownVisit.actions.command('crash', { server: 2 });
+    await ownVisit.environment.advance(1000);
+    const sender = await pausedWithLeader();
+    await sender.actions.command('crash', { server: 3 });
+    const { hash } = (await sender.actions.fetchLink('moment'))!;
+    const linkVisit = await startTestStore((fakeEnvironment) => {
+      fakeEnvironment.store = store;
+      fakeEnvironment.hash = hash.slice(1);
     });
-    await linked.environment.advance(1000);
-    expect(linked.state()).toMatchObject({ previousRun: null });
-    const { state, actions } = await startTestStore((s) => (s.store = store));
+    await linkVisit.environment.advance(1000);
+    expect(linkVisit.state()).toMatchObject({ previousRun: null });
+    const { state, actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = store));
     expect(state()).toMatchObject({ previousRun: { commands: 1 } });
     actions.continuePreviousRun();
     await until(() => expect(state().servers[2]).toMatchObject({ status: 'down' }));
@@ -229,63 +231,63 @@ describe('the URL', () => {
 });
 
 describe('an invalid link', () => {
-  const BAD = 'figure-99';
+  const BROKEN_HASH = 'figure-99';
   const problems = ({ state }: TestStore) => state().notices.filter(({ tone }) => tone === 'problem');
 
   test('stays in the address bar until the error is dismissed', async () => {
-    const scene = await startTestStore((s) => {
-      s.hash = BAD;
-      s.reducedMotion = true;
+    const testStore = await startTestStore((fakeEnvironment) => {
+      fakeEnvironment.hash = BROKEN_HASH;
+      fakeEnvironment.reducedMotion = true;
     });
-    const { environment, actions } = scene;
+    const { environment, actions } = testStore;
     await environment.advance(2000);
-    expect(environment.hash).toBe(BAD);
-    actions.dismissNotice(problems(scene)[0]!.id);
+    expect(environment.hash).toBe(BROKEN_HASH);
+    actions.dismissNotice(problems(testStore)[0]!.id);
     await until(() => expect(environment.hash).toBe('cluster?seed=1&servers=5'));
   });
 
   test('is replaced after a user action, but can still be copied', async () => {
-    const scene = await startTestStore((s) => {
-      s.hash = BAD;
-      s.reducedMotion = true;
+    const testStore = await startTestStore((fakeEnvironment) => {
+      fakeEnvironment.hash = BROKEN_HASH;
+      fakeEnvironment.reducedMotion = true;
     });
-    const { environment, actions } = scene;
+    const { environment, actions } = testStore;
     actions.select({ kind: 'server', server: 2 });
     await environment.advance(2000);
     await until(() => expect(environment.hash).toMatch(/^1/));
-    problems(scene)[0]!.button!.run();
-    expect(environment.copied).toBe(`https://example.org/raft/#${BAD}`);
+    problems(testStore)[0]!.button!.run();
+    expect(environment.copied).toBe(`https://example.org/raft/#${BROKEN_HASH}`);
   });
 
   test('returns to the address bar if the browser blocks the clipboard', async () => {
-    const scene = await startTestStore((s) => {
-      s.hash = BAD;
-      s.reducedMotion = true;
-      s.canCopy = false;
+    const testStore = await startTestStore((fakeEnvironment) => {
+      fakeEnvironment.hash = BROKEN_HASH;
+      fakeEnvironment.reducedMotion = true;
+      fakeEnvironment.canCopy = false;
     });
-    const { environment, actions } = scene;
+    const { environment, actions } = testStore;
     actions.select({ kind: 'server', server: 2 });
     await environment.advance(2000);
     await until(() => expect(environment.hash).toMatch(/^1/));
-    problems(scene)[0]!.button!.run();
-    await until(() => expect(problems(scene)[0]!.text).toContain('Copy the link from the address bar'));
+    problems(testStore)[0]!.button!.run();
+    await until(() => expect(problems(testStore)[0]!.text).toContain('Copy the link from the address bar'));
     await environment.advance(2000);
-    expect(environment.hash).toBe(BAD);
-    expect(problems(scene)[0]!.button).toBeDefined();
+    expect(environment.hash).toBe(BROKEN_HASH);
+    expect(problems(testStore)[0]!.button).toBeDefined();
   });
 
   test('leaves the current run unchanged, and so does going back from it', async () => {
-    const scene = await pausedWithLeader();
-    const { environment, actions, state } = scene;
+    const testStore = await pausedWithLeader();
+    const { environment, actions, state } = testStore;
     actions.select({ kind: 'server', server: 3 });
     actions.setDock('spaceTime');
     await environment.advance(1000);
     await until(() => expect(environment.hash).toMatch(/^1/));
     const [{ epoch, clock, selection, dock }, address] = [state(), environment.hash];
-    environment.visit(BAD);
-    await until(() => expect(problems(scene)).toHaveLength(1));
+    environment.visit(BROKEN_HASH);
+    await until(() => expect(problems(testStore)).toHaveLength(1));
     await environment.advance(2000);
-    expect(environment.hash).toBe(BAD);
+    expect(environment.hash).toBe(BROKEN_HASH);
     environment.back();
     await environment.advance(2000);
     expect(environment.hash).toBe(address);
@@ -299,17 +301,17 @@ describe('Back and Forward', () => {
     actions.select({ kind: 'client', client: 1 });
     await environment.advance(1000);
     await until(() => expect(environment.hash).toMatch(/^1/));
-    const first = environment.hash;
-    const second = 'figure-8?at=0.05&view=space-time&tab=rules&select=S4&as=2';
-    environment.visit(second);
+    const firstHash = environment.hash;
+    const secondHash = 'figure-8?at=0.05&view=space-time&tab=rules&select=S4&as=2';
+    environment.visit(secondHash);
     await until(() => expect(state().selection).toEqual({ kind: 'server', server: 4 }));
     expect(state()).toMatchObject({ dock: 'spaceTime', panelTab: 'rules', viewAs: 2 });
     environment.back();
     await until(() => expect(state().selection).toEqual({ kind: 'client', client: 1 }));
     expect(state()).toMatchObject({ dock: 'timeline', panelTab: 'why', viewAs: 0 });
     await environment.advance(1000);
-    expect(environment.hash).toBe(first);
-    environment.visit(second);
+    expect(environment.hash).toBe(firstHash);
+    environment.visit(secondHash);
     await until(() => expect(state().selection).toEqual({ kind: 'server', server: 4 }));
     expect(state()).toMatchObject({ dock: 'spaceTime', panelTab: 'rules', viewAs: 2 });
   });
@@ -317,7 +319,7 @@ describe('Back and Forward', () => {
 
 // The browser changes the URL first, and fires `hashchange` a little later.
 test('a link that is pasted while the page is updating the URL still opens', async () => {
-  const { actions, state, environment } = await open('cluster?seed=3&servers=5');
+  const { actions, state, environment } = await openLink('cluster?seed=3&servers=5');
   await actions.command('crash', { server: 1 });
   environment.hash = 'cluster?seed=9&servers=3';
   await environment.advance(600);
@@ -329,13 +331,13 @@ test('a link that is pasted while the page is updating the URL still opens', asy
 });
 
 test('a link that is pasted while the page is adding a history entry for a new run still opens', async () => {
-  const { actions, state, store, environment } = await open('cluster?seed=3&servers=5');
-  const stop = store.subscribe(({ size }) => {
+  const { actions, state, store, environment } = await openLink('cluster?seed=3&servers=5');
+  const unsubscribe = store.subscribe(({ size }) => {
     if (size === 4) environment.hash = 'cluster?seed=9&servers=3';
   });
   actions.newRun({ seed: 7, servers: 4 });
   await until(() => expect(state().size).toBe(4));
-  stop();
+  unsubscribe();
   for (let turn = 0; turn < 100; turn++) await new Promise((next) => setTimeout(next));
   environment.visit(environment.hash);
   await until(() => expect(state().size).toBe(3));
@@ -344,7 +346,7 @@ test('a link that is pasted while the page is adding a history entry for a new r
 });
 
 test('a pending URL update for the old run does not overwrite the link to the next run', async () => {
-  const { actions, state, environment } = await open('cluster?seed=3&servers=5');
+  const { actions, state, environment } = await openLink('cluster?seed=3&servers=5');
   await actions.command('crash', { server: 1 });
   const next = 'cluster?seed=9&servers=3';
   environment.visit(next);
@@ -359,16 +361,16 @@ test.each([
   ['cluster?seed=9&servers=3', 3],
   ['figure-99', 5],
 ])('pasting %s while the first link is still loading does not leave the page empty', async (hash, size) => {
-  const { state } = await startTestStore((s) => {
-    s.hash = 'figure-8';
-    void Promise.resolve().then(() => s.visit(hash));
+  const { state } = await startTestStore((fakeEnvironment) => {
+    fakeEnvironment.hash = 'figure-8';
+    void Promise.resolve().then(() => fakeEnvironment.visit(hash));
   });
   await until(() => expect(state()).toMatchObject({ phase: 'ready', size }));
 });
 
 describe('a time in a scenario link', () => {
   test.each(['1.288.2', '99999'])('that is past the end, at=%s, opens at the end with a notice', async (at) => {
-    const { state } = await open(`figure-8?at=${at}`);
+    const { state } = await openLink(`figure-8?at=${at}`);
     const { clock, end, events, notices } = state();
     expect({ events, now: clock }).toEqual(end);
     expect(notices).toHaveLength(1);
@@ -378,7 +380,7 @@ describe('a time in a scenario link', () => {
   });
 
   test('with too high an event number opens after the last event at that time, with a notice', async () => {
-    const { state } = await open('figure-8?at=0.05.900');
+    const { state } = await openLink('figure-8?at=0.05.900');
     const { clock, takenNow, notices } = state();
     expect(clock).toBe(50_000);
     expect(takenNow).toBeLessThan(900);
@@ -388,7 +390,7 @@ describe('a time in a scenario link', () => {
   });
 
   test('can be past the last step if the scenario uses the automatic clock', async () => {
-    const { state } = await open('normal-election?at=4.5');
+    const { state } = await openLink('normal-election?at=4.5');
     expect(state().clock).toBe(4_500_000);
     expect(state().notices[0]!.text).toMatch(/paused at 4\.5 s\.$/);
   });
@@ -397,34 +399,34 @@ describe('a time in a scenario link', () => {
 describe('sharing and export', () => {
   test('the base URL is validated and saved, and a local URL is flagged', async () => {
     const store = new FakeStorage();
-    const { actions } = await pausedWithLeader((s) => {
-      s.store = store;
-      s.pageUrl = 'http://127.0.0.1:4173/';
+    const { actions } = await pausedWithLeader((fakeEnvironment) => {
+      fakeEnvironment.store = store;
+      fakeEnvironment.pageUrl = 'http://127.0.0.1:4173/';
     });
     expect(actions.getShareBaseUrl()).toBe('http://127.0.0.1:4173/');
     expect(await actions.fetchLink('moment')).toMatchObject({ local: true, tooLong: false });
-    for (const bad of ['example.org', 'javascript:alert(1)', 'https://', 'file:///x'])
-      expect(actions.setShareBaseUrl(bad)).toContain('https://');
+    for (const invalidUrl of ['example.org', 'javascript:alert(1)', 'https://', 'file:///x'])
+      expect(actions.setShareBaseUrl(invalidUrl)).toContain('https://');
     // A password would appear in every link, and a link can have only one query string and one hash.
     expect(actions.setShareBaseUrl('https://me:secret@example.org/')).toContain('password');
-    for (const longer of ['https://example.org/?x=1', 'https://example.org/raft/#old'])
-      expect(actions.setShareBaseUrl(longer)).toContain('? or #');
+    for (const urlWithSuffix of ['https://example.org/?x=1', 'https://example.org/raft/#old'])
+      expect(actions.setShareBaseUrl(urlWithSuffix)).toContain('? or #');
     expect(actions.getShareBaseUrl()).toBe('http://127.0.0.1:4173/');
     expect(actions.setShareBaseUrl(' https://example.org/raft/ ')).toBe('');
     const { link, local } = (await actions.fetchLink('moment'))!;
     expect(link).toMatch(/^https:\/\/example\.org\/raft\/#1/);
     expect(local).toBe(false);
-    const again = await startTestStore((s) => (s.store = store));
-    expect(again.actions.getShareBaseUrl()).toBe('https://example.org/raft/');
-    again.actions.setShareBaseUrl('');
-    expect(again.actions.getShareBaseUrl()).toBe('https://example.org/raft/');
+    const secondVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = store));
+    expect(secondVisit.actions.getShareBaseUrl()).toBe('https://example.org/raft/');
+    secondVisit.actions.setShareBaseUrl('');
+    expect(secondVisit.actions.getShareBaseUrl()).toBe('https://example.org/raft/');
   });
 
   test('a link counts as too long above 2,000 characters', async () => {
     const { actions } = await startTestStore();
-    const rest = 'https://example.org/#cluster?seed=1&servers=5';
+    const shortestLink = 'https://example.org/#cluster?seed=1&servers=5';
     for (const length of [2000, 2001]) {
-      actions.setShareBaseUrl(`https://example.org/${'a'.repeat(length - rest.length)}`);
+      actions.setShareBaseUrl(`https://example.org/${'a'.repeat(length - shortestLink.length)}`);
       const { link, tooLong } = (await actions.fetchLink('blank'))!;
       expect([link.length, tooLong]).toEqual([length, length > 2000]);
     }
@@ -434,6 +436,7 @@ describe('sharing and export', () => {
     const { actions, state } = await pausedWithLeader();
     const { events } = state().end;
     const lines = (await actions.fetchEventTable())!.split('\r\n');
+    // The two extra items are the header and the empty string after the last line break.
     expect(lines).toHaveLength(events + 2);
     expect(lines[0]).toBe('time,n,kind,server,message,rules,sentence');
     expect(lines[1]).toMatch(/^0\.000000,1,boot,S1,,/);

@@ -88,7 +88,7 @@ export function createUrlSync({
   /** The hash of the current run. It differs from `currentHash` if that link couldn't be opened. */
   let shownHash: string | null = null;
   /** The queue that keeps URL updates in order. */
-  let writing = Promise.resolve();
+  let writeQueue = Promise.resolve();
   /** The id of the latest request to open a link. A new request cancels the pending URL updates. */
   let lastOpenId = 0;
   /** The id of the latest request that has succeeded or failed. */
@@ -97,9 +97,9 @@ export function createUrlSync({
 
   /** Queues a URL update. `isCurrent` returns false once another link has been requested. */
   function enqueue(write: (isCurrent: () => boolean) => Promise<void>): Promise<void> {
-    const before = lastOpenId;
-    writing = writing.then(() => write(() => lastOpenId === before)).catch(() => {});
-    return writing;
+    const openIdAtEnqueue = lastOpenId;
+    writeQueue = writeQueue.then(() => write(() => lastOpenId === openIdAtEnqueue)).catch(() => {});
+    return writeQueue;
   }
 
   const brokenLinkNotice = createBrokenLinkNotice(
@@ -112,14 +112,14 @@ export function createUrlSync({
   const openDefault = () => runs.load(toStoredRun(defaultRun(DEFAULT_SEED)), true);
   const reportLoadFailure = () => notices.show('problem', storeText.loadFailed);
 
-  let cancel = () => {};
-  subscribe((state, before) => {
-    if (LINKED_FIELDS.every((key) => state[key] === before[key])) return;
-    cancel();
+  let cancelPendingWrite = () => {};
+  subscribe((state, previousState) => {
+    if (LINKED_FIELDS.every((key) => state[key] === previousState[key])) return;
+    cancelPendingWrite();
     if (state.phase !== 'ready') return;
-    if (!state.playing) cancel = environment.after(DEBOUNCE_MS, () => void write());
+    if (!state.playing) cancelPendingWrite = environment.after(DEBOUNCE_MS, () => void write());
     // Closing a page must update the URL even if playback resumes immediately.
-    else if (state.page !== before.page) void write();
+    else if (state.page !== previousState.page) void write();
   });
 
   function updateHash(hash: string, entry: 'replace' | 'push'): void {
@@ -141,12 +141,12 @@ export function createUrlSync({
    */
   const isHashChangePending = () => environment.getHash() !== browserHash;
 
-  function remember(stored: StoredRun | null, look: LinkViewState): void {
-    if (stored === null || shownHash === null) return;
+  function remember(storedRun: StoredRun | null, viewState: LinkViewState): void {
+    if (storedRun === null || shownHash === null) return;
     visitedRuns.delete(shownHash);
-    visitedRuns.set(shownHash, { stored, look });
-    for (const oldest of [...visitedRuns.keys()].slice(0, visitedRuns.size - MAX_VISITED_RUNS))
-      visitedRuns.delete(oldest);
+    visitedRuns.set(shownHash, { stored: storedRun, look: viewState });
+    for (const oldestHash of [...visitedRuns.keys()].slice(0, visitedRuns.size - MAX_VISITED_RUNS))
+      visitedRuns.delete(oldestHash);
   }
 
   const hashOf = async (state: State, branches: StoredBranches | null): Promise<string> =>
@@ -176,21 +176,22 @@ export function createUrlSync({
     });
   }
 
-  runs.onLeave((stored, onOpened) => {
-    const before = getState();
-    onOpened(() => pushHistoryEntry(before, stored));
+  runs.onLeave((storedRun, onOpened) => {
+    const previousState = getState();
+    onOpened(() => pushHistoryEntry(previousState, storedRun));
   });
 
   /** Gives the new run its own history entry, and makes the previous entry lead back to the run that was left. */
-  function pushHistoryEntry(before: State, stored: StoredRun | null): void {
-    const after = getState();
-    if (after.embedded) return;
+  function pushHistoryEntry(previousState: State, storedRun: StoredRun | null): void {
+    const stateAfterOpening = getState();
+    if (stateAfterOpening.embedded) return;
     void enqueue(async (isCurrent) => {
-      const oldHash = before.run && (await hashToWrite(before, (stored?.branches ?? null) as StoredBranches | null));
-      const newHash = await hashOf(after, null);
+      const oldHash =
+        previousState.run && (await hashToWrite(previousState, (storedRun?.branches ?? null) as StoredBranches | null));
+      const newHash = await hashOf(stateAfterOpening, null);
       if (!isCurrent()) return;
       if (oldHash !== null) updateHash(oldHash, 'replace');
-      if (writePageHash(before) === null) remember(stored, toViewParams(before));
+      if (writePageHash(previousState) === null) remember(storedRun, toViewParams(previousState));
       // Set this even if a pending hash change blocks the push, so that the new run isn't remembered under the old
       // hash.
       shownHash = newHash;
@@ -198,66 +199,66 @@ export function createUrlSync({
     });
   }
 
-  async function open(first: boolean): Promise<void> {
+  async function open(isFirstLink: boolean): Promise<void> {
     const hash = environment.getHash();
     browserHash = hash;
-    if (!first && hash === currentHash) return;
+    if (!isFirstLink && hash === currentHash) return;
     brokenLinkNotice.end();
     currentHash = hash;
     // The user went back from a broken link to the run that is still open.
     if (hash === shownHash && finishedOpenId === lastOpenId) return;
     const openId = ++lastOpenId;
     try {
-      await openHash(hash, first, () => openId === lastOpenId);
+      await openHash(hash, isFirstLink, () => openId === lastOpenId);
     } finally {
       if (openId === lastOpenId) finishedOpenId = openId;
     }
   }
 
   /** The link parser is loaded on first use, because a URL without a hash doesn't need it. */
-  async function resolveHash(hash: string, first: boolean): Promise<LinkTarget> {
+  async function resolveHash(hash: string, isFirstLink: boolean): Promise<LinkTarget> {
     const { readLink } = await import('../../../formats/link/reader.ts');
-    return resolveLink(await readLink(hash), first, openDefault);
+    return resolveLink(await readLink(hash), isFirstLink, openDefault);
   }
 
-  async function openHash(hash: string, first: boolean, isCurrent: () => boolean): Promise<void> {
+  async function openHash(hash: string, isFirstLink: boolean, isCurrent: () => boolean): Promise<void> {
     const url = environment.getFullUrl();
-    if (!first && capture.hasAllBranches() && writePageHash(getState()) === null)
+    if (!isFirstLink && capture.hasAllBranches() && writePageHash(getState()) === null)
       remember(capture.getCurrent(), toViewParams(getState()));
-    const visited = visitedRuns.get(hash);
-    const target = visited ? toLinkTarget(visited) : await resolveHash(hash, first);
+    const visitedRun = visitedRuns.get(hash);
+    const target = visitedRun ? toLinkTarget(visitedRun) : await resolveHash(hash, isFirstLink);
     if (!isCurrent()) return;
-    if (target.kind === 'nothing') return void (first && (await openDefault()));
-    if (target.kind === 'problem') return reportBrokenLink(target.problem, { hash, url }, first);
+    if (target.kind === 'nothing') return void (isFirstLink && (await openDefault()));
+    if (target.kind === 'problem') return reportBrokenLink(target.problem, { hash, url }, isFirstLink);
     if (target.kind === 'lesson') {
-      const problem = await target.open(first);
+      const problem = await target.open(isFirstLink);
       if (problem === '') shownHash = hash;
-      else if (isCurrent()) reportBrokenLink(problem, { hash, url }, first);
+      else if (isCurrent()) reportBrokenLink(problem, { hash, url }, isFirstLink);
       return;
     }
-    const { stored, look } = target;
+    const { stored: storedRun, look: viewState } = target;
     // Close any page that belonged to the previous URL.
     const { page } = getState();
     if (page === 'lessons' || page === 'experiment' || page === 'game' || page === 'modelChecker')
       setState({ page: 'run' });
     // A link opens paused, so that the recipient sees exactly what the sender saw.
-    const problem = first
-      ? await runs.load(stored, false)
-      : await runs.switchTo(stored, { playing: false, addHistoryEntry: false });
+    const problem = isFirstLink
+      ? await runs.load(storedRun, false)
+      : await runs.switchTo(storedRun, { playing: false, addHistoryEntry: false });
     if (problem === '') shownHash = hash;
     if (!isCurrent()) return;
-    if (problem !== '') return reportBrokenLink(linkText.notARun(problem), { hash, url }, first);
-    if (look !== null) setState(fromViewParams(look, getState()));
+    if (problem !== '') return reportBrokenLink(linkText.notARun(problem), { hash, url }, isFirstLink);
+    if (viewState !== null) setState(fromViewParams(viewState, getState()));
     const notice = getState().embedded ? target.warning : target.getNotice(getState());
     // Dismiss the notices about the previous link.
     notices.dismissAll(({ place }) => place === LINK_NOTICE_PLACE);
     if (notice !== '') notices.show('info', notice, LINK_NOTICE_PLACE);
   }
 
-  function reportBrokenLink(problem: string, link: BrokenLink, first: boolean): void {
-    const message = first ? linkText.showsDefault(problem) : linkText.changesNothing(problem);
-    const opened = first ? openDefault() : Promise.resolve('');
-    brokenLinkNotice.show(message, link, () => opened.then(fetchShownHash));
+  function reportBrokenLink(problem: string, link: BrokenLink, isFirstLink: boolean): void {
+    const message = isFirstLink ? linkText.showsDefault(problem) : linkText.changesNothing(problem);
+    const defaultRunOpened = isFirstLink ? openDefault() : Promise.resolve('');
+    brokenLinkNotice.show(message, link, () => defaultRunOpened.then(fetchShownHash));
   }
 
   return {
@@ -275,10 +276,10 @@ export function createUrlSync({
   };
 }
 
-const toLinkTarget = ({ stored, look }: VisitedRun): LinkTarget => ({
+const toLinkTarget = ({ stored: storedRun, look: viewState }: VisitedRun): LinkTarget => ({
   kind: 'run',
-  stored,
-  look,
+  stored: storedRun,
+  look: viewState,
   getNotice: () => '',
   warning: '',
 });

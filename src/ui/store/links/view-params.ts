@@ -7,12 +7,13 @@ const TABS: readonly PanelTab[] = ['why', 'events', 'rules', 'inspect', 'safety'
 
 export function toViewParams({ dock, phoneView, panelTab, selection, viewAs, selectedRule }: ViewState): LinkViewState {
   const view = dock === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : undefined;
-  const selected = selectionText(selection);
+  const selectionParam = selectionText(selection);
   return {
     ...(view && { view }),
     // The notes editor is never shared, because the recipient may have to answer a question first.
     ...(panelTab !== 'why' && panelTab !== 'notes' && { tab: panelTab }),
-    ...(selected && { selection: selected }),
+    ...(selectionParam && { selection: selectionParam }),
+    // `as` is the server for "View as".
     ...(viewAs !== 0 && { as: viewAs }),
     ...(selectedRule !== '' && { rule: selectedRule }),
   };
@@ -20,13 +21,13 @@ export function toViewParams({ dock, phoneView, panelTab, selection, viewAs, sel
 
 /** Ignores references to anything that doesn't exist in this run. */
 export function fromViewParams(params: LinkViewState, state: RunState): Partial<ViewState> {
-  const { view, tab, selection = '', as = 0, rule = '' } = params;
+  const { view, tab, selection = '', as: viewAs = 0, rule = '' } = params;
   return {
     dock: view === 'space-time' ? 'spaceTime' : 'timeline',
     phoneView: view === 'logs' ? 'logs' : 'stage',
-    panelTab: TABS.find((known) => known === tab) ?? 'why',
+    panelTab: TABS.find((candidateTab) => candidateTab === tab) ?? 'why',
     selection: readSelection(selection, state) ?? { kind: 'none' },
-    viewAs: as <= state.size ? as : 0,
+    viewAs: viewAs <= state.size ? viewAs : 0,
     selectedRule: rule,
   };
 }
@@ -55,14 +56,14 @@ function selectionText(selection: Selection): string | undefined {
 function readSelection(text: string, { size, logs, end, network }: RunState): Selection | null {
   const client = Number(/^C(\d+)$/i.exec(text)?.[1]);
   if (client >= 1 && client <= network.clients.length) return { kind: 'client', client };
-  const [, server, other, index] = /^S(\d+)(?:-S(\d+)|:(\d+))?$/i.exec(text) ?? [];
+  const [, server, otherServer, index] = /^S(\d+)(?:-S(\d+)|:(\d+))?$/i.exec(text) ?? [];
   const [, letter, number] = /^([me])(\d+)$/i.exec(text) ?? [];
   if (letter?.toLowerCase() === 'm') return { kind: 'message', message: Number(number) };
   if (letter !== undefined) return Number(number) < end.events ? { kind: 'event', event: Number(number) } : null;
   if (server === undefined || !isServer(Number(server), size)) return null;
   const from = Number(server);
-  if (other !== undefined) {
-    const to = Number(other);
+  if (otherServer !== undefined) {
+    const to = Number(otherServer);
     return isServer(to, size) && to !== from ? { kind: 'link', from, to } : null;
   }
   if (index === undefined) return { kind: 'server', server: from };

@@ -25,21 +25,21 @@ export interface FoundRunActions {
   /**
    * Plays it as a new branch if it starts in the current run, and otherwise as a new run. Resolves with '' or an error.
    */
-  play(found: TitledFoundRun): Promise<string>;
+  play(foundRun: TitledFoundRun): Promise<string>;
   /** Opens it as a new run and presents it step by step. Resolves with '' or an error. */
-  present(found: TitledFoundRun): Promise<string>;
+  present(foundRun: TitledFoundRun): Promise<string>;
   /** Returns a link that opens before the first step and has a note for each step. */
-  fetchLink(found: TitledFoundRun): Promise<string>;
+  fetchLink(foundRun: TitledFoundRun): Promise<string>;
 }
 
 /** Truncates the title to the limit for scenario files, because the run may be saved as one. */
 const truncateTitle = (title: string): string =>
   title.length > STORY_LIMITS.title ? `${title.slice(0, STORY_LIMITS.title - 1)}…` : title;
 const endOf = ({ start, steps }: RunDiagram): Moment => steps.at(-1)?.end ?? start;
-/** `opening` is an optional note to show before the first step. */
-function storyOf({ start, steps }: RunDiagram, opening = '') {
+/** `openingNote`, if given, is shown before the first step. */
+function storyOf({ start, steps }: RunDiagram, openingNote = '') {
   const notes = steps.map(({ end, description }) => ({ moment: end, note: `${description}.` }));
-  if (opening !== '') notes.unshift({ moment: start, note: opening });
+  if (openingNote !== '') notes.unshift({ moment: start, note: openingNote });
   return notes.map((note, index) => ({ index, ...note, question: null }));
 }
 
@@ -54,22 +54,22 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
   const { getState } = store;
   const seek = (moment: Moment) => player.move({ type: 'seek', to: { kind: 'moment', moment } });
 
-  async function branchOff(from: Moment, { run, title }: TitledFoundRun): Promise<string> {
+  async function branchOff(forkMoment: Moment, { run, title }: TitledFoundRun): Promise<string> {
     const rejection = whyNoCommand(getState());
     if (rejection !== '') return rejection;
-    await seek(from);
+    await seek(forkMoment);
     const reply = await player.move({ type: 'addBranch', name: title, commands: run.added, end: endOf(run) });
     if (!reply?.ok) return reply?.error.message ?? storeText.workerGone;
     await seek(run.start);
     return '';
   }
 
-  function open({ run: diagram, title }: TitledFoundRun, opening = ''): Promise<string> {
+  function open({ run: diagram, title }: TitledFoundRun, openingNote = ''): Promise<string> {
     const { run, start } = diagram;
     const scenario = {
       name: '',
       title: truncateTitle(title),
-      story: storyOf(diagram, opening),
+      story: storyOf(diagram, openingNote),
       acts: run.commands,
       text: '',
     };
@@ -89,26 +89,26 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
   }
 
   return {
-    async play(found) {
-      const { start } = found;
+    async play(foundRun) {
+      const { start } = foundRun;
       const { run, end, reducedMotion } = getState();
       const startsInCurrentRun = start.kind === 'moment' && deepEqual(start.run, run) && !isBefore(end, start.moment);
-      const problem = await (startsInCurrentRun ? branchOff(start.moment, found) : open(found));
+      const problem = await (startsInCurrentRun ? branchOff(start.moment, foundRun) : open(foundRun));
       if (problem !== '') return problem;
       showRun();
       if (!reducedMotion) actions.play();
       return '';
     },
-    async present(found) {
+    async present(foundRun) {
       // Always open a new run, because a branch can't have its own notes.
-      const problem = await open(found, found.title);
+      const problem = await open(foundRun, foundRun.title);
       if (problem !== '') return problem;
       showRun();
       actions.present();
       return '';
     },
     async fetchLink({ run, title }) {
-      const shared = {
+      const sharedRun = {
         run: run.run,
         branches: null,
         moment: run.start,
@@ -117,7 +117,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
         title: truncateTitle(title),
         story: storyOf(run),
       };
-      return actions.getShareBaseUrl() + (await writeRunLink(shared));
+      return actions.getShareBaseUrl() + (await writeRunLink(sharedRun));
     },
   };
 }

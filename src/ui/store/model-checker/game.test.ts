@@ -5,8 +5,8 @@ import { createFakeModelCheckerWorkers } from '../testing/model-checker-workers.
 import { createGame } from './game.ts';
 
 async function enter() {
-  const scene = await startTestStore();
-  const game = createGame(scene.storage, createFakeModelCheckerWorkers().start);
+  const testStore = await startTestStore();
+  const game = createGame(testStore.storage, createFakeModelCheckerWorkers().start);
   await game.enter();
   const state = game.useGame.getState;
   const round = () => state().round!;
@@ -14,39 +14,39 @@ async function enter() {
     await vi.waitUntil(() => state().search!.phase !== 'searching', { timeout: 60_000, interval: 1 });
     return state().search!;
   }
-  return { scene, game, state, round, waitForSearch };
+  return { scene: testStore, game, state, round, waitForSearch };
 }
 
-test('following the hints solves a level at par, the best score is saved, and the next visit opens the next level', async () => {
-  const { scene, game, state, round, waitForSearch } = await enter();
+test('following the hints solves a level in the fewest steps (par), the best score is saved, and the next visit opens the next level', async () => {
+  const { scene: testStore, game, state, round, waitForSearch } = await enter();
   const { level } = round();
   for (let step = 0; step < level.par; step++) {
     expect(round().isBroken).toBe(false);
     game.hint();
     const { choice } = (await waitForSearch()).found!.steps[step]!;
-    expect(round().next.filter((offered) => deepEqual(offered.choice, choice))).toHaveLength(1);
+    expect(round().next.filter((option) => deepEqual(option.choice, choice))).toHaveLength(1);
     await game.take(choice);
   }
   expect(state().scores).toEqual({ [level.rule]: { steps: level.par, hints: level.par } });
   const { steps } = round().run;
   await game.begin(level);
   for (const { choice } of steps) await game.take(choice);
-  const later = createGame(scene.storage, createFakeModelCheckerWorkers().start);
-  await later.enter();
-  expect(later.useGame.getState()).toMatchObject({
+  const secondVisit = createGame(testStore.storage, createFakeModelCheckerWorkers().start);
+  await secondVisit.enter();
+  expect(secondVisit.useGame.getState()).toMatchObject({
     scores: { [level.rule]: { hints: 0 } },
     round: { level: state().levels[1] },
   });
 });
 
-test('with all rules on, the search finds no violation and the user gets two steps more than par', async () => {
+test('with all rules on, the search finds no violation and the user gets two steps more than the shortest solution (par)', async () => {
   const { game, state, round, waitForSearch } = await enter();
   const level = state().levels.find(({ rule }) => rule === 'votesForAnyLog')!;
   await game.begin(level, true);
   expect((await waitForSearch()).progress.result?.kind).toBe('none');
   for (let step = 0; step < level.par + 3; step++) {
-    const [first] = round().next;
-    if (first) await game.take(first.choice);
+    const [firstOption] = round().next;
+    if (firstOption) await game.take(firstOption.choice);
   }
   expect([round().run.steps.length, round().isBroken]).toEqual([level.par + 2, false]);
   await game.undo();

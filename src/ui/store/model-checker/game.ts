@@ -25,6 +25,7 @@ export interface GameRound extends GamePosition {
   readonly level: GameLevel;
   /** Whether the level's rule is turned back on, so that all rules apply. */
   readonly on: boolean;
+  /** The number of hints used in this round. */
   readonly hints: number;
 }
 
@@ -37,7 +38,7 @@ export interface GameActions {
   readonly useGame: UseBoundStore<StoreApi<GameState>>;
   /** Resumes the current round, or starts the first unsolved level. */
   enter(): Promise<void>;
-  begin(level: GameLevel, on?: boolean): Promise<void>;
+  begin(level: GameLevel, isRuleOn?: boolean): Promise<void>;
   take(choice: ModelChoice): Promise<void>;
   undo(): Promise<void>;
   hint(): void;
@@ -53,11 +54,11 @@ export const getStepsLeft = ({ level, run }: GameRound): number => getStepLimit(
 const choicesOf = ({ run }: GameRound): readonly ModelChoice[] => run.steps.map(({ choice }) => choice);
 
 export function toRoundQuery(
-  { level, on }: Pick<GameRound, 'level' | 'on'>,
+  { level, on: isRuleOn }: Pick<GameRound, 'level' | 'on'>,
   steps: number = getStepLimit(level),
 ): ModelCheckRequest {
   return {
-    start: { kind: 'rule', rule: level.rule, on },
+    start: { kind: 'rule', rule: level.rule, on: isRuleOn },
     question: level.question,
     bounds: { ...level.bounds, steps },
   };
@@ -67,32 +68,38 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
   const useGame = create<GameState>()(() => ({ levels: [], round: null, search: null, scores: {}, problem: '' }));
   const { getState, setState } = useGame;
   const client = createModelCheckerClient(startWorker);
-  let running: RunningModelCheck | null = null;
+  let runningSearch: RunningModelCheck | null = null;
   const fail = ({ message }: Error) => setState({ problem: message });
 
   function searchFor(query: ModelCheckRequest | null): void {
-    running?.release();
+    runningSearch?.release();
     setState({ search: null });
-    running = query && startModelCheck(startWorker, query, (search) => setState({ search }));
+    runningSearch = query && startModelCheck(startWorker, query, (search) => setState({ search }));
   }
 
-  async function playChoices(from: Omit<GameRound, keyof GamePosition>, after: readonly ModelChoice[]): Promise<void> {
-    const round = { ...from, ...(await client.request({ type: 'getGamePosition', ...toRoundQuery(from), after })) };
+  async function playChoices(
+    roundSetup: Omit<GameRound, keyof GamePosition>,
+    choices: readonly ModelChoice[],
+  ): Promise<void> {
+    const round = {
+      ...roundSetup,
+      ...(await client.request({ type: 'getGamePosition', ...toRoundQuery(roundSetup), after: choices })),
+    };
     if (!round.on) searchFor(null);
     setState({ round, problem: '' });
     if (round.isBroken) saveScore(round);
   }
-  async function begin(level: GameLevel, on = false): Promise<void> {
-    await playChoices({ level, on, hints: 0 }, []);
-    if (on) searchFor(toRoundQuery({ level, on }));
+  async function begin(level: GameLevel, isRuleOn = false): Promise<void> {
+    await playChoices({ level, on: isRuleOn, hints: 0 }, []);
+    if (isRuleOn) searchFor(toRoundQuery({ level, on: isRuleOn }));
   }
 
   /** Rereads storage, because another tab may have solved other levels. */
   const loadScores = (): GameState['scores'] => ({ ...getState().scores, ...storage.load(KEY, readScores) });
   function saveScore({ level, run, hints }: GameRound): void {
     const scores = loadScores();
-    const [best, steps] = [scores[level.rule], run.steps.length];
-    if (best && (best.hints - hints || best.steps - steps) <= 0) return;
+    const [bestScore, steps] = [scores[level.rule], run.steps.length];
+    if (bestScore && (bestScore.hints - hints || bestScore.steps - steps) <= 0) return;
     setState({ scores: { ...scores, [level.rule]: { steps, hints } } });
     storage.save(KEY, getState().scores);
   }
@@ -108,7 +115,7 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
   return {
     useGame,
     enter: () => enter().catch(fail),
-    begin: (level, on) => begin(level, on).catch(fail),
+    begin: (level, isRuleOn) => begin(level, isRuleOn).catch(fail),
     async take(choice) {
       const { round } = getState();
       if (round && !round.isBroken && getStepsLeft(round) > 0)

@@ -7,13 +7,13 @@ import { createModelCheckerClient } from './client.ts';
 import { createFoundRuns } from './found-runs.ts';
 
 const until = (condition: () => unknown) => vi.waitUntil(condition, { timeout: 60_000, interval: 1 });
-const SMALL = { start: { kind: 'small' } } as const;
+const SMALL_CLUSTER_QUERY = { start: { kind: 'small' } } as const;
 
-async function open(hash = 'cluster?seed=1&servers=3') {
-  const scene = await startTestStore((environment) => Object.assign(environment, { hash, reducedMotion: true }));
+async function openPage(hash = 'cluster?seed=1&servers=3') {
+  const testStore = await startTestStore((environment) => Object.assign(environment, { hash, reducedMotion: true }));
   const workers = createFakeModelCheckerWorkers();
   const results = createModelCheckResults(workers.start);
-  const queryForm = createQueryForm(scene, createModelCheckerClient(workers.start), results);
+  const queryForm = createQueryForm(testStore, createModelCheckerClient(workers.start), results);
   const all = () => results.useModelCheckResults.getState().answers;
   const newest = () => all()[0]!;
   async function found() {
@@ -22,12 +22,12 @@ async function open(hash = 'cluster?seed=1&servers=3') {
     return { start: newest().query.start, run: newest().found!, title: 'Can it?' };
   }
   async function toEnd() {
-    await scene.player.move({ type: 'seek', to: { kind: 'end' } });
-    return scene.state();
+    await testStore.player.move({ type: 'seek', to: { kind: 'end' } });
+    return testStore.state();
   }
   return {
-    ...scene,
-    ...createFoundRuns(scene),
+    ...testStore,
+    ...createFoundRuns(testStore),
     workers,
     results,
     queryForm,
@@ -38,9 +38,9 @@ async function open(hash = 'cluster?seed=1&servers=3') {
   };
 }
 
-test('a found run plays as a branch that ends in the state of its diagram, and one undo reverts it', async () => {
-  const page = await open('normal-election?at=0.4');
-  const before = await page.actions.fetchStateHash();
+test('a found run plays as a branch that ends in the state that the model checker reported, and one undo reverts it', async () => {
+  const page = await openPage('normal-election?at=0.4');
+  const hashBefore = await page.actions.fetchStateHash();
   const { id } = page.state().servers.find((server) => server?.role === 'follower')!;
   await page.queryForm.ask({ question: { kind: 'wins', server: id } });
   const found = await page.found();
@@ -56,25 +56,25 @@ test('a found run plays as a branch that ends in the state of its diagram, and o
   ]);
   expect([branches[1]!.name, undoLabel]).toEqual(['Can it?', 'Undo load model checker run']);
   page.actions.undo();
-  expect(await page.actions.fetchStateHash()).toBe(before);
+  expect(await page.actions.fetchStateHash()).toBe(hashBefore);
 });
 
 test('a rule that is off for the search is off in the result’s link, but stays on in the current run', async () => {
-  const page = await open();
+  const page = await openPage();
   await page.queryForm.ask({});
   void page.queryForm.setRuleOff('votesTwice');
   void page.queryForm.setQuestion({ kind: 'breaks', property: 'electionSafety' });
   await page.queryForm.search();
   const found = await page.found();
-  const other = await open((await page.fetchLink(found)).split('#')[1]);
-  expect(other.state().violations).toEqual([]);
-  expect(other.state().scenario!.story).toHaveLength(found.run.steps.length);
-  expect((await other.toEnd()).violations).toMatchObject([{ check: 'electionSafety' }]);
+  const linkedPage = await openPage((await page.fetchLink(found)).split('#')[1]);
+  expect(linkedPage.state().violations).toEqual([]);
+  expect(linkedPage.state().scenario!.story).toHaveLength(found.run.steps.length);
+  expect((await linkedPage.toEnd()).violations).toMatchObject([{ check: 'electionSafety' }]);
   expect(page.state().unsafe).toEqual([]);
 });
 
 test('a found run with a different start replaces the current run until it is undone', async () => {
-  const page = await open();
+  const page = await openPage();
   const { run } = page.state();
   await page.queryForm.ask({ start: { kind: 'rule', rule: 'votesTwice' } });
   await page.play(await page.found());
@@ -84,7 +84,7 @@ test('a found run with a different start replaces the current run until it is un
 });
 
 test('bounds that the user has set are kept when the question changes', async () => {
-  const { queryForm } = await open();
+  const { queryForm } = await openPage();
   await queryForm.ask({});
   queryForm.setBounds({ steps: 3 });
   await queryForm.setQuestion({ kind: 'staleRead' });
@@ -94,8 +94,8 @@ test('bounds that the user has set are kept when the question changes', async ()
 });
 
 test('a stopped search can be resumed, and leaving the page terminates all workers', async () => {
-  const { queryForm, results, newest, workers } = await open();
-  await queryForm.ask(SMALL);
+  const { queryForm, results, newest, workers } = await openPage();
+  await queryForm.ask(SMALL_CLUSTER_QUERY);
   await until(() => newest().progress.states > 0);
   expect([results.stopAll(), results.stopAll()]).toEqual([true, false]);
   const { id, progress } = newest();
@@ -110,8 +110,8 @@ test('a stopped search can be resumed, and leaving the page terminates all worke
 });
 
 test('at most two searches run at a time, and a repeated search is listed once', async () => {
-  const { queryForm, all } = await open();
-  await queryForm.ask(SMALL);
+  const { queryForm, all } = await openPage();
+  await queryForm.ask(SMALL_CLUSTER_QUERY);
   for (const steps of [30, 31, 31]) {
     queryForm.setBounds({ steps });
     await queryForm.search();
@@ -121,8 +121,8 @@ test('at most two searches run at a time, and a repeated search is listed once',
 });
 
 test('a worker crash and an invalid question both fail with an error message', async () => {
-  const { queryForm, newest, workers } = await open();
-  await queryForm.ask(SMALL);
+  const { queryForm, newest, workers } = await openPage();
+  await queryForm.ask(SMALL_CLUSTER_QUERY);
   workers.alive().at(-1)!.crash();
   await until(() => newest().phase === 'failed');
   expect(newest().problem).toMatch(/memory/);

@@ -33,6 +33,7 @@ export type ModelCheckOutput =
   | { readonly kind: 'nothing' | 'waiting' }
   | { readonly kind: 'problem'; readonly problem: string }
   | { readonly kind: 'answer'; readonly id: number }
+  /** Explains why a rule is needed, for a rule that the model checker has no search for. */
   | { readonly kind: 'need'; readonly rule: MutantId; readonly need: Exclude<RuleNecessity, { kind: 'search' }> }
   | {
       readonly kind: 'next';
@@ -52,7 +53,7 @@ export interface QueryFormActions {
   ask(ask: ModelCheckPreset): Promise<void>;
   /** Defaults to the current moment of the run. */
   setStart(start?: ModelCheckStart): Promise<void>;
-  setRuleOff(off: MutantId | undefined): Promise<void>;
+  setRuleOff(disabledRule: MutantId | undefined): Promise<void>;
   setQuestion(question: ModelCheckQuery): Promise<void>;
   setBounds(bounds: Partial<ModelCheckBounds>): void;
   search(): Promise<void>;
@@ -61,7 +62,7 @@ export interface QueryFormActions {
    */
   recall(answer: ModelCheckEntry, bounds?: ModelCheckBounds): Promise<void>;
   lookAhead(): Promise<void>;
-  choose(prospect: NextOutcome): Promise<void>;
+  choose(outcome: NextOutcome): Promise<void>;
   /** Call when the page closes. Terminates all workers and resets the form. */
   leave(): Promise<void>;
 }
@@ -84,7 +85,7 @@ export function createQueryForm(
 ): QueryFormActions {
   const useQueryForm = create<QueryFormState>()(() => ({ form: null, shown: { kind: 'waiting' } }));
   const { getState, setState } = useQueryForm;
-  const show = (shown: ModelCheckOutput) => setState({ shown });
+  const show = (output: ModelCheckOutput) => setState({ shown: output });
   const changeForm = (changes: Partial<ModelCheckForm>) =>
     setState(({ form }) => ({ form: form && { ...form, ...changes } }));
   let queue = Promise.resolve();
@@ -116,26 +117,31 @@ export function createQueryForm(
     return form;
   }
   async function refreshBounds({ start, question }: ModelCheckForm): Promise<void> {
-    const { bounds, unsafe } = await client.request({ type: 'proposeCheck', start, question });
-    changeForm({ bounds, unsafe });
+    const { bounds, unsafe: disabledRules } = await client.request({ type: 'proposeCheck', start, question });
+    changeForm({ bounds, unsafe: disabledRules });
   }
   const search = (form: ModelCheckForm) => show({ kind: 'answer', id: results.search(toModelCheckQuery(form)) });
   async function lookAhead({ start }: ModelCheckForm): Promise<void> {
     show({ kind: 'waiting' });
-    const prospects = await client.request({ type: 'getNextOutcomes', start });
-    show({ kind: 'next', start, prospects, chosen: prospects[0] ? await fetchPath(prospects[0], start) : null });
+    const outcomes = await client.request({ type: 'getNextOutcomes', start });
+    show({
+      kind: 'next',
+      start,
+      prospects: outcomes,
+      chosen: outcomes[0] ? await fetchPath(outcomes[0], start) : null,
+    });
   }
-  async function fetchPath(prospect: NextOutcome, start: ModelCheckStart): Promise<ChosenPath> {
-    const choices = prospect.steps.map(({ choice }) => choice);
-    return { prospect, run: await client.request({ type: 'playChoices', start, choices }) };
+  async function fetchPath(outcome: NextOutcome, start: ModelCheckStart): Promise<ChosenPath> {
+    const choices = outcome.steps.map(({ choice }) => choice);
+    return { prospect: outcome, run: await client.request({ type: 'playChoices', start, choices }) };
   }
 
   async function ask({ start, question }: ModelCheckPreset): Promise<void> {
     if (start?.kind === 'rule') {
-      const need = await client.request({ type: 'getRuleNecessity', rule: start.rule });
-      if (need.kind !== 'search') {
+      const necessity = await client.request({ type: 'getRuleNecessity', rule: start.rule });
+      if (necessity.kind !== 'search') {
         await fill(await getCurrentStart(), null);
-        return show({ kind: 'need', rule: start.rule, need });
+        return show({ kind: 'need', rule: start.rule, need: necessity });
       }
     }
     const form = await fill(start ?? (await getCurrentStart()), typeof question === 'object' ? question : null);
@@ -148,9 +154,9 @@ export function createQueryForm(
     useQueryForm,
     ask: (preset) => enqueue(() => ask(preset)),
     setStart: (start) => enqueue(async () => void (await fill(start ?? (await getCurrentStart()), null))),
-    setRuleOff(off) {
+    setRuleOff(disabledRule) {
       const { form } = getState();
-      if (form !== null) changeForm({ start: { ...form.start, off } });
+      if (form !== null) changeForm({ start: { ...form.start, off: disabledRule } });
       return withForm(refreshBounds);
     },
     setQuestion(question) {
@@ -163,16 +169,16 @@ export function createQueryForm(
       enqueue(async () => {
         const form = await fill(query.start, query.question);
         const customBounds = Object.entries(bounds ?? query.bounds).filter(
-          ([name, to]) => form.bounds[name as keyof ModelCheckBounds] !== to,
+          ([name, limit]) => form.bounds[name as keyof ModelCheckBounds] !== limit,
         );
         changeForm({ customBounds: Object.fromEntries(customBounds) });
         show({ kind: 'answer', id: bounds ? results.search({ ...query, bounds }) : id });
       }),
     lookAhead: () => withForm(lookAhead),
-    choose: (prospect) =>
+    choose: (outcome) =>
       enqueue(async () => {
-        const { shown } = getState();
-        if (shown.kind === 'next') show({ ...shown, chosen: await fetchPath(prospect, shown.start) });
+        const { shown: output } = getState();
+        if (output.kind === 'next') show({ ...output, chosen: await fetchPath(outcome, output.start) });
       }),
     leave() {
       client.close();

@@ -29,17 +29,17 @@ export function createModelCheckResults(startWorker: () => WorkerLike): ModelChe
     answers: [] as readonly ModelCheckEntry[],
   }));
   /** The searches that still have a worker, oldest first. */
-  const running = new Map<number, RunningModelCheck>();
+  const runningSearches = new Map<number, RunningModelCheck>();
   let lastId = 0;
 
   function upsert(entry: ModelCheckEntry): void {
-    if (entry.phase !== 'searching' && entry.phase !== 'stopped') running.delete(entry.id);
+    if (entry.phase !== 'searching' && entry.phase !== 'stopped') runningSearches.delete(entry.id);
     useModelCheckResults.setState(({ answers }) => ({
       answers: [entry, ...answers.filter(({ id }) => id !== entry.id)].sort((a, b) => b.id - a.id),
     }));
   }
   function remove(removedId: number): void {
-    running.get(removedId)?.release();
+    runningSearches.get(removedId)?.release();
     useModelCheckResults.setState(({ answers }) => ({ answers: answers.filter(({ id }) => id !== removedId) }));
   }
 
@@ -48,23 +48,23 @@ export function createModelCheckResults(startWorker: () => WorkerLike): ModelChe
     search(query) {
       for (const [i, entry] of useModelCheckResults.getState().answers.entries())
         if (i >= MAX_RESULTS - 1 || deepEqual(entry.query, query)) remove(entry.id);
-      for (const search of running.values()) if (running.size >= MAX_WORKERS) search.release();
+      for (const search of runningSearches.values()) if (runningSearches.size >= MAX_WORKERS) search.release();
       const id = ++lastId;
-      running.set(
+      runningSearches.set(
         id,
         startModelCheck(startWorker, query, (state) => upsert({ ...state, id })),
       );
       return id;
     },
-    stop: (id) => running.get(id)?.stop(),
-    resume: (id) => running.get(id)?.resume(),
+    stop: (id) => runningSearches.get(id)?.stop(),
+    resume: (id) => runningSearches.get(id)?.resume(),
     stopAll() {
       const wasSearching = useModelCheckResults.getState().answers.some(({ phase }) => phase === 'searching');
-      for (const search of running.values()) search.stop();
+      for (const search of runningSearches.values()) search.stop();
       return wasSearching;
     },
     releaseAll() {
-      for (const search of running.values()) search.release();
+      for (const search of runningSearches.values()) search.release();
     },
   };
 }

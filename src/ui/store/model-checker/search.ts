@@ -52,8 +52,8 @@ export function startModelCheck(
     if (isWorking) return;
     isWorking = true;
     while (state.phase === 'searching') {
-      const advanced = await client.request({ type: 'continueCheck', budgetMs: SLICE_MS });
-      change({ ...advanced, ...(advanced.progress.result && { phase: 'ended' }) });
+      const update = await client.request({ type: 'continueCheck', budgetMs: SLICE_MS });
+      change({ ...update, ...(update.progress.result && { phase: 'ended' }) });
     }
     isWorking = false;
   }
@@ -62,7 +62,7 @@ export function startModelCheck(
     work().catch(fail);
   }
 
-  client.request({ type: 'startCheck', ...query }).then((assumes) => change({ assumes }), fail);
+  client.request({ type: 'startCheck', ...query }).then((assumptions) => change({ assumes: assumptions }), fail);
   resume();
   return { stop: () => change({ phase: 'stopped' }), resume, release: () => change({ phase: 'released' }) };
 }

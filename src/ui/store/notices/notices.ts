@@ -21,11 +21,11 @@ export function createNotices({ getState, setState }: SliceStore<NoticeState>): 
   let lastId = 0;
 
   function show(tone: Notice['tone'], text: string, place = '', button?: Notice['button']): void {
-    const others = getState().notices.filter(
+    const remainingNotices = getState().notices.filter(
       (notice) => notice.place !== place || (place === '' && notice.text !== text),
     );
     const notice = { id: ++lastId, tone, text, place, ...(button && { button }) };
-    setState({ notices: [...others, notice].slice(-MAX_NOTICES) });
+    setState({ notices: [...remainingNotices, notice].slice(-MAX_NOTICES) });
   }
 
   function dismissAll(matches: (notice: Notice) => boolean): void {

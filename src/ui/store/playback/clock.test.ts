@@ -5,7 +5,7 @@ import { frame } from '../testing/frames.ts';
 import { createPlaybackClock } from './clock.ts';
 
 // The test plays the role of the worker. `pending` has the requested times that have not been answered yet.
-function setUp({ speed = 1, interval = 0, isDwelling: isDwelling = (): boolean => false } = {}) {
+function setUp({ speed = 1, interval = 0, isDwelling = (): boolean => false } = {}) {
   const environment = new FakeEnvironment();
   const live = createLiveState();
   const requested: number[] = [];
@@ -24,10 +24,10 @@ function setUp({ speed = 1, interval = 0, isDwelling: isDwelling = (): boolean =
     onTick: () => {},
   });
   /** Advances real time, and answers every request before the next animation frame. */
-  async function pass(milliseconds: number, nextAt = Infinity) {
-    for (let passed = 0; passed < milliseconds; passed += 10) {
+  async function pass(milliseconds: number, nextEventAt = Infinity) {
+    for (let elapsedMs = 0; elapsedMs < milliseconds; elapsedMs += 10) {
       await environment.nextFrame(10);
-      for (const now of pending.splice(0)) clock.receiveFrame(frame({ now, nextAt }), true);
+      for (const now of pending.splice(0)) clock.receiveFrame(frame({ now, nextAt: nextEventAt }), true);
     }
   }
   return { environment, live, clock, requested, pending, pass };
@@ -63,10 +63,10 @@ describe('the playback clock', () => {
     const { clock, environment, live, requested, pending, pass } = setUp();
     clock.start();
     await pass(100, 95_000);
-    const drawn = live.playhead;
+    const drawnPlayhead = live.playhead;
     await environment.nextFrame(10);
     await environment.nextFrame(10);
-    expect(live.playhead).toBeGreaterThan(drawn);
+    expect(live.playhead).toBeGreaterThan(drawnPlayhead);
     await environment.nextFrame(90);
     expect(live.playhead).toBe(Math.min(requested.at(-1)!, 95_000));
     expect(pending).toHaveLength(1);
@@ -90,13 +90,13 @@ describe('the playback clock', () => {
     await pass(100);
     environment.setHidden(true);
     await pass(50);
-    const before = requested.length;
+    const requestCountBefore = requested.length;
     environment.now += 60_000;
     expect(environment.hasPendingFrame).toBe(false);
     environment.setHidden(false);
     clock.wake();
     await pass(100);
-    expect(requested.length).toBeGreaterThan(before);
+    expect(requested.length).toBeGreaterThan(requestCountBefore);
     expect(live.playhead).toBeLessThan(250_000);
   });
 
@@ -105,10 +105,10 @@ describe('the playback clock', () => {
     clock.start();
     await pass(2010);
     expect(requested).toEqual([0, 1_000_000, 2_000_000, 3_000_000, 4_000_000]);
-    const drawn = live.playhead;
+    const drawnPlayhead = live.playhead;
     await environment.nextFrame(499);
     await environment.nextFrame(10);
-    expect(live.playhead).toBe(drawn);
+    expect(live.playhead).toBe(drawnPlayhead);
   });
 
   test('requests nothing while lingering on an event, and does not catch up afterward', async () => {

@@ -45,26 +45,26 @@ const MAX_FRAME_MS = 100;
 
 export function createPlaybackClock(player: ClockDependencies): PlaybackClock {
   const { environment, live } = player;
-  let looping = false;
+  let isLoopRunning = false;
   let requestedTo: number | null = null;
   /** The target time, including the fraction of a microsecond that isn't sent to the worker. */
   let targetTime = 0;
-  let nextAt = Infinity;
+  let nextEventAt = Infinity;
   let needsRefresh = false;
   let holdCount = 0;
   let lastTickAt = NaN;
   let lastRequestAt = NaN;
 
   function loop(): void {
-    if (looping || !live.playing || environment.hidden()) return;
-    looping = true;
+    if (isLoopRunning || !live.playing || environment.hidden()) return;
+    isLoopRunning = true;
     lastTickAt = lastRequestAt = NaN;
     environment.onAnimationFrame(tick);
   }
 
   function tick(realTime: number): void {
-    looping = live.playing && !environment.hidden();
-    if (!looping) return;
+    isLoopRunning = live.playing && !environment.hidden();
+    if (!isLoopRunning) return;
     if (holdCount === 0 && requestedTo === null) requestNext(realTime);
     else if (player.interval() === 0) extrapolate(realTime);
     lastTickAt = realTime;
@@ -73,12 +73,12 @@ export function createPlaybackClock(player: ClockDependencies): PlaybackClock {
   }
 
   function extrapolate(realTime: number): void {
-    const reachable = Math.min(
+    const reachableTime = Math.min(
       live.playhead + simulatedElapsed(realTime, lastTickAt),
       requestedTo ?? live.playhead,
-      nextAt,
+      nextEventAt,
     );
-    live.playhead = Math.max(live.playhead, reachable);
+    live.playhead = Math.max(live.playhead, reachableTime);
   }
 
   function requestNext(realTime: number): void {
@@ -98,10 +98,13 @@ export function createPlaybackClock(player: ClockDependencies): PlaybackClock {
     if (!needsRefresh) sendRequest();
   }
 
-  const realElapsed = (realTime: number, before: number) =>
-    Number.isNaN(before) ? 0 : Math.min(realTime - before, Math.max(MAX_FRAME_MS, player.interval()));
+  const realElapsed = (realTime: number, previousRealTime: number) =>
+    Number.isNaN(previousRealTime)
+      ? 0
+      : Math.min(realTime - previousRealTime, Math.max(MAX_FRAME_MS, player.interval()));
   /** Returns the simulated microseconds that pass between two real times. */
-  const simulatedElapsed = (realTime: number, before: number) => realElapsed(realTime, before) * 1000 * live.speed;
+  const simulatedElapsed = (realTime: number, previousRealTime: number) =>
+    realElapsed(realTime, previousRealTime) * 1000 * live.speed;
 
   return {
     start() {
@@ -116,7 +119,7 @@ export function createPlaybackClock(player: ClockDependencies): PlaybackClock {
     receiveFrame(frame, isClockFrame) {
       if (!isClockFrame || frame.now !== requestedTo) targetTime = frame.now;
       if (isClockFrame) requestedTo = null;
-      nextAt = frame.nextAt;
+      nextEventAt = frame.nextAt;
       live.playhead = Math.max(targetTime, frame.now);
       live.timers = frame.timers;
       if (isClockFrame && needsRefresh) refresh();

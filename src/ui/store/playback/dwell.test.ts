@@ -12,9 +12,9 @@ function setUp() {
   );
   dwell.begin(realTime);
   /** Records an event, and returns how many real milliseconds playback lingers on it. */
-  const dwellTimeOf = (marks: number, decides = false): number => {
+  const dwellTimeOf = (eventFlags: number, decidesQuestion = false): number => {
     realTime += 10_000;
-    dwell.recordEvent(marks, decides, SERVERS);
+    dwell.recordEvent(eventFlags, decidesQuestion, SERVERS);
     return dwell.getRemaining(realTime);
   };
   return { dwell, dwellTimeOf, begin: () => dwell.begin(realTime) };
@@ -22,9 +22,10 @@ function setUp() {
 
 test('lingers for a second on important events, and not on routine ones', () => {
   const { dwellTimeOf } = setUp();
-  for (const marks of [EventMark.role, EventMark.fault, EventMark.append, EventMark.commit | EventMark.act])
-    expect(dwellTimeOf(marks)).toBe(1000);
-  for (const marks of [0, EventMark.act, EventMark.apply, EventMark.waits]) expect(dwellTimeOf(marks)).toBe(0);
+  for (const eventFlags of [EventMark.role, EventMark.fault, EventMark.append, EventMark.commit | EventMark.act])
+    expect(dwellTimeOf(eventFlags)).toBe(1000);
+  for (const eventFlags of [0, EventMark.act, EventMark.apply, EventMark.waits])
+    expect(dwellTimeOf(eventFlags)).toBe(0);
 });
 
 test('lingers on a repeated kind of event once per other server, and resets that count on `begin`', () => {

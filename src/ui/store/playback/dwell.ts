@@ -28,19 +28,20 @@ export interface Dwell {
 
 /** `now` returns the real time and `duration` the length of one dwell, both in milliseconds. */
 export function createDwell(now: () => number, duration: () => number): Dwell {
-  let until = -Infinity;
-  let seen = new Map<number, number>();
+  let dwellEndsAt = -Infinity;
+  let countByKind = new Map<number, number>();
   return {
     begin(realTime) {
-      until = realTime + INITIAL_DWELL_MS;
-      seen = new Map();
+      dwellEndsAt = realTime + INITIAL_DWELL_MS;
+      countByKind = new Map();
     },
     recordEvent(marks, decides, clusterSize) {
       const kind = marks & DWELL_MARKS;
-      const times = (seen.get(kind) ?? 0) + 1;
-      seen.set(kind, times);
-      if (decides || (kind !== 0 && times <= Math.max(MIN_REPEATS, clusterSize - 1))) until = now() + duration();
+      const occurrences = (countByKind.get(kind) ?? 0) + 1;
+      countByKind.set(kind, occurrences);
+      if (decides || (kind !== 0 && occurrences <= Math.max(MIN_REPEATS, clusterSize - 1)))
+        dwellEndsAt = now() + duration();
     },
-    getRemaining: (realTime) => Math.max(0, until - realTime),
+    getRemaining: (realTime) => Math.max(0, dwellEndsAt - realTime),
   };
 }

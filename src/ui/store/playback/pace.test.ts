@@ -10,21 +10,29 @@ import {
 } from './pace.ts';
 import { message } from '../testing/frames.ts';
 
-const FRAME = 1000 / 60;
-const idleInput: AutoSpeedInput = { messages: [], gap: 175_000, toNext: 175_000, quiet: 0, elapsed: FRAME, speed: 0 };
+const FRAME_MS = 1000 / 60;
+/** `gap` is the simulated time between two events, `toNext` its remainder, and `quiet` the real time without key events. */
+const idleInput: AutoSpeedInput = {
+  messages: [],
+  gap: 175_000,
+  toNext: 175_000,
+  quiet: 0,
+  elapsed: FRAME_MS,
+  speed: 0,
+};
 
 /** Plays at 60 frames a second until `done`. Returns the real milliseconds that took, and the final speed. */
 function playUntil(
-  done: (at: number) => boolean,
-  inputAt: (at: number, realTime: number) => Partial<AutoSpeedInput>,
+  done: (simulatedTime: number) => boolean,
+  inputAt: (simulatedTime: number, realTime: number) => Partial<AutoSpeedInput>,
   speed = 0,
 ) {
-  let at = 0;
+  let simulatedTime = 0;
   let realTime = 0;
-  while (!done(at) && realTime < 60_000) {
-    speed = getAutoSpeed({ ...idleInput, speed, ...inputAt(at, realTime) });
-    at += speed * FRAME * 1000;
-    realTime += FRAME;
+  while (!done(simulatedTime) && realTime < 60_000) {
+    speed = getAutoSpeed({ ...idleInput, speed, ...inputAt(simulatedTime, realTime) });
+    simulatedTime += speed * FRAME_MS * 1000;
+    realTime += FRAME_MS;
   }
   return { realTime, speed };
 }
@@ -32,8 +40,8 @@ function playUntil(
 describe('Auto speed', () => {
   test('skips through the wait for the first election in about two seconds', () => {
     const { realTime } = playUntil(
-      (at) => at >= 175_000,
-      (at, quiet) => ({ toNext: 175_000 - at, quiet }),
+      (simulatedTime) => simulatedTime >= 175_000,
+      (simulatedTime, quietMs) => ({ toNext: 175_000 - simulatedTime, quiet: quietMs }),
     );
     expect(realTime).toBeGreaterThan(1200);
     expect(realTime).toBeLessThan(2600);
@@ -42,8 +50,8 @@ describe('Auto speed', () => {
   test('skips through a wait of any length in under four seconds', () => {
     for (const gap of [1000, 50_000, 1_000_000, 10_000_000]) {
       const { realTime } = playUntil(
-        (at) => at >= gap,
-        (at, quiet) => ({ gap, toNext: gap - at, quiet }),
+        (simulatedTime) => simulatedTime >= gap,
+        (simulatedTime, quietMs) => ({ gap, toNext: gap - simulatedTime, quiet: quietMs }),
       );
       expect(realTime).toBeLessThan(4000);
     }
@@ -57,11 +65,11 @@ describe('Auto speed', () => {
           fc.integer({ min: 1000, max: 500_000 }),
           fc.double({ min: 0.001, max: 100, noNaN: true }),
           fc.array(fc.integer({ min: 1, max: 100_000 }), { maxLength: 4 }),
-          (flight, speed, others) => {
-            const heartbeats = others.map((deliverAt) => message({ deliverAt }));
-            const messages = [message({ kind, deliverAt: flight }), ...heartbeats];
+          (flightTime, speed, otherArrivalTimes) => {
+            const heartbeats = otherArrivalTimes.map((deliverAt) => message({ deliverAt }));
+            const messages = [message({ kind, deliverAt: flightTime }), ...heartbeats];
             const { realTime } = playUntil(
-              (at) => at >= flight,
+              (simulatedTime) => simulatedTime >= flightTime,
               () => ({ messages }),
               speed,
             );
@@ -73,23 +81,23 @@ describe('Auto speed', () => {
   );
 
   test('speeds up heartbeats the longer nothing else happens', () => {
-    const flights = [0, 4000, 12_000].map(
-      (quiet) =>
+    const flightDurationsMs = [0, 4000, 12_000].map(
+      (quietMs) =>
         playUntil(
-          (at) => at >= 5000,
-          () => ({ messages: [message()], quiet }),
+          (simulatedTime) => simulatedTime >= 5000,
+          () => ({ messages: [message()], quiet: quietMs }),
           0.02,
         ).realTime,
     );
-    expect(flights).toEqual([...flights].sort((a, b) => b - a));
-    expect(flights[0]!).toBeGreaterThan(1.5 * flights[2]!);
+    expect(flightDurationsMs).toEqual([...flightDurationsMs].sort((a, b) => b - a));
+    expect(flightDurationsMs[0]!).toBeGreaterThan(1.5 * flightDurationsMs[2]!);
   });
 
   test('changes smoothly while no key message is in flight', () => {
     fc.assert(
-      fc.property(fc.double({ min: 0.001, max: 10, noNaN: true }), fc.nat({ max: 60_000 }), (speed, quiet) => {
-        const next = getAutoSpeed({ ...idleInput, messages: [message()], speed, quiet });
-        expect(Math.abs(Math.log(next / speed))).toBeLessThan(Math.abs(Math.log(0.1 / 10)) * 0.6);
+      fc.property(fc.double({ min: 0.001, max: 10, noNaN: true }), fc.nat({ max: 60_000 }), (speed, quietMs) => {
+        const nextSpeed = getAutoSpeed({ ...idleInput, messages: [message()], speed, quiet: quietMs });
+        expect(Math.abs(Math.log(nextSpeed / speed))).toBeLessThan(Math.abs(Math.log(0.1 / 10)) * 0.6);
       }),
     );
   });
@@ -108,6 +116,7 @@ describe('Auto speed', () => {
 });
 
 describe('playback with the manual clock', () => {
+  // `marks` are `EventMark` flags, `lead` counts the events before the first note, and `pace` is a speed multiplier.
   const step: ManualStep = { note: '', marks: 0, lead: 0, pace: 1 };
   const noteWithWords = (n: number) => Array.from({ length: n }, () => 'word').join(' ');
 
@@ -126,8 +135,9 @@ describe('playback with the manual clock', () => {
   });
 
   test('reaches the first note within 2.5 seconds, however many events precede it', () => {
-    for (const lead of [1, 10, 60, 150]) {
-      const realTime = lead * getManualStepDuration({ ...step, lead, marks: EventMark.role });
+    for (const eventsBeforeNote of [1, 10, 60, 150]) {
+      const realTime =
+        eventsBeforeNote * getManualStepDuration({ ...step, lead: eventsBeforeNote, marks: EventMark.role });
       expect(realTime).toBeLessThanOrEqual(2500 + 1e-6);
     }
   });
@@ -142,9 +152,14 @@ describe('playback with the manual clock', () => {
 });
 
 test('Auto speed treats a heartbeat that a read is waiting for as a key message', () => {
-  const flight = { sentAt: 0, deliverAt: 8000 };
+  const flightTime = { sentAt: 0, deliverAt: 8000 };
   const quietInput = { gap: 8000, toNext: 8000, quiet: 9000, elapsed: 16, speed: 0 };
-  const read = getAutoSpeed({ ...quietInput, messages: [{ ...flight, kind: 'heartbeat', forRead: true }] });
-  expect(read).toBe(getAutoSpeed({ ...quietInput, messages: [{ ...flight, kind: 'append' }] }));
-  expect(read).toBeLessThan(getAutoSpeed({ ...quietInput, messages: [{ ...flight, kind: 'heartbeat' }] }));
+  const readHeartbeatSpeed = getAutoSpeed({
+    ...quietInput,
+    messages: [{ ...flightTime, kind: 'heartbeat', forRead: true }],
+  });
+  expect(readHeartbeatSpeed).toBe(getAutoSpeed({ ...quietInput, messages: [{ ...flightTime, kind: 'append' }] }));
+  expect(readHeartbeatSpeed).toBeLessThan(
+    getAutoSpeed({ ...quietInput, messages: [{ ...flightTime, kind: 'heartbeat' }] }),
+  );
 });

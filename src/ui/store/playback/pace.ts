@@ -37,16 +37,16 @@ const MAX_QUIET_SPEEDUP = 5;
 const SPEED_UP_MS = 300;
 const SLOW_DOWN_MS = 90;
 /** Without a minimum speed, a message with zero latency would stop the clock forever. */
-const SLOWEST = 0.0001;
-const FASTEST = 100;
+const MIN_SPEED = 0.0001;
+const MAX_SPEED = 100;
 
-const ROUTINE: ReadonlySet<MessageKind> = new Set<MessageKind>(['heartbeat', 'stored']);
+const ROUTINE_KINDS: ReadonlySet<MessageKind> = new Set<MessageKind>(['heartbeat', 'stored']);
 
 /**
  * Every message is a key message except heartbeats and successful replies, which count only if a read waits for them.
  */
 export function isKeyMessage(message: Pick<MessageInFlight, 'kind' | 'forRead'>): boolean {
-  return !ROUTINE.has(message.kind) || message.forRead === true;
+  return !ROUTINE_KINDS.has(message.kind) || message.forRead === true;
 }
 
 export interface ManualStep {
@@ -72,38 +72,40 @@ const IMPORTANT_MARKS =
   EventMark.role | EventMark.commit | EventMark.truncate | EventMark.fault | EventMark.client | EventMark.violation;
 
 /** Returns how many real milliseconds an event stays on screen with the manual clock. */
-export function getManualStepDuration({ note, marks, lead, pace }: ManualStep): number {
-  return baseDuration(note, marks, lead) / pace;
+export function getManualStepDuration({ note, marks, lead: eventsBeforeNote, pace }: ManualStep): number {
+  return baseDuration(note, marks, eventsBeforeNote) / pace;
 }
 
-function baseDuration(note: string, marks: number, lead: number): number {
+function baseDuration(note: string, marks: number, eventsBeforeNote: number): number {
   if (note !== '') return Math.max(MIN_NOTE_MS, MS_PER_WORD * note.split(/\s+/).length);
-  if (lead > 0) return Math.min(ROUTINE_STEP_MS, MAX_LEAD_IN_MS / lead);
+  if (eventsBeforeNote > 0) return Math.min(ROUTINE_STEP_MS, MAX_LEAD_IN_MS / eventsBeforeNote);
   return (marks & IMPORTANT_MARKS) === 0 ? ROUTINE_STEP_MS : IMPORTANT_STEP_MS;
 }
 
 /** Returns the Auto speed for the next frame. */
 export function getAutoSpeed(input: AutoSpeedInput): number {
-  const key = shortestFlight(input, true) / ms(MIN_KEY_MESSAGE_FLIGHT_MS);
-  const routine = shortestFlight(input, false) / ms(ROUTINE_FLIGHT_MS);
+  const keyMessageSpeed = shortestFlight(input, true) / toMicros(MIN_KEY_MESSAGE_FLIGHT_MS);
+  const routineSpeed = shortestFlight(input, false) / toMicros(ROUTINE_FLIGHT_MS);
   const speedup = Math.min(1 + input.quiet / QUIET_DOUBLING_MS, MAX_QUIET_SPEEDUP);
-  const isNetworkIdle = routine === Infinity && key === Infinity;
-  const target = isNetworkIdle ? waitingSpeed(input, speedup) : Math.min(routine * speedup, Math.max(key, SLOWEST));
+  const isNetworkIdle = routineSpeed === Infinity && keyMessageSpeed === Infinity;
+  const target = isNetworkIdle
+    ? waitingSpeed(input, speedup)
+    : Math.min(routineSpeed * speedup, Math.max(keyMessageSpeed, MIN_SPEED));
   // The speed changes smoothly, except that it drops immediately for a key message.
-  const eased = ease(input.speed, clamp(target), input.elapsed);
-  return clamp(Math.min(eased, Math.max(key, SLOWEST)));
+  const easedSpeed = ease(input.speed, clamp(target), input.elapsed);
+  return clamp(Math.min(easedSpeed, Math.max(keyMessageSpeed, MIN_SPEED)));
 }
 
 /** Skips through the wait, and slows down just before its end so that the next event isn't abrupt. */
 function waitingSpeed({ gap, toNext }: AutoSpeedInput, speedup: number): number {
-  const waitSpeed = Math.max(MIN_WAIT_SPEED, gap === Infinity ? 0 : gap / ms(MAX_WAIT_MS)) * speedup;
-  return Math.min(waitSpeed, Math.max(toNext / ms(SLOW_DOWN_MS), MIN_WAIT_SPEED / 4) * speedup);
+  const waitSpeed = Math.max(MIN_WAIT_SPEED, gap === Infinity ? 0 : gap / toMicros(MAX_WAIT_MS)) * speedup;
+  return Math.min(waitSpeed, Math.max(toNext / toMicros(SLOW_DOWN_MS), MIN_WAIT_SPEED / 4) * speedup);
 }
 
-function shortestFlight({ messages }: AutoSpeedInput, key: boolean): Micros {
+function shortestFlight({ messages }: AutoSpeedInput, ofKeyMessages: boolean): Micros {
   let shortest = Infinity;
   for (const message of messages)
-    if (isKeyMessage(message) === key) shortest = Math.min(shortest, message.deliverAt - message.sentAt);
+    if (isKeyMessage(message) === ofKeyMessages) shortest = Math.min(shortest, message.deliverAt - message.sentAt);
   return shortest;
 }
 
@@ -114,5 +116,5 @@ function ease(from: number, to: number, elapsed: number): number {
   return start * Math.pow(to / start, fraction);
 }
 
-const clamp = (speed: number) => Math.min(Math.max(speed, SLOWEST), FASTEST);
-const ms = (milliseconds: number): Micros => milliseconds * 1000;
+const clamp = (speed: number) => Math.min(Math.max(speed, MIN_SPEED), MAX_SPEED);
+const toMicros = (milliseconds: number): Micros => milliseconds * 1000;

@@ -20,14 +20,14 @@ export function createPages({ store, player }: Dependencies): PageActions {
   let pausedAt: Pick<RunState, 'epoch' | 'jumps'> | null = null;
 
   function setPage(page: ViewState['page']): void {
-    const { playing, epoch, jumps, page: previous } = store.getState();
+    const { playing, epoch, jumps, page: previousPage } = store.getState();
     if (page === 'run') {
       if (pausedAt?.epoch === epoch && pausedAt.jumps === jumps) player.play();
       pausedAt = null;
     } else if (playing) {
       pausedAt = { epoch, jumps };
       player.pause();
-    } else if (previous === 'run') pausedAt = null;
+    } else if (previousPage === 'run') pausedAt = null;
     store.setState({ page, quizPreset: null });
   }
 

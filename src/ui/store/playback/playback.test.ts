@@ -7,30 +7,30 @@ import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
 /** Plays three seconds and pauses at the end. */
 async function startPaused(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
-  const scene = await startTestStore(prepare);
-  scene.actions.setSpeed(1);
-  await scene.environment.advance(3000);
-  scene.actions.pause();
-  await scene.environment.nextFrame();
-  return scene;
+  const testStore = await startTestStore(prepare);
+  testStore.actions.setSpeed(1);
+  await testStore.environment.advance(3000);
+  testStore.actions.pause();
+  await testStore.environment.nextFrame();
+  return testStore;
 }
 const requestsOfType = ({ environment }: TestStore, type: string) =>
   environment.worker.requests.filter((request) => request.type === type);
 
 describe('seeking', () => {
   test('sends one seek at a time, and keeps only the latest of the waiting ones', async () => {
-    const scene = await startPaused();
-    const { state, actions, live } = scene;
+    const testStore = await startPaused();
+    const { state, actions, live } = testStore;
     for (const at of [2, 1.5, 1, 0.5]) actions.seek(at * SECOND);
     await flushPromises();
-    expect(requestsOfType(scene, 'seek')).toMatchObject([{ to: { at: 2 * SECOND } }, { to: { at: SECOND / 2 } }]);
+    expect(requestsOfType(testStore, 'seek')).toMatchObject([{ to: { at: 2 * SECOND } }, { to: { at: SECOND / 2 } }]);
     expect(state()).toMatchObject({ clock: SECOND / 2, playing: false });
     expect(live.playhead).toBe(SECOND / 2);
   });
 
   test('pauses and keeps the recorded future, which playback replays and then extends', async () => {
-    const scene = await startPaused();
-    const { state, actions, environment } = scene;
+    const testStore = await startPaused();
+    const { state, actions, environment } = testStore;
     const { end, events } = state();
     actions.play();
     actions.seek(SECOND);
@@ -125,7 +125,8 @@ describe('single steps', () => {
     actions.step();
     await flushPromises();
     expect(state()).toMatchObject({ events: 61, clock, selection: { kind: 'event', event: 60 }, messages });
-    const withoutRevisions = (all: typeof servers) => all.slice(1).map((server) => ({ ...server, revision: 0 }));
+    const withoutRevisions = (serverStates: typeof servers) =>
+      serverStates.slice(1).map((server) => ({ ...server, revision: 0 }));
     expect(withoutRevisions(state().servers)).toEqual(withoutRevisions(servers));
   });
 
@@ -146,22 +147,23 @@ describe('searching', () => {
     actions.setInterests(['role']);
     actions.goToStart();
     await flushPromises();
-    const stops: number[] = [];
-    store.subscribe((now, before) => {
-      if (now.search === null && before.search !== null) stops.push(now.events);
+    const stopEventCounts: number[] = [];
+    store.subscribe((currentState, previousState) => {
+      if (currentState.search === null && previousState.search !== null) stopEventCounts.push(currentState.events);
     });
-    for (const go of [actions.nextKeyEvent, actions.nextKeyEvent, actions.previousKeyEvent]) {
-      go();
+    for (const navigate of [actions.nextKeyEvent, actions.nextKeyEvent, actions.previousKeyEvent]) {
+      navigate();
       await flushPromises();
     }
-    expect(stops[1]).toBeGreaterThan(stops[0]!);
-    expect(stops[2]).toBe(stops[0]);
-    expect(state().selection).toEqual({ kind: 'event', event: stops[0]! - 1 });
-    expect((await actions.fetchEvent(stops[0]! - 1))!.marks & 1).toBe(1);
+    expect(stopEventCounts[1]).toBeGreaterThan(stopEventCounts[0]!);
+    expect(stopEventCounts[2]).toBe(stopEventCounts[0]);
+    expect(state().selection).toEqual({ kind: 'event', event: stopEventCounts[0]! - 1 });
+    // The lowest bit of `marks` flags a role change.
+    expect((await actions.fetchEvent(stopEventCounts[0]! - 1))!.marks & 1).toBe(1);
     actions.previousKeyEvent();
     await flushPromises();
     expect(state().notices.at(-1)!.text).toMatch(/no earlier key events/);
-    expect(state().events).toBe(stops[0]);
+    expect(state().events).toBe(stopEventCounts[0]);
   });
 
   test('finds the previous message, and keeps a selected server selected', async () => {
@@ -174,8 +176,8 @@ describe('searching', () => {
   });
 
   test('"Run until" selects the event that meets the condition, and reports an unmet or invalid condition', async () => {
-    const scene = await startPaused((s) => (s.hash = 'cluster?seed=1&servers=3'));
-    const { state, actions, store } = scene;
+    const testStore = await startPaused((fakeEnvironment) => (fakeEnvironment.hash = 'cluster?seed=1&servers=3'));
+    const { state, actions, store } = testStore;
     const labels: string[] = [];
     store.subscribe(({ search }) => search && labels.push(search.label));
     actions.goToStart();
@@ -187,9 +189,9 @@ describe('searching', () => {
     expect(state()).toMatchObject({ playing: false, selection: { kind: 'event', event: events - 1 } });
     expect(state().servers.some((server) => server?.role === 'leader')).toBe(true);
     // The real limit is an hour of simulated time. Shorten it to keep the test fast.
-    const serve = scene.environment.worker.serve!;
+    const serve = testStore.environment.worker.serve!;
     const limits: number[] = [];
-    scene.environment.worker.serve = (request) => {
+    testStore.environment.worker.serve = (request) => {
       if (request.type !== 'runUntil') return serve(request);
       limits.push(request.until);
       return serve({ ...request, until: state().end.now + SECOND });
@@ -204,16 +206,16 @@ describe('searching', () => {
       ['theCowsComeHome', {}],
       ['leaderElected', { server: 77 }],
     ] as const) {
-      const before = state().notices;
+      const noticesBefore = state().notices;
       actions.runUntil(name, args);
-      await vi.waitFor(() => expect(state().notices).not.toBe(before));
+      await vi.waitFor(() => expect(state().notices).not.toBe(noticesBefore));
       expect(state().notices.at(-1)).toMatchObject({ tone: 'problem' });
     }
   });
 
   test('runs in slices, and stays at the current time when canceled', async () => {
-    const scene = await startPaused();
-    const { state, actions, environment } = scene;
+    const testStore = await startPaused();
+    const { state, actions, environment } = testStore;
     const serve = environment.worker.serve!;
     let slices = 0;
     environment.worker.serve = (request) => {
@@ -304,23 +306,28 @@ describe('the manual clock', () => {
   });
 
   test('requests the choices for the next event only once per moment', async () => {
-    const scene = await startPaused();
-    const { actions } = scene;
+    const testStore = await startPaused();
+    const { actions } = testStore;
     await actions.command('setClock', { clock: 'manual' });
-    const before = requestsOfType(scene, 'getNextEventChoices').length;
-    const [first, second] = await Promise.all([actions.fetchNextEventChoices(), actions.fetchNextEventChoices()]);
-    expect(second).toBe(first);
-    expect(await actions.fetchNextEventChoices()).toBe(first);
-    expect(requestsOfType(scene, 'getNextEventChoices')).toHaveLength(before + 1);
-    await actions.command(first![0]!.acts[0]!.name, first![0]!.acts[0]!.args);
-    expect(await actions.fetchNextEventChoices()).not.toEqual(first);
+    const requestCountBefore = requestsOfType(testStore, 'getNextEventChoices').length;
+    const [firstChoices, secondChoices] = await Promise.all([
+      actions.fetchNextEventChoices(),
+      actions.fetchNextEventChoices(),
+    ]);
+    expect(secondChoices).toBe(firstChoices);
+    expect(await actions.fetchNextEventChoices()).toBe(firstChoices);
+    expect(requestsOfType(testStore, 'getNextEventChoices')).toHaveLength(requestCountBefore + 1);
+    await actions.command(firstChoices![0]!.acts[0]!.name, firstChoices![0]!.acts[0]!.args);
+    expect(await actions.fetchNextEventChoices()).not.toEqual(firstChoices);
     actions.stepBack();
     await flushPromises();
-    expect(await actions.fetchNextEventChoices()).toEqual(first);
+    expect(await actions.fetchNextEventChoices()).toEqual(firstChoices);
   });
 
   test('shows the number of possible next events in a one-server cluster', async () => {
-    const { state, actions } = await startPaused((s) => (s.hash = 'cluster?seed=1&servers=1'));
+    const { state, actions } = await startPaused(
+      (fakeEnvironment) => (fakeEnvironment.hash = 'cluster?seed=1&servers=1'),
+    );
     await actions.command('setClock', { clock: 'manual' });
     const { length } = (await actions.fetchNextEventChoices())!;
     expect(state().headline.text).toBe(length === 1 ? 'Your move: 1 event can happen next' : `${length}`);
@@ -351,10 +358,10 @@ describe('the manual clock', () => {
 
 test('the key event kinds and the space-time view survive a reload', async () => {
   const storage = new FakeStorage();
-  const { actions } = await startTestStore((s) => (s.store = storage));
+  const { actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
   actions.setInterests(['commit', 'apply']);
   actions.setDock('spaceTime');
-  const { state } = await startTestStore((s) => (s.store = storage));
+  const { state } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
   expect(state()).toMatchObject({ interests: ['commit', 'apply'], dock: 'spaceTime' });
 });
 

@@ -47,14 +47,16 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
    * measured speed would be misleading at a fixed setting, because the machine may be too slow or the setting too
    * recent.
    */
-  function changeSpeed(by: 1 | -1): void {
+  function changeSpeed(direction: 1 | -1): void {
     const { speedMode, speed: currentSpeed, manual, manualSpeed } = getState();
     if (manual)
-      return setManualSpeed(MANUAL_SPEEDS[MANUAL_SPEEDS.findIndex((step) => step === manualSpeed) + by] ?? manualSpeed);
+      return setManualSpeed(
+        MANUAL_SPEEDS[MANUAL_SPEEDS.findIndex((step) => step === manualSpeed) + direction] ?? manualSpeed,
+      );
     const speed = speedMode.kind === 'fixed' ? speedMode.speed : currentSpeed;
-    const next =
-      by === 1 ? SPEEDS.find((step) => step > speed * 1.001) : SPEEDS.findLast((step) => step < speed * 0.999);
-    if (next !== undefined) setSpeed(next);
+    const nextSpeed =
+      direction === 1 ? SPEEDS.find((step) => step > speed * 1.001) : SPEEDS.findLast((step) => step < speed * 0.999);
+    if (nextSpeed !== undefined) setSpeed(nextSpeed);
   }
 
   return {

@@ -77,12 +77,12 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   const tick = createSliceEvent<[number]>();
   const getViewport = () => view.getViewport(store.getState().size);
   let lastKeyEventAt = environment.realTime();
-  let nextAt: Micros = Infinity;
-  let gapFrom: Micros = 0;
+  let nextEventAt: Micros = Infinity;
+  let gapStartTime: Micros = 0;
   /** The real milliseconds for which the last event is shown with the manual clock; 0 with the automatic clock. */
   let manualStepMs = 0;
-  let stepBefore = -1;
-  let eventsBefore = 0;
+  let previousStoryStep = -1;
+  let previousEventCount = 0;
   let guided: GuidedPlayback | null = null;
   /** The Auto speed before any slowdown for dwelling on an event. */
   let autoSpeed = 0;
@@ -114,16 +114,16 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       const { speedMode, reducedMotion } = store.getState();
       if (reducedMotion || manualStepMs > 0) return STEP_SPEED;
       const factor = guided?.slow === true ? SLOW_FACTOR : 1;
-      const toNext = nextAt - live.playhead;
+      const timeToNextEvent = nextEventAt - live.playhead;
       // While dwelling on an event, messages keep moving, but slowly enough that the next event doesn't come early.
-      const maxSpeed = remainingDwell(realTime) === 0 ? Infinity : toNext / 1000 / remainingDwell(realTime);
+      const maxSpeed = remainingDwell(realTime) === 0 ? Infinity : timeToNextEvent / 1000 / remainingDwell(realTime);
       if (speedMode.kind === 'fixed') return Math.min(factor * speedMode.speed, maxSpeed);
       if (live.messages.some(isKeyMessage)) lastKeyEventAt = realTime;
       const { messages } = live;
       autoSpeed = getAutoSpeed({
         messages,
-        gap: nextAt - gapFrom,
-        toNext,
+        gap: nextEventAt - gapStartTime,
+        toNext: timeToNextEvent,
         quiet: realTime - lastKeyEventAt,
         elapsed,
         speed: autoSpeed,
@@ -131,7 +131,8 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       return Math.min(factor * autoSpeed, maxSpeed);
     },
     isDwelling: (realTime) =>
-      remainingDwell(realTime) > 0 && (manualStepMs > 0 || store.getState().reducedMotion || nextAt <= live.playhead),
+      remainingDwell(realTime) > 0 &&
+      (manualStepMs > 0 || store.getState().reducedMotion || nextEventAt <= live.playhead),
     interval: () => Math.max(manualStepMs, store.getState().reducedMotion ? STEP_MS / stepSpeedFactor() : 0),
     onTick(realTime) {
       reportSpeed(realTime);
@@ -148,24 +149,27 @@ export function createPlayer({ store, environment, live, view, session, frames, 
 
   function reportSpeed(realTime: number): void {
     const { speedMode, tooSlow, reducedMotion } = store.getState();
-    const reached = speedometer.read(live.playhead, realTime);
+    const measuredSpeed = speedometer.read(live.playhead, realTime);
     const isStepwise = reducedMotion || manualStepMs > 0;
-    const slow =
-      !isStepwise && speedMode.kind === 'fixed' && reached !== null && reached < MIN_SPEED_FRACTION * live.speed;
-    if (slow !== tooSlow) store.setState({ tooSlow: slow });
-    live.reportedSpeed = slow || isStepwise ? (reached ?? live.speed) : live.speed;
+    const isTooSlow =
+      !isStepwise &&
+      speedMode.kind === 'fixed' &&
+      measuredSpeed !== null &&
+      measuredSpeed < MIN_SPEED_FRACTION * live.speed;
+    if (isTooSlow !== tooSlow) store.setState({ tooSlow: isTooSlow });
+    live.reportedSpeed = isTooSlow || isStepwise ? (measuredSpeed ?? live.speed) : live.speed;
   }
 
-  function manualStepDuration({ events, now, news }: Frame): number {
+  function manualStepDuration({ events, now, news: newEventRows }: Frame): number {
     const state = store.getState();
     const story = state.scenario?.story ?? [];
-    const at = getCurrentStep({ ...state, events, clock: now });
-    const { note = '', question = null } = (at === stepBefore ? undefined : story[at]) ?? {};
-    stepBefore = at;
+    const storyStep = getCurrentStep({ ...state, events, clock: now });
+    const { note = '', question = null } = (storyStep === previousStoryStep ? undefined : story[storyStep]) ?? {};
+    previousStoryStep = storyStep;
     return getManualStepDuration({
       note: [note, question?.text ?? ''].join(' ').trim(),
-      marks: news.reduce((all, row) => all | row.marks, 0),
-      lead: at < 0 ? (story[0]?.moment.events ?? 0) : 0,
+      marks: newEventRows.reduce((combinedMarks, row) => combinedMarks | row.marks, 0),
+      lead: storyStep < 0 ? (story[0]?.moment.events ?? 0) : 0,
       pace: state.manualSpeed * stepSpeedFactor(),
     });
   }
@@ -179,15 +183,16 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   frames.onBeforeFrame((frame, isClockFrame) => {
     clock.receiveFrame(frame, isClockFrame);
     manualStepMs = frame.manual ? manualStepDuration(frame) : 0;
-    if (frame.nextAt !== nextAt) {
-      nextAt = frame.nextAt;
-      gapFrom = frame.now;
+    if (frame.nextAt !== nextEventAt) {
+      nextEventAt = frame.nextAt;
+      gapStartTime = frame.now;
     }
-    if (isClockFrame && guided !== null && frame.events > eventsBefore) {
-      const decides = guided.decides && frame.events >= guided.stop.events;
-      if (decides || frame.stoppedOn !== 0) dwell.recordEvent(frame.stoppedOn, decides, store.getState().size);
+    if (isClockFrame && guided !== null && frame.events > previousEventCount) {
+      const decidesQuestion = guided.decides && frame.events >= guided.stop.events;
+      if (decidesQuestion || frame.stoppedOn !== 0)
+        dwell.recordEvent(frame.stoppedOn, decidesQuestion, store.getState().size);
     }
-    eventsBefore = frame.events;
+    previousEventCount = frame.events;
     if (frame.news.some((row) => (row.marks & KEY_EVENT_MARKS) !== 0)) lastKeyEventAt = environment.realTime();
   });
 

@@ -19,7 +19,7 @@ export interface SeekActions {
   step(): void;
   stepBack(): void;
   /** Moves by this many simulated microseconds, backward if negative. */
-  nudge(by: Micros): void;
+  nudge(offset: Micros): void;
   goToStart(): void;
   goToEnd(): void;
   /** Goes to this time, clamped to the recorded run. */
@@ -41,20 +41,20 @@ interface Dependencies {
 export function createSeek({ store, notices, player, search }: Dependencies): SeekActions {
   const { getState, setState } = store;
   /** The target of the seek that is in flight. */
-  let seeking: SeekTarget | null = null;
+  let activeTarget: SeekTarget | null = null;
   /** The target to send once that seek has been answered. */
-  let next: SeekTarget | null = null;
+  let queuedTarget: SeekTarget | null = null;
 
   async function seek(to: SeekTarget): Promise<void> {
     search.cancelSearch();
-    next = to;
-    if (seeking !== null) return;
-    while (next !== null) {
-      seeking = next;
-      next = null;
-      await player.move({ type: 'seek', to: seeking });
+    queuedTarget = to;
+    if (activeTarget !== null) return;
+    while (queuedTarget !== null) {
+      activeTarget = queuedTarget;
+      queuedTarget = null;
+      await player.move({ type: 'seek', to: activeTarget });
     }
-    seeking = null;
+    activeTarget = null;
   }
 
   async function stepOneEvent(type: 'step' | 'stepBack'): Promise<void> {
@@ -68,16 +68,16 @@ export function createSeek({ store, notices, player, search }: Dependencies): Se
 
   /** Returns the time that will be shown once the pending seeks have finished. */
   function pendingTime(): number {
-    const target = next ?? seeking;
+    const target = queuedTarget ?? activeTarget;
     return target?.kind === 'time' ? target.at : getState().clock;
   }
 
   return {
     step: () => void stepOneEvent('step'),
     stepBack: () => void stepOneEvent('stepBack'),
-    nudge(by) {
+    nudge(offset) {
       const { end, hold } = getState();
-      const to = Math.max(0, Math.round(pendingTime() + by));
+      const to = Math.max(0, Math.round(pendingTime() + offset));
       if (to <= end.now) return void seek({ kind: 'time', at: to });
       search.cancelSearch();
       const reason = player.whyCannotAdvance();

@@ -13,19 +13,19 @@ export interface Speedometer {
 const WINDOW_MS = 700;
 
 export function createSpeedometer(): Speedometer {
-  let from: { readonly playhead: Micros; readonly realTime: number } | null = null;
+  let windowStart: { readonly playhead: Micros; readonly realTime: number } | null = null;
   let speed: number | null = null;
   return {
     read(playhead, realTime) {
-      from ??= { playhead, realTime };
-      if (realTime - from.realTime >= WINDOW_MS) {
-        speed = (playhead - from.playhead) / 1000 / (realTime - from.realTime);
-        from = { playhead, realTime };
+      windowStart ??= { playhead, realTime };
+      if (realTime - windowStart.realTime >= WINDOW_MS) {
+        speed = (playhead - windowStart.playhead) / 1000 / (realTime - windowStart.realTime);
+        windowStart = { playhead, realTime };
       }
       return speed;
     },
     reset() {
-      from = null;
+      windowStart = null;
       speed = null;
     },
   };

@@ -5,7 +5,9 @@ export interface PlaybackState {
   readonly speedMode: SpeedMode;
   /** One of `MANUAL_SPEEDS`, used with the manual clock. */
   readonly manualSpeed: number;
+  /** Whether the machine can't reach the chosen speed. */
   readonly tooSlow: boolean;
+  /** The kinds of events that count as key events. */
   readonly interests: readonly KeyEventKind[];
   readonly search: TimeSearch | null;
 }

@@ -64,21 +64,21 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
     search = thisSearch;
     setState({ search });
     const until = Math.max(clock, end.now) + range;
-    let met: boolean | null = null;
-    let begins = true;
-    while (search === thisSearch && met === null) {
-      const reply = await player.move({ ...request, begins, until, budgetMs: SLICE_MS });
-      begins = false;
+    let isGoalMet: boolean | null = null;
+    let isFirstSlice = true;
+    while (search === thisSearch && isGoalMet === null) {
+      const reply = await player.move({ ...request, begins: isFirstSlice, until, budgetMs: SLICE_MS });
+      isFirstSlice = false;
       if (search !== thisSearch) return null;
       if (reply?.error && reply.error.message !== '') {
         notices.show('problem', reply.error.message, 'transport');
       }
       const result = reply?.value?.search ?? null;
       if (result === null) break;
-      if (result.found || result.over) met = result.found;
+      if (result.found || result.over) isGoalMet = result.found;
     }
     if (search === thisSearch) cancelSearch();
-    return met;
+    return isGoalMet;
   }
   function cancelSearch(): void {
     if (search === null) return;
@@ -100,9 +100,10 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
     label: string,
     notFoundText: string,
   ): Promise<void> {
-    const met = await find(label, { type: 'findEvent', goal, direction }, EVENT_SEARCH_RANGE);
-    if (met === true) selectFound(false);
-    if (met === false) notices.show('info', direction === 1 ? whyNotFound(notFoundText) : notFoundText, 'transport');
+    const isGoalMet = await find(label, { type: 'findEvent', goal, direction }, EVENT_SEARCH_RANGE);
+    if (isGoalMet === true) selectFound(false);
+    if (isGoalMet === false)
+      notices.show('info', direction === 1 ? whyNotFound(notFoundText) : notFoundText, 'transport');
   }
   /** Explains a failed forward search. A lesson's hold or the manual clock takes precedence as the reason. */
   function whyNotFound(notFoundText: string): string {
@@ -124,9 +125,9 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
       const parsed = parseCondition({ name: condition, args: rawArgs });
       if (!parsed.ok) return notices.show('problem', parsed.problem, 'transport');
       const { name, args } = parsed.condition;
-      const met = await find(runUntilText(name, args), { type: 'runUntil', name, args }, CONDITION_SEARCH_RANGE);
-      if (met === true) selectFound(true);
-      if (met === false)
+      const isGoalMet = await find(runUntilText(name, args), { type: 'runUntil', name, args }, CONDITION_SEARCH_RANGE);
+      if (isGoalMet === true) selectFound(true);
+      if (isGoalMet === false)
         notices.show('info', whyNotFound(conditionNotReachedText(name, args, CONDITION_SEARCH_RANGE)), 'transport');
     },
     runTo(at) {
@@ -137,7 +138,7 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
           storeText.runningUntil(formatClock(at)),
           { type: 'findEvent', goal: { kind: 'time' }, direction: 1 },
           at - Math.max(clock, end.now),
-        ).then((met) => met === false && notices.show('info', whyNotFound(''), 'transport'));
+        ).then((isGoalMet) => isGoalMet === false && notices.show('info', whyNotFound(''), 'transport'));
     },
     cancelSearch,
     setInterests: (interests) => setState({ interests }),
@@ -145,7 +146,7 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
 }
 
 /** The simulator's event marks for each kind of key event. */
-const MARKS: Record<KeyEventKind, number> = {
+const MARKS_BY_KIND: Record<KeyEventKind, number> = {
   role: EventMark.role,
   vote: EventMark.vote,
   refusal: EventMark.refusal,
@@ -159,4 +160,4 @@ const MARKS: Record<KeyEventKind, number> = {
 };
 
 const marksOf = (interests: readonly KeyEventKind[]): number =>
-  interests.reduce((marks, interest) => marks | MARKS[interest], 0);
+  interests.reduce((marks, interest) => marks | MARKS_BY_KIND[interest], 0);

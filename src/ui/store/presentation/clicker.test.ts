@@ -40,6 +40,7 @@ test.each<[LessonPhase, string]>([
   ['doing', 'skip'],
   ['asking', 'reveal'],
   // A press on the way to a step jumps to that step, and no further.
+  // `going` means that the run is still playing toward the step.
   ['going', 'step 0'],
   ['watching', ''],
   // The presenter describes the outcome, so the press submits the correct observation.

@@ -25,11 +25,11 @@ export function pressClicker(
 ): void {
   if (lesson === null) return direction === 1 ? actions.nextKeyEvent() : actions.previousKeyEvent();
   if (direction === -1) return actions.backInLesson();
-  forward(lesson, playing, actions);
+  advanceLesson(lesson, playing, actions);
 }
 
-function forward(open: OpenLesson, playing: boolean, actions: ClickerActions): void {
-  const { lesson, position } = open;
+function advanceLesson(openLesson: OpenLesson, playing: boolean, actions: ClickerActions): void {
+  const { lesson, position } = openLesson;
   switch (position.phase) {
     case 'reading':
     case 'explaining':
@@ -47,7 +47,7 @@ function forward(open: OpenLesson, playing: boolean, actions: ClickerActions): v
     case 'going':
       return actions.goToLessonStep(position.step);
     case 'ended':
-      return actions.openNextLesson(open);
+      return actions.openNextLesson(openLesson);
     // The outcome can't be skipped, but a press resumes it after a pause.
     case 'watching':
     case 'replaying':

@@ -36,8 +36,8 @@ export function createHandCount(
     },
     enterHandCount(option, count) {
       setHandCount(option, count);
-      const others = getState().countedHands.filter((other) => other !== option);
-      setState({ countedHands: [...others, ...Array<number>(count).fill(option)] });
+      const handsForOtherOptions = getState().countedHands.filter((countedOption) => countedOption !== option);
+      setState({ countedHands: [...handsForOtherOptions, ...Array<number>(count).fill(option)] });
     },
     setTypingHands: (typingHands) => setState({ typingHands }),
     resetHandCount: () => setState({ countedHands: [], typingHands: false }),

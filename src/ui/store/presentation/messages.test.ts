@@ -7,12 +7,13 @@ import { buildSpeakerNotes } from './speaker-notes.ts';
 import { createNotesConnection } from './notes-connection.ts';
 import { createProjectorConnection } from './projector-connection.ts';
 
-const scene: State = {
+const baseState: State = {
   ...initialState,
   clock: 1_288_000,
   headline: { term: 4, text: 'S4 asks for votes', support: 'S1 still leads term 3.', broken: false },
 };
-const talk = { since: null, before: 0 };
+/** A stopped timer. `since` is when it was last started, and `before` is the time that it had counted until then. */
+const talkTimer = { since: null, before: 0 };
 const lesson: Lesson = {
   id: 'a',
   part: 'elections',
@@ -47,7 +48,7 @@ const lesson: Lesson = {
   quiz: [],
 };
 const stateWithLesson = (handCounts: readonly number[] = [0, 0]): State => ({
-  ...scene,
+  ...baseState,
   presenting: true,
   blank: false,
   lesson: {
@@ -61,7 +62,7 @@ const stateWithLesson = (handCounts: readonly number[] = [0, 0]): State => ({
 });
 
 /** Returns a factory of connected channel ends that clone their messages, like `BroadcastChannel`. */
-function channel(): () => PresentationChannel {
+function createChannel(): () => PresentationChannel {
   const ends = new Set<(message: unknown) => void>();
   return () => {
     let ownListener = (_: unknown) => {};
@@ -83,7 +84,7 @@ function startProjector(endpoint: PresentationChannel, presentation: string, sta
   const calls: string[] = [];
   let time = 0;
   const timers: (() => void)[] = [];
-  const end = createProjectorConnection({
+  const connection = createProjectorConnection({
     channel: endpoint,
     id: presentation,
     store: {
@@ -100,16 +101,16 @@ function startProjector(endpoint: PresentationChannel, presentation: string, sta
         timers.push(callback);
         return () => void timers.splice(timers.indexOf(callback), 1);
       },
-      loadTalkTimer: () => JSON.stringify(talk),
+      loadTalkTimer: () => JSON.stringify(talkTimer),
       saveTalkTimer: () => {},
     },
     runCommand: (command) => calls.push(command),
     setHandCount: (option, count) => calls.push(`hands ${option} ${count}`),
     getNextLessonTitle: () => '',
-    setNotesWindowOpen: (open) => calls.push(open ? 'opened' : 'closed'),
+    setNotesWindowOpen: (openLesson) => calls.push(openLesson ? 'opened' : 'closed'),
   });
   return {
-    ...end,
+    ...connection,
     calls,
     changed: () => listeners.forEach((listener) => listener()),
     pass: (by: number) => (time += by),
@@ -119,13 +120,14 @@ function startProjector(endpoint: PresentationChannel, presentation: string, sta
 
 describe('the speaker notes', () => {
   test('include what the projector hides: the notes, the next step and the correct answer', () => {
-    const note = buildSpeakerNotes(stateWithLesson([3, 1]), talk, 'Split votes');
+    const note = buildSpeakerNotes(stateWithLesson([3, 1]), talkTimer, 'Split votes');
     expect(note).toMatchObject({
       title: 'A vote',
       step: 1,
       of: 2,
       text: 'Look at S4.',
       phase: 'asking',
+      // The speaker notes for this step, and for the whole lesson.
       own: 'Wait for the room.',
       teacher: 'Ask twice.',
       next: 'It leads.',
@@ -135,25 +137,31 @@ describe('the speaker notes', () => {
   });
 
   test('name the next lesson on the last step and at the end', () => {
-    const at = (phase: 'explaining' | 'ended'): State => {
-      const { lesson: open, ...rest } = stateWithLesson();
-      return { ...rest, lesson: { ...open!, position: { ...open!.position, step: 1, phase } } };
+    const stateOnLastStep = (phase: 'explaining' | 'ended'): State => {
+      const { lesson: openLesson, ...rest } = stateWithLesson();
+      return { ...rest, lesson: { ...openLesson!, position: { ...openLesson!.position, step: 1, phase } } };
     };
-    expect(buildSpeakerNotes(at('explaining'), talk, 'Split votes').next).toBe(
+    expect(buildSpeakerNotes(stateOnLastStep('explaining'), talkTimer, 'Split votes').next).toBe(
       'This is the last step. The next lesson is “Split votes”.',
     );
-    expect(buildSpeakerNotes(at('ended'), talk, 'Split votes').next).toBe('Next lesson: Split votes');
-    expect(buildSpeakerNotes(at('ended'), talk, '').next).toBe('There are no more lessons.');
+    expect(buildSpeakerNotes(stateOnLastStep('ended'), talkTimer, 'Split votes').next).toBe('Next lesson: Split votes');
+    expect(buildSpeakerNotes(stateOnLastStep('ended'), talkTimer, '').next).toBe('There are no more lessons.');
   });
 
   test('show the current headline and time if no lesson is open', () => {
-    const note = buildSpeakerNotes({ ...scene, blank: false, lesson: null }, talk, '');
-    expect(note).toMatchObject({ title: '', of: 0, question: null, headline: scene.headline.text, clock: '1.288 s' });
+    const note = buildSpeakerNotes({ ...baseState, blank: false, lesson: null }, talkTimer, '');
+    expect(note).toMatchObject({
+      title: '',
+      of: 0,
+      question: null,
+      headline: baseState.headline.text,
+      clock: '1.288 s',
+    });
   });
 });
 
 describe('message parsing', () => {
-  const note = { kind: 'note', presentation: 'w', note: buildSpeakerNotes(stateWithLesson(), talk, '') };
+  const note = { kind: 'note', presentation: 'w', note: buildSpeakerNotes(stateWithLesson(), talkTimer, '') };
 
   test('accepts valid messages', () => {
     expect(parseProjectorMessage(structuredClone(note))).toEqual(note);
@@ -191,10 +199,10 @@ describe('message parsing', () => {
 
 describe('the connection between the projector and the notes window', () => {
   test('sends the notes on request, and again when they change', () => {
-    const join = channel();
+    const joinChannel = createChannel();
     let hands = [0, 0];
-    const presentation = startProjector(join(), 'w', () => stateWithLesson(hands));
-    const notesWindow = createNotesConnection(join(), () => 0);
+    const presentation = startProjector(joinChannel(), 'w', () => stateWithLesson(hands));
+    const notesWindow = createNotesConnection(joinChannel(), () => 0);
     expect(notesWindow.getState()).toMatchObject({ presentation: 'open', note: { title: 'A vote' } });
     hands = [4, 0];
     presentation.changed();
@@ -202,9 +210,9 @@ describe('the connection between the projector and the notes window', () => {
   });
 
   test('does not resend unchanged notes', () => {
-    const join = channel();
-    const presentation = startProjector(join(), 'w');
-    const notesWindow = createNotesConnection(join(), () => 0);
+    const joinChannel = createChannel();
+    const presentation = startProjector(joinChannel(), 'w');
+    const notesWindow = createNotesConnection(joinChannel(), () => 0);
     const changed = vi.fn();
     notesWindow.onChange(changed);
     presentation.changed();
@@ -213,44 +221,44 @@ describe('the connection between the projector and the notes window', () => {
   });
 
   test('delivers commands and hand counts to the projector', () => {
-    const join = channel();
-    const presentation = startProjector(join(), 'w');
-    const notesWindow = createNotesConnection(join(), () => 0);
+    const joinChannel = createChannel();
+    const presentation = startProjector(joinChannel(), 'w');
+    const notesWindow = createNotesConnection(joinChannel(), () => 0);
     notesWindow.sendCommand('next');
     notesWindow.setHandCount(1, 12);
     expect(presentation.calls).toEqual(['opened', 'opened', 'next', 'opened', 'hands 1 12']);
   });
 
   test('stays with the presentation that replied first, and ignores a second one', () => {
-    const join = channel();
-    const first = startProjector(join(), 'first');
-    const notesWindow = createNotesConnection(join(), () => 0);
-    const second = startProjector(join(), 'second', () => ({ ...stateWithLesson(), lesson: null }));
-    second.changed();
+    const joinChannel = createChannel();
+    const firstProjector = startProjector(joinChannel(), 'first');
+    const notesWindow = createNotesConnection(joinChannel(), () => 0);
+    const secondProjector = startProjector(joinChannel(), 'second', () => ({ ...stateWithLesson(), lesson: null }));
+    secondProjector.changed();
     notesWindow.tick();
     notesWindow.sendCommand('next');
     expect(notesWindow.getState().note?.title).toBe('A vote');
-    expect(first.calls).toContain('next');
-    expect(second.calls).not.toContain('next');
+    expect(firstProjector.calls).toContain('next');
+    expect(secondProjector.calls).not.toContain('next');
   });
 
   test('closes with the presentation, and reconnects to the next one', () => {
-    const join = channel();
-    const presentation = startProjector(join(), 'w');
-    const notesWindow = createNotesConnection(join(), () => 0);
+    const joinChannel = createChannel();
+    const presentation = startProjector(joinChannel(), 'w');
+    const notesWindow = createNotesConnection(joinChannel(), () => 0);
     presentation.close();
     expect(notesWindow.getState()).toMatchObject({ presentation: 'closed', note: { title: 'A vote' } });
-    startProjector(join(), 'another');
+    startProjector(joinChannel(), 'another');
     notesWindow.tick();
     expect(notesWindow.getState().presentation).toBe('open');
   });
 
   test('closes when the projector stops replying', () => {
     let time = 0;
-    const join = channel();
-    const endpoint = join();
+    const joinChannel = createChannel();
+    const endpoint = joinChannel();
     startProjector(endpoint, 'w');
-    const notesWindow = createNotesConnection(join(), () => time);
+    const notesWindow = createNotesConnection(joinChannel(), () => time);
     endpoint.close();
     time = 10_000;
     notesWindow.tick();
@@ -258,9 +266,9 @@ describe('the connection between the projector and the notes window', () => {
   });
 
   test('notifies the projector when the notes window closes or stops polling', () => {
-    const join = channel();
-    const presentation = startProjector(join(), 'w');
-    const notesWindow = createNotesConnection(join(), () => 0);
+    const joinChannel = createChannel();
+    const presentation = startProjector(joinChannel(), 'w');
+    const notesWindow = createNotesConnection(joinChannel(), () => 0);
     notesWindow.leave();
     expect(presentation.calls.at(-1)).toBe('closed');
     notesWindow.tick();
@@ -270,16 +278,16 @@ describe('the connection between the projector and the notes window', () => {
   });
 
   test('keeps the talk timer in the projector, so that it survives reopening the notes window', () => {
-    const join = channel();
-    const presentation = startProjector(join(), 'w');
-    const notesWindow = createNotesConnection(join(), () => 0);
+    const joinChannel = createChannel();
+    const presentation = startProjector(joinChannel(), 'w');
+    const notesWindow = createNotesConnection(joinChannel(), () => 0);
     notesWindow.sendCommand('start');
     presentation.pass(60_000);
     notesWindow.sendCommand('stop');
     notesWindow.leave();
-    const again = createNotesConnection(join(), () => 0);
-    expect(again.getState().note?.talk).toEqual({ since: null, before: 60_000 });
-    again.sendCommand('reset');
-    expect(again.getState().note?.talk).toEqual({ since: null, before: 0 });
+    const reopenedWindow = createNotesConnection(joinChannel(), () => 0);
+    expect(reopenedWindow.getState().note?.talk).toEqual({ since: null, before: 60_000 });
+    reopenedWindow.sendCommand('reset');
+    expect(reopenedWindow.getState().note?.talk).toEqual({ since: null, before: 0 });
   });
 });

@@ -30,7 +30,7 @@ const PHASES = [
  * The talk timer, in milliseconds. `since` is when it was last started, or null if stopped. `before` is its earlier
  * total.
  */
-const talk = v.object({ since: v.nullable(v.number()), before: v.number() });
+const talkTimer = v.object({ since: v.nullable(v.number()), before: v.number() });
 
 const note = v.object({
   /** The title of the lesson or scenario; '' for an untitled run. */
@@ -53,7 +53,7 @@ const note = v.object({
   clock: text,
   blank: v.boolean(),
   theme: v.picklist(['system', 'light', 'dark']),
-  talk,
+  talk: talkTimer,
 });
 
 const projectorMessage = v.variant('kind', [
@@ -73,7 +73,7 @@ const notesWindowMessage = v.variant('kind', [
 ]);
 
 export type SpeakerNotes = v.InferOutput<typeof note>;
-export type TalkTimer = v.InferOutput<typeof talk>;
+export type TalkTimer = v.InferOutput<typeof talkTimer>;
 export type NotesCommand = (typeof NOTES_COMMANDS)[number];
 export type ProjectorMessage = v.InferOutput<typeof projectorMessage>;
 export type NotesWindowMessage = v.InferOutput<typeof notesWindowMessage>;
@@ -81,7 +81,7 @@ export type NotesWindowMessage = v.InferOutput<typeof notesWindowMessage>;
 /** Returns a stopped timer at zero if the JSON is invalid. */
 export function parseTalkTimer(json: string): TalkTimer {
   try {
-    return v.parse(talk, JSON.parse(json));
+    return v.parse(talkTimer, JSON.parse(json));
   } catch {
     return { since: null, before: 0 };
   }

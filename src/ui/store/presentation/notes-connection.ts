@@ -35,13 +35,13 @@ export function createNotesConnection(channel: PresentationChannel, time: () => 
   const listeners = new Set<() => void>();
 
   const send = (message: NotesWindowMessage) => channel.send(message);
-  function set(next: NotesConnectionState): void {
-    state = next;
+  function setState(nextState: NotesConnectionState): void {
+    state = nextState;
     for (const listener of listeners) listener();
   }
   function disconnect(): void {
     presentationId = '';
-    if (state.presentation === 'open') set({ ...state, presentation: 'closed' });
+    if (state.presentation === 'open') setState({ ...state, presentation: 'closed' });
   }
   channel.listen((data) => {
     const message = parseProjectorMessage(data);
@@ -49,10 +49,11 @@ export function createNotesConnection(channel: PresentationChannel, time: () => 
     if (message.kind === 'closed') return disconnect();
     presentationId = message.presentation;
     lastReplyAt = time();
-    set({ presentation: 'open', note: message.note });
+    setState({ presentation: 'open', note: message.note });
   });
   function tick(): void {
     if (time() - lastReplyAt > TIMEOUT_MS) disconnect();
+    // The projector replies to `ask` with the current notes.
     send({ kind: 'ask', presentation: presentationId });
   }
   tick();

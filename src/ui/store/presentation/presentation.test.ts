@@ -16,15 +16,15 @@ const SYLLABUS = { lessons: LESSONS, playlists: [{ id: 'plan', lessons: ['a', 'c
 /** Creates the presentation slice with a fake browser and mock actions. */
 function start(changes: Partial<State> = {}, allowsPopups = true) {
   const store = create<State>()(() => ({ ...initialState, ...changes }));
-  const sent: ProjectorMessage[] = [];
+  const sentMessages: ProjectorMessage[] = [];
   let receive = (_: unknown) => {};
   let hide = () => {};
-  const opened: string[] = [];
+  const openedUrls: string[] = [];
   let savedTimer = '';
   let fireTimer = () => {};
   const browser: PresentationEnvironment = {
     openChannel: () => ({
-      send: (message) => sent.push(message as ProjectorMessage),
+      send: (message) => sentMessages.push(message as ProjectorMessage),
       listen: (listener) => (receive = listener),
       close: () => {},
     }),
@@ -35,7 +35,7 @@ function start(changes: Partial<State> = {}, allowsPopups = true) {
     savePosition: () => {},
     token: () => 'me',
     time: () => 0,
-    openWindow: (address) => (opened.push(address), allowsPopups),
+    openWindow: (address) => (openedUrls.push(address), allowsPopups),
     onHide: (callback) => (hide = callback),
     onShow: () => {},
   };
@@ -70,8 +70,8 @@ function start(changes: Partial<State> = {}, allowsPopups = true) {
     ...presentation.actions,
     store,
     actions,
-    sent,
-    opened,
+    sent: sentMessages,
+    opened: openedUrls,
     receive: (message: unknown) => receive(message),
     hide: () => hide(),
     fireTimer: () => fireTimer(),
@@ -91,11 +91,11 @@ test('a scenario with steps is presented as a lesson, which closes with the pres
 });
 
 test('a plain run is presented without opening or closing a lesson', () => {
-  const plain = start();
-  plain.present();
-  expect(plain.actions.openScenarioAsLesson).not.toHaveBeenCalled();
-  plain.leavePresentation();
-  expect(plain.actions.leaveLesson).not.toHaveBeenCalled();
+  const plainRun = start();
+  plainRun.present();
+  expect(plainRun.actions.openScenarioAsLesson).not.toHaveBeenCalled();
+  plainRun.leavePresentation();
+  expect(plainRun.actions.leaveLesson).not.toHaveBeenCalled();
 });
 
 test('leaving resets the blank screen, the pointer and the spotlight', () => {
@@ -109,17 +109,17 @@ test('leaving resets the blank screen, the pointer and the spotlight', () => {
 });
 
 test('opens the notes window with the name of the presentation, and reports a blocked pop-up', async () => {
-  const { present, openNotesWindow, opened } = start();
+  const { present, openNotesWindow, opened: openedUrls } = start();
   present();
   expect(await openNotesWindow()).toBe('');
-  expect(opened).toEqual(['?speaker=mytalk']);
-  const blocked = start({}, false);
-  blocked.present();
-  expect(await blocked.openNotesWindow()).toMatch(/blocked/);
+  expect(openedUrls).toEqual(['?speaker=mytalk']);
+  const withPopupsBlocked = start({}, false);
+  withPopupsBlocked.present();
+  expect(await withPopupsBlocked.openNotesWindow()).toMatch(/blocked/);
 });
 
 test('the notes window controls the presentation, and is notified when the page closes', async () => {
-  const { present, receive, hide, sent, store, actions } = start();
+  const { present, receive, hide, sent: sentMessages, store, actions } = start();
   present();
   await vi.dynamicImportSettled();
   const sendCommand = (name: string) => receive({ kind: 'act', presentation: 'me', act: name });
@@ -143,31 +143,31 @@ test('the notes window controls the presentation, and is notified when the page 
   receive('next');
   expect(actions.nextKeyEvent).toHaveBeenCalledOnce();
   hide();
-  expect(sent.at(-1)).toEqual({ kind: 'closed', presentation: 'me' });
+  expect(sentMessages.at(-1)).toEqual({ kind: 'closed', presentation: 'me' });
 });
 
 test('a presentation that ends while the connection is loading does not answer the notes window', async () => {
-  const { present, leavePresentation, receive, sent, store } = start();
+  const { present, leavePresentation, receive, sent: sentMessages, store } = start();
   present();
   leavePresentation();
   await vi.dynamicImportSettled();
   receive({ kind: 'ask', presentation: '' });
-  expect(sent).toEqual([]);
+  expect(sentMessages).toEqual([]);
   expect(store.getState().notesWindowOpen).toBe(false);
 });
 
 test('at the end of a lesson, Next opens the next lesson in the plan or the syllabus, if there is one', async () => {
   const { present, presentNext, store, actions } = start();
-  const end = (lesson: unknown) =>
+  const endLesson = (lesson: unknown) =>
     store.setState({ lesson: { lesson, position: { step: 0, phase: 'ended' } } as never });
-  end(LESSONS[0]);
+  endLesson(LESSONS[0]);
   present();
   presentNext();
   await vi.waitFor(() => expect(actions.openLesson).toHaveBeenCalledWith('b', 'first'));
   store.setState(({ progress }) => ({ progress: { ...progress, plan: 'plan' } }));
   presentNext();
   await vi.waitFor(() => expect(actions.openLesson).toHaveBeenLastCalledWith('c', 'start'));
-  end(LESSONS[2]);
+  endLesson(LESSONS[2]);
   presentNext();
   await Promise.resolve();
   await Promise.resolve();
@@ -175,7 +175,7 @@ test('at the end of a lesson, Next opens the next lesson in the plan or the syll
 });
 
 test('the talk timer keeps running when the presentation is left and restarted', async () => {
-  const { present, leavePresentation, receive, sent } = start();
+  const { present, leavePresentation, receive, sent: sentMessages } = start();
   present();
   await vi.dynamicImportSettled();
   receive({ kind: 'act', presentation: 'me', act: 'start' });
@@ -183,7 +183,8 @@ test('the talk timer keeps running when the presentation is left and restarted',
   present();
   await vi.dynamicImportSettled();
   receive({ kind: 'ask', presentation: 'me' });
-  expect(sent.at(-1)).toMatchObject({ kind: 'note', note: { talk: { since: 0, before: 0 } } });
+  // `since` is when the timer was started, and `before` is the time that it had counted until then.
+  expect(sentMessages.at(-1)).toMatchObject({ kind: 'note', note: { talk: { since: 0, before: 0 } } });
 });
 
 test('pressing Next just after a question opens does not reveal the answer', () => {

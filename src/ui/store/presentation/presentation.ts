@@ -83,10 +83,10 @@ export function createPresentation(
     syllabus ??= await syllabusActions.fetchSyllabus();
   }
 
-  async function openNextLesson(current: OpenLesson): Promise<void> {
+  async function openNextLesson(currentLesson: OpenLesson): Promise<void> {
     await loadSyllabus();
-    const next = getNextLesson(current);
-    if (next) await lessonActions.openLesson(next.id, next.steps[0]?.id);
+    const nextLesson = getNextLesson(currentLesson);
+    if (nextLesson) await lessonActions.openLesson(nextLesson.id, nextLesson.steps[0]?.id);
   }
 
   function getNextLessonTitle(): string {
@@ -100,8 +100,8 @@ export function createPresentation(
     pressClicker(getState(), { ...search, ...lessonActions, openNextLesson }, direction);
   }
 
-  store.subscribe(({ lesson, presenting }, previous) => {
-    const hasOpened = lesson?.position.phase === 'asking' && previous.lesson?.position.phase === 'going';
+  store.subscribe(({ lesson, presenting }, previousState) => {
+    const hasOpened = lesson?.position.phase === 'asking' && previousState.lesson?.position.phase === 'going';
     if (!presenting || !hasOpened) return;
     setState({ questionJustOpened: true });
     environment.after(QUESTION_GRACE_MS, () => setState({ questionJustOpened: false }));
@@ -128,13 +128,13 @@ export function createPresentation(
   /** The notes window polls, so it doesn't matter that its messages are lost while the connection's code loads. */
   async function connect(): Promise<void> {
     if (channel !== null) return;
-    const opened = (channel = browser.openChannel(browser.presentationName()));
-    if (opened === null) return;
-    const loaded = await import('./projector-connection.ts').catch(() => null);
-    if (channel !== opened) return;
-    connectionFailed = loaded === null;
-    if (loaded === null) return notices.show('problem', storeText.loadFailed);
-    connection = loaded.createProjectorConnection({
+    const openedChannel = (channel = browser.openChannel(browser.presentationName()));
+    if (openedChannel === null) return;
+    const connectionModule = await import('./projector-connection.ts').catch(() => null);
+    if (channel !== openedChannel) return;
+    connectionFailed = connectionModule === null;
+    if (connectionModule === null) return notices.show('problem', storeText.loadFailed);
+    connection = connectionModule.createProjectorConnection({
       channel,
       id,
       store,

@@ -56,7 +56,7 @@ export function createProjectorConnection({
   getNextLessonTitle,
 }: Dependencies): ProjectorConnection {
   let timer: TalkTimer = parseTalkTimer(environment.loadTalkTimer());
-  let lastSent = '';
+  let lastSentJson = '';
   let cancelTimeout = () => {};
 
   const send = (message: ProjectorMessage) => channel.send(message);
@@ -64,17 +64,18 @@ export function createProjectorConnection({
   function sendNotes(evenIfUnchanged: boolean): void {
     const note = buildSpeakerNotes(store.getState(), timer, getNextLessonTitle());
     const json = JSON.stringify(note);
-    if (!evenIfUnchanged && json === lastSent) return;
-    lastSent = json;
+    if (!evenIfUnchanged && json === lastSentJson) return;
+    lastSentJson = json;
     send({ kind: 'note', presentation: id, note });
   }
 
   function updateTimer(command: 'start' | 'stop' | 'reset'): void {
     const now = environment.time();
-    const { since, before } = timer;
-    if (command === 'start') timer = { since: since ?? now, before };
-    if (command === 'stop') timer = { since: null, before: before + (since === null ? 0 : now - since) };
-    if (command === 'reset') timer = { since: since === null ? null : now, before: 0 };
+    const { since: startedAt, before: earlierTotalMs } = timer;
+    if (command === 'start') timer = { since: startedAt ?? now, before: earlierTotalMs };
+    if (command === 'stop')
+      timer = { since: null, before: earlierTotalMs + (startedAt === null ? 0 : now - startedAt) };
+    if (command === 'reset') timer = { since: startedAt === null ? null : now, before: 0 };
     environment.saveTalkTimer(JSON.stringify(timer));
     sendNotes(false);
   }

@@ -6,20 +6,20 @@ import { initialState, type State } from '../state.ts';
 import { createPresentationReload } from './reload.ts';
 
 const run = defaultRun(7);
-const stored = { ...toStoredRun(run), at: 1234 };
+const storedRun = { ...toStoredRun(run), at: 1234 };
 
 /** Simulates one page load. Pages that share `session` are successive loads in the same tab. */
 function loadPage(session: { place: string }, changes: Partial<State> = {}) {
   const store = create<State>()(() => ({ ...initialState, ...changes }));
   const load = vi.fn(() => Promise.resolve(''));
   const present = vi.fn();
-  const dependencies = { store, runs: { load }, capture: { getCurrent: () => stored } };
+  const dependencies = { store, runs: { load }, capture: { getCurrent: () => storedRun } };
   const browser = {
-    savePosition: (place: string) => void (session.place = place),
+    savePosition: (position: string) => void (session.place = position),
     takePosition: () => {
-      const { place } = session;
+      const { place: position } = session;
       session.place = '';
-      return place;
+      return position;
     },
   };
   return { ...createPresentationReload(dependencies, browser, present), store, load, present };
@@ -28,17 +28,17 @@ function loadPage(session: { place: string }, changes: Partial<State> = {}) {
 test('after a reload, the presentation resumes at the same time once the run is ready', async () => {
   const session = { place: '' };
   loadPage(session, { presenting: true }).save();
-  const after = loadPage(session);
-  after.restore();
-  expect(after.present).not.toHaveBeenCalled();
-  after.store.setState({ phase: 'ready', run });
-  await vi.waitFor(() => expect(after.present).toHaveBeenCalledOnce());
-  expect(after.load).toHaveBeenCalledWith(expect.objectContaining({ at: 1234 }), false);
+  const reloadedPage = loadPage(session);
+  reloadedPage.restore();
+  expect(reloadedPage.present).not.toHaveBeenCalled();
+  reloadedPage.store.setState({ phase: 'ready', run });
+  await vi.waitFor(() => expect(reloadedPage.present).toHaveBeenCalledOnce());
+  expect(reloadedPage.load).toHaveBeenCalledWith(expect.objectContaining({ at: 1234 }), false);
   // The saved position is used only once.
-  const next = loadPage(session);
-  next.restore();
-  next.store.setState({ phase: 'ready', run });
-  expect(next.present).not.toHaveBeenCalled();
+  const thirdPage = loadPage(session);
+  thirdPage.restore();
+  thirdPage.store.setState({ phase: 'ready', run });
+  expect(thirdPage.present).not.toHaveBeenCalled();
 });
 
 test('saves nothing outside a presentation, and leaves restoring a lesson to the URL', async () => {
@@ -47,17 +47,17 @@ test('saves nothing outside a presentation, and leaves restoring a lesson to the
   expect(session.place).toBe('');
   const lesson = {} as unknown as State['lesson'];
   loadPage(session, { presenting: true, lesson }).save();
-  const after = loadPage(session);
-  after.restore();
-  after.store.setState({ phase: 'ready', run, lesson });
-  await vi.waitFor(() => expect(after.present).toHaveBeenCalledOnce());
-  expect(after.load).not.toHaveBeenCalled();
+  const reloadedPage = loadPage(session);
+  reloadedPage.restore();
+  reloadedPage.store.setState({ phase: 'ready', run, lesson });
+  await vi.waitFor(() => expect(reloadedPage.present).toHaveBeenCalledOnce());
+  expect(reloadedPage.load).not.toHaveBeenCalled();
 });
 
 test('resumes the presentation even if the saved position is unreadable', async () => {
-  const after = loadPage({ place: '{' });
-  after.restore();
-  after.store.setState({ phase: 'ready', run });
-  await vi.waitFor(() => expect(after.present).toHaveBeenCalledOnce());
-  expect(after.load).not.toHaveBeenCalled();
+  const reloadedPage = loadPage({ place: '{' });
+  reloadedPage.restore();
+  reloadedPage.store.setState({ phase: 'ready', run });
+  await vi.waitFor(() => expect(reloadedPage.present).toHaveBeenCalledOnce());
+  expect(reloadedPage.load).not.toHaveBeenCalled();
 });

@@ -30,8 +30,8 @@ export function createPresentationReload(
   const { getState, subscribe } = store;
 
   async function resume(position: string): Promise<void> {
-    const stored = readStoredRun(tryParseJson(position));
-    if (stored !== null && getState().lesson === null) await runs.load(stored, false);
+    const storedRun = readStoredRun(tryParseJson(position));
+    if (storedRun !== null && getState().lesson === null) await runs.load(storedRun, false);
     present();
   }
 

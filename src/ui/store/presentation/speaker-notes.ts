@@ -13,13 +13,17 @@ import { presentationText } from './text.ts';
 
 type State = ViewState & RunState & LessonState & PresentationState;
 
+/**
+ * `of` is the number of steps. `own` and `teacher` are the speaker notes for this step and for the whole lesson.
+ * `nextAsks` is the next step's question, and `seen` is the follow-up question about what happened.
+ */
 type StepNotes = Pick<
   SpeakerNotes,
   'title' | 'step' | 'of' | 'text' | 'phase' | 'own' | 'teacher' | 'next' | 'nextAsks' | 'question' | 'seen'
 >;
 
 /** `nextLessonTitle` is '' if there is no next lesson. */
-export function buildSpeakerNotes(state: State, talk: TalkTimer, nextLessonTitle: string): SpeakerNotes {
+export function buildSpeakerNotes(state: State, talkTimer: TalkTimer, nextLessonTitle: string): SpeakerNotes {
   const { lesson, headline, clock, blank, theme } = state;
   return {
     ...(lesson ? lessonNotes(lesson, state.size, nextLessonTitle) : scenarioNotes(state)),
@@ -28,31 +32,31 @@ export function buildSpeakerNotes(state: State, talk: TalkTimer, nextLessonTitle
     clock: `${formatClock(clock)} s`,
     blank,
     theme,
-    talk,
+    talk: talkTimer,
   };
 }
 
-function lessonNotes(open: OpenLesson, size: number, nextLessonTitle: string): StepNotes {
-  const { lesson, position } = open;
-  const { step: at, phase } = position;
-  const step = lesson.steps[at];
-  const next = phase === 'ended' ? undefined : lesson.steps[at + 1];
+function lessonNotes(openLesson: OpenLesson, serverCount: number, nextLessonTitle: string): StepNotes {
+  const { lesson, position } = openLesson;
+  const { step: stepIndex, phase } = position;
+  const step = lesson.steps[stepIndex];
+  const nextStep = phase === 'ended' ? undefined : lesson.steps[stepIndex + 1];
   const { question } = step ?? {};
   return {
     title: lesson.title,
-    step: at + 1,
+    step: stepIndex + 1,
     of: lesson.steps.length,
     text: textOf(step, phase === 'explaining'),
     phase,
     own: step?.speakerNotes ?? '',
     teacher: lesson.teacher,
-    next: next
-      ? next.text
+    next: nextStep
+      ? nextStep.text
       : phase === 'ended'
         ? presentationText.nextLesson(nextLessonTitle)
         : presentationText.lastStep(nextLessonTitle),
-    nextAsks: next?.question?.text ?? '',
-    question: question ? questionNotes(question, open, size) : null,
+    nextAsks: nextStep?.question?.text ?? '',
+    question: question ? questionNotes(question, openLesson, serverCount) : null,
     seen: question?.observation
       ? { ask: question.observation.text, options: optionNotes(question.observation.answers) }
       : null,
@@ -65,9 +69,9 @@ const textOf = (step: LessonStep | undefined, withExplanation: boolean): string 
 function questionNotes(
   { text, prompt }: LessonQuestion,
   { handCounts }: OpenLesson,
-  size: number,
+  serverCount: number,
 ): NonNullable<SpeakerNotes['question']> {
-  const options = optionNotes(pollChoicesFor(prompt, size));
+  const options = optionNotes(pollChoicesFor(prompt, serverCount));
   return { ask: text, options, hands: options.map((_, i) => handCounts[i] ?? 0) };
 }
 
@@ -76,16 +80,16 @@ const optionNotes = (answers: readonly AnswerOption[]) => answers.map(({ text, r
 function scenarioNotes(state: State): StepNotes {
   const { scenario } = state;
   const story = scenario?.story ?? [];
-  const at = getCurrentStep(state);
+  const stepIndex = getCurrentStep(state);
   return {
     title: scenario?.title ?? '',
-    step: at + 1,
+    step: stepIndex + 1,
     of: story.length,
-    text: story[at]?.note ?? '',
+    text: story[stepIndex]?.note ?? '',
     phase: 'free',
     own: '',
     teacher: '',
-    next: story[at + 1]?.note ?? (story.length > 0 ? presentationText.lastStep('') : ''),
+    next: story[stepIndex + 1]?.note ?? (story.length > 0 ? presentationText.lastStep('') : ''),
     nextAsks: '',
     question: null,
     seen: null,

@@ -6,13 +6,17 @@ import type { RunState } from './state.ts';
 export function toClusterView(state: RunState): ClusterView {
   const { branch, branches, end, clock, ...rest } = state;
   const index = branches.findIndex(({ id }) => id === branch);
-  const shown = branches[index];
+  const currentBranch = branches[index];
   return {
     ...rest,
     clock,
     choices: countChoices(state),
+    // The simulated time from the current moment to the recorded end.
     behind: Math.max(0, end.now - clock),
-    branch: shown && branches.length > 1 ? { number: branch, of: branches.length, name: branchName(shown) } : undefined,
+    branch:
+      currentBranch && branches.length > 1
+        ? { number: branch, of: branches.length, name: branchName(currentBranch) }
+        : undefined,
   };
 }
 
@@ -22,14 +26,17 @@ export function toClusterView(state: RunState): ClusterView {
  */
 function countChoices({ manual, events, size, servers, messages, messagesLeftOut }: RunState): number | undefined {
   if (!manual || events < size) return undefined;
-  const writes = servers.filter((server) => server?.writesUnderWay > 0).length;
-  const running = servers.filter((server) => server?.status === 'up');
-  const timers = running.reduce((sum, server) => sum + countTimers(server), 0);
-  return messages.length + messagesLeftOut + writes + timers;
+  const pendingWriteCount = servers.filter((server) => server?.writesUnderWay > 0).length;
+  const runningServers = servers.filter((server) => server?.status === 'up');
+  const timerCount = runningServers.reduce((sum, server) => sum + countTimers(server), 0);
+  return messages.length + messagesLeftOut + pendingWriteCount + timerCount;
 }
 
 /**
  * A server has a heartbeat or election timer, plus a second timer for leader stickiness, CheckQuorum or a transfer.
  */
-const countTimers = ({ hearsLeader, heard, transferee }: ServerState): number =>
-  hearsLeader || heard || transferee ? 2 : 1;
+const countTimers = ({
+  hearsLeader: hasStickinessTimer,
+  heard: checkQuorumAcks,
+  transferee: transferTarget,
+}: ServerState): number => (hasStickinessTimer || checkQuorumAcks || transferTarget ? 2 : 1);

@@ -29,7 +29,7 @@ export interface FramePublisher {
   /** The first linearizability verdict has arrived, and the state doesn't reflect it yet. */
   onVerdict(listener: (verdict: ClientVerdict) => void): void;
   /** The merged frames have been written to the state. */
-  onPublish(listener: (merged: MergedFrame) => void): void;
+  onPublish(listener: (mergedFrame: MergedFrame) => void): void;
 }
 
 const PUBLISH_INTERVAL_MS = 80;
@@ -47,11 +47,11 @@ interface Dependencies {
 
 export function createFramePublisher({ store, environment, live, notices, session }: Dependencies): FramePublisher {
   const { getState, setState } = store;
-  let merged = emptyMergedFrame;
-  let published: MergedFrame | null = null;
+  let mergedFrame = emptyMergedFrame;
+  let publishedFrame: MergedFrame | null = null;
   let publishedAt = -Infinity;
-  let clockAt = -Infinity;
-  let jumps = 0;
+  let clockPublishedAt = -Infinity;
+  let jumpCount = 0;
 
   const beforeFrame = createSliceEvent<Parameters<FrameListener>>();
   const afterFrame = createSliceEvent<[Frame]>();
@@ -73,20 +73,20 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     if (reply?.error) notices.show('problem', storeText.noChecker);
     if (!reply?.value) return;
     verdictArrival.emit(reply.value);
-    merged = { ...merged, verdict: reply.value };
+    mergedFrame = { ...mergedFrame, verdict: reply.value };
     publish(environment.realTime());
   }
 
   /** After a branch switch, the same event ids refer to different events. */
-  function deselectEventsFrom(first: EventId): void {
+  function deselectEventsFrom(firstEvent: EventId): void {
     const { selection } = getState();
-    if (selection.kind === 'event' && selection.event >= first) setState({ selection: { kind: 'none' } });
+    if (selection.kind === 'event' && selection.event >= firstEvent) setState({ selection: { kind: 'none' } });
   }
 
   function show(frame: Frame, realTime: number): void {
-    merged = mergeFrame(merged, frame);
-    live.messages = merged.messages;
-    if (frame.keyframe) jumps++;
+    mergedFrame = mergeFrame(mergedFrame, frame);
+    live.messages = mergedFrame.messages;
+    if (frame.keyframe) jumpCount++;
     if (frame.keyframe || !live.playing) publish(realTime);
     else tick(realTime);
     if (getState().phase !== 'ready') setState({ phase: 'ready' });
@@ -94,39 +94,46 @@ export function createFramePublisher({ store, environment, live, notices, sessio
 
   function publish(realTime: number): void {
     // No frame has arrived yet.
-    if (merged === emptyMergedFrame) return;
+    if (mergedFrame === emptyMergedFrame) return;
     publishedAt = realTime;
-    published = merged;
-    const { now: _, nextAt: __, undoLabel: ___, ...fields } = merged;
+    publishedFrame = mergedFrame;
+    const { now: _, nextAt: __, undoLabel: ___, ...fields } = mergedFrame;
     const state = getState();
-    const size = merged.servers.length - 1;
+    const size = mergedFrame.servers.length - 1;
     const changes = {
       ...fields,
       ...deselectMissingServers(state, size),
-      jumps,
+      jumps: jumpCount,
       size,
-      network: merged.network ?? state.network,
-      logs: merged.logs ?? state.logs,
+      network: mergedFrame.network ?? state.network,
+      logs: mergedFrame.logs ?? state.logs,
       ...clock(realTime),
     };
     setState({
       ...changes,
       headline: reuseIfEqual(state.headline, headlineOf(toClusterView({ ...state, ...changes }))),
     });
-    publication.emit(merged);
+    publication.emit(mergedFrame);
   }
 
   function clock(realTime: number): Pick<RunState, 'clock' | 'speed'> {
-    clockAt = realTime;
+    clockPublishedAt = realTime;
     // While paused the frame's own time is exact; while playing the playhead may carry a fraction.
-    return { clock: live.playing ? Math.floor(live.playhead) : merged.now, speed: live.reportedSpeed };
+    return { clock: live.playing ? Math.floor(live.playhead) : mergedFrame.now, speed: live.reportedSpeed };
   }
 
   function tick(realTime: number): void {
-    const urgent = !live.playing || merged.violations !== published?.violations || merged.verdict !== published.verdict;
-    if (merged !== published && (urgent || realTime - publishedAt >= PUBLISH_INTERVAL_MS) && differs(merged, published))
+    const isUrgent =
+      !live.playing ||
+      mergedFrame.violations !== publishedFrame?.violations ||
+      mergedFrame.verdict !== publishedFrame.verdict;
+    if (
+      mergedFrame !== publishedFrame &&
+      (isUrgent || realTime - publishedAt >= PUBLISH_INTERVAL_MS) &&
+      differs(mergedFrame, publishedFrame)
+    )
       publish(realTime);
-    else if (realTime - clockAt >= CLOCK_INTERVAL_MS) setState(clock(realTime));
+    else if (realTime - clockPublishedAt >= CLOCK_INTERVAL_MS) setState(clock(realTime));
   }
 
   return {
@@ -155,6 +162,10 @@ function differs(a: MergedFrame, b: MergedFrame | null): boolean {
   );
 }
 
-function reuseIfEqual(before: HeadlineText, now: HeadlineText): HeadlineText {
-  return before.text === now.text && before.support === now.support && before.term === now.term ? before : now;
+function reuseIfEqual(previousHeadline: HeadlineText, now: HeadlineText): HeadlineText {
+  return previousHeadline.text === now.text &&
+    previousHeadline.support === now.support &&
+    previousHeadline.term === now.term
+    ? previousHeadline
+    : now;
 }

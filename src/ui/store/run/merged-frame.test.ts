@@ -12,6 +12,7 @@ import { cases } from '../../../dev/testing/cases.ts';
 
 const VIEW = { logEnd: 0, logColumns: 12, selected: 0, inspected: 0, maxMessages: 1000 };
 
+/** A `wait` lasts `for` simulated microseconds. */
 type Action =
   | { readonly do: 'wait'; readonly for: number }
   | { readonly do: 'step' | 'stepBack' | 'undo' | 'redo' }
@@ -45,6 +46,7 @@ const arbitraryAction: fc.Arbitrary<Action> = fc.oneof(
   }),
   fc.record({
     do: fc.constant('command' as const),
+    // `setDial` changes a simulation setting.
     name: fc.constant('setDial'),
     args: fc.constantFrom(
       { dial: 'loss', value: 300 },
@@ -118,20 +120,20 @@ describe('merging frames', () => {
     await fc.assert(
       fc.asyncProperty(fc.array(arbitraryAction, { minLength: 1, maxLength: 25 }), async (actionList) => {
         const handle = createSimulationService(() => 0);
-        let merged = mergeFrame(
+        let mergedFrame = mergeFrame(
           emptyMergedFrame,
           (await frameOf(handle, { type: 'openRun', run: defaultRun(3), at: 0 }))!,
         );
         for (const action of [...actionList, { do: 'wait' as const, for: 1 }]) {
-          const frame = await frameOf(handle, requestOf(action, merged));
-          if (frame) merged = mergeFrame(merged, frame);
+          const frame = await frameOf(handle, requestOf(action, mergedFrame));
+          if (frame) mergedFrame = mergeFrame(mergedFrame, frame);
         }
-        const { run, now, events, end } = merged;
-        const again = createSimulationService(() => 0);
-        const openingFrame = (await frameOf(again, { type: 'openRun', run, at: 0, known: end }))!;
+        const { run, now, events, end } = mergedFrame;
+        const freshService = createSimulationService(() => 0);
+        const openingFrame = (await frameOf(freshService, { type: 'openRun', run, at: 0, known: end }))!;
         const to = { kind: 'moment', moment: { events, now } } as const;
-        const seekFrame = (await frameOf(again, { type: 'seek', to, view: VIEW }))!;
-        expect(comparable(merged)).toEqual(
+        const seekFrame = (await frameOf(freshService, { type: 'seek', to, view: VIEW }))!;
+        expect(comparable(mergedFrame)).toEqual(
           comparable(mergeFrame(mergeFrame(emptyMergedFrame, openingFrame), seekFrame)),
         );
       }),
@@ -148,17 +150,21 @@ describe('merging frames', () => {
       stopOnKey: false,
       view: VIEW,
     });
-    let merged = mergeFrame(emptyMergedFrame, (await frameOf(handle, { type: 'openRun', run: defaultRun(3), at: 0 }))!);
-    for (let to = 0; to < 1_000_000; to += 1000) merged = mergeFrame(merged, (await frameOf(handle, wait(to)))!);
-    const again = mergeFrame(merged, (await frameOf(handle, wait(merged.now)))!);
-    for (const key of ['servers', 'messages', 'network', 'logs', 'clients', 'violations', 'run'] as const)
-      expect(again[key]).toBe(merged[key]);
-    const crashed = mergeFrame(
-      again,
-      (await frameOf(handle, requestOf({ do: 'command', name: 'crash', args: { server: 2 } }, again)))!,
+    let mergedFrame = mergeFrame(
+      emptyMergedFrame,
+      (await frameOf(handle, { type: 'openRun', run: defaultRun(3), at: 0 }))!,
     );
-    expect(crashed.servers[2]).not.toBe(again.servers[2]);
-    for (const id of [1, 3, 4, 5]) expect(crashed.servers[id]).toBe(again.servers[id]);
+    for (let to = 0; to < 1_000_000; to += 1000)
+      mergedFrame = mergeFrame(mergedFrame, (await frameOf(handle, wait(to)))!);
+    const remergedFrame = mergeFrame(mergedFrame, (await frameOf(handle, wait(mergedFrame.now)))!);
+    for (const key of ['servers', 'messages', 'network', 'logs', 'clients', 'violations', 'run'] as const)
+      expect(remergedFrame[key]).toBe(mergedFrame[key]);
+    const afterCrash = mergeFrame(
+      remergedFrame,
+      (await frameOf(handle, requestOf({ do: 'command', name: 'crash', args: { server: 2 } }, remergedFrame)))!,
+    );
+    expect(afterCrash.servers[2]).not.toBe(remergedFrame.servers[2]);
+    for (const id of [1, 3, 4, 5]) expect(afterCrash.servers[id]).toBe(remergedFrame.servers[id]);
   });
 });
 

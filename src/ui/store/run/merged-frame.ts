@@ -47,8 +47,8 @@ export const emptyMergedFrame: MergedFrame = {
   undoLabel: '',
 };
 
-export function mergeFrame(before: MergedFrame, frame: Frame): MergedFrame {
-  const base = frame.keyframe ? emptyMergedFrame : before;
+export function mergeFrame(previous: MergedFrame, frame: Frame): MergedFrame {
+  const baseFrame = frame.keyframe ? emptyMergedFrame : previous;
   return {
     epoch: frame.epoch,
     now: frame.now,
@@ -56,22 +56,22 @@ export function mergeFrame(before: MergedFrame, frame: Frame): MergedFrame {
     events: frame.events,
     manual: frame.manual,
     takenNow: frame.takenNow,
-    end: sameMoment(before.end, frame.end) ? before.end : frame.end,
-    hold: before.hold && frame.hold && sameMoment(before.hold, frame.hold) ? before.hold : frame.hold,
+    end: sameMoment(previous.end, frame.end) ? previous.end : frame.end,
+    hold: previous.hold && frame.hold && sameMoment(previous.hold, frame.hold) ? previous.hold : frame.hold,
     conditionMet: frame.conditionMet,
     branch: frame.branch,
-    branches: frame.branches ?? before.branches,
-    run: mergeRun(before.run, frame),
-    servers: mergeServers(base.servers, frame.servers),
-    messages: mergeMessages(base.messages, frame.messages),
+    branches: frame.branches ?? previous.branches,
+    run: mergeRun(previous.run, frame),
+    servers: mergeServers(baseFrame.servers, frame.servers),
+    messages: mergeMessages(baseFrame.messages, frame.messages),
     messagesLeftOut: frame.messagesLeftOut,
-    network: frame.network ?? base.network,
-    members: frame.members ?? base.members,
-    logs: frame.logs ?? base.logs,
-    clients: frame.clients ?? base.clients,
-    violations: frame.violations ?? base.violations,
-    verdict: frame.verdict === null || deepEqual(frame.verdict, before.verdict) ? before.verdict : frame.verdict,
-    unsafe: frame.unsafe ?? before.unsafe,
+    network: frame.network ?? baseFrame.network,
+    members: frame.members ?? baseFrame.members,
+    logs: frame.logs ?? baseFrame.logs,
+    clients: frame.clients ?? baseFrame.clients,
+    violations: frame.violations ?? baseFrame.violations,
+    verdict: frame.verdict === null || deepEqual(frame.verdict, previous.verdict) ? previous.verdict : frame.verdict,
+    unsafe: frame.unsafe ?? previous.unsafe,
     undoLabel: undoText('Undo', frame.canUndo),
     redoLabel: undoText('Redo', frame.canRedo),
   };
@@ -80,30 +80,33 @@ export function mergeFrame(before: MergedFrame, frame: Frame): MergedFrame {
 const sameMoment = (a: Moment, b: Moment) => a.events === b.events && a.now === b.now;
 
 /** A frame can carry only the changed commands, so that a long run isn't sent again after each command. */
-function mergeRun(before: Run | null, { run, commands }: Frame): Run | null {
-  if (run !== null || commands === null || before === null) return run ?? before;
-  return { ...before, commands: [...before.commands.slice(0, commands.keep), ...commands.added] };
+function mergeRun(previous: Run | null, { run, commands }: Frame): Run | null {
+  if (run !== null || commands === null || previous === null) return run ?? previous;
+  return { ...previous, commands: [...previous.commands.slice(0, commands.keep), ...commands.added] };
 }
 
-function mergeServers(before: readonly ServerState[], changed: readonly ServerState[]): readonly ServerState[] {
-  const updated = changed.filter((server) => before[server.id]?.revision !== server.revision);
-  if (updated.length === 0) return before;
-  const servers = before.slice();
-  for (const server of updated) servers[server.id] = server;
+function mergeServers(
+  previous: readonly ServerState[],
+  changedServers: readonly ServerState[],
+): readonly ServerState[] {
+  const updatedServers = changedServers.filter((server) => previous[server.id]?.revision !== server.revision);
+  if (updatedServers.length === 0) return previous;
+  const servers = previous.slice();
+  for (const server of updatedServers) servers[server.id] = server;
   return servers;
 }
 
 function mergeMessages(
-  before: readonly MessageInFlight[],
-  current: readonly MessageInFlight[],
+  previous: readonly MessageInFlight[],
+  currentMessages: readonly MessageInFlight[],
 ): readonly MessageInFlight[] {
-  const known = new Map(before.map((message) => [message.id, message]));
-  const messages = current.map((message) => {
-    const old = known.get(message.id);
-    return old && sameFlight(old, message) ? old : message;
+  const previousById = new Map(previous.map((message) => [message.id, message]));
+  const messages = currentMessages.map((message) => {
+    const previousMessage = previousById.get(message.id);
+    return previousMessage && sameFlight(previousMessage, message) ? previousMessage : message;
   });
-  const same = messages.length === before.length && messages.every((message, i) => message === before[i]);
-  return same ? before : messages;
+  const isUnchanged = messages.length === previous.length && messages.every((message, i) => message === previous[i]);
+  return isUnchanged ? previous : messages;
 }
 
 /** The other fields of a message never change after it is sent. */

@@ -17,6 +17,6 @@ export function isManualClockIdle({ manual, events, end, run, clock }: RunState)
 
 /** Whether the clock is manual after the run's last command. */
 export function endsOnManualClock(run: Run | null): boolean {
-  const last = run?.commands.findLast(({ name }) => name === 'setClock');
-  return (last?.args['clock'] ?? run?.clock) === 'manual';
+  const lastClockCommand = run?.commands.findLast(({ name }) => name === 'setClock');
+  return (lastClockCommand?.args['clock'] ?? run?.clock) === 'manual';
 }

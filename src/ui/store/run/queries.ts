@@ -79,16 +79,18 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
   }
 
   /** Caches the choices for one moment, because several views request them. */
-  let cached: { readonly at: RunState; readonly choices: Promise<readonly NextEventChoice[] | null> } | null = null;
+  let cachedChoices: { readonly at: RunState; readonly choices: Promise<readonly NextEventChoice[] | null> } | null =
+    null;
   function fetchNextEventChoices(): Promise<readonly NextEventChoice[] | null> {
-    const at = getState();
-    if (cached !== null && isSameMoment(cached.at, at)) return cached.choices;
+    const stateAtRequest = getState();
+    if (cachedChoices !== null && isSameMoment(cachedChoices.at, stateAtRequest)) return cachedChoices.choices;
     const choices = query({ type: 'getNextEventChoices' });
-    const entry = { at, choices };
-    cached = entry;
+    const entry = { at: stateAtRequest, choices };
+    cachedChoices = entry;
     // Don't cache a failed request, or a reply that arrived after the run had moved on.
-    void choices.then((found) => {
-      if (cached === entry && (found === null || !isSameMoment(at, getState()))) cached = null;
+    void choices.then((reply) => {
+      if (cachedChoices === entry && (reply === null || !isSameMoment(stateAtRequest, getState())))
+        cachedChoices = null;
     });
     return choices;
   }
@@ -96,8 +98,8 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
   return {
     fetchEvent: (event) => query({ type: 'getEventRow', event }),
     async fetchLatestKeyEvent() {
-      const latest = { filter: 'key', server: 0, before: Infinity, limit: 1 } as const;
-      return (await query({ type: 'getEvents', query: latest }))?.rows[0] ?? null;
+      const latestKeyEventQuery = { filter: 'key', server: 0, before: Infinity, limit: 1 } as const;
+      return (await query({ type: 'getEvents', query: latestKeyEventQuery }))?.rows[0] ?? null;
     },
     fetchMessage: (message) => query({ type: 'getMessageFields', message }),
     fetchExplanation: (question) => query({ type: 'explain', question }),
@@ -145,11 +147,11 @@ function createTimelineCache({ store, session }: Dependencies): QueryActions['fe
   return (from, to, maxMessages, maxEvents = 0) => {
     const { epoch, end } = store.getState();
     const key = [epoch, end.events, from, to, maxMessages, maxEvents].join(' ');
-    const hit = cache.get(key);
-    if (hit) return hit;
+    const cachedTimeline = cache.get(key);
+    if (cachedTimeline) return cachedTimeline;
     const timeline = fetch(from, to, maxMessages, maxEvents);
     cache.set(key, timeline);
-    for (const oldest of [...cache.keys()].slice(0, cache.size - MAX_CACHED_TIMELINES)) cache.delete(oldest);
+    for (const oldestKey of [...cache.keys()].slice(0, cache.size - MAX_CACHED_TIMELINES)) cache.delete(oldestKey);
     return timeline;
   };
 }

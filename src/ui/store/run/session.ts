@@ -16,7 +16,7 @@ export type FrameListener = (frame: Frame, isClockFrame: boolean) => void;
 
 export interface WorkerSession {
   /** Resolves with '', or with the reason why the run can't be opened. In that case, the old run stays open. */
-  open(stored: StoredRun): Promise<string>;
+  open(storedRun: StoredRun): Promise<string>;
   /** Resolves with null if the worker is gone. A frame in the reply is shown before this resolves. */
   readonly request: SimulationCall<null>;
   /** The run most recently passed to `open`. */
@@ -36,7 +36,7 @@ interface Dependencies {
 
 export function createWorkerSession({ store, environment, notices }: Dependencies): WorkerSession {
   let connection: SimulationConnection | null = null;
-  let opened: StoredRun | null = null;
+  let lastOpenedRun: StoredRun | null = null;
   const frameArrival = createSliceEvent<Parameters<FrameListener>>();
   const crash = createSliceEvent();
 
@@ -46,11 +46,11 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
     crash.emit();
   }
 
-  const request: SimulationCall<null> = async (sent) => {
-    const used = connection;
-    const reply = (await used?.request(sent)) ?? null;
-    if (reply === null || used !== connection) return null;
-    if (isFrame(reply.value)) frameArrival.emit(reply.value, sent.type === 'advance');
+  const request: SimulationCall<null> = async (message) => {
+    const usedConnection = connection;
+    const reply = (await usedConnection?.request(message)) ?? null;
+    if (reply === null || usedConnection !== connection) return null;
+    if (isFrame(reply.value)) frameArrival.emit(reply.value, message.type === 'advance');
     if (reply.error?.kind === 'crashed') handleCrash();
     return reply;
   };
@@ -58,28 +58,28 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
   function ensureConnected(): void {
     connection ??= connectSimulation(environment, handleCrash);
   }
-  async function open(stored: StoredRun): Promise<string> {
-    opened = stored;
+  async function open(storedRun: StoredRun): Promise<string> {
+    lastOpenedRun = storedRun;
     ensureConnected();
-    const { branches, bookmarks, branch, scenario, ...rest } = stored;
+    const { branches, bookmarks, branch, scenario, ...rest } = storedRun;
     const reply = await (branches === null
       ? request({ type: 'openRun', ...rest })
       : request({ type: 'restoreRun', branches, ...rest }));
     if (reply?.ok) {
       store.setState({ bookmarks: restoreBookmarks(store.getState(), { branch, bookmarks }), scenario });
-      reportLosses(reply.value, stored.at);
+      reportLosses(reply.value, storedRun.at);
     }
     return reply?.error?.kind === 'badRun' ? reply.error.message : '';
   }
-  function reportLosses({ now, lost }: Frame, at: Micros): void {
+  function reportLosses({ now, lost: branchProblems }: Frame, at: Micros): void {
     if (now < at) notices.show('info', storeText.openedEarlier(formatClock(now), formatClock(at)));
-    if (lost.length > 0) notices.show('problem', storeText.branchesLost(lost));
+    if (branchProblems.length > 0) notices.show('problem', storeText.branchesLost(branchProblems));
   }
 
   return {
     open,
     request,
-    getLastOpened: () => opened,
+    getLastOpened: () => lastOpenedRun,
     connect: () => void (store.getState().phase !== 'stopped' && ensureConnected()),
     onFrame: frameArrival.subscribe,
     onCrash: crash.subscribe,

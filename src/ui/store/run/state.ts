@@ -22,6 +22,7 @@ export interface RunState {
   /** `loading` means that no frame has arrived yet. `stopped` means that the worker crashed and awaits a restart. */
   readonly phase: 'loading' | 'ready' | 'stopped';
   readonly run: Run | null;
+  /** Changes whenever another run or branch is shown, so that replies about the old one can be ignored. */
   readonly epoch: number;
   /** Increases with every jump to another moment, branch or run. */
   readonly jumps: number;
@@ -33,6 +34,7 @@ export interface RunState {
   readonly headline: HeadlineText;
   /** Indexed by server id, so index 0 is unused. A server keeps its identity until its revision changes. */
   readonly servers: readonly ServerState[];
+  /** The number of servers. */
   readonly size: number;
   readonly messages: readonly MessageInFlight[];
   readonly messagesLeftOut: number;
@@ -45,6 +47,7 @@ export interface RunState {
   readonly verdict: ClientVerdict;
   /** The rules that are currently broken; empty for correct Raft. */
   readonly unsafe: readonly MutantId[];
+  /** The number of events up to the current moment. */
   readonly events: number;
   /** The moment at which a lesson holds the run. Later events can't be seen or reached. Null if there is no hold. */
   readonly hold: Moment | null;
@@ -93,6 +96,7 @@ export interface HeadlineText {
   readonly term: Term;
   readonly text: string;
   readonly support: string;
+  /** Whether the headline reports a violation. */
   readonly broken: boolean;
 }
 

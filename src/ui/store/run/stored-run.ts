@@ -15,6 +15,7 @@ export interface StoredRun {
   readonly events?: number;
   /** An alternative to `events`: the number of events at exactly `at`. */
   readonly taken?: number;
+  /** The end of the recorded part of the run. */
   readonly known: Moment;
   readonly branch: BranchId;
   /** All branches, or null if there is only one. The worker validates this value. */
@@ -45,19 +46,29 @@ export const toStoredRun = (run: Run): StoredRun => ({
 /** Returns null if the value is invalid. Also reads the older format, which stored only the current branch. */
 export function readStoredRun(value: unknown): StoredRun | null {
   if (typeof value !== 'object' || value === null || !('run' in value) || !('at' in value)) return null;
-  const { at, events, known = at, branch, branches = null, bookmarks, scenario } = value as Record<string, unknown>;
+  const {
+    at,
+    events,
+    known: storedEnd = at,
+    branch,
+    branches = null,
+    bookmarks,
+    scenario,
+  } = value as Record<string, unknown>;
   const parsed = parseRun(value.run);
-  const end = isNonNegativeInteger(known) ? { events: Number.MAX_SAFE_INTEGER, now: known } : readMoment(known);
+  const end = isNonNegativeInteger(storedEnd)
+    ? { events: Number.MAX_SAFE_INTEGER, now: storedEnd }
+    : readMoment(storedEnd);
   if (!parsed.ok || !isNonNegativeInteger(at) || end === null) return null;
   const position = isNonNegativeInteger(events) ? { at, events } : { at };
-  const shown = isNonNegativeInteger(branch) && branches !== null ? branch : FIRST_BRANCH;
+  const currentBranch = isNonNegativeInteger(branch) && branches !== null ? branch : FIRST_BRANCH;
   const validBookmarks = readBookmarks(bookmarks, branches === null);
   const openScenario = readScenario(scenario, parsed.run);
   return {
     run: parsed.run,
     ...position,
     known: end,
-    branch: shown,
+    branch: currentBranch,
     branches,
     bookmarks: validBookmarks,
     scenario: openScenario,
@@ -66,9 +77,17 @@ export function readStoredRun(value: unknown): StoredRun | null {
 
 /** Returns null for an invalid scenario, so that the run can still open without it. */
 function readScenario(value: unknown, run: Run): OpenScenario | null {
-  const { name, title, text, beats, story = beats, acts, branch } = (value ?? {}) as Record<string, unknown>;
+  const {
+    name,
+    title,
+    text,
+    beats: legacyStory,
+    story = legacyStory,
+    acts: scenarioCommands,
+    branch,
+  } = (value ?? {}) as Record<string, unknown>;
   if (typeof name !== 'string' || typeof title !== 'string' || typeof text !== 'string') return null;
-  const parsed = parseRun({ ...run, commands: acts });
+  const parsed = parseRun({ ...run, commands: scenarioCommands });
   const steps = Array.isArray(story) ? story.map(readStoryStep) : [null];
   const isReadable = steps.every((step) => step !== null);
   const scenario = { name, title, text, story: isReadable ? steps : [], acts: parsed.ok ? parsed.run.commands : [] };
@@ -96,8 +115,8 @@ function readMoment(value: unknown): Moment | null {
 
 /** Skips invalid bookmarks and renumbers the rest. With `isSingleBranch`, moves them all to the first branch. */
 function readBookmarks(value: unknown, isSingleBranch: boolean): readonly Bookmark[] {
-  const valid = Array.isArray(value) ? value.map(readBookmark).filter((item) => item !== null) : [];
-  return valid
+  const validBookmarks = Array.isArray(value) ? value.map(readBookmark).filter((bookmark) => bookmark !== null) : [];
+  return validBookmarks
     .slice(0, MAX_BOOKMARKS)
     .map((bookmark, i) => ({ ...bookmark, id: i + 1, branch: isSingleBranch ? FIRST_BRANCH : bookmark.branch }));
 }
@@ -105,12 +124,14 @@ function readBookmarks(value: unknown, isSingleBranch: boolean): readonly Bookma
 /** Keeps the bookmarks whose branches were restored. If only the current branch was restored, it has a new id. */
 export function restoreBookmarks(
   { branch, branches }: Pick<RunState, 'branch' | 'branches'>,
-  stored: { readonly branch: BranchId; readonly bookmarks: readonly Bookmark[] },
+  storedRun: { readonly branch: BranchId; readonly bookmarks: readonly Bookmark[] },
 ): readonly Bookmark[] {
-  if (branch !== stored.branch) {
-    return stored.bookmarks.filter((item) => item.branch === stored.branch).map((item) => ({ ...item, branch }));
+  if (branch !== storedRun.branch) {
+    return storedRun.bookmarks
+      .filter((bookmark) => bookmark.branch === storedRun.branch)
+      .map((bookmark) => ({ ...bookmark, branch }));
   }
-  return stored.bookmarks.filter((item) => branches.some(({ id }) => id === item.branch));
+  return storedRun.bookmarks.filter((bookmark) => branches.some(({ id }) => id === bookmark.branch));
 }
 
 function readBookmark(value: unknown): Bookmark | null {

@@ -29,15 +29,17 @@ const branch = (id: number, parent: number, events: number): BranchInfo => ({
   end: { events: 100, now: 1000 },
   leader: null,
 });
+/** `at` is the simulated time, and `after` is the number of events at that time that precede the command. */
 const crash = (at: number, server: number): RunCommand => ({ at, after: 0, name: 'crash', args: { server } });
 const setRule = (at: number): RunCommand => ({ at, after: 0, name: 'setRule', args: { rule: 'x', state: 'on' } });
 
 const story = [step(0, 0, 0), step(2, 5, 50), step(3, 5, 80), step(4, 9, 90)];
-const acts = [crash(40, 1), crash(85, 2)];
+/** The scenario's own commands, which a scenario stores as `acts`. */
+const scenarioCommands = [crash(40, 1), crash(85, 2)];
 
 /** Returns the state at a moment of a branch that has these commands. */
-function at(events: number, clock: number, commands = acts, changes: Partial<State> = {}): State {
-  const scenario = { name: '', title: '', text: '', story, acts };
+function at(events: number, clock: number, commands = scenarioCommands, changes: Partial<State> = {}): State {
+  const scenario = { name: '', title: '', text: '', story, acts: scenarioCommands };
   return { ...initialState, scenario, run: { ...defaultRun(1), commands }, events, clock, ...changes };
 }
 
@@ -54,31 +56,31 @@ describe('the current step', () => {
   });
 
   test('is -1 before the first step and without a scenario', () => {
-    const scenario = { name: '', title: '', text: '', story: story.slice(1), acts };
-    expect(getCurrentStep(at(4, 45, acts, { scenario }))).toBe(-1);
-    expect(getCurrentStep(at(4, 45, acts, { scenario: null }))).toBe(-1);
+    const scenario = { name: '', title: '', text: '', story: story.slice(1), acts: scenarioCommands };
+    expect(getCurrentStep(at(4, 45, scenarioCommands, { scenario }))).toBe(-1);
+    expect(getCurrentStep(at(4, 45, scenarioCommands, { scenario: null }))).toBe(-1);
   });
 });
 
 describe('the story of a scenario', () => {
   test('still applies on a branch that differs only in its rules', () => {
-    const replayed = [
+    const replayedCommands = [
       setRule(0),
-      ...acts.map((command) => ({ ...command, after: command.after + 1, args: { ...command.args } })),
+      ...scenarioCommands.map((command) => ({ ...command, after: command.after + 1, args: { ...command.args } })),
     ];
     const branches = [branch(1, 0, 0), branch(2, 1, 0)];
     // The `setRule` command shifts the event numbers on this branch.
-    const onBranch = at(6, 50, replayed, { branches, branch: 2 });
+    const onBranch = at(6, 50, replayedCommands, { branches, branch: 2 });
     expect(getCurrentStep(onBranch)).toBe(1);
     expect(story.map((storyStep) => isStepOnBranch(onBranch, storyStep))).toEqual([true, true, true, true]);
-    expect(hasLeftScenario(at(11, 95, replayed, { branches, branch: 2 }))).toBe(false);
+    expect(hasLeftScenario(at(11, 95, replayedCommands, { branches, branch: 2 }))).toBe(false);
   });
 
   test('stops applying at the user’s first command', () => {
     const userCommands = [crash(40, 1), crash(60, 3)];
     const branches = [branch(1, 0, 0), branch(2, 1, 5)];
-    const onBranch = (events: number, clock: number, takenNow = 0) =>
-      at(events, clock, userCommands, { branches, branch: 2, takenNow });
+    const onBranch = (events: number, clock: number, eventsAtCurrentTime = 0) =>
+      at(events, clock, userCommands, { branches, branch: 2, takenNow: eventsAtCurrentTime });
     expect(story.map((storyStep) => isStepOnBranch(onBranch(20, 200), storyStep))).toEqual([true, true, false, false]);
     expect([
       hasLeftScenario(onBranch(5, 60)),
@@ -89,58 +91,68 @@ describe('the story of a scenario', () => {
   });
 
   test('stops applying where one of the scenario’s commands is missing', () => {
-    const without = [crash(40, 1)];
-    expect(story.map((storyStep) => isStepOnBranch(at(20, 200, without), storyStep))).toEqual([
+    const withoutSecondCrash = [crash(40, 1)];
+    expect(story.map((storyStep) => isStepOnBranch(at(20, 200, withoutSecondCrash), storyStep))).toEqual([
       true,
       true,
       true,
       false,
     ]);
-    expect([hasLeftScenario(at(5, 80, without)), hasLeftScenario(at(5, 85, without))]).toEqual([false, true]);
+    expect([hasLeftScenario(at(5, 80, withoutSecondCrash)), hasLeftScenario(at(5, 85, withoutSecondCrash))]).toEqual([
+      false,
+      true,
+    ]);
   });
 
   test('is unaffected by a command after its last step', () => {
-    const more = at(20, 200, [...acts, crash(150, 3)]);
-    expect([hasLeftScenario(more), getCurrentStep(more)]).toEqual([false, 3]);
+    const withExtraCommand = at(20, 200, [...scenarioCommands, crash(150, 3)]);
+    expect([hasLeftScenario(withExtraCommand), getCurrentStep(withExtraCommand)]).toEqual([false, 3]);
   });
 
   test('diverges from a branch at the first command that differs', () => {
-    expect(findDivergence(acts, acts)).toEqual({ inScenario: undefined, inBranch: undefined });
-    expect(findDivergence(acts, [crash(40, 1), crash(85, 3)])).toEqual({ inScenario: acts[1], inBranch: crash(85, 3) });
+    expect(findDivergence(scenarioCommands, scenarioCommands)).toEqual({ inScenario: undefined, inBranch: undefined });
+    expect(findDivergence(scenarioCommands, [crash(40, 1), crash(85, 3)])).toEqual({
+      inScenario: scenarioCommands[1],
+      inBranch: crash(85, 3),
+    });
     expect(findDivergence([], [setRule(3)])).toEqual({ inScenario: undefined, inBranch: undefined });
   });
 });
 
 test('user commands include rule changes, but not the scenario’s own commands', () => {
-  expect(countUserCommands(acts, acts)).toBe(0);
-  expect(countUserCommands(acts, [setRule(0), ...acts, crash(99, 3)])).toBe(2);
-  expect(countUserCommands([], acts)).toBe(2);
+  expect(countUserCommands(scenarioCommands, scenarioCommands)).toBe(0);
+  expect(countUserCommands(scenarioCommands, [setRule(0), ...scenarioCommands, crash(99, 3)])).toBe(2);
+  expect(countUserCommands([], scenarioCommands)).toBe(2);
 });
 
 describe('branches', () => {
   const branches = [branch(1, 0, 0), branch(2, 1, 30), branch(3, 2, 40), branch(4, 2, 20)];
 
   test('share events with the first branch up to the earliest fork in their ancestry', () => {
-    expect([1, 2, 3, 4].map((shown) => countSharedEvents(branches, shown))).toEqual([Infinity, 30, 30, 20]);
+    expect([1, 2, 3, 4].map((branchId) => countSharedEvents(branches, branchId))).toEqual([Infinity, 30, 30, 20]);
     expect(countSharedEvents([], 1)).toBe(Infinity);
   });
 
   test('share events with any other branch up to the point where the two diverge', () => {
     const sharedWith = (otherBranch: number) =>
-      [1, 2, 3, 4].map((shown) => countSharedEvents(branches, shown, otherBranch));
+      [1, 2, 3, 4].map((branchId) => countSharedEvents(branches, branchId, otherBranch));
     expect(sharedWith(2)).toEqual([30, Infinity, 40, 20]);
     expect(sharedWith(4)).toEqual([20, 20, 20, Infinity]);
   });
 
   test('keep a scenario on the branch where it was written, or on the first branch if that one is removed', () => {
     const scenarioBranchFor = (branch: number) =>
-      getScenarioBranch({ branches, branch: 3, scenario: { name: '', title: '', text: '', story, acts, branch } });
+      getScenarioBranch({
+        branches,
+        branch: 3,
+        scenario: { name: '', title: '', text: '', story, acts: scenarioCommands, branch },
+      });
     expect([scenarioBranchFor(2), scenarioBranchFor(7)]).toEqual([2, 1]);
     expect(getScenarioBranch({ branches, branch: 3, scenario: null })).toBe(1);
   });
 
   test('all descend from the root branch', () => {
-    expect([1, 2, 3, 4].map((shown) => getRootBranch(branches, shown))).toEqual([1, 1, 1, 1]);
+    expect([1, 2, 3, 4].map((branchId) => getRootBranch(branches, branchId))).toEqual([1, 1, 1, 1]);
     expect(getRootBranch([], 1)).toBe(0);
   });
 });

@@ -26,11 +26,13 @@ const isSame = (a: RunCommand | undefined, b: RunCommand | undefined): boolean =
  */
 export function findDivergence(inScenario: readonly RunCommand[], inBranch: readonly RunCommand[]): Divergence {
   if (inScenario === inBranch) return NO_DIVERGENCE;
-  const [ours, theirs] = [inScenario.filter(isNotRuleSwitch), inBranch.filter(isNotRuleSwitch)];
-  const at = Array.from({ length: Math.max(ours.length, theirs.length) }).findIndex(
-    (_, i) => !isSame(ours[i], theirs[i]),
+  const [scenarioCommands, branchCommands] = [inScenario.filter(isNotRuleSwitch), inBranch.filter(isNotRuleSwitch)];
+  const firstDifference = Array.from({ length: Math.max(scenarioCommands.length, branchCommands.length) }).findIndex(
+    (_, i) => !isSame(scenarioCommands[i], branchCommands[i]),
   );
-  return at === -1 ? NO_DIVERGENCE : { inScenario: ours[at], inBranch: theirs[at] };
+  return firstDifference === -1
+    ? NO_DIVERGENCE
+    : { inScenario: scenarioCommands[firstDifference], inBranch: branchCommands[firstDifference] };
 }
 
 /** Counts the branch's commands that are not part of the scenario. */
@@ -42,7 +44,7 @@ const keyOf = ({ at, name, args }: RunCommand): string => JSON.stringify([at, na
 
 let cachedInputs: readonly unknown[] = [];
 let cachedDivergence = NO_DIVERGENCE;
-/** Memoized, because selectors call this on every state change. */
+/** `scenario.acts` are the scenario's own commands. Memoized, because selectors call this on every state change. */
 function getDivergence({ scenario, run }: Pick<RunState, 'scenario' | 'run'>): Divergence {
   if (scenario === null || run === null) return NO_DIVERGENCE;
   if (cachedInputs[0] !== scenario.acts || cachedInputs[1] !== run.commands) {
@@ -70,27 +72,27 @@ export function getBranchStory(state: BranchState & Pick<RunState, 'run' | 'end'
 }
 
 /** Returns the branch and its ancestors, ending with the root. */
-function ancestry(branches: readonly BranchInfo[], shown: BranchId): readonly BranchInfo[] {
-  const branch = branches.find(({ id }) => id === shown);
+function ancestry(branches: readonly BranchInfo[], branchId: BranchId): readonly BranchInfo[] {
+  const branch = branches.find(({ id }) => id === branchId);
   return branch === undefined ? [] : [branch, ...ancestry(branches, branch.parent)];
 }
 
 /** Returns the branch that all others descend from, or 0 if there are no branches. */
-export const getRootBranch = (branches: readonly BranchInfo[], shown: BranchId): BranchId =>
-  ancestry(branches, shown).at(-1)?.id ?? 0;
+export const getRootBranch = (branches: readonly BranchInfo[], branchId: BranchId): BranchId =>
+  ancestry(branches, branchId).at(-1)?.id ?? 0;
 
 /** Returns how many initial events two branches have in common; Infinity for the same branch. */
 export function countSharedEvents(
   branches: readonly BranchInfo[],
-  shown: BranchId,
-  other: BranchId = getRootBranch(branches, shown),
+  branchId: BranchId,
+  other: BranchId = getRootBranch(branches, branchId),
 ): number {
-  const [ours, theirs] = [ancestry(branches, shown), ancestry(branches, other)];
-  const unshared = [
-    ...ours.filter((ancestor) => !theirs.includes(ancestor)),
-    ...theirs.filter((ancestor) => !ours.includes(ancestor)),
+  const [ownAncestry, otherAncestry] = [ancestry(branches, branchId), ancestry(branches, other)];
+  const unsharedAncestors = [
+    ...ownAncestry.filter((ancestor) => !otherAncestry.includes(ancestor)),
+    ...otherAncestry.filter((ancestor) => !ownAncestry.includes(ancestor)),
   ];
-  return Math.min(Infinity, ...unshared.map(({ fork }) => fork.events));
+  return Math.min(Infinity, ...unsharedAncestors.map(({ fork }) => fork.events));
 }
 
 type BranchState = Pick<RunState, 'scenario' | 'branches' | 'branch'>;
@@ -119,10 +121,14 @@ export function getCurrentStep(state: PositionState): number {
 
 /** Whether the run has diverged before the story's end, through a user command or a missing scenario command. */
 export function hasLeftScenario(state: PositionState & Pick<RunState, 'takenNow'>): boolean {
-  const { scenario, clock, takenNow } = state;
+  const { scenario, clock, takenNow: eventsAtCurrentTime } = state;
   if (scenario === null) return false;
   const { inScenario, inBranch } = getDivergence(state);
-  const acted = inBranch !== undefined && (inBranch.at < clock || (inBranch.at === clock && inBranch.after < takenNow));
-  const missed = inScenario !== undefined && inScenario.at <= clock;
-  return (acted || missed) && scenario.story.some((step) => !isBefore(step, { inScenario, inBranch }));
+  const hasRunUserCommand =
+    inBranch !== undefined && (inBranch.at < clock || (inBranch.at === clock && inBranch.after < eventsAtCurrentTime));
+  const hasMissedScenarioCommand = inScenario !== undefined && inScenario.at <= clock;
+  return (
+    (hasRunUserCommand || hasMissedScenarioCommand) &&
+    scenario.story.some((step) => !isBefore(step, { inScenario, inBranch }))
+  );
 }

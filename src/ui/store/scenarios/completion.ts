@@ -21,9 +21,9 @@ export function trackCompletion(
   getResult: (text: string) => ScenarioResult | undefined,
 ): void {
   const { getState, setState, subscribe } = store;
-  subscribe(({ scenario, events, branch, branches, run, completedScenarios }, before) => {
+  subscribe(({ scenario, events, branch, branches, run, completedScenarios }, previousState) => {
     if (
-      events === before.events ||
+      events === previousState.events ||
       scenario === null ||
       scenario.name === '' ||
       completedScenarios.includes(scenario.name)

@@ -31,13 +31,13 @@ const DEFAULT_SERVERS = 5;
 /** `rules` lists all rule ids, in the order of Figure 2. */
 function cardOf({ name, number, group, text }: LibraryScenario, rules: readonly RuleId[]): LibraryCard {
   const file = JSON.parse(text) as CardFields;
-  const mentioned = new Set(text.match(/\b[A-Z]{2}-\d+\b/g));
+  const mentionedRuleIds = new Set(text.match(/\b[A-Z]{2}-\d+\b/g));
   return {
     name,
     number,
     pack: group,
     ...readMetadata(file),
-    rules: rules.filter((id) => mentioned.has(id)),
+    rules: rules.filter((id) => mentionedRuleIds.has(id)),
     servers: file.cluster?.servers ?? DEFAULT_SERVERS,
   };
 }

@@ -31,12 +31,12 @@ export interface ScenarioRunner {
 
 export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'connect'>): ScenarioRunner {
   /** Keyed by the scenario's text. */
-  const played = new Map<string, PlayedScenario>();
+  const resultsByText = new Map<string, PlayedScenario>();
 
   /** Starts the worker if necessary, because these requests don't need an open run. */
-  const request: SimulationCall<null> = (sent) => {
+  const request: SimulationCall<null> = (message) => {
     session.connect();
-    return session.request(sent);
+    return session.request(message);
   };
   async function play(text: string): Promise<ScenarioOutcome> {
     const reply = await request({ type: 'playScenario', text });
@@ -50,19 +50,19 @@ export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'c
     },
     play,
     async playCached(text) {
-      const cached = played.get(text);
-      if (cached !== undefined) return cached;
-      const fresh = await play(text);
-      if (!('result' in fresh)) return null;
-      played.set(text, fresh);
-      return fresh;
+      const cachedResult = resultsByText.get(text);
+      if (cachedResult !== undefined) return cachedResult;
+      const outcome = await play(text);
+      if (!('result' in outcome)) return null;
+      resultsByText.set(text, outcome);
+      return outcome;
     },
-    getCached: (text) => played.get(text)?.result,
+    getCached: (text) => resultsByText.get(text)?.result,
     playRandom: async (seed) => (await request({ type: 'createSurpriseRun', seed }))?.value ?? null,
     async preview(text) {
       const reply = await request({ type: 'previewScenario', text });
       if (!reply?.ok || 'problems' in reply.value) return null;
-      return { ...reply.value, servers: byId(reply.value.servers) };
+      return { ...reply.value, servers: indexById(reply.value.servers) };
     },
   };
 }
@@ -72,10 +72,10 @@ const failureAsProblems = (reply: SimulationReply<unknown> | null): Problems => 
 ];
 
 /** Indexes the servers by id, so index 0 is unused. */
-function byId(servers: readonly ServerState[]): readonly ServerState[] {
-  const all: ServerState[] = [];
-  for (const server of servers) all[server.id] = server;
-  return all;
+function indexById(servers: readonly ServerState[]): readonly ServerState[] {
+  const serversById: ServerState[] = [];
+  for (const server of servers) serversById[server.id] = server;
+  return serversById;
 }
 
 /** Converts a simulated scenario to a run that opens at its start, with all of its events recorded. */
@@ -83,8 +83,8 @@ export function toScenarioRun(
   { run, end, story }: ScenarioResult,
   scenario: Omit<OpenScenario, 'story' | 'acts'>,
 ): StoredRun {
-  const opened = { ...scenario, story, acts: run.commands };
+  const openScenario = { ...scenario, story, acts: run.commands };
   // Start just after the servers have booted.
   const start = { at: 0, events: Math.min(run.options.servers, end.events) };
-  return { run, ...start, known: end, branch: FIRST_BRANCH, branches: null, bookmarks: [], scenario: opened };
+  return { run, ...start, known: end, branch: FIRST_BRANCH, branches: null, bookmarks: [], scenario: openScenario };
 }

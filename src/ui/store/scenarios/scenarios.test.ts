@@ -4,8 +4,8 @@ import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
 // Tests opening scenarios from the library, from text and from a random seed.
 
-const LONG = { timeout: 20_000 };
-const until = (assertion: () => void) => vi.waitFor(assertion, LONG);
+const WAIT_OPTIONS = { timeout: 20_000 };
+const until = (assertion: () => void) => vi.waitFor(assertion, WAIT_OPTIONS);
 
 /** Plays to the recorded end, and returns the real milliseconds that took. */
 async function playOut({ actions, state, until }: TestStore): Promise<number> {
@@ -36,22 +36,25 @@ describe('a library scenario', () => {
 
   test('with the manual clock plays event by event, and is marked as completed at its end', async () => {
     const storage = new FakeStorage();
-    const scene = await startTestStore((s) => (s.store = storage));
-    const { actions, state, environment, store } = scene;
+    const testStore = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    const { actions, state, environment, store } = testStore;
     await actions.openScenario('figure-8', { playing: false });
     await until(() => expect(environment.hash).toBe('figure-8'));
     const { events, end } = state();
-    const seen: number[] = [];
-    store.subscribe((now, before) => void (now.events !== before.events && seen.push(now.events)));
-    const realTime = await playOut(scene);
-    expect(seen.slice(0, 4)).toEqual([1, 2, 3, 4].map((n) => events + n));
+    const eventCounts: number[] = [];
+    store.subscribe(
+      (currentState, previousState) =>
+        void (currentState.events !== previousState.events && eventCounts.push(currentState.events)),
+    );
+    const realTime = await playOut(testStore);
+    expect(eventCounts.slice(0, 4)).toEqual([1, 2, 3, 4].map((n) => events + n));
     expect(realTime / (end.events - events)).toBeGreaterThan(200);
     expect(realTime / (end.events - events)).toBeLessThan(1000);
     await flushPromises();
     expect(state()).toMatchObject({ playing: false, clock: end.now, completedScenarios: ['figure-8'] });
-    const again = await startTestStore((s) => (s.store = storage));
-    await again.actions.fetchLibrary();
-    expect(again.state().completedScenarios).toEqual(['figure-8']);
+    const secondVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    await secondVisit.actions.fetchLibrary();
+    expect(secondVisit.state().completedScenarios).toEqual(['figure-8']);
   });
 
   test('keeps its name in the URL until the user adds a command', async () => {
@@ -61,7 +64,7 @@ describe('a library scenario', () => {
     await until(() => expect(state().clock).toBe(12_000));
     await environment.advance(600);
     await until(() => expect(environment.hash).toMatch(/^figure-8\?at=0\.012\.\d+$/));
-    const receiver = await startTestStore((s) => (s.hash = environment.hash));
+    const receiver = await startTestStore((fakeEnvironment) => (fakeEnvironment.hash = environment.hash));
     const { clock, events, takenNow } = state();
     expect(receiver.state()).toMatchObject({ clock, events, takenNow, scenario: { name: 'figure-8' }, playing: false });
     expect(await receiver.actions.fetchStateHash()).toBe(await actions.fetchStateHash());
@@ -72,7 +75,7 @@ describe('a library scenario', () => {
 
   test('has a card with its metadata, and a preview of its final state', async () => {
     const { actions, state } = await startTestStore();
-    const before = state().run;
+    const runBefore = state().run;
     const { packs, cards } = await actions.fetchLibrary();
     expect(new Set(cards.map(({ pack }) => pack))).toEqual(new Set(packs.map(({ id }) => id)));
     const card = cards.find(({ name }) => name === 'figure-8')!;
@@ -84,7 +87,7 @@ describe('a library scenario', () => {
     expect(preview.timeline.to).toBe(preview.end);
     expect(preview.logs.entries.length).toBeGreaterThan(0);
     expect(await actions.fetchPreview('figure-99')).toBeNull();
-    expect(state().run).toBe(before);
+    expect(state().run).toBe(runBefore);
   });
 
   test('that does not exist shows an error and leaves the run unchanged', async () => {
@@ -109,7 +112,9 @@ describe('scenario text', () => {
   });
 
   test('that was exported from a run reproduces that run', async () => {
-    const { actions, state, environment } = await startTestStore((s) => (s.hash = 'cluster?seed=5&servers=3'));
+    const { actions, state, environment } = await startTestStore(
+      (fakeEnvironment) => (fakeEnvironment.hash = 'cluster?seed=5&servers=3'),
+    );
     await environment.advance(6000);
     await actions.command('crash', { server: 1 });
     await environment.advance(3000);
@@ -136,9 +141,9 @@ describe('scenario text', () => {
     actions.goToEnd();
     await flushPromises();
     await actions.command('crash', { server: 1 });
-    const exported = await actions.fetchScenarioText(title);
-    expect(exported).not.toBe(text);
-    expect(await actions.openScenarioText(exported)).toEqual([]);
+    const exportedText = await actions.fetchScenarioText(title);
+    expect(exportedText).not.toBe(text);
+    expect(await actions.openScenarioText(exportedText)).toEqual([]);
     const contentOf = (steps: typeof story) =>
       steps.map(({ note, question }) => [note, question?.text, question?.answers]);
     expect(contentOf(state().scenario!.story)).toEqual(contentOf(story));
@@ -146,21 +151,21 @@ describe('scenario text', () => {
 });
 
 test('a random scenario depends only on its seed, starts playing, and offers another one', async () => {
-  const [first, second] = [await startTestStore(), await startTestStore()];
-  first.actions.openRandomScenario();
-  second.actions.openRandomScenario();
-  for (const { state } of [first, second])
+  const [firstStore, secondStore] = [await startTestStore(), await startTestStore()];
+  firstStore.actions.openRandomScenario();
+  secondStore.actions.openRandomScenario();
+  for (const { state } of [firstStore, secondStore])
     await until(() => expect(state().scenario?.title).toBe('Random scenario 4242'));
-  const { run, end } = first.state();
-  expect(second.state()).toMatchObject({ run: run!, end });
+  const { run, end } = firstStore.state();
+  expect(secondStore.state()).toMatchObject({ run: run!, end });
   expect(run!.commands.length).toBeGreaterThan(5);
-  expect(first.state().playing).toBe(true);
-  const scenarioNotices = () => first.state().notices.filter(({ place }) => place === 'surprise');
+  expect(firstStore.state().playing).toBe(true);
+  const scenarioNotices = () => firstStore.state().notices.filter(({ place }) => place === 'surprise');
   expect(scenarioNotices()).toMatchObject([
     { text: expect.stringMatching(/^This random scenario has [357] servers and (\d|no) scheduled faults?\.$/) },
   ]);
-  const { jumps } = first.state();
+  const { jumps } = firstStore.state();
   scenarioNotices()[0]!.button!.run();
-  await until(() => expect(first.state().jumps).toBeGreaterThan(jumps));
+  await until(() => expect(firstStore.state().jumps).toBeGreaterThan(jumps));
   await until(() => expect(scenarioNotices()).toHaveLength(1));
 });

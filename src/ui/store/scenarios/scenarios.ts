@@ -80,16 +80,19 @@ export function createScenarios({
 
   async function load(source: Source): Promise<LoadedScenario | null> {
     const text = 'text' in source ? source.text : await loadScenarioText(source.scenario);
-    const loaded = text === null ? null : await runner.playCached(text);
-    return text !== null && loaded !== null ? { ...loaded, text } : null;
+    const loadedScenario = text === null ? null : await runner.playCached(text);
+    return text !== null && loadedScenario !== null ? { ...loadedScenario, text } : null;
   }
   async function loadRun(name: string): Promise<StoredRun | null> {
-    const loaded = await load({ scenario: name });
-    return loaded && toScenarioRun(loaded.result, { name, title: loaded.title, text: loaded.text });
+    const loadedScenario = await load({ scenario: name });
+    return (
+      loadedScenario &&
+      toScenarioRun(loadedScenario.result, { name, title: loadedScenario.title, text: loadedScenario.text })
+    );
   }
 
-  async function visit(stored: StoredRun, playing: boolean): Promise<boolean> {
-    const problem = await runs.switchTo(stored, { playing, addHistoryEntry: true });
+  async function visit(storedRun: StoredRun, playing: boolean): Promise<boolean> {
+    const problem = await runs.switchTo(storedRun, { playing, addHistoryEntry: true });
     if (problem === '') store.setState({ page: 'run' });
     else notices.show('problem', scenarioText.cannotOpen(problem));
     return problem === '';
@@ -102,9 +105,9 @@ export function createScenarios({
     if (!(await visit(toScenarioRun(result, { name: '', title: scenarioText.randomTitle(seed), text: '' }), true)))
       return;
     const { options, commands } = result.run;
-    const faults = commands.filter(({ name, args }) => isFault(name, args)).length;
-    const another = { label: scenarioText.another, run: () => void openRandomScenario() };
-    notices.show('info', scenarioText.randomSummary(options.servers, faults), 'surprise', another);
+    const faultCount = commands.filter(({ name, args }) => isFault(name, args)).length;
+    const retryButton = { label: scenarioText.another, run: () => void openRandomScenario() };
+    notices.show('info', scenarioText.randomSummary(options.servers, faultCount), 'surprise', retryButton);
   }
 
   const actions: ScenarioActions = {
@@ -114,27 +117,27 @@ export function createScenarios({
       return text === null ? null : runner.preview(text);
     },
     async openScenario(name, { playing }) {
-      const stored = await loadRun(name);
-      if (stored === null) notices.show('problem', scenarioText.notFound(name));
-      else await visit(stored, playing);
+      const storedRun = await loadRun(name);
+      if (storedRun === null) notices.show('problem', scenarioText.notFound(name));
+      else await visit(storedRun, playing);
     },
     openRandomScenario,
     checkScenario: runner.check,
     async openScenarioText(text) {
-      const played = await runner.play(text);
-      if ('problems' in played) return played.problems;
-      await visit(toScenarioRun(played.result, { name: '', title: played.title, text }), false);
+      const outcome = await runner.play(text);
+      if ('problems' in outcome) return outcome.problems;
+      await visit(toScenarioRun(outcome.result, { name: '', title: outcome.title, text }), false);
       return [];
     },
     async fetchScenarioText(title) {
       const state = store.getState();
       const { bookmarks, branch, scenario } = state;
-      const marked = bookmarks.filter((bookmark) => bookmark.branch === branch && bookmark.note !== '');
+      const bookmarksWithNotes = bookmarks.filter((bookmark) => bookmark.branch === branch && bookmark.note !== '');
       // Prefer the original text if nothing has changed, because an export loses its expectations and metadata.
       if (
         scenario?.text &&
         scenario.title === title &&
-        marked.length === 0 &&
+        bookmarksWithNotes.length === 0 &&
         !policy.isLessonOpen() &&
         isScenarioUnchanged(state)
       )
@@ -145,14 +148,14 @@ export function createScenarios({
           note,
           question: withoutStepLabel(toCompleteQuestion(question)),
         })),
-        ...marked.map(({ moment, note }) => ({ moment, note, question: null })),
+        ...bookmarksWithNotes.map(({ moment, note }) => ({ moment, note, question: null })),
       ];
       const reply = await session.request({ type: 'exportScenario', title, notes });
       return reply?.value ?? '';
     },
     async testScenario(text) {
-      const played = await runner.play(text);
-      return 'problems' in played ? played.problems : played.unmet;
+      const outcome = await runner.play(text);
+      return 'problems' in outcome ? outcome.problems : outcome.unmet;
     },
   };
 

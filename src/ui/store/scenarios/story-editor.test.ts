@@ -7,13 +7,13 @@ import { toCompleteQuestion, whyQuestionIncomplete } from './story-editor.ts';
 test('notes and questions are sorted by time, and a removed one can be restored', async () => {
   const { actions, state, until } = await startTestStore();
   const storySummary = () => state().scenario!.story.map(({ note, question }) => [note, question !== null]);
-  const first = { events: state().events, now: state().clock };
+  const startMoment = { events: state().events, now: state().clock };
   actions.step();
-  await until(({ events }) => events > first.events);
+  await until(({ events }) => events > startMoment.events);
   await actions.addStoryStep('question');
   actions.updateStoryStep(0, { note: 'later' });
-  actions.seekMoment(first);
-  await until(({ events }) => events === first.events);
+  actions.seekMoment(startMoment);
+  await until(({ events }) => events === startMoment.events);
   await actions.addStoryStep('note');
   actions.updateStoryStep(0, { note: 'first' });
   expect(storySummary()).toEqual([
@@ -38,27 +38,27 @@ test('notes and questions are sorted by time, and a removed one can be restored'
 
 /** Adds a question, then steps back and crashes a server, which creates a branch without that question. */
 async function branchBeforeQuestion() {
-  const scene = await startTestStore();
-  const { actions, state, until } = scene;
+  const testStore = await startTestStore();
+  const { actions, state, until } = testStore;
   const { events } = state();
   actions.step();
-  await until((shown) => shown.events > events);
+  await until((currentState) => currentState.events > events);
   await actions.addStoryStep('question');
-  const written = state().scenario;
+  const scenarioWithQuestion = state().scenario;
   actions.stepBack();
-  await until((shown) => shown.events === events);
+  await until((currentState) => currentState.events === events);
   await actions.command('crash', { server: 1 });
-  return { ...scene, written };
+  return { ...testStore, scenarioWithQuestion };
 }
 
 test('notes from another branch are replaced when writing on this one, and can be restored', async () => {
-  const { actions, state, written } = await branchBeforeQuestion();
+  const { actions, state, scenarioWithQuestion } = await branchBeforeQuestion();
   await actions.addStoryStep('note');
   expect(state().scenario!.story).toMatchObject([{ question: null }]);
   const { text, button } = state().notices.at(-1)!;
   expect(text).toBe('The notes and questions that you wrote on another branch do not apply to this branch.');
   button!.run();
-  expect(state().scenario).toBe(written);
+  expect(state().scenario).toBe(scenarioWithQuestion);
 });
 
 test('a note belongs to the branch where it was written, and is included in saves and links', async () => {
@@ -72,12 +72,13 @@ test('a note belongs to the branch where it was written, and is included in save
   expect(storage.load('run', readStoredRun)!.scenario).toEqual(state().scenario);
 
   const { hash } = (await actions.fetchLink('moment'))!;
-  const other = await startTestStore((environment) => (environment.hash = hash.replace(/^#/, '')));
-  expect(other.state().scenario).toMatchObject({ branch, story: [{ note: 'S1 is down' }] });
-  expect([getCurrentStep(other.state()), countEventsSharedWithScenario(other.state())]).toEqual([0, Infinity]);
+  const receiver = await startTestStore((environment) => (environment.hash = hash.replace(/^#/, '')));
+  expect(receiver.state().scenario).toMatchObject({ branch, story: [{ note: 'S1 is down' }] });
+  expect([getCurrentStep(receiver.state()), countEventsSharedWithScenario(receiver.state())]).toEqual([0, Infinity]);
 });
 
-const answers = (...rights: readonly boolean[]) => rights.map((right) => ({ text: 'S1', right, because: '' }));
+const answers = (...correctFlags: readonly boolean[]) =>
+  correctFlags.map((right) => ({ text: 'S1', right, because: '' }));
 const question = { text: 'Who leads?', answers: answers(true, false), until: '' };
 
 test.each([
@@ -89,7 +90,7 @@ test.each([
     'Add at least two answer options.',
   ],
   ['the correct answer', { answers: answers(false, false) }, 'Mark one option as correct.'],
-])('reports what an incomplete question is missing: %s', (_, changes, sentence) => {
-  expect(whyQuestionIncomplete({ ...question, ...changes })).toBe(sentence);
-  expect(toCompleteQuestion({ ...question, ...changes }) === null).toBe(sentence !== '');
+])('reports what an incomplete question is missing: %s', (_, changes, expectedMessage) => {
+  expect(whyQuestionIncomplete({ ...question, ...changes })).toBe(expectedMessage);
+  expect(toCompleteQuestion({ ...question, ...changes }) === null).toBe(expectedMessage !== '');
 });

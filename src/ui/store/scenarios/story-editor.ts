@@ -46,9 +46,9 @@ export function createStoryEditor({ store, notices, playback }: Dependencies): S
       branch: state.branch,
     };
     setState({ scenario });
-    const previous = state.scenario;
-    if (previous?.name === '' && previous.story.length > branchStory.length)
-      offerRestore(scenarioText.notesOnOtherBranch, previous);
+    const previousScenario = state.scenario;
+    if (previousScenario?.name === '' && previousScenario.story.length > branchStory.length)
+      offerRestore(scenarioText.notesOnOtherBranch, previousScenario);
   }
 
   /** Shows a notice with a button that restores the old scenario, so that the user's writing isn't lost. */
@@ -75,10 +75,10 @@ export function createStoryEditor({ store, notices, playback }: Dependencies): S
       const { events, clock } = getState();
       const question = kind === 'question' ? EMPTY_QUESTION : null;
       editStory((story) => {
-        const existing = story.find(({ moment }) => moment.events === events);
+        const existingStep = story.find(({ moment }) => moment.events === events);
         const newStep = { index: 0, moment: { events, now: clock }, note: '', question };
-        if (existing === undefined) return [...story, newStep];
-        return story.map((step) => (step === existing ? { ...step, question: step.question ?? question } : step));
+        if (existingStep === undefined) return [...story, newStep];
+        return story.map((step) => (step === existingStep ? { ...step, question: step.question ?? question } : step));
       });
     },
     updateStoryStep: (at, changes) =>
@@ -95,10 +95,10 @@ export function createStoryEditor({ store, notices, playback }: Dependencies): S
 
 /** Returns what the question still needs, or '' if it is complete. */
 export function whyQuestionIncomplete({ text, answers }: ScenarioQuestion): string {
-  const filled = answers.filter((answer) => answer.text.trim() !== '');
+  const filledAnswers = answers.filter((answer) => answer.text.trim() !== '');
   if (text.trim() === '') return scenarioText.noQuestion;
-  if (filled.length < 2) return scenarioText.fewAnswers;
-  return filled.some(({ right }) => right) ? '' : scenarioText.noneRight;
+  if (filledAnswers.length < 2) return scenarioText.fewAnswers;
+  return filledAnswers.some(({ right }) => right) ? '' : scenarioText.noneRight;
 }
 
 /** Returns the question without its empty answers, or null if it is incomplete. */

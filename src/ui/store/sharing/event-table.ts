@@ -22,8 +22,8 @@ export async function fetchEventTable(session: Pick<WorkerSession, 'request'>): 
 }
 
 function lineOf(row: EventRow): string {
-  const { at, id, kind, server, message, fired } = row;
-  const rules = [...new Set(fired.map(({ rule }) => rule))].join(' ');
+  const { at, id, kind, server, message, fired: firedRules } = row;
+  const rules = [...new Set(firedRules.map(({ rule }) => rule))].join(' ');
   const time = `${Math.floor(at / SECOND)}.${String(at % SECOND).padStart(6, '0')}`;
   const actor = server === CLIENT ? 'client' : `S${server}`;
   return [time, id + 1, kind, actor, message === 0 ? '' : `m${message}`, rules, describeRow(row)]

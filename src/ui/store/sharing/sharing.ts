@@ -76,12 +76,12 @@ export function createSharing({
 
   return {
     getShareBaseUrl,
-    setShareBaseUrl(typed) {
-      const normalized = typed.trim().replace(/^https?:/i, (scheme) => scheme.toLowerCase());
-      const problem = validateBaseUrl(normalized);
+    setShareBaseUrl(input) {
+      const normalizedUrl = input.trim().replace(/^https?:/i, (scheme) => scheme.toLowerCase());
+      const problem = validateBaseUrl(normalizedUrl);
       if (problem !== '') return problem;
-      customBaseUrl = normalized;
-      storage.save(KEY, normalized);
+      customBaseUrl = normalizedUrl;
+      storage.save(KEY, normalizedUrl);
       return '';
     },
     async fetchLink(opensAt) {

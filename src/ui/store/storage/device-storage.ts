@@ -22,7 +22,7 @@ interface Dependencies {
 export function createDeviceStorage({ environment, notices }: Dependencies): DeviceStorage {
   const showProblem = (text: string) => notices.show('problem', text);
   let hasReported = false;
-  function guarded<T>(operation: (storage: StorageLike) => T, fallback: T): T {
+  function tryStorage<T>(operation: (storage: StorageLike) => T, fallback: T): T {
     try {
       // An embed doesn't use storage.
       if (environment.embedded()) return fallback;
@@ -36,7 +36,7 @@ export function createDeviceStorage({ environment, notices }: Dependencies): Dev
 
   return {
     load: (key, read) =>
-      guarded((storage) => {
+      tryStorage((storage) => {
         const text = storage.getItem(PREFIX + key);
         if (text === null) return null;
         const value = read(tryParseJson(text));
@@ -48,13 +48,15 @@ export function createDeviceStorage({ environment, notices }: Dependencies): Dev
         return value;
       }, null),
     save: (key, value) =>
-      guarded((storage) => {
-        const stored = Array.isArray(value) ? tryParseJson(storage.getItem(PREFIX + key) ?? '') : null;
-        const merged = Array.isArray(stored) ? [...new Set([...stored, ...(value as unknown[])])] : value;
-        storage.setItem(PREFIX + key, JSON.stringify(merged));
+      tryStorage((storage) => {
+        const storedValue = Array.isArray(value) ? tryParseJson(storage.getItem(PREFIX + key) ?? '') : null;
+        const mergedValue = Array.isArray(storedValue)
+          ? [...new Set([...storedValue, ...(value as unknown[])])]
+          : value;
+        storage.setItem(PREFIX + key, JSON.stringify(mergedValue));
         return true;
       }, false),
-    remove: (key) => guarded((storage) => storage.removeItem(PREFIX + key), undefined),
+    remove: (key) => tryStorage((storage) => storage.removeItem(PREFIX + key), undefined),
   };
 }
 

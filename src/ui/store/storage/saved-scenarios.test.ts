@@ -9,7 +9,7 @@ function storageOf(items: Map<string, string>) {
   };
 }
 const createSlice = (items = new Map<string, string>()) => createSavedScenarios(() => storageOf(items));
-const blocked = createSavedScenarios(() => {
+const sliceWithBlockedStorage = createSavedScenarios(() => {
   throw new Error('forbidden');
 });
 
@@ -31,16 +31,16 @@ test('scenarios are saved, overwritten, renamed and removed by name', async () =
 
 test('adding a scenario with an existing name gives it a number instead of overwriting', async () => {
   const { addScenario, fetchSavedScenarios } = createSlice();
-  const long = 'x'.repeat(80);
-  for (const title of ['Figure 8', 'Figure 8', 'Figure 8', long, long]) await addScenario(title, title);
+  const longName = 'x'.repeat(80);
+  for (const title of ['Figure 8', 'Figure 8', 'Figure 8', longName, longName]) await addScenario(title, title);
   expect((await fetchSavedScenarios()).map(({ name }) => name)).toEqual([
     'Figure 8',
     'Figure 8 (2)',
     'Figure 8 (3)',
     `${'x'.repeat(76)} (2)`,
-    long,
+    longName,
   ]);
-  expect((await blocked.addScenario('A', 'a')).problem).toMatch(/Download the scenario file/);
+  expect((await sliceWithBlockedStorage.addScenario('A', 'a')).problem).toMatch(/Download the scenario file/);
 });
 
 test('overwriting a name keeps another tab’s unseen version under a numbered name', async () => {
@@ -72,11 +72,11 @@ test('a draft is kept until an empty one is saved', async () => {
 });
 
 test('a storage failure returns an error message instead of throwing', async () => {
-  const sentence = 'Browser storage is full or unavailable. Download the scenario file to keep your work.';
-  expect(await blocked.saveScenario('A', 'a')).toBe(sentence);
-  expect(await blocked.saveDraft('a')).toBe(sentence);
-  expect(await blocked.fetchSavedScenarios()).toEqual([]);
-  expect(await blocked.fetchDraft()).toBe('');
+  const expectedMessage = 'Browser storage is full or unavailable. Download the scenario file to keep your work.';
+  expect(await sliceWithBlockedStorage.saveScenario('A', 'a')).toBe(expectedMessage);
+  expect(await sliceWithBlockedStorage.saveDraft('a')).toBe(expectedMessage);
+  expect(await sliceWithBlockedStorage.fetchSavedScenarios()).toEqual([]);
+  expect(await sliceWithBlockedStorage.fetchDraft()).toBe('');
 });
 
 test.each(['{', '{}', '[1]', '[{"name":1}]'])('unreadable data is copied to a backup key: %s', async (text) => {

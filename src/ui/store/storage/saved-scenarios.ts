@@ -21,7 +21,7 @@ export interface SavedScenarioActions {
   saveScenario(name: string, text: string): Promise<string>;
   /** Never overwrites: if the title is taken, a number is added to the name. */
   addScenario(title: string, text: string): Promise<{ readonly name: string; readonly problem: string }>;
-  renameSavedScenario(name: string, to: string): Promise<string>;
+  renameSavedScenario(name: string, newName: string): Promise<string>;
   removeSavedScenario(name: string): Promise<string>;
   /** Returns the editor's draft, or '' if there is none. */
   fetchDraft(): Promise<string>;
@@ -42,53 +42,59 @@ const errorText = {
 
 /** `storage` throws if storage is blocked. */
 export function createSavedScenarios(storage: () => StorageLike): SavedScenarioActions {
-  const saved = (): readonly SavedScenario[] =>
-    guarded(() => {
+  const loadScenarios = (): readonly SavedScenario[] =>
+    tryOrFallback(() => {
       const text = storage().getItem(SCENARIOS_KEY);
-      const list = read(text);
+      const list = parseScenarios(text);
       // Back up unreadable data, because the next save would overwrite it.
       if (list === null) storage().setItem(`${SCENARIOS_KEY}${UNREADABLE_SUFFIX}`, text!);
       return list ?? [];
     }, []);
   /** The scenarios as this tab last read or wrote them. */
-  let seen: readonly SavedScenario[] = [];
+  let lastSeenScenarios: readonly SavedScenario[] = [];
   const write = (list: readonly SavedScenario[]): string =>
-    guarded(() => {
+    tryOrFallback(() => {
       storage().setItem(SCENARIOS_KEY, JSON.stringify(list.toSorted((a, b) => (a.name < b.name ? -1 : 1))));
-      seen = list;
+      lastSeenScenarios = list;
       return '';
     }, errorText.full);
-  const without = (name: string) => saved().filter((entry) => entry.name !== name);
-  const isSeen = ({ name, text }: SavedScenario) => seen.some((entry) => entry.name === name && entry.text === text);
+  const scenariosExcept = (name: string) => loadScenarios().filter((entry) => entry.name !== name);
+  const isSeen = ({ name, text }: SavedScenario) =>
+    lastSeenScenarios.some((entry) => entry.name === name && entry.text === text);
 
   return {
-    fetchSavedScenarios: () => Promise.resolve((seen = saved())),
-    saveScenario: (raw, text) => {
-      const name = raw.trim();
-      const list = saved();
-      const taken = new Set(list.map((entry) => entry.name));
-      const fromOtherTab = list
+    fetchSavedScenarios: () => Promise.resolve((lastSeenScenarios = loadScenarios())),
+    saveScenario: (untrimmedName, text) => {
+      const name = untrimmedName.trim();
+      const list = loadScenarios();
+      const takenNames = new Set(list.map((entry) => entry.name));
+      const versionsFromOtherTab = list
         .filter((entry) => entry.name === name && entry.text !== text && !isSeen(entry))
-        .map((entry) => ({ name: freeName(name, taken), text: entry.text }));
-      return Promise.resolve(nameProblem(name) || write([...without(name), { name, text }, ...fromOtherTab]));
+        .map((entry) => ({ name: freeName(name, takenNames), text: entry.text }));
+      return Promise.resolve(
+        nameProblem(name) || write([...scenariosExcept(name), { name, text }, ...versionsFromOtherTab]),
+      );
     },
     addScenario: (title, text) => {
-      const list = saved();
+      const list = loadScenarios();
       const name = freeName(title, new Set(list.map((entry) => entry.name)));
       return Promise.resolve({ name, problem: write([...list, { name, text }]) });
     },
-    renameSavedScenario: (name, raw) => {
-      const to = raw.trim();
-      const entry = saved().find((scenario) => scenario.name === name);
+    renameSavedScenario: (name, untrimmedName) => {
+      const newName = untrimmedName.trim();
+      const entry = loadScenarios().find((scenario) => scenario.name === name);
       if (entry === undefined) return Promise.resolve(errorText.gone(name));
-      if (to !== name && saved().some((scenario) => scenario.name === to)) return Promise.resolve(errorText.taken(to));
-      return Promise.resolve(nameProblem(to) || write([...without(name), { name: to, text: entry.text }]));
+      if (newName !== name && loadScenarios().some((scenario) => scenario.name === newName))
+        return Promise.resolve(errorText.taken(newName));
+      return Promise.resolve(
+        nameProblem(newName) || write([...scenariosExcept(name), { name: newName, text: entry.text }]),
+      );
     },
-    removeSavedScenario: (name) => Promise.resolve(write(without(name))),
-    fetchDraft: () => Promise.resolve(guarded(() => storage().getItem(DRAFT_KEY) ?? '', '')),
+    removeSavedScenario: (name) => Promise.resolve(write(scenariosExcept(name))),
+    fetchDraft: () => Promise.resolve(tryOrFallback(() => storage().getItem(DRAFT_KEY) ?? '', '')),
     saveDraft: (text) =>
       Promise.resolve(
-        guarded(() => {
+        tryOrFallback(() => {
           if (text === '') storage().removeItem(DRAFT_KEY);
           else storage().setItem(DRAFT_KEY, text);
           return '';
@@ -97,11 +103,11 @@ export function createSavedScenarios(storage: () => StorageLike): SavedScenarioA
   };
 }
 
-function freeName(title: string, taken: ReadonlySet<string>): string {
+function freeName(title: string, takenNames: ReadonlySet<string>): string {
   for (let n = 1; ; n++) {
-    const number = n === 1 ? '' : ` (${n})`;
-    const name = `${title.slice(0, MAX_NAME_LENGTH - number.length).trim()}${number}`;
-    if (!taken.has(name)) return name;
+    const suffix = n === 1 ? '' : ` (${n})`;
+    const name = `${title.slice(0, MAX_NAME_LENGTH - suffix.length).trim()}${suffix}`;
+    if (!takenNames.has(name)) return name;
   }
 }
 
@@ -111,8 +117,8 @@ function nameProblem(name: string): string {
 }
 
 /** Returns null if the text is not a valid list of scenarios. */
-function read(text: string | null): SavedScenario[] | null {
-  const value: unknown = guarded(() => JSON.parse(text ?? '[]') as unknown, null);
+function parseScenarios(text: string | null): SavedScenario[] | null {
+  const value: unknown = tryOrFallback(() => JSON.parse(text ?? '[]') as unknown, null);
   return Array.isArray(value) && value.every(isSaved) ? value : null;
 }
 
@@ -122,7 +128,7 @@ function isSaved(value: unknown): value is SavedScenario {
   return typeof name === 'string' && typeof text === 'string';
 }
 
-function guarded<T>(operation: () => T, fallback: T): T {
+function tryOrFallback<T>(operation: () => T, fallback: T): T {
   try {
     return operation();
   } catch {

@@ -24,7 +24,9 @@ export class FakeEnvironment implements StoreEnvironment {
   pageUrl = 'https://example.org/raft/';
   isEmbedded = false;
   canCopy = true;
+  /** The last text that was copied to the clipboard. */
   copied = '';
+  /** The fake `localStorage`. Null simulates blocked storage. */
   store: StorageLike | null = new FakeStorage();
   readonly workers: FakeWorker<SimulationApi>[] = [];
   /** Creates the request handler for each new worker. With a null handler, the test replies by hand. */
@@ -67,9 +69,9 @@ export class FakeEnvironment implements StoreEnvironment {
   /** Advances the clock by one animation frame, runs the due timers and frame callbacks, and flushes promises. */
   async nextFrame(milliseconds = 1000 / 60): Promise<void> {
     this.now += milliseconds;
-    const due = this.timers.filter((timer) => timer.at <= this.now);
+    const dueTimers = this.timers.filter((timer) => timer.at <= this.now);
     this.timers = this.timers.filter((timer) => timer.at > this.now);
-    for (const { callback } of due) callback();
+    for (const { callback } of dueTimers) callback();
     const callbacks = this.frameCallbacks;
     this.frameCallbacks = [];
     for (const callback of callbacks) callback(this.now);
@@ -77,8 +79,8 @@ export class FakeEnvironment implements StoreEnvironment {
   }
   /** Runs animation frames until this many milliseconds have passed. */
   async advance(milliseconds: number): Promise<void> {
-    const until = this.now + milliseconds;
-    while (this.now < until) await this.nextFrame();
+    const endTime = this.now + milliseconds;
+    while (this.now < endTime) await this.nextFrame();
   }
   setHidden(hidden: boolean): void {
     this.isHidden = hidden;

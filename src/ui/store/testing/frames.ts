@@ -6,9 +6,12 @@ export function frame(changes: Partial<Frame> = {}): Frame {
     now: 0,
     events: 0,
     manual: false,
+    // The time of the next scheduled event.
     nextAt: Infinity,
+    // The number of events that have happened at exactly `now`.
     takenNow: 0,
     end: { events: changes.events ?? 0, now: changes.now ?? 0 },
+    // The moment that a lesson keeps playback from passing.
     hold: null,
     conditionMet: false,
     keyframe: false,
@@ -17,6 +20,7 @@ export function frame(changes: Partial<Frame> = {}): Frame {
     branches: null,
     search: null,
     run: null,
+    // Error messages for saved branches that could not be restored.
     lost: [],
     commands: null,
     servers: [],
@@ -29,10 +33,13 @@ export function frame(changes: Partial<Frame> = {}): Frame {
     clients: null,
     violations: null,
     verdict: null,
+    // The Raft rules that are turned off.
     unsafe: null,
     hasNewViolation: false,
+    // The new events to announce, and how many more were left out.
     news: [],
     skipped: 0,
+    // The `EventMark` flags of the event that ended the frame early.
     stoppedOn: 0,
     rejection: null,
     canUndo: null,
@@ -50,6 +57,7 @@ export function message(changes: Partial<MessageInFlight> = {}): MessageInFlight
     term: 1,
     sentAt: 0,
     deliverAt: 5000,
+    // The number of log entries in the message.
     count: 0,
     fate: 'arrive',
     duplicate: false,

@@ -11,22 +11,22 @@ export const LESSON_ID = LESSON.id;
 export const questionAt = (step: string): LessonQuestion => LESSON.steps.find(({ id }) => id === step)!.question!;
 
 export const currentLessonPosition = ({ state }: TestStore): LessonPosition => state().lesson!.position;
-export const stepOf = (scene: TestStore): string => LESSON.steps[currentLessonPosition(scene).step]!.id;
+export const stepOf = (testStore: TestStore): string => LESSON.steps[currentLessonPosition(testStore).step]!.id;
 
 /** Runs animation frames until the lesson is in one of these phases. */
-export async function advanceToPhase(scene: TestStore, ...phases: readonly string[]): Promise<void> {
+export async function advanceToPhase(testStore: TestStore, ...phases: readonly string[]): Promise<void> {
   for (let elapsed = 0; elapsed < 120_000; elapsed += 50) {
-    if (phases.includes(scene.state().lesson?.position.phase ?? 'closed')) return;
-    await scene.environment.nextFrame(50);
+    if (phases.includes(testStore.state().lesson?.position.phase ?? 'closed')) return;
+    await testStore.environment.nextFrame(50);
     // Let dynamic imports finish.
     await new Promise((resolve) => setTimeout(resolve, 0));
   }
-  throw new Error(`Expected ${phases.join(' or ')}, got ${JSON.stringify(scene.state().lesson?.position)}.`);
+  throw new Error(`Expected ${phases.join(' or ')}, got ${JSON.stringify(testStore.state().lesson?.position)}.`);
 }
 
 export async function openTestLesson(step = '', prepare?: Parameters<typeof startTestStore>[0]): Promise<TestStore> {
-  const scene = await startTestStore(prepare);
-  await scene.actions.openLesson(LESSON_ID, step);
-  await advanceToPhase(scene, 'reading', 'asking');
-  return scene;
+  const testStore = await startTestStore(prepare);
+  await testStore.actions.openLesson(LESSON_ID, step);
+  await advanceToPhase(testStore, 'reading', 'asking');
+  return testStore;
 }

@@ -37,9 +37,9 @@ export async function startTestStore(prepare: (environment: FakeEnvironment) => 
     environment,
     state,
     async until(done) {
-      const from = environment.now;
-      while (!done(state()) && environment.now - from < 60_000) await environment.nextFrame();
-      return environment.now - from;
+      const startTime = environment.now;
+      while (!done(state()) && environment.now - startTime < 60_000) await environment.nextFrame();
+      return environment.now - startTime;
     },
   };
 }

@@ -38,6 +38,7 @@ export function createSettingsNavigation(
     openClientSettings,
     openSetting(requestedSetting) {
       setState({ requestedSetting });
+      // Only the settings that belong to clients have an `of` field.
       if (catalog.settings.find(({ id }) => id === requestedSetting)?.of) openClientSettings();
       else openPanel('network');
     },

@@ -61,7 +61,9 @@ export interface ViewState {
   readonly phoneView: 'stage' | 'logs' | 'events' | 'more';
   readonly theme: 'system' | 'light' | 'dark';
   readonly reducedMotion: boolean;
+  /** Whether shortcuts that consist of a single character key are enabled. */
   readonly singleKeys: boolean;
+  /** Which events are announced to screen readers. */
   readonly verbosity: 'all' | 'key' | 'off';
   readonly dialog:
     | 'none'

@@ -53,9 +53,15 @@ export function createView({ getState, setState }: SliceStore<ViewState>): ViewS
 
   function getViewport(clusterSize: number): FrameViewport {
     const { selection } = getState();
-    const inspected = selection.kind === 'server' ? selection.server : 0;
-    const selected = clusterSize >= LARGE_CLUSTER_SIZE ? inspected : 0;
-    return { logEnd, logColumns: LOG_COLUMNS, selected, inspected, maxMessages: MAX_MESSAGES };
+    const inspectedServer = selection.kind === 'server' ? selection.server : 0;
+    const messageFilterServer = clusterSize >= LARGE_CLUSTER_SIZE ? inspectedServer : 0;
+    return {
+      logEnd,
+      logColumns: LOG_COLUMNS,
+      selected: messageFilterServer,
+      inspected: inspectedServer,
+      maxMessages: MAX_MESSAGES,
+    };
   }
 
   const actions: ViewActions = {

@@ -35,16 +35,19 @@ export function visibleWindow(): DiagramWindow {
   return window ?? { origin: live.playhead, span: span ?? automaticSpan };
 }
 
-export const panBy = (by: Micros): void => useDiagramViewport.setState({ window: panWindow(visibleWindow(), by) });
+export const panBy = (offset: Micros): void =>
+  useDiagramViewport.setState({ window: panWindow(visibleWindow(), offset) });
 
 /** Zooms around the time `at`. If the diagram is following the playhead, it keeps following. */
 export function zoomBy(factor: number, at: Micros = live.playhead): void {
   const { window } = useDiagramViewport.getState();
-  const visible = visibleWindow();
+  const currentWindow = visibleWindow();
   // There is nothing to see far beyond the ends of the run.
-  const maxSpan = Math.max(visible.span, MAX_SPAN_FACTOR * Math.max(MIN_RUN_LENGTH, useStore.getState().end.now));
-  const next = zoomWindow(visible, at, Math.min(factor, maxSpan / visible.span));
-  useDiagramViewport.setState(window === null ? { span: next.span } : { window: next, span: next.span });
+  const maxSpan = Math.max(currentWindow.span, MAX_SPAN_FACTOR * Math.max(MIN_RUN_LENGTH, useStore.getState().end.now));
+  const zoomedWindow = zoomWindow(currentWindow, at, Math.min(factor, maxSpan / currentWindow.span));
+  useDiagramViewport.setState(
+    window === null ? { span: zoomedWindow.span } : { window: zoomedWindow, span: zoomedWindow.span },
+  );
 }
 
 export function fitTo(from: Micros, to: Micros): void {

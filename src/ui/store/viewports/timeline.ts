@@ -23,7 +23,7 @@ interface TimelineViewport {
 }
 export const useTimelineViewport = create<TimelineViewport>()(() => ({ zoom: 0, isScrolledAway: false, moves: 0 }));
 export const selectZoom = ({ zoom }: TimelineViewport) => zoom;
-export const selectIsScrolledAway = ({ isScrolledAway: away }: TimelineViewport) => away;
+export const selectIsScrolledAway = ({ isScrolledAway }: TimelineViewport) => isScrolledAway;
 
 /** This changes on every animation frame, so it is kept out of the store. */
 let origin: Micros = 0;
@@ -36,50 +36,56 @@ export function getTimelineRunExtent(): RunExtent {
 }
 
 /** Returns the time at the playhead's default x position. It is safe to call several times per animation frame. */
-export function getTimelineOrigin(time: TimelineScale): Micros {
+export function getTimelineOrigin(timeScale: TimelineScale): Micros {
   const extent = getTimelineRunExtent();
   if (useTimelineViewport.getState().isScrolledAway) {
     origin = Math.min(origin, extent.end);
     // The playhead has come back into view, so follow it again.
-    if (isPlayheadInView(extent.now, time)) useTimelineViewport.setState({ isScrolledAway: false });
-  } else origin = followedOrigin(origin, extent, time);
+    if (isPlayheadInView(extent.now, timeScale)) useTimelineViewport.setState({ isScrolledAway: false });
+  } else origin = followedOrigin(origin, extent, timeScale);
   return origin;
 }
 
-const isPlayheadInView = (now: Micros, time: TimelineScale): boolean => {
-  const x = xOfTime(now, origin, time);
-  return x >= 0 && x <= time.nowX + 0.5;
+const isPlayheadInView = (now: Micros, timeScale: TimelineScale): boolean => {
+  const x = xOfTime(now, origin, timeScale);
+  return x >= 0 && x <= timeScale.nowX + 0.5;
 };
 
-function recordMove(time: TimelineScale, zoom: number): void {
-  useTimelineViewport.setState(({ moves }) => ({
+function recordMove(timeScale: TimelineScale, zoom: number): void {
+  useTimelineViewport.setState(({ moves: moveCount }) => ({
     zoom,
-    isScrolledAway: !isPlayheadInView(live.playhead, time),
-    moves: moves + 1,
+    isScrolledAway: !isPlayheadInView(live.playhead, timeScale),
+    moves: moveCount + 1,
   }));
 }
 
-export function panTimeline(pixels: number, time: TimelineScale): void {
-  origin = panOrigin(origin, pixels / time.scale, timelineLimits(getTimelineRunExtent().end, time));
-  recordMove(time, useTimelineViewport.getState().zoom);
+export function panTimeline(pixels: number, timeScale: TimelineScale): void {
+  origin = panOrigin(origin, pixels / timeScale.scale, timelineLimits(getTimelineRunExtent().end, timeScale));
+  recordMove(timeScale, useTimelineViewport.getState().zoom);
 }
 
 /** Zooms around `x`, or around the playhead while the timeline is following it. */
-export function zoomTimeline(zoom: number, x: number, from: TimelineScale, to: TimelineScale): void {
-  const nowX = xOfTime(live.playhead, origin, from);
-  const follows = !useTimelineViewport.getState().isScrolledAway && nowX >= from.nowX - 0.5;
-  origin = zoomOrigin(origin, follows ? from.nowX : x, from, to, timelineLimits(getTimelineRunExtent().end, to));
-  recordMove(to, zoom);
+export function zoomTimeline(zoom: number, x: number, oldScale: TimelineScale, newScale: TimelineScale): void {
+  const nowX = xOfTime(live.playhead, origin, oldScale);
+  const isFollowingPlayhead = !useTimelineViewport.getState().isScrolledAway && nowX >= oldScale.nowX - 0.5;
+  origin = zoomOrigin(
+    origin,
+    isFollowingPlayhead ? oldScale.nowX : x,
+    oldScale,
+    newScale,
+    timelineLimits(getTimelineRunExtent().end, newScale),
+  );
+  recordMove(newScale, zoom);
 }
 
 /** Scrolls back to the playhead and follows it. */
 export function followPlayhead(): void {
-  useTimelineViewport.setState(({ moves }) => ({ isScrolledAway: false, moves: moves + 1 }));
+  useTimelineViewport.setState(({ moves: moveCount }) => ({ isScrolledAway: false, moves: moveCount + 1 }));
 }
 
 /** Returns the time at `x` pixels from the left edge of the plot, clamped to the recorded run. */
-export function getTimeAtX(x: number, time: TimelineScale): Micros {
-  return Math.max(0, Math.min(getTimelineRunExtent().end, timeAt(x, origin, time)));
+export function getTimeAtX(x: number, timeScale: TimelineScale): Micros {
+  return Math.max(0, Math.min(getTimelineRunExtent().end, timeAt(x, origin, timeScale)));
 }
 
-export const getLeftEdgeTime = (time: TimelineScale): Micros => leftEdge(origin, time);
+export const getLeftEdgeTime = (timeScale: TimelineScale): Micros => leftEdge(origin, timeScale);
