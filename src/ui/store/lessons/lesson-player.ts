@@ -150,7 +150,8 @@ export function createLessonPlayer({
     const { lesson: previousLesson, size } = getState();
     if (previousLesson && previousLesson.handCounts.length > 0)
       handCountsByStep.set(stepKeyOf(previousLesson), previousLesson.handCounts);
-    const question = () => handCountsByStep.get(stepKeyOf({ lesson, position })) ?? createEmptyHandCounts(prompt, size);
+    const initialHandCounts = () =>
+      handCountsByStep.get(stepKeyOf({ lesson, position })) ?? createEmptyHandCounts(prompt, size);
     const previousStoryStep = sourceScenario?.story.find(
       (_, i) => stepMarker(i) === lesson.steps[position.step - 1]?.id,
     );
@@ -164,7 +165,7 @@ export function createLessonPlayer({
         position,
         draft: null,
         grade: gradeAnswer(step, position.answer),
-        handCounts: phase === 'going' ? [] : phase === 'asking' ? question() : handCounts,
+        handCounts: phase === 'going' ? [] : phase === 'asking' ? initialHandCounts() : handCounts,
       },
     });
     if (phase === 'going') applyStepView(lesson, position.step);

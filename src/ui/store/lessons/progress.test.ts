@@ -30,7 +30,7 @@ test('progress from two tabs is merged without loss', () => {
   expect(secondTab.progress.getResumeStep('third')).toBe('start');
   secondTab.progress.recordStep('first', 'start', false);
 
-  const storedProgress = JSON.parse(store.getItem('raftarium.progress')!) as ungetProgress;
+  const storedProgress = JSON.parse(store.getItem('raftarium.progress')!) as unknown;
   expect(storedProgress).toMatchObject({
     plan: 'plan',
     lessons: {
