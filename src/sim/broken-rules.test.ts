@@ -32,7 +32,7 @@ import { settledWorld } from './testing/fixtures.ts';
 import { simulateFaultRun } from './random-runs/fault-runs.ts';
 import { MS } from './util/time.ts';
 
-const withUnsafe = (unsafe: unknown): unknown => ({
+const runWithBrokenRules = (unsafe: unknown): unknown => ({
   ...defaultRun(1),
   options: { ...defaultRun(1).options, unsafe },
 });
@@ -43,17 +43,17 @@ const countViolations = (run: Run): number => {
 };
 
 describe('broken rules in a run’s options', () => {
-  const problem = (unsafe: unknown): string => {
-    const parsed = parseRun(withUnsafe(unsafe));
+  const parseProblem = (unsafe: unknown): string => {
+    const parsed = parseRun(runWithBrokenRules(unsafe));
     return parsed.ok ? '' : parsed.problem;
   };
 
   test('are parsed into registry order without duplicates, and an empty list is omitted', () => {
-    const run = withUnsafe(['commitsByCount', 'forgetsVote']);
+    const run = runWithBrokenRules(['commitsByCount', 'forgetsVote']);
     const parsed = parseRun(JSON.parse(JSON.stringify(run)));
     expect(parsed).toMatchObject({ ok: true, run: { options: { unsafe: ['forgetsVote', 'commitsByCount'] } } });
-    expect(parseRun(withUnsafe([]))).toEqual({ ok: true, run: defaultRun(1) });
-    expect(parseRun(withUnsafe(['forgetsVote', 'forgetsVote']))).toMatchObject({
+    expect(parseRun(runWithBrokenRules([]))).toEqual({ ok: true, run: defaultRun(1) });
+    expect(parseRun(runWithBrokenRules(['forgetsVote', 'forgetsVote']))).toMatchObject({
       run: { options: { unsafe: ['forgetsVote'] } },
     });
   });
@@ -69,12 +69,12 @@ describe('broken rules in a run’s options', () => {
       /^The option “unsafe” cannot list both losesTail and forgetsVote, because they replace the same part of the protocol\.$/,
     ],
   ])('%j is rejected with a message', (unsafe, sentence) => {
-    expect(problem(unsafe)).toMatch(sentence);
+    expect(parseProblem(unsafe)).toMatch(sentence);
   });
 
   test('determine the rules that the world uses', () => {
     expect(createWorld(defaultRun(1)).options.rules).toBe(rules);
-    const { options, unsafe } = createWorld(withUnsafe(['halfIsEnough']) as Run);
+    const { options, unsafe } = createWorld(runWithBrokenRules(['halfIsEnough']) as Run);
     expect(options.rules).toEqual(rulesWith(['halfIsEnough']));
     expect(unsafe).toEqual(['halfIsEnough']);
   });
@@ -92,8 +92,8 @@ describe('broken rules in a run’s options', () => {
 });
 
 describe('switching a rule during a run', () => {
-  const off = { rule: 'commitsByCount', state: 'off' } as const;
-  const on = { rule: 'commitsByCount', state: 'on' } as const;
+  const turnOff = { rule: 'commitsByCount', state: 'off' } as const;
+  const turnOn = { rule: 'commitsByCount', state: 'on' } as const;
 
   test('marks turning it off as a fault and turning it on as an action, and rejects a switch that changes nothing', () => {
     const world = settledWorld();
@@ -101,11 +101,11 @@ describe('switching a rule during a run', () => {
       const { refusal, marks } = executeCommand(world, 'setRule', args);
       return refusal === null ? marks & (EventMark.act | EventMark.fault) : commandRejectionText(refusal);
     };
-    expect(switchRule(on)).toBe('The current-term commit rule (CM-1) is already on.');
-    expect(switchRule(off)).toBe(EventMark.act | EventMark.fault);
-    expect(switchRule(off)).toBe('The current-term commit rule (CM-1) is already off.');
+    expect(switchRule(turnOn)).toBe('The current-term commit rule (CM-1) is already on.');
+    expect(switchRule(turnOff)).toBe(EventMark.act | EventMark.fault);
+    expect(switchRule(turnOff)).toBe('The current-term commit rule (CM-1) is already off.');
     expect(world.options.rules).toEqual(rulesWith(['commitsByCount']));
-    expect(switchRule(on)).toBe(EventMark.act);
+    expect(switchRule(turnOn)).toBe(EventMark.act);
     expect(world.options.rules).toBe(rules);
   });
 
@@ -129,17 +129,17 @@ describe('switching a rule during a run', () => {
   /** Creates a history with writes and several checkpoints, in which a rule is off from 2 s to 40 s. */
   function historyWithRuleOff(): History {
     const history = createHistory(defaultRun(3));
-    const at = (ms: number, name: CommandName, args: Parameters<typeof issueCommand>[2]) => {
+    const issueAt = (ms: number, name: CommandName, args: Parameters<typeof issueCommand>[2]) => {
       advance(history, ms * MS);
       issueCommand(history, name, args);
     };
-    at(2000, 'setRule', { rule: 'halfIsEnough', state: 'off' });
-    for (let ms = 3000; ms < 40_000; ms += 1000) at(ms, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
-    at(40_000, 'setRule', { rule: 'halfIsEnough', state: 'on' });
+    issueAt(2000, 'setRule', { rule: 'halfIsEnough', state: 'off' });
+    for (let ms = 3000; ms < 40_000; ms += 1000) issueAt(ms, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
+    issueAt(40_000, 'setRule', { rule: 'halfIsEnough', state: 'on' });
     advance(history, 60_000 * MS);
     return history;
   }
-  const unsafeAt = (history: History, ms: number): World['unsafe'] => {
+  const brokenRulesAt = (history: History, ms: number): World['unsafe'] => {
     seekTime(history, ms * MS);
     expect(history.world.options.rules).toEqual(rulesWith(history.world.unsafe));
     return history.world.unsafe;
@@ -148,8 +148,8 @@ describe('switching a rule during a run', () => {
   test('restores the rules of that time when seeking, and replays to the same state', () => {
     const history = historyWithRuleOff();
     expect(history.checkpoints.length).toBeGreaterThan(3);
-    const end = stateHash(history.world);
-    expect([1999, 2001, 20_000, 39_999, 40_001].map((ms) => unsafeAt(history, ms))).toEqual([
+    const finalHash = stateHash(history.world);
+    expect([1999, 2001, 20_000, 39_999, 40_001].map((ms) => brokenRulesAt(history, ms))).toEqual([
       [],
       ['halfIsEnough'],
       ['halfIsEnough'],
@@ -158,10 +158,10 @@ describe('switching a rule during a run', () => {
     ]);
     for (const { world, hash: expectedHash } of history.checkpoints) expect(stateHash(world)).toBe(expectedHash);
     seekTime(history, 60_000 * MS);
-    expect(stateHash(history.world)).toBe(end);
-    const replayed = createWorld(history.world.run);
-    advanceTo(replayed, 60_000 * MS);
-    expect(stateHash(replayed)).toBe(end);
+    expect(stateHash(history.world)).toBe(finalHash);
+    const replayedWorld = createWorld(history.world.run);
+    advanceTo(replayedWorld, 60_000 * MS);
+    expect(stateHash(replayedWorld)).toBe(finalHash);
   });
 
   test('gives a branch the rules that were in effect where it forked', () => {
@@ -188,11 +188,11 @@ describe('switching a rule during a run', () => {
     deliver(1, 2);
     deliver(2, 1);
     issueCommand(history, 'setRule', { rule: 'votesTwice', state: 'off' });
-    const second = deliver(3, 2);
+    const secondVoteEvent = deliver(3, 2);
     issueCommand(history, 'setRule', { rule: 'votesTwice', state: 'on' });
     const event = deliver(2, 3);
     expect(toArray(history.world.violations)).toMatchObject([{ check: 'electionSafety', event }]);
     const { causes } = explain(history, { about: 'event', event });
-    expect(causes.map(({ row }) => row.id)).toContain(second);
+    expect(causes.map(({ row }) => row.id)).toContain(secondVoteEvent);
   });
 });

@@ -25,13 +25,13 @@ describe('a run is deterministic', () => {
     const { world } = history;
     // The last command may be followed by events at the same time, so advance past them.
     advance(history, world.now + MS);
-    const stored: unknown = JSON.parse(JSON.stringify(world.run));
-    const parsed = parseRun(stored);
+    const storedRun: unknown = JSON.parse(JSON.stringify(world.run));
+    const parsed = parseRun(storedRun);
     if (!parsed.ok) throw new Error(parsed.problem);
-    const replayed = createWorld(parsed.run);
-    advanceTo(replayed, world.now);
-    expect(stateHash(replayed)).toBe(stateHash(world));
-    expect(replayed.events).toBe(world.events);
+    const replayedWorld = createWorld(parsed.run);
+    advanceTo(replayedWorld, world.now);
+    expect(stateHash(replayedWorld)).toBe(stateHash(world));
+    expect(replayedWorld.events).toBe(world.events);
   });
 
   test.each(SEEDS)('replaying from any checkpoint gives the same final state (seed %i)', (seed) => {
@@ -50,26 +50,33 @@ describe('a run is deterministic', () => {
 
   test('the state does not depend on the step size or on whether the checks are on', () => {
     const run = busyHistory(9).world.run;
-    const [whole, pieces, bare] = [createWorld(run), createWorld(run), createWorld(run, { checks: false })];
-    advanceTo(whole, 20_000 * MS);
-    for (let time = 0; time <= 20_000 * MS; time += 777) advanceTo(pieces, time);
-    advanceTo(pieces, 20_000 * MS);
-    advanceTo(bare, 20_000 * MS);
-    expect([stateHash(pieces), stateHash(bare)]).toEqual([stateHash(whole), stateHash(whole)]);
+    const [oneStepWorld, smallStepsWorld, uncheckedWorld] = [
+      createWorld(run),
+      createWorld(run),
+      createWorld(run, { checks: false }),
+    ];
+    advanceTo(oneStepWorld, 20_000 * MS);
+    for (let time = 0; time <= 20_000 * MS; time += 777) advanceTo(smallStepsWorld, time);
+    advanceTo(smallStepsWorld, 20_000 * MS);
+    advanceTo(uncheckedWorld, 20_000 * MS);
+    expect([stateHash(smallStepsWorld), stateHash(uncheckedWorld)]).toEqual([
+      stateHash(oneStepWorld),
+      stateHash(oneStepWorld),
+    ]);
   });
 
   test('advancing a fork does not affect the original world', () => {
     const world = createWorld(defaultRun(3));
     advanceTo(world, 1000 * MS);
     const fork = forkWorld(world);
-    const before = stateHash(world);
+    const hashBefore = stateHash(world);
     executeCommand(fork, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
     advanceTo(fork, 3000 * MS);
-    expect(stateHash(world)).toBe(before);
-    const untouched = createWorld(defaultRun(3));
-    advanceTo(untouched, 5000 * MS);
+    expect(stateHash(world)).toBe(hashBefore);
+    const referenceWorld = createWorld(defaultRun(3));
+    advanceTo(referenceWorld, 5000 * MS);
     advanceTo(world, 5000 * MS);
-    expect(stateHash(world)).toBe(stateHash(untouched));
+    expect(stateHash(world)).toBe(stateHash(referenceWorld));
   });
 });
 
@@ -81,11 +88,11 @@ describe('random streams', () => {
   };
 
   test('turning on duplication does not change when the original messages arrive', () => {
-    const plain = arrivals(runWith({}));
-    expect(plain.length).toBeGreaterThan(0);
-    const duplicated = arrivals(runWith({ duplication: 1000 }));
-    expect(duplicated).toEqual(expect.arrayContaining(plain));
-    expect(duplicated.length).toBeGreaterThan(plain.length);
+    const plainArrivals = arrivals(runWith({}));
+    expect(plainArrivals.length).toBeGreaterThan(0);
+    const arrivalsWithDuplicates = arrivals(runWith({ duplication: 1000 }));
+    expect(arrivalsWithDuplicates).toEqual(expect.arrayContaining(plainArrivals));
+    expect(arrivalsWithDuplicates.length).toBeGreaterThan(plainArrivals.length);
   });
 
   test('a different seed gives different arrival times', () => {

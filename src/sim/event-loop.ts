@@ -14,7 +14,7 @@ import { isTimerDue, requeueTimer, markTimerDequeued } from './engine/timers.ts'
 import type { EventId, EventKind, Micros, SimEvent } from './state/types.ts';
 import { nodeOf, type World } from './state/world.ts';
 
-const TIMER_OF = {
+const TIMER_BY_DUE_KIND = {
   [DueKind.election]: 'election',
   [DueKind.heartbeat]: 'heartbeat',
   [DueKind.silence]: 'silence',
@@ -22,8 +22,8 @@ const TIMER_OF = {
 
 /** Returns the time of the next event or command, or Infinity if there is none. */
 export function nextEventTime(world: World): Micros {
-  dropStale(world);
-  return Math.min(nextDue(world), commandTime(world));
+  dropStaleEntries(world);
+  return Math.min(nextDueTime(world), commandTime(world));
 }
 
 /** Processes the next event or command in (time, sequence) order and returns it. Returns null if there is none. */
@@ -33,21 +33,21 @@ export function takeEvent(world: World): SimEvent | null {
 
 /** Processes the next event if it is due by `time`, and leaves it in `world.draft`. Returns false if there is none. */
 export function takeEventDueBy(world: World, time: Micros): boolean {
-  dropStale(world);
+  dropStaleEntries(world);
   const { queue } = world;
-  const due = nextDue(world);
-  if (commandTime(world) <= due && commandIsNext(world, due)) {
+  const dueTime = nextDueTime(world);
+  if (commandTime(world) <= dueTime && commandIsNext(world, dueTime)) {
     if (commandTime(world) > time) return false;
     passTimeTo(world, commandTime(world));
     executeNextCommand(world);
     return true;
   }
-  if (due > time || queue.size === 0) return false;
+  if (dueTime > time || queue.size === 0) return false;
   const slot = firstSlot(queue);
   const kind = queue.kind[slot]! as DueKind;
   const data = queue.data[slot]!;
   const envelope = queue.envelope[slot]!;
-  passTimeTo(world, due);
+  passTimeTo(world, dueTime);
   dequeue(queue);
   beginEvent(world);
   finishEvent(world, dispatchEvent(world, kind, data, envelope));
@@ -68,7 +68,7 @@ function dispatchEvent(world: World, kind: DueKind, data: number, envelope: Enve
     case DueKind.election:
     case DueKind.heartbeat:
     case DueKind.silence: {
-      const timer = TIMER_OF[kind];
+      const timer = TIMER_BY_DUE_KIND[kind];
       markTimerDequeued(nodeOf(world, data), timer);
       fireTimer(world, nodeOf(world, data), timer);
       return 'timeout';
@@ -99,10 +99,10 @@ function dispatchEvent(world: World, kind: DueKind, data: number, envelope: Enve
  * to `time`.
  */
 export function advanceTo(world: World, time: Micros, budget = Infinity): number {
-  let taken = 0;
-  while (taken < budget && takeEventDueBy(world, time)) taken++;
-  if (taken < budget || nextEventTime(world) > time) passTimeTo(world, time);
-  return taken;
+  let processedCount = 0;
+  while (processedCount < budget && takeEventDueBy(world, time)) processedCount++;
+  if (processedCount < budget || nextEventTime(world) > time) passTimeTo(world, time);
+  return processedCount;
 }
 
 /** Whether the next event is the loss of a message whose link was cut by the event `id`. */
@@ -119,7 +119,7 @@ export function passTimeTo(world: World, time: Micros): void {
   world.takenNow = 0;
 }
 
-function nextDue({ queue }: World): Micros {
+function nextDueTime({ queue }: World): Micros {
   return queue.size === 0 ? Infinity : queue.time[firstSlot(queue)]!;
 }
 
@@ -129,20 +129,20 @@ function commandTime({ run, nextCommand, now }: World): Micros {
 }
 
 /**
- * Whether the next command precedes the event at `due`. If their times are equal, the command waits for `after` events
- * at that time.
+ * Whether the next command precedes the event at `dueTime`. If their times are equal, the command waits for `after`
+ * events at that time.
  */
-function commandIsNext({ run, nextCommand, now, takenNow }: World, due: Micros): boolean {
+function commandIsNext({ run, nextCommand, now, takenNow: eventsAtThisTime }: World, dueTime: Micros): boolean {
   if (nextCommand === run.commands.length) return false;
   const { at, after } = run.commands[nextCommand]!;
-  return at < due || after <= (now === at ? takenNow : 0);
+  return at < dueTime || after <= (now === at ? eventsAtThisTime : 0);
 }
 
 /**
  * Removes obsolete entries, such as postponed timers, from the front of the queue until the first entry is a real
  * event.
  */
-function dropStale(world: World): void {
+function dropStaleEntries(world: World): void {
   const { queue } = world;
   while (queue.size > 0) {
     const slot = firstSlot(queue);
@@ -154,7 +154,7 @@ function dropStale(world: World): void {
       case DueKind.election:
       case DueKind.heartbeat:
       case DueKind.silence: {
-        const timer = TIMER_OF[kind];
+        const timer = TIMER_BY_DUE_KIND[kind];
         if (isTimerDue(nodeOf(world, data), timer, seq)) return;
         dequeue(queue);
         requeueTimer(world, nodeOf(world, data), timer, seq);

@@ -59,7 +59,7 @@ function readRun(raw: unknown): Run {
   const commands = readCommands(raw['commands']);
   const run = { simulatorVersion, seed, options, clock, commands } as const;
   if (raw['initial'] === undefined) return run;
-  return { ...run, initial: readInitial(raw['initial'], options.servers) };
+  return { ...run, initial: readInitialServers(raw['initial'], options.servers) };
 }
 
 function readOptions(raw: unknown): RunOptions {
@@ -90,17 +90,17 @@ function readOptions(raw: unknown): RunOptions {
     if (typeof value !== 'boolean') throw new Problem(`The option “${name}” must be true or false.`);
     if (value) options[name] = value;
   }
-  const reads = raw['reads'] ?? DEFAULT_READ_MODE;
-  if (!isReadModeId(reads))
+  const readMode = raw['reads'] ?? DEFAULT_READ_MODE;
+  if (!isReadModeId(readMode))
     throw new Problem(
-      `The option “reads” must be ${describeAllowed(reads, READ_MODE_IDS)}, not “${showValue(reads)}”.`,
+      `The option “reads” must be ${describeAllowed(readMode, READ_MODE_IDS)}, not “${showValue(readMode)}”.`,
     );
-  if (reads !== DEFAULT_READ_MODE) options.reads = reads;
-  const unsafe = readUnsafe(raw['unsafe'] ?? []);
-  return unsafe.length === 0 ? options : { ...options, unsafe };
+  if (readMode !== DEFAULT_READ_MODE) options.reads = readMode;
+  const brokenRules = readBrokenRules(raw['unsafe'] ?? []);
+  return brokenRules.length === 0 ? options : { ...options, unsafe: brokenRules };
 }
 
-function readUnsafe(raw: unknown): readonly MutantId[] {
+function readBrokenRules(raw: unknown): readonly MutantId[] {
   if (!Array.isArray(raw)) throw new Problem('The option “unsafe” must be a list of broken rules.');
   const ids = raw.map((id: unknown) => {
     if (isMutantId(id)) return id;
@@ -109,10 +109,10 @@ function readUnsafe(raw: unknown): readonly MutantId[] {
     );
   });
   for (const id of ids) {
-    const conflicting = conflictingMutant(id, ids);
-    if (conflicting !== undefined)
+    const conflictingRule = conflictingMutant(id, ids);
+    if (conflictingRule !== undefined)
       throw new Problem(
-        `The option “unsafe” cannot list both ${id} and ${conflicting}, because they replace the same part of the protocol.`,
+        `The option “unsafe” cannot list both ${id} and ${conflictingRule}, because they replace the same part of the protocol.`,
       );
   }
   return sortMutants(ids);
@@ -137,29 +137,31 @@ function readCommands(raw: unknown): RunCommand[] {
   if (!Array.isArray(raw)) throw new Problem('The run’s commands must be a list.');
   if (raw.length > MAX_COMMANDS)
     throw new Problem(`A run can have at most ${MAX_COMMANDS} commands, but this run has ${raw.length}.`);
-  let last = { at: 0, after: 0 };
+  let previousPosition = { at: 0, after: 0 };
   return raw.map((item: unknown, i) => {
-    const where = `Command ${i + 1}`;
-    if (!isRecord(item)) throw new Problem(`${where} must be an object.`);
+    const errorPrefix = `Command ${i + 1}`;
+    if (!isRecord(item)) throw new Problem(`${errorPrefix} must be an object.`);
     const { at, after, name, args } = item;
     if (!isInteger(at, 0, MAX_RUN_TIME))
-      throw new Problem(`${where}: the time (“at”) must be a whole number of microseconds, up to one year.`);
+      throw new Problem(`${errorPrefix}: the time (“at”) must be a whole number of microseconds, up to one year.`);
     if (!isInteger(after, 0, Number.MAX_SAFE_INTEGER))
-      throw new Problem(`${where}: the number of earlier events at the same time (“after”) must be a whole number.`);
-    if (at < last.at || (at === last.at && after < last.after))
       throw new Problem(
-        `${where} has an earlier time than the previous command. Commands must be in chronological order.`,
+        `${errorPrefix}: the number of earlier events at the same time (“after”) must be a whole number.`,
       );
-    last = { at, after };
+    if (at < previousPosition.at || (at === previousPosition.at && after < previousPosition.after))
+      throw new Problem(
+        `${errorPrefix} has an earlier time than the previous command. Commands must be in chronological order.`,
+      );
+    previousPosition = { at, after };
     const parsed = parseCommand({ name, args });
-    if (!parsed.ok) throw new Problem(`${where}: ${parsed.problem}`);
+    if (!parsed.ok) throw new Problem(`${errorPrefix}: ${parsed.problem}`);
     return { at, after, ...parsed.command };
   });
 }
 
-function readInitial(raw: unknown, servers: number): InitialServer[] {
+function readInitialServers(raw: unknown, servers: number): InitialServer[] {
   if (!Array.isArray(raw)) throw new Problem('The run’s initial server states must be a list.');
-  const seen = new Set<number>();
+  const seenIds = new Set<number>();
   const initial = raw.map((item: unknown): InitialServer => {
     if (!isRecord(item)) throw new Problem('Each initial server state must be an object.');
     const { id, currentTerm, votedFor, log } = item;
@@ -167,8 +169,8 @@ function readInitial(raw: unknown, servers: number): InitialServer[] {
       throw new Problem(
         `The run has an initial state for S${showValue(id)}, but server numbers must be from 1 to ${servers}.`,
       );
-    if (seen.has(id)) throw new Problem(`S${id} has more than one initial state.`);
-    seen.add(id);
+    if (seenIds.has(id)) throw new Problem(`S${id} has more than one initial state.`);
+    seenIds.add(id);
     if (!isInteger(currentTerm, 0, MAX_TERM))
       throw new Problem(`S${id}’s currentTerm must be a whole number from 0 to ${MAX_TERM}.`);
     if (!isInteger(votedFor, 0, servers))
@@ -187,10 +189,10 @@ function readLog(id: number, currentTerm: number, raw: unknown): number[] {
     throw new Problem(`S${id} has log entries, so its currentTerm must be at least 1.`);
   }
   raw.forEach((term: unknown, i) => {
-    const before = i === 0 ? 1 : (raw[i - 1] as number);
-    if (!isInteger(term, before, currentTerm)) {
+    const minTerm = i === 0 ? 1 : (raw[i - 1] as number);
+    if (!isInteger(term, minTerm, currentTerm)) {
       throw new Problem(
-        `S${id}’s entry ${i + 1} must have a term from ${before} to ${currentTerm}, because terms in a log never decrease and never exceed the server’s currentTerm.`,
+        `S${id}’s entry ${i + 1} must have a term from ${minTerm} to ${currentTerm}, because terms in a log never decrease and never exceed the server’s currentTerm.`,
       );
     }
   });

@@ -34,24 +34,24 @@ export interface WorldOptions {
 /** Returns a run with the preset's options, default settings and no commands. */
 export function defaultRun(seed: number, servers = 5, preset: PresetId = 'paper'): Run {
   const { switches } = presetNamed(preset);
-  const on = PRESET_OPTIONS.map(({ id }) => id).filter((id) => switches[id]);
+  const enabledOptions = PRESET_OPTIONS.map(({ id }) => id).filter((id) => switches[id]);
   return {
     simulatorVersion: SIMULATOR_VERSION,
     seed: seed >>> 0,
-    options: { servers, ...toRunOptions(on), maxEntries: 64, dials: toRunSettings({}) },
+    options: { servers, ...toRunOptions(enabledOptions), maxEntries: 64, dials: toRunSettings({}) },
     clock: 'auto',
     commands: [],
   };
 }
 
 /** Returns the world before the run's first event. The run must be valid, which `parseRun` ensures. */
-export function createWorld(run: Run, { unsafe: extraUnsafe = [], checks = true }: WorldOptions = {}): World {
+export function createWorld(run: Run, { unsafe: extraBrokenRules = [], checks = true }: WorldOptions = {}): World {
   const { servers, dials } = run.options;
   const ids = defaultOptions(servers).voters;
   const queue = createQueue();
   ids.forEach((id, position) => enqueue(queue, 0, position, DueKind.boot, id, null));
-  const unsafe = sortMutants([...(run.options.unsafe ?? []), ...extraUnsafe]);
-  const links = (servers + 1) * (servers + 1);
+  const unsafe = sortMutants([...(run.options.unsafe ?? []), ...extraBrokenRules]);
+  const linkCount = (servers + 1) * (servers + 1);
   const configuration: Configuration = { voters: ids, outgoing: [], learners: [] };
   const options = optionsOf(run.options, ids, rulesWith(unsafe));
   const world: World = {
@@ -70,9 +70,9 @@ export function createWorld(run: Run, { unsafe: extraUnsafe = [], checks = true 
     seq: servers,
     queue,
     nodes: ids.map((id) => createNode(initialServer(id, run.initial ?? [], configuration))),
-    cut: new Uint8Array(links),
+    cut: new Uint8Array(linkCount),
     poorLinks: [],
-    sentOn: new Int32Array(links),
+    sentOn: new Int32Array(linkCount),
     held: [],
     clients: createClients(run.options.reads),
     memo: createApplyCache(),
@@ -94,15 +94,15 @@ export function createWorld(run: Run, { unsafe: extraUnsafe = [], checks = true 
  */
 const OPTIONS_TEMPLATE: World['options'] = { ...defaultOptions(1), ...DEFAULT_OPTIONS };
 
-function optionsOf(given: RunOptions, voters: readonly ServerId[], rules: Rules): World['options'] {
-  const { maxEntries, snapshotParts } = given;
-  const options = { ...OPTIONS_TEMPLATE, voters, maxEntries, rules, ...optionValuesOf({ options: given }) };
+function optionsOf(runOptions: RunOptions, voters: readonly ServerId[], rules: Rules): World['options'] {
+  const { maxEntries, snapshotParts } = runOptions;
+  const options = { ...OPTIONS_TEMPLATE, voters, maxEntries, rules, ...optionValuesOf({ options: runOptions }) };
   return snapshotParts === undefined ? options : { ...options, snapshotParts };
 }
 
 function initialServer(id: number, initial: readonly InitialServer[], configuration: Configuration): Server {
-  const given = initial.find((server) => server.id === id);
-  const { currentTerm, votedFor, log } = given ?? { currentTerm: 0, votedFor: NOBODY, log: [] };
+  const initialState = initial.find((server) => server.id === id);
+  const { currentTerm, votedFor, log } = initialState ?? { currentTerm: 0, votedFor: NOBODY, log: [] };
   return bootServer(id, { currentTerm, votedFor, log: logOfTerms(log, configuration) });
 }
 

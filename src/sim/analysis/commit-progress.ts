@@ -47,13 +47,13 @@ export type CommitProgress =
     };
 
 export function commitProgressOf(leader: LeaderLog): CommitProgress {
-  const { currentTerm, commitIndex, lastIndex, anyTerm, termAt, copiesAt } = leader;
+  const { currentTerm, commitIndex, lastIndex, anyTerm: countsAnyTerm, termAt, copiesAt } = leader;
   let next: EntryReplication | null = null;
   let inherited: EntryReplication | null = null;
   // Earlier entries have at least as many replicas, so the search can stop at the first inherited entry on a majority.
   for (let index = lastIndex; index > commitIndex && termAt(index) > 0; index--) {
     const entry = { index, term: termAt(index), ...copiesAt(index) };
-    if (anyTerm || entry.term === currentTerm) next = entry;
+    if (countsAnyTerm || entry.term === currentTerm) next = entry;
     else if (hasQuorum(entry)) {
       inherited = entry;
       break;

@@ -23,36 +23,36 @@ test('an entry is committed before the leader knows it, and is finally applied b
   const follower = followerOf(world);
   write(world, 'x', '1', leader);
   const index = world.nodes[leader - 1]!.server.persistent.log.length + 1;
-  const seen: string[] = [];
+  const statusHistory: string[] = [];
   for (let i = 0; i < 200; i++) {
     takeEvent(world);
     const facts = [leader, follower].map((server) => {
-      const marks = commitmentAt(world, server, index);
-      return marks === null
+      const commitment = commitmentAt(world, server, index);
+      return commitment === null
         ? '-'
-        : Object.entries(marks)
+        : Object.entries(commitment)
             .filter(([, holds]) => holds)
             .map(([name]) => name)
             .join(' ');
     });
-    if (facts.join(' | ') !== seen.at(-1)) seen.push(facts.join(' | '));
+    if (facts.join(' | ') !== statusHistory.at(-1)) statusHistory.push(facts.join(' | '));
   }
-  expect(seen[0]).toBe('- | -');
-  expect(seen).toContain(' | -');
+  expect(statusHistory[0]).toBe('- | -');
+  expect(statusHistory).toContain(' | -');
   // The entry is committed when the third server sends its acknowledgment, before the leader receives it.
-  expect(seen.findIndex((facts) => facts.startsWith('majority committed |'))).toBeGreaterThan(0);
-  expect(seen.at(-1)).toBe('majority committed known applied | majority committed known applied');
+  expect(statusHistory.findIndex((facts) => facts.startsWith('majority committed |'))).toBeGreaterThan(0);
+  expect(statusHistory.at(-1)).toBe('majority committed known applied | majority committed known applied');
 });
 
 /** Figure 8 (c): a later leader replicates an entry from an earlier term on a majority. */
 test('an entry that is stored on a majority is not necessarily committed', () => {
-  const log = [[1, 2], [1, 2], [1], [1], [1, 3]];
-  const initial = log.map((terms, i) => ({ id: i + 1, currentTerm: 3, votedFor: 0, log: terms }));
+  const startingLogs = [[1, 2], [1, 2], [1], [1], [1, 3]];
+  const initial = startingLogs.map((terms, i) => ({ id: i + 1, currentTerm: 3, votedFor: 0, log: terms }));
   const run = defaultRun(1);
   const world = createWorld({ ...run, options: { ...run.options, noop: false }, clock: 'manual', initial });
   const deliver = (from: number, to: number) => {
-    const found = messagesInFlight(world).find((message) => message.from === from && message.to === to)!;
-    executeCommand(world, 'deliver', { message: found.id });
+    const inFlightMessage = messagesInFlight(world).find((message) => message.from === from && message.to === to)!;
+    executeCommand(world, 'deliver', { message: inFlightMessage.id });
   };
   advanceTo(world, MS);
   executeCommand(world, 'timeout', { server: 1 });
@@ -79,27 +79,27 @@ function exchange(world: World, deliver: (from: number, to: number) => void): vo
  */
 function checkDoomedEntries(world: World): number {
   const { items, length } = world.ghost!.ledger;
-  const doomed = world.nodes.flatMap(({ server: { persistent } }) => {
-    const { entries, length: end } = persistent.log;
-    return entries.slice(0, end).filter(({ index }) => willBeOverwritten(world, persistent.log, index));
+  const doomedEntries = world.nodes.flatMap(({ server: { persistent } }) => {
+    const { entries, length: entryCount } = persistent.log;
+    return entries.slice(0, entryCount).filter(({ index }) => willBeOverwritten(world, persistent.log, index));
   });
   for (const { status, server } of world.nodes) {
     const { currentTerm, log } = server.persistent;
     if (status === 'down' || server.volatile.role.name !== 'leader') continue;
-    const isLater = items.slice(0, length).every(({ committedIn }) => committedIn < currentTerm);
-    if (isLater) for (const entry of doomed) expect(entryAt(log, entry.index)).not.toEqual(entry);
+    const isAfterAllCommits = items.slice(0, length).every(({ committedIn }) => committedIn < currentTerm);
+    if (isAfterAllCommits) for (const entry of doomedEntries) expect(entryAt(log, entry.index)).not.toEqual(entry);
   }
-  return doomed.length;
+  return doomedEntries.length;
 }
 
 test('an entry reported as doomed is never in a later leader’s log, even with disk loss or a broken rule', () => {
-  let doomed = 0;
+  let doomedCount = 0;
   const watch = (world: World) => {
-    doomed += checkDoomedEntries(world);
+    doomedCount += checkDoomedEntries(world);
   };
   for (let seed = 1; seed <= cases(30); seed++) {
     for (const unsafe of [[], ['votesTwice']] as const) simulateFaultRun(seed, { servers: 3, unsafe, watch });
     simulateLeaderChurn(seed, ({ world }) => watch(world), 40, 'all');
   }
-  expect(doomed).toBeGreaterThan(10);
+  expect(doomedCount).toBeGreaterThan(10);
 });

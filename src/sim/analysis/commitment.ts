@@ -39,8 +39,8 @@ export function hasStored(world: World, { status, durable, server }: SimNode, en
 
 /** Compares whole entries, because index and term identify an entry only as long as no term has two leaders. */
 export function isInLog(world: World, log: Log, entry: Entry): boolean {
-  const own = entryHeldAt(world, log, entry.index);
-  return own !== undefined && sameEntry(own, entry);
+  const heldEntry = entryHeldAt(world, log, entry.index);
+  return heldEntry !== undefined && sameEntry(heldEntry, entry);
 }
 
 /**
@@ -64,13 +64,13 @@ export const isOnMajority = (world: World, entry: Entry): boolean =>
   isMajority(currentConfiguration(world), (id) => hasStored(world, nodeOf(world, id), entry));
 
 export function isCommitted({ ghost }: World, entry: Entry): boolean {
-  let row = ghost === null ? undefined : itemAt(ghost.ledger, entry.index - 1);
-  if (row === undefined || !sameEntry(row.entry, entry)) return false;
+  let record = ghost === null ? undefined : itemAt(ghost.ledger, entry.index - 1);
+  if (record === undefined || !sameEntry(record.entry, entry)) return false;
   // An entry that was only treated as committed becomes committed with a later entry of the same log (§5.3).
-  while (row.claimed) {
-    const next: CommittedRecord | undefined = itemAt(ghost!.ledger, row.entry.index);
-    if (next?.entry.prevTerm !== row.entry.term) return false;
-    row = next;
+  while (record.claimed) {
+    const nextRecord: CommittedRecord | undefined = itemAt(ghost!.ledger, record.entry.index);
+    if (nextRecord?.entry.prevTerm !== record.entry.term) return false;
+    record = nextRecord;
   }
   return true;
 }
@@ -84,9 +84,9 @@ export const isFromStartingLogs = ({ run }: World, { index, term }: Pick<Entry, 
  * there is no conflict. It compares the entry at `index`, or at the last committed index if that is lower.
  */
 export function committedConflictIn({ ghost }: World, log: Log, index: Index): Index {
-  const last = Math.min(index, ghost?.ledger.length ?? 0);
-  const entry = entryAt(log, last);
-  return entry === undefined || sameEntry(itemAt(ghost!.ledger, last - 1)!.entry, entry) ? 0 : last;
+  const comparedIndex = Math.min(index, ghost?.ledger.length ?? 0);
+  const entry = entryAt(log, comparedIndex);
+  return entry === undefined || sameEntry(itemAt(ghost!.ledger, comparedIndex - 1)!.entry, entry) ? 0 : comparedIndex;
 }
 
 /**

@@ -15,27 +15,31 @@ export function currentConfiguration(world: World): Configuration {
   const { nodes, options } = world;
   const leader = newestLeader(world);
   if (leader !== null) return configurationOf(leader.server, options);
-  const [first, ...others] = nodes;
-  const newest = others.reduce((best, node) => (isNewer(changeOf(node), changeOf(best)) ? node : best), first!);
-  return latestConfiguration(newest.server.persistent.log, options);
+  const [firstNode, ...otherNodes] = nodes;
+  const newestNode = otherNodes.reduce(
+    (best, node) => (isNewer(lastConfigurationEntry(node), lastConfigurationEntry(best)) ? node : best),
+    firstNode!,
+  );
+  return latestConfiguration(newestNode.server.persistent.log, options);
 }
 
 /** The leader of the highest term among servers that have not crashed. It may be paused. Null if there is none. */
 export function newestLeader({ nodes }: World): SimNode | null {
-  let newest: SimNode | null = null;
+  let newestNode: SimNode | null = null;
   for (const node of nodes) {
     const { persistent, volatile } = node.server;
     if (node.status === 'down' || volatile.role.name !== 'leader') continue;
-    if (newest === null || persistent.currentTerm > newest.server.persistent.currentTerm) newest = node;
+    if (newestNode === null || persistent.currentTerm > newestNode.server.persistent.currentTerm) newestNode = node;
   }
-  return newest;
+  return newestNode;
 }
 
-type Change = Pick<Entry, 'index' | 'term'>;
-const changeOf = ({ server: { persistent } }: SimNode): Change =>
+type EntryPosition = Pick<Entry, 'index' | 'term'>;
+const lastConfigurationEntry = ({ server: { persistent } }: SimNode): EntryPosition =>
   persistent.log.change ?? (persistent.log.base.lastConfig === undefined ? NO_CHANGE : persistent.log.base);
-const NO_CHANGE: Change = { index: 0, term: 0 };
-const isNewer = (a: Change, b: Change): boolean => a.term > b.term || (a.term === b.term && a.index > b.index);
+const NO_CHANGE: EntryPosition = { index: 0, term: 0 };
+const isNewer = (a: EntryPosition, b: EntryPosition): boolean =>
+  a.term > b.term || (a.term === b.term && a.index > b.index);
 
 /**
  * `outgoing` is a voter that is in C_old but not in C_new during joint consensus. `none` is a server that is not a

@@ -28,19 +28,19 @@ export function findElectionDeadlock(world: World): ElectionDeadlock | null {
   if (options.membersAtApply !== true || world.guaranteesVoid || newestLeader(world) !== null || logsMayChange(world))
     return null;
   const candidates = nodes.filter(({ server }) => canCampaign(server, options));
-  const best = candidates.find((node) => candidates.every((other) => isUpToDate(node, other)));
-  if (best === undefined || candidates.some((candidate) => canWin(world, candidate))) return null;
-  const configuration = configurationOf(best.server, options);
-  const blockers = allVotersIn(configuration).filter((id) => !isUpToDate(best, nodeOf(world, id)));
-  return { candidate: best.id, configuration, blockers };
+  const bestCandidate = candidates.find((node) => candidates.every((other) => isUpToDate(node, other)));
+  if (bestCandidate === undefined || candidates.some((candidate) => canWin(world, candidate))) return null;
+  const configuration = configurationOf(bestCandidate.server, options);
+  const blockers = allVotersIn(configuration).filter((id) => !isUpToDate(bestCandidate, nodeOf(world, id)));
+  return { candidate: bestCandidate.id, configuration, blockers };
 }
 
 /** A late message from an earlier leader can still extend a log, and a crash can still shorten one. */
 function logsMayChange(world: World): boolean {
-  const isUnwritten = ({ server, durable }: SimNode): boolean => server.persistent.log !== durable.log;
+  const hasUnwrittenLog = ({ server, durable }: SimNode): boolean => server.persistent.log !== durable.log;
   const carriesLog = ({ body }: Pick<Envelope, 'body'>): boolean =>
     body.type === 'AppendEntriesRequest' || body.type === 'InstallSnapshotRequest';
-  return world.nodes.some(isUnwritten) || pendingMessages(world).some(carriesLog);
+  return world.nodes.some(hasUnwrittenLog) || pendingMessages(world).some(carriesLog);
 }
 
 const canWin = (world: World, candidate: SimNode): boolean =>

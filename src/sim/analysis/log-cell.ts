@@ -27,7 +27,7 @@ export interface LogCell {
 
 export function logCell(entry: Entry, log: Log, world: World): LogCell {
   const { index, term, payload } = entry;
-  const repeats = firstCopy(entry, log, world);
+  const repeats = firstCopyIndex(entry, log, world);
   const committed = isCommitted(world, entry);
   const jointPhase = jointPhaseOf(entry, log, world);
   return {
@@ -50,9 +50,10 @@ const MAX_LOOKBACK = 300;
 function jointPhaseOf({ index, payload }: Entry, log: Log, world: World): LogCell['jointPhase'] {
   if (payload.kind !== 'configuration') return undefined;
   if (payload.configuration.outgoing.length > 0) return 'joint';
-  for (let before = index - 1; before >= Math.max(1, index - MAX_LOOKBACK); before--) {
-    const earlier = entryHeldAt(world, log, before)?.payload;
-    if (earlier?.kind === 'configuration') return earlier.configuration.outgoing.length > 0 ? 'new' : undefined;
+  for (let earlierIndex = index - 1; earlierIndex >= Math.max(1, index - MAX_LOOKBACK); earlierIndex--) {
+    const earlierPayload = entryHeldAt(world, log, earlierIndex)?.payload;
+    if (earlierPayload?.kind === 'configuration')
+      return earlierPayload.configuration.outgoing.length > 0 ? 'new' : undefined;
   }
   return undefined;
 }
@@ -61,12 +62,12 @@ const serialIn = (entry: Entry | undefined): Serial | null =>
   entry?.payload.kind === 'command' ? serialOf(entry.payload.command) : null;
 
 /** Returns the index of an earlier entry with the same session and sequence number (CL-3), or 0 if none is found. */
-function firstCopy(entry: Entry, log: Log, world: World): number {
+function firstCopyIndex(entry: Entry, log: Log, world: World): number {
   const serial = serialIn(entry);
   if (serial === null) return 0;
   for (let index = Math.max(serial.clientId, entry.index - MAX_LOOKBACK); index < entry.index; index++) {
-    const other = serialIn(entryHeldAt(world, log, index));
-    if (other?.clientId === serial.clientId && other.sequenceNum === serial.sequenceNum) return index;
+    const otherSerial = serialIn(entryHeldAt(world, log, index));
+    if (otherSerial?.clientId === serial.clientId && otherSerial.sequenceNum === serial.sequenceNum) return index;
   }
   return 0;
 }

@@ -24,11 +24,11 @@ export interface QuorumDecision {
 export function quorumDecisionIn(event: SimEvent): QuorumDecision | null {
   const { id, server, before, after } = event;
   if (before === null || after === null) return null;
-  const decided = { event: id, server, term: after.persistent.currentTerm };
+  const commonFields = { event: id, server, term: after.persistent.currentTerm };
   if (before.volatile.role.name !== 'leader') {
     if (after.volatile.role.name !== 'leader') return null;
     return {
-      ...decided,
+      ...commonFields,
       kind: 'election',
       index: 0,
       configuration: configurationUsedFor(event),
@@ -37,8 +37,10 @@ export function quorumDecisionIn(event: SimEvent): QuorumDecision | null {
   }
   if (!leaderAdvancesCommit(event)) return null;
   const index = after.volatile.commitIndex;
-  const agreed = matchIndexesIn(event).flatMap((match, other) => (other > 0 && match >= index ? [other] : []));
-  return { ...decided, kind: 'commit', index, configuration: configurationUsedFor(event, index), agreed };
+  const agreed = matchIndexesIn(event).flatMap((matchIndex, serverId) =>
+    serverId > 0 && matchIndex >= index ? [serverId] : [],
+  );
+  return { ...commonFields, kind: 'commit', index, configuration: configurationUsedFor(event, index), agreed };
 }
 
 /**
@@ -75,11 +77,11 @@ export function configurationUsedFor(
   index: Index = 0,
 ): Configuration {
   // Removing a voter can immediately turn the existing replicas of earlier entries into a majority.
-  const changesFirst =
+  const changeCameFirst =
     fired.find((report) => report.rule === 'MC-1' || isCopyCount(report))?.rule === 'MC-1' &&
     leaderAdvancesCommit({ fired });
   const usesNewConfiguration =
-    index > 0 && options.membersAtApply !== true && (changesFirst || changeIndexOf(after!.persistent.log) <= index);
+    index > 0 && options.membersAtApply !== true && (changeCameFirst || changeIndexOf(after!.persistent.log) <= index);
   return configurationOf(usesNewConfiguration ? after! : before!, options);
 }
 export type ServerTransition = Pick<SimEvent, 'before' | 'after' | 'options' | 'fired'>;
@@ -91,8 +93,8 @@ export type ServerTransition = Pick<SimEvent, 'before' | 'after' | 'options' | '
 function votersIn({ server, before, after, envelope }: SimEvent): readonly ServerId[] {
   const role = before!.volatile.role;
   const isSameTerm = before!.persistent.currentTerm === after!.persistent.currentTerm;
-  const earlier =
+  const earlierVoters =
     isSameTerm && role.name === 'candidate' ? role.votes.flatMap((vote, id) => (vote === 1 ? [id] : [])) : [];
-  const last = envelope?.body.type === 'RequestVoteResponse' ? envelope.from : server;
-  return [...new Set([...earlier, last])].sort((a, b) => a - b);
+  const decidingVoter = envelope?.body.type === 'RequestVoteResponse' ? envelope.from : server;
+  return [...new Set([...earlierVoters, decidingVoter])].sort((a, b) => a - b);
 }

@@ -26,10 +26,10 @@ export function quorumStatusOf(
   self: ServerId,
   agreed: readonly ServerId[],
 ): QuorumStatus {
-  const slots: number[] = [];
-  for (const id of agreed) slots[id] = 1;
+  const agreementById: number[] = [];
+  for (const id of agreed) agreementById[id] = 1;
   const groups = rules.groups(configuration);
-  const count: QuorumCount = countQuorum(slots, 1, groups, self, rules);
+  const count: QuorumCount = countQuorum(agreementById, 1, groups, self, rules);
   const status = { agreed: count.agreed, needed: count.needed, of: groups[count.group]!.length };
   return groups.length === 1 ? status : { ...status, group: count.group === 1 ? 'old' : 'new' };
 }

@@ -32,8 +32,8 @@ export const hasMajority = (network: Connectivity): boolean =>
   );
 
 export function reachabilityOf({ servers, isCut }: Connectivity, id: ServerId): Reachability {
-  const up = servers.filter(({ status }) => status === 'up').map((server) => server.id);
-  const reached = up.filter((other) => other === id || !isCut(id, other));
+  const runningServers = servers.filter(({ status }) => status === 'up').map((server) => server.id);
+  const reached = runningServers.filter((other) => other === id || !isCut(id, other));
   return { reached, responding: reached.filter((other) => other === id || !isCut(other, id)) };
 }
 
@@ -50,11 +50,11 @@ export function isolationReason(
   const { reached, responding } = reachabilityOf(network, leader.id);
   if (!network.isQuorum(leader.id, reached)) return 'unreached';
   if (!network.isQuorum(leader.id, responding)) return 'unheard';
-  const isNewer = (id: ServerId) =>
+  const hasLaterTerm = (id: ServerId) =>
     network.servers.some((server) => server.id === id && server.currentTerm > leader.currentTerm);
   return network.isQuorum(
     leader.id,
-    responding.filter((id) => !isNewer(id)),
+    responding.filter((id) => !hasLaterTerm(id)),
   )
     ? ''
     : 'overtaken';

@@ -27,8 +27,8 @@ export function stateHash(world: World): number {
   // Hash the clock mode only if it differs from the initial one, so that older runs keep their hashes.
   if (world.manual !== (world.run.clock === 'manual')) add('clock');
   world.unsafe.forEach(add);
-  for (const { id, default: defaultValue, later } of SETTING_LIST) {
-    if (later !== true) add(world.dials[id]);
+  for (const { id, default: defaultValue, later: addedAfterRelease } of SETTING_LIST) {
+    if (addedAfterRelease !== true) add(world.dials[id]);
     else if (world.dials[id] !== defaultValue) [id, world.dials[id]].forEach(add);
   }
   for (const { id } of OPTIONS) {
@@ -39,19 +39,25 @@ export function stateHash(world: World): number {
   world.nodes.forEach((node) => addNode(add, node));
   messagesInFlight(world).forEach((envelope) => addEnvelope(add, envelope));
   world.poorLinks.forEach(({ from, to, loss, delay }) => [from, to, loss, delay].forEach(add));
-  const { all, reads, open, closed, nextRequest } = world.clients;
-  if (reads !== DEFAULT_READ_MODE) add(reads);
-  for (const value of [closed.length, nextRequest]) add(value);
-  all.forEach((client) => addClient(add, client));
-  open.forEach((operation) => addOperation(add, operation));
+  const {
+    all: allClients,
+    reads: readMode,
+    open: openOperations,
+    closed: closedOperations,
+    nextRequest,
+  } = world.clients;
+  if (readMode !== DEFAULT_READ_MODE) add(readMode);
+  for (const value of [closedOperations.length, nextRequest]) add(value);
+  allClients.forEach((client) => addClient(add, client));
+  openOperations.forEach((operation) => addOperation(add, operation));
   return hash >>> 0;
 }
 
 const SETTING_LIST: readonly SettingDefinition[] = SETTINGS;
 
-type Add = (value: number | string) => void;
+type AddToHash = (value: number | string) => void;
 
-function addNode(add: Add, node: SimNode): void {
+function addNode(add: AddToHash, node: SimNode): void {
   add(node.status);
   addServer(add, node.server);
   addPersistent(add, node.durable);
@@ -63,7 +69,7 @@ function addNode(add: Add, node: SimNode): void {
   }
   for (const value of [node.durableWrite, node.writes.length, node.held.length, node.inbox.length]) add(value);
   node.writes.forEach(({ write, dueAt }) => [write, dueAt].forEach(add));
-  node.held.forEach(({ after, to }) => [after, to].forEach(add));
+  node.held.forEach(({ after: requiredWrite, to }) => [requiredWrite, to].forEach(add));
   node.inbox.forEach(({ envelope, write }) => [envelope?.id ?? 0, write?.write ?? 0].forEach(add));
   add(node.electionDraws);
   add(node.heartbeatDraws);
@@ -75,7 +81,7 @@ function addNode(add: Add, node: SimNode): void {
   if (node.stalled) add('stalled');
 }
 
-function addServer(add: Add, { persistent, volatile }: Server): void {
+function addServer(add: AddToHash, { persistent, volatile }: Server): void {
   addPersistent(add, persistent);
   const { commitIndex, lastApplied, leaderId, role, writes } = volatile;
   for (const value of [commitIndex, lastApplied, leaderId, writes.issued, writes.written, writes.term, writes.log])
@@ -84,14 +90,14 @@ function addServer(add: Add, { persistent, volatile }: Server): void {
   volatile.reads?.forEach(({ request, waitsFor, readIndex }) => [request, waitsFor, readIndex].forEach(add));
 }
 
-function addPersistent(add: Add, { currentTerm, votedFor, log }: Persistent): void {
+function addPersistent(add: AddToHash, { currentTerm, votedFor, log }: Persistent): void {
   for (const value of [currentTerm, votedFor, log.base.index, lastIndex(log), lastTerm(log)]) add(value);
   const snapshot = snapshotOf(log);
   if (snapshot !== null) add(snapshot.data);
   if (log.change) add(log.change.index);
 }
 
-function addRole(add: Add, role: Role): void {
+function addRole(add: AddToHash, role: Role): void {
   add(role.name);
   if (role.name === 'candidate' || role.name === 'preCandidate') role.votes.forEach(add);
   if (role.name === 'follower' && role.hearsLeader === true) add('hears');
@@ -100,30 +106,33 @@ function addRole(add: Add, role: Role): void {
   for (const slots of [role.nextIndex, role.matchIndex, role.sentIndex]) slots.forEach(add);
   role.pending.forEach(({ index, request }) => [index, request].forEach(add));
   if (isIdle(role.extras)) return;
-  const { heard, transferee, sending, changes, catchUp, rounds } = role.extras;
+  const { heard: respondingServers, transferee, sending: snapshotTransfers, changes, catchUp, rounds } = role.extras;
   add(transferee);
-  heard.forEach(add);
-  sending.forEach(({ to, snapshot, offset }) => [to, snapshot.index, offset].forEach(add));
+  respondingServers.forEach(add);
+  snapshotTransfers.forEach(({ to, snapshot, offset }) => [to, snapshot.index, offset].forEach(add));
   changes.forEach(({ voters, learners }) => [...voters, 0, ...learners].forEach(add));
   if (catchUp !== null) [catchUp.round, catchUp.upTo, catchUp.progress.reduce((a, b) => a + b)].forEach(add);
   if (rounds !== undefined) [rounds.round, rounds.leaseUntil, ...rounds.answered].forEach(add);
 }
 
-function addTimer(add: Add, { deadline, seq, setAt, remaining }: ServerTimer): void {
+function addTimer(add: AddToHash, { deadline, seq, setAt, remaining }: ServerTimer): void {
   for (const value of [deadline, deadline === Infinity ? 0 : seq, setAt, remaining]) add(value);
 }
 
-function addEnvelope(add: Add, envelope: Envelope): void {
+function addEnvelope(add: AddToHash, envelope: Envelope): void {
   for (const value of [envelope.id, envelope.from, envelope.to, envelope.deliverAt, messageTerm(envelope)]) add(value);
 }
 
-function addClient(add: Add, { leader, draws, cutFrom, dials, clientId, sequenceNum }: SimClient): void {
-  [leader, draws, ...cutFrom, ...Object.entries(dials).flat()].forEach(add);
+function addClient(
+  add: AddToHash,
+  { leader, draws, cutFrom, dials: clientSettings, clientId, sequenceNum }: SimClient,
+): void {
+  [leader, draws, ...cutFrom, ...Object.entries(clientSettings).flat()].forEach(add);
   if (clientId !== 0) [clientId, sequenceNum].forEach(add);
 }
 
-function addOperation(add: Add, { id, asked, request, attempts }: SimOperation): void {
-  for (const value of [id, asked, request, attempts]) add(value);
+function addOperation(add: AddToHash, { id, asked: contactedServer, request, attempts }: SimOperation): void {
+  for (const value of [id, contactedServer, request, attempts]) add(value);
 }
 
 /**

@@ -47,9 +47,10 @@ function manualCluster(brokenRule: MutantId, logs: readonly (readonly number[])[
     initial,
   });
   advanceTo(world, 1000);
-  const between = (from: number, to: number) =>
+  const messageBetween = (from: number, to: number) =>
     messagesInFlight(world).find((message) => message.from === from && message.to === to);
-  const deliver = (from: number, to: number) => executeCommand(world, 'deliver', { message: between(from, to)!.id }).id;
+  const deliver = (from: number, to: number) =>
+    executeCommand(world, 'deliver', { message: messageBetween(from, to)!.id }).id;
   const elect = (server: number, voter: number) => {
     executeCommand(world, 'timeout', { server });
     deliver(server, voter);
@@ -60,7 +61,7 @@ function manualCluster(brokenRule: MutantId, logs: readonly (readonly number[])[
     return deliver(CLIENT, server);
   };
   const replicate = (leader: number, follower: number) => {
-    while (between(leader, follower) !== undefined) {
+    while (messageBetween(leader, follower) !== undefined) {
       deliver(leader, follower);
       deliver(follower, leader);
     }
@@ -74,17 +75,17 @@ test('reports two leaders in one term, with the events of both elections', () =>
   executeCommand(world, 'timeout', { server: 1 });
   executeCommand(world, 'timeout', { server: 3 });
   deliver(1, 2);
-  const first = deliver(2, 1);
+  const earlierEvent = deliver(2, 1);
   executeCommand(world, 'crash', { server: 2 });
   executeCommand(world, 'restart', { server: 2 });
   deliver(3, 2);
-  const second = deliver(2, 3);
-  const [violation, ...more] = toArray(world.violations);
-  expect(more).toEqual([]);
+  const violatingEvent = deliver(2, 3);
+  const [violation, ...otherViolations] = toArray(world.violations);
+  expect(otherViolations).toEqual([]);
   expect(violation).toEqual({
     check: 'electionSafety',
-    event: second,
-    against: first,
+    event: violatingEvent,
+    against: earlierEvent,
     servers: [1, 3],
     index: 0,
     term: 1,
@@ -108,12 +109,18 @@ test('reports two different entries with the same index and term as soon as the 
   elect(1, 3);
   elect(2, 3);
   write(1, 'a');
-  const first = write(2, 'b');
+  const earlierEvent = write(2, 'b');
   write(1, 'c');
   expect(toArray(world.violations)).toHaveLength(1);
-  const second = write(1, 'd');
+  const violatingEvent = write(1, 'd');
   const violation = toArray(world.violations)[1]!;
-  expect(violation).toMatchObject({ check: 'logMatching', event: second, against: first, servers: [1, 2], index: 4 });
+  expect(violation).toMatchObject({
+    check: 'logMatching',
+    event: violatingEvent,
+    against: earlierEvent,
+    servers: [1, 2],
+    index: 4,
+  });
   expect(violationSentence(violation)).toBe(
     'S1 has an entry with index 4 and term 2, but its log up to that index differs from the log in which S2 created that entry.',
   );

@@ -14,18 +14,24 @@ export const commitRule: CheckHooks = {
     const { log, currentTerm } = after.persistent;
     const { commitIndex } = after.volatile;
     for (let index = Math.max(ghost.verified[server]!, log.base.index) + 1; index <= commitIndex; index++) {
-      const row = itemAt(ghost.ledger, index - 1);
+      const committedRecord = itemAt(ghost.ledger, index - 1);
       const entry = entryAt(log, index);
-      if (row !== undefined && entry !== undefined && sameEntry(row.entry, entry)) continue;
-      const against = row?.event ?? NO_EVENT;
+      if (committedRecord !== undefined && entry !== undefined && sameEntry(committedRecord.entry, entry)) continue;
+      const conflictingEvent = committedRecord?.event ?? NO_EVENT;
       const facts = {
-        unacknowledged: row === undefined ? 1 : 0,
-        claimed: row?.claimed === true ? 1 : 0,
+        unacknowledged: committedRecord === undefined ? 1 : 0,
+        claimed: committedRecord?.claimed === true ? 1 : 0,
         ...copiesOf(ghost, entry, leaderGhost(ghost, server, currentTerm)),
         currentTerm,
         commitIndex,
       };
-      report('commitRule', { against, servers: [server], index, term: entry?.term ?? currentTerm, facts });
+      report('commitRule', {
+        against: conflictingEvent,
+        servers: [server],
+        index,
+        term: entry?.term ?? currentTerm,
+        facts,
+      });
       return;
     }
   },
@@ -41,11 +47,13 @@ function copiesOf(
   leader: LeaderGhost | undefined,
 ): { readonly copies: number; readonly of: number } {
   const { voters, outgoing } = leader?.configuration ?? { voters: [...durable.keys()].slice(1), outgoing: [] };
-  const [first, ...others] = [voters, outgoing].map((group) => ({
+  const [newGroupCount, ...oldGroupCounts] = [voters, outgoing].map((group) => ({
     copies: group.filter((id) => entry !== undefined && isOnDisk(durable[id] ?? null, entry)).length,
     of: group.length,
   }));
-  return others.find(({ copies, of: voterCount }) => voterCount > 0 && 2 * copies <= voterCount) ?? first!;
+  return (
+    oldGroupCounts.find(({ copies, of: voterCount }) => voterCount > 0 && 2 * copies <= voterCount) ?? newGroupCount!
+  );
 }
 
 /** Whether the entry is on the disk. `disk` is null for a server that was just added and has not been checked yet. */

@@ -48,10 +48,10 @@ const DEFINITIONS: Readonly<Record<CheckId, Omit<CheckDefinition, 'id'>>> = {
     statement: 'Once an entry is committed in a term, the leader of every later term has that entry in its log.',
     headline: ({ index }) => `A leader is missing entry ${index}`,
     sentence: ({ servers, index, term, facts }) => {
-      const committed = `${facts['claimed'] === 1 ? 'treated as committed' : 'committed'} in term ${facts['committedIn']}`;
+      const commitPhrase = `${facts['claimed'] === 1 ? 'treated as committed' : 'committed'} in term ${facts['committedIn']}`;
       return facts['afterElection'] === 1
-        ? `Entry ${index} is now ${committed}, but S${servers[0]} was already elected leader of term ${term} without it.`
-        : `S${servers[0]} has become leader of term ${term} without entry ${index}, which was ${committed}.`;
+        ? `Entry ${index} is now ${commitPhrase}, but S${servers[0]} was already elected leader of term ${term} without it.`
+        : `S${servers[0]} has become leader of term ${term} without entry ${index}, which was ${commitPhrase}.`;
     },
   },
   stateMachineSafety: {
@@ -98,12 +98,12 @@ export const CHECKS: readonly CheckDefinition[] = (Object.keys(DEFINITIONS) as C
 }));
 
 function commitRuleReason({ index, term, facts }: Violation): string {
-  const { unacknowledged, claimed, copies = 0, of = 0, currentTerm = term } = facts;
+  const { unacknowledged, claimed: wasTreatedAsCommitted, copies = 0, of: voterCount = 0, currentTerm = term } = facts;
   if (unacknowledged !== 1) {
-    return `a different entry at index ${index} ${claimed === 1 ? 'was already treated as' : 'is already'} committed`;
+    return `a different entry at index ${index} ${wasTreatedAsCommitted === 1 ? 'was already treated as' : 'is already'} committed`;
   }
   // Figure 8: there are enough replicas, but no entry from the leader's own term (§5.4.2).
-  return term < currentTerm && 2 * copies > of
-    ? `entry ${index} is not committed: although it is stored on ${copies} of ${of} servers, it is from term ${term}, not from the current term ${currentTerm}`
+  return term < currentTerm && 2 * copies > voterCount
+    ? `entry ${index} is not committed: although it is stored on ${copies} of ${voterCount} servers, it is from term ${term}, not from the current term ${currentTerm}`
     : `entry ${index} is not committed, because it has not been acknowledged by a majority`;
 }

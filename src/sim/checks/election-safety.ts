@@ -7,11 +7,11 @@ import type { CheckHooks } from './hooks.ts';
 export const electionSafety: CheckHooks = {
   elected: ({ ghost, server, after, report }) => {
     const term = after.persistent.currentTerm;
-    const first = termGhost(ghost, term)?.leaders[0];
-    if (first === undefined || first.server === server) return;
+    const firstLeader = termGhost(ghost, term)?.leaders[0];
+    if (firstLeader === undefined || firstLeader.server === server) return;
     report('electionSafety', {
-      against: first.electedBy,
-      servers: [first.server, server],
+      against: firstLeader.electedBy,
+      servers: [firstLeader.server, server],
       index: 0,
       term,
       facts: {},

@@ -6,15 +6,15 @@ import type { CheckHooks } from './hooks.ts';
 
 /** Checks Leader Append-Only (§5.3). */
 export const leaderAppendOnly: CheckHooks = {
-  logChanged: ({ ghost, server, before, after, report }, from) => {
+  logChanged: ({ ghost, server, before, after, report }, firstChangedIndex) => {
     const term = after.persistent.currentTerm;
     const { log } = before.persistent;
-    if (!remainsLeader(before, after) || from > lastIndex(log)) return;
-    const creation = termGhost(ghost, termAt(log, from));
+    if (!remainsLeader(before, after) || firstChangedIndex > lastIndex(log)) return;
+    const termRecord = termGhost(ghost, termAt(log, firstChangedIndex));
     report('leaderAppendOnly', {
-      against: (creation && createdAt(creation, from)?.event) ?? NO_EVENT,
+      against: (termRecord && createdAt(termRecord, firstChangedIndex)?.event) ?? NO_EVENT,
       servers: [server],
-      index: from,
+      index: firstChangedIndex,
       term,
       facts: { lastIndex: lastIndex(log) },
     });

@@ -12,21 +12,31 @@ export const leaderCompleteness: CheckHooks = {
     const { currentTerm, log } = after.persistent;
     // Entries that the snapshot covers count as present.
     for (let index = Math.max(ghost.verified[server]!, log.base.index) + 1; index <= ghost.ledger.length; index++) {
-      const row = itemAt(ghost.ledger, index - 1)!;
+      const committedRecord = itemAt(ghost.ledger, index - 1)!;
       const entry = entryAt(log, index);
-      if (row.committedIn >= currentTerm || (entry !== undefined && sameEntry(entry, row.entry))) continue;
-      const facts = factsOf(row);
-      report('leaderCompleteness', { against: row.event, servers: [server], index, term: currentTerm, facts });
+      if (
+        committedRecord.committedIn >= currentTerm ||
+        (entry !== undefined && sameEntry(entry, committedRecord.entry))
+      )
+        continue;
+      const facts = factsOf(committedRecord);
+      report('leaderCompleteness', {
+        against: committedRecord.event,
+        servers: [server],
+        index,
+        term: currentTerm,
+        facts,
+      });
       return;
     }
   },
-  rowWritten: ({ ghost, report }, index, row) => {
-    if (row.committedIn >= ghost.highestTerm) return;
+  rowWritten: ({ ghost, report }, index, committedRecord) => {
+    if (committedRecord.committedIn >= ghost.highestTerm) return;
     for (const { term, server, log, electedBy } of allLeaders(ghost)) {
-      if (term <= row.committedIn) continue;
+      if (term <= committedRecord.committedIn) continue;
       const entry = entryAt(log, index);
-      if (entry !== undefined && sameEntry(entry, row.entry)) continue;
-      const facts = { ...factsOf(row), afterElection: 1 };
+      if (entry !== undefined && sameEntry(entry, committedRecord.entry)) continue;
+      const facts = { ...factsOf(committedRecord), afterElection: 1 };
       report('leaderCompleteness', { against: electedBy, servers: [server], index, term, facts });
     }
   },

@@ -7,17 +7,17 @@ import type { CheckHooks } from './hooks.ts';
  * each entry records the term of the entry before it. By induction, logs that agree at one index then agree up to it.
  */
 export const logMatching: CheckHooks = {
-  logChanged: ({ ghost, server, after, report }, from) => {
+  logChanged: ({ ghost, server, after, report }, firstChangedIndex) => {
     const { log } = after.persistent;
-    for (let index = from; index <= lastIndex(log); index++) {
+    for (let index = firstChangedIndex; index <= lastIndex(log); index++) {
       const entry = entryAt(log, index)!;
-      const term = termGhost(ghost, entry.term);
-      const creation = term === null ? undefined : createdAt(term, entry.index);
+      const termRecord = termGhost(ghost, entry.term);
+      const creation = termRecord === null ? undefined : createdAt(termRecord, entry.index);
       // The entry was created in this event, so there is nothing to compare it with.
       if (creation === undefined) continue;
       const prevTerm = termAt(log, index - 1);
-      const inPlace = entry.index === index && entry.prevTerm === prevTerm;
-      if (inPlace && sameEntry(creation.entry, entry)) continue;
+      const isInPlace = entry.index === index && entry.prevTerm === prevTerm;
+      if (isInPlace && sameEntry(creation.entry, entry)) continue;
       report('logMatching', {
         against: creation.event,
         servers: [server, creation.server],

@@ -41,12 +41,12 @@ const HOOKS = Object.values({
   applyOrder,
 } satisfies Record<CheckId, CheckHooks>);
 
-const ELECTED = HOOKS.flatMap(({ elected }) => elected ?? []);
-const LOG_CHANGED = HOOKS.flatMap(({ logChanged }) => logChanged ?? []);
-const SNAPSHOT_CHANGED = HOOKS.flatMap(({ snapshotChanged }) => snapshotChanged ?? []);
-const ROW_WRITTEN = HOOKS.flatMap(({ rowWritten }) => rowWritten ?? []);
-const COMMIT_ADVANCED = HOOKS.flatMap(({ commitAdvanced }) => commitAdvanced ?? []);
-const APPLIED = HOOKS.flatMap(({ applied }) => applied ?? []);
+const ELECTED_HOOKS = HOOKS.flatMap(({ elected }) => elected ?? []);
+const LOG_CHANGED_HOOKS = HOOKS.flatMap(({ logChanged }) => logChanged ?? []);
+const SNAPSHOT_CHANGED_HOOKS = HOOKS.flatMap(({ snapshotChanged }) => snapshotChanged ?? []);
+const ENTRY_COMMITTED_HOOKS = HOOKS.flatMap(({ rowWritten }) => rowWritten ?? []);
+const COMMIT_ADVANCED_HOOKS = HOOKS.flatMap(({ commitAdvanced }) => commitAdvanced ?? []);
+const APPLIED_HOOKS = HOOKS.flatMap(({ applied }) => applied ?? []);
 
 /** Further violations would add no information, so they are not recorded. */
 const MAX_VIOLATIONS = 200;
@@ -87,10 +87,16 @@ export function checkServer(world: World, ghost: Ghost, node: SimNode): void {
 function checkChangeSince(world: World, ghost: Ghost, node: SimNode, before: Server): void {
   const after = node.server;
   const durableChanged = node.durable !== ghost.durable[node.id];
-  const acknowledged = ghost.acknowledgements.length > 0;
+  const hasAcknowledgments = ghost.acknowledgements.length > 0;
   // During a membership change, the server is checked before its effects run, so it applies entries after that check.
-  const applied = ghost.applications.length > 0;
-  if (!durableChanged && !acknowledged && !applied && (before === after || isIrrelevantChange(before, after))) return;
+  const hasAppliedEntries = ghost.applications.length > 0;
+  if (
+    !durableChanged &&
+    !hasAcknowledgments &&
+    !hasAppliedEntries &&
+    (before === after || isIrrelevantChange(before, after))
+  )
+    return;
   const change = changeOf(world, ghost, node.id, before, after);
   if (before !== after) {
     checkRole(change, world);
@@ -98,16 +104,16 @@ function checkChangeSince(world: World, ghost: Ghost, node: SimNode, before: Ser
     const snapshot = snapshotOf(after.persistent.log);
     // A restart may reload an older snapshot, which is not a step of the protocol.
     if (snapshot !== null && snapshot !== before.persistent.log.base && world.draft.command?.name !== 'restart') {
-      for (const hook of SNAPSHOT_CHANGED) hook(change, snapshot);
+      for (const hook of SNAPSHOT_CHANGED_HOOKS) hook(change, snapshot);
     }
   }
   // A server that was already a leader or follower in this term may be elected with entries of the term in its log.
   const roleChanged = before.volatile.role.name !== after.volatile.role.name;
   if (durableChanged || roleChanged) countOwnCopy(change, node);
-  if (acknowledged) countAcknowledgments(change, node);
+  if (hasAcknowledgments) countAcknowledgments(change, node);
   if (before !== after) checkConfiguration(change, world);
   if (after.volatile.commitIndex > before.volatile.commitIndex) checkCommitIndex(change);
-  if (applied) checkAppliedEntries(change);
+  if (hasAppliedEntries) checkAppliedEntries(change);
 }
 
 /** Whether the change affects only state that no check depends on, such as a leader's matchIndex. */
@@ -128,8 +134,8 @@ function changeOf(world: World, ghost: Ghost, server: number, before: Server, af
     before,
     after,
     event,
-    report: (check, found) => {
-      addViolation(world, { check, event, ...found });
+    report: (check, details) => {
+      addViolation(world, { check, event, ...details });
     },
   };
 }
@@ -137,7 +143,7 @@ function changeOf(world: World, ghost: Ghost, server: number, before: Server, af
 function addViolation(world: World, violation: Violation): void {
   const { items, length } = world.violations;
   const { check, index, term, servers } = violation;
-  const known = items.some(
+  const isDuplicate = items.some(
     (other, i) =>
       i < length &&
       other.check === check &&
@@ -146,7 +152,7 @@ function addViolation(world: World, violation: Violation): void {
       other.servers[0] === servers[0] &&
       other.servers[1] === servers[1],
   );
-  if (known || length === MAX_VIOLATIONS) return;
+  if (isDuplicate || length === MAX_VIOLATIONS) return;
   world.violations = appendItem(world.violations, violation);
   world.draft.marks |= EventMark.violation;
 }
@@ -161,7 +167,7 @@ function checkRole(change: ServerChange, world: World): void {
     if (leader !== undefined) endLeadership(ghost, leader);
   }
   if (termLedAfter === 0) return;
-  for (const hook of ELECTED) hook(change);
+  for (const hook of ELECTED_HOOKS) hook(change);
   beginLeadership(ghost, after, configurationOf(after, world.options), event);
 }
 
@@ -169,10 +175,11 @@ function checkLog(change: ServerChange): void {
   const { ghost, before, after, server, event } = change;
   const { log } = after.persistent;
   if (log === before.persistent.log) return;
-  const from = firstDifference(before.persistent.log, log);
-  for (const hook of LOG_CHANGED) hook(change, from);
-  for (let index = from; index <= lastIndex(log); index++) recordEntry(ghost, entryAt(log, index)!, server, event);
-  if (from <= ghost.verified[server]!) ghost.verified[server] = from - 1;
+  const firstChangedIndex = firstDifference(before.persistent.log, log);
+  for (const hook of LOG_CHANGED_HOOKS) hook(change, firstChangedIndex);
+  for (let index = firstChangedIndex; index <= lastIndex(log); index++)
+    recordEntry(ghost, entryAt(log, index)!, server, event);
+  if (firstChangedIndex <= ghost.verified[server]!) ghost.verified[server] = firstChangedIndex - 1;
   if (after.volatile.role.name !== 'leader') return;
   const leader = leaderGhost(ghost, server, after.persistent.currentTerm);
   if (leader !== undefined) leader.log = log;
@@ -185,9 +192,9 @@ function checkLog(change: ServerChange): void {
 function firstDifference(before: Log, after: Log): Index {
   if (before.entries === after.entries) return after.base.index + Math.min(before.length, after.length) + 1;
   if (after.base.index < before.base.index) return after.base.index + 1;
-  const last = Math.min(lastIndex(before), lastIndex(after));
+  const lastSharedIndex = Math.min(lastIndex(before), lastIndex(after));
   let index = after.base.index + 1;
-  while (index <= last && entryAt(before, index) === entryAt(after, index)) index++;
+  while (index <= lastSharedIndex && entryAt(before, index) === entryAt(after, index)) index++;
   return index;
 }
 
@@ -200,12 +207,13 @@ function countOwnCopy(change: ServerChange, { id, durable }: SimNode): void {
 
 function countAcknowledgments(change: ServerChange, { id, durable }: SimNode): void {
   const { ghost } = change;
+  // Each acknowledgment is three numbers: the leader, its term and matchIndex.
   for (let i = 0; i < ghost.acknowledgements.length; i += 3) {
     const leader = leaderGhost(ghost, ghost.acknowledgements[i]!, ghost.acknowledgements[i + 1]!)!;
-    const reached = Math.min(ghost.acknowledgements[i + 2]!, lastIndex(durable.log));
+    const acknowledgedIndex = Math.min(ghost.acknowledgements[i + 2]!, lastIndex(durable.log));
     const seen = leader.seen[id]!;
-    leader.seen[id] = Math.max(seen, reached);
-    countCopy(change, leader, id, seen, reached, durable.log);
+    leader.seen[id] = Math.max(seen, acknowledgedIndex);
+    countCopy(change, leader, id, seen, acknowledgedIndex, durable.log);
   }
   ghost.acknowledgements = [];
 }
@@ -227,7 +235,7 @@ function countCopy(
   const lastReplica = lastCopy(leader, durable, known, index);
   if (lastReplica === known) return;
   acked[server] = lastReplica;
-  commitAgreed(change, leader);
+  commitMajorityEntries(change, leader);
 }
 
 /**
@@ -244,15 +252,15 @@ function checkConfiguration(change: ServerChange, { options, draft }: World): vo
   const configuration = configurationOf(after, options);
   if (leader === undefined || leader.configuration === configuration) return;
   leader.configuration = configuration;
-  commitAgreed(change, leader);
+  commitMajorityEntries(change, leader);
 }
 
-function commitAgreed(change: ServerChange, leader: LeaderGhost): void {
+function commitMajorityEntries(change: ServerChange, leader: LeaderGhost): void {
   const { term, log, committed } = leader;
-  const agreed = majorityIndex(leader);
-  if (agreed <= committed) return;
-  leader.committed = agreed;
-  for (let i = change.ghost.ledger.length + 1; i <= agreed; i++) {
+  const majorityAckedIndex = majorityIndex(leader);
+  if (majorityAckedIndex <= committed) return;
+  leader.committed = majorityAckedIndex;
+  for (let i = change.ghost.ledger.length + 1; i <= majorityAckedIndex; i++) {
     const entry = entryAt(log, i);
     if (entry === undefined) return;
     recordCommitted(change, { entry, committedIn: term, event: change.event, claimed: false });
@@ -265,8 +273,10 @@ function commitAgreed(change: ServerChange, leader: LeaderGhost): void {
  */
 function majorityIndex({ configuration, acked, committed }: LeaderGhost): Index {
   const { voters, outgoing } = configuration;
-  const byNew = majorityIndexIn(acked, voters, committed);
-  return outgoing.length === 0 ? byNew : Math.min(byNew, majorityIndexIn(acked, outgoing, committed));
+  const newMajorityIndex = majorityIndexIn(acked, voters, committed);
+  return outgoing.length === 0
+    ? newMajorityIndex
+    : Math.min(newMajorityIndex, majorityIndexIn(acked, outgoing, committed));
 }
 
 const majorityIndexIn = (acked: Int32Array, group: readonly ServerId[], committed: Index): Index =>
@@ -278,18 +288,18 @@ const majorityIndexIn = (acked: Int32Array, group: readonly ServerId[], committe
  * leader of the same term doesn't count. Compacted entries are already committed, so they are skipped.
  */
 function lastCopy({ term, log }: LeaderGhost, durable: Log, known: Index, index: Index): Index {
-  const covered = Math.max(log.base.index, durable.base.index);
-  for (let i = index; i > Math.max(known, covered) && termAt(durable, i) >= term; i--) {
+  const compactedIndex = Math.max(log.base.index, durable.base.index);
+  for (let i = index; i > Math.max(known, compactedIndex) && termAt(durable, i) >= term; i--) {
     const entry = entryAt(log, i);
     if (entry?.term === term && sameEntry(entry, entryAt(durable, i)!)) return i;
   }
   return known;
 }
 
-function recordCommitted(change: ServerChange, row: CommittedRecord): void {
+function recordCommitted(change: ServerChange, record: CommittedRecord): void {
   const { ghost } = change;
-  for (const hook of ROW_WRITTEN) hook(change, ghost.ledger.length + 1, row);
-  ghost.ledger = appendItem(ghost.ledger, row);
+  for (const hook of ENTRY_COMMITTED_HOOKS) hook(change, ghost.ledger.length + 1, record);
+  ghost.ledger = appendItem(ghost.ledger, record);
 }
 
 /**
@@ -299,15 +309,15 @@ function checkCommitIndex(change: ServerChange): void {
   const { ghost, server, after, event } = change;
   const { log, currentTerm } = after.persistent;
   const { commitIndex } = after.volatile;
-  for (const hook of COMMIT_ADVANCED) hook(change);
+  for (const hook of COMMIT_ADVANCED_HOOKS) hook(change);
   for (let index = ghost.ledger.length + 1; index <= commitIndex; index++) {
     const entry = entryAt(log, index);
     if (entry === undefined) break;
     recordCommitted(change, { entry, committedIn: currentTerm, event, claimed: true });
   }
-  let verified = Math.max(ghost.verified[server]!, log.base.index);
-  while (verified < commitIndex && isVerified(ghost, log, verified + 1)) verified++;
-  ghost.verified[server] = verified;
+  let verifiedIndex = Math.max(ghost.verified[server]!, log.base.index);
+  while (verifiedIndex < commitIndex && isVerified(ghost, log, verifiedIndex + 1)) verifiedIndex++;
+  ghost.verified[server] = verifiedIndex;
 }
 
 function isVerified({ ledger }: Ghost, log: Log, index: Index): boolean {
@@ -318,7 +328,7 @@ function isVerified({ ledger }: Ghost, log: Log, index: Index): boolean {
 function checkAppliedEntries(change: ServerChange): void {
   const { ghost, server, event } = change;
   for (const { entry, content, expected } of ghost.applications) {
-    for (const hook of APPLIED) hook(change, entry, expected);
+    for (const hook of APPLIED_HOOKS) hook(change, entry, expected);
     if (entry.index === ghost.applied.length + 1) {
       ghost.applied = appendItem(ghost.applied, { entry, content, server, event });
     }

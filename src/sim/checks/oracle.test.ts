@@ -24,8 +24,8 @@ import { createSafetyOracle, logsMatch } from '../testing/safety-oracle.ts';
 function randomLogs(random: RandomSource, servers: number): InitialServer[] {
   const logs: number[][] = [[]];
   for (let id = 1; id <= servers; id++) {
-    const other = logs[random(logs.length - 1)]!;
-    logs.push([...other.slice(0, random(other.length)), ...new Array<number>(random(3)).fill(id)]);
+    const earlierLog = logs[random(logs.length - 1)]!;
+    logs.push([...earlierLog.slice(0, random(earlierLog.length)), ...new Array<number>(random(3)).fill(id)]);
   }
   return logs.slice(1).map((log, i) => ({ id: i + 1, currentTerm: servers, votedFor: 0, log }));
 }
@@ -48,7 +48,7 @@ const MEMBERSHIP_COMMANDS = [
  * Simulates a random run and asserts after every event that the checks and the naive oracle agree. With `rivals`, two
  * of three servers start an election in the same term, and all later commands are writes, possibly to two leaders.
  */
-function compare(
+function compareWithOracle(
   seed: number,
   unsafe: readonly MutantId[],
   steps: number,
@@ -64,18 +64,18 @@ function compare(
     writeRate: random(1) * random(40),
     compactAfter: random(1) * random(6),
   };
-  const switches = toRunOptions(OPTION_IDS.filter(() => random(1) === 0));
-  const options = { ...run.options, ...switches, maxEntries: 1 + random(3), dials: settings };
+  const optionValues = toRunOptions(OPTION_IDS.filter(() => random(1) === 0));
+  const options = { ...run.options, ...optionValues, maxEntries: 1 + random(3), dials: settings };
   const initial = random(1) === 0 && !rivals ? [] : randomLogs(random, run.options.servers);
   const world = createWorld({ ...run, options: { ...options, unsafe }, initial });
   const oracle = createSafetyOracle(world);
   // Once Log Matching is violated, index and term no longer identify an entry, so "committed" has no clear meaning.
   const logMatchingFailed = () => oracle.violations.some((violation) => violation.includes('logMatching'));
   const expectAgreement = () => {
-    const found = toArray(world.violations).map(
+    const reportedViolations = toArray(world.violations).map(
       ({ check, event, index, term, servers }) => `${event} ${check} ${index} ${term} ${servers.join()}`,
     );
-    expect(found.sort()).toEqual(oracle.violations.slice(0, 200).sort());
+    expect(reportedViolations.sort()).toEqual(oracle.violations.slice(0, 200).sort());
     if (logMatchingFailed()) return;
     const ledger = toArray(world.ghost!.ledger).map(({ entry, committedIn, claimed }) => ({
       entry,
@@ -114,7 +114,7 @@ describe('the safety checks agree with the naive oracle after every event', { ta
     'with no broken rules, and report no violation (seed %i)',
     { timeout: 60_000 },
     (seed) => {
-      const world = compare(seed, [], 400);
+      const world = compareWithOracle(seed, [], 400);
       expect(toArray(world.violations)).toEqual([]);
       for (const a of world.nodes)
         for (const b of world.nodes) expect(logsMatch(a.server.persistent.log, b.server.persistent.log)).toBe(true);
@@ -122,7 +122,7 @@ describe('the safety checks agree with the naive oracle after every event', { ta
   );
 
   test.each(MUTANT_IDS)('with the broken rule %s', { timeout: 60_000 }, (brokenRule) => {
-    for (let seed = 1; seed <= cases(3); seed++) compare(seed, [brokenRule], 300);
+    for (let seed = 1; seed <= cases(3); seed++) compareWithOracle(seed, [brokenRule], 300);
   });
 
   test.each([
@@ -137,13 +137,15 @@ describe('the safety checks agree with the naive oracle after every event', { ta
     'during membership changes (broken rule, if any: %s)',
     { timeout: 60_000 },
     (...unsafe) => {
-      let changes = 0;
+      let committedChangeCount = 0;
       for (let seed = 1; seed <= cases(20); seed++) {
-        const world = compare(seed, unsafe, 600, { common: MEMBERSHIP_COMMANDS });
-        changes += toArray(world.ghost!.ledger).filter(({ entry }) => entry.payload.kind === 'configuration').length;
+        const world = compareWithOracle(seed, unsafe, 600, { common: MEMBERSHIP_COMMANDS });
+        committedChangeCount += toArray(world.ghost!.ledger).filter(
+          ({ entry }) => entry.payload.kind === 'configuration',
+        ).length;
         if (unsafe.length === 0) expect(toArray(world.violations)).toEqual([]);
       }
-      expect(changes).toBeGreaterThan(20);
+      expect(committedChangeCount).toBeGreaterThan(20);
     },
   );
 
@@ -152,7 +154,7 @@ describe('the safety checks agree with the naive oracle after every event', { ta
     'with two candidates in one term and the broken rule %s',
     { timeout: 60_000 },
     (brokenRule) => {
-      for (let seed = 1; seed <= cases(30); seed++) compare(seed, [brokenRule], 150, { rivals: true });
+      for (let seed = 1; seed <= cases(30); seed++) compareWithOracle(seed, [brokenRule], 150, { rivals: true });
     },
   );
 });

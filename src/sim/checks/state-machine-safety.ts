@@ -8,16 +8,28 @@ export const stateMachineSafety: CheckHooks = {
   /** The entries that a snapshot covers are gone, so the check compares the state that they produced (§7). */
   snapshotChanged: ({ ghost, server, report }, snapshot) => {
     const { index, term } = snapshot;
-    const first = itemAt(ghost.applied, index - 1);
-    if (first === undefined || first.content === restoreStateMachine(snapshot).content) return;
+    const firstApplication = itemAt(ghost.applied, index - 1);
+    if (firstApplication === undefined || firstApplication.content === restoreStateMachine(snapshot).content) return;
     const facts = { snapshot: 1 };
-    report('stateMachineSafety', { against: first.event, servers: [server, first.server], index, term, facts });
+    report('stateMachineSafety', {
+      against: firstApplication.event,
+      servers: [server, firstApplication.server],
+      index,
+      term,
+      facts,
+    });
   },
   applied: ({ ghost, server, report }, entry) => {
     const { index, term } = entry;
-    const first = itemAt(ghost.applied, index - 1);
-    if (first === undefined || sameEntry(first.entry, entry)) return;
-    const facts = { otherTerm: first.entry.term };
-    report('stateMachineSafety', { against: first.event, servers: [server, first.server], index, term, facts });
+    const firstApplication = itemAt(ghost.applied, index - 1);
+    if (firstApplication === undefined || sameEntry(firstApplication.entry, entry)) return;
+    const facts = { otherTerm: firstApplication.entry.term };
+    report('stateMachineSafety', {
+      against: firstApplication.event,
+      servers: [server, firstApplication.server],
+      index,
+      term,
+      facts,
+    });
   },
 };

@@ -36,12 +36,12 @@ export type ChoiceSubject =
  * `MAX_CHOICES`, the messages that arrive last are omitted.
  */
 export function enabledChoices(world: World): readonly EnabledChoice[] {
-  const others = [...writes(world), ...timers(world)];
-  const maxMessages = Math.max(MAX_CHOICES / 2, MAX_CHOICES - others.length);
-  return [...messages(world).slice(0, maxMessages), ...others].slice(0, MAX_CHOICES);
+  const writesAndTimers = [...writeChoices(world), ...timerChoices(world)];
+  const maxMessages = Math.max(MAX_CHOICES / 2, MAX_CHOICES - writesAndTimers.length);
+  return [...messageChoices(world).slice(0, maxMessages), ...writesAndTimers].slice(0, MAX_CHOICES);
 }
 
-function messages(world: World): EnabledChoice[] {
+function messageChoices(world: World): EnabledChoice[] {
   return messagesInFlight(world)
     .sort((a, b) => compareTimes(a.deliverAt, b.deliverAt) || a.id - b.id)
     .map(({ id: message, deliverAt }: Envelope) => ({
@@ -55,7 +55,7 @@ function messages(world: World): EnabledChoice[] {
 }
 
 /** Each disk finishes its oldest write first. A write fails only together with its server. */
-function writes({ nodes, manual }: World): EnabledChoice[] {
+function writeChoices({ nodes, manual }: World): EnabledChoice[] {
   return nodes
     .filter((node) => node.writes.length > 0)
     .sort((a, b) => a.writes[0]!.dueAt - b.writes[0]!.dueAt || a.writeSeq - b.writeSeq)
@@ -71,15 +71,15 @@ function writes({ nodes, manual }: World): EnabledChoice[] {
 
 type TimerCommand = 'timeout' | 'checkQuorum' | 'heartbeat' | 'silence';
 
-function timers(world: World): EnabledChoice[] {
+function timerChoices(world: World): EnabledChoice[] {
   return world.nodes
     .flatMap((node) =>
-      TIMERS.map((kind) => ({ node, kind, act: timerCommand(world, node, kind), timer: timerOf(node, kind) })),
+      TIMERS.map((kind) => ({ node, kind, command: timerCommand(world, node, kind), timer: timerOf(node, kind) })),
     )
-    .filter(({ node, act: command, timer }) => timer.deadline !== Infinity && canFire(world, node, command))
+    .filter(({ node, command, timer }) => timer.deadline !== Infinity && canFire(world, node, command))
     .sort((a, b) => a.timer.deadline - b.timer.deadline || a.timer.seq - b.timer.seq)
-    .map(({ node: { id: server }, kind, act: command, timer: { deadline, setAt } }) => ({
-      what: { kind: 'timer', server, timer: kind, share: shareLeft(world.now, setAt, deadline) },
+    .map(({ node: { id: server }, kind, command, timer: { deadline, setAt } }) => ({
+      what: { kind: 'timer', server, timer: kind, share: fractionRemaining(world.now, setAt, deadline) },
       acts: [{ name: command, args: { server } }],
       dueAt: world.manual ? Infinity : deadline,
     }));
@@ -97,7 +97,7 @@ function timerCommand({ options }: World, { server }: SimNode, kind: TimerKind):
 const canFire = (world: World, { id }: SimNode, command: TimerCommand): boolean =>
   commandRejection(world, command, { server: id }) === null;
 
-function shareLeft(now: Micros, setAt: Micros, deadline: Micros): number {
+function fractionRemaining(now: Micros, setAt: Micros, deadline: Micros): number {
   return deadline <= now ? 0 : (deadline - now) / (deadline - setAt);
 }
 

@@ -15,12 +15,12 @@ const TIMER_ODDS = 32;
  * nothing can happen. The draw depends on the event count, so the same moment of a run always gives the same command.
  */
 export function randomChoice(world: World): TypedCommand | null {
-  const possible = enabledChoices(world);
-  const timers = possible.filter(({ what }) => what.kind === 'timer');
-  const others = possible.filter(({ what }) => what.kind !== 'timer');
-  const picksTimer = timers.length > 0 && (others.length === 0 || drawBelow(world, 0, TIMER_ODDS) === 0);
-  const drawnFrom: readonly EnabledChoice[] = picksTimer ? timers : others;
-  return drawnFrom[drawBelow(world, 1, drawnFrom.length)]?.acts[0] ?? null;
+  const choices = enabledChoices(world);
+  const timerChoices = choices.filter(({ what: subject }) => subject.kind === 'timer');
+  const otherChoices = choices.filter(({ what: subject }) => subject.kind !== 'timer');
+  const picksTimer = timerChoices.length > 0 && (otherChoices.length === 0 || drawBelow(world, 0, TIMER_ODDS) === 0);
+  const candidates: readonly EnabledChoice[] = picksTimer ? timerChoices : otherChoices;
+  return candidates[drawBelow(world, 1, candidates.length)]?.acts[0] ?? null;
 }
 
 /** Returns a random integer from 0 to `limit` - 1. */

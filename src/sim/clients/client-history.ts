@@ -19,16 +19,21 @@ export const NANOS_PER_MICRO = 1000;
 
 export function clientHistory(world: Pick<World, 'clients' | 'run' | 'ghost'>): ClientHistory {
   const { clients } = world;
-  const all = [...toArray(clients.closed), ...clients.open];
-  const operations = all.filter(({ outcome }) => outcome !== 'gaveUp').sort((a, b) => a.id - b.id);
-  const initial = initialWrites(world);
-  const times = timesOf(operations, initial);
+  const allOperations = [...toArray(clients.closed), ...clients.open];
+  const operations = allOperations.filter(({ outcome }) => outcome !== 'gaveUp').sort((a, b) => a.id - b.id);
+  const startingWrites = initialWrites(world);
+  const times = timesOf(operations, startingWrites);
   const recorded = operations.map((operation): HistoryOperation => {
     const { client, command, outcome, invokedBy, returnedBy } = operation;
-    const called = { client, ...toHistoryAction(operation), key: String(command['key']), call: times.get(invokedBy)! };
-    return outcome === 'done' ? { ...called, return: times.get(returnedBy)! } : called;
+    const invocation = {
+      client,
+      ...toHistoryAction(operation),
+      key: String(command['key']),
+      call: times.get(invokedBy)!,
+    };
+    return outcome === 'done' ? { ...invocation, return: times.get(returnedBy)! } : invocation;
   });
-  for (const write of initial) recorded.push({ ...write, return: times.get(write.return!)! });
+  for (const write of startingWrites) recorded.push({ ...write, return: times.get(write.return!)! });
   return { operations, recorded };
 }
 
@@ -38,16 +43,16 @@ export function clientHistory(world: Pick<World, 'clients' | 'run' | 'ghost'>): 
  */
 function timesOf(
   operations: readonly SimOperation[],
-  initial: readonly HistoryOperation[],
+  startingWrites: readonly HistoryOperation[],
 ): ReadonlyMap<EventId, number> {
-  const ends: [EventId, Micros][] = operations.map(({ invokedBy, invokedAt }) => [invokedBy, invokedAt]);
+  const endpoints: [EventId, Micros][] = operations.map(({ invokedBy, invokedAt }) => [invokedBy, invokedAt]);
   for (const { outcome, returnedBy, returnedAt } of operations)
-    if (outcome === 'done') ends.push([returnedBy, returnedAt]);
+    if (outcome === 'done') endpoints.push([returnedBy, returnedAt]);
   // Only the order of these events is known, which is all that the checker needs.
-  for (const write of initial) ends.push([write.return!, 0]);
+  for (const write of startingWrites) endpoints.push([write.return!, 0]);
   const times = new Map<EventId, number>();
   let time = -1;
-  for (const [event, micros] of ends.sort(([a], [b]) => a - b)) {
+  for (const [event, micros] of endpoints.sort(([a], [b]) => a - b)) {
     time = Math.max(time + 1, micros * NANOS_PER_MICRO);
     times.set(event, time);
   }
@@ -72,9 +77,9 @@ export function initialWrites(
 ): HistoryOperation[] {
   const writes: HistoryOperation[] = [];
   for (let index = 1; ; index++) {
-    const first = ghost === null ? undefined : itemAt(ghost.applied, index - 1);
-    if (first === undefined || first.event >= before) return writes;
-    if (!run.initial?.some(({ log }) => log[index - 1] === first.entry.term)) return writes;
-    writes.push({ client: 0, op: 'put', key: 'x', value: String(index), call: 0, return: first.event });
+    const firstApplication = ghost === null ? undefined : itemAt(ghost.applied, index - 1);
+    if (firstApplication === undefined || firstApplication.event >= before) return writes;
+    if (!run.initial?.some(({ log }) => log[index - 1] === firstApplication.entry.term)) return writes;
+    writes.push({ client: 0, op: 'put', key: 'x', value: String(index), call: 0, return: firstApplication.event });
   }
 }

@@ -17,6 +17,8 @@ import { MS } from '../util/time.ts';
 import { MAX_ATTEMPTS } from './client.ts';
 import { clientStatusOf } from './knowledge.ts';
 
+// An operation's `asked` is the server that it was last sent to. Its status is `asks` (request sent), `sentOn` (followed
+// a redirect), `looks` (waiting because no leader was named) or `tries` (sent to another server).
 const onlyOperation = (world: World): SimOperation => itemAt(world.clients.closed, 0) ?? world.clients.open[0]!;
 
 describe('a client', () => {
@@ -53,11 +55,11 @@ describe('a client', () => {
   test('waits and then tries another server if the reply names no leader', () => {
     const world = createWorld(runWith({ electionTimeoutMin: 9000 * MS, electionTimeoutMax: 9000 * MS }));
     write(world, 'x', '1', 1);
-    const until = (state: string) => {
+    const runUntilState = (state: string) => {
       while (clientStatusOf(onlyOperation(world)).state !== state) advanceTo(world, world.now + MS);
     };
-    until('looks');
-    until('tries');
+    runUntilState('looks');
+    runUntilState('tries');
     expect(onlyOperation(world)).toMatchObject({ outcome: 'pending', attempts: 2 });
   });
 
@@ -65,12 +67,12 @@ describe('a client', () => {
     const world = settledWorld();
     write(world, 'x', '1');
     advanceTo(world, world.now + 200 * MS);
-    const former = leaderOf(world);
-    executeCommand(world, 'pause', { server: former });
+    const formerLeader = leaderOf(world);
+    executeCommand(world, 'pause', { server: formerLeader });
     advanceTo(world, world.now + 1000 * MS);
-    expect(leaderOf(world)).not.toBe(former);
+    expect(leaderOf(world)).not.toBe(formerLeader);
     const { command } = executeCommand(world, 'write', { op: 'set', key: 'x', value: '2' });
-    expect(world.clients.open[0]!.asked).toBe(former);
+    expect(world.clients.open[0]!.asked).toBe(formerLeader);
     expect(commandSentence('write', command!.args)).toBe(
       'A client sends x=2 to the server that it believes is the leader.',
     );

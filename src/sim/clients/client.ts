@@ -76,7 +76,7 @@ export function receiveResponse(world: World, { body, from, sentBy }: Envelope):
   if (body.type !== 'ClientAnswer') return;
   const operation = findOpenOperation(world, body.request);
   if (operation === undefined) {
-    world.draft.operation = endedRequest(world, body.request);
+    world.draft.operation = findEndedOperation(world, body.request);
     return;
   }
   switch (body.answer.status) {
@@ -110,10 +110,12 @@ function handleResult(
 function beginSession(world: World, client: SimClient, operation: SimOperation, clientId: Index): void {
   client.clientId = clientId;
   sendRequest(world, operation, operation.asked, 'asks');
-  const first = world.draft.operation;
-  const queued = world.clients.open.filter((other) => other.client === client.id && other.search === 'queued');
-  for (const other of queued) sendRequest(world, other, other.target || operation.asked, 'asks');
-  world.draft.operation = first;
+  const registeringOperation = world.draft.operation;
+  const queuedOperations = world.clients.open.filter(
+    (other) => other.client === client.id && other.search === 'queued',
+  );
+  for (const other of queuedOperations) sendRequest(world, other, other.target || operation.asked, 'asks');
+  world.draft.operation = registeringOperation;
 }
 
 /**
@@ -152,15 +154,18 @@ export function timeOutRequest(world: World, operation: SimOperation): void {
  * apply to them.
  */
 function retryOrFinish(world: World, operation: SimOperation): void {
-  const { way, registers, retries, attempts, asked, target } = operation;
+  const { way: readMode, registers, retries, attempts, asked: contactedServer, target } = operation;
   const client = clientOf(world.clients, operation.client);
   // Forget a leader that didn't respond or has stepped down, because it may be isolated or paused (CL-1).
-  if (client.leader === asked) client.leader = 0;
-  const mayRepeat = way !== null || registers || retries < clientSetting(world.dials, client, 'retries');
+  if (client.leader === contactedServer) client.leader = 0;
+  const mayRepeat = readMode !== null || registers || retries < clientSetting(world.dials, client, 'retries');
   if (!mayRepeat || attempts >= MAX_ATTEMPTS)
     return finishOperation(world, operation, registers ? 'gaveUp' : 'unknown');
   // A read that the user sent to a specific server is retried at that server.
-  const server = way !== null && asked === target ? target : client.leader || anotherServer(world, client, asked);
+  const server =
+    readMode !== null && contactedServer === target
+      ? target
+      : client.leader || anotherServer(world, client, contactedServer);
   sendRequest(world, registers ? operation : { ...operation, doubtful: true, retries: retries + 1 }, server, 'repeats');
 }
 
@@ -193,7 +198,7 @@ export function findOpenOperation(world: World, request: RequestId): SimOperatio
 }
 
 /** Returns the finished operation whose last request was `request`, or null if `request` was an earlier attempt. */
-function endedRequest(world: World, request: RequestId): SimOperation | null {
+function findEndedOperation(world: World, request: RequestId): SimOperation | null {
   const { items, length } = world.clients.closed;
   for (let i = length - 1; i >= 0; i--) if (items[i]!.request === request) return items[i]!;
   return null;
@@ -204,15 +209,15 @@ function endedRequest(world: World, request: RequestId): SimOperation | null {
  */
 export function markDuplicated(world: World, request: RequestId): void {
   const operation = findOpenOperation(world, request);
-  if (operation !== undefined) update(world, { ...operation, doubtful: true });
+  if (operation !== undefined) updateOperation(world, { ...operation, doubtful: true });
 }
 
 function sendRequest(world: World, operation: SimOperation, server: ServerId, step: PendingStep): void {
   const { clients } = world;
-  const ready = withSequenceNum(clientOf(clients, operation.client), operation);
-  const isQueued = mustQueue(clients, ready);
-  const sending: SimOperation = {
-    ...ready,
+  const numberedOperation = withSequenceNum(clientOf(clients, operation.client), operation);
+  const isQueued = mustQueue(clients, numberedOperation);
+  const sentOperation: SimOperation = {
+    ...numberedOperation,
     attempts: operation.attempts + (isQueued ? 0 : 1),
     asked: server,
     search: isQueued ? 'queued' : step,
@@ -220,21 +225,21 @@ function sendRequest(world: World, operation: SimOperation, server: ServerId, st
     askedAt: world.now,
     askedBy: world.events,
   };
-  update(world, sending);
+  updateOperation(world, sentOperation);
   world.draft.marks |= EventMark.client;
-  if (!isQueued) transmit(world, CLIENT, server, requestFor(world, sending));
-  if (!world.manual) startRequestTimer(world, sending);
+  if (!isQueued) transmit(world, CLIENT, server, requestFor(world, sentOperation));
+  if (!world.manual) startRequestTimer(world, sentOperation);
 }
 
-function tryAnotherServer(world: World, operation: SimOperation, rejectedBy: ServerId, hint: ServerId): void {
+function tryAnotherServer(world: World, operation: SimOperation, rejectedBy: ServerId, leaderHint: ServerId): void {
   const client = clientOf(world.clients, operation.client);
-  client.leader = hint === rejectedBy ? 0 : hint;
+  client.leader = leaderHint === rejectedBy ? 0 : leaderHint;
   if (operation.attempts >= MAX_ATTEMPTS) return giveUp(world, operation);
   if (client.leader !== 0) return sendRequest(world, operation, client.leader, 'sentOn');
   if (world.manual) return sendRequest(world, operation, anotherServer(world, client, rejectedBy), 'tries');
   // Use a new request id, so that the timeout of the rejected request is ignored.
   const request = world.clients.nextRequest++;
-  update(world, { ...operation, search: 'looks', request, askedAt: world.now, askedBy: world.events });
+  updateOperation(world, { ...operation, search: 'looks', request, askedAt: world.now, askedBy: world.events });
   enqueue(world.queue, world.now + RETRY_PAUSE, world.seq++, DueKind.clientRetry, request, null);
 }
 
@@ -246,15 +251,15 @@ function finishOperation(world: World, operation: SimOperation, outcome: Operati
   const client = clientOf(clients, operation.client);
   world.draft.marks |= EventMark.client;
   clients.open = clients.open.filter(({ id }) => id !== operation.id);
-  const ended = { ...operation, outcome, returnedAt: world.now, returnedBy: world.events };
-  clients.closed = appendItem(clients.closed, ended);
-  world.draft.operation = ended;
+  const endedOperation = { ...operation, outcome, returnedAt: world.now, returnedBy: world.events };
+  clients.closed = appendItem(clients.closed, endedOperation);
+  world.draft.operation = endedOperation;
   if (client.busyWith !== operation.id) return;
   client.busyWith = 0;
   scheduleNextOperation(world, client, operation.invokedAt);
 }
 
-function update(world: World, operation: SimOperation): void {
+function updateOperation(world: World, operation: SimOperation): void {
   const { open } = world.clients;
   open[open.findLastIndex(({ id }) => id === operation.id)] = operation;
   world.draft.operation = operation;

@@ -10,14 +10,16 @@ const NO_REPLY: ApplyResult = { result: '', remark: '' };
 
 /** Stores the request and returns the corresponding input for Raft. */
 export function acceptRequest(node: SimNode, clientRequest: ClientRequest): Input {
-  const { request, command, way, seen = 0 } = clientRequest;
+  const { request, command, way: readMode, seen: lastSeenIndex = 0 } = clientRequest;
   node.requests.push(clientRequest);
-  return way === undefined ? { type: 'clientRequest', request, command } : { type: 'read', request, way, seen };
+  return readMode === undefined
+    ? { type: 'clientRequest', request, command }
+    : { type: 'read', request, way: readMode, seen: lastSeenIndex };
 }
 
 /** Removes the request and builds its response from Raft's answer and the state machine's result. */
 export function closeRequest(world: World, node: SimNode, request: RequestId, answer: Answer): ClientResponse {
-  const position = node.requests.findIndex((open) => open.request === request);
+  const position = node.requests.findIndex((openRequest) => openRequest.request === request);
   const clientRequest = node.requests.splice(position, 1)[0]!;
   const { client, command } = clientRequest;
   let reply = NO_REPLY;

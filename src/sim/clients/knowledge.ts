@@ -13,9 +13,14 @@ export interface ClientStatus {
   readonly command: string;
 }
 
-export const clientStatusOf = ({ outcome, search, asked, command }: SimOperation): ClientStatus => ({
-  state: outcome === 'pending' ? search : outcome,
-  target: asked,
+export const clientStatusOf = ({
+  outcome,
+  search: pendingStep,
+  asked: contactedServer,
+  command,
+}: SimOperation): ClientStatus => ({
+  state: outcome === 'pending' ? pendingStep : outcome,
+  target: contactedServer,
   command: clientCommandText(command),
 });
 

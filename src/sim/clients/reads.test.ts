@@ -18,7 +18,7 @@ import { clientHistory } from './client-history.ts';
 import { READ_MODE_IDS, READ_MODES, type ReadModeId } from '../settings/read-modes.ts';
 
 const wait = (world: World, millis: number) => advanceTo(world, world.now + millis * MS);
-const last = (world: World) => clientHistory(world).operations.at(-1)!;
+const lastOperation = (world: World) => clientHistory(world).operations.at(-1)!;
 const verdict = (world: World) => checkHistory(clientHistory(world).recorded);
 
 /**
@@ -29,14 +29,14 @@ function withDeposedLeader(mode: ReadModeId, fault?: CommandName, args: CommandA
   if (mode === 'lease') executeCommand(world, 'setReads', { way: mode });
   write(world, 'x', '1');
   wait(world, 200);
-  const old = leaderOf(world);
-  executeCommand(world, 'partition', { sides: [[old]] });
-  if (fault !== undefined) executeCommand(world, fault, { server: old, ...args });
-  while ((newestLeader(world)?.id ?? old) === old) takeEvent(world);
+  const oldLeader = leaderOf(world);
+  executeCommand(world, 'partition', { sides: [[oldLeader]] });
+  if (fault !== undefined) executeCommand(world, fault, { server: oldLeader, ...args });
+  while ((newestLeader(world)?.id ?? oldLeader) === oldLeader) takeEvent(world);
   executeCommand(world, 'write', { key: 'x', value: '2', target: newestLeader(world)!.id, client: 2 });
   while (world.clients.open.length > 0) takeEvent(world);
-  executeCommand(world, 'resume', { server: old });
-  executeCommand(world, 'read', { key: 'x', way: mode, target: old });
+  executeCommand(world, 'resume', { server: oldLeader });
+  executeCommand(world, 'read', { key: 'x', way: mode, target: oldLeader });
   wait(world, 3000);
   return world;
 }
@@ -55,7 +55,7 @@ describe('a read at a deposed leader', () => {
     'returns a stale value in read mode $id, which the checker proves with two operations',
     ({ id }) => {
       const world = withDeposedLeader(id);
-      expect(last(world).result).toBe('1');
+      expect(lastOperation(world).result).toBe('1');
       expect(verdict(world)).toMatchObject({ conflict: { kind: 'staleRead', operations: [1, 2] } });
     },
   );
@@ -64,32 +64,38 @@ describe('a read at a deposed leader', () => {
     'gets no response in read mode %s until the network is healed',
     (mode) => {
       const world = withDeposedLeader(mode);
-      expect(last(world).outcome).toBe('pending');
+      expect(lastOperation(world).outcome).toBe('pending');
       executeCommand(world, 'healAll', {});
       wait(world, 500);
-      expect([last(world).result, verdict(world).kind]).toEqual(['2', 'linearizable']);
+      expect([lastOperation(world).result, verdict(world).kind]).toEqual(['2', 'linearizable']);
     },
   );
 
   test('is safe with a lease, even after a stall, but stale if the clock was slow or paused', () => {
-    const read = (fault?: CommandName, args?: CommandArgs) => last(withDeposedLeader('lease', fault, args)).result;
-    expect([read(), read('stall'), read('pause'), read('drift', { rate: 10 })]).toEqual(['2', '2', '1', '1']);
+    const resultAfterFault = (fault?: CommandName, args?: CommandArgs) =>
+      lastOperation(withDeposedLeader('lease', fault, args)).result;
+    expect([
+      resultAfterFault(),
+      resultAfterFault('stall'),
+      resultAfterFault('pause'),
+      resultAfterFault('drift', { rate: 10 }),
+    ]).toEqual(['2', '2', '1', '1']);
   });
 });
 
 test('RI-6: with monotonic reads, a lagging server does not respond to a client that has seen a newer state', () => {
-  const run = (state: 'on' | 'off') => {
+  const outcomeWithOption = (state: 'on' | 'off') => {
     const world = settledWorld();
-    const isolated = followerOf(world);
+    const isolatedServer = followerOf(world);
     executeCommand(world, 'setOption', { option: 'monotonicReads', state });
-    executeCommand(world, 'partition', { sides: [[isolated]] });
+    executeCommand(world, 'partition', { sides: [[isolatedServer]] });
     write(world, 'x', '1', leaderOf(world));
     wait(world, 100);
-    executeCommand(world, 'read', { way: 'any', target: isolated });
+    executeCommand(world, 'read', { way: 'any', target: isolatedServer });
     wait(world, 100);
-    return last(world).outcome;
+    return lastOperation(world).outcome;
   };
-  expect([run('off'), run('on')]).toEqual(['done', 'pending']);
+  expect([outcomeWithOption('off'), outcomeWithOption('on')]).toEqual(['done', 'pending']);
 });
 
 test('reading a value from the starting logs is linearizable', () => {
@@ -97,7 +103,7 @@ test('reading a value from the starting logs is linearizable', () => {
   const world = settledWorld({ ...defaultRun(1, 3), initial });
   executeCommand(world, 'read', {});
   wait(world, 200);
-  expect([last(world).result, verdict(world).kind]).toEqual(['2', 'linearizable']);
+  expect([lastOperation(world).result, verdict(world).kind]).toEqual(['2', 'linearizable']);
 });
 
 test('each client runs one operation at a time at its own rate, until the setting is changed for all clients', () => {

@@ -12,23 +12,33 @@ export function withSequenceNum(client: SimClient, operation: SimOperation): Sim
 }
 
 /** A client registers only one session at a time, because concurrent registrations could expire each other (CL-5). */
-export const mustQueue = ({ open }: ClientPool, { id, client, registers }: SimOperation): boolean =>
-  registers &&
-  open.some((other) => other.id !== id && other.client === client && other.registers && other.search !== 'queued');
+export const mustQueue = (
+  { open: openOperations }: ClientPool,
+  { id, client, registers: needsSession }: SimOperation,
+): boolean =>
+  needsSession &&
+  openOperations.some(
+    (other) => other.id !== id && other.client === client && other.registers && other.search !== 'queued',
+  );
 
 export function requestFor(world: World, operation: SimOperation): ClientRequest {
-  const { client, request, way } = operation;
+  const { client, request, way: readMode } = operation;
   const body: ClientRequest = { type: 'ClientRequest', client, request, command: commandFor(world, operation) };
-  if (way === null || way === 'log') return body;
+  if (readMode === null || readMode === 'log') return body;
   return world.options.monotonicReads === true
-    ? { ...body, way, seen: clientOf(world.clients, client).seen }
-    : { ...body, way };
+    ? { ...body, way: readMode, seen: clientOf(world.clients, client).seen }
+    : { ...body, way: readMode };
 }
 
-function commandFor({ clients, dials }: World, { command, registers, clientId, sequenceNum }: SimOperation): Command {
+function commandFor(
+  { clients, dials: settings }: World,
+  { command, registers: needsSession, clientId, sequenceNum }: SimOperation,
+): Command {
   // The session limit is stored in the entry, so every server uses the same limit whenever it applies it (CL-5, AP-2).
-  if (registers) return { op: 'register', most: dials.mostSessions };
+  if (needsSession) return { op: 'register', most: settings.mostSessions };
   if (clientId === 0) return command;
-  const unanswered = clients.open.filter((other) => other.clientId === clientId).map((other) => other.sequenceNum);
-  return { ...command, clientId, sequenceNum, firstUnanswered: Math.min(...unanswered) };
+  const unansweredSequenceNums = clients.open
+    .filter((other) => other.clientId === clientId)
+    .map((other) => other.sequenceNum);
+  return { ...command, clientId, sequenceNum, firstUnanswered: Math.min(...unansweredSequenceNums) };
 }

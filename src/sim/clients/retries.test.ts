@@ -7,7 +7,7 @@ import { clientHistory } from './client-history.ts';
 /**
  * Drops the response to an executed increment. Returns the client's outcome, result and remark, and x at every server.
  */
-function retryIncrement(sessions: 'on' | 'off', meanwhile = (_: World) => {}) {
+function retryIncrement(sessions: 'on' | 'off', beforeRetry = (_: World) => {}) {
   const world = settledWorld(runWith({ retries: 1, mostSessions: 1 }, 3));
   executeCommand(world, 'setOption', { option: 'sessions', state: sessions });
   executeCommand(world, 'write', { op: 'increment', target: leaderOf(world) });
@@ -16,7 +16,7 @@ function retryIncrement(sessions: 'on' | 'off', meanwhile = (_: World) => {}) {
     message: messagesInFlight(world).find(({ body }) => body.type === 'ClientAnswer')!.id,
   });
   advanceTo(world, world.now + 200 * MS);
-  meanwhile(world);
+  beforeRetry(world);
   advanceTo(world, world.now + 3000 * MS);
   const { outcome, result, remark } = clientHistory(world).operations[0]!;
   return [outcome, result, remark, world.nodes.map(({ machine }) => machine.values[0]).join()];
@@ -31,12 +31,12 @@ test('CL-3: with a session, a retry gets the cached response', () => {
 });
 
 test('CL-6: the cached response survives when all servers restart from snapshots', () => {
-  const fromSnapshots = (world: World) => {
+  const restartFromSnapshots = (world: World) => {
     for (const { id } of world.nodes)
       for (const name of ['compact', 'crash', 'restart'] as const) executeCommand(world, name, { server: id });
     expect(world.nodes.map(({ server }) => server.persistent.log.length)).toEqual([0, 0, 0]);
   };
-  expect(retryIncrement('on', fromSnapshots)).toEqual(['done', '1', 'repeated', '1,1,1']);
+  expect(retryIncrement('on', restartFromSnapshots)).toEqual(['done', '1', 'repeated', '1,1,1']);
 });
 
 test('CL-4: the outcome stays unknown if the session expires before the retry', () => {

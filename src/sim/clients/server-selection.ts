@@ -19,8 +19,8 @@ export function firstServer(world: World, client: SimClient, mode: ReadModeId | 
 
 /** Returns a random server other than `excluded`, unless that is the only server. 0 excludes no server. */
 export function anotherServer(world: World, client: SimClient, excluded: ServerId): ServerId {
-  const others = excluded === 0 ? world.nodes.length : world.nodes.length - 1;
-  if (others === 0) return excluded;
-  const choice = 1 + drawClientRandomInt(world, client, others - 1);
+  const candidateCount = excluded === 0 ? world.nodes.length : world.nodes.length - 1;
+  if (candidateCount === 0) return excluded;
+  const choice = 1 + drawClientRandomInt(world, client, candidateCount - 1);
   return excluded !== 0 && choice >= excluded ? choice + 1 : choice;
 }

@@ -5,7 +5,12 @@ import { createWorld, defaultRun } from '../world-factory.ts';
 import { findStaleReadEvidence, isStale, toServedRead } from './stale-reads.ts';
 
 /** A finished operation on x that showed `result` at log index `index`. */
-function finished(op: string, result: string, index: number, overrides: Partial<SimOperation> = {}): SimOperation {
+function finishedOperation(
+  op: string,
+  result: string,
+  index: number,
+  overrides: Partial<SimOperation> = {},
+): SimOperation {
   const mode = op === 'get' ? 'any' : null;
   const times = { invokedBy: 1, returnedBy: 2 };
   return {
@@ -25,24 +30,24 @@ function worldWith(items: SimOperation[]): World {
   return { ...world, clients: { ...world.clients, closed: { items, length: items.length } } };
 }
 
-const READ = finished('get', 'old', 5, { invokedBy: 10, returnedBy: 11 });
+const READ = finishedOperation('get', 'old', 5, { invokedBy: 10, returnedBy: 11 });
 
 test.each<[string, SimOperation[], boolean]>([
-  ['a later write', [finished('set', 'new', 6)], true],
-  ['a later read', [finished('get', 'new', 6)], true],
-  ['a later delete, which returns the old value', [finished('delete', 'old', 6)], true],
-  ['an earlier write', [finished('set', 'new', 4)], false],
-  ['a concurrent write', [finished('set', 'new', 6, { returnedBy: 12 })], false],
-  ['a write to another key', [finished('set', 'new', 6, { command: { op: 'set', key: 'y' } })], false],
-  ['a write with an unknown outcome', [finished('set', 'new', 6, { outcome: 'unknown' })], false],
-  ['a failed increment', [finished('increment', 'not a number', 6)], false],
-  ['a write that restored the value', [finished('set', 'old', 7), finished('set', 'new', 6)], false],
-])('decides whether a read is stale when it missed %s', (_, others, stale) => {
-  expect(isStale(worldWith(others), READ)).toBe(stale);
+  ['a later write', [finishedOperation('set', 'new', 6)], true],
+  ['a later read', [finishedOperation('get', 'new', 6)], true],
+  ['a later delete, which returns the old value', [finishedOperation('delete', 'old', 6)], true],
+  ['an earlier write', [finishedOperation('set', 'new', 4)], false],
+  ['a concurrent write', [finishedOperation('set', 'new', 6, { returnedBy: 12 })], false],
+  ['a write to another key', [finishedOperation('set', 'new', 6, { command: { op: 'set', key: 'y' } })], false],
+  ['a write with an unknown outcome', [finishedOperation('set', 'new', 6, { outcome: 'unknown' })], false],
+  ['a failed increment', [finishedOperation('increment', 'not a number', 6)], false],
+  ['a write that restored the value', [finishedOperation('set', 'old', 7), finishedOperation('set', 'new', 6)], false],
+])('decides whether a read is stale when it missed %s', (_, otherOperations, expectedStale) => {
+  expect(isStale(worldWith(otherOperations), READ)).toBe(expectedStale);
 });
 
 test('counts a cached response only if its first execution is known to be later than the read', () => {
-  const world = worldWith([finished('set', 'new', 8, { remark: 'repeated' })]);
+  const world = worldWith([finishedOperation('set', 'new', 8, { remark: 'repeated' })]);
   const evidenceIfExecutedAt = (index: number) =>
     findStaleReadEvidence(world, toServedRead(READ), { executedAt: () => index });
   expect(isStale(world, READ)).toBe(false);
@@ -51,7 +56,7 @@ test('counts a cached response only if its first execution is known to be later 
 });
 
 test('examines only as many operations as the lookback allows', () => {
-  const world = worldWith([finished('set', 'new', 6), finished('get', 'old', 5)]);
+  const world = worldWith([finishedOperation('set', 'new', 6), finishedOperation('get', 'old', 5)]);
   expect(findStaleReadEvidence(world, toServedRead(READ), { lookback: 1 })).toBeNull();
   expect(findStaleReadEvidence(world, toServedRead(READ), { lookback: 2 })).not.toBeNull();
 });

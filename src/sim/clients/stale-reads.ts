@@ -35,17 +35,17 @@ const FRAME_LOOKBACK = 200;
 
 /** The operations on the read's key that finished before it began, but at a later log index. In order of completion. */
 export function operationsAheadOf(
-  { clients: { closed } }: World,
+  { clients: { closed: closedOperations } }: World,
   read: ServedRead,
   lookback = Infinity,
 ): SimOperation[] {
-  const end = partitionPoint(0, closed.length, (i) => closed.items[i]!.returnedBy < read.invokedBy);
-  const ahead: SimOperation[] = [];
+  const end = partitionPoint(0, closedOperations.length, (i) => closedOperations.items[i]!.returnedBy < read.invokedBy);
+  const operationsAhead: SimOperation[] = [];
   for (let i = Math.max(0, end - lookback); i < end; i++) {
-    const operation = closed.items[i]!;
-    if (operation.index > read.index && operation.command['key'] === read.key) ahead.push(operation);
+    const operation = closedOperations.items[i]!;
+    if (operation.index > read.index && operation.command['key'] === read.key) operationsAhead.push(operation);
   }
-  return ahead;
+  return operationsAhead;
 }
 
 export interface StaleReadEvidence {

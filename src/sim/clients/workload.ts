@@ -11,18 +11,20 @@ import { type SimClient, clientOf, createClient, clientSetting } from '../state/
 /** A few fixed keys keep the state machine, and therefore its snapshots, small. */
 const KEYS = ['x', 'y', 'z'];
 /** The key that clients increment when retries are on. An increment reveals whether it was executed twice. */
-const COUNTER = 'n';
+const COUNTER_KEY = 'n';
 
 /**
  * Whether the client writes at a fixed rate without waiting for responses, which fills the log of an isolated leader.
  * Only a single client that doesn't read does so. Other clients run one operation at a time at random intervals, which
  * keeps the history readable.
  */
-export const isOpenLoop = ({ dials }: World, client: SimClient): boolean =>
-  dials.clients === 1 && clientSetting(dials, client, 'readRate') === 0;
+export const isOpenLoop = ({ dials: settings }: World, client: SimClient): boolean =>
+  settings.clients === 1 && clientSetting(settings, client, 'readRate') === 0;
 
-const rateOf = ({ dials }: World, client: SimClient): number =>
-  client.id > dials.clients ? 0 : clientSetting(dials, client, 'writeRate') + clientSetting(dials, client, 'readRate');
+const rateOf = ({ dials: settings }: World, client: SimClient): number =>
+  client.id > settings.clients
+    ? 0
+    : clientSetting(settings, client, 'writeRate') + clientSetting(settings, client, 'readRate');
 
 /**
  * Schedules the client's next operation one interval after `since`, unless its rates are 0, it is busy, or the clock is
@@ -32,8 +34,10 @@ export function scheduleNextOperation(world: World, client: SimClient, since: Mi
   const rate = rateOf(world, client);
   client.nextWork = -1;
   if (rate === 0 || world.manual || client.busyWith !== 0) return;
-  const mean = Math.round(SECOND / rate);
-  const interval = isOpenLoop(world, client) ? mean : Math.round(mean / 2) + drawClientRandomInt(world, client, mean);
+  const meanInterval = Math.round(SECOND / rate);
+  const interval = isOpenLoop(world, client)
+    ? meanInterval
+    : Math.round(meanInterval / 2) + drawClientRandomInt(world, client, meanInterval);
   client.nextWork = world.seq++;
   enqueue(world.queue, Math.max(world.now, since + interval), client.nextWork, DueKind.work, client.id, null);
 }
@@ -45,16 +49,16 @@ export function ensureWorkload(world: World, client: SimClient, cause: EventId):
 
 /** Creates clients up to the configured number, and reschedules each one at its current rates. */
 export function ensureAllWorkloads(world: World, cause: EventId): void {
-  const { all } = world.clients;
-  while (all.length < world.dials.clients) all.push(createClient(all.length + 1));
-  for (const client of all) ensureWorkload(world, client, cause);
+  const { all: allClients } = world.clients;
+  while (allClients.length < world.dials.clients) allClients.push(createClient(allClients.length + 1));
+  for (const client of allClients) ensureWorkload(world, client, cause);
 }
 
 /** Applies a setting that was changed for all clients, replacing any per-client values. */
 export function applySettingToClients(world: World, id: SettingId): void {
   for (const client of world.clients.all) {
-    const { [id as ClientSettingId]: _own, ...others } = client.dials;
-    client.dials = others;
+    const { [id as ClientSettingId]: _removed, ...otherOverrides } = client.dials;
+    client.dials = otherOverrides;
   }
   if (id === 'clients' || id === 'writeRate' || id === 'readRate') ensureAllWorkloads(world, world.events);
 }
@@ -70,12 +74,12 @@ export function ensureClient(world: World, id: number): SimClient {
 
 /** Returns the client's next command. Every write has a unique value, so a read shows which write it observed. */
 export function nextWorkloadCommand(world: World, client: SimClient): Command {
-  const { clients, dials } = world;
+  const { clients, dials: settings } = world;
   const value = String(clients.nextOperation);
   if (isOpenLoop(world, client)) return { op: 'set', key: KEYS[clients.nextOperation % KEYS.length]!, value };
-  const keys = clientSetting(dials, client, 'retries') > 0 ? [...KEYS, COUNTER] : KEYS;
+  const keys = clientSetting(settings, client, 'retries') > 0 ? [...KEYS, COUNTER_KEY] : KEYS;
   const key = keys[drawClientRandomInt(world, client, keys.length - 1)]!;
-  if (drawClientRandomInt(world, client, rateOf(world, client) - 1) < clientSetting(dials, client, 'readRate'))
+  if (drawClientRandomInt(world, client, rateOf(world, client) - 1) < clientSetting(settings, client, 'readRate'))
     return { op: 'get', key };
-  return key === COUNTER ? { op: 'increment', key } : { op: 'set', key, value };
+  return key === COUNTER_KEY ? { op: 'increment', key } : { op: 'set', key, value };
 }

@@ -15,23 +15,23 @@ const isConfiguration = ({ payload }: Entry) => payload.kind === 'configuration'
 function isSafe(seed: number): boolean {
   const random = createRandomSource(seed);
   const world = createWorld({ ...defaultRun(seed, 2 + random(2)), clock: 'manual' });
-  const late = new Set<number>();
+  const lateMessages = new Set<number>();
   for (let step = 0; step < 60; step++) {
     // Starts the servers that were just added.
     advanceTo(world, 0);
-    takeStep(world, random, late);
+    takeStep(world, random, lateMessages);
     if (random(2) === 0)
       executeCommand(world, 'setOption', {
         option: 'membersAtApply',
         state: world.options.membersAtApply ? 'off' : 'on',
       });
-    for (const message of late)
-      if (random(5) === 0 && late.delete(message)) executeCommand(world, 'deliver', { message });
+    for (const message of lateMessages)
+      if (random(5) === 0 && lateMessages.delete(message)) executeCommand(world, 'deliver', { message });
   }
   return world.violations.length === 0;
 }
 
-function takeStep(world: World, random: RandomSource, late: Set<number>): void {
+function takeStep(world: World, random: RandomSource, lateMessages: Set<number>): void {
   const ids = world.nodes.map(({ id }) => id);
   const leaders = world.nodes.filter(({ server }) => server.volatile.role.name === 'leader').map(({ id }) => id);
   const action = leaders.length === 0 ? 0 : random(7);
@@ -44,31 +44,40 @@ function takeStep(world: World, random: RandomSource, late: Set<number>): void {
   else if (action === 3 && ids.length < 6) executeCommand(world, 'addServer', { as: 'voter', leader: server });
   else if (action === 4) executeCommand(world, 'removeServer', { server: pickRandom(ids, random), leader: server });
   else executeCommand(world, 'heartbeat', { server });
-  const absent = random(3) === 0 ? [] : ids.filter((id) => id !== server && random(2) === 0);
-  exchange(world, random, absent, late);
+  const absentServers = random(3) === 0 ? [] : ids.filter((id) => id !== server && random(2) === 0);
+  exchange(world, random, absentServers, lateMessages);
   executeCommand(world, 'heartbeat', { server });
-  exchange(world, random, absent, late);
+  exchange(world, random, absentServers, lateMessages);
 }
 
-/** Delivers messages until none is left. Those to an absent server are lost, or stay in flight as `late` ones. */
-function exchange(world: World, random: RandomSource, absent: readonly number[], late: Set<number>): void {
+/**
+ * Delivers messages until none is left. Those to an absent server are lost. Some that carry a configuration entry stay
+ * in flight and are added to `lateMessages`.
+ */
+function exchange(
+  world: World,
+  random: RandomSource,
+  absentServers: readonly number[],
+  lateMessages: Set<number>,
+): void {
   for (let round = 0; round < 10; round++) {
     for (const { id, to, body } of messagesInFlight(world)) {
-      if (late.has(id)) continue;
-      const changes = body.type === 'AppendEntriesRequest' ? body.entries.filter(isConfiguration).length : 0;
-      if (random(5) < 2 * changes) late.add(id);
-      else executeCommand(world, absent.includes(to) ? 'drop' : 'deliver', { message: id });
+      if (lateMessages.has(id)) continue;
+      const configurationEntryCount =
+        body.type === 'AppendEntriesRequest' ? body.entries.filter(isConfiguration).length : 0;
+      if (random(5) < 2 * configurationEntryCount) lateMessages.add(id);
+      else executeCommand(world, absentServers.includes(to) ? 'drop' : 'deliver', { message: id });
     }
   }
 }
 
-const BATCH = 200;
-const seedsFrom = (first: number) => Array.from({ length: BATCH }, (_, i) => first + i);
+const SEEDS_PER_TEST = 200;
+const seedsFrom = (firstSeed: number) => Array.from({ length: SEEDS_PER_TEST }, (_, i) => firstSeed + i);
 
-test.each(Array.from({ length: cases(2) }, (_, i) => 1 + i * BATCH))(
+test.each(Array.from({ length: cases(2) }, (_, i) => 1 + i * SEEDS_PER_TEST))(
   'every accepted switch of membersAtApply is safe (seeds from %i)',
   { tags: ['slow'] },
-  (first) => expect(seedsFrom(first).filter((seed) => !isSafe(seed))).toEqual([]),
+  (firstSeed) => expect(seedsFrom(firstSeed).filter((seed) => !isSafe(seed))).toEqual([]),
 );
 
 test.each([

@@ -15,19 +15,19 @@ import { rejectCommand } from './preconditions.ts';
 
 /** Why the option cannot be switched now, or null if it can. */
 export function atApplySwitchRejection(world: World): CommandRejection | null {
-  const unsettled = world.nodes.find((node) =>
+  const unsettledNode = world.nodes.find((node) =>
     [node.server.persistent, node.durable].some(({ log }) => hasUnappliedConfiguration(node, log)),
   );
-  if (unsettled !== undefined) return rejectCommand('membersUnsettled', { server: unsettled.id });
+  if (unsettledNode !== undefined) return rejectCommand('membersUnsettled', { server: unsettledNode.id });
   return world.options.membersAtApply === true ? switchOffRejection(world) : switchOnRejection(world);
 }
 
 /** A pending disk write or message could still give a server a configuration entry that it would then not use. */
 function switchOnRejection(world: World): CommandRejection | null {
-  const writing = world.nodes.find((node) =>
+  const writingNode = world.nodes.find((node) =>
     node.writes.some(({ persistent }) => hasUnappliedConfiguration(node, persistent.log)),
   );
-  if (writing !== undefined) return rejectCommand('membersUnsettled', { server: writing.id });
+  if (writingNode !== undefined) return rejectCommand('membersUnsettled', { server: writingNode.id });
   for (const { to, body } of pendingMessages(world)) {
     const index = unappliedConfigurationIn(world, to, body);
     if (index !== null) return rejectCommand('configurationInFlight', { server: to, index });
@@ -42,16 +42,18 @@ function switchOnRejection(world: World): CommandRejection | null {
  */
 function switchOffRejection({ nodes }: World): CommandRejection | null {
   const newestTerm = Math.max(...nodes.map(({ server }) => server.persistent.currentTerm));
-  const deposed = nodes.find(({ status, server: { persistent, volatile } }) => {
-    const leads = status !== 'down' && volatile.role.name === 'leader';
-    return leads && persistent.currentTerm < newestTerm && changeIndexOf(persistent.log) > 0;
+  const deposedLeader = nodes.find(({ status, server: { persistent, volatile } }) => {
+    const isLeader = status !== 'down' && volatile.role.name === 'leader';
+    return isLeader && persistent.currentTerm < newestTerm && changeIndexOf(persistent.log) > 0;
   });
-  return deposed === undefined ? null : rejectCommand('staleLeader', { server: deposed.id });
+  return deposedLeader === undefined ? null : rejectCommand('staleLeader', { server: deposedLeader.id });
 }
 
 /** A restart resets commitIndex, so the server may have to learn again that the entry is committed. */
-const hasUnappliedConfiguration = ({ server }: SimNode, { change, applied = 0 }: Log): boolean =>
-  (change?.index ?? 0) > Math.min(applied, server.volatile.commitIndex);
+const hasUnappliedConfiguration = (
+  { server }: SimNode,
+  { change: lastConfigurationEntry, applied = 0 }: Log,
+): boolean => (lastConfigurationEntry?.index ?? 0) > Math.min(applied, server.volatile.commitIndex);
 
 /** The index of a configuration entry that the receiver could append without applying it, or null if there is none. */
 function unappliedConfigurationIn(world: World, receiver: ServerId, message: Envelope['body']): Index | null {

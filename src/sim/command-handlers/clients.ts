@@ -19,20 +19,20 @@ export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
   },
   read: {
     check: (world, { target }) => (target === 0 ? null : unknownServer(world, target)),
-    apply: (world, { key, way, target, client = FIRST_CLIENT }) => {
+    apply: (world, { key, way: readMode, target, client = FIRST_CLIENT }) => {
       invokeOperation(
         world,
         ensureClient(world, client),
         { op: 'get', key },
         target,
-        isReadModeId(way) ? way : world.clients.reads,
+        isReadModeId(readMode) ? readMode : world.clients.reads,
       );
     },
   },
   cutClient: {
     check: (world, { client = FIRST_CLIENT, servers }) => {
-      const before = world.clients.all[client - 1]?.cutFrom ?? [];
-      if (countDifferences(before, servers) === 0) return rejectCommand('clientLinksAreSo', { client });
+      const disconnectedServers = world.clients.all[client - 1]?.cutFrom ?? [];
+      if (countDifferences(disconnectedServers, servers) === 0) return rejectCommand('clientLinksAreSo', { client });
       return unknownServer(world, Math.max(1, ...servers));
     },
     apply: (world, { client = FIRST_CLIENT, servers }) => {

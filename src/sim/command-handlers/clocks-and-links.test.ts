@@ -4,8 +4,8 @@ import { followerOf, leaderOf, runWith, settledWorld } from '../testing/fixtures
 import { MS } from '../util/time.ts';
 
 function eventsDuring(world: World, millis: number): SimEvent[] {
-  const [events, end] = [[] as SimEvent[], world.now + millis * MS];
-  while (world.now < end) events.push(takeEvent(world)!);
+  const [events, endTime] = [[] as SimEvent[], world.now + millis * MS];
+  while (world.now < endTime) events.push(takeEvent(world)!);
   return events;
 }
 
@@ -16,7 +16,7 @@ test('a flaky or slow link drops or delays messages in one direction until it is
     eventsDuring(world, 100);
     const arrivals = eventsDuring(world, 5000).filter(({ envelope }) => envelope?.from === sender);
     const tenthsLost = Math.round((10 * arrivals.filter(({ lost }) => lost !== null).length) / arrivals.length);
-    return [tenthsLost, ...new Set(arrivals.map(({ at, since }) => (at - since) / MS))];
+    return [tenthsLost, ...new Set(arrivals.map(({ at, since: sentAt }) => (at - sentAt) / MS))];
   };
   executeCommand(world, 'flakyLink', { from, to, loss: 30 });
   executeCommand(world, 'slowLink', { from, to, by: 40 * MS });
@@ -31,9 +31,9 @@ test('a flaky or slow link drops or delays messages in one direction until it is
 test('a clock at half speed doubles the duration of timers, including running ones', () => {
   const world = settledWorld(runWith({}, 1));
   const { heartbeat } = nodeOf(world, 1);
-  const left = heartbeat.deadline - world.now;
+  const remainingTime = heartbeat.deadline - world.now;
   executeCommand(world, 'drift', { server: 1, rate: 50 });
-  expect(heartbeat.deadline - world.now).toBe(2 * left);
+  expect(heartbeat.deadline - world.now).toBe(2 * remainingTime);
   takeEvent(world);
   expect(heartbeat.deadline - world.now).toBe(2 * world.dials.heartbeatInterval);
 });

@@ -33,11 +33,11 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
     },
   },
   slowLink: {
-    check: (world, { from, to, by }) =>
+    check: (world, { from, to, by: delay }) =>
       unknownLink(world, from, to) ??
-      (findDegradedLink(world, from, to)?.delay === by ? rejectCommand('linkIsSo', { from, to }) : null),
-    apply: (world, { from, to, by }) => {
-      degradeLink(world, from, to, { delay: by });
+      (findDegradedLink(world, from, to)?.delay === delay ? rejectCommand('linkIsSo', { from, to }) : null),
+    apply: (world, { from, to, by: delay }) => {
+      degradeLink(world, from, to, { delay });
     },
   },
   healLink: {
@@ -59,22 +59,22 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
   partition: {
     check: (world, { sides }) => {
       for (const server of sides.flat()) {
-        const unknown = unknownServer(world, server);
-        if (unknown !== null) return unknown;
+        const rejection = unknownServer(world, server);
+        if (rejection !== null) return rejection;
       }
       if (sides.length === 1 && sides[0]!.length === world.nodes.length) return rejectCommand('oneSide');
       return linksToChange(world, sides).length === 0 ? rejectCommand('sidesAsTheyAre') : null;
     },
     apply: (world, { sides }) => {
-      for (const { from, to, crosses } of linksToChange(world, sides)) {
-        if (crosses) cutLink(world, from, to);
+      for (const { from, to, crosses: crossesPartition } of linksToChange(world, sides)) {
+        if (crossesPartition) cutLink(world, from, to);
         else openLink(world, from, to);
       }
     },
   },
   healAll: {
-    check: ({ cut, poorLinks, clients }) =>
-      cut.includes(1) || poorLinks.length > 0 || clients.all.some(({ cutFrom }) => cutFrom.length > 0)
+    check: ({ cut, poorLinks: degradedLinks, clients }) =>
+      cut.includes(1) || degradedLinks.length > 0 || clients.all.some(({ cutFrom }) => cutFrom.length > 0)
         ? null
         : rejectCommand('nothingIsCut'),
     apply: (world) => {
@@ -88,8 +88,10 @@ function linksToChange(
   world: World,
   sides: readonly (readonly ServerId[])[],
 ): { from: ServerId; to: ServerId; crosses: boolean }[] {
-  const side = (server: ServerId) => sides.findIndex((members) => members.includes(server));
+  const sideOf = (server: ServerId) => sides.findIndex((members) => members.includes(server));
   const ids = world.nodes.map((node) => node.id);
-  const links = ids.flatMap((from) => ids.map((to) => ({ from, to, crosses: side(from) !== side(to) })));
-  return links.filter(({ from, to, crosses }) => from !== to && isCut(world, from, to) !== crosses);
+  const links = ids.flatMap((from) => ids.map((to) => ({ from, to, crosses: sideOf(from) !== sideOf(to) })));
+  return links.filter(
+    ({ from, to, crosses: crossesPartition }) => from !== to && isCut(world, from, to) !== crossesPartition,
+  );
 }

@@ -41,14 +41,14 @@ const nonLeader = (world: World): number => world.nodes.find(({ id }) => id !== 
 
 describe('a requested membership change', () => {
   test('grows three servers to five, either one at a time or in a single change', () => {
-    const oneByOne = settledWorld(defaultRun(1, 3));
-    expect([tryCommand(oneByOne, 'addServer'), tryCommand(oneByOne, 'addServer')]).toEqual(['', '']);
-    wait(oneByOne, 1000);
-    expect(members(oneByOne)).toBe('S1–5');
-    const jointly = settledWorld(defaultRun(1, 3));
-    expect(tryCommand(jointly, 'changeMembers', { voters: [5, 4, 3, 2, 1] })).toBe('');
-    wait(jointly, 1000);
-    expect(members(jointly)).toBe('S1–5');
+    const singleServerWorld = settledWorld(defaultRun(1, 3));
+    expect([tryCommand(singleServerWorld, 'addServer'), tryCommand(singleServerWorld, 'addServer')]).toEqual(['', '']);
+    wait(singleServerWorld, 1000);
+    expect(members(singleServerWorld)).toBe('S1–5');
+    const jointWorld = settledWorld(defaultRun(1, 3));
+    expect(tryCommand(jointWorld, 'changeMembers', { voters: [5, 4, 3, 2, 1] })).toBe('');
+    wait(jointWorld, 1000);
+    expect(members(jointWorld)).toBe('S1–5');
   });
 
   test('adds a learner, promotes it and demotes it again', () => {
@@ -66,16 +66,20 @@ describe('a requested membership change', () => {
 
   test('replaces a crashed server by adding the new server before removing the old one (MC-14)', () => {
     const world = settledWorld(defaultRun(1, 3));
-    const dead = nonLeader(world);
-    executeCommand(world, 'crash', { server: dead });
-    expect(tryCommand(world, 'replaceServer', { server: dead })).toBe('');
-    const seen: string[] = [];
+    const crashedServer = nonLeader(world);
+    executeCommand(world, 'crash', { server: crashedServer });
+    expect(tryCommand(world, 'replaceServer', { server: crashedServer })).toBe('');
+    const configurationHistory: string[] = [];
     for (let i = 0; i < 200; i++) {
       wait(world, 5);
-      if (seen.at(-1) !== members(world)) seen.push(members(world));
+      if (configurationHistory.at(-1) !== members(world)) configurationHistory.push(members(world));
     }
-    const left = [1, 2, 3, 4].filter((id) => id !== dead);
-    expect(seen).toEqual(['S1–3', 'S1–4', configurationText({ voters: left, outgoing: [], learners: [] })]);
+    const remainingVoters = [1, 2, 3, 4].filter((id) => id !== crashedServer);
+    expect(configurationHistory).toEqual([
+      'S1–3',
+      'S1–4',
+      configurationText({ voters: remainingVoters, outgoing: [], learners: [] }),
+    ]);
   });
 
   test('replaces a learner with a learner', () => {
@@ -146,53 +150,58 @@ describe('a membership command is rejected with an explanation', () => {
   });
 
   test('if there is no leader yet', () => {
-    const leaderless = createWorld(defaultRun(1, 3));
-    advanceTo(leaderless, 0);
+    const leaderlessWorld = createWorld(defaultRun(1, 3));
+    advanceTo(leaderlessWorld, 0);
     const problem = 'A membership change needs a leader. Wait until one is elected.';
-    expect(tryCommand(leaderless, 'addServer')).toBe(problem);
-    expect(tryCommand(leaderless, 'removeServer', { server: 1 })).toBe(problem);
+    expect(tryCommand(leaderlessWorld, 'addServer')).toBe(problem);
+    expect(tryCommand(leaderlessWorld, 'removeServer', { server: 1 })).toBe(problem);
   });
 
   test.each<[string, CommandName, readonly CommandArgs[]]>([
     ['down', 'crash', [{ server: 2 }, { server: 3 }]],
     ['isolated', 'partition', [{ sides: [[1], [2], [3]] }]],
-  ])('if no leader can be elected because two of three servers are %s', (_, name, all) => {
-    const stuck = settledWorld(defaultRun(1, 3, 'etcd'));
-    for (const args of all) expect(executeCommand(stuck, name, args).refusal).toBeNull();
-    advanceTo(stuck, stuck.now + 2_000_000);
-    for (const problem of [tryCommand(stuck, 'addServer'), tryCommand(stuck, 'removeServer', { server: 3 })]) {
+  ])('if no leader can be elected because two of three servers are %s', (_, name, argumentSets) => {
+    const stuckWorld = settledWorld(defaultRun(1, 3, 'etcd'));
+    for (const args of argumentSets) expect(executeCommand(stuckWorld, name, args).refusal).toBeNull();
+    advanceTo(stuckWorld, stuckWorld.now + 2_000_000);
+    for (const problem of [
+      tryCommand(stuckWorld, 'addServer'),
+      tryCommand(stuckWorld, 'removeServer', { server: 3 }),
+    ]) {
       expect(problem).toMatch(/^A membership change needs a majority.*not part of Raft and can lose committed data\.$/);
     }
   });
 
   test('if it would remove or demote the only voter, even with learners present', () => {
-    const single = settledWorld(defaultRun(1, 1));
-    tryCommand(single, 'addServer', { as: 'learner' });
+    const oneServerWorld = settledWorld(defaultRun(1, 1));
+    tryCommand(oneServerWorld, 'addServer', { as: 'learner' });
     const problem = 'S1 is the only voter. Add another voter first.';
-    expect([tryCommand(single, 'removeServer', { server: 1 }), tryCommand(single, 'demote', { server: 1 })]).toEqual([
-      problem,
-      problem,
-    ]);
+    expect([
+      tryCommand(oneServerWorld, 'removeServer', { server: 1 }),
+      tryCommand(oneServerWorld, 'demote', { server: 1 }),
+    ]).toEqual([problem, problem]);
     // Pending changes count: S1 is being removed, so S2 is the only voter.
-    const two = settledWorld(defaultRun(1, 2));
-    expect(tryCommand(two, 'removeServer', { server: 1 })).toBe('');
-    expect(tryCommand(two, 'removeServer', { server: 2 })).toBe('S2 is the only voter. Add another voter first.');
+    const twoServerWorld = settledWorld(defaultRun(1, 2));
+    expect(tryCommand(twoServerWorld, 'removeServer', { server: 1 })).toBe('');
+    expect(tryCommand(twoServerWorld, 'removeServer', { server: 2 })).toBe(
+      'S2 is the only voter. Add another voter first.',
+    );
   });
 
   test('if the run would have more than 51 servers', () => {
-    const large = settledWorld(defaultRun(1, 50));
-    expect(tryCommand(large, 'addServer')).toBe('');
+    const largeWorld = settledWorld(defaultRun(1, 50));
+    expect(tryCommand(largeWorld, 'addServer')).toBe('');
     for (const name of ['addServer', 'replaceServer'] as const)
-      expect(tryCommand(large, name, name === 'addServer' ? {} : { server: 1 })).toBe(
+      expect(tryCommand(largeWorld, name, name === 'addServer' ? {} : { server: 1 })).toBe(
         'A run can have at most 51 servers.',
       );
   });
 
   test('if it would transfer leadership to a learner', () => {
-    const withLearner = settledWorld(defaultRun(1, 3));
-    tryCommand(withLearner, 'addServer', { as: 'learner' });
-    wait(withLearner, 500);
-    expect(tryCommand(withLearner, 'transfer', { server: leaderOf(withLearner), to: 4 })).toBe(
+    const learnerWorld = settledWorld(defaultRun(1, 3));
+    tryCommand(learnerWorld, 'addServer', { as: 'learner' });
+    wait(learnerWorld, 500);
+    expect(tryCommand(learnerWorld, 'transfer', { server: leaderOf(learnerWorld), to: 4 })).toBe(
       'S4 is not a voter, so it can’t become leader. Promote it to voter first.',
     );
   });
@@ -200,10 +209,10 @@ describe('a membership command is rejected with an explanation', () => {
 
 test('an isolated leader accepts a membership change, but the change never takes effect', () => {
   const world = settledWorld(defaultRun(1, 3));
-  const old = leaderOf(world);
-  executeCommand(world, 'partition', { sides: [[old]] });
+  const oldLeader = leaderOf(world);
+  executeCommand(world, 'partition', { sides: [[oldLeader]] });
   wait(world, 1000);
-  expect(tryCommand(world, 'removeServer', { server: nonLeader(world), leader: old })).toBe('');
+  expect(tryCommand(world, 'removeServer', { server: nonLeader(world), leader: oldLeader })).toBe('');
   expect(members(world)).toBe('S1–3');
   executeCommand(world, 'healAll', {});
   wait(world, 1000);
@@ -236,14 +245,14 @@ describe('undo and redo', () => {
     const branches = createBranches(createHistory(defaultRun(1, 3)));
     const currentWorld = () => shownHistory(branches).world;
     advance(shownHistory(branches), 1000 * MS);
-    const before = [currentWorld().nodes.length, stateHash(currentWorld())];
+    const stateBefore = [currentWorld().nodes.length, stateHash(currentWorld())];
     issueOnBranch(branches, name, args);
-    const after = [currentWorld().nodes.length, stateHash(currentWorld())];
-    expect(after).not.toEqual(before);
+    const stateAfter = [currentWorld().nodes.length, stateHash(currentWorld())];
+    expect(stateAfter).not.toEqual(stateBefore);
     undo(branches);
-    expect([currentWorld().nodes.length, stateHash(currentWorld())]).toEqual(before);
+    expect([currentWorld().nodes.length, stateHash(currentWorld())]).toEqual(stateBefore);
     redo(branches);
-    expect([currentWorld().nodes.length, stateHash(currentWorld())]).toEqual(after);
+    expect([currentWorld().nodes.length, stateHash(currentWorld())]).toEqual(stateAfter);
   });
 });
 
@@ -251,8 +260,8 @@ test('original and added servers that lose their disks restart with their initia
   const world = settledWorld(defaultRun(1, 3));
   tryCommand(world, 'addServer');
   wait(world, 1000);
-  const original = nonLeader(world);
-  for (const server of [original, 4]) {
+  const originalServer = nonLeader(world);
+  for (const server of [originalServer, 4]) {
     executeCommand(world, 'crash', { server });
     executeCommand(world, 'restart', { server, lose: 'all' });
   }
@@ -260,12 +269,12 @@ test('original and added servers that lose their disks restart with their initia
     const { lastConfig } = world.nodes[server - 1]!.server.persistent.log.base;
     return (lastConfig ?? { voters: world.options.voters }).voters;
   };
-  expect([votersAt(original), votersAt(4)]).toEqual([[1, 2, 3], []]);
+  expect([votersAt(originalServer), votersAt(4)]).toEqual([[1, 2, 3], []]);
   // The leader never lowers matchIndex, so it can't resend the lost entries. Such a server must be replaced.
   write(world, 'x', '1');
   wait(world, 1000);
-  expect(world.nodes[original - 1]!.machine.applied).toBe(0);
-  tryCommand(world, 'replaceServer', { server: original });
+  expect(world.nodes[originalServer - 1]!.machine.applied).toBe(0);
+  tryCommand(world, 'replaceServer', { server: originalServer });
   wait(world, 2000);
-  expect(currentConfiguration(world).voters).toEqual([1, 2, 3, 4, 5].filter((id) => id !== original));
+  expect(currentConfiguration(world).voters).toEqual([1, 2, 3, 4, 5].filter((id) => id !== originalServer));
 });

@@ -46,9 +46,13 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
       return voters.includes(server) || learners.includes(server) ? null : rejectCommand('noMember', { server });
     },
     apply: (world, { server, leader }) => {
-      const planned = pendingConfiguration(world, leader);
-      const as = planned.voters.includes(server) ? 'voter' : 'learner';
-      const withNewServer = withMemberStatus(planned, addServerNode(world, targetLeader(world, leader)), as);
+      const plannedMembers = pendingConfiguration(world, leader);
+      const memberStatus = plannedMembers.voters.includes(server) ? 'voter' : 'learner';
+      const withNewServer = withMemberStatus(
+        plannedMembers,
+        addServerNode(world, targetLeader(world, leader)),
+        memberStatus,
+      );
       requestMembershipChanges(world, leader, withNewServer, withMemberStatus(withNewServer, server, 'none'));
     },
   },
@@ -66,22 +70,23 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
   },
   addServer: {
     check: (world, { leader }) => clusterFull(world) ?? noLeader(world, leader),
-    apply: (world, { as, leader }) => {
-      const planned = pendingConfiguration(world, leader);
-      const added = addServerNode(world, targetLeader(world, leader));
-      requestMembershipChanges(world, leader, withMemberStatus(planned, added, as));
+    apply: (world, { as: memberStatus, leader }) => {
+      const plannedMembers = pendingConfiguration(world, leader);
+      const newServerId = addServerNode(world, targetLeader(world, leader));
+      requestMembershipChanges(world, leader, withMemberStatus(plannedMembers, newServerId, memberStatus));
     },
   },
   changeMembers: {
     check: (world, { voters, learners, leader }) => {
       const problem = noLeader(world, leader);
       if (problem !== null) return problem;
-      const outOfOrder = newServersIn(world, voters, learners).find((id, i) => id !== world.nodes.length + 1 + i);
-      if (outOfOrder !== undefined)
-        return rejectCommand('notTheNext', { server: outOfOrder, next: world.nodes.length + 1 });
-      const planned = pendingConfiguration(world, leader);
-      const same = countDifferences(planned.voters, voters) + countDifferences(planned.learners, learners) === 0;
-      return same ? rejectCommand('membersAreSo') : null;
+      const outOfOrderId = newServersIn(world, voters, learners).find((id, i) => id !== world.nodes.length + 1 + i);
+      if (outOfOrderId !== undefined)
+        return rejectCommand('notTheNext', { server: outOfOrderId, next: world.nodes.length + 1 });
+      const plannedMembers = pendingConfiguration(world, leader);
+      const isUnchanged =
+        countDifferences(plannedMembers.voters, voters) + countDifferences(plannedMembers.learners, learners) === 0;
+      return isUnchanged ? rejectCommand('membersAreSo') : null;
     },
     apply: (world, { voters, learners, leader }) => {
       const leaderId = targetLeader(world, leader);
@@ -94,8 +99,8 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
 /** Rejects unless `leader` is a running leader. 0 means the leader of the highest term. */
 function noLeader(world: World, leader: ServerId): CommandRejection | null {
   if (leader === 0) {
-    const newest = newestLeader(world);
-    if (newest !== null) return notRunning(world, newest.id);
+    const currentLeader = newestLeader(world);
+    if (currentLeader !== null) return notRunning(world, currentLeader.id);
     if (findElectionDeadlock(world) !== null) return rejectCommand('electionDeadlock');
     return rejectCommand(hasMajority(connectivityOf(world)) ? 'nobodyLeads' : 'noMajority');
   }
@@ -112,11 +117,16 @@ const targetLeader = (world: World, leader: ServerId): ServerId => leader || new
 export const pendingConfiguration = (world: World, leader: ServerId): Configuration =>
   plannedConfiguration(nodeOf(world, targetLeader(world, leader)).server, world.options);
 
-/** Requests one change for each of `wanted`. The leader makes them in order (MC-6). */
-function requestMembershipChanges(world: World, leader: ServerId, ...wanted: readonly VotersAndLearners[]): void {
+/** Requests one change for each of `configurations`. The leader makes them in order (MC-6). */
+function requestMembershipChanges(
+  world: World,
+  leader: ServerId,
+  ...configurations: readonly VotersAndLearners[]
+): void {
   const node = nodeOf(world, targetLeader(world, leader));
   setEventServer(world, node);
-  for (const { voters, learners } of wanted) stepServer(world, node, { type: 'changeMembers', voters, learners });
+  for (const { voters, learners } of configurations)
+    stepServer(world, node, { type: 'changeMembers', voters, learners });
 }
 type VotersAndLearners = Pick<Configuration, 'voters' | 'learners'>;
 
@@ -126,10 +136,10 @@ function withMemberStatus(
   server: ServerId,
   status: 'voter' | 'learner' | 'none',
 ): VotersAndLearners {
-  const without = (ids: readonly ServerId[]) => ids.filter((id) => id !== server);
+  const withoutServer = (ids: readonly ServerId[]) => ids.filter((id) => id !== server);
   return {
-    voters: status === 'voter' ? [...without(voters), server] : without(voters),
-    learners: status === 'learner' ? [...without(learners), server] : without(learners),
+    voters: status === 'voter' ? [...withoutServer(voters), server] : withoutServer(voters),
+    learners: status === 'learner' ? [...withoutServer(learners), server] : withoutServer(learners),
   };
 }
 

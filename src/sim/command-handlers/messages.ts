@@ -27,10 +27,10 @@ export const MESSAGE_HANDLERS: CommandHandlers<typeof MESSAGE_COMMANDS> = {
     check: (world, { message }) =>
       notInFlight(world, message) ??
       (messageInFlight(world, message)!.fate === 'held' ? rejectCommand('messageIsHeld', { message }) : null),
-    apply: (world, { message, by }) => {
+    apply: (world, { message, by: delay }) => {
       const envelope = messageInFlight(world, message)!;
       world.draft.envelope = envelope;
-      rescheduleMessage(world, envelope, envelope.deliverAt + by);
+      rescheduleMessage(world, envelope, envelope.deliverAt + delay);
     },
   },
   duplicate: {
@@ -55,8 +55,8 @@ export const MESSAGE_HANDLERS: CommandHandlers<typeof MESSAGE_COMMANDS> = {
   release: {
     check: (world, { message }) => {
       if (world.manual) return rejectCommand('manualClock');
-      const gone = notInFlight(world, message);
-      if (gone !== null) return gone;
+      const rejection = notInFlight(world, message);
+      if (rejection !== null) return rejection;
       return messageInFlight(world, message)!.fate === 'held' ? null : rejectCommand('messageIsNotHeld', { message });
     },
     apply: (world, { message }) => {

@@ -17,7 +17,7 @@ import { followerOf, settledWorld, write } from '../testing/fixtures.ts';
 
 type DiskLoss = Required<CommandInput<'restart'>>['lose'];
 
-function restarted(lose: DiskLoss): { world: World; server: number; log: number } {
+function crashAndRestartFollower(lose: DiskLoss): { world: World; server: number; log: number } {
   const world = settledWorld();
   write(world, 'x', '1');
   advanceTo(world, world.now + 500_000);
@@ -30,19 +30,19 @@ function restarted(lose: DiskLoss): { world: World; server: number; log: number 
 
 describe('a restart', () => {
   const stateAfterRestart = (lose: DiskLoss) => {
-    const { world, server, log } = restarted(lose);
+    const { world, server, log } = crashAndRestartFollower(lose);
     const node = world.nodes[server - 1]!;
     expect(node.server.persistent).toEqual(node.durable);
     const { currentTerm, votedFor } = node.server.persistent;
-    return { currentTerm, voted: votedFor > 0, lost: log - lastIndex(node.server.persistent.log) };
+    return { currentTerm, voted: votedFor > 0, lostEntries: log - lastIndex(node.server.persistent.log) };
   };
 
   test.each([
-    ['none', { currentTerm: 1, voted: true, lost: 0 }],
-    ['vote', { currentTerm: 1, voted: false, lost: 0 }],
-    ['term', { currentTerm: 0, voted: false, lost: 0 }],
-    ['logtail', { currentTerm: 1, voted: true, lost: 1 }],
-    ['all', { currentTerm: 0, voted: false, lost: 2 }],
+    ['none', { currentTerm: 1, voted: true, lostEntries: 0 }],
+    ['vote', { currentTerm: 1, voted: false, lostEntries: 0 }],
+    ['term', { currentTerm: 0, voted: false, lostEntries: 0 }],
+    ['logtail', { currentTerm: 1, voted: true, lostEntries: 1 }],
+    ['all', { currentTerm: 0, voted: false, lostEntries: 2 }],
   ] as const)('reloads the remaining state from disk when it loses: %s', (lose, expected) => {
     expect(stateAfterRestart(lose)).toEqual(expected);
   });
@@ -54,14 +54,14 @@ describe('a restart', () => {
   });
 
   test('is a fault only if it loses state, and loses nothing by default', () => {
-    const marks = (lose?: DiskLoss) => {
+    const restartResult = (lose?: DiskLoss) => {
       const world = settledWorld();
       executeCommand(world, 'crash', { server: 1 });
       const event = executeCommand(world, 'restart', lose === undefined ? { server: 1 } : { server: 1, lose });
       return { fault: (event.marks & EventMark.fault) > 0, digest: stateHash(world) };
     };
-    expect(marks()).toEqual(marks('none'));
-    expect([marks().fault, marks('vote').fault]).toEqual([false, true]);
+    expect(restartResult()).toEqual(restartResult('none'));
+    expect([restartResult().fault, restartResult('vote').fault]).toEqual([false, true]);
   });
 });
 
@@ -71,7 +71,7 @@ describe('a voter that loses persistent state', () => {
     const world = createWorld({ ...run, options: { ...run.options, noop: false } });
     advanceTo(world, 0);
     const deliver = (from: number, to: number) => {
-      const message = world.held.find((held) => held.from === from && held.to === to);
+      const message = world.held.find((heldMessage) => heldMessage.from === from && heldMessage.to === to);
       if (message !== undefined) executeCommand(world, 'deliver', { message: message.id });
     };
     const exchange = (a: number, b: number) => {
@@ -84,20 +84,20 @@ describe('a voter that loses persistent state', () => {
       executeCommand(world, 'crash', { server: 2 });
       executeCommand(world, 'restart', { server: 2, lose });
     };
-    return { world, talk: exchange, restart, elect: (id: number) => executeCommand(world, 'timeout', { server: id }) };
+    return { world, exchange, restart, elect: (id: number) => executeCommand(world, 'timeout', { server: id }) };
   }
 
   test.each([
     ['none', []],
     ['vote', ['electionSafety']],
-  ] as const)('allows two leaders in one term only if it loses its vote (loses: %s)', (lose, violated) => {
-    const { world, talk: exchange, restart, elect } = manualCluster();
+  ] as const)('allows two leaders in one term only if it loses its vote (loses: %s)', (lose, violatedChecks) => {
+    const { world, exchange, restart, elect } = manualCluster();
     elect(1);
     elect(3);
     exchange(1, 2);
     restart(lose);
     exchange(3, 2);
-    expect(toArray(world.violations).map(({ check }) => check)).toEqual(violated);
+    expect(toArray(world.violations).map(({ check }) => check)).toEqual(violatedChecks);
   });
 
   test.each([
@@ -106,7 +106,7 @@ describe('a voter that loses persistent state', () => {
   ] as const)(
     'allows a leader without a committed entry only if it loses its last entry (loses: %s)',
     (lose, isViolated) => {
-      const { world, talk: exchange, restart, elect } = manualCluster();
+      const { world, exchange, restart, elect } = manualCluster();
       elect(1);
       exchange(1, 2);
       write(world, 'x', '1', 1);

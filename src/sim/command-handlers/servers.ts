@@ -68,7 +68,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
     apply: (world, { server }) => {
       const node = nodeOf(world, server);
       setEventServer(world, node);
-      const { stalled, since } = node;
+      const { stalled, since: pausedAt } = node;
       setClockRate(world, node, node.clock.rate);
       node.stalled = false;
       node.status = 'up';
@@ -83,7 +83,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
         }
       }
       node.inbox = [];
-      thawTimers(world, node, (remaining) => (stalled ? Math.max(0, remaining - (world.now - since)) : remaining));
+      thawTimers(world, node, (remaining) => (stalled ? Math.max(0, remaining - (world.now - pausedAt)) : remaining));
     },
   },
   timeout: {
@@ -103,8 +103,8 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
     check: (world, { server }) => {
       const rejection = notRunning(world, server);
       if (rejection !== null) return rejection;
-      const leads = nodeOf(world, server).server.volatile.role.name === 'leader';
-      return leads ? null : rejectCommand('noHeartbeat', { server });
+      const isLeader = nodeOf(world, server).server.volatile.role.name === 'leader';
+      return isLeader ? null : rejectCommand('noHeartbeat', { server });
     },
     apply: (world, { server }) => {
       fireTimer(world, nodeOf(world, server), 'heartbeat');
@@ -122,12 +122,14 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
     check: (world, { server, upTo }) => {
       const rejection = notRunning(world, server);
       if (rejection !== null) return rejection;
-      const { machine, server: raft } = nodeOf(world, server);
-      const { base } = raft.persistent.log;
+      const { machine, server: raftServer } = nodeOf(world, server);
+      const { base: snapshotBase } = raftServer.persistent.log;
       const { applied } = machine;
       if (upTo > applied) return rejectCommand('notApplied', { server, index: upTo, applied });
-      const last = upTo || applied;
-      return last > base.index ? null : rejectCommand('nothingToCompact', { server, index: last, last: base.index });
+      const lastIncludedIndex = upTo || applied;
+      return lastIncludedIndex > snapshotBase.index
+        ? null
+        : rejectCommand('nothingToCompact', { server, index: lastIncludedIndex, last: snapshotBase.index });
     },
     apply: (world, { server, upTo }) => {
       const node = nodeOf(world, server);
@@ -159,8 +161,8 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       const rejection = notRunning(world, server);
       if (rejection !== null) return rejection;
       // Check the option, not the timer: during a leadership transfer, the timer also runs without CheckQuorum.
-      const leads = nodeOf(world, server).server.volatile.role.name === 'leader';
-      return leads && world.options.checkQuorum === true ? null : rejectCommand('checksNothing', { server });
+      const isLeader = nodeOf(world, server).server.volatile.role.name === 'leader';
+      return isLeader && world.options.checkQuorum === true ? null : rejectCommand('checksNothing', { server });
     },
     apply: (world, { server }) => {
       fireTimer(world, nodeOf(world, server), 'election');
@@ -189,11 +191,11 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       (nodeOf(world, server).clock.rate === rate ? rejectCommand('clockRunsSo', { server, rate }) : null),
     apply: (world, { server, rate }) => {
       const node = nodeOf(world, server);
-      const before = node.clock.rate;
+      const previousRate = node.clock.rate;
       setEventServer(world, node);
       freezeTimers(world, node);
       setClockRate(world, node, rate);
-      thawTimers(world, node, (remaining) => Math.ceil((remaining * before) / rate));
+      thawTimers(world, node, (remaining) => Math.ceil((remaining * previousRate) / rate));
     },
   },
 };

@@ -5,24 +5,24 @@ import { advance, type History, issueCommand } from '../../history/index.ts';
 import { get, scriptedHistory, playScript, set, type ScriptStep } from '../../history/testing/scripted-runs.ts';
 import type { OptionId } from '../settings/options.ts';
 
-const option = (id: OptionId, state: 'on' | 'off'): ScriptStep => ['setOption', { option: id, state }];
+const setOption = (id: OptionId, state: 'on' | 'off'): ScriptStep => ['setOption', { option: id, state }];
 
 describe('switching leases back on', () => {
   /** Stops when S2, which cannot reach the leader S1, has just sent RequestVote. */
-  function untilElection(): History {
+  function historyAtElection(): History {
     const history = scriptedHistory([['setReads', { way: 'lease' }], set('1', 1), 200, ['cut', { a: 1, b: 2 }]]);
     while (history.world.nodes[1]!.server.volatile.role.name === 'follower') advance(history, history.world.now + 1000);
     return history;
   }
 
   test('does not revive a lease from before leader stickiness was off', () => {
-    const history = playScript(untilElection(), [
-      option('stickiness', 'off'),
+    const history = playScript(historyAtElection(), [
+      setOption('stickiness', 'off'),
       ['partition', { sides: [[1]] }],
       20,
       set('2', 2, 2),
       40,
-      option('stickiness', 'on'),
+      setOption('stickiness', 'on'),
       get('lease', 1),
       20,
     ]);
@@ -35,8 +35,8 @@ describe('switching leases back on', () => {
     const history = scriptedHistory([
       ['setReads', { way: 'lease' }],
       200,
-      option('leases', 'off'),
-      option('leases', 'on'),
+      setOption('leases', 'off'),
+      setOption('leases', 'on'),
       100,
     ]);
     issueCommand(history, 'partition', { sides: [[1]] });

@@ -72,10 +72,13 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
   },
   setPreset: {
     check: (world, { preset }) => {
-      const wanted = presetNamed(preset);
-      const current = optionValuesOf(world);
-      if (matchesPreset(current, wanted)) return rejectCommand('presetIsSo', { preset: wanted.label });
-      return wanted.switches.membersAtApply === current.membersAtApply ? null : atApplySwitchRejection(world);
+      const targetPreset = presetNamed(preset);
+      const currentValues = optionValuesOf(world);
+      if (matchesPreset(currentValues, targetPreset))
+        return rejectCommand('presetIsSo', { preset: targetPreset.label });
+      return targetPreset.switches.membersAtApply === currentValues.membersAtApply
+        ? null
+        : atApplySwitchRejection(world);
     },
     apply: (world, { preset }) => {
       switchOptions(world, presetNamed(preset).switches);
@@ -83,8 +86,8 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
   },
   setReads: {
     check: ({ clients, options }, { way: mode }) => {
-      const needed = Object.keys(optionsRequiredBy(mode)) as OptionId[];
-      const isUnchanged = clients.reads === mode && needed.every((id) => options[id] === true);
+      const requiredOptions = Object.keys(optionsRequiredBy(mode)) as OptionId[];
+      const isUnchanged = clients.reads === mode && requiredOptions.every((id) => options[id] === true);
       return isUnchanged ? rejectCommand('readsAreSo', { mode: readModeOf(mode).label }) : null;
     },
     apply: (world, { way: mode }) => {
@@ -93,31 +96,33 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
     },
   },
   setRule: {
-    check: ({ unsafe }, { rule, state }) => {
-      if (unsafe.includes(rule) === (state === 'off'))
+    check: ({ unsafe: brokenRules }, { rule, state }) => {
+      if (brokenRules.includes(rule) === (state === 'off'))
         return rejectCommand('ruleIsSo', { rule: mutantName(rule), state });
-      const conflicting = state === 'off' ? conflictingMutant(rule, unsafe) : undefined;
-      return conflicting === undefined ? null : rejectCommand('ruleHasRival', { rule: mutantName(conflicting) });
+      const conflictingRule = state === 'off' ? conflictingMutant(rule, brokenRules) : undefined;
+      return conflictingRule === undefined
+        ? null
+        : rejectCommand('ruleHasRival', { rule: mutantName(conflictingRule) });
     },
     /** Switching the last rule back on restores the paper's rules. Only `world.guaranteesVoid` records that one was off. */
     apply: (world, { rule, state }) => {
-      const others = world.unsafe.filter((other) => other !== rule);
+      const otherBrokenRules = world.unsafe.filter((other) => other !== rule);
       world.guaranteesVoid ||= state === 'off';
-      world.unsafe = state === 'off' ? sortMutants([...others, rule]) : others;
+      world.unsafe = state === 'off' ? sortMutants([...otherBrokenRules, rule]) : otherBrokenRules;
       world.options = { ...world.options, rules: rulesWith(world.unsafe) };
     },
   },
 };
 
-function switchOptions(world: World, switches: Partial<OptionValues>): void {
+function switchOptions(world: World, newValues: Partial<OptionValues>): void {
   const usedLeases = usesLeases(world.options);
-  world.options = { ...world.options, ...switches };
+  world.options = { ...world.options, ...newValues };
   // While leases were not in use, the voters were free to elect another leader. A lease from before that time is invalid.
   if (!usedLeases && usesLeases(world.options)) {
     for (const node of world.nodes) node.server = withoutLease(node.server, serverTime(world, node));
   }
-  if (switches.checkQuorum === undefined) return;
-  for (const node of world.nodes) updateQuorumTimer(world, node, switches.checkQuorum);
+  if (newValues.checkQuorum === undefined) return;
+  for (const node of world.nodes) updateQuorumTimer(world, node, newValues.checkQuorum);
 }
 
 /** A current leader starts or stops its quorum checks. During a leadership transfer, the timer keeps running for the transfer (LT-4). */

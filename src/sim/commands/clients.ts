@@ -48,8 +48,8 @@ export const CLIENT_COMMANDS = [
     ],
     help: 'A client sends a command that changes the key-value store. Unless you choose a server, the client uses its last response to find the leader, or guesses.',
     sentence: (args) => {
-      const to = args.target === 0 ? 'the server that it believes is the leader' : `S${args.target}`;
-      return `${args.client === undefined ? 'A client' : `C${args.client}`} sends ${writeText(args)} to ${to}.`;
+      const recipient = args.target === 0 ? 'the server that it believes is the leader' : `S${args.target}`;
+      return `${args.client === undefined ? 'A client' : `C${args.client}`} sends ${writeText(args)} to ${recipient}.`;
     },
     summary: () => 'Client write',
     shortSummary: (args) => writeText(args),
@@ -68,8 +68,8 @@ export const CLIENT_COMMANDS = [
       CLIENT_PARAM,
     ],
     help: 'A client requests the value of a key. The read mode determines whether the result can be stale.',
-    sentence: ({ key, way, target, client = FIRST_CLIENT }) =>
-      `C${client} reads ${key}${target === 0 ? '' : ` from S${target}`}${isReadModeId(way) ? ` in “${readModeOf(way).label}” mode` : ''}.`,
+    sentence: ({ key, way: readMode, target, client = FIRST_CLIENT }) =>
+      `C${client} reads ${key}${target === 0 ? '' : ` from S${target}`}${isReadModeId(readMode) ? ` in “${readModeOf(readMode).label}” mode` : ''}.`,
     summary: () => 'Client read',
     shortSummary: ({ key }) => `get ${key}`,
     consequence: 'The client waits for a response.',

@@ -40,11 +40,11 @@ describe.each<CommandDefinition<CommandName>>(COMMANDS)('the command $id', (defi
       const { world } = busyHistory(seed, 20);
       const args = randomArgs(world, definition, random);
       expect(parseCommand({ name: definition.id, args })).toEqual({ ok: true, command: { name: definition.id, args } });
-      const expected = commandRejection(world, definition.id, args);
+      const expectedRejection = commandRejection(world, definition.id, args);
       const event = executeCommand(world, definition.id, args);
       expect(event.kind).toBe('command');
       if (event.refusal !== null) expect(commandRejectionText(event.refusal)).toMatch(/^[A-Z].*\.$/);
-      expect(event.refusal).toEqual(expected);
+      expect(event.refusal).toEqual(expectedRejection);
     }
   });
 
@@ -67,7 +67,8 @@ test('command ids are unique, and only opposite commands share a keyboard shortc
 test('marks destructive commands as faults, other and rejected commands as actions, and writes as neither', () => {
   const faults = COMMANDS.filter((command: CommandDefinition) => command.fault === true).map(({ id }) => id);
   expect(faults).toEqual(expect.arrayContaining(['crash', 'pause', 'cut', 'partition', 'drop', 'delay', 'hold']));
-  for (const harmless of ['restart', 'resume', 'healAll', 'deliver', 'write']) expect(faults).not.toContain(harmless);
+  for (const harmlessCommand of ['restart', 'resume', 'healAll', 'deliver', 'write'])
+    expect(faults).not.toContain(harmlessCommand);
   const world = settledWorld();
   const marks = (name: CommandName, args: CommandArgs) =>
     executeCommand(world, name, args).marks & (EventMark.fault | EventMark.act);
@@ -78,8 +79,8 @@ test('marks destructive commands as faults, other and rejected commands as actio
 
 test('reports the loss of volatile state (PS-4) on a restart, but not on the first start', () => {
   const world = createWorld(defaultRun(1, 3));
-  const booted = [1, 2, 3].map(() => takeEvent(world)!);
-  expect(booted.map(({ kind, fired }) => [kind, fired.map(({ rule }) => rule)])).toEqual(
+  const bootEvents = [1, 2, 3].map(() => takeEvent(world)!);
+  expect(bootEvents.map(({ kind, fired }) => [kind, fired.map(({ rule }) => rule)])).toEqual(
     Array(3).fill(['boot', ['RO-1']]),
   );
   executeCommand(world, 'crash', { server: 2 });
@@ -100,7 +101,7 @@ test('a command names its message by type, sender and recipient', () => {
 });
 
 describe('invalid arguments', () => {
-  const problem = (name: string, args: unknown): string => {
+  const parseProblem = (name: string, args: unknown): string => {
     const parsed = parseCommand({ name, args });
     return parsed.ok ? '' : parsed.problem;
   };
@@ -134,12 +135,12 @@ describe('invalid arguments', () => {
     ['partition', { sides: [] }, 'Partition: Sides must be groups of server numbers, such as [[1, 2], [3, 4, 5]].'],
     ['setDial', { dial: 'latency', value: 2_000_000 }, 'Latency must be between 0 ms and 1000 ms.'],
   ])('are rejected for %s %j', (name, args, sentence) => {
-    expect(problem(name, args)).toBe(sentence);
+    expect(parseProblem(name, args)).toBe(sentence);
   });
 
   test('an unknown command name is rejected with suggestions', () => {
-    expect(problem('explode', {})).toMatch(/^Unknown command “explode”. Expected .* or one of \d+ others\.$/);
-    expect(problem({ toString: 1 } as never, {})).toMatch(/^Unknown command “an object”/);
+    expect(parseProblem('explode', {})).toMatch(/^Unknown command “explode”. Expected .* or one of \d+ others\.$/);
+    expect(parseProblem({ toString: 1 } as never, {})).toMatch(/^Unknown command “an object”/);
   });
 
   test('a single field can be validated by itself', () => {
@@ -226,16 +227,18 @@ describe('server commands', () => {
     const world = settledWorld();
     const server = followerOf(world);
     const node = world.nodes[server - 1]!;
-    const left = node.election.deadline - world.now;
+    const remainingTime = node.election.deadline - world.now;
     executeCommand(world, 'pause', { server });
     advanceTo(world, world.now + 400 * MS);
-    const arrived = node.inbox.map(({ envelope }) => envelope!.id);
-    expect(arrived.length).toBeGreaterThan(2);
+    const queuedMessageIds = node.inbox.map(({ envelope }) => envelope!.id);
+    expect(queuedMessageIds.length).toBeGreaterThan(2);
     executeCommand(world, 'resume', { server });
-    expect(node.election.deadline - world.now).toBe(left);
-    const handled = arrived.map(() => takeEvent(world)!);
-    expect(handled.map(({ envelope, at }) => [envelope!.id, at])).toEqual(arrived.map((id) => [id, world.now]));
-    expect(handled.every(({ fired }) => fired.length > 0)).toBe(true);
+    expect(node.election.deadline - world.now).toBe(remainingTime);
+    const deliveryEvents = queuedMessageIds.map(() => takeEvent(world)!);
+    expect(deliveryEvents.map(({ envelope, at }) => [envelope!.id, at])).toEqual(
+      queuedMessageIds.map((id) => [id, world.now]),
+    );
+    expect(deliveryEvents.every(({ fired }) => fired.length > 0)).toBe(true);
   });
 
   test('a server that has not started can crash, but cannot pause or time out', () => {
@@ -264,16 +267,16 @@ test('under the manual clock, events happen only through commands', () => {
   const world = createWorld({ ...defaultRun(1, 3), clock: 'manual' });
   advanceTo(world, 60_000 * MS);
   expect(world.events).toBe(3);
-  const next = (name: CommandName, args: Record<string, number>) => {
+  const executeNext = (name: CommandName, args: Record<string, number>) => {
     advanceTo(world, world.now + MS);
     return executeCommand(world, name, args);
   };
-  next('timeout', { server: 1 });
-  const [toS2] = world.held;
-  expect([toS2!.to, toS2!.deliverAt]).toEqual([2, Infinity]);
-  next('deliver', { message: toS2!.id });
+  executeNext('timeout', { server: 1 });
+  const [requestToS2] = world.held;
+  expect([requestToS2!.to, requestToS2!.deliverAt]).toEqual([2, Infinity]);
+  executeNext('deliver', { message: requestToS2!.id });
   const vote = world.held.find(({ to }) => to === 1)!;
-  expect(next('deliver', { message: vote.id }).after!.volatile.role.name).toBe('leader');
-  expect(next('heartbeat', { server: 1 }).sent).toBe(2);
-  expect(next('release', { message: world.held[0]!.id }).refusal?.reason).toBe('manualClock');
+  expect(executeNext('deliver', { message: vote.id }).after!.volatile.role.name).toBe('leader');
+  expect(executeNext('heartbeat', { server: 1 }).sent).toBe(2);
+  expect(executeNext('release', { message: world.held[0]!.id }).refusal?.reason).toBe('manualClock');
 });

@@ -1,14 +1,17 @@
-/** Commands that cut, degrade and heal the links between servers. */
+/**
+ * Commands that cut, degrade and heal the links between servers. In `isOffered`, `link.there` and `link.back` are true
+ * if the forward or reverse direction is cut, and `link.poor` if the link is flaky or slow.
+ */
 import type { ServerId } from '../../raft/core/types.ts';
 import { serverNames } from '../util/english.ts';
 import { defineCommand } from './define.ts';
 
-const BOTH_WAYS = [
+const TWO_WAY_PARAMS = [
   { name: 'a', type: 'server', label: 'First server' },
   { name: 'b', type: 'server', label: 'Second server' },
 ] as const;
 
-const ONE_WAY = [
+const ONE_WAY_PARAMS = [
   { name: 'from', type: 'server', label: 'Source' },
   { name: 'to', type: 'server', label: 'Destination' },
 ] as const;
@@ -20,7 +23,7 @@ export const LINK_COMMANDS = [
     subject: 'link',
     key: 'K',
     fault: true,
-    params: BOTH_WAYS,
+    params: TWO_WAY_PARAMS,
     help: 'Blocks all messages between two servers, in both directions. Messages in flight on the link are lost.',
     sentence: ({ a, b }) => `You cut the link between S${a} and S${b}.`,
     summary: ({ a, b }) => `Link S${a}–S${b} cut`,
@@ -35,7 +38,7 @@ export const LINK_COMMANDS = [
     subject: 'link',
     key: 'Shift+K',
     fault: true,
-    params: ONE_WAY,
+    params: ONE_WAY_PARAMS,
     help: 'Blocks messages from one server to another. The opposite direction is not affected.',
     sentence: ({ from, to }) => `You cut the link from S${from} to S${to}.`,
     summary: ({ from, to }) => `Link from S${from} to S${to} cut`,
@@ -50,7 +53,10 @@ export const LINK_COMMANDS = [
     subject: 'link',
     key: '',
     fault: true,
-    params: [...ONE_WAY, { name: 'loss', type: 'integer', label: 'Loss in percent', min: 1, max: 100, default: 50 }],
+    params: [
+      ...ONE_WAY_PARAMS,
+      { name: 'loss', type: 'integer', label: 'Loss in percent', min: 1, max: 100, default: 50 },
+    ],
     help: 'Drops some of the messages from one server to another. The opposite direction is not affected.',
     sentence: ({ from, to, loss }) => `You make the link from S${from} to S${to} drop ${loss}% of its messages.`,
     summary: ({ from, to }) => `Flaky link from S${from} to S${to}`,
@@ -64,11 +70,11 @@ export const LINK_COMMANDS = [
     key: '',
     fault: true,
     params: [
-      ...ONE_WAY,
+      ...ONE_WAY_PARAMS,
       { name: 'by', type: 'duration', label: 'Delay', min: 1000, max: 10_000_000, default: 100_000 },
     ],
     help: 'Adds a delay to every message from one server to another. The opposite direction is not affected.',
-    sentence: ({ from, to, by }) => `You add ${by / 1000} ms of delay to the link from S${from} to S${to}.`,
+    sentence: ({ from, to, by: delay }) => `You add ${delay / 1000} ms of delay to the link from S${from} to S${to}.`,
     summary: ({ from, to }) => `Slow link from S${from} to S${to}`,
     consequence: 'Only messages sent from now on are affected.',
     isOffered: ({ link }) => !link?.there,
@@ -78,7 +84,7 @@ export const LINK_COMMANDS = [
     label: 'Heal link',
     subject: 'link',
     key: '',
-    params: BOTH_WAYS,
+    params: TWO_WAY_PARAMS,
     help: 'Restores the link between two servers in both directions.',
     sentence: ({ a, b }) => `You heal the link between S${a} and S${b}.`,
     summary: ({ a, b }) => `Link S${a}–S${b} healed`,
@@ -92,7 +98,7 @@ export const LINK_COMMANDS = [
     label: 'Heal one direction',
     subject: 'link',
     key: '',
-    params: ONE_WAY,
+    params: ONE_WAY_PARAMS,
     help: 'Restores the link from one server to another. The opposite direction is not affected.',
     sentence: ({ from, to }) => `You heal the link from S${from} to S${to}.`,
     summary: ({ from, to }) => `Link from S${from} to S${to} healed`,

@@ -1,4 +1,7 @@
-/** Commands that request a membership change from the leader. */
+/**
+ * Commands that request a membership change from the leader. In `isOffered`, `server.standing` is the membership
+ * status, which is undefined for a voter.
+ */
 import { serverNames, serverSet, serversText } from '../util/english.ts';
 import { defineCommand } from './define.ts';
 import { SERVER_PARAM } from './params.ts';
@@ -68,8 +71,8 @@ export const MEMBERSHIP_COMMANDS = [
       LEADER_PARAM,
     ],
     help: 'Starts a new server with an empty log. A voter joins the configuration after it catches up with the leader’s log, and a learner joins without catching up first.',
-    sentence: ({ as }) => `You add a server${as === 'learner' ? ' as a learner' : ''}.`,
-    summary: ({ as }) => (as === 'learner' ? 'Learner added' : 'Server added'),
+    sentence: ({ as: memberType }) => `You add a server${memberType === 'learner' ? ' as a learner' : ''}.`,
+    summary: ({ as: memberType }) => (memberType === 'learner' ? 'Learner added' : 'Server added'),
     consequence: 'The new server starts with an empty log.',
   }),
   defineCommand({
@@ -89,8 +92,8 @@ export const MEMBERSHIP_COMMANDS = [
     shortSummary: ({ voters }) => `Change to ${serversText(voters.toSorted((a, b) => a - b))}`,
     consequence: 'Any new voters must first catch up with the leader’s log.',
     problem: ({ voters, learners }) => {
-      const both = voters.find((server) => learners.includes(server));
-      return both === undefined ? null : `S${both} cannot be both a voter and a learner.`;
+      const voterAndLearner = voters.find((server) => learners.includes(server));
+      return voterAndLearner === undefined ? null : `S${voterAndLearner} cannot be both a voter and a learner.`;
     },
   }),
 ] as const;

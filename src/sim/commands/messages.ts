@@ -39,7 +39,7 @@ export const MESSAGE_COMMANDS = [
       { name: 'by', type: 'duration', label: 'Duration', min: 1000, max: 60_000_000, default: 80_000 },
     ],
     help: 'The message arrives later, so other messages may overtake it.',
-    sentence: ({ by }, message) => `You delay ${message} by ${by / 1000} ms.`,
+    sentence: ({ by: delay }, message) => `You delay ${message} by ${delay / 1000} ms.`,
     summary: (_, message) => `${message} delayed`,
     consequence: 'Other messages may overtake the delayed message.',
     isOffered: ({ message }) => message?.fate !== 'held',

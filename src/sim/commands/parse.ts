@@ -19,11 +19,11 @@ export function parseCommand(raw: unknown): ParseResult<{ command: NamedCommand 
   const { name, args } = raw;
   const definition = typeof name === 'string' ? findCommand(name) : undefined;
   if (definition === undefined) {
-    const allowed = describeAllowed(
+    const allowedNames = describeAllowed(
       name,
       COMMANDS.map(({ id }) => id),
     );
-    return { ok: false, problem: `Unknown command “${showValue(name)}”. Expected ${allowed}.` };
+    return { ok: false, problem: `Unknown command “${showValue(name)}”. Expected ${allowedNames}.` };
   }
   const parsed = parseArgs(definition, definition.label, args ?? {});
   return parsed.ok ? { ok: true, command: { name: definition.id, args: parsed.args } } : parsed;
@@ -35,25 +35,25 @@ interface ParamsDefinition {
   problem?(args: CommandArgs): string | null;
 }
 
-/** Validates arguments and fills in defaults. `where` is the prefix of the error message. */
+/** Validates arguments and fills in defaults. */
 export function parseArgs(
   definition: ParamsDefinition,
-  where: string,
+  errorPrefix: string,
   raw: unknown,
 ): ParseResult<{ args: CommandArgs }> {
-  if (!isRecord(raw)) return { ok: false, problem: `${where}: the arguments must be an object.` };
+  if (!isRecord(raw)) return { ok: false, problem: `${errorPrefix}: the arguments must be an object.` };
   const args: Record<string, ArgValue> = {};
   for (const param of definition.params) {
     const value = raw[param.name] ?? defaultOf(param);
     const problem = paramProblem(param, value);
-    if (problem !== null) return { ok: false, problem: `${where}: ${problem}` };
+    if (problem !== null) return { ok: false, problem: `${errorPrefix}: ${problem}` };
     if (param.type !== 'client' || value !== FIRST_CLIENT) args[param.name] = value as ArgValue;
   }
   const unknownName = Object.keys(raw).find((name) => !definition.params.some((param) => param.name === name));
   if (unknownName !== undefined)
     return {
       ok: false,
-      problem: `${where}: unknown argument “${showValue(unknownName)}”. ${expectedArgs(definition)}`,
+      problem: `${errorPrefix}: unknown argument “${showValue(unknownName)}”. ${expectedArgs(definition)}`,
     };
   const problem = definition.problem?.(args) ?? null;
   return problem === null ? { ok: true, args } : { ok: false, problem };

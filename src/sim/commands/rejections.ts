@@ -44,10 +44,10 @@ const SENTENCES = {
     applied === 0
       ? `S${server} can’t take a snapshot because it hasn’t applied any entries yet.`
       : `S${server} has applied entries only up to index ${applied}, so its snapshot can’t include entry ${index}.`,
-  nothingToCompact: ({ server, index, last }) =>
-    last === 0 && index === 0
+  nothingToCompact: ({ server, index, last: snapshotIndex }) =>
+    snapshotIndex === 0 && index === 0
       ? `S${server} can’t take a snapshot because it hasn’t applied any entries yet.`
-      : `S${server}’s snapshot already covers the log up to index ${last}.`,
+      : `S${server}’s snapshot already covers the log up to index ${snapshotIndex}.`,
   leadsNobody: ({ server }) => `S${server} is not a leader, so it can’t transfer leadership.`,
   leadsAlready: ({ server }) => `S${server} is already the leader. Choose a different server as the target.`,
   handsOverAlready: ({ server, to }) => `S${server} is already transferring leadership to S${to}.`,
@@ -60,7 +60,8 @@ const SENTENCES = {
   cannotChange: ({ server }) =>
     `S${server} is not a leader, so it can’t change the membership. Send the request to the leader.`,
   noMember: ({ server }) => `S${server} is not a member of the cluster.`,
-  notTheNext: ({ server, next }) => `There is no S${server} yet. The next server to be added will be S${next}.`,
+  notTheNext: ({ server, next: nextServer }) =>
+    `There is no S${server} yet. The next server to be added will be S${nextServer}.`,
   cannotLead: ({ server }) => `S${server} is not a voter, so it can’t become leader. Promote it to voter first.`,
   lastMember: ({ server }) => `S${server} is the only voter. Add another voter first.`,
   votesAlready: ({ server }) => `S${server} is already a voter or is about to become one.`,
@@ -74,7 +75,7 @@ const SENTENCES = {
     `Configuration entry ${index} is still in flight to S${server}, so changing this option now could allow two leaders in one term. Wait until S${server} has applied the entry or the message is lost.`,
   tooManyServers: ({ servers }) => `A run can have at most ${servers} servers.`,
   outOfRange: ({ problem }) => String(problem),
-  dialStandsThere: ({ dial, value }) => `The ${dial} is already ${value}.`,
+  dialStandsThere: ({ dial: setting, value }) => `The ${setting} is already ${value}.`,
 } satisfies Record<string, (facts: RejectionFacts) => string>;
 
 export type CommandRejectionReason = keyof typeof SENTENCES;

@@ -146,7 +146,10 @@ export const SERVER_COMMANDS = [
     shortSummary: ({ to }) => `Transfer to S${to}`,
     consequence: 'The leader accepts no new commands until the transfer completes or an election timeout passes.',
     verb: 'Transfer',
-    /** A leader that is the only server has no target. */
+    /**
+     * A leader that is the only server has no target. Slot 0 of `nextIndex` is unused, so a length above 2 means at
+     * least two servers.
+     */
     isOffered: ({ server }) => server?.status === 'up' && server.role === 'leader' && server.nextIndex.length > 2,
   }),
   defineCommand({

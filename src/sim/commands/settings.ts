@@ -28,10 +28,10 @@ export const SETTING_COMMANDS = [
       // Each setting has its own range, which `problem` checks.
       { name: 'value', type: 'integer', label: 'Value', min: 0, max: Math.max(...SETTINGS.map(({ max }) => max)) },
     ],
-    problem: ({ dial, value }) => settingProblem(findSetting(dial)!, value),
+    problem: ({ dial: settingId, value }) => settingProblem(findSetting(settingId)!, value),
     help: 'Changes a setting for the rest of the run. Messages that are already in flight are not affected.',
-    sentence: ({ dial, value }) =>
-      `You set the ${findSetting(dial)!.label.toLowerCase()} to ${formatSetting(findSetting(dial)!, value)}.`,
+    sentence: ({ dial: settingId, value }) =>
+      `You set the ${findSetting(settingId)!.label.toLowerCase()} to ${formatSetting(findSetting(settingId)!, value)}.`,
     summary: () => 'Setting changed',
     consequence: 'The new value applies from now on.',
   }),
@@ -57,10 +57,10 @@ export const SETTING_COMMANDS = [
         max: Math.max(...CLIENT_SETTINGS.map(({ max }) => max)),
       },
     ],
-    problem: ({ dial, value }) => settingProblem(findSetting(dial)!, value),
+    problem: ({ dial: settingId, value }) => settingProblem(findSetting(settingId)!, value),
     help: 'Gives one client its own request rate, timeout or retry limit, until you change that setting for all clients.',
-    sentence: ({ client = FIRST_CLIENT, dial, value }) =>
-      `You set the ${findSetting(dial)!.label.toLowerCase()} to ${formatSetting(findSetting(dial)!, value)} for C${client}.`,
+    sentence: ({ client = FIRST_CLIENT, dial: settingId, value }) =>
+      `You set the ${findSetting(settingId)!.label.toLowerCase()} to ${formatSetting(findSetting(settingId)!, value)} for C${client}.`,
     summary: () => 'Setting changed',
     consequence: 'The new value applies from now on.',
   }),
@@ -110,9 +110,9 @@ export const SETTING_COMMANDS = [
     key: '',
     params: [{ name: 'way', type: 'choice', label: 'Read mode', choices: READ_MODE_IDS, default: DEFAULT_READ_MODE }],
     help: 'Sets the read mode of all clients. Choosing lease reads also turns on leader leases, leader stickiness and CheckQuorum.',
-    sentence: ({ way }) =>
-      `You set the read mode to “${readModeOf(way).label}”${way === 'lease' ? ', with leader leases, leader stickiness and CheckQuorum turned on' : ''}.`,
-    summary: ({ way }) => `Read mode: ${readModeOf(way).label}`,
+    sentence: ({ way: readMode }) =>
+      `You set the read mode to “${readModeOf(readMode).label}”${readMode === 'lease' ? ', with leader leases, leader stickiness and CheckQuorum turned on' : ''}.`,
+    summary: ({ way: readMode }) => `Read mode: ${readModeOf(readMode).label}`,
     consequence: '',
   }),
   defineCommand({

@@ -14,14 +14,14 @@ import {
 import type { ConditionName } from './index.ts';
 import { predicateFor } from './predicates/index.ts';
 
-function matchingEvents({ end }: History, name: ConditionName, args: CommandArgs = {}): SimEvent[] {
-  const world = createWorld(end.run);
-  const found: SimEvent[] = [];
-  while (world.events < end.events) {
+function matchingEvents({ end: finalWorld }: History, name: ConditionName, args: CommandArgs = {}): SimEvent[] {
+  const world = createWorld(finalWorld.run);
+  const matches: SimEvent[] = [];
+  while (world.events < finalWorld.events) {
     const event = takeEvent(world)!;
-    if (predicateFor(name)(world, event, args)) found.push(event);
+    if (predicateFor(name)(world, event, args)) matches.push(event);
   }
-  return found;
+  return matches;
 }
 
 test('the read conditions hold when a read is sent and when it waits, and clientFinishes holds for the writer', () => {
@@ -37,7 +37,7 @@ test('the read conditions hold when a read is sent and when it waits, and client
 
 test('clientWrites holds once for each write, also for those from writeRate, and never for a read', () => {
   const history = scriptedHistory([set('1', 1), changeSetting('writeRate', 20), changeSetting('readRate', 20), 500]);
-  const writes = clientHistory(history.end).operations.filter(({ way }) => way === null);
+  const writes = clientHistory(history.end).operations.filter(({ way: readMode }) => readMode === null);
   expect(writes.length).toBeGreaterThan(5);
   expect(matchingEvents(history, 'clientWrites', { server: 0 }).map(({ id }) => id)).toEqual(
     writes.map(({ invokedBy }) => invokedBy),
@@ -57,12 +57,12 @@ test('notLinearizable holds at exactly the response that makes the whole history
     const history = randomClientHistory(seed);
     const verdictAfter = (events: number) =>
       checkHistory(clientHistory(worldAt(history, { events, now: 0 })).recorded).kind;
-    const [stop, ...more] = matchingEvents(history, 'notLinearizable');
-    expect(more).toEqual([]);
-    expect(verdictAfter(stop?.id ?? history.end.events)).toBe('linearizable');
-    if (stop === undefined) continue;
+    const [violatingEvent, ...otherEvents] = matchingEvents(history, 'notLinearizable');
+    expect(otherEvents).toEqual([]);
+    expect(verdictAfter(violatingEvent?.id ?? history.end.events)).toBe('linearizable');
+    if (violatingEvent === undefined) continue;
     failures++;
-    expect(verdictAfter(stop.id + 1)).toBe('notLinearizable');
+    expect(verdictAfter(violatingEvent.id + 1)).toBe('notLinearizable');
   }
   expect(failures).toBeGreaterThan(1);
 });

@@ -33,13 +33,13 @@ import { predicateFor } from './predicates/index.ts';
  */
 function replayRandomRuns(onEvent: (world: World, event: SimEvent) => void, isEnough: () => boolean): void {
   for (let seed = 1; seed <= 300 && !isEnough(); seed++) {
-    const changed = seed % 2 === 0 ? { unsafe: ['votesForAnyLog'] as const } : {};
+    const overrides = seed % 2 === 0 ? { unsafe: ['votesForAnyLog'] as const } : {};
     const world =
       seed % 3 === 0
         ? createWorld(randomClientHistory(seed / 3).end.run)
-        : createWorld(simulateFaultRun(seed, changed).run, changed);
-    const last = world.run.commands.at(-1)!.at;
-    for (let event = takeEvent(world); event !== null && event.at <= last; event = takeEvent(world)) {
+        : createWorld(simulateFaultRun(seed, overrides).run, overrides);
+    const lastCommandTime = world.run.commands.at(-1)!.at;
+    for (let event = takeEvent(world); event !== null && event.at <= lastCommandTime; event = takeEvent(world)) {
       onEvent(world, event);
     }
   }
@@ -48,8 +48,8 @@ function replayRandomRuns(onEvent: (world: World, event: SimEvent) => void, isEn
 /** Returns argument sets that cover every choice, with small numbers that a short run reaches and 0 for any server. */
 function argsOf({ params }: ConditionDefinition): CommandArgs[] {
   return params.reduce<CommandArgs[]>(
-    (all, param) =>
-      all.flatMap((args) => {
+    (argumentSets, param) =>
+      argumentSets.flatMap((args) => {
         const values = param.type === 'choice' ? param.choices : /integer|client/.test(param.type) ? [2] : [0];
         return values.map((value) => ({ ...args, [param.name]: value }));
       }),
@@ -58,33 +58,33 @@ function argsOf({ params }: ConditionDefinition): CommandArgs[] {
 }
 
 /** Values that these runs don't reach: checks that the broken rule doesn't violate, and a client that gives up. */
-const UNREACHED = ['electionSafety', 'leaderAppendOnly', 'logMatching', 'applyOrder', 'gaveUp'];
+const UNREACHED_VALUES = ['electionSafety', 'leaderAppendOnly', 'logMatching', 'applyOrder', 'gaveUp'];
 
 test(
   'every condition holds in some random run for each of its choices, and evaluating it has no side effects',
   { tags: ['slow'] },
   () => {
-    const unmet = new Map<string, { definition: ConditionDefinition<ConditionName>; args: CommandArgs }>();
+    const unmetConditions = new Map<string, { definition: ConditionDefinition<ConditionName>; args: CommandArgs }>();
     for (const definition of CONDITIONS as readonly ConditionDefinition<ConditionName>[]) {
       for (const args of argsOf(definition)) {
-        if (Object.values(args).some((value) => UNREACHED.includes(String(value)))) continue;
-        unmet.set(`${definition.id} ${JSON.stringify(args)}`, { definition, args: Object.freeze(args) });
+        if (Object.values(args).some((value) => UNREACHED_VALUES.includes(String(value)))) continue;
+        unmetConditions.set(`${definition.id} ${JSON.stringify(args)}`, { definition, args: Object.freeze(args) });
       }
     }
-    expect(unmet.size).toBeGreaterThan(CONDITIONS.length);
+    expect(unmetConditions.size).toBeGreaterThan(CONDITIONS.length);
     replayRandomRuns(
       (world, event) => {
         const before = stateHash(world);
-        for (const [key, { definition, args }] of unmet) {
+        for (const [key, { definition, args }] of unmetConditions) {
           const holds = predicateFor(definition.id)(world, event, args);
           expect(predicateFor(definition.id)(world, event, args)).toBe(holds);
-          if (holds) unmet.delete(key);
+          if (holds) unmetConditions.delete(key);
         }
         expect(stateHash(world)).toBe(before);
       },
-      () => unmet.size === 0,
+      () => unmetConditions.size === 0,
     );
-    expect([...unmet.keys()]).toEqual([]);
+    expect([...unmetConditions.keys()]).toEqual([]);
   },
 );
 
@@ -103,9 +103,14 @@ describe.each<ConditionDefinition<ConditionName>>(CONDITIONS)('the condition $id
     const name = definition.id;
     const args = randomArgs(settledWorld(), definition, createRandomSource(5));
     expect(parseCondition({ name, args })).toEqual({ ok: true, condition: { name, args } });
-    for (const bad of [7, [], { nonsense: 1 }, ...definition.params.map((param) => ({ [param.name]: { a: 1 } }))]) {
-      const parsed = parseCondition({ name, args: bad });
-      if (parsed.ok) throw new Error(`${name} took ${JSON.stringify(bad)}`);
+    for (const invalidArgs of [
+      7,
+      [],
+      { nonsense: 1 },
+      ...definition.params.map((param) => ({ [param.name]: { a: 1 } })),
+    ]) {
+      const parsed = parseCondition({ name, args: invalidArgs });
+      if (parsed.ok) throw new Error(`${name} took ${JSON.stringify(invalidArgs)}`);
       expect(parsed.problem).toMatch(/^Run until .*\.$/);
     }
   });
@@ -170,19 +175,19 @@ describe('running until a condition stops', () => {
 
   test('at the server that installs a snapshot, not at the one that takes it', () => {
     const world = settledWorld(runWith({ compactAfter: 2 }, 3));
-    const isolated = followerOf(world);
-    executeCommand(world, 'partition', { sides: [[isolated]] });
+    const isolatedServer = followerOf(world);
+    executeCommand(world, 'partition', { sides: [[isolatedServer]] });
     for (let i = 0; i < 4; i++) write(world, 'x', String(i), leaderOf(world));
     advanceTo(world, world.now + 60 * MS);
     executeCommand(world, 'healAll', {});
-    expect(runUntil(world, 'snapshotInstalled', { server: 0 }).server).toBe(isolated);
+    expect(runUntil(world, 'snapshotInstalled', { server: 0 }).server).toBe(isolatedServer);
   });
 
   test('when the leader has committed a whole membership change, single-server or joint', () => {
     const world = settledWorld(defaultRun(1, 3));
     executeCommand(world, 'addServer', { as: 'voter', leader: 0 });
-    const joins = predicateAt('becomesVoter', 4);
-    expect(joins(world, runUntil(world, 'membersChange', {}))).toBe(true);
+    const s4BecomesVoter = predicateAt('becomesVoter', 4);
+    expect(s4BecomesVoter(world, runUntil(world, 'membersChange', {}))).toBe(true);
     executeCommand(world, 'changeMembers', { voters: [1, 2, 3, 5, 6], learners: [4], leader: 0 });
     const event = runUntil(world, 'membersChange', {});
     expect([4, 5, 6].map((server) => predicateAt('becomesVoter', server)(world, event))).toEqual([false, true, true]);
@@ -201,11 +206,11 @@ describe('running until a condition stops', () => {
 
   test('when a new leader is elected while the old one is partitioned away', () => {
     const world = settledWorld();
-    const old = leaderOf(world);
-    executeCommand(world, 'partition', { sides: [[old, followerOf(world)]] });
+    const oldLeader = leaderOf(world);
+    executeCommand(world, 'partition', { sides: [[oldLeader, followerOf(world)]] });
     const { server } = runUntil(world, 'twoLeaders', {});
-    const leading = world.nodes.filter((node) => node.server.volatile.role.name === 'leader').map(({ id }) => id);
-    expect(leading).toEqual([old, server].sort());
+    const leaderIds = world.nodes.filter((node) => node.server.volatile.role.name === 'leader').map(({ id }) => id);
+    expect(leaderIds).toEqual([oldLeader, server].sort());
   });
 
   test('when a paused leader resumes after a new one was elected', () => {
@@ -237,16 +242,16 @@ describe('running until a condition stops', () => {
     const world = createWorld({ ...defaultRun(1, 3), clock: 'manual' });
     advanceTo(world, 0);
     executeCommand(world, 'timeout', { server: 1 });
-    const [first, second] = messagesInFlight(world);
+    const [firstMessage, secondMessage] = messagesInFlight(world);
     const holds = predicateFor('messageArrives');
     const args = { kind: 'voteRequest', server: 0 };
     const holdsAfter = (name: CommandName, message: number) =>
       holds(world, executeCommand(world, name, { message }), args);
-    expect(holdsAfter('deliver', first!.id)).toBe(true);
+    expect(holdsAfter('deliver', firstMessage!.id)).toBe(true);
     expect([
-      holdsAfter('deliver', first!.id),
-      holdsAfter('hold', second!.id),
-      holdsAfter('drop', second!.id),
+      holdsAfter('deliver', firstMessage!.id),
+      holdsAfter('hold', secondMessage!.id),
+      holdsAfter('drop', secondMessage!.id),
     ]).not.toContain(true);
   });
 
@@ -303,27 +308,27 @@ describe('running until a condition stops', () => {
     expect(world.nodes.map(({ machine }) => machine.values)).toEqual(Array(5).fill(['1']));
     // With a broken rule, a fully applied log can have the same length as the others and still differ.
     const holds = predicateFor('logsAgree');
-    const applied = { ...world.draft, marks: EventMark.apply };
-    expect(holds(world, applied, {})).toBe(true);
+    const applyEvent = { ...world.draft, marks: EventMark.apply };
+    expect(holds(world, applyEvent, {})).toBe(true);
     const [node] = world.nodes;
     const { persistent } = node!.server;
     const log = append(truncate(persistent.log, lastIndex(persistent.log) - 1), persistent.currentTerm + 1, NOOP);
     node!.server = { ...node!.server, persistent: { ...persistent, log } };
-    expect(holds(world, applied, {})).toBe(false);
+    expect(holds(world, applyEvent, {})).toBe(false);
   });
 });
 
 describe('conditions about the user’s actions', () => {
   test('hold for a crash or restart of the given server or any server, but not for a rejected command', () => {
     const world = settledWorld();
-    const isS2 = predicateAt('serverCrashes', 2);
-    expect(isS2(world, executeCommand(world, 'crash', { server: 3 }))).toBe(false);
+    const s2Crashes = predicateAt('serverCrashes', 2);
+    expect(s2Crashes(world, executeCommand(world, 'crash', { server: 3 }))).toBe(false);
     const crash = executeCommand(world, 'crash', { server: 2 });
-    expect([isS2(world, crash), predicateAt('serverCrashes', 0)(world, crash)]).toEqual([true, true]);
-    expect(isS2(world, executeCommand(world, 'crash', { server: 2 }))).toBe(false);
+    expect([s2Crashes(world, crash), predicateAt('serverCrashes', 0)(world, crash)]).toEqual([true, true]);
+    expect(s2Crashes(world, executeCommand(world, 'crash', { server: 2 }))).toBe(false);
     const restart = executeCommand(world, 'restart', { server: 2 });
     expect(
-      [predicateAt('serverRestarts', 3), predicateAt('serverRestarts', 2), isS2].map((predicate) =>
+      [predicateAt('serverRestarts', 3), predicateAt('serverRestarts', 2), s2Crashes].map((predicate) =>
         predicate(world, restart),
       ),
     ).toEqual([false, true, false]);

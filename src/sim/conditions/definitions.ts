@@ -6,14 +6,14 @@ import { type CommandParam, FIRST_CLIENT } from '../commands/params.ts';
 import type { MessageKind } from '../state/types.ts';
 import { type ConditionDefinition, defineCondition } from './define.ts';
 
-const SERVER = {
+const SERVER_PARAM = {
   name: 'server',
   type: 'target',
   label: 'Server',
   zero: 'any server',
 } as const satisfies CommandParam;
 
-const INDEX = {
+const INDEX_PARAM = {
   name: 'index',
   type: 'integer',
   label: 'Index',
@@ -21,8 +21,9 @@ const INDEX = {
   max: 1_000_000,
 } as const satisfies CommandParam;
 
-/** Returns a name such as "S3", or the text `any` if `server` is 0. */
-export const serverOrAny = (server: ServerId, any: string): string => (server === 0 ? any : `S${server}`);
+/** Returns a name such as "S3", or `anyServerText` if `server` is 0. */
+export const serverOrAny = (server: ServerId, anyServerText: string): string =>
+  server === 0 ? anyServerText : `S${server}`;
 
 /**
  * The messages that can arrive at a server. `mismatch` means any rejected AppendEntries, because existing scenario
@@ -82,25 +83,25 @@ const keysOf = <Table extends object>(table: Table) => Object.keys(table) as (ke
 export const CONDITIONS = [
   defineCondition({
     id: 'leaderElected',
-    params: [SERVER],
+    params: [SERVER_PARAM],
     label: 'a leader is elected',
     sentence: ({ server }) => `${serverOrAny(server, 'a server')} is elected leader`,
   }),
   defineCondition({
     id: 'startsElection',
-    params: [SERVER],
+    params: [SERVER_PARAM],
     label: 'a server starts an election',
     sentence: ({ server }) => `${serverOrAny(server, 'a server')} starts an election`,
   }),
   defineCondition({
     id: 'asksFirst',
-    params: [SERVER],
+    params: [SERVER_PARAM],
     label: 'a server starts a PreVote round',
     sentence: ({ server }) => `${serverOrAny(server, 'a server')} starts a PreVote round`,
   }),
   defineCondition({
     id: 'voteRefused',
-    params: [SERVER],
+    params: [SERVER_PARAM],
     label: 'a vote is denied',
     sentence: ({ server }) => `${serverOrAny(server, 'a server')} denies a vote`,
   }),
@@ -124,13 +125,13 @@ export const CONDITIONS = [
   }),
   defineCondition({
     id: 'leaderResigns',
-    params: [SERVER],
+    params: [SERVER_PARAM],
     label: 'a leader steps down because of CheckQuorum',
     sentence: ({ server }) => `${serverOrAny(server, 'a leader')} steps down because of CheckQuorum`,
   }),
   defineCondition({
     id: 'successorStarts',
-    params: [SERVER],
+    params: [SERVER_PARAM],
     label: 'a transfer target starts an election',
     sentence: ({ server }) => `${serverOrAny(server, 'a server')} starts an election after receiving TimeoutNow`,
   }),
@@ -142,13 +143,13 @@ export const CONDITIONS = [
   }),
   defineCondition({
     id: 'commits',
-    params: [SERVER, INDEX],
+    params: [SERVER_PARAM, INDEX_PARAM],
     label: 'commitIndex reaches a given index',
     sentence: ({ server, index }) => `${serverOrAny(server, 'a server')}’s commitIndex reaches ${index}`,
   }),
   defineCondition({
     id: 'applies',
-    params: [SERVER, INDEX],
+    params: [SERVER_PARAM, INDEX_PARAM],
     label: 'a server applies a given entry',
     sentence: ({ server, index }) => `${serverOrAny(server, 'a server')} applies an entry at index ${index}`,
   }),
@@ -160,13 +161,13 @@ export const CONDITIONS = [
   }),
   defineCondition({
     id: 'entryRemoved',
-    params: [SERVER],
+    params: [SERVER_PARAM],
     label: 'an entry is removed from a log',
     sentence: ({ server }) => `${serverOrAny(server, 'a server')} removes an entry from its log`,
   }),
   defineCondition({
     id: 'snapshotInstalled',
-    params: [SERVER],
+    params: [SERVER_PARAM],
     label: 'a snapshot is installed',
     sentence: ({ server }) => `${serverOrAny(server, 'a server')} installs a snapshot`,
   }),
@@ -184,7 +185,7 @@ export const CONDITIONS = [
   }),
   defineCondition({
     id: 'becomesVoter',
-    params: [SERVER],
+    params: [SERVER_PARAM],
     label: 'a server becomes a voter',
     sentence: ({ server }) => `${serverOrAny(server, 'a server')} becomes a voter`,
   }),
@@ -192,20 +193,20 @@ export const CONDITIONS = [
     id: 'messageArrives',
     params: [
       { name: 'kind', type: 'choice', label: 'Message', choices: keysOf(MESSAGE_KINDS), default: 'voteRequest' },
-      SERVER,
+      SERVER_PARAM,
     ],
     label: 'a message arrives',
     sentence: ({ kind, server }) => `${MESSAGE_KINDS[kind]} arrives at ${serverOrAny(server, 'a server')}`,
   }),
   defineCondition({
     id: 'clientWrites',
-    params: [SERVER],
+    params: [SERVER_PARAM],
     label: 'a client sends a write',
     sentence: ({ server }) => `a client sends a write${server === 0 ? '' : ` to S${server}`}`,
   }),
   defineCondition({
     id: 'clientReads',
-    params: [SERVER],
+    params: [SERVER_PARAM],
     label: 'a client sends a read',
     sentence: ({ server }) => `a client sends a read${server === 0 ? '' : ` to S${server}`}`,
   }),
@@ -232,13 +233,16 @@ export const CONDITIONS = [
   }),
   defineCondition({
     id: 'readWaits',
-    params: [{ name: 'for', type: 'choice', label: 'Reason', choices: keysOf(WAIT_REASONS), default: 'any' }, SERVER],
+    params: [
+      { name: 'for', type: 'choice', label: 'Reason', choices: keysOf(WAIT_REASONS), default: 'any' },
+      SERVER_PARAM,
+    ],
     label: 'a read has to wait',
     sentence: (args) => `a read waits at ${serverOrAny(args.server, 'a server')}${WAIT_REASONS[args.for]}`,
   }),
   defineCondition({
     id: 'leaseRenewed',
-    params: [SERVER],
+    params: [SERVER_PARAM],
     label: 'a leader gets or renews its lease',
     sentence: ({ server }) => `${serverOrAny(server, 'a leader')} gets or renews its lease`,
   }),
@@ -246,20 +250,20 @@ export const CONDITIONS = [
     id: 'session',
     params: [
       { name: 'step', type: 'choice', label: 'Event', choices: keysOf(SESSION_EVENTS), default: 'opens' },
-      SERVER,
+      SERVER_PARAM,
     ],
     label: 'a client session event occurs',
     sentence: ({ step, server }) => `${serverOrAny(server, 'a server')} ${SESSION_EVENTS[step]}`,
   }),
   defineCondition({
     id: 'serverCrashes',
-    params: [SERVER],
+    params: [SERVER_PARAM],
     label: 'a server crashes',
     sentence: ({ server }) => `${serverOrAny(server, 'a server')} crashes`,
   }),
   defineCondition({
     id: 'serverRestarts',
-    params: [SERVER],
+    params: [SERVER_PARAM],
     label: 'a server restarts',
     sentence: ({ server }) => `${serverOrAny(server, 'a server')} restarts`,
   }),

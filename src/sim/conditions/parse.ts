@@ -16,11 +16,11 @@ export function parseCondition(raw: unknown): ParseResult<{ condition: NamedCond
   const { name, args } = raw;
   const definition = typeof name === 'string' ? findCondition(name) : undefined;
   if (definition === undefined) {
-    const allowed = describeAllowed(
+    const allowedNames = describeAllowed(
       name,
       CONDITIONS.map(({ id }) => id),
     );
-    return { ok: false, problem: `Unknown condition “${showValue(name)}”. Expected ${allowed}.` };
+    return { ok: false, problem: `Unknown condition “${showValue(name)}”. Expected ${allowedNames}.` };
   }
   const parsed = parseArgs(definition, `Run until ${definition.label}`, args ?? {});
   return parsed.ok ? { ok: true, condition: { name: definition.id, args: parsed.args } } : parsed;

@@ -13,28 +13,32 @@ import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random
 import { CLIENT, type Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
-type Persist = Extract<Effect, { type: 'persist' }>;
+type PersistEffect = Extract<Effect, { type: 'persist' }>;
 
 /**
  * Starts a write. Returns the write if it is durable immediately (the disk is idle and has no latency), otherwise null.
  */
-export function issueWrite(world: World, node: SimNode, { write, persistent, lastIndex }: Persist): DiskWrite | null {
+export function issueWrite(
+  world: World,
+  node: SimNode,
+  { write, persistent, lastIndex }: PersistEffect,
+): DiskWrite | null {
   const { diskLatency } = world.dials;
-  const idle = node.writes.length === 0;
-  const before = idle ? 0 : node.writes[node.writes.length - 1]!.dueAt;
-  const dueAt = Math.max(before, world.now + diskLatency + writeJitter(world, node, write));
-  const issued = { write, persistent, lastIndex, dueAt, issuedAt: world.now, issuedBy: world.events };
-  if (idle && diskLatency === 0) {
-    makeDurable(world, node, issued);
-    return issued;
+  const isIdle = node.writes.length === 0;
+  const previousDueAt = isIdle ? 0 : node.writes[node.writes.length - 1]!.dueAt;
+  const dueAt = Math.max(previousDueAt, world.now + diskLatency + writeJitter(world, node, write));
+  const diskWrite = { write, persistent, lastIndex, dueAt, issuedAt: world.now, issuedBy: world.events };
+  if (isIdle && diskLatency === 0) {
+    makeDurable(world, node, diskWrite);
+    return diskWrite;
   }
-  node.writes.push(issued);
-  if (idle) scheduleOldest(world, node);
+  node.writes.push(diskWrite);
+  if (isIdle) scheduleOldest(world, node);
   return null;
 }
 
-function writeJitter({ run, dials }: World, { id }: SimNode, write: WriteId): Micros {
-  if (dials.diskLatency === 0) return 0;
+function writeJitter({ run, dials: settings }: World, { id }: SimNode, write: WriteId): Micros {
+  if (settings.diskLatency === 0) return 0;
   const { writeJitter = 0 } = run.options;
   if (writeJitter === 0) return 0;
   return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.write, id, 0), write), writeJitter);
@@ -52,10 +56,10 @@ export function completeOldestWrite(world: World, node: SimNode): DiskWrite {
 /** Sends the held messages whose writes are now durable. */
 export function releaseHeldMessages(world: World, node: SimNode): void {
   if (node.held.length === 0) return;
-  const ready = node.held.filter((send) => send.after <= node.durableWrite);
-  if (ready.length === 0) return;
-  node.held = node.held.filter((send) => send.after > node.durableWrite);
-  for (const { to, message, answer } of ready) {
+  const readyMessages = node.held.filter((heldMessage) => heldMessage.after <= node.durableWrite);
+  if (readyMessages.length === 0) return;
+  node.held = node.held.filter((heldMessage) => heldMessage.after > node.durableWrite);
+  for (const { to, message, answer } of readyMessages) {
     if (message !== null) sendMessage(world, node, to, message);
     else if (answer !== null) transmit(world, node.id, CLIENT, answer);
   }

@@ -19,8 +19,11 @@ function slowDiskRun(seed: number, options: Partial<Run['options']>): Run {
   return { ...run, options: { ...run.options, ...options, dials: settings } };
 }
 
-/** Returns a world in which S1 has just timed out. */
-function candidacy(run: Run) {
+/**
+ * Returns a world in which S1 has just timed out. With the run option `askWithin` (microseconds), a candidate sends
+ * RequestVote within that time instead of waiting for its disk.
+ */
+function worldWithCandidate(run: Run) {
   const world = createWorld(run, { checks: false });
   for (let boots = 0; boots < 5; boots++) takeEvent(world);
   executeCommand(world, 'timeout', { server: 1 });
@@ -28,14 +31,14 @@ function candidacy(run: Run) {
 }
 
 test('RequestVote waits until the new term is on disk (PS-1), unless askWithin is set', () => {
-  expect(messagesInFlight(candidacy(slowDiskRun(1, {})))).toEqual([]);
-  const sent = messagesInFlight(candidacy(slowDiskRun(1, { askWithin: 3 * MS })));
-  expect(sent.map(({ to }) => to)).toEqual([2, 3, 4, 5]);
+  expect(messagesInFlight(worldWithCandidate(slowDiskRun(1, {})))).toEqual([]);
+  const sentRequests = messagesInFlight(worldWithCandidate(slowDiskRun(1, { askWithin: 3 * MS })));
+  expect(sentRequests.map(({ to }) => to)).toEqual([2, 3, 4, 5]);
 });
 
 test('with askWithin, a candidate sends all requests after one random delay within that limit', () => {
   const delays = Array.from({ length: 50 }, (_, seed) => {
-    const delays = messagesInFlight(candidacy(slowDiskRun(seed, { askWithin: 3 * MS }))).map(
+    const delays = messagesInFlight(worldWithCandidate(slowDiskRun(seed, { askWithin: 3 * MS }))).map(
       ({ deliverAt }) => deliverAt - MS,
     );
     expect(new Set(delays).size).toBe(1);
@@ -63,7 +66,7 @@ test('RequestVote waits until the candidate’s log is on disk, even with askWit
 });
 
 test('the candidate’s own vote counts only once it is on disk (PS-2), even with askWithin', () => {
-  const world = candidacy(slowDiskRun(1, { askWithin: 0 }));
+  const world = worldWithCandidate(slowDiskRun(1, { askWithin: 0 }));
   const role = () => world.nodes[0]!.server.volatile.role;
   expect(role()).toMatchObject({ name: 'candidate', votes: [0, 0, 0, 0, 0, 0] });
   while (takeEvent(world)!.kind !== 'written' || world.draft.server !== 1);
@@ -71,13 +74,13 @@ test('the candidate’s own vote counts only once it is on disk (PS-2), even wit
 });
 
 test('writeJitter adds a random delay within that limit to a disk write', () => {
-  const times = Array.from({ length: 50 }, (_, seed) => {
-    const world = candidacy(slowDiskRun(seed, { writeJitter: 4 * MS }));
+  const dueTimes = Array.from({ length: 50 }, (_, seed) => {
+    const world = worldWithCandidate(slowDiskRun(seed, { writeJitter: 4 * MS }));
     return world.nodes[0]!.writes[0]!.dueAt;
   });
-  expect(Math.min(...times)).toBeGreaterThanOrEqual(5 * MS);
-  expect(Math.max(...times)).toBeLessThanOrEqual(9 * MS);
-  expect(new Set(times).size).toBeGreaterThan(40);
+  expect(Math.min(...dueTimes)).toBeGreaterThanOrEqual(5 * MS);
+  expect(Math.max(...dueTimes)).toBeLessThanOrEqual(9 * MS);
+  expect(new Set(dueTimes).size).toBeGreaterThan(40);
 });
 
 test('writeJitter and askWithin have no effect without disk latency', () => {

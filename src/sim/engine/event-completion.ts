@@ -27,8 +27,8 @@ export function finishEvent(world: World, kind: EventKind): void {
     }
   }
   draft.marks |= marksOf(world, draft);
-  const message = draft.envelope === null ? 0 : draft.envelope.id;
-  world.trail = mixBits(world.trail ^ world.now ^ Math.imul(server + 1, 0x9e3779b1) ^ Math.imul(message, 0x85ebca6b));
+  const messageId = draft.envelope === null ? 0 : draft.envelope.id;
+  world.trail = mixBits(world.trail ^ world.now ^ Math.imul(server + 1, 0x9e3779b1) ^ Math.imul(messageId, 0x85ebca6b));
   world.events++;
   world.takenNow++;
 }
@@ -37,33 +37,36 @@ function marksOf(world: World, { fired, before, uncompacted, after }: EventDraft
   const marks = fired.length > 0 && hasNotableRejection(fired) ? EventMark.refusal : 0;
   if (before === after || before === null || after === null) return marks;
   // Compare with the state before compaction, so that taking a snapshot is not marked as a log change.
-  return marks | changes(world, before, uncompacted ?? after);
+  return marks | changeMarks(world, before, uncompacted ?? after);
 }
 
-function changes(world: World, before: Server, after: Server): number {
+function changeMarks(world: World, before: Server, after: Server): number {
   let marks = 0;
-  if (before.persistent !== after.persistent) marks |= durableChanges(world, before.persistent, after.persistent);
-  if (before.volatile !== after.volatile) marks |= volatileChanges(before.volatile, after.volatile);
+  if (before.persistent !== after.persistent)
+    marks |= persistentChangeMarks(world, before.persistent, after.persistent);
+  if (before.volatile !== after.volatile) marks |= volatileChangeMarks(before.volatile, after.volatile);
   return marks;
 }
 
-function durableChanges(world: World, before: Persistent, after: Persistent): number {
-  const newTerm = before.currentTerm !== after.currentTerm;
-  let marks = newTerm ? EventMark.term : 0;
-  if (after.votedFor !== NOBODY && (newTerm || before.votedFor !== after.votedFor)) marks |= EventMark.vote;
+function persistentChangeMarks(world: World, before: Persistent, after: Persistent): number {
+  const isNewTerm = before.currentTerm !== after.currentTerm;
+  let marks = isNewTerm ? EventMark.term : 0;
+  if (after.votedFor !== NOBODY && (isNewTerm || before.votedFor !== after.votedFor)) marks |= EventMark.vote;
   if (before.log === after.log) return marks;
   // An entry is never replaced by another from the same term, so comparing the last entry is enough.
-  const last = lastIndex(before.log);
-  const term = lastTerm(before.log);
-  if (lastIndex(after.log) > last || lastTerm(after.log) !== term) marks |= EventMark.append;
+  const oldLastIndex = lastIndex(before.log);
+  const oldLastTerm = lastTerm(before.log);
+  if (lastIndex(after.log) > oldLastIndex || lastTerm(after.log) !== oldLastTerm) marks |= EventMark.append;
   // Installing a snapshot is not a truncation if the snapshot covers the same entries that the log had.
-  const covered = last < after.log.base.index;
-  const termNow = covered ? (entryHeldAt(world, after.log, last)?.term ?? term) : termAt(after.log, last);
-  if (lastIndex(after.log) < last || termNow !== term) marks |= EventMark.truncate;
+  const isCoveredBySnapshot = oldLastIndex < after.log.base.index;
+  const termNow = isCoveredBySnapshot
+    ? (entryHeldAt(world, after.log, oldLastIndex)?.term ?? oldLastTerm)
+    : termAt(after.log, oldLastIndex);
+  if (lastIndex(after.log) < oldLastIndex || termNow !== oldLastTerm) marks |= EventMark.truncate;
   return marks;
 }
 
-function volatileChanges(before: Volatile, after: Volatile): number {
+function volatileChangeMarks(before: Volatile, after: Volatile): number {
   let marks = 0;
   if (before.role !== after.role) {
     if (before.role.name !== after.role.name) marks |= EventMark.role;

@@ -22,7 +22,7 @@ const switchToManual = (world: World) => executeCommand(world, 'setClock', { clo
 const switchToAuto = (world: World) => executeCommand(world, 'setClock', { clock: 'auto' });
 
 /** Returns a world in the middle of replication, with messages in flight, timers running and a client waiting. */
-function midway(diskLatency = 0): World {
+function worldDuringReplication(diskLatency = 0): World {
   const world = settledWorld(runWith({ diskLatency, electionTimeoutMin: 300 * MS, electionTimeoutMax: 600 * MS }));
   advanceTo(world, 3000 * MS);
   write(world, 'x', '1');
@@ -34,19 +34,19 @@ const deadlines = (world: World): number[] => world.nodes.map(({ election }) => 
 
 describe('switching to the manual clock', () => {
   test('holds all messages in flight and stops automatic events', () => {
-    const world = midway(5 * MS);
-    const inFlight = messagesInFlight(world).map(({ id }) => id);
-    const due = deadlines(world);
+    const world = worldDuringReplication(5 * MS);
+    const inFlightIds = messagesInFlight(world).map(({ id }) => id);
+    const deadlinesBefore = deadlines(world);
     switchToManual(world);
     const { events } = world;
-    expect(messagesInFlight(world).map(({ id }) => id)).toEqual(inFlight);
+    expect(messagesInFlight(world).map(({ id }) => id)).toEqual(inFlightIds);
     expect(messagesInFlight(world).every(({ fate, deliverAt }) => fate === 'held' && deliverAt === Infinity)).toBe(
       true,
     );
     advanceTo(world, 60_000 * MS);
     expect([world.events, nextEventTime(world)]).toEqual([events, Infinity]);
     // The timers keep their deadlines, so their order is still visible.
-    expect(deadlines(world)).toEqual(due);
+    expect(deadlines(world)).toEqual(deadlinesBefore);
   });
 
   test('also holds messages that were going to be lost', () => {
@@ -74,7 +74,7 @@ describe('switching to the manual clock', () => {
 
 describe('switching to the automatic clock', () => {
   test('sends the held messages, and the cluster makes progress', () => {
-    const world = midway();
+    const world = worldDuringReplication();
     switchToManual(world);
     advanceTo(world, world.now + 20 * MS);
     switchToAuto(world);
@@ -93,39 +93,42 @@ describe('switching to the automatic clock', () => {
     switchToManual(world);
     for (const message of messagesInFlight(world)) executeCommand(world, 'drop', { message: message.id });
     const followers = world.nodes.filter(({ id }) => id !== leaderOf(world));
-    const byDeadline = [...followers].sort((a, b) => a.election.deadline - b.election.deadline);
-    const [first, second, third, last] = byDeadline.map(({ id, election }) => ({ id, deadline: election.deadline }));
-    const now = third!.deadline;
+    const followersByDeadline = [...followers].sort((a, b) => a.election.deadline - b.election.deadline);
+    const [firstTimer, secondTimer, thirdTimer, lastTimer] = followersByDeadline.map(({ id, election }) => ({
+      id,
+      deadline: election.deadline,
+    }));
+    const now = thirdTimer!.deadline;
     executeCommand(world, 'crash', { server: leaderOf(world) });
     advanceTo(world, now);
     switchToAuto(world);
-    expect(last!.deadline).toBeGreaterThan(now);
-    const fired = [1, 2, 3].map(() => takeEvent(world)!);
-    expect(fired.map(({ timer, server, at }) => [timer, server, at])).toEqual(
-      [first, second, third].map((timer) => ['election', timer!.id, now]),
+    expect(lastTimer!.deadline).toBeGreaterThan(now);
+    const timeoutEvents = [1, 2, 3].map(() => takeEvent(world)!);
+    expect(timeoutEvents.map(({ timer, server, at }) => [timer, server, at])).toEqual(
+      [firstTimer, secondTimer, thirdTimer].map((timer) => ['election', timer!.id, now]),
     );
-    expect(world.nodes[last!.id - 1]!.election.deadline).toBe(last!.deadline);
+    expect(world.nodes[lastTimer!.id - 1]!.election.deadline).toBe(lastTimer!.deadline);
   });
 
   test('completes pending disk writes in order, and none in the past', () => {
-    const world = midway(40 * MS);
+    const world = worldDuringReplication(40 * MS);
     while (leaderOf(world) === 0 || world.nodes[leaderOf(world) - 1]!.writes.length === 0) takeEvent(world);
     const node = world.nodes[leaderOf(world) - 1]!;
-    const [oldest] = node.writes;
+    const [oldestWrite] = node.writes;
     switchToManual(world);
     write(world, 'y', '2', node.id);
     executeCommand(world, 'deliver', { message: messagesInFlight(world).at(-1)!.id });
-    const issued = node.writes.map((issue) => issue.write);
-    expect(issued.length).toBeGreaterThan(1);
-    advanceTo(world, oldest!.dueAt + MS);
+    const issuedWriteIds = node.writes.map((pendingWrite) => pendingWrite.write);
+    expect(issuedWriteIds.length).toBeGreaterThan(1);
+    advanceTo(world, oldestWrite!.dueAt + MS);
     switchToAuto(world);
-    const finished: number[] = [];
-    while (finished.length < issued.length) {
+    const finishedWriteIds: number[] = [];
+    while (finishedWriteIds.length < issuedWriteIds.length) {
       const { kind, server, at } = takeEvent(world)!;
-      expect(at).toBeGreaterThanOrEqual(oldest!.dueAt + MS);
-      if (kind === 'written' && server === node.id) finished.push(node.durableWrite);
+      expect(at).toBeGreaterThanOrEqual(oldestWrite!.dueAt + MS);
+      if (kind === 'written' && server === node.id) finishedWriteIds.push(node.durableWrite);
     }
-    expect(finished).toEqual(issued);
+    expect(finishedWriteIds).toEqual(issuedWriteIds);
   });
 
   test('restarts the client timeout, which does not run under the manual clock', () => {

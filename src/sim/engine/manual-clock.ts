@@ -37,21 +37,21 @@ export function switchToManualClock(world: World): void {
 export function switchToAutoClock(world: World): void {
   world.manual = false;
   sendAllHeld(world);
-  const due: { readonly at: Micros; readonly seq: number; readonly start: () => void }[] = [];
+  const pendingEvents: { readonly at: Micros; readonly seq: number; readonly start: () => void }[] = [];
   for (const node of world.nodes) {
     for (const kind of TIMERS) {
       const timer = timerOf(node, kind);
       // A timer that was already overdue when its server was paused has no time left.
       timer.remaining = Math.max(0, timer.remaining);
       if (timer.deadline === Infinity) continue;
-      due.push({ at: timer.deadline, seq: timer.seq, start: () => restartTimer(world, node, kind) });
+      pendingEvents.push({ at: timer.deadline, seq: timer.seq, start: () => restartTimer(world, node, kind) });
     }
     const [write] = node.writes;
     if (write !== undefined) {
-      due.push({ at: write.dueAt, seq: node.writeSeq, start: () => resumeWrites(world, node) });
+      pendingEvents.push({ at: write.dueAt, seq: node.writeSeq, start: () => resumeWrites(world, node) });
     }
   }
-  due.sort((a, b) => a.at - b.at || a.seq - b.seq).forEach(({ start }) => start());
+  pendingEvents.sort((a, b) => a.at - b.at || a.seq - b.seq).forEach(({ start }) => start());
   for (const operation of world.clients.open) startRequestTimer(world, operation);
   ensureAllWorkloads(world, world.events);
 }

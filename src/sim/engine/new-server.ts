@@ -11,8 +11,8 @@ import { linkIndex, type World } from '../state/world.ts';
  * partition.
  */
 export function addServerNode(world: World, neighbor: ServerId): ServerId {
-  const before = { ...world, nodes: world.nodes.slice() };
-  const id = before.nodes.length + 1;
+  const oldWorld = { ...world, nodes: world.nodes.slice() };
+  const id = oldWorld.nodes.length + 1;
   const node = createNode(bootNewServer(id));
   node.since = world.now;
   world.nodes.push(node);
@@ -20,11 +20,11 @@ export function addServerNode(world: World, neighbor: ServerId): ServerId {
   world.sentOn = new Int32Array((id + 1) * (id + 1));
   for (let from = 0; from < id; from++) {
     for (let to = 0; to < id; to++) {
-      world.cut[linkIndex(world, from, to)] = before.cut[linkIndex(before, from, to)]!;
-      world.sentOn[linkIndex(world, from, to)] = before.sentOn[linkIndex(before, from, to)]!;
+      world.cut[linkIndex(world, from, to)] = oldWorld.cut[linkIndex(oldWorld, from, to)]!;
+      world.sentOn[linkIndex(world, from, to)] = oldWorld.sentOn[linkIndex(oldWorld, from, to)]!;
     }
-    world.cut[linkIndex(world, from, id)] = before.cut[linkIndex(before, from, neighbor)]!;
-    world.cut[linkIndex(world, id, from)] = before.cut[linkIndex(before, neighbor, from)]!;
+    world.cut[linkIndex(world, from, id)] = oldWorld.cut[linkIndex(oldWorld, from, neighbor)]!;
+    world.cut[linkIndex(world, id, from)] = oldWorld.cut[linkIndex(oldWorld, neighbor, from)]!;
   }
   if (world.ghost !== null) addServerToGhost(world.ghost);
   enqueue(world.queue, world.now, world.seq++, DueKind.boot, id, null);

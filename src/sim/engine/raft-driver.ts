@@ -23,20 +23,20 @@ export function stepServer(world: World, node: SimNode, input: Input): void {
   const { server, effects, fired } = step(node.server, input, world.options, leaseClock(world, node));
   node.server = server;
   if (world.ghost !== null && server.persistent.log.change) checkServer(world, world.ghost, node);
-  report(world, fired);
-  const { applied } = node.machine;
-  let durable: DiskWrite | null = null;
+  reportFiredRules(world, fired);
+  const { applied: appliedBefore } = node.machine;
+  let completedWrite: DiskWrite | null = null;
   for (const effect of effects) {
-    if (effect.type === 'persist') durable = issueWrite(world, node, effect);
+    if (effect.type === 'persist') completedWrite = issueWrite(world, node, effect);
     else performEffect(world, node, effect);
   }
   // Without disk latency, the write is already durable, so Raft is notified within the same event.
-  if (durable !== null)
-    stepServer(world, node, { type: 'written', write: durable.write, lastIndex: durable.lastIndex });
-  if (node.machine.applied !== applied && needsSnapshot(world, node)) compactServerLog(world, node, node.machine);
+  if (completedWrite !== null)
+    stepServer(world, node, { type: 'written', write: completedWrite.write, lastIndex: completedWrite.lastIndex });
+  if (node.machine.applied !== appliedBefore && needsSnapshot(world, node)) compactServerLog(world, node, node.machine);
 }
 
-function report({ draft }: World, fired: readonly Fired[]): void {
+function reportFiredRules({ draft }: World, fired: readonly Fired[]): void {
   if (fired.length > 0) draft.fired = draft.fired.length === 0 ? fired : [...draft.fired, ...fired];
 }
 
@@ -59,12 +59,12 @@ export function compactServerLog(world: World, node: SimNode, machine: StateMach
 function performEffect(world: World, node: SimNode, effect: Exclude<Effect, { type: 'persist' }>): void {
   switch (effect.type) {
     case 'send': {
-      const { to, message, after } = effect;
-      if (after <= node.durableWrite) return sendMessage(world, node, to, message);
+      const { to, message, after: requiredWrite } = effect;
+      if (requiredWrite <= node.durableWrite) return sendMessage(world, node, to, message);
       const { askWithin } = world.run.options;
       if (askWithin !== undefined && message.type === 'RequestVoteRequest' && hasWrittenLog(node))
         transmit(world, node.id, to, message, voteRequestDelay(world, node, askWithin));
-      else node.held.push({ after, to, message, answer: null });
+      else node.held.push({ after: requiredWrite, to, message, answer: null });
       return;
     }
     case 'setTimer':
@@ -72,13 +72,13 @@ function performEffect(world: World, node: SimNode, effect: Exclude<Effect, { ty
     case 'clearTimer':
       return clearTimer(node, effect.timer);
     case 'apply': {
-      const expected = node.machine.applied + 1;
+      const expectedIndex = node.machine.applied + 1;
       node.machine = applyCached(world.memo, node.machine, effect.entry);
-      world.ghost?.applications.push({ entry: effect.entry, content: node.machine.content, expected });
+      world.ghost?.applications.push({ entry: effect.entry, content: node.machine.content, expected: expectedIndex });
       if (world.results.length === 0) world.firstResult = effect.index;
       world.results.push(node.machine);
       // A restarted server applies its whole log in one event.
-      if (world.results.length <= MAX_SESSION_REPORTS) report(world, node.machine.fired);
+      if (world.results.length <= MAX_SESSION_REPORTS) reportFiredRules(world, node.machine.fired);
       return;
     }
     case 'restore':

@@ -6,9 +6,9 @@ import type { Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
 /** Returns the time on the server's clock. A paused server's clock is stopped, as in a suspended virtual machine. */
-export function serverTime({ now }: World, { clock, status, stalled, since }: SimNode): Micros {
-  const until = status === 'paused' && !stalled ? since : now;
-  return clock.showed + Math.floor(((until - clock.at) * clock.rate) / ACCURATE_CLOCK.rate);
+export function serverTime({ now }: World, { clock, status, stalled, since: statusChangedAt }: SimNode): Micros {
+  const runningUntil = status === 'paused' && !stalled ? statusChangedAt : now;
+  return clock.showed + Math.floor(((runningUntil - clock.at) * clock.rate) / ACCURATE_CLOCK.rate);
 }
 
 /** Returns the simulated time that passes while this server's clock advances by `duration`. */

@@ -14,7 +14,11 @@ import type { World } from '../state/world.ts';
 /** Timers are restarted in this order after a pause. `silence` measures the minimum election timeout. */
 export const TIMERS: readonly TimerKind[] = ['election', 'heartbeat', 'silence'];
 
-const DUE = { election: DueKind.election, heartbeat: DueKind.heartbeat, silence: DueKind.silence } as const;
+const DUE_KIND_BY_TIMER = {
+  election: DueKind.election,
+  heartbeat: DueKind.heartbeat,
+  silence: DueKind.silence,
+} as const;
 
 export function timerOf(node: SimNode, kind: TimerKind): ServerTimer {
   if (kind === 'election') return node.election;
@@ -25,7 +29,7 @@ export function setTimer(world: World, node: SimNode, kind: TimerKind): void {
   const timer = timerOf(node, kind);
   timer.setAt = world.now;
   timer.setBy = world.events;
-  start(world, node, kind, world.now + realDuration(node, durationOf(world, node, kind)));
+  startTimer(world, node, kind, world.now + realDuration(node, durationOf(world, node, kind)));
 }
 
 function durationOf(world: World, node: SimNode, kind: TimerKind): Micros {
@@ -59,19 +63,20 @@ export function freezeTimers(world: World, node: SimNode): void {
 }
 
 /**
- * Restarts frozen timers. `change` maps the time that remained when a timer was frozen to the time that remains now.
+ * Restarts frozen timers. `adjustRemaining` maps the time that remained when a timer was frozen to the time that
+ * remains now.
  */
-export function thawTimers(world: World, node: SimNode, change: (remaining: Micros) => Micros): void {
+export function thawTimers(world: World, node: SimNode, adjustRemaining: (remaining: Micros) => Micros): void {
   for (const kind of TIMERS) {
     const { remaining } = timerOf(node, kind);
-    if (remaining !== Infinity) start(world, node, kind, world.now + change(remaining));
+    if (remaining !== Infinity) startTimer(world, node, kind, world.now + adjustRemaining(remaining));
     timerOf(node, kind).remaining = Infinity;
   }
 }
 
 /** Requeues a timer after a switch to the automatic clock. An overdue timer becomes due now. */
 export function restartTimer(world: World, node: SimNode, kind: TimerKind): void {
-  start(world, node, kind, Math.max(world.now, timerOf(node, kind).deadline));
+  startTimer(world, node, kind, Math.max(world.now, timerOf(node, kind).deadline));
 }
 
 /** Clears all timers, as a crash does. */
@@ -102,7 +107,7 @@ export function requeueTimer(world: World, node: SimNode, kind: TimerKind, seq: 
   if (timer.deadline !== Infinity) queueTimer(world, node, kind, timer);
 }
 
-function start(world: World, node: SimNode, kind: TimerKind, deadline: Micros): void {
+function startTimer(world: World, node: SimNode, kind: TimerKind, deadline: Micros): void {
   const timer = timerOf(node, kind);
   if (node.status === 'paused') {
     timer.remaining = deadline - world.now;
@@ -116,7 +121,7 @@ function start(world: World, node: SimNode, kind: TimerKind, deadline: Micros): 
 function queueTimer(world: World, node: SimNode, kind: TimerKind, timer: ServerTimer): void {
   timer.queuedSeq = timer.seq;
   timer.queuedTime = timer.deadline;
-  enqueue(world.queue, timer.deadline, timer.seq, DUE[kind], node.id, null);
+  enqueue(world.queue, timer.deadline, timer.seq, DUE_KIND_BY_TIMER[kind], node.id, null);
 }
 
 /**
@@ -125,9 +130,9 @@ function queueTimer(world: World, node: SimNode, kind: TimerKind, timer: ServerT
 function electionTimeout(world: World, node: SimNode): Micros {
   const { electionTimeoutMin, electionTimeoutMax, timerJitter } = world.dials;
   const counter = node.electionDraws++;
-  const bits = drawRandom(world.run.seed, streamOf(RandomPurpose.electionTimeout, node.id, 0), counter);
-  const drawn = electionTimeoutMin + scaleRandom(bits, electionTimeoutMax - electionTimeoutMin);
-  const timeout = world.options.rules.electionTimeout(drawn, electionTimeoutMin);
+  const randomBits = drawRandom(world.run.seed, streamOf(RandomPurpose.electionTimeout, node.id, 0), counter);
+  const drawnTimeout = electionTimeoutMin + scaleRandom(randomBits, electionTimeoutMax - electionTimeoutMin);
+  const timeout = world.options.rules.electionTimeout(drawnTimeout, electionTimeoutMin);
   return timerJitter === 0 ? timeout : timeout + jitter(world, node, RandomPurpose.electionJitter, counter);
 }
 
@@ -149,6 +154,6 @@ function jitter(world: World, node: SimNode, purpose: RandomPurpose, counter: nu
 }
 
 /** Returns the random delay before a candidate sends RequestVote. All requests of one election get the same delay. */
-export function voteRequestDelay({ run }: World, { id, electionDraws }: SimNode, askWithin: Micros): Micros {
-  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.asking, id, 0), electionDraws), askWithin);
+export function voteRequestDelay({ run }: World, { id, electionDraws }: SimNode, maxDelay: Micros): Micros {
+  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.asking, id, 0), electionDraws), maxDelay);
 }

@@ -23,7 +23,7 @@ import type { World } from '../state/world.ts';
 /** The maximum number of newly finished operations that are checked together. */
 const BATCH_SIZE = 400;
 /** How many already linearized operations each successive attempt may reorder. */
-const REOPENED = [0, 8, 128, Infinity];
+const REORDER_LIMITS = [0, 8, 128, Infinity];
 
 /** A world (`end`, the latest state of its run) and the linearization that has been found for it so far. */
 interface CheckedWorld {
@@ -52,17 +52,27 @@ type Extension = { readonly kept: number; readonly placed: readonly LinearizedCa
  * Linearizes the new responses up to the first one that no order explains; null if there is no such response.
  * `budget` limits the checker's steps in one attempt.
  */
-export function extendLinearization(checked: CheckedWorld, budget?: number): Refutation | null {
-  const { linearization, end } = checked;
+export function extendLinearization(checkedWorld: CheckedWorld, budget?: number): Refutation | null {
+  const { linearization, end } = checkedWorld;
   while (linearization.events < end.events) {
-    const unchecked = endedOperations(end, ({ returnedBy }) => returnedBy < linearization.events);
-    let refuted = checkBefore(checked, unchecked, unchecked[BATCH_SIZE]?.returnedBy ?? end.events, budget);
-    while (refuted !== null) {
+    const uncheckedOperations = endedOperations(end, ({ returnedBy }) => returnedBy < linearization.events);
+    let refutation = checkBefore(
+      checkedWorld,
+      uncheckedOperations,
+      uncheckedOperations[BATCH_SIZE]?.returnedBy ?? end.events,
+      budget,
+    );
+    while (refutation !== null) {
       // Another key may have an earlier conflict. If not, this call linearizes the responses before the conflicting
       // one.
-      const earlier = checkBefore(checked, unchecked, refuted.operations.at(-1)!.returnedBy, budget);
-      if (earlier === null) return refuted;
-      refuted = earlier;
+      const earlierRefutation = checkBefore(
+        checkedWorld,
+        uncheckedOperations,
+        refutation.operations.at(-1)!.returnedBy,
+        budget,
+      );
+      if (earlierRefutation === null) return refutation;
+      refutation = earlierRefutation;
     }
   }
   return null;
@@ -70,22 +80,22 @@ export function extendLinearization(checked: CheckedWorld, budget?: number): Ref
 
 /** Linearizes all responses before `event`. If they conflict, it records none of them and returns the conflict. */
 function checkBefore(
-  checked: CheckedWorld,
-  unchecked: SimOperation[],
+  checkedWorld: CheckedWorld,
+  uncheckedOperations: SimOperation[],
   event: EventId,
   budget?: number,
 ): Refutation | null {
-  const { linearization } = checked;
-  const extended: [KeyLinearization, KeyUpdate, Exclude<Extension, Refutation>][] = [];
-  for (const [key, update] of updatesBefore(checked, unchecked, event)) {
+  const { linearization } = checkedWorld;
+  const extensions: [KeyLinearization, KeyUpdate, Exclude<Extension, Refutation>][] = [];
+  for (const [key, update] of updatesBefore(checkedWorld, uncheckedOperations, event)) {
     const record = linearization.keys.get(key) ?? { order: [], unknown: [], undecidedFrom: Infinity };
     linearization.keys.set(key, record);
     if (record.undecidedFrom < event) continue;
     const extension = extend(record, update, budget);
     if (extension !== 'undecided' && 'operations' in extension) return extension;
-    extended.push([record, update, extension]);
+    extensions.push([record, update, extension]);
   }
-  for (const [record, { ended }, extension] of extended) {
+  for (const [record, { ended }, extension] of extensions) {
     record.unknown.push(...ended.filter((operation) => operation.outcome === 'unknown' && isWrite(operation)));
     if (extension === 'undecided') record.undecidedFrom = ended[0]!.returnedBy;
     else {
@@ -99,14 +109,14 @@ function checkBefore(
 
 function updatesBefore(
   { end }: CheckedWorld,
-  unchecked: readonly SimOperation[],
+  uncheckedOperations: readonly SimOperation[],
   event: EventId,
 ): [string, KeyUpdate][] {
-  const count = countWhile(unchecked, ({ returnedBy }) => returnedBy < event);
+  const count = countWhile(uncheckedOperations, ({ returnedBy }) => returnedBy < event);
   if (count === 0) return [];
   const byKey = new Map<string, SimOperation[]>();
-  for (const operation of unchecked.slice(0, count)) addToGroup(byKey, operationKey(operation), operation);
-  const open = [...unchecked.slice(count), ...end.clients.open]
+  for (const operation of uncheckedOperations.slice(0, count)) addToGroup(byKey, operationKey(operation), operation);
+  const open = [...uncheckedOperations.slice(count), ...end.clients.open]
     .filter((operation) => operation.invokedBy < event)
     .map((operation) => toCheckerCall(operation, event))
     .concat(initialCheckerCalls(end, event));
@@ -116,13 +126,13 @@ function updatesBefore(
 function extend(record: KeyLinearization, update: KeyUpdate, budget?: number): Extension {
   const { order } = record;
   // An operation may have been linearized while it was pending. Its response must now fit too, so it is checked again.
-  const settled = countLinearizedBefore(order, Math.min(...update.ended.map(({ invokedBy }) => invokedBy)));
+  const settledCount = countLinearizedBefore(order, Math.min(...update.ended.map(({ invokedBy }) => invokedBy)));
   for (let attempt = 0; ; attempt++) {
-    const kept = Math.max(0, settled - REOPENED[attempt]!);
+    const kept = Math.max(0, settledCount - REORDER_LIMITS[attempt]!);
     const { point: floor, valueAfter: initial } = order[kept - 1] ?? { point: 0, valueAfter: null };
     const calls = callsAfter(record, kept, floor, update);
-    const later = calls.map(({ recorded }) => (recorded.call < floor ? { ...recorded, call: floor } : recorded));
-    const verdict = checkHistory(later, { initial, ...(budget !== undefined && { budget }) });
+    const clampedCalls = calls.map(({ recorded }) => (recorded.call < floor ? { ...recorded, call: floor } : recorded));
+    const verdict = checkHistory(clampedCalls, { initial, ...(budget !== undefined && { budget }) });
     if (verdict.kind === 'undecided') return 'undecided';
     if (verdict.kind === 'linearizable') {
       let value = initial;
@@ -142,18 +152,22 @@ function extend(record: KeyLinearization, update: KeyUpdate, budget?: number): E
  * that ended with an unknown outcome before `floor` are left for an attempt with a longer suffix.
  */
 function callsAfter(
-  { order, unknown }: KeyLinearization,
+  { order, unknown: unknownWrites }: KeyLinearization,
   kept: number,
   floor: number,
   { ended, open }: KeyUpdate,
 ): CheckerCall[] {
-  const recent = unknown.slice(countWhile(unknown, ({ returnedBy }) => returnedBy < floor));
-  const all = [...order.slice(kept), ...open, ...[...recent, ...ended].map((operation) => toCheckerCall(operation))];
-  const calls = new Map<number, CheckerCall>(all.map((call) => [call.id, call]));
+  const recentUnknownWrites = unknownWrites.slice(countWhile(unknownWrites, ({ returnedBy }) => returnedBy < floor));
+  const candidateCalls = [
+    ...order.slice(kept),
+    ...open,
+    ...[...recentUnknownWrites, ...ended].map((operation) => toCheckerCall(operation)),
+  ];
+  const calls = new Map<number, CheckerCall>(candidateCalls.map((call) => [call.id, call]));
   for (const { id, outcome } of ended) if (outcome === 'gaveUp') calls.delete(id);
   // Skip calls that are already in the kept prefix, so that no write takes effect twice.
-  const earliest = all.reduce((least, { recorded }) => Math.min(least, recorded.call), Infinity);
-  for (let position = countLinearizedBefore(order, earliest); position < kept; position++)
+  const earliestCallEvent = candidateCalls.reduce((least, { recorded }) => Math.min(least, recorded.call), Infinity);
+  for (let position = countLinearizedBefore(order, earliestCallEvent); position < kept; position++)
     calls.delete(order[position]!.id);
   return [...calls.values()].sort((a, b) => a.id - b.id);
 }

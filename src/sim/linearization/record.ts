@@ -44,13 +44,13 @@ export const countLinearizedBefore = (order: readonly LinearizedCall[], event: E
 
 /** Returns a copy with only what was recorded before the event `id`. */
 export function forkLinearizationRecord({ events, keys }: LinearizationRecord, id: EventId): LinearizationRecord {
-  const before = ({ order, unknown, undecidedFrom }: KeyLinearization): KeyLinearization => ({
+  const truncateKeyRecord = ({ order, unknown, undecidedFrom }: KeyLinearization): KeyLinearization => ({
     order: order.slice(0, countLinearizedBefore(order, id)),
     unknown: unknown.filter(({ returnedBy }) => returnedBy < id),
     undecidedFrom: undecidedFrom < id ? undecidedFrom : Infinity,
   });
   return {
     events: Math.min(events, id),
-    keys: new Map([...keys].map(([key, record]) => [key, before(record)])),
+    keys: new Map([...keys].map(([key, record]) => [key, truncateKeyRecord(record)])),
   };
 }

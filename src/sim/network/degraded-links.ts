@@ -4,12 +4,16 @@ import type { DegradedLink } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
 /** Returns the link's extra loss and delay, or undefined if it has none. */
-export const findDegradedLink = ({ poorLinks }: World, from: ServerId, to: ServerId): DegradedLink | undefined =>
-  poorLinks.length === 0 ? undefined : poorLinks.find((link) => link.from === from && link.to === to);
+export const findDegradedLink = (
+  { poorLinks: degradedLinks }: World,
+  from: ServerId,
+  to: ServerId,
+): DegradedLink | undefined =>
+  degradedLinks.length === 0 ? undefined : degradedLinks.find((link) => link.from === from && link.to === to);
 
 export function degradeLink(world: World, from: ServerId, to: ServerId, change: Partial<DegradedLink>): void {
-  const before = findDegradedLink(world, from, to);
-  const link = { from, to, loss: 0, delay: 0, ...before, ...change };
-  const others = world.poorLinks.filter((other) => other !== before);
-  world.poorLinks = link.loss === 0 && link.delay === 0 ? others : [...others, link];
+  const existingLink = findDegradedLink(world, from, to);
+  const link = { from, to, loss: 0, delay: 0, ...existingLink, ...change };
+  const otherLinks = world.poorLinks.filter((other) => other !== existingLink);
+  world.poorLinks = link.loss === 0 && link.delay === 0 ? otherLinks : [...otherLinks, link];
 }

@@ -28,16 +28,16 @@ function worldWithLeader(logs: readonly number[][], diskLatency = 0): World {
 /** Completes the sender's disk writes, then delivers the newest message from `from` to `to`. */
 function deliver(world: World, from: number, to: number): void {
   while (world.nodes[from - 1]!.writes.length > 0) executeCommand(world, 'completeWrite', { server: from });
-  executeCommand(world, 'deliver', { message: newest(world, from, to).id });
+  executeCommand(world, 'deliver', { message: newestMessage(world, from, to).id });
 }
 
-const newest = (world: World, from: number, to: number) =>
+const newestMessage = (world: World, from: number, to: number) =>
   messagesInFlight(world).findLast((message) => message.from === from && message.to === to)!;
 
 test('classifies an AppendEntries that fails the consistency check (AE-2) as a mismatch', () => {
   const world = worldWithLeader([[1, 1], [1], [1, 1]]);
   deliver(world, 1, 2);
-  expect(messageKind(newest(world, 2, 1))).toBe('mismatch');
+  expect(messageKind(newestMessage(world, 2, 1))).toBe('mismatch');
 });
 
 test.each([0, 5 * MS])(
@@ -48,15 +48,15 @@ test.each([0, 5 * MS])(
     executeCommand(world, 'timeout', { server: 3 });
     deliver(world, 1, 3);
     while (world.nodes[2]!.writes.length > 0) executeCommand(world, 'completeWrite', { server: 3 });
-    expect(messageKind(newest(world, 3, 1))).toBe('oldTerm');
+    expect(messageKind(newestMessage(world, 3, 1))).toBe('oldTerm');
   },
 );
 
 test('classifies InstallSnapshot replies as a stale term, a received chunk or an installed snapshot', () => {
-  const envelope = newest(worldWithLeader([[1], [1], [1]]), 1, 2);
+  const envelope = newestMessage(worldWithLeader([[1], [1], [1]]), 1, 2);
   const reply = { type: 'InstallSnapshotResponse', term: 3, lastIncludedIndex: 1, offset: 0 } as const;
-  const kindOf = (rest: { received: number; installed: boolean; oldTerm: boolean }) =>
-    messageKind({ ...envelope, body: { ...reply, ...rest } });
+  const kindOf = (replyFields: { received: number; installed: boolean; oldTerm: boolean }) =>
+    messageKind({ ...envelope, body: { ...reply, ...replyFields } });
   expect(kindOf({ received: 0, installed: false, oldTerm: true })).toBe('oldTerm');
   expect(kindOf({ received: 4, installed: false, oldTerm: false })).toBe('snapshotPart');
   expect(kindOf({ received: 8, installed: true, oldTerm: false })).toBe('stored');

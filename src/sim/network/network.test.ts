@@ -15,24 +15,24 @@ import { followerOf, leaderOf, runWith, settledWorld } from '../testing/fixtures
 import { MS } from '../util/time.ts';
 
 /** Returns a world with four RequestVote requests in flight. */
-function election(): World {
+function worldDuringElection(): World {
   const world = settledWorld();
   executeCommand(world, 'timeout', { server: followerOf(world) });
   return world;
 }
-const requests = (world: World) => messagesInFlight(world).filter(({ body }) => body.type === 'RequestVoteRequest');
+const voteRequests = (world: World) => messagesInFlight(world).filter(({ body }) => body.type === 'RequestVoteRequest');
 
 describe('network settings', () => {
   test('latency and jitter bound how long a message takes', () => {
     const world = createWorld(runWith({ latency: 20 * MS, jitter: 3 * MS }));
-    const times = new Set<number>();
+    const transitTimes = new Set<number>();
     for (let i = 0; i < 400; i++) {
       const { envelope } = takeEvent(world)!;
-      if (envelope !== null) times.add(envelope.deliverAt - envelope.sentAt);
+      if (envelope !== null) transitTimes.add(envelope.deliverAt - envelope.sentAt);
     }
-    expect(Math.min(...times)).toBeGreaterThanOrEqual(20 * MS);
-    expect(Math.max(...times)).toBeLessThanOrEqual(23 * MS);
-    expect(times.size).toBeGreaterThan(50);
+    expect(Math.min(...transitTimes)).toBeGreaterThanOrEqual(20 * MS);
+    expect(Math.max(...transitTimes)).toBeLessThanOrEqual(23 * MS);
+    expect(transitTimes.size).toBeGreaterThan(50);
   });
 
   test('time still advances and a leader is elected with zero latency', () => {
@@ -45,9 +45,9 @@ describe('network settings', () => {
     const history = createHistory(runWith({ loss }));
     advance(history, 30_000 * MS);
     const rows = listEvents(history, { filter: 'all', limit: 1e6 }).rows.filter(({ message }) => message > 0);
-    const share = rows.filter(({ kind }) => kind === 'lost').length / rows.length;
-    expect(share).toBeGreaterThanOrEqual(loss / 1000 - 0.04);
-    expect(share).toBeLessThanOrEqual(loss / 1000 + 0.04);
+    const lostFraction = rows.filter(({ kind }) => kind === 'lost').length / rows.length;
+    expect(lostFraction).toBeGreaterThanOrEqual(loss / 1000 - 0.04);
+    expect(lostFraction).toBeLessThanOrEqual(loss / 1000 + 0.04);
     expect(rows.length).toBeGreaterThan(300);
   });
 
@@ -65,20 +65,20 @@ describe('network settings', () => {
 
 describe('links', () => {
   test('a one-way cut drops messages in flight and later ones, only in that direction', () => {
-    const world = election();
-    const first = requests(world).find((message) => message.to !== leaderOf(world));
-    const { from, to } = first!;
+    const world = worldDuringElection();
+    const firstRequest = voteRequests(world).find((message) => message.to !== leaderOf(world));
+    const { from, to } = firstRequest!;
     executeCommand(world, 'cutOneWay', { from, to });
-    expect(messageInFlight(world, first!.id)).toBeNull();
-    const lost = takeEvent(world)!;
-    expect([lost.kind, lost.lost, lost.envelope!.id]).toEqual(['lost', 'cut', first!.id]);
+    expect(messageInFlight(world, firstRequest!.id)).toBeNull();
+    const lossEvent = takeEvent(world)!;
+    expect([lossEvent.kind, lossEvent.lost, lossEvent.envelope!.id]).toEqual(['lost', 'cut', firstRequest!.id]);
     expect(executeCommand(world, 'timeout', { server: from }).sent).toBe(4);
-    expect(requests(world).some((message) => message.to === to)).toBe(false);
+    expect(voteRequests(world).some((message) => message.to === to)).toBe(false);
     expect(executeCommand(world, 'timeout', { server: to }).sent).toBe(4);
-    expect(requests(world).some((message) => message.from === to && message.to === from)).toBe(true);
+    expect(voteRequests(world).some((message) => message.from === to && message.to === from)).toBe(true);
     executeCommand(world, 'healLink', { a: from, b: to });
     executeCommand(world, 'timeout', { server: from });
-    expect(requests(world).some((message) => message.from === from && message.to === to)).toBe(true);
+    expect(voteRequests(world).some((message) => message.from === from && message.to === to)).toBe(true);
   });
 
   test('healing one direction of a cut link leaves the other direction cut', () => {
@@ -113,9 +113,9 @@ describe('links', () => {
   });
 
   test('a message to a server that is down is lost when it arrives', () => {
-    const world = election();
-    const [first] = requests(world);
-    executeCommand(world, 'crash', { server: first!.to });
+    const world = worldDuringElection();
+    const [firstRequest] = voteRequests(world);
+    executeCommand(world, 'crash', { server: firstRequest!.to });
     const kinds: EventRow['kind'][] = [];
     for (let event = takeEvent(world)!; kinds.at(-1) !== 'lost'; event = takeEvent(world)!) {
       kinds.push(event.kind);
@@ -126,45 +126,45 @@ describe('links', () => {
 
 describe('a message in flight', () => {
   test('can be dropped', () => {
-    const world = election();
-    const [first] = requests(world);
-    const event = executeCommand(world, 'drop', { message: first!.id });
-    expect([event.lost, event.envelope!.id]).toEqual(['dropped', first!.id]);
-    expect(executeCommand(world, 'drop', { message: first!.id }).refusal!.reason).toBe('messageGone');
+    const world = worldDuringElection();
+    const [firstRequest] = voteRequests(world);
+    const event = executeCommand(world, 'drop', { message: firstRequest!.id });
+    expect([event.lost, event.envelope!.id]).toEqual(['dropped', firstRequest!.id]);
+    expect(executeCommand(world, 'drop', { message: firstRequest!.id }).refusal!.reason).toBe('messageGone');
   });
 
   test('can be delayed', () => {
-    const world = election();
-    const [first] = requests(world);
-    executeCommand(world, 'delay', { message: first!.id, by: 80 * MS });
-    expect(messageInFlight(world, first!.id)!.deliverAt).toBe(first!.deliverAt + 80 * MS);
+    const world = worldDuringElection();
+    const [firstRequest] = voteRequests(world);
+    executeCommand(world, 'delay', { message: firstRequest!.id, by: 80 * MS });
+    expect(messageInFlight(world, firstRequest!.id)!.deliverAt).toBe(firstRequest!.deliverAt + 80 * MS);
   });
 
   test('can be held and released', () => {
-    const world = election();
-    const [first] = requests(world);
-    executeCommand(world, 'hold', { message: first!.id });
-    expect(messageInFlight(world, first!.id)).toMatchObject({ fate: 'held', deliverAt: Infinity });
-    expect(executeCommand(world, 'delay', { message: first!.id, by: MS }).refusal!.reason).toBe('messageIsHeld');
+    const world = worldDuringElection();
+    const [firstRequest] = voteRequests(world);
+    executeCommand(world, 'hold', { message: firstRequest!.id });
+    expect(messageInFlight(world, firstRequest!.id)).toMatchObject({ fate: 'held', deliverAt: Infinity });
+    expect(executeCommand(world, 'delay', { message: firstRequest!.id, by: MS }).refusal!.reason).toBe('messageIsHeld');
     advanceTo(world, world.now + 1000 * MS);
-    executeCommand(world, 'release', { message: first!.id });
-    expect(messageInFlight(world, first!.id)!.deliverAt).toBe(world.now + 5 * MS);
+    executeCommand(world, 'release', { message: firstRequest!.id });
+    expect(messageInFlight(world, firstRequest!.id)!.deliverAt).toBe(world.now + 5 * MS);
   });
 
   test('can be delivered immediately', () => {
-    const world = election();
-    const [first] = requests(world);
-    const event = executeCommand(world, 'deliver', { message: first!.id });
-    expect([event.server, event.envelope!.id, event.sent]).toEqual([first!.to, first!.id, 1]);
+    const world = worldDuringElection();
+    const [firstRequest] = voteRequests(world);
+    const event = executeCommand(world, 'deliver', { message: firstRequest!.id });
+    expect([event.server, event.envelope!.id, event.sent]).toEqual([firstRequest!.to, firstRequest!.id, 1]);
     expect(event.fired.map(({ rule }) => rule)).toContain('TM-1');
   });
 
   test('can be duplicated', () => {
-    const world = election();
-    const [first] = requests(world);
-    executeCommand(world, 'duplicate', { message: first!.id });
-    expect(messagesInFlight(world).find(({ duplicateOf }) => duplicateOf === first!.id)).toMatchObject({
-      body: first!.body,
+    const world = worldDuringElection();
+    const [firstRequest] = voteRequests(world);
+    executeCommand(world, 'duplicate', { message: firstRequest!.id });
+    expect(messagesInFlight(world).find(({ duplicateOf }) => duplicateOf === firstRequest!.id)).toMatchObject({
+      body: firstRequest!.body,
     });
   });
 });

@@ -44,16 +44,18 @@ export function transmit(world: World, from: ServerId, to: ServerId, body: Envel
     to !== CLIENT &&
     drawChance(world, RandomPurpose.duplication, from, to, counter, duplication)
   ) {
-    const arrival = world.now + sendDelay + latency(world, RandomPurpose.duplicateLatency, from, to, counter);
-    scheduleDelivery(world, createEnvelope(world, from, to, arrival, 'arrive', envelope.id, body));
+    const arrivalTime = world.now + sendDelay + latency(world, RandomPurpose.duplicateLatency, from, to, counter);
+    scheduleDelivery(world, createEnvelope(world, from, to, arrivalTime, 'arrive', envelope.id, body));
   }
 }
 
 function isLost(world: World, from: ServerId, to: ServerId, counter: number): boolean {
   const { loss } = world.dials;
   if (loss > 0 && drawChance(world, RandomPurpose.loss, from, to, counter, loss)) return true;
-  const degraded = findDegradedLink(world, from, to);
-  return degraded !== undefined && drawChance(world, RandomPurpose.flakyLink, from, to, counter, degraded.loss * 10);
+  const degradedLink = findDegradedLink(world, from, to);
+  return (
+    degradedLink !== undefined && drawChance(world, RandomPurpose.flakyLink, from, to, counter, degradedLink.loss * 10)
+  );
 }
 
 function isClientCut({ clients }: World, envelope: Pick<Envelope, 'from' | 'to' | 'body'>): boolean {
@@ -68,14 +70,14 @@ function scheduleDelivery(world: World, envelope: Envelope): void {
 /** Changes the arrival time of a message in flight. Infinity holds the message. */
 export function rescheduleMessage(world: World, envelope: Envelope, deliverAt: Micros): void {
   removeFromFlight(world, envelope.id);
-  const held = deliverAt === Infinity;
-  const changed: Envelope = {
+  const isHeld = deliverAt === Infinity;
+  const rescheduledEnvelope: Envelope = {
     ...envelope,
     deliverAt,
-    fate: held ? 'held' : envelope.fate === 'held' ? 'arrive' : envelope.fate,
+    fate: isHeld ? 'held' : envelope.fate === 'held' ? 'arrive' : envelope.fate,
   };
-  if (held) world.held.push(changed);
-  else scheduleDelivery(world, changed);
+  if (isHeld) world.held.push(rescheduledEnvelope);
+  else scheduleDelivery(world, rescheduledEnvelope);
 }
 
 /** Holds all messages in flight for the manual clock, including those that would have been lost. */
@@ -101,10 +103,10 @@ export function sendAllHeld(world: World): void {
 export function sendDuplicate(world: World, original: Envelope): void {
   const { from, to, body, id } = original;
   const counter = world.sentOn[linkIndex(world, from, to)]!++;
-  const arrival = world.manual
+  const arrivalTime = world.manual
     ? Infinity
     : world.now + latency(world, RandomPurpose.duplicateLatency, from, to, counter);
-  const copy = createEnvelope(world, from, to, arrival, world.manual ? 'held' : 'arrive', id, body);
+  const copy = createEnvelope(world, from, to, arrivalTime, world.manual ? 'held' : 'arrive', id, body);
   if (world.manual) world.held.push(copy);
   else scheduleDelivery(world, copy);
 }
@@ -144,23 +146,23 @@ export function restoreLink(world: World, from: ServerId, to: ServerId): void {
  */
 export function messagesInFlight(world: World): Envelope[] {
   const { queue } = world;
-  const found = world.held.slice();
+  const envelopes = world.held.slice();
   for (let i = 0; i < queue.size; i++) {
     const slot = queue.heap[i]!;
-    if (isInFlight(queue, slot)) found.push(queue.envelope[slot]!);
+    if (isInFlight(queue, slot)) envelopes.push(queue.envelope[slot]!);
   }
-  return found.sort((a, b) => a.id - b.id);
+  return envelopes.sort((a, b) => a.id - b.id);
 }
 
 /** Returns the messages that arrived while the server was paused and that it has not handled yet. */
 export function messagesWaiting({ queue }: World, { id, inbox }: SimNode): Envelope[] {
-  const found = inbox.flatMap(({ envelope }) => envelope ?? []);
+  const envelopes = inbox.flatMap(({ envelope }) => envelope ?? []);
   for (let i = 0; i < queue.size; i++) {
     const slot = queue.heap[i]!;
     const isRequeued = queue.kind[slot] === DueKind.message && queue.data[slot] === FROM_INBOX;
-    if (isRequeued && queue.envelope[slot]!.to === id) found.push(queue.envelope[slot]!);
+    if (isRequeued && queue.envelope[slot]!.to === id) envelopes.push(queue.envelope[slot]!);
   }
-  return found;
+  return envelopes;
 }
 
 /** Messages that wait for their sender's disk, are in the network, or wait at a paused server. */
@@ -241,13 +243,13 @@ function drawChance(
  */
 export function partitionSides(world: World): readonly (readonly ServerId[])[] {
   const ids = world.nodes.map(({ id }) => id);
-  const joined = (a: ServerId, b: ServerId) =>
+  const areConnected = (a: ServerId, b: ServerId) =>
     world.cut[linkIndex(world, a, b)] === 0 || world.cut[linkIndex(world, b, a)] === 0;
   const sides: ServerId[][] = [];
   for (const id of ids) {
-    const reached = sides.filter((side) => side.some((other) => joined(id, other)));
-    const merged = [...reached.flat(), id].sort((a, b) => a - b);
-    sides.splice(0, sides.length, ...sides.filter((side) => !reached.includes(side)), merged);
+    const connectedSides = sides.filter((side) => side.some((other) => areConnected(id, other)));
+    const mergedSide = [...connectedSides.flat(), id].sort((a, b) => a - b);
+    sides.splice(0, sides.length, ...sides.filter((side) => !connectedSides.includes(side)), mergedSide);
   }
   return sides.length < 2 ? [] : sides.sort((a, b) => a[0]! - b[0]!);
 }

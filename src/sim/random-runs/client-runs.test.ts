@@ -6,37 +6,41 @@ import { isStale } from '../clients/stale-reads.ts';
 import { advanceTo, createWorld, toArray } from '../index.ts';
 import { simulateClientRun, type ClientRunOptions, SAFE_READ_MODES } from './client-runs.ts';
 
-const BATCH = 50;
+const SEEDS_PER_TEST = 50;
 
-test.each(Array.from({ length: cases(2) }, (_, i) => 1 + i * BATCH))(
+test.each(Array.from({ length: cases(2) }, (_, i) => 1 + i * SEEDS_PER_TEST))(
   'with safe read modes and retries, every history is linearizable and reads get responses (seeds from %i)',
-  (from) => {
-    const seen = new Set<string | null>();
-    for (let seed = from; seed < from + BATCH; seed++) {
-      const { violations, missing, verdict, operations } = simulateClientRun(seed);
+  (firstSeed) => {
+    const observedValues = new Set<string | null>();
+    for (let seed = firstSeed; seed < firstSeed + SEEDS_PER_TEST; seed++) {
+      const { violations, missing: livenessFailure, verdict, operations } = simulateClientRun(seed);
       // `npm run raftarium -- swarm --reads safe --seeds <seed>` prints a link to the run.
-      expect([seed, violations, missing, verdict.kind]).toEqual([seed, [], '', 'linearizable']);
-      for (const { way, remark, outcome } of operations) seen.add(way).add(remark).add(outcome);
+      expect([seed, violations, livenessFailure, verdict.kind]).toEqual([seed, [], '', 'linearizable']);
+      for (const { way: readMode, remark, outcome } of operations)
+        observedValues.add(readMode).add(remark).add(outcome);
     }
-    expect([...seen]).toEqual(expect.arrayContaining([...SAFE_READ_MODES, 'repeated', 'expired', 'unknown']));
+    expect([...observedValues]).toEqual(expect.arrayContaining([...SAFE_READ_MODES, 'repeated', 'expired', 'unknown']));
   },
 );
 
-const UNSAFE: [string, ClientRunOptions][] = [
+const UNSAFE_SETUPS: [string, ClientRunOptions][] = [
   ['reads from any server', { reads: ['any'] }],
   ['local reads at a leader', { reads: ['leader'] }],
   ['leases with unbounded clock drift', { reads: ['lease'], badClocks: true }],
   ['retries without sessions', { retrying: 'blind' }],
 ];
 for (const brokenRule of Object.keys(CLIENT_MUTANTS) as (keyof typeof CLIENT_MUTANTS)[])
-  UNSAFE.push([brokenRule, { unsafe: [brokenRule], reads: ['lease'] }]);
+  UNSAFE_SETUPS.push([brokenRule, { unsafe: [brokenRule], reads: ['lease'] }]);
 
-test.each(UNSAFE)('some history is not linearizable, although all five safety properties hold: %s', (_, options) => {
-  let result = simulateClientRun(1, options);
-  for (let seed = 2; seed <= 300 && result.verdict.kind === 'linearizable'; seed++)
-    result = simulateClientRun(seed, options);
-  expect([result.verdict.kind, result.violations]).toEqual(['notLinearizable', []]);
-});
+test.each(UNSAFE_SETUPS)(
+  'some history is not linearizable, although all five safety properties hold: %s',
+  (_, options) => {
+    let result = simulateClientRun(1, options);
+    for (let seed = 2; seed <= 300 && result.verdict.kind === 'linearizable'; seed++)
+      result = simulateClientRun(seed, options);
+    expect([result.verdict.kind, result.violations]).toEqual(['notLinearizable', []]);
+  },
+);
 
 test('no read in a safe mode is marked as stale, even with cached responses and expired sessions', () => {
   for (let seed = 1; seed <= 30; seed++) {

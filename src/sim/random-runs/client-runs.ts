@@ -54,6 +54,7 @@ export function simulateClientRun(seed: number, options: ClientRunOptions = {}):
   const breaksClocks = badClocks || !modes.includes('lease');
   const changesMembers = random(3) === 0;
   for (let step = 0; step < steps; step++) {
+    // Wait for up to 4 ms to 0.5 s, with the limit drawn on a logarithmic scale.
     advanceTo(world, world.now + random(1 << (12 + random(7))));
     if (changesMembers && random(5) === 0) changeMembershipRandomly(world, random, breaksClocks);
     else injectFault(world, random, modes, breaksClocks);
@@ -64,8 +65,8 @@ export function simulateClientRun(seed: number, options: ClientRunOptions = {}):
     executeCommand(world, name, args);
   });
   // Removed servers may keep disrupting the cluster (MC-12), so responses are not guaranteed after membership changes.
-  const missing = answersReads(world, modes) || changesMembers ? '' : 'read';
-  return clientRunResult(world, missing);
+  const livenessFailure = answersReads(world, modes) || changesMembers ? '' : 'read';
+  return clientRunResult(world, livenessFailure);
 }
 
 /** Injects one random fault that clients using these read modes must tolerate. */
@@ -88,10 +89,18 @@ export function readAtEveryLeader(world: World, random: RandomSource, modes: rea
 }
 
 /** The result of a finished run, with the linearizability verdict for its clients' history. */
-export function clientRunResult(world: World, missing: LivenessFailure): ClientRunResult {
+export function clientRunResult(world: World, livenessFailure: LivenessFailure): ClientRunResult {
   const { operations, recorded } = clientHistory(world);
   const { run, violations, events, now } = world;
-  return { run, violations: toArray(violations), missing, events, now, operations, verdict: checkHistory(recorded) };
+  return {
+    run,
+    violations: toArray(violations),
+    missing: livenessFailure,
+    events,
+    now,
+    operations,
+    verdict: checkHistory(recorded),
+  };
 }
 
 export function randomClientRun(
@@ -100,19 +109,24 @@ export function randomClientRun(
   modes: readonly ReadModeId[],
   options: ClientRunOptions,
 ): Run {
-  const { servers, on, unsafe = [], retrying = random(2) === 0 ? 'none' : 'sessions' } = options;
-  const run = randomRun(seed, random, servers, on);
+  const {
+    servers,
+    on: enabledOptions,
+    unsafe = [],
+    retrying: retryPolicy = random(2) === 0 ? 'none' : 'sessions',
+  } = options;
+  const run = randomRun(seed, random, servers, enabledOptions);
   const settings = toRunSettings({
     ...run.options.dials,
     clients: 2 + random(4),
     writeRate: 5 + random(20),
     readRate: 5 + random(40),
     clientTimeout: 50_000 + random(300_000),
-    retries: retrying === 'none' ? 0 : 1 + random(4),
+    retries: retryPolicy === 'none' ? 0 : 1 + random(4),
     mostSessions: 2 + random(10),
   });
-  const clients = { reads: modes[0]!, sessions: retrying === 'sessions', leases: modes.includes('lease') };
-  const parsed = parseRun({ ...run, options: { ...run.options, ...clients, dials: settings, unsafe } });
+  const clientOptions = { reads: modes[0]!, sessions: retryPolicy === 'sessions', leases: modes.includes('lease') };
+  const parsed = parseRun({ ...run, options: { ...run.options, ...clientOptions, dials: settings, unsafe } });
   if (!parsed.ok) throw new Error(parsed.problem);
   return parsed.run;
 }
@@ -165,31 +179,31 @@ function executeRandomFault(world: World, random: RandomSource, faults: readonly
  */
 function replaceLeader(world: World, random: RandomSource, mode: ReadModeId, breaksClocks: boolean): void {
   healClientFaults(world);
-  const old = newestLeader(world);
+  const oldLeader = newestLeader(world);
   const rival = pickRandom(world.nodes, random);
-  if (old === null || old === rival) return;
+  if (oldLeader === null || oldLeader === rival) return;
   // Stop the writes, because a rival that has missed one can't win.
   const { writeRate } = world.dials;
   executeCommand(world, 'setDial', { dial: 'writeRate', value: 0 });
   advanceTo(world, world.now + world.dials.electionTimeoutMin);
-  executeCommand(world, 'cut', { a: old.id, b: rival.id });
+  executeCommand(world, 'cut', { a: oldLeader.id, b: rival.id });
   advanceUntil(world, () => rival.server.volatile.role.name !== 'follower');
-  executeCommand(world, 'partition', { sides: [[old.id]] });
-  if (breaksClocks) executeCommand(world, 'drift', { server: old.id, rate: 10 + random(90) });
+  executeCommand(world, 'partition', { sides: [[oldLeader.id]] });
+  if (breaksClocks) executeCommand(world, 'drift', { server: oldLeader.id, rate: 10 + random(90) });
   if (random(1) === 0)
-    for (const node of world.nodes) if (node !== old && node !== rival) crashAndRestart(world, node.id);
-  advanceUntil(world, () => (newestLeader(world) ?? old) !== old);
+    for (const node of world.nodes) if (node !== oldLeader && node !== rival) crashAndRestart(world, node.id);
+  advanceUntil(world, () => (newestLeader(world) ?? oldLeader) !== oldLeader);
   const id = world.clients.nextOperation;
   executeCommand(world, 'write', { key: 'x', value: String(id), target: newestLeader(world)?.id ?? 0 });
   advanceUntil(world, () => world.clients.open.every((operation) => operation.id !== id));
-  executeCommand(world, 'read', { key: 'x', way: mode, target: old.id });
+  executeCommand(world, 'read', { key: 'x', way: mode, target: oldLeader.id });
   executeCommand(world, 'setDial', { dial: 'writeRate', value: writeRate });
 }
 
 /** Runs until `isDone` returns true, but for at most one election timeout. */
 function advanceUntil(world: World, isDone: () => boolean): void {
-  const end = world.now + world.dials.electionTimeoutMax;
-  while (world.now < end && !isDone()) advanceTo(world, end, 1);
+  const deadline = world.now + world.dials.electionTimeoutMax;
+  while (world.now < deadline && !isDone()) advanceTo(world, deadline, 1);
 }
 
 function crashAndRestart(world: World, server: ServerId): void {
@@ -219,12 +233,12 @@ function answersReads(world: World, modes: readonly ReadModeId[]): boolean {
   advanceTo(world, world.now + TIME_TO_ELECT / 2);
   // Retries can leave hundreds of entries, which may be repaired and sent one at a time.
   for (let i = 0; i < 10 && world.clients.open.length > 0; i++) advanceTo(world, world.now + TIME_TO_ELECT);
-  const first = world.clients.nextOperation;
+  const firstOperationId = world.clients.nextOperation;
   for (const mode of modes) executeCommand(world, 'read', { key: 'n', way: mode });
   executeCommand(world, 'write', { key: 'last', value: 'word' });
   advanceTo(world, world.now + TIME_TO_ELECT / 2);
-  const answered = toArray(world.clients.closed).filter(
-    ({ id, way, outcome }) => id >= first && way !== null && outcome === 'done',
+  const answeredReads = toArray(world.clients.closed).filter(
+    ({ id, way: readMode, outcome }) => id >= firstOperationId && readMode !== null && outcome === 'done',
   );
-  return answered.length === modes.length;
+  return answeredReads.length === modes.length;
 }

@@ -7,16 +7,22 @@ import { type CombinedRunResult, simulateCombinedRun } from './combined-runs.ts'
 import { createWorld, newestLeader, takeEvent } from '../index.ts';
 import { findLogProblems } from '../starting-logs/validity.ts';
 
-const BATCH = 20;
-const seedsFrom = (first: number) => Array.from({ length: BATCH }, (_, i) => first + i);
+const SEEDS_PER_TEST = 20;
+const seedsFrom = (firstSeed: number) => Array.from({ length: SEEDS_PER_TEST }, (_, i) => firstSeed + i);
 
-test.each(Array.from({ length: cases(1) }, (_, i) => 1 + i * BATCH))(
+test.each(Array.from({ length: cases(1) }, (_, i) => 1 + i * SEEDS_PER_TEST))(
   'combined runs are safe, linearizable and live: seeds from %i',
-  (first) => {
-    for (const seed of seedsFrom(first)) {
-      const { violations, missing, pausedActivity, verdict } = simulateCombinedRun(seed);
+  (firstSeed) => {
+    for (const seed of seedsFrom(firstSeed)) {
+      const { violations, missing: livenessFailure, pausedActivity, verdict } = simulateCombinedRun(seed);
       // `npm run raftarium -- swarm --only combined --seeds <seed>` prints a link to the run.
-      expect([seed, violations, missing, pausedActivity, verdict.kind]).toEqual([seed, [], '', null, 'linearizable']);
+      expect([seed, violations, livenessFailure, pausedActivity, verdict.kind]).toEqual([
+        seed,
+        [],
+        '',
+        null,
+        'linearizable',
+      ]);
     }
   },
 );
@@ -24,27 +30,27 @@ test.each(Array.from({ length: cases(1) }, (_, i) => 1 + i * BATCH))(
 test('one run can combine starting logs, clients, switched options and several new servers', () => {
   const combinesAll = ({ run, events, operations }: CombinedRunResult) => {
     const world = createWorld(run, { checks: false });
-    const seen = new Set<string>();
+    const observedFeatures = new Set<string>();
     while (world.events < events) {
-      const servers = world.nodes.length;
+      const serverCountBefore = world.nodes.length;
       const { command, refusal } = takeEvent(world)!;
-      if (command?.name === 'setOption' && refusal === null) seen.add('switch');
-      if (world.nodes.length > servers + 1) seen.add('several servers');
+      if (command?.name === 'setOption' && refusal === null) observedFeatures.add('switch');
+      if (world.nodes.length > serverCountBefore + 1) observedFeatures.add('several servers');
     }
     const hasLogs = run.initial?.some(({ log }) => log.length > 0) === true;
     if (hasLogs) expect(findLogProblems(run.initial!)).toEqual([]);
-    return hasLogs && seen.size === 2 && operations.some(({ outcome }) => outcome === 'done');
+    return hasLogs && observedFeatures.size === 2 && operations.some(({ outcome }) => outcome === 'done');
   };
   expect(seedsFrom(1).some((seed) => combinesAll(simulateCombinedRun(seed)))).toBe(true);
 });
 
 describe('combined runs detect an injected bug:', () => {
-  const finds = (isFailure: (result: CombinedRunResult) => boolean) =>
+  const someRunFails = (isFailure: (result: CombinedRunResult) => boolean) =>
     seedsFrom(1).some((seed) => isFailure(simulateCombinedRun(seed)));
 
   test('a catch-up phase that continues as long as any new server makes progress', () => {
     vi.spyOn(rules, 'extendsRound').mockReturnValue(true);
-    expect(finds(({ missing }) => missing === 'members')).toBe(true);
+    expect(someRunFails(({ missing: livenessFailure }) => livenessFailure === 'members')).toBe(true);
   });
 
   test('a paused leader that accepts a membership change', () => {
@@ -53,6 +59,6 @@ describe('combined runs detect an injected bug:', () => {
     vi.spyOn(addServer, 'check').mockImplementation((world, args) =>
       args.leader === 0 && newestLeader(world) !== null ? null : check(world, args),
     );
-    expect(finds(({ pausedActivity }) => pausedActivity !== null)).toBe(true);
+    expect(someRunFails(({ pausedActivity }) => pausedActivity !== null)).toBe(true);
   });
 });

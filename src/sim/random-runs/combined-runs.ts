@@ -42,7 +42,7 @@ export interface CombinedRunResult extends ClientRunResult {
 }
 
 export function simulateCombinedRun(seed: number, options: ClientRunOptions = {}): CombinedRunResult {
-  const { steps = 60, reads = SAFE_READ_MODES, badClocks = false, on, watch } = options;
+  const { steps = 60, reads = SAFE_READ_MODES, badClocks = false, on: enabledOptions, watch } = options;
   const random = createRandomSource(seed);
   const modes = [pickRandom(reads, random), pickRandom(reads, random)];
   const run = randomClientRun(seed, random, modes, options);
@@ -50,9 +50,10 @@ export function simulateCombinedRun(seed: number, options: ClientRunOptions = {}
   // Leases assume that no clock stops or jumps (LL-2).
   const breaksClocks = badClocks || !modes.includes('lease');
   for (let step = 0; step < steps; step++) {
+    // Wait for up to 1 ms to 0.5 s, with the limit drawn on a logarithmic scale.
     advanceTo(world, world.now + random(1 << (10 + random(9))));
     const action = random(11);
-    if (action < 2 && on === undefined) switchOption(world, random, modes);
+    if (action < 2 && enabledOptions === undefined) switchOption(world, random, modes);
     else if (action === 2) changeSetting(world, random);
     else if (action === 3) addSeveralServers(world, random);
     else if (action === 4) changeMembershipRandomly(world, random, breaksClocks);
@@ -61,8 +62,8 @@ export function simulateCombinedRun(seed: number, options: ClientRunOptions = {}
     readAtEveryLeader(world, random, modes);
     watch?.(world);
   }
-  const hangs = catchUpHangs(world, random);
-  const result = clientRunResult(world, hangs ? 'members' : recover(world, random));
+  const isCatchUpStuck = catchUpHangs(world, random);
+  const result = clientRunResult(world, isCatchUpStuck ? 'members' : recover(world, random));
   return { ...result, pausedActivity: pausedActivityIn(result.run, result.events) };
 }
 
@@ -83,14 +84,14 @@ function randomStart({ seed, options: { servers } }: Run, random: RandomSource):
 }
 
 /** `sessions` stays as it is: without sessions, a retry that is already in flight may be executed twice. */
-const SWITCHABLE = OPTION_IDS.filter((id) => id !== 'sessions');
+const SWITCHABLE_OPTIONS = OPTION_IDS.filter((id) => id !== 'sessions');
 
 function switchOption(world: World, random: RandomSource, modes: readonly ReadModeId[]): void {
   const action = random(7);
   if (action === 0) executeCommand(world, 'setPreset', { preset: pickRandom(PRESETS, random).id });
   else if (action === 1) executeCommand(world, 'setReads', { way: pickRandom(modes, random) });
   else {
-    const option = action === 2 ? 'membersAtApply' : pickRandom(SWITCHABLE, random);
+    const option = action === 2 ? 'membersAtApply' : pickRandom(SWITCHABLE_OPTIONS, random);
     executeCommand(world, 'setOption', { option, state: world.options[option] === true ? 'off' : 'on' });
   }
 }
@@ -112,12 +113,12 @@ function changeSetting(world: World, random: RandomSource): void {
 /** Adds two or three voters in one change. Half of the time, one of them crashes before it hears from the leader. */
 function addSeveralServers(world: World, random: RandomSource, maxServers = MAX_RANDOM_SERVERS): void {
   const leader = newestLeader(world);
-  const added = Array.from({ length: 2 + random(1) }, (_, i) => world.nodes.length + 1 + i);
-  if (leader === null || added.at(-1)! > maxServers) return;
+  const newServers = Array.from({ length: 2 + random(1) }, (_, i) => world.nodes.length + 1 + i);
+  if (leader === null || newServers.at(-1)! > maxServers) return;
   const { voters, learners } = pendingConfiguration(world, leader.id);
-  const kept = voters.filter(() => random(4) > 0);
-  const { refusal } = executeCommand(world, 'changeMembers', { voters: [...kept, ...added], learners });
-  if (refusal === null && random(1) === 0) executeCommand(world, 'crash', { server: pickRandom(added, random) });
+  const remainingVoters = voters.filter(() => random(4) > 0);
+  const { refusal } = executeCommand(world, 'changeMembers', { voters: [...remainingVoters, ...newServers], learners });
+  if (refusal === null && random(1) === 0) executeCommand(world, 'crash', { server: pickRandom(newServers, random) });
 }
 
 /**
@@ -150,8 +151,8 @@ function catchUpHangs(world: World, random: RandomSource): boolean {
   executeCommand(world, 'setDial', { dial: 'writeRate', value: writeRate });
   advanceTo(world, world.now + SECOND);
   addSeveralServers(world, random, MAX_RANDOM_SERVERS + 3);
-  const before = catchUpOf(world);
-  return before !== null && !awaitReplication(world, () => catchUpOf(world) !== before);
+  const catchUpBefore = catchUpOf(world);
+  return catchUpBefore !== null && !awaitReplication(world, () => catchUpOf(world) !== catchUpBefore);
 }
 
 /**

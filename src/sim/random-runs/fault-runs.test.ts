@@ -8,16 +8,16 @@ import { toArray } from '../index.ts';
 import { simulateFaultRun } from './fault-runs.ts';
 
 /** The number of seeds in each test. */
-const BATCH = 100;
+const SEEDS_PER_TEST = 100;
 
 describe('random faults cause no violation, and after healing a stable leader commits a write', () => {
-  const batches = Array.from({ length: cases(3) }, (_, i) => 1 + i * BATCH);
-  test.each(batches)('seeds from %i', (from) => {
-    for (let seed = from; seed < from + BATCH; seed++) {
-      const { violations, missing } = simulateFaultRun(seed);
-      const failed = violations.length > 0 || missing !== '';
+  const firstSeeds = Array.from({ length: cases(3) }, (_, i) => 1 + i * SEEDS_PER_TEST);
+  test.each(firstSeeds)('seeds from %i', (firstSeed) => {
+    for (let seed = firstSeed; seed < firstSeed + SEEDS_PER_TEST; seed++) {
+      const { violations, missing: livenessFailure } = simulateFaultRun(seed);
+      const failed = violations.length > 0 || livenessFailure !== '';
       // `npm run raftarium -- swarm --seeds <seed>` prints a link to the run.
-      expect(failed ? JSON.stringify({ seed, violations, missing }) : '').toBe('');
+      expect(failed ? JSON.stringify({ seed, violations, missing: livenessFailure }) : '').toBe('');
     }
   });
 });
@@ -26,20 +26,20 @@ test(
   'the runs include membership changes, joint consensus, and changes that a later leader commits',
   { tags: ['slow'] },
   () => {
-    const seen = { changes: 0, joint: 0, inherited: 0 };
+    const changeCounts = { changes: 0, joint: 0, inherited: 0 };
     for (let seed = 1; seed <= 100; seed++) {
-      let rows: readonly CommittedRecord[] = [];
-      simulateFaultRun(seed, { watch: ({ ghost }) => void (rows = toArray(ghost!.ledger)) });
-      for (const { entry, committedIn } of rows) {
+      let committedRecords: readonly CommittedRecord[] = [];
+      simulateFaultRun(seed, { watch: ({ ghost }) => void (committedRecords = toArray(ghost!.ledger)) });
+      for (const { entry, committedIn } of committedRecords) {
         if (entry.payload.kind !== 'configuration') continue;
-        seen.changes++;
-        if (isJoint(entry.payload.configuration)) seen.joint++;
-        if (committedIn > entry.term) seen.inherited++;
+        changeCounts.changes++;
+        if (isJoint(entry.payload.configuration)) changeCounts.joint++;
+        if (committedIn > entry.term) changeCounts.inherited++;
       }
     }
-    expect(seen.changes).toBeGreaterThan(50);
-    expect(seen.joint).toBeGreaterThan(3);
-    expect(seen.inherited).toBeGreaterThan(1);
+    expect(changeCounts.changes).toBeGreaterThan(50);
+    expect(changeCounts.joint).toBeGreaterThan(3);
+    expect(changeCounts.inherited).toBeGreaterThan(1);
   },
 );
 
@@ -47,7 +47,7 @@ test(
  * Broken rules that this few random runs don't catch. The first two need a specific order of messages, which a scenario
  * sets up. The others cause only delays or harmless oddities. All of them are tested next to their rules.
  */
-const RARE: readonly MutantId[] = [
+const RARELY_CAUGHT_RULES: readonly MutantId[] = [
   'commitsOwnEnd',
   'countsLateReplies',
   'timerHearsRefusals',
@@ -76,17 +76,20 @@ const FIRST_SEED: Partial<Record<MutantId, number>> = {
 };
 
 function isCaught(brokenRule: MutantId): boolean {
-  const first = FIRST_SEED[brokenRule] ?? 1;
-  for (let seed = first; seed < first + 2000; seed++) {
-    const { violations, missing } = simulateFaultRun(seed, { unsafe: [brokenRule] });
-    if (violations.length > 0 || missing !== '') return true;
+  const firstSeed = FIRST_SEED[brokenRule] ?? 1;
+  for (let seed = firstSeed; seed < firstSeed + 2000; seed++) {
+    const { violations, missing: livenessFailure } = simulateFaultRun(seed, { unsafe: [brokenRule] });
+    if (violations.length > 0 || livenessFailure !== '') return true;
   }
   return false;
 }
 
 describe('random runs catch the broken rule', { tags: ['slow'] }, () => {
   // Rules that affect only clients are tested in `client-runs.test.ts`.
-  test.each(MUTANT_IDS.filter((name) => !RARE.includes(name) && !(name in CLIENT_MUTANTS)))('%s', (name) => {
-    expect(isCaught(name)).toBe(true);
-  });
+  test.each(MUTANT_IDS.filter((name) => !RARELY_CAUGHT_RULES.includes(name) && !(name in CLIENT_MUTANTS)))(
+    '%s',
+    (name) => {
+      expect(isCaught(name)).toBe(true);
+    },
+  );
 });

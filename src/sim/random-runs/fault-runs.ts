@@ -50,17 +50,20 @@ export interface RandomRunOptions {
 
 export function simulateFaultRun(
   seed: number,
-  { steps = 60, servers, unsafe = [], on, watch }: RandomRunOptions = {},
+  { steps = 60, servers, unsafe: brokenRules = [], on: enabledOptions, watch }: RandomRunOptions = {},
 ): RandomRunResult {
   const random = createRandomSource(seed);
-  const run = randomRun(seed, random, servers, on);
-  const world = createWorld(unsafe.length === 0 ? run : { ...run, options: { ...run.options, unsafe } });
+  const run = randomRun(seed, random, servers, enabledOptions);
+  const world = createWorld(
+    brokenRules.length === 0 ? run : { ...run, options: { ...run.options, unsafe: brokenRules } },
+  );
   const commands =
-    on === undefined
+    enabledOptions === undefined
       ? FAULT_RUN_COMMANDS
       : FAULT_RUN_COMMANDS.filter(({ id }) => id !== 'setOption' && id !== 'setReads');
   const changesMembers = random(1) === 0;
   for (let step = 0; step < steps; step++) {
+    // Wait for up to 1 µs to 0.25 s, with the limit drawn on a logarithmic scale.
     advanceTo(world, world.now + random(1 << random(18)));
     if (changesMembers && random(3) === 0) changeMembershipRandomly(world, random);
     else executeRandomStep(world, random, commands);
@@ -72,8 +75,14 @@ export function simulateFaultRun(
   healAllFaults(world, (name, args) => {
     executeCommand(world, name, args);
   });
-  const missing = checkLiveness(world, random, changesMembers);
-  return { run: world.run, violations: toArray(world.violations), missing, events: world.events, now: world.now };
+  const livenessFailure = checkLiveness(world, random, changesMembers);
+  return {
+    run: world.run,
+    violations: toArray(world.violations),
+    missing: livenessFailure,
+    events: world.events,
+    now: world.now,
+  };
 }
 
 /** Draws each option independently, so that all combinations occur. */
@@ -84,7 +93,7 @@ export function randomRun(
   seed: number,
   random: RandomSource,
   servers = 1 + random(6),
-  on = randomOptions(random),
+  enabledOptions = randomOptions(random),
 ): Run {
   const run = defaultRun(seed, servers);
   const settings = toRunSettings({
@@ -99,7 +108,7 @@ export function randomRun(
     ...run,
     options: {
       ...run.options,
-      ...toRunOptions(on),
+      ...toRunOptions(enabledOptions),
       maxEntries: 1 + random(9),
       snapshotParts: 1 + random(3),
       dials: settings,

@@ -76,8 +76,8 @@ function settleMembership(world: World, random: RandomSource): readonly ServerId
     const members = requiredServers(world);
     if (keepsRemovedServers) return members;
     for (const { id, status } of world.nodes) {
-      const belongs = members.includes(id);
-      if (belongs !== (status === 'up')) executeCommand(world, belongs ? 'restart' : 'crash', { server: id });
+      const isMember = members.includes(id);
+      if (isMember !== (status === 'up')) executeCommand(world, isMember ? 'restart' : 'crash', { server: id });
     }
     return members;
   };
@@ -108,20 +108,20 @@ function finishMembershipChanges(world: World): void {
  *   CheckQuorum, a leader that hears too few servers keeps its followers from electing another (CQ-4).
  */
 function isolateMinority(world: World, random: RandomSource, members: readonly ServerId[]): readonly ServerId[] {
-  const first = random(members.length - 1);
-  const rotated = members.map((_, i) => members[(first + i) % members.length]!);
-  const outsiders = dispensableServers(world, members, rotated.slice(0, random((members.length - 1) >> 1)));
+  const startOffset = random(members.length - 1);
+  const rotatedMembers = members.map((_, i) => members[(startOffset + i) % members.length]!);
+  const minority = dispensableServers(world, members, rotatedMembers.slice(0, random((members.length - 1) >> 1)));
   const { preVote, checkQuorum } = world.options;
   const isPartial = random(1) === 0 && preVote === true && checkQuorum === true;
-  if (outsiders.length === 0 || random(1) === 0) return members;
-  if (!isPartial) executeCommand(world, 'partition', { sides: [outsiders] });
+  if (minority.length === 0 || random(1) === 0) return members;
+  if (!isPartial) executeCommand(world, 'partition', { sides: [minority] });
   for (const from of isPartial ? members : []) {
     for (const to of members) {
-      const crosses = from !== to && (outsiders.includes(from) || outsiders.includes(to));
-      if (crosses && random(1) === 0) executeCommand(world, 'cutOneWay', { from, to });
+      const touchesMinority = from !== to && (minority.includes(from) || minority.includes(to));
+      if (touchesMinority && random(1) === 0) executeCommand(world, 'cutOneWay', { from, to });
     }
   }
-  return members.filter((id) => !outsiders.includes(id));
+  return members.filter((id) => !minority.includes(id));
 }
 
 /**
@@ -131,21 +131,21 @@ function checkProgress(world: World, connected: readonly ServerId[]): LivenessFa
   const leader = newestLeader(world);
   // The only accepted reason for having no leader is the documented deadlock of `membersAtApply`.
   if (leader === null) return findElectionDeadlock(world) === null ? 'leader' : '';
-  const operation = world.clients.nextOperation;
+  const operationId = world.clients.nextOperation;
   // If no server is isolated, let the client find the leader by itself.
   const target = connected.length === world.nodes.length ? 0 : leader.id;
   executeCommand(world, 'write', { op: 'set', key: 'last', value: 'word', target });
   const { currentTerm } = leader.server.persistent;
   advanceTo(world, world.now + TIME_TO_COMMIT);
-  const done = toArray(world.clients.closed).some(({ id, outcome }) => id === operation && outcome === 'done');
-  if (!done) return 'commit';
+  const isCommitted = toArray(world.clients.closed).some(({ id, outcome }) => id === operationId && outcome === 'done');
+  if (!isCommitted) return 'commit';
   if (newestLeader(world) !== leader || leader.server.persistent.currentTerm !== currentTerm) return 'stability';
   if (!isMembershipSettled(world)) return 'members';
   // A leader outside `connected` may not reach every member.
   if (!connected.includes(leader.id)) return '';
-  const reachable = membersIn(currentConfiguration(world)).filter((id) => connected.includes(id));
+  const reachableMembers = membersIn(currentConfiguration(world)).filter((id) => connected.includes(id));
   const isUpToDate = (id: ServerId): boolean => nodeOf(world, id).machine.applied === leader.machine.applied;
-  return awaitReplication(world, () => reachable.every(isUpToDate)) ? '' : 'copies';
+  return awaitReplication(world, () => reachableMembers.every(isUpToDate)) ? '' : 'copies';
 }
 
 /** Runs until `isDone` holds, and returns false if it still does not when the time or the events are used up. */

@@ -14,22 +14,22 @@ export interface PausedActivity {
  * Commands that are not checked. The first two make the network resend earlier messages, and the others can cancel a
  * lease.
  */
-const EXEMPT: readonly string[] = ['duplicate', 'setClock', 'setOption', 'setPreset', 'setReads'];
+const EXEMPT_COMMANDS: readonly string[] = ['duplicate', 'setClock', 'setOption', 'setPreset', 'setReads'];
 
 /** Replays the first `events` events of a run and returns the first one that breaks the invariant, or null. */
 export function pausedActivityIn(run: Run, events: number): PausedActivity | null {
   const world = createWorld(run, { checks: false });
   while (world.events < events) {
-    const paused = world.nodes
+    const pausedServers = world.nodes
       .filter(({ status }) => status === 'paused')
       .map((node) => ({ node, state: node.server, sent: messagesSentBy(world, node.id) }));
     const { id: event, command } = takeEvent(world)!;
-    if (command !== null && EXEMPT.includes(command.name)) continue;
-    const active = paused.find(
+    if (command !== null && EXEMPT_COMMANDS.includes(command.name)) continue;
+    const offender = pausedServers.find(
       ({ node, state, sent }) =>
         node.status === 'paused' && (node.server !== state || messagesSentBy(world, node.id) > sent),
     );
-    if (active !== undefined) return { event, server: active.node.id };
+    if (offender !== undefined) return { event, server: offender.node.id };
   }
   return null;
 }

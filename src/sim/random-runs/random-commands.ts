@@ -48,27 +48,27 @@ export function changeMembershipRandomly(world: World, random: RandomSource, may
   if (mayForceTimeouts && random(7) === 0) return removeEachOther(world, random);
   const name = MEMBERSHIP_CHANGES[random(MEMBERSHIP_CHANGES.length - 1)]!;
   const args = randomArgs(world, commandDefinition(name), random);
-  const leading = world.nodes.filter(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader');
-  const leader = leading.length === 0 ? 0 : leading[random(leading.length - 1)]!.id;
+  const leaders = world.nodes.filter(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader');
+  const leader = leaders.length === 0 ? 0 : leaders[random(leaders.length - 1)]!.id;
   executeCommand(world, name, { ...args, leader });
 }
 
 /** Two partitioned leaders each remove the other, which is the case that MC-5 makes safe. */
 function removeEachOther(world: World, random: RandomSource): void {
-  const first = newestLeader(world)?.id;
-  const second = 1 + random(world.nodes.length - 1);
-  if (first === undefined || first === second) return;
-  executeCommand(world, 'partition', { sides: [[first]] });
-  executeCommand(world, 'removeServer', { server: second, leader: first });
-  executeCommand(world, 'timeout', { server: second });
+  const firstLeader = newestLeader(world)?.id;
+  const secondLeader = 1 + random(world.nodes.length - 1);
+  if (firstLeader === undefined || firstLeader === secondLeader) return;
+  executeCommand(world, 'partition', { sides: [[firstLeader]] });
+  executeCommand(world, 'removeServer', { server: secondLeader, leader: firstLeader });
+  executeCommand(world, 'timeout', { server: secondLeader });
   advanceTo(world, world.now + random(100_000));
-  executeCommand(world, 'removeServer', { server: first, leader: second });
-  const sides = [[first], [second]];
-  for (const { id } of world.nodes) if (id !== first && id !== second) sides[random(1)]!.push(id);
+  executeCommand(world, 'removeServer', { server: firstLeader, leader: secondLeader });
+  const sides = [[firstLeader], [secondLeader]];
+  for (const { id } of world.nodes) if (id !== firstLeader && id !== secondLeader) sides[random(1)]!.push(id);
   executeCommand(world, 'partition', { sides });
   for (let i = random(2); i >= 0; i--) {
     advanceTo(world, world.now + random(200_000));
-    executeCommand(world, 'timeout', { server: first });
+    executeCommand(world, 'timeout', { server: firstLeader });
   }
 }
 
@@ -92,8 +92,8 @@ export function randomArgs(
   if (args['client'] === FIRST_CLIENT) delete args['client'];
   if (definition.id === 'compact') {
     // Sometimes pick an index that has not been applied, to exercise the rejection.
-    const applied = world.nodes[Number(args['server']) - 1]!.machine.applied;
-    return { ...args, upTo: random(applied + 1) };
+    const lastApplied = world.nodes[Number(args['server']) - 1]!.machine.applied;
+    return { ...args, upTo: random(lastApplied + 1) };
   }
   if (definition.id === 'changeMembers') return { ...args, ...randomMembers(world, random) };
   if (!('dial' in args)) return args;
@@ -105,12 +105,12 @@ export function randomArgs(
 
 /** Returns a random configuration, which may include one new server. */
 function randomMembers({ nodes }: World, random: RandomSource): CommandArgs {
-  const existing = nodes.map(({ id }) => id);
-  const ids = random(2) === 0 && nodes.length < MAX_RANDOM_SERVERS ? [...existing, nodes.length + 1] : existing;
+  const existingIds = nodes.map(({ id }) => id);
+  const ids = random(2) === 0 && nodes.length < MAX_RANDOM_SERVERS ? [...existingIds, nodes.length + 1] : existingIds;
   const draws = ids.map((id) => ({ id, roll: random(5) }));
   const voters = draws.filter(({ roll }) => roll > 1).map(({ id }) => id);
   const learners = draws.filter(({ roll }) => roll === 1).map(({ id }) => id);
-  return voters.length === 0 ? { voters: [existing[0]!], learners: [] } : { voters, learners };
+  return voters.length === 0 ? { voters: [existingIds[0]!], learners: [] } : { voters, learners };
 }
 
 function randomValue(world: World, param: CommandParam, random: RandomSource): CommandArgs[string] {

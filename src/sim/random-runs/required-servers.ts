@@ -21,12 +21,14 @@ import { nodeOf, type World } from '../state/world.ts';
  */
 export function requiredServers(world: World): readonly ServerId[] {
   const leader = newestLeader(world);
-  const latest =
+  const newestConfiguration =
     leader === null ? currentConfiguration(world) : latestConfiguration(leader.server.persistent.log, world.options);
   const usesLatest = (id: ServerId): boolean =>
-    sameConfiguration(configurationOf(nodeOf(world, id).server, world.options), latest);
-  if (!isMajority(latest, usesLatest)) return world.nodes.map(({ id }) => id);
-  return [...new Set([latest, ...requestedConfigurations(leader)].flatMap(membersIn))].sort((a, b) => a - b);
+    sameConfiguration(configurationOf(nodeOf(world, id).server, world.options), newestConfiguration);
+  if (!isMajority(newestConfiguration, usesLatest)) return world.nodes.map(({ id }) => id);
+  return [...new Set([newestConfiguration, ...requestedConfigurations(leader)].flatMap(membersIn))].sort(
+    (a, b) => a - b,
+  );
 }
 
 function requestedConfigurations(leader: SimNode | null): readonly Configuration[] {
@@ -41,10 +43,11 @@ export function dispensableServers(
   candidates: readonly ServerId[],
 ): readonly ServerId[] {
   const configurations = members.flatMap((member) => configurationsUsedBy(world, member));
-  return candidates.reduce<readonly ServerId[]>((missing, id) => {
-    const more = [...missing, id];
-    const keepsMajority = (configuration: Configuration) => isMajority(configuration, (voter) => !more.includes(voter));
-    return configurations.every(keepsMajority) ? more : missing;
+  return candidates.reduce<readonly ServerId[]>((unavailableServers, id) => {
+    const withCandidate = [...unavailableServers, id];
+    const keepsMajority = (configuration: Configuration) =>
+      isMajority(configuration, (voter) => !withCandidate.includes(voter));
+    return configurations.every(keepsMajority) ? withCandidate : unavailableServers;
   }, []);
 }
 
@@ -54,8 +57,12 @@ export function isMembershipSettled(world: World): boolean {
   if (leader === null) return false;
   const { persistent, volatile } = leader.server;
   if (requestedConfigurations(leader).length > 0) return false;
-  const latest = latestConfiguration(persistent.log, world.options);
-  return isVoterIn(latest, leader.id) && !isJoint(latest) && changeIndexOf(persistent.log) <= volatile.commitIndex;
+  const newestConfiguration = latestConfiguration(persistent.log, world.options);
+  return (
+    isVoterIn(newestConfiguration, leader.id) &&
+    !isJoint(newestConfiguration) &&
+    changeIndexOf(persistent.log) <= volatile.commitIndex
+  );
 }
 
 /**
@@ -74,6 +81,6 @@ export function hasDisruptiveServer(world: World): boolean {
  */
 function configurationsUsedBy(world: World, id: ServerId): readonly Configuration[] {
   const { server } = nodeOf(world, id);
-  const latest = latestConfiguration(server.persistent.log, world.options);
-  return [configurationOf(server, world.options), latest].filter(({ voters }) => voters.length > 0);
+  const newestConfiguration = latestConfiguration(server.persistent.log, world.options);
+  return [configurationOf(server, world.options), newestConfiguration].filter(({ voters }) => voters.length > 0);
 }

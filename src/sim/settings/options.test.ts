@@ -50,9 +50,9 @@ describe('switching CheckQuorum under an existing leader', () => {
   test('does not change the deadline of a leadership transfer', () => {
     const world = settledWorld();
     const { id, election } = leaderNode(world);
-    const to = followerOf(world);
-    executeCommand(world, 'pause', { server: to });
-    executeCommand(world, 'transfer', { server: id, to });
+    const target = followerOf(world);
+    executeCommand(world, 'pause', { server: target });
+    executeCommand(world, 'transfer', { server: id, to: target });
     const { deadline } = election;
     for (const state of ['on', 'off'] as const) {
       setOption(world, 'checkQuorum', state);
@@ -68,18 +68,18 @@ test('a follower remembers hearing from a leader for the minimum election timeou
   setOption(world, 'preVote', 'on');
   const timerDurations = () => {
     const { silence } = world.nodes[followerOf(world) - 1]!;
-    const seen = new Set<number>();
+    const durations = new Set<number>();
     for (let i = 0; i < 400; i++) {
       takeEvent(world);
-      if (silence.deadline !== Infinity) seen.add(silence.deadline - silence.setAt);
+      if (silence.deadline !== Infinity) durations.add(silence.deadline - silence.setAt);
     }
-    return [...seen];
+    return [...durations];
   };
   advanceTo(world, world.now + 100 * MS);
   expect(timerDurations()).toEqual([150 * MS]);
   executeCommand(world, 'setDial', { dial: 'timerJitter', value: 10 * MS });
   advanceTo(world, world.now + 200 * MS);
-  const withJitter = timerDurations();
-  expect(withJitter.length).toBeGreaterThan(3);
-  expect(withJitter.every((silence) => silence >= 150 * MS && silence <= 160 * MS)).toBe(true);
+  const durationsWithJitter = timerDurations();
+  expect(durationsWithJitter.length).toBeGreaterThan(3);
+  expect(durationsWithJitter.every((silence) => silence >= 150 * MS && silence <= 160 * MS)).toBe(true);
 });

@@ -113,8 +113,8 @@ export type PaperOptionValues = Pick<OptionValues, PaperOptionId>;
 export type RunOptionValues = PaperOptionValues & Partial<OptionValues>;
 
 /** Returns only the options that are on by default. A missing one counts as on. */
-export const paperOptionsOf = (given: Partial<PaperOptionValues>): PaperOptionValues =>
-  Object.fromEntries(PAPER_OPTION_IDS.map((id) => [id, given[id] ?? true])) as PaperOptionValues;
+export const paperOptionsOf = (values: Partial<PaperOptionValues>): PaperOptionValues =>
+  Object.fromEntries(PAPER_OPTION_IDS.map((id) => [id, values[id] ?? true])) as PaperOptionValues;
 
 type PresetOption = Exclude<(typeof OPTIONS)[number], { readonly group: 'clients' }>;
 type PresetSwitches = Pick<OptionValues, PresetOption['id']>;
@@ -129,11 +129,11 @@ export const DEFAULT_OPTIONS = Object.fromEntries(OPTIONS.map((option) => [optio
 export const optionValuesOf = ({ options }: { readonly options: Partial<OptionValues> }): OptionValues =>
   Object.fromEntries(OPTION_IDS.map((id) => [id, options[id] === true])) as OptionValues;
 
-/** Returns the stored form of the options, with those in `on` turned on. See `RunOptionValues`. */
-export function toRunOptions(on: readonly OptionId[]): RunOptionValues {
-  const given = OPTIONS.map(({ id, default: defaultValue }) => [id, on.includes(id), defaultValue] as const);
-  const stored = given.filter(([, isOn, defaultValue]) => isOn || defaultValue);
-  return Object.fromEntries(stored) as RunOptionValues;
+/** Returns the stored form of the options, with those in `enabledIds` turned on. See `RunOptionValues`. */
+export function toRunOptions(enabledIds: readonly OptionId[]): RunOptionValues {
+  const entries = OPTIONS.map(({ id, default: defaultValue }) => [id, enabledIds.includes(id), defaultValue] as const);
+  const storedEntries = entries.filter(([, isOn, defaultValue]) => isOn || defaultValue);
+  return Object.fromEntries(storedEntries) as RunOptionValues;
 }
 
 /** Servers that hear from a leader reject other candidates, so an isolated or removed server can't depose it (MC-12). */

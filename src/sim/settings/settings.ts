@@ -264,11 +264,11 @@ export function settingProblem(setting: SettingDefinition, value: unknown): stri
 
 /** Returns the stored form of the settings. Missing values get their defaults. */
 export function toRunSettings(settings: Partial<Settings>): RunSettings {
-  const given = SETTINGS.map(
+  const entries = SETTINGS.map(
     (setting: SettingDefinition) => [setting, settings[setting.id] ?? setting.default] as const,
   );
-  const stored = given.filter(([setting, value]) => setting.later !== true || value !== setting.default);
-  return Object.fromEntries(stored.map(([{ id }, value]) => [id, value])) as unknown as RunSettings;
+  const storedEntries = entries.filter(([setting, value]) => setting.later !== true || value !== setting.default);
+  return Object.fromEntries(storedEntries.map(([{ id }, value]) => [id, value])) as unknown as RunSettings;
 }
 
 /** Returns an error message if the settings contradict each other, otherwise null. */

@@ -17,16 +17,16 @@ export interface Electability {
 }
 
 export function electabilityOf(servers: readonly ServerLog[], isDown: (id: ServerId) => boolean): Electability {
-  const running = servers.filter(({ id }) => !isDown(id));
-  const needed = majorityOf(servers.map(({ id }) => id));
-  const candidates = running.map(({ id, log }) => ({
+  const runningServers = servers.filter(({ id }) => !isDown(id));
+  const majoritySize = majorityOf(servers.map(({ id }) => id));
+  const candidates = runningServers.map(({ id, log }) => ({
     id,
-    voters: running.filter((voter) => isUpToDate(log, voter.log)).map((voter) => voter.id),
+    voters: runningServers.filter((voter) => isUpToDate(log, voter.log)).map((voter) => voter.id),
   }));
   return {
-    term: Math.max(0, ...running.map(({ currentTerm }) => currentTerm)) + 1,
-    needed,
+    term: Math.max(0, ...runningServers.map(({ currentTerm }) => currentTerm)) + 1,
+    needed: majoritySize,
     candidates,
-    winners: candidates.filter(({ voters }) => voters.length >= needed).map(({ id }) => id),
+    winners: candidates.filter(({ voters }) => voters.length >= majoritySize).map(({ id }) => id),
   };
 }

@@ -9,9 +9,10 @@ import { type EntrySafetyStatus, entrySafetyRanges } from './entry-safety.ts';
 import { findLogProblems } from './validity.ts';
 import { serverLogsFrom, shortLogs } from './testing/server-logs.ts';
 
+/** Formats each range of entries as "status first-last holders". "open 2-2 123": entry 2, on S1 to S3, may be lost. */
 const describeRanges = (...logs: readonly string[]) =>
   entrySafetyRanges(serverLogsFrom(logs)).map(
-    ({ fate, first, last, holders }) => `${fate} ${first}-${last} ${holders.join('')}`,
+    ({ fate: status, first, last, holders }) => `${status} ${first}-${last} ${holders.join('')}`,
   );
 
 test('Figure 8: an earlier-term entry on a majority can still be lost in (c), but is safe in (e)', () => {
@@ -59,31 +60,31 @@ test('an entry can be lost even if every server that can win now has it', () => 
   expect(run).not.toBeNull();
 });
 
-const isIn = (log: Log, index: number, term: number): boolean => log.length >= index && termAt(log, index) === term;
+const hasEntry = (log: Log, index: number, term: number): boolean => log.length >= index && termAt(log, index) === term;
 
 /**
  * Classifies entries with the model checker, by whether some run deletes them, elects a leader without them, or commits
  * them.
  */
 function classifyByModelChecking(logs: readonly string[], entries: readonly { index: number; term: number }[]) {
-  const [gone, missingAtLeader, committed] = [new Set<number>(), new Set<number>(), new Set<number>()];
-  const latest = Math.max(...logs.flatMap((log) => log.split(' ').map(Number)));
+  const [deletedEntries, missingAtLeader, committedEntries] = [new Set<number>(), new Set<number>(), new Set<number>()];
+  const highestTerm = Math.max(...logs.flatMap((log) => log.split(' ').map(Number)));
   runStandaloneSearch({
     start: { servers: logs.length, logs, maxEntries: 1 },
-    bounds: { term: latest + 1, entries: 3 },
-    matchesStep: (taken) => {
-      const { servers, ghost } = taken.after;
+    bounds: { term: highestTerm + 1, entries: 3 },
+    matchesStep: (step) => {
+      const { servers, ghost } = step.after;
       for (const [i, { index, term }] of entries.entries()) {
-        if (!servers.some(({ persistent }) => isIn(persistent.log, index, term))) gone.add(i);
-        if (electedIn(taken).some(({ persistent }) => !isIn(persistent.log, index, term))) missingAtLeader.add(i);
-        if (isIn(ghost.committed, index, term)) committed.add(i);
+        if (!servers.some(({ persistent }) => hasEntry(persistent.log, index, term))) deletedEntries.add(i);
+        if (electedIn(step).some(({ persistent }) => !hasEntry(persistent.log, index, term))) missingAtLeader.add(i);
+        if (hasEntry(ghost.committed, index, term)) committedEntries.add(i);
       }
       return false;
     },
   });
   return entries.map((_, i): EntrySafetyStatus => {
-    if (!gone.has(i) && !missingAtLeader.has(i)) return 'safe';
-    return gone.has(i) && !committed.has(i) ? 'removed' : 'open';
+    if (!deletedEntries.has(i) && !missingAtLeader.has(i)) return 'safe';
+    return deletedEntries.has(i) && !committedEntries.has(i) ? 'removed' : 'open';
   });
 }
 
@@ -95,13 +96,13 @@ test('the classification agrees with the model checker for three servers', () =>
   fc.assert(
     fc.property(logs, (sample) => {
       const ranges = entrySafetyRanges(serverLogsFrom(sample));
-      const entries = ranges.flatMap(({ fate, first, last, holders }) =>
+      const entries = ranges.flatMap(({ fate: status, first, last, holders }) =>
         Array.from({ length: last - first + 1 }, (_, i) => {
           const index = first + i;
-          return { index, term: Number(sample[holders[0]! - 1]!.split(' ')[index - 1]), fate };
+          return { index, term: Number(sample[holders[0]! - 1]!.split(' ')[index - 1]), fate: status };
         }),
       );
-      expect(entries.map(({ fate }) => fate)).toEqual(classifyByModelChecking(sample, entries));
+      expect(entries.map(({ fate: status }) => status)).toEqual(classifyByModelChecking(sample, entries));
     }),
     { numRuns: 15, seed: 1 },
   );
@@ -109,22 +110,22 @@ test('the classification agrees with the model checker for three servers', () =>
 
 test('the predicted winners are exactly the servers that the model checker can elect first', () => {
   const logs = ['1 2 2', '1 2', '1 3', '1', '1 2 2'];
-  for (const among of [
+  for (const runningIds of [
     [1, 2, 3, 4, 5],
     [1, 2, 4],
     [2, 3, 4, 5],
     [1, 5],
   ]) {
-    const { term, winners } = electabilityOf(serverLogsFrom(logs), (id) => !among.includes(id));
+    const { term, winners } = electabilityOf(serverLogsFrom(logs), (id) => !runningIds.includes(id));
     expect(term).toBe(4);
-    const first = new Set<number>();
-    const recordLeader = (after: readonly number[]) => void (after[term] && first.add(after[term]));
+    const electedLeaders = new Set<number>();
+    const recordLeader = (after: readonly number[]) => void (after[term] && electedLeaders.add(after[term]));
     runStandaloneSearch({
       start: { servers: 5, logs },
-      bounds: { term, entries: 0, among, steps: 4 },
-      matchesStep: (taken) => (recordLeader(taken.after.ghost.leaders), false),
+      bounds: { term, entries: 0, among: runningIds, steps: 4 },
+      matchesStep: (step) => (recordLeader(step.after.ghost.leaders), false),
       named: true,
     });
-    expect([...first].sort()).toEqual(winners);
+    expect([...electedLeaders].sort()).toEqual(winners);
   }
 });

@@ -34,7 +34,7 @@ export interface EntrySafetyRange {
 
 /** Returns the ranges sorted by index. The logs must have passed `findLogProblems`. */
 export function entrySafetyRanges(servers: readonly ServerLog[]): readonly EntrySafetyRange[] {
-  const needed = majorityOf(servers.map(({ id }) => id));
+  const majoritySize = majorityOf(servers.map(({ id }) => id));
   const serversWith = (index: Index, term: Term) => servers.filter(({ log }) => log[index - 1] === term);
   const futureLeaders = possibleLeaders(servers);
   /** Returns the servers that can be elected without the entry. If there are none, the entry is safe. */
@@ -42,28 +42,28 @@ export function entrySafetyRanges(servers: readonly ServerLog[]): readonly Entry
 
   // All entries before a safe entry are safe too, and safe prefixes never conflict, so the longest one contains them
   // all.
-  const safe = servers
+  const safePrefix = servers
     .map(({ log }) => log.slice(0, log.findLastIndex((term, i) => rivalsOf(i + 1, term).length === 0) + 1))
     .reduce((longest, log) => (log.length > longest.length ? log : longest), []);
 
   const ranges = new Map<string, EntrySafetyRange>();
   for (const { log } of servers) {
-    const conflictAt = log.findIndex((term, i) => i < safe.length && term !== safe[i]);
+    const conflictAt = log.findIndex((term, i) => i < safePrefix.length && term !== safePrefix[i]);
     for (const [i, term] of log.entries()) {
       const index = i + 1;
-      const fate: EntrySafetyStatus =
-        conflictAt >= 0 && i >= conflictAt ? 'removed' : i < safe.length ? 'safe' : 'open';
-      const ids = serversWith(index, term).map(({ id }) => id);
-      const key = `${fate} ${ids.join(' ')}`;
+      const status: EntrySafetyStatus =
+        conflictAt >= 0 && i >= conflictAt ? 'removed' : i < safePrefix.length ? 'safe' : 'open';
+      const holderIds = serversWith(index, term).map(({ id }) => id);
+      const key = `${status} ${holderIds.join(' ')}`;
       const range = ranges.get(key);
       if (range !== undefined && range.last >= index) continue;
       ranges.set(key, {
-        ...{ fate, first: range?.first ?? index, last: index, term, holders: ids },
-        majority: ids.length >= needed,
+        ...{ fate: status, first: range?.first ?? index, last: index, term, holders: holderIds },
+        majority: holderIds.length >= majoritySize,
         rivals: rivalsOf(index, term)
           .filter((rival) => (rival.log.at(-1) ?? 0) > term)
           .map(({ id }) => id),
-        parts: fate === 'removed' ? conflictAt + 1 : 0,
+        parts: status === 'removed' ? conflictAt + 1 : 0,
       });
     }
   }

@@ -7,15 +7,15 @@ import type { Term } from '../../raft/core/types.ts';
 import { type ServerLog, isUpToDate } from './validity.ts';
 
 export function possibleLeaders(servers: readonly ServerLog[]): readonly ServerLog[] {
-  const needed = majorityOf(servers.map(({ id }) => id));
+  const majoritySize = majorityOf(servers.map(({ id }) => id));
   const leaders: ServerLog[] = [];
   // Check the most up-to-date logs first, because a server with an older log may need votes from servers that those
   // leaders repaired.
   for (const candidate of servers.toSorted(newestFirst)) {
     const voters = servers.filter(({ log }) =>
-      reachableLogs(log, leaders).some((own) => isUpToDate(candidate.log, own)),
+      reachableLogs(log, leaders).some((voterLog) => isUpToDate(candidate.log, voterLog)),
     );
-    if (voters.length >= needed) leaders.push(candidate);
+    if (voters.length >= majoritySize) leaders.push(candidate);
   }
   return leaders;
 }
@@ -29,11 +29,11 @@ const newestFirst = ({ log: a }: ServerLog, { log: b }: ServerLog): number =>
  */
 function reachableLogs(log: readonly Term[], leaders: readonly ServerLog[]): readonly (readonly Term[])[] {
   const logs = new Map([[log.join(' '), log]]);
-  for (const own of logs.values()) {
+  for (const voterLog of logs.values()) {
     for (const leader of leaders) {
-      const differs = leader.log.findIndex((term, i) => i < own.length && own[i] !== term);
-      const repaired = leader.log.slice(0, differs + 1);
-      if (differs >= 0) logs.set(repaired.join(' '), repaired);
+      const conflictPosition = leader.log.findIndex((term, i) => i < voterLog.length && voterLog[i] !== term);
+      const repairedLog = leader.log.slice(0, conflictPosition + 1);
+      if (conflictPosition >= 0) logs.set(repairedLog.join(' '), repairedLog);
     }
   }
   return [...logs.values()];

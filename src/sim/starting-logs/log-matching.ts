@@ -11,7 +11,7 @@ export interface LogMatchingViolation {
 
 /** Checks that two logs with the same term at an index are identical up to it (§5.3). Returns null if they are. */
 export function findLogMatchingViolation(a: readonly Term[], b: readonly Term[]): LogMatchingViolation | null {
-  const shared = a.findLastIndex((term, i) => b[i] === term);
-  const differs = a.findIndex((term, i) => i < shared && b[i] !== term);
-  return differs < 0 ? null : { index: shared + 1, differs: differs + 1 };
+  const lastMatchPosition = a.findLastIndex((term, i) => b[i] === term);
+  const mismatchPosition = a.findIndex((term, i) => i < lastMatchPosition && b[i] !== term);
+  return mismatchPosition < 0 ? null : { index: lastMatchPosition + 1, differs: mismatchPosition + 1 };
 }

@@ -5,18 +5,19 @@ import { type ServerLog, findLogProblems, withCurrentTerms } from './validity.ts
 import { serverLogsFrom, shortLogs } from './testing/server-logs.ts';
 
 const firstProblem = (servers: readonly ServerLog[]) => findLogProblems(servers)[0] ?? null;
-const problem = (...logs: readonly string[]) => firstProblem(serverLogsFrom(logs));
+const problemInLogs = (...logs: readonly string[]) => firstProblem(serverLogsFrom(logs));
 
+// `falls`: a term decreases along a log. `ahead`: it exceeds currentTerm. `unwon`: no server can have won that term.
 test('each kind of problem identifies its servers and its entry', () => {
-  expect(problem('1 1', '1 2 1', '')).toEqual({ kind: 'falls', server: 2, index: 3, term: 1 });
+  expect(problemInLogs('1 1', '1 2 1', '')).toEqual({ kind: 'falls', server: 2, index: 3, term: 1 });
   expect(firstProblem(serverLogsFrom(['1 1', '1 2', '1'], [2, 1, 2]))).toEqual({
     ...{ kind: 'ahead', server: 2, index: 2, term: 2 },
   });
-  expect(problem('1 2 2', '1 2 2', '1 1 2')).toEqual({
+  expect(problemInLogs('1 2 2', '1 2 2', '1 1 2')).toEqual({
     ...{ kind: 'mismatch', servers: [1, 3], term: 2, index: 3, differs: 2 },
   });
-  expect(problem('1 2', '2', '')).toEqual({ kind: 'twoLeaders', term: 2, servers: [1, 2], begins: [2, 1] });
-  expect(problem('1 1', '1 1', '2')).toEqual({ kind: 'unwon', server: 3, index: 1, term: 2 });
+  expect(problemInLogs('1 2', '2', '')).toEqual({ kind: 'twoLeaders', term: 2, servers: [1, 2], begins: [2, 1] });
+  expect(problemInLogs('1 1', '1 1', '2')).toEqual({ kind: 'unwon', server: 3, index: 1, term: 2 });
   expect(firstProblem(serverLogsFrom(['1 2', '1', '1'], [2, 1, 1]))).toEqual({
     ...{ kind: 'unwon', server: 1, index: 2, term: 2 },
   });
@@ -41,10 +42,10 @@ test('the default current term is one higher only if the logs need it', () => {
 });
 
 test('accepts the logs in Figures 7 and 8 of the paper', () => {
-  expect(problem('1 2', '1 2', '1', '1', '1 3')).toBeNull();
-  expect(problem('1 2 4', '1 2', '1 2', '1', '1 3')).toBeNull();
+  expect(problemInLogs('1 2', '1 2', '1', '1', '1 3')).toBeNull();
+  expect(problemInLogs('1 2 4', '1 2', '1 2', '1', '1 3')).toBeNull();
   expect(
-    problem(
+    problemInLogs(
       ...['1 1 1 4 4 5 5 6 6 6', '1 1 1 4 4 5 5 6 6', '1 1 1 4', '1 1 1 4 4 5 5 6 6 6 6'],
       ...['1 1 1 4 4 5 5 6 6 6 7 7', '1 1 1 4 4 4 4', '1 1 1 2 2 2 3 3 3 3 3'],
     ),
@@ -52,8 +53,8 @@ test('accepts the logs in Figures 7 and 8 of the paper', () => {
 });
 
 /** Returns a key for a cluster's state that doesn't depend on the order of the servers. */
-const stateKey = (holders: readonly Pick<ServerLog, 'currentTerm' | 'log'>[]): string =>
-  holders
+const stateKey = (serverLogs: readonly Pick<ServerLog, 'currentTerm' | 'log'>[]): string =>
+  serverLogs
     .map(({ currentTerm, log }) => `${currentTerm}:${log.join(' ')}`)
     .sort()
     .join('|');
@@ -64,26 +65,26 @@ test.each([
 ])(
   'accepts exactly the three-server states that the model checker reaches within $term terms and $entries entries',
   (bounds) => {
-    const reached = new Set<string>([stateKey(serverLogsFrom(['', '', '']))]);
+    const reachableStates = new Set<string>([stateKey(serverLogsFrom(['', '', '']))]);
     const recordState = (cluster: ModelCluster) => {
       const servers = cluster.servers.map(({ persistent: { currentTerm, log } }) => ({
         currentTerm,
         log: log.entries.slice(0, log.length).map(({ term }) => term),
       }));
-      reached.add(stateKey(servers));
+      reachableStates.add(stateKey(servers));
       return false;
     };
     runStandaloneSearch({ start: { servers: 3, maxEntries: 1 }, bounds, matchesState: recordState });
 
     const logs = shortLogs(bounds.term).filter((log) => log.split(' ').length <= bounds.entries);
     const serverStates = logs.flatMap((log) => Array.from({ length: bounds.term + 1 }, (_, term) => ({ log, term })));
-    const accepted = new Set<string>();
+    const acceptedStates = new Set<string>();
     for (const a of serverStates)
       for (const b of serverStates)
         for (const c of serverStates) {
-          const holders = serverLogsFrom([a.log, b.log, c.log], [a.term, b.term, c.term]);
-          if (firstProblem(holders) === null) accepted.add(stateKey(holders));
+          const serverLogs = serverLogsFrom([a.log, b.log, c.log], [a.term, b.term, c.term]);
+          if (firstProblem(serverLogs) === null) acceptedStates.add(stateKey(serverLogs));
         }
-    expect([...accepted].sort()).toEqual([...reached].sort());
+    expect([...acceptedStates].sort()).toEqual([...reachableStates].sort());
   },
 );

@@ -45,17 +45,17 @@ export type StartingLogProblem =
  * for the later of two servers, and one wrong log doesn't make the others look wrong.
  */
 export function findLogProblems(servers: readonly ServerLog[]): readonly StartingLogProblem[] {
-  const passed: ServerLog[] = [];
+  const validLogs: ServerLog[] = [];
   const termStarts = new Map<Term, TermStart>();
   const problems: StartingLogProblem[] = [];
   for (const holder of servers) {
     const problem =
-      singleLogProblem(holder) ?? logMatchingProblem(holder, passed) ?? twoLeadersProblem(holder, termStarts);
+      singleLogProblem(holder) ?? logMatchingProblem(holder, validLogs) ?? twoLeadersProblem(holder, termStarts);
     if (problem !== null) {
       problems.push(problem);
       continue;
     }
-    passed.push(holder);
+    validLogs.push(holder);
     for (const [i, term] of holder.log.entries())
       if (!termStarts.has(term)) termStarts.set(term, { holder, index: i + 1 });
   }
@@ -71,18 +71,22 @@ export function withCurrentTerms(
   logs: readonly (readonly Term[])[],
   currentTerms: readonly (Term | null)[] = [],
 ): readonly ServerLog[] {
-  const highest = Math.max(0, ...logs.flat());
-  const inTerm = (term: Term) => logs.map((log, i) => ({ id: i + 1, currentTerm: currentTerms[i] ?? term, log }));
+  const highestTerm = Math.max(0, ...logs.flat());
+  const serversInTerm = (term: Term) =>
+    logs.map((log, i) => ({ id: i + 1, currentTerm: currentTerms[i] ?? term, log }));
   // On a tie, use the lower term.
-  const [same, next] = [inTerm(highest), inTerm(highest + 1)];
-  return findLogProblems(next).length < findLogProblems(same).length ? next : same;
+  const [inHighestTerm, inNextTerm] = [serversInTerm(highestTerm), serversInTerm(highestTerm + 1)];
+  return findLogProblems(inNextTerm).length < findLogProblems(inHighestTerm).length ? inNextTerm : inHighestTerm;
 }
 
 function singleLogProblem({ id: server, currentTerm, log }: ServerLog): StartingLogProblem | null {
-  const falls = log.findIndex((term, i) => i > 0 && term < log[i - 1]!);
-  if (falls >= 0) return { kind: 'falls', server, index: falls + 1, term: log[falls]! };
-  const ahead = log.findIndex((term) => term > currentTerm);
-  return ahead < 0 ? null : { kind: 'ahead', server, index: ahead + 1, term: log[ahead]! };
+  const decreasePosition = log.findIndex((term, i) => i > 0 && term < log[i - 1]!);
+  if (decreasePosition >= 0)
+    return { kind: 'falls', server, index: decreasePosition + 1, term: log[decreasePosition]! };
+  const futureTermPosition = log.findIndex((term) => term > currentTerm);
+  return futureTermPosition < 0
+    ? null
+    : { kind: 'ahead', server, index: futureTermPosition + 1, term: log[futureTermPosition]! };
 }
 
 function logMatchingProblem({ id, log }: ServerLog, others: readonly ServerLog[]): StartingLogProblem | null {
@@ -116,21 +120,21 @@ function unwinnableTerms(
   termStarts: ReadonlyMap<Term, TermStart>,
 ): readonly StartingLogProblem[] {
   const problems = new Map<ServerId, StartingLogProblem>();
-  const needed = majorityOf(servers.map(({ id }) => id));
-  const sourceTerms = servers.map((holder) => latestSourceTerm(holder, servers, termStarts, needed));
+  const majoritySize = majorityOf(servers.map(({ id }) => id));
+  const sourceTerms = servers.map((holder) => latestSourceTerm(holder, servers, termStarts, majoritySize));
   for (const [term, { holder, index }] of [...termStarts].sort(([a], [b]) => a - b)) {
     if (problems.has(holder.id)) continue;
-    const base = holder.log.slice(0, index - 1);
+    const candidateLog = holder.log.slice(0, index - 1);
     // A voter must have reached the term, with a log no more up to date than the candidate's (RV-3). That can be its
     // current log, or the log it had before a later leader changed it.
     const currentVoters = servers.filter(
-      ({ currentTerm, log }) => currentTerm >= term && ((log.at(-1) ?? 0) >= term || isUpToDate(base, log)),
+      ({ currentTerm, log }) => currentTerm >= term && ((log.at(-1) ?? 0) >= term || isUpToDate(candidateLog, log)),
     );
-    if (currentVoters.length >= needed) continue;
+    if (currentVoters.length >= majoritySize) continue;
     const formerVoters = servers.filter((other, i) => !currentVoters.includes(other) && sourceTerms[i]! > term);
     // If a later leader changed a voter's log, one more server must have kept those entries and reached a later term.
     const keepers = servers.filter((other) => currentVoters.includes(other) || other.currentTerm > term);
-    if (currentVoters.length + formerVoters.length < needed || keepers.length <= needed)
+    if (currentVoters.length + formerVoters.length < majoritySize || keepers.length <= majoritySize)
       problems.set(holder.id, { kind: 'unwon', server: holder.id, index, term });
   }
   return [...problems.values()];
@@ -143,17 +147,17 @@ function latestSourceTerm(
   { currentTerm, log }: ServerLog,
   servers: readonly ServerLog[],
   termStarts: ReadonlyMap<Term, TermStart>,
-  needed: number,
+  majoritySize: number,
 ): Term {
   // A term without entries may have had any leader, provided that a majority has reached the term.
-  const reached = servers.map((holder) => holder.currentTerm).sort((a, b) => b - a)[needed - 1]!;
-  let latest = Math.min(currentTerm, reached);
-  while (termStarts.has(latest)) latest--;
+  const majorityTerm = servers.map((holder) => holder.currentTerm).sort((a, b) => b - a)[majoritySize - 1]!;
+  let sourceTerm = Math.min(currentTerm, majorityTerm);
+  while (termStarts.has(sourceTerm)) sourceTerm--;
   for (const [term, { holder, index }] of termStarts) {
     const isPrefix = log.length < index && holder.log[log.length - 1] === log.at(-1);
-    if (term > latest && term <= currentTerm && isPrefix) latest = term;
+    if (term > sourceTerm && term <= currentTerm && isPrefix) sourceTerm = term;
   }
-  return latest;
+  return sourceTerm;
 }
 
 /** Whether a server with `voterLog` can vote for a candidate with `log` under the election restriction (RV-3). */

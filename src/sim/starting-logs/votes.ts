@@ -11,8 +11,11 @@ export function inferVotedFor({ id, currentTerm, log }: ServerLog, servers: read
   if (currentTerm === 0) return NOBODY;
   const leader = servers
     .filter((other) => other.currentTerm === currentTerm && other.log.at(-1) === currentTerm)
-    .reduce<ServerLog | null>((first, other) => (first && first.log.length >= other.log.length ? first : other), null);
+    .reduce<ServerLog | null>(
+      (longest, other) => (longest && longest.log.length >= other.log.length ? longest : other),
+      null,
+    );
   if (leader === null) return id;
-  const base = leader.log.slice(0, leader.log.indexOf(currentTerm));
-  return log.at(-1) === currentTerm || isUpToDate(base, log) ? leader.id : id;
+  const logAtElection = leader.log.slice(0, leader.log.indexOf(currentTerm));
+  return log.at(-1) === currentTerm || isUpToDate(logAtElection, log) ? leader.id : id;
 }

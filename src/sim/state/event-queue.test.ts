@@ -13,30 +13,30 @@ const actions = fc.array(
 
 test('dequeues by time and then by sequence number, after any mix of insertions and removals', () => {
   fc.assert(
-    fc.property(actions, (list) => {
+    fc.property(actions, (actionList) => {
       const queue = createQueue(1);
-      let model: { time: number; seq: number }[] = [];
+      let expectedQueue: { time: number; seq: number }[] = [];
       let seq = 0;
-      for (const action of list) {
+      for (const action of actionList) {
         if (action === 'pop') {
-          if (model.length === 0) continue;
+          if (expectedQueue.length === 0) continue;
           const slot = firstSlot(queue);
-          expect({ time: queue.time[slot], seq: queue.seq[slot] }).toEqual(model.shift());
+          expect({ time: queue.time[slot], seq: queue.seq[slot] }).toEqual(expectedQueue.shift());
           dequeue(queue);
         } else if ('push' in action) {
           enqueue(queue, action.push, seq, DueKind.election, 1, null);
-          model.push({ time: action.push, seq: seq++ });
-          model.sort((a, b) => a.time - b.time || a.seq - b.seq);
+          expectedQueue.push({ time: action.push, seq: seq++ });
+          expectedQueue.sort((a, b) => a.time - b.time || a.seq - b.seq);
         } else {
           removeWhere(queue, (slot) => queue.seq[slot]! % action.remove === 0);
-          model = model.filter((item) => item.seq % action.remove !== 0);
+          expectedQueue = expectedQueue.filter((item) => item.seq % action.remove !== 0);
         }
       }
       const fork = forkQueue(queue);
-      const left: number[] = [];
-      for (; fork.size > 0; dequeue(fork)) left.push(fork.seq[firstSlot(fork)]!);
-      expect(left).toEqual(model.map((item) => item.seq));
-      expect(queue.size).toBe(model.length);
+      const remainingSeqs: number[] = [];
+      for (; fork.size > 0; dequeue(fork)) remainingSeqs.push(fork.seq[firstSlot(fork)]!);
+      expect(remainingSeqs).toEqual(expectedQueue.map((item) => item.seq));
+      expect(queue.size).toBe(expectedQueue.length);
     }),
   );
 });

@@ -107,11 +107,11 @@ export function firstSlot(queue: EventQueue): number {
 /** Removes the first slot. Read its fields before calling this. */
 export function dequeue(queue: EventQueue): void {
   const { heap } = queue;
-  const first = heap[0]!;
-  const last = heap[--queue.size]!;
-  heap[queue.size] = first;
-  queue.envelope[first] = null;
-  if (queue.size > 0) siftDown(queue, 0, last);
+  const removedSlot = heap[0]!;
+  const lastSlot = heap[--queue.size]!;
+  heap[queue.size] = removedSlot;
+  queue.envelope[removedSlot] = null;
+  if (queue.size > 0) siftDown(queue, 0, lastSlot);
 }
 
 /**
@@ -120,75 +120,75 @@ export function dequeue(queue: EventQueue): void {
  */
 export function removeWhere(queue: EventQueue, matches: (slot: number) => boolean): void {
   const { heap } = queue;
-  let kept = 0;
+  let keptCount = 0;
   for (let i = 0; i < queue.size; i++) {
     const slot = heap[i]!;
     if (matches(slot)) {
       queue.envelope[slot] = null;
       continue;
     }
-    heap[i] = heap[kept]!;
-    heap[kept++] = slot;
+    heap[i] = heap[keptCount]!;
+    heap[keptCount++] = slot;
   }
-  queue.size = kept;
-  for (let i = 0; i < kept; i++) queue.keys[i] = queue.time[heap[i]!]!;
-  for (let i = (kept >> 1) - 1; i >= 0; i--) siftDown(queue, i, heap[i]!);
+  queue.size = keptCount;
+  for (let i = 0; i < keptCount; i++) queue.keys[i] = queue.time[heap[i]!]!;
+  for (let i = (keptCount >> 1) - 1; i >= 0; i--) siftDown(queue, i, heap[i]!);
 }
 
-function siftUp(queue: EventQueue, from: number, slot: number): void {
+function siftUp(queue: EventQueue, startPosition: number, slot: number): void {
   const { heap, keys, time, seq } = queue;
   const key = time[slot]!;
-  let at = from;
-  while (at > 0) {
-    const parent = (at - 1) >> 1;
-    const other = keys[parent]!;
-    if (other < key || (other === key && seq[heap[parent]!]! < seq[slot]!)) break;
-    heap[at] = heap[parent]!;
-    keys[at] = other;
-    at = parent;
+  let position = startPosition;
+  while (position > 0) {
+    const parent = (position - 1) >> 1;
+    const parentKey = keys[parent]!;
+    if (parentKey < key || (parentKey === key && seq[heap[parent]!]! < seq[slot]!)) break;
+    heap[position] = heap[parent]!;
+    keys[position] = parentKey;
+    position = parent;
   }
-  heap[at] = slot;
-  keys[at] = key;
+  heap[position] = slot;
+  keys[position] = key;
 }
 
-function siftDown(queue: EventQueue, from: number, slot: number): void {
+function siftDown(queue: EventQueue, startPosition: number, slot: number): void {
   const { heap, keys, time, seq, size } = queue;
   const key = time[slot]!;
-  let at = from;
+  let position = startPosition;
   for (;;) {
-    let child = 2 * at + 1;
+    let child = 2 * position + 1;
     if (child >= size) break;
-    let least = keys[child]!;
+    let childKey = keys[child]!;
     if (child + 1 < size) {
-      const right = keys[child + 1]!;
-      if (right < least || (right === least && seq[heap[child + 1]!]! < seq[heap[child]!]!)) {
+      const rightKey = keys[child + 1]!;
+      if (rightKey < childKey || (rightKey === childKey && seq[heap[child + 1]!]! < seq[heap[child]!]!)) {
         child++;
-        least = right;
+        childKey = rightKey;
       }
     }
-    if (key < least || (key === least && seq[slot]! < seq[heap[child]!]!)) break;
-    heap[at] = heap[child]!;
-    keys[at] = least;
-    at = child;
+    if (key < childKey || (key === childKey && seq[slot]! < seq[heap[child]!]!)) break;
+    heap[position] = heap[child]!;
+    keys[position] = childKey;
+    position = child;
   }
-  heap[at] = slot;
-  keys[at] = key;
+  heap[position] = slot;
+  keys[position] = key;
 }
 
 function grow(queue: EventQueue): void {
-  const larger = createQueue(queue.heap.length * 2);
-  larger.heap.set(queue.heap);
-  larger.keys.set(queue.keys);
-  larger.time.set(queue.time);
-  larger.seq.set(queue.seq);
-  larger.kind.set(queue.kind);
-  larger.data.set(queue.data);
-  queue.envelope.forEach((envelope, slot) => (larger.envelope[slot] = envelope));
-  queue.heap = larger.heap;
-  queue.keys = larger.keys;
-  queue.time = larger.time;
-  queue.seq = larger.seq;
-  queue.kind = larger.kind;
-  queue.data = larger.data;
-  queue.envelope = larger.envelope;
+  const largerQueue = createQueue(queue.heap.length * 2);
+  largerQueue.heap.set(queue.heap);
+  largerQueue.keys.set(queue.keys);
+  largerQueue.time.set(queue.time);
+  largerQueue.seq.set(queue.seq);
+  largerQueue.kind.set(queue.kind);
+  largerQueue.data.set(queue.data);
+  queue.envelope.forEach((envelope, slot) => (largerQueue.envelope[slot] = envelope));
+  queue.heap = largerQueue.heap;
+  queue.keys = largerQueue.keys;
+  queue.time = largerQueue.time;
+  queue.seq = largerQueue.seq;
+  queue.kind = largerQueue.kind;
+  queue.data = largerQueue.data;
+  queue.envelope = largerQueue.envelope;
 }

@@ -27,7 +27,7 @@ export interface Ghost {
   /** The acknowledgments sent in the current event, as flattened triples of leader, term and matchIndex. */
   acknowledgements: number[];
   /** The entries applied in the current event. */
-  applications: Applied[];
+  applications: AppliedEntry[];
 }
 
 export interface TermGhost {
@@ -61,10 +61,10 @@ export interface LeaderGhost {
 /** Entries of one term from index `first` on, without a gap. */
 interface EntryRange {
   readonly first: Index;
-  created: AppendOnlyList<Created>;
+  created: AppendOnlyList<CreatedEntry>;
 }
 
-interface Created {
+interface CreatedEntry {
   readonly entry: Entry;
   readonly server: ServerId;
   readonly event: EventId;
@@ -81,14 +81,14 @@ export interface CommittedRecord {
   readonly claimed: boolean;
 }
 
-interface Applied {
+interface AppliedEntry {
   readonly entry: Entry;
   /** The hash of the state machine after the entry. A snapshot that ends at this index must have the same hash. */
   readonly content: number;
   /** The index that the server should have applied next. */
   readonly expected: Index;
 }
-interface Application extends Omit<Applied, 'expected'> {
+interface Application extends Omit<AppliedEntry, 'expected'> {
   readonly server: ServerId;
   readonly event: EventId;
 }
@@ -114,22 +114,22 @@ export function createGhost(servers: number): Ghost {
 /** Grows the per-server arrays for a newly added server. */
 export function addServerToGhost(ghost: Ghost): void {
   ghost.durable.push(null);
-  ghost.verified = widened(ghost.verified, ghost.durable.length);
+  ghost.verified = widenSlots(ghost.verified, ghost.durable.length);
   for (const term of ghost.terms) widenTerm(term, ghost.durable.length);
 }
 
 function widenTerm({ leaders }: TermGhost, length: number): void {
   for (const leader of leaders) {
-    leader.acked = widened(leader.acked, length);
-    leader.seen = widened(leader.seen, length);
+    leader.acked = widenSlots(leader.acked, length);
+    leader.seen = widenSlots(leader.seen, length);
   }
 }
 
-function widened(slots: Int32Array, length: number): Int32Array {
+function widenSlots(slots: Int32Array, length: number): Int32Array {
   if (slots.length === length) return slots;
-  const wider = new Int32Array(length);
-  wider.set(slots);
-  return wider;
+  const widerSlots = new Int32Array(length);
+  widerSlots.set(slots);
+  return widerSlots;
 }
 
 export function forkGhost(ghost: Ghost): Ghost {
@@ -158,10 +158,10 @@ export function termGhost(ghost: Ghost, term: Term): TermGhost | null {
 }
 
 function addTerm(ghost: Ghost, term: Term): TermGhost {
-  const added: TermGhost = { term, leaders: [], stretches: [] };
+  const newTerm: TermGhost = { term, leaders: [], stretches: [] };
   ghost.highestTerm = Math.max(ghost.highestTerm, term);
-  activateTerm(ghost, added);
-  return added;
+  activateTerm(ghost, newTerm);
+  return newTerm;
 }
 
 /** Every term that has a record, in no particular order. */
@@ -181,7 +181,7 @@ export function* allLeaders(ghost: Ghost): Generator<LeaderGhost> {
 }
 
 /** Returns the entry that was created at `index` in a term, with the server and event that created it. */
-export function createdAt({ stretches }: TermGhost, index: Index): Created | undefined {
+export function createdAt({ stretches }: TermGhost, index: Index): CreatedEntry | undefined {
   for (const { first, created } of stretches) {
     if (index >= first && index < first + created.length) return itemAt(created, index - first);
   }
@@ -207,25 +207,29 @@ export function beginLeadership(
   configuration: Configuration,
   electedBy: EventId,
 ): void {
-  const former = leaderGhost(ghost, server, term);
-  if (former !== undefined) {
-    former.log = log;
-    former.configuration = configuration;
+  const earlierRecord = leaderGhost(ghost, server, term);
+  if (earlierRecord !== undefined) {
+    earlierRecord.log = log;
+    earlierRecord.configuration = configuration;
     return;
   }
-  const servers = ghost.verified.length;
+  const slotCount = ghost.verified.length;
   const { leaders } = termGhost(ghost, term) ?? addTerm(ghost, term);
-  const [acked, seen] = [new Int32Array(servers), new Int32Array(servers)];
+  const [acked, seen] = [new Int32Array(slotCount), new Int32Array(slotCount)];
   leaders.push({ server, term, electedBy, log, acked, seen, configuration, committed: 0 });
 }
 
 /** Drops the committed prefix of a former leader's log, which the checks no longer need. */
 export function endLeadership(ghost: Ghost, leader: LeaderGhost): void {
   const { log } = leader;
-  const from = Math.min(ghost.ledger.length, lastIndex(log));
-  if (from <= log.base.index) return;
-  const entries = log.entries.slice(from - log.base.index, log.length);
-  leader.log = { base: { index: from, term: termAt(log, from) }, entries, length: entries.length };
+  const lastDroppedIndex = Math.min(ghost.ledger.length, lastIndex(log));
+  if (lastDroppedIndex <= log.base.index) return;
+  const entries = log.entries.slice(lastDroppedIndex - log.base.index, log.length);
+  leader.log = {
+    base: { index: lastDroppedIndex, term: termAt(log, lastDroppedIndex) },
+    entries,
+    length: entries.length,
+  };
 }
 
 function reactivateTerm(ghost: Ghost, term: Term): TermGhost | null {
@@ -233,12 +237,12 @@ function reactivateTerm(ghost: Ghost, term: Term): TermGhost | null {
   const past = items.slice(0, length);
   const position = past.findLastIndex((other) => other.term === term);
   if (position < 0) return null;
-  const [found] = past.splice(position, 1);
+  const [pastTerm] = past.splice(position, 1);
   ghost.past = { items: past, length: past.length };
-  const revived = forkTerm(found!);
-  widenTerm(revived, ghost.durable.length);
-  activateTerm(ghost, revived);
-  return revived;
+  const activeTerm = forkTerm(pastTerm!);
+  widenTerm(activeTerm, ghost.durable.length);
+  activateTerm(ghost, activeTerm);
+  return activeTerm;
 }
 
 function activateTerm(ghost: Ghost, term: TermGhost): void {

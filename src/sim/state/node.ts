@@ -27,7 +27,7 @@ export interface SimNode {
   /** The messages and finished writes that arrived while the server was paused, in order of arrival. */
   inbox: InboxItem[];
   /** Writes that finished during a pause, whose notifications were requeued on resume. */
-  reports: Report[];
+  reports: WriteNotification[];
   /** The client requests that have no response yet, oldest first. */
   requests: ClientRequest[];
   clock: ServerClock;
@@ -95,7 +95,7 @@ export interface InboxItem {
   readonly write: DiskWrite | null;
 }
 
-interface Report {
+interface WriteNotification {
   readonly seq: number;
   readonly write: DiskWrite;
 }

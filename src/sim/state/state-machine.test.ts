@@ -39,17 +39,17 @@ describe('the key-value store', () => {
   });
 
   test('changes only the applied index and the result for a no-op', () => {
-    const before = applyAll(set('x', '1'));
-    const machine = applyEntry(before, { index: 2, term: 1, prevTerm: 1, payload: { kind: 'noop' } });
-    expect(machine).toEqual({ ...before, applied: 2, result: '' });
+    const machineBefore = applyAll(set('x', '1'));
+    const machine = applyEntry(machineBefore, { index: 2, term: 1, prevTerm: 1, payload: { kind: 'noop' } });
+    expect(machine).toEqual({ ...machineBefore, applied: 2, result: '' });
   });
 
   test('shares the cached result with a server that computed an equal state separately', () => {
     const cache = createApplyCache();
-    const [first, second] = [entry(1, set('x', '1')), entry(2, set('y', '2'))];
-    const ahead = applyCached(cache, applyCached(cache, EMPTY_STATE_MACHINE, first), second);
-    const separate = applyEntry(EMPTY_STATE_MACHINE, first);
-    expect(applyCached(cache, separate, second)).toBe(ahead);
+    const [firstEntry, secondEntry] = [entry(1, set('x', '1')), entry(2, set('y', '2'))];
+    const cachedMachine = applyCached(cache, applyCached(cache, EMPTY_STATE_MACHINE, firstEntry), secondEntry);
+    const separateMachine = applyEntry(EMPTY_STATE_MACHINE, firstEntry);
+    expect(applyCached(cache, separateMachine, secondEntry)).toBe(cachedMachine);
   });
 });
 

@@ -72,8 +72,8 @@ const pairHash = (key: string, value: string): number =>
 export function stateMachineAt(log: Log, index: Index): StateMachine {
   const snapshot = snapshotOf(log);
   let machine = snapshot === null ? EMPTY_STATE_MACHINE : restoreStateMachine(snapshot);
-  for (let next = log.base.index + 1; next <= index; next++) {
-    const entry = entryAt(log, next);
+  for (let entryIndex = log.base.index + 1; entryIndex <= index; entryIndex++) {
+    const entry = entryAt(log, entryIndex);
     // An entry is missing only if a broken rule has left a gap.
     if (entry !== undefined) machine = applyEntry(machine, entry);
   }
@@ -99,25 +99,26 @@ export const createApplyCache = (): ApplyCache => ({
  */
 export function applyCached(cache: ApplyCache, machine: StateMachine, entry: Entry): StateMachine {
   if (cache.entry === entry && cache.before === machine) return cache.after;
-  const computed = applyEntry(machine, entry);
-  const after = cache.entry === entry && sameContent(cache.after, computed) ? cache.after : computed;
+  const computedMachine = applyEntry(machine, entry);
+  const nextMachine =
+    cache.entry === entry && sameContent(cache.after, computedMachine) ? cache.after : computedMachine;
   cache.before = machine;
   cache.entry = entry;
-  cache.after = after;
-  return after;
+  cache.after = nextMachine;
+  return nextMachine;
 }
 
 export function applyEntry(machine: StateMachine, { payload, index }: Entry): StateMachine {
-  if (payload.kind !== 'command') return unchanged(machine, index, '');
+  if (payload.kind !== 'command') return withSameStore(machine, index, '');
   const { command } = payload;
   const serial = serialOf(command);
   if (serial === null) return execute(machine, index, command);
-  let after = unchanged(machine, index, '');
+  let nextMachine = withSameStore(machine, index, '');
   const step = executeOnce(machine.sessions, serial, () => {
-    after = execute(machine, index, command);
-    return after.result;
+    nextMachine = execute(machine, index, command);
+    return nextMachine.result;
   });
-  return withSessions(after, step);
+  return withSessions(nextMachine, step);
 }
 
 export function readKey({ keys, values }: StateMachine, key: string): ApplyResult {
@@ -129,31 +130,44 @@ function execute(machine: StateMachine, applied: Index, command: Command): State
   const { keys, values, content, sessions } = machine;
   const { op, key, value } = command;
   const position = keys.indexOf(String(key));
-  const current = position < 0 ? '' : values[position]!;
+  const currentValue = position < 0 ? '' : values[position]!;
   switch (op) {
     case 'set':
       return withValue(machine, applied, position, String(key), String(value));
     case 'increment': {
-      const next = incremented(position < 0 ? '0' : current);
-      if (next === null) return unchanged(machine, applied, 'not a number');
-      return withValue(machine, applied, position, String(key), next);
+      const newValue = incremented(position < 0 ? '0' : currentValue);
+      if (newValue === null) return withSameStore(machine, applied, 'not a number');
+      return withValue(machine, applied, position, String(key), newValue);
     }
     case 'delete': {
-      if (position < 0) return unchanged(machine, applied, '');
-      const rest = content ^ pairHash(String(key), current);
-      return machineOf(applied, without(keys, position), without(values, position), rest, current, sessions);
+      if (position < 0) return withSameStore(machine, applied, '');
+      const remainingHash = content ^ pairHash(String(key), currentValue);
+      return machineOf(
+        applied,
+        withoutPosition(keys, position),
+        withoutPosition(values, position),
+        remainingHash,
+        currentValue,
+        sessions,
+      );
     }
     case 'get':
-      return { ...unchanged(machine, applied, ''), ...readKey(machine, String(key)) };
+      return { ...withSameStore(machine, applied, ''), ...readKey(machine, String(key)) };
     case 'register':
-      return withSessions(unchanged(machine, applied, ''), registerClient(sessions, applied, Number(command['most'])));
+      return withSessions(
+        withSameStore(machine, applied, ''),
+        registerClient(sessions, applied, Number(command['most'])),
+      );
     default:
-      return unchanged(machine, applied, 'unknown operation');
+      return withSameStore(machine, applied, 'unknown operation');
   }
 }
 
-const unchanged = ({ keys, values, content, sessions }: StateMachine, applied: Index, result: string): StateMachine =>
-  machineOf(applied, keys, values, content, result, sessions);
+const withSameStore = (
+  { keys, values, content, sessions }: StateMachine,
+  applied: Index,
+  result: string,
+): StateMachine => machineOf(applied, keys, values, content, result, sessions);
 
 function withSessions(machine: StateMachine, { sessions, outcome, response, fired }: SessionStep): StateMachine {
   return { ...machine, result: response, remark: outcome === 'executed' ? '' : outcome, fired, sessions };
@@ -185,14 +199,14 @@ function withValue(machine: StateMachine, applied: Index, position: number, key:
     values[position] = value;
     return machineOf(applied, machine.keys, values, content, value, machine.sessions);
   }
-  const next = machine.keys.findIndex((other) => other > key);
-  const insertAt = next < 0 ? machine.keys.length : next;
+  const nextKeyPosition = machine.keys.findIndex((other) => other > key);
+  const insertAt = nextKeyPosition < 0 ? machine.keys.length : nextKeyPosition;
   const keys = [...machine.keys.slice(0, insertAt), key, ...machine.keys.slice(insertAt)];
   const values = [...machine.values.slice(0, insertAt), value, ...machine.values.slice(insertAt)];
   return machineOf(applied, keys, values, machine.content ^ pairHash(key, value), value, machine.sessions);
 }
 
-const without = (list: readonly string[], position: number): string[] => list.filter((_, i) => i !== position);
+const withoutPosition = (list: readonly string[], position: number): string[] => list.filter((_, i) => i !== position);
 
 function sameContent(a: StateMachine, b: StateMachine): boolean {
   if (a.applied !== b.applied || a.result !== b.result || a.remark !== b.remark) return false;

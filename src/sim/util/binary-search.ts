@@ -17,13 +17,13 @@ export function sampleEvenly(
   to: number,
   maxCount: number,
 ): number[] {
-  const first = partitionPoint(0, length, (position) => timeAt(position) < from);
-  const end = partitionPoint(first, length, (position) => timeAt(position) <= to);
+  const firstPosition = partitionPoint(0, length, (position) => timeAt(position) < from);
+  const endPosition = partitionPoint(firstPosition, length, (position) => timeAt(position) <= to);
   const positions: number[] = [];
-  const width = end - first <= maxCount ? 0 : (to - from) / maxCount;
-  for (let i = first; i < end;) {
-    const limit = from + (Math.floor((timeAt(i) - from) / width) + 1) * width;
-    i = width === 0 ? i + 1 : partitionPoint(i + 1, end, (position) => timeAt(position) < limit);
+  const intervalWidth = endPosition - firstPosition <= maxCount ? 0 : (to - from) / maxCount;
+  for (let i = firstPosition; i < endPosition;) {
+    const intervalEnd = from + (Math.floor((timeAt(i) - from) / intervalWidth) + 1) * intervalWidth;
+    i = intervalWidth === 0 ? i + 1 : partitionPoint(i + 1, endPosition, (position) => timeAt(position) < intervalEnd);
     positions.push(i - 1);
   }
   return positions;

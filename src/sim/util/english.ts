@@ -21,8 +21,8 @@ export const serverNames = (ids: readonly number[], conjunction: 'and' | 'or' = 
 export function serversText(ids: readonly number[]): string {
   const ranges: number[][] = [];
   for (const id of ids) {
-    const last = ranges.at(-1);
-    if (last?.at(-1) === id - 1) last.push(id);
+    const lastRange = ranges.at(-1);
+    if (lastRange?.at(-1) === id - 1) lastRange.push(id);
     else ranges.push([id]);
   }
   const texts = ranges.map((range) => {
@@ -38,6 +38,6 @@ const MAX_LISTED_SERVERS = 9;
 
 /** A configuration or a quorum: "{S1, S2, S3}", or "{S1–25}" in a large cluster. */
 export function serverSet(ids: readonly number[]): string {
-  const sorted = ids.toSorted((a, b) => a - b);
-  return `{${sorted.length > MAX_LISTED_SERVERS ? serversText(sorted) : sorted.map((id) => `S${id}`).join(', ')}}`;
+  const sortedIds = ids.toSorted((a, b) => a - b);
+  return `{${sortedIds.length > MAX_LISTED_SERVERS ? serversText(sortedIds) : sortedIds.map((id) => `S${id}`).join(', ')}}`;
 }

@@ -5,12 +5,14 @@ import { formatList } from './english.ts';
 export function editDistance(a: string, b: string): number {
   const rows: number[][] = [Array.from({ length: b.length + 1 }, (_, j) => j)];
   for (let i = 1; i <= a.length; i++) {
-    const above = rows[i - 1]!;
+    const previousRow = rows[i - 1]!;
     const row = [i];
     for (let j = 1; j <= b.length; j++) {
-      const replaced = above[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1);
-      const swaps = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1];
-      row.push(Math.min(replaced, above[j]! + 1, row[j - 1]! + 1, swaps ? rows[i - 2]![j - 2]! + 1 : Infinity));
+      const substitutionCost = previousRow[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1);
+      const isSwap = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1];
+      row.push(
+        Math.min(substitutionCost, previousRow[j]! + 1, row[j - 1]! + 1, isSwap ? rows[i - 2]![j - 2]! + 1 : Infinity),
+      );
     }
     rows.push(row);
   }
@@ -25,18 +27,18 @@ const MAX_SUGGESTIONS = 5;
  * Lists the allowed values as "a, b or c". For a long list, it gives the values closest to `word` and the number of
  * others.
  */
-export function describeAllowed(word: unknown, known: readonly string[]): string {
-  if (known.length <= MAX_LISTED) return formatList(known, 'or');
-  const typed = typeof word === 'string' ? word.toLowerCase().slice(0, 40) : '';
-  const ranked = known
-    .map((candidate) => ({ candidate, distance: distance(typed, candidate.toLowerCase()) }))
+export function describeAllowed(word: unknown, allowedValues: readonly string[]): string {
+  if (allowedValues.length <= MAX_LISTED) return formatList(allowedValues, 'or');
+  const typedText = typeof word === 'string' ? word.toLowerCase().slice(0, 40) : '';
+  const rankedValues = allowedValues
+    .map((candidate) => ({ candidate, distance: distance(typedText, candidate.toLowerCase()) }))
     .sort((a, b) => a.distance - b.distance)
     .map(({ candidate }) => candidate);
-  return `${ranked.slice(0, MAX_SUGGESTIONS).join(', ')} or one of ${known.length - MAX_SUGGESTIONS} others`;
+  return `${rankedValues.slice(0, MAX_SUGGESTIONS).join(', ')} or one of ${allowedValues.length - MAX_SUGGESTIONS} others`;
 }
 
 /** Like `editDistance`, but a candidate that contains the typed text ranks first, however long it is. */
-function distance(typed: string, candidate: string): number {
-  const isPart = typed.length > 2 && candidate.includes(typed);
-  return isPart ? candidate.indexOf(typed) - candidate.length : editDistance(typed, candidate);
+function distance(typedText: string, candidate: string): number {
+  const isSubstring = typedText.length > 2 && candidate.includes(typedText);
+  return isSubstring ? candidate.indexOf(typedText) - candidate.length : editDistance(typedText, candidate);
 }

@@ -18,8 +18,8 @@ test('runs consecutive seeds, with the same results as running each one separate
 });
 
 test('returns as many trials as fit into one time slice, but at least one', async () => {
-  let wall = 0;
-  const reply = await createExperimentService(() => (wall += 1000))({
+  let wallTime = 0;
+  const reply = await createExperimentService(() => (wallTime += 1000))({
     ...params,
     type: 'runTrials',
     firstSeed: 1,
@@ -37,12 +37,12 @@ test.each(EXPERIMENTS)(
   '$id: settings have unique ids, and their published curves are strictly increasing',
   ({ settings }) => {
     expect(new Set(settings.map(({ id }) => id)).size).toBe(settings.length);
-    for (const { published } of settings) {
-      for (const [i, point] of published.entries()) {
-        const before = published[i - 1];
-        if (before === undefined) continue;
-        expect(point.at).toBeGreaterThan(before.at);
-        expect(point.share).toBeGreaterThan(before.share);
+    for (const { published: publishedCurve } of settings) {
+      for (const [i, point] of publishedCurve.entries()) {
+        const previousPoint = publishedCurve[i - 1];
+        if (previousPoint === undefined) continue;
+        expect(point.at).toBeGreaterThan(previousPoint.at);
+        expect(point.share).toBeGreaterThan(previousPoint.share);
       }
     }
   },

@@ -8,16 +8,16 @@ import type { ExperimentApi } from './protocol.ts';
 /** The wall time that one request may take, which determines how often the page gets new results. */
 const SLICE_MS = 60;
 
-/** `wall` returns wall time in milliseconds. It only limits how many trials one reply holds. */
-export function createExperimentService(wall: () => number): RpcCall<ExperimentApi> {
+/** `wallClock` returns wall time in milliseconds. It only limits how many trials one reply holds. */
+export function createExperimentService(wallClock: () => number): RpcCall<ExperimentApi> {
   return createRpcHandler<ExperimentApi>({
     runTrials({ experiment, setting, firstSeed, count }) {
-      const until = wall() + SLICE_MS;
+      const deadline = wallClock() + SLICE_MS;
       const trials: Trial[] = [];
       do {
         const seed = firstSeed + trials.length;
         trials.push({ setting, seed, elapsed: TRIAL_RUNNERS[experiment].measure(setting, seed) });
-      } while (trials.length < count && wall() < until);
+      } while (trials.length < count && wallClock() < deadline);
       return trials;
     },
     getTrialScenario: ({ experiment, setting, seed }) => TRIAL_RUNNERS[experiment].open(setting, seed),

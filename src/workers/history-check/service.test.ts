@@ -27,35 +27,35 @@ const put = (key: string, value: string, call: number): HistoryOperation => ({
 
 test('pages through a linearizable history in linearization order', async () => {
   const operations = Array.from({ length: 250 }, (_, i) => put(`k${i % 2}`, String(i), 1000 - 2 * i));
-  const { excerpt: first, getExcerpt } = await check(operations);
-  const parts = [first];
-  for (let start = first.next; start !== null; start = parts.at(-1)!.next) {
-    parts.push(await getExcerpt({ scope: 'all', key: null, start }));
+  const { excerpt: firstExcerpt, getExcerpt } = await check(operations);
+  const excerpts = [firstExcerpt];
+  for (let start = firstExcerpt.next; start !== null; start = excerpts.at(-1)!.next) {
+    excerpts.push(await getExcerpt({ scope: 'all', key: null, start }));
   }
-  expect(parts.map(({ previous, start, end }) => [previous, start, end])).toEqual([
+  expect(excerpts.map(({ previous, start, end }) => [previous, start, end])).toEqual([
     [null, 0, 100],
     [0, 100, 200],
     [100, 200, 250],
   ]);
-  expect(parts.flatMap((part) => part.operations.map(({ orderNumber, position }) => [orderNumber, position]))).toEqual(
-    operations.map((_, i) => [i + 1, String(250 - i)]),
-  );
+  expect(
+    excerpts.flatMap((part) => part.operations.map(({ orderNumber, position }) => [orderNumber, position])),
+  ).toEqual(operations.map((_, i) => [i + 1, String(250 - i)]));
 });
 
 test('first shows only the conflict, and can then locate it among all operations', async () => {
-  const waiting = Array.from({ length: 300 }, (_, i): HistoryOperation => ({
+  const pendingReads = Array.from({ length: 300 }, (_, i): HistoryOperation => ({
     client: 1,
     op: 'get',
     key: 'x',
     call: 10 + i,
   }));
-  const stale: HistoryOperation = { client: 2, op: 'get', key: 'x', result: 'old', call: 250.5, return: 251 };
+  const staleRead: HistoryOperation = { client: 2, op: 'get', key: 'x', result: 'old', call: 250.5, return: 251 };
   const { summary, excerpt, getExcerpt } = await check([
     put('x', 'old', 0),
     put('x', 'new', 2),
     put('y', '1', 240),
-    ...waiting,
-    stale,
+    ...pendingReads,
+    staleRead,
   ]);
   expect(summary).toMatchObject({ verdict: 'notLinearizable', conflictSize: 2, failedKey: 'x', keys: ['x', 'y'] });
   expect(excerpt.operations).toMatchObject([
@@ -63,9 +63,9 @@ test('first shows only the conflict, and can then locate it among all operations
     { label: 'put x = new', conflictNumber: 1 },
     { label: 'get x: old', conflictNumber: 2, position: '304' },
   ]);
-  const all = await getExcerpt({ scope: 'all', key: 'x', start: null });
-  expect(all).toMatchObject({ total: 303, operations: { length: 100 } });
-  expect(all.operations).toContainEqual(excerpt.operations[2]);
+  const fullExcerpt = await getExcerpt({ scope: 'all', key: 'x', start: null });
+  expect(fullExcerpt).toMatchObject({ total: 303, operations: { length: 100 } });
+  expect(fullExcerpt.operations).toContainEqual(excerpt.operations[2]);
 });
 
 test('reports the line number of bytes that are not valid UTF-8', async () =>

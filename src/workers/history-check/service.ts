@@ -15,14 +15,14 @@ const MAX_KEYS = 200;
 export function createHistoryCheckService(): RpcCall<HistoryCheckApi> {
   let getExcerpt: ((query: ExcerptQuery) => HistoryExcerpt) | null = null;
   return createRpcHandler<HistoryCheckApi>({
-    checkHistory({ bytes, initial }) {
+    checkHistory({ bytes, initial: initialValue }) {
       const decoded = decodeText(bytes);
       if (!decoded.ok) return { type: 'rejected', problem: { ...decoded.problem, source: '' } };
-      const file = readHistory(decoded.text, initial);
+      const file = readHistory(decoded.text, initialValue);
       if (!file.ok) return { type: 'rejected', problem: file };
-      const verdict = checkHistory(file.operations, { initial });
+      const verdict = checkHistory(file.operations, { initial: initialValue });
       getExcerpt = createExcerpts(file, verdict);
-      const summary = summarize(file, verdict, initial);
+      const summary = summarize(file, verdict, initialValue);
       const scope = verdict.kind === 'notLinearizable' ? 'conflict' : 'all';
       return { type: 'checked', summary, excerpt: getExcerpt({ scope, key: summary.failedKey, start: null }) };
     },
@@ -38,7 +38,11 @@ function failedKeyOf(verdict: LinearizabilityVerdict): string | null {
   return verdict.kind === 'undecided' ? verdict.key : verdict.conflict.key;
 }
 
-function summarize(file: HistoryFile, verdict: LinearizabilityVerdict, initial: RegisterValue): HistoryCheckSummary {
+function summarize(
+  file: HistoryFile,
+  verdict: LinearizabilityVerdict,
+  initialValue: RegisterValue,
+): HistoryCheckSummary {
   const conflict = verdict.kind === 'notLinearizable' ? verdict.conflict : null;
   const keys = new Set<string>();
   for (const { key } of file.operations) if (keys.size < MAX_KEYS) keys.add(key);
@@ -52,7 +56,7 @@ function summarize(file: HistoryFile, verdict: LinearizabilityVerdict, initial: 
     explanation,
     conflictSize: conflict?.operations.length ?? 0,
     failedKey: keys.size > 1 ? failedKey : null,
-    suggestedInitial: conflict !== null && initial === null ? suggestInitial(file, conflict) : null,
+    suggestedInitial: conflict !== null && initialValue === null ? suggestInitial(file, conflict) : null,
     warnings: [...file.warnings],
     keys: [...keys],
   };

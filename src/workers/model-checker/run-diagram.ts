@@ -27,11 +27,14 @@ import {
   MAX_DIAGRAM_ENTRIES,
 } from './protocol.ts';
 
-export function buildRunDiagram(from: World, { run, start, steps, decisive }: WitnessRun): RunDiagram {
-  const world = forkWorld(from);
+export function buildRunDiagram(
+  startWorld: World,
+  { run, start, steps, decisive: decisiveStep }: WitnessRun,
+): RunDiagram {
+  const world = forkWorld(startWorld);
   world.run = run;
   takeUntil(world, start);
-  const before = buildDiagramCluster(world);
+  const clusterBefore = buildDiagramCluster(world);
   const diagramSteps = steps.map(({ choice, description, end }): RunDiagramStep => {
     const events = takeUntil(world, end);
     const violations = toArray(world.violations);
@@ -43,30 +46,45 @@ export function buildRunDiagram(from: World, { run, start, steps, decisive }: Wi
         ),
       )
       .filter(({ fired }) => fired.length > 0);
-    return { choice, description, end, rows, messages: events.flatMap(arrivalIn), after: buildDiagramCluster(world) };
+    return {
+      choice,
+      description,
+      end,
+      rows,
+      messages: events.flatMap(deliveredMessagesIn),
+      after: buildDiagramCluster(world),
+    };
   });
   const violation = mainViolation(
     toArray(world.violations)
       .filter(({ event }) => event >= start.events)
       .reverse(),
   );
-  const broken = violation === undefined ? '' : namedViolationSentence(violation);
-  return { run, start, decisive, broken, added: run.commands.slice(from.nextCommand), before, steps: diagramSteps };
+  const violationText = violation === undefined ? '' : namedViolationSentence(violation);
+  return {
+    run,
+    start,
+    decisive: decisiveStep,
+    broken: violationText,
+    added: run.commands.slice(startWorld.nextCommand),
+    before: clusterBefore,
+    steps: diagramSteps,
+  };
 }
 
 function takeUntil(world: World, end: Moment): readonly SimEvent[] {
   return Array.from({ length: end.events - world.events }, () => takeEvent(world)!);
 }
 
-function arrivalIn({ envelope, lost, after }: SimEvent): RunDiagramStep['messages'] {
+function deliveredMessagesIn({ envelope, lost, after }: SimEvent): RunDiagramStep['messages'] {
   if (envelope === null || lost !== null || after === null || envelope.from === CLIENT) return [];
   return [{ ...summarizeMessage(envelope), term: messageTerm(envelope) }];
 }
 
 export function buildDiagramCluster(world: World): RunDiagramCluster {
-  const longest = Math.max(...world.nodes.map((node) => lastIndex(persistentOf(node).log)));
-  const length = Math.min(longest, MAX_DIAGRAM_ENTRIES);
-  const indices = Array.from({ length }, (_, i) => longest - length + 1 + i);
+  const longestLogLength = Math.max(...world.nodes.map((node) => lastIndex(persistentOf(node).log)));
+  const length = Math.min(longestLogLength, MAX_DIAGRAM_ENTRIES);
+  const indices = Array.from({ length }, (_, i) => longestLogLength - length + 1 + i);
   const servers = world.nodes.map((node): RunDiagramServer => {
     const { id, status, server } = node;
     const { currentTerm, log } = persistentOf(node);
@@ -75,7 +93,7 @@ export function buildDiagramCluster(world: World): RunDiagramCluster {
       .map((entry) => logCell(entry, log, world));
     return { id, status, role: status === 'down' ? 'follower' : server.volatile.role.name, term: currentTerm, entries };
   });
-  return { servers, longest };
+  return { servers, longest: longestLogLength };
 }
 
 const persistentOf = ({ status, durable, server }: SimNode) => (status === 'down' ? durable : server.persistent);

@@ -18,8 +18,8 @@ import { createStartState, type StartState } from './start-states.ts';
 
 const STATES_PER_CLOCK_CHECK = 500;
 
-export function createModelCheckerService(wall: () => number): RpcCall<ModelCheckerApi> {
-  let cached: { readonly key: string; readonly state: StartState } | null = null;
+export function createModelCheckerService(wallClock: () => number): RpcCall<ModelCheckerApi> {
+  let cachedStart: { readonly key: string; readonly state: StartState } | null = null;
   let activeCheck: {
     readonly search: ModelCheck;
     readonly start: ModelCheckStart;
@@ -33,21 +33,23 @@ export function createModelCheckerService(wall: () => number): RpcCall<ModelChec
    */
   function startStateFor(start: ModelCheckStart): StartState {
     const key = JSON.stringify(start);
-    if (cached?.key !== key) cached = { key, state: createStartState(start) };
-    return cached.state;
+    if (cachedStart?.key !== key) cachedStart = { key, state: createStartState(start) };
+    return cachedStart.state;
   }
 
   return createRpcHandler<ModelCheckerApi>({
-    proposeCheck({ start, question: requested }) {
+    proposeCheck({ start, question: requestedQuestion }) {
       const { searched, problem } = startStateFor(start);
-      const question = requested ?? problem?.query ?? { kind: 'committedLost' };
+      const question = requestedQuestion ?? problem?.query ?? { kind: 'committedLost' };
       const isDefaultQuery = problem !== null && JSON.stringify(question) === JSON.stringify(problem.query);
       const bounds = isDefaultQuery ? problem.bounds : defaultBoundsFor(searched, question);
       return { cluster: buildDiagramCluster(searched), unsafe: searched.unsafe, question, bounds };
     },
     getRuleNecessity: ({ rule }) => getRuleNecessity(rule),
-    startCheck({ start, question, bounds, after = [] }) {
-      const { search } = unwrap(startModelCheck(startStateFor(start).searched, question, bounds, { after }));
+    startCheck({ start, question, bounds, after: priorSteps = [] }) {
+      const { search } = unwrap(
+        startModelCheck(startStateFor(start).searched, question, bounds, { after: priorSteps }),
+      );
       activeCheck = { search, start, question, took: 0 };
       const necessity = start.kind === 'rule' ? getRuleNecessity(start.rule) : null;
       const startNotes = necessity?.kind === 'search' ? [`The search starts with ${necessity.from}.`] : [];
@@ -55,16 +57,16 @@ export function createModelCheckerService(wall: () => number): RpcCall<ModelChec
     },
     continueCheck({ budgetMs }) {
       if (activeCheck === null) throw new Error('No search is in progress.');
-      const startedAt = wall();
+      const startedAt = wallClock();
       let progress = activeCheck.search.advance(STATES_PER_CLOCK_CHECK);
-      while (progress.result === null && wall() - startedAt < budgetMs)
+      while (progress.result === null && wallClock() - startedAt < budgetMs)
         progress = activeCheck.search.advance(STATES_PER_CLOCK_CHECK);
-      activeCheck.took += wall() - startedAt;
+      activeCheck.took += wallClock() - startedAt;
       const { result } = progress;
-      const found =
+      const foundRun =
         result?.kind === 'found' ? buildRunDiagram(startStateFor(activeCheck.start).world, result.witness) : null;
       // When the goal is to reach given logs, no single step is the decisive one.
-      const diagram = found && activeCheck.question.kind === 'logs' ? { ...found, decisive: null } : found;
+      const diagram = foundRun && activeCheck.question.kind === 'logs' ? { ...foundRun, decisive: null } : foundRun;
       return { progress, took: activeCheck.took, found: diagram };
     },
     getNextOutcomes: ({ start }) => unwrap(listNextOutcomes(startStateFor(start).searched)).outcomes,
@@ -79,10 +81,10 @@ export function createModelCheckerService(wall: () => number): RpcCall<ModelChec
         const { query, bounds } = necessity.problem;
         return [{ rule, property: necessity.property, par: necessity.steps, question: query, bounds }];
       }),
-    getGamePosition({ start, question, bounds, after = [] }) {
+    getGamePosition({ start, question, bounds, after: priorSteps = [] }) {
       const { world, searched } = startStateFor(start);
-      const { witness, reachesGoal, next } = unwrap(walkSteps(searched, question, bounds, after)).walk;
-      return { run: buildRunDiagram(world, witness), isBroken: reachesGoal, next };
+      const { witness, reachesGoal, next: nextSteps } = unwrap(walkSteps(searched, question, bounds, priorSteps)).walk;
+      return { run: buildRunDiagram(world, witness), isBroken: reachesGoal, next: nextSteps };
     },
   });
 }

@@ -20,7 +20,7 @@ export function connectWorker<Api, Kind extends string = never>(
   /**
    * The resolvers of pending requests, by request id. A reply's type depends on its request, so it is not known here.
    */
-  const pending = new Map<number, (reply: null) => void>();
+  const pendingResolvers = new Map<number, (reply: null) => void>();
   let lastId = 0;
   let isOpen = true;
 
@@ -28,8 +28,8 @@ export function connectWorker<Api, Kind extends string = never>(
     if (!isOpen) return;
     isOpen = false;
     worker.terminate();
-    for (const resolve of pending.values()) resolve(null);
-    pending.clear();
+    for (const resolve of pendingResolvers.values()) resolve(null);
+    pendingResolvers.clear();
   }
   function crash(): void {
     if (!isOpen) return;
@@ -39,8 +39,8 @@ export function connectWorker<Api, Kind extends string = never>(
 
   worker.addEventListener('message', ({ data }) => {
     const { id, reply } = data as RpcReplyMessage<never>;
-    pending.get(id)?.(reply);
-    pending.delete(id);
+    pendingResolvers.get(id)?.(reply);
+    pendingResolvers.delete(id);
   });
   worker.addEventListener('error', crash);
   worker.addEventListener('messageerror', crash);
@@ -50,7 +50,7 @@ export function connectWorker<Api, Kind extends string = never>(
       new Promise((resolve) => {
         if (!isOpen) return resolve(null);
         const id = ++lastId;
-        pending.set(id, resolve);
+        pendingResolvers.set(id, resolve);
         worker.postMessage({ id, request });
       }),
     close,

@@ -42,11 +42,11 @@ describe('over a message channel', () => {
   });
 
   test('a slow method does not delay the replies to later requests', async () => {
-    let finish = (_name: string) => {};
-    const client = connect({ getName: () => new Promise((resolve) => (finish = resolve)) });
+    let resolveName = (_name: string) => {};
+    const client = connect({ getName: () => new Promise((resolve) => (resolveName = resolve)) });
     const name = client.request({ type: 'getName' });
     expect((await client.request({ type: 'divide', a: 6, b: 2 }))?.value).toBe(3);
-    finish('S2');
+    resolveName('S2');
     expect((await name)?.value).toBe('S2');
   });
 
@@ -96,21 +96,21 @@ describe('a client', () => {
 
   test('resolves all requests with null after a crash, reports it once and terminates the worker', async () => {
     const { worker, onCrash, client } = setUp();
-    const pending = client.request({ type: 'getName' });
+    const pendingReply = client.request({ type: 'getName' });
     worker.crash();
     worker.crash();
-    expect([await pending, await client.request({ type: 'getName' })]).toEqual([null, null]);
+    expect([await pendingReply, await client.request({ type: 'getName' })]).toEqual([null, null]);
     expect(onCrash).toHaveBeenCalledOnce();
     expect([worker.terminated, worker.requests.length]).toEqual([true, 1]);
   });
 
   test('ignores replies and errors after it is closed', async () => {
     const { worker, onCrash, client } = setUp();
-    const pending = client.request({ type: 'getName' });
+    const pendingReply = client.request({ type: 'getName' });
     client.close();
     worker.reply({ ok: true, value: 'S1' });
     worker.crash();
-    expect(await pending).toBeNull();
+    expect(await pendingReply).toBeNull();
     expect(onCrash).not.toHaveBeenCalled();
     expect(worker.terminated).toBe(true);
   });

@@ -4,7 +4,7 @@ import { createPrecache, type PrecacheManifest } from './precache.ts';
 // Tests the cache against in-memory fakes of the browser's CacheStorage and of a web server.
 
 const SCOPE = 'http://host/raft/';
-const build = (version: string): PrecacheManifest => ({
+const manifestFor = (version: string): PrecacheManifest => ({
   version,
   files: [
     ['', `of the page of ${version}`],
@@ -13,30 +13,33 @@ const build = (version: string): PrecacheManifest => ({
   ],
 });
 
-let stored: Map<string, Map<string, Response>>;
-let published: Map<string, string>;
+let storedCaches: Map<string, Map<string, Response>>;
+let serverFiles: Map<string, string>;
 let requestedUrls: string[];
 
 beforeEach(() => {
-  stored = new Map();
-  published = new Map();
+  storedCaches = new Map();
+  serverFiles = new Map();
   requestedUrls = [];
 });
 
 const caches = {
   open: async (name: string) => {
-    const entries = stored.get(name) ?? new Map<string, Response>();
-    stored.set(name, entries);
+    const entries = storedCaches.get(name) ?? new Map<string, Response>();
+    storedCaches.set(name, entries);
     return {
       match: async (url: string) => {
-        const cached = entries.get(url);
-        return cached && Object.defineProperty(cached.clone(), 'redirected', { value: cached.redirected });
+        const cachedResponse = entries.get(url);
+        return (
+          cachedResponse &&
+          Object.defineProperty(cachedResponse.clone(), 'redirected', { value: cachedResponse.redirected })
+        );
       },
       put: async (url: string, response: Response) => void entries.set(url, response),
     };
   },
-  keys: async () => [...stored.keys()],
-  delete: async (name: string) => stored.delete(name),
+  keys: async () => [...storedCaches.keys()],
+  delete: async (name: string) => storedCaches.delete(name),
 } as unknown as CacheStorage;
 
 /**
@@ -44,16 +47,17 @@ const caches = {
  */
 async function fetch(request: Request): Promise<Response> {
   requestedUrls.push(request.url);
-  const text = published.get(request.url);
+  const text = serverFiles.get(request.url);
   if (text === undefined) return new Response(null, { status: 404 });
   if (request.integrity !== '' && request.integrity !== `of ${text}`) throw new TypeError('Failed to fetch');
   return new Response(text);
 }
 
 function publish(version: string, scope = SCOPE): void {
-  for (const [path, integrity] of build(version).files) published.set(scope + path, integrity.replace(/^of /, ''));
+  for (const [path, integrity] of manifestFor(version).files)
+    serverFiles.set(scope + path, integrity.replace(/^of /, ''));
 }
-const precacheOf = (version: string, scope = SCOPE) => createPrecache(build(version), { scope, caches, fetch });
+const precacheOf = (version: string, scope = SCOPE) => createPrecache(manifestFor(version), { scope, caches, fetch });
 const get = async (precache: ReturnType<typeof precacheOf>, url: string, init?: RequestInit) => {
   const response = precache.respond(new Request(url, init));
   return response === null ? null : (await response).text();
@@ -87,30 +91,30 @@ test('an install fails and leaves no cache behind if a required file is missing 
   publish('1');
   await precacheOf('1').install();
   publish('2');
-  published.set(SCOPE, 'the page of 1');
+  serverFiles.set(SCOPE, 'the page of 1');
   await expect(precacheOf('2').install()).rejects.toThrow();
   publish('2');
-  published.delete(`${SCOPE}assets/a-2.js`);
+  serverFiles.delete(`${SCOPE}assets/a-2.js`);
   await expect(precacheOf('2').install()).rejects.toThrow('404');
-  expect([...stored.keys()]).toEqual([`raftarium ${SCOPE} 1`]);
+  expect([...storedCaches.keys()]).toEqual([`raftarium ${SCOPE} 1`]);
 });
 
 test('an install succeeds if an optional file is missing or has the wrong content', async () => {
   publish('1');
-  published.delete(`${SCOPE}icon.svg`);
+  serverFiles.delete(`${SCOPE}icon.svg`);
   const precache = precacheOf('1');
   await precache.install();
   expect(await get(precache, SCOPE)).toBe('the page of 1');
-  published.set(`${SCOPE}icon.svg`, 'an excuse');
+  serverFiles.set(`${SCOPE}icon.svg`, 'an excuse');
   await precacheOf('1').install();
   expect(await get(precache, `${SCOPE}assets/a-1.js`)).toBe('a of 1');
 });
 
 test('caches a redirected response without its redirect flag, which browsers reject for a page', async () => {
   publish('1');
-  const redirecting = async (request: Request) =>
+  const fetchWithRedirect = async (request: Request) =>
     Object.defineProperty(await fetch(request), 'redirected', { value: true });
-  const precache = createPrecache(build('1'), { scope: SCOPE, caches, fetch: redirecting });
+  const precache = createPrecache(manifestFor('1'), { scope: SCOPE, caches, fetch: fetchWithRedirect });
   await precache.install();
   const response = await precache.respond(new Request(SCOPE));
   expect(response?.redirected).toBe(false);
@@ -120,32 +124,32 @@ test('caches a redirected response without its redirect flag, which browsers rej
 
 test('keeps the previous version for tabs that still use it, and deletes older versions', async () => {
   for (const version of ['1', '2', '3']) {
-    published.clear();
+    serverFiles.clear();
     publish(version);
     await precacheOf(version).install();
   }
   const precache = precacheOf('3');
   await precache.deleteOldCaches();
-  expect([...stored.keys()]).toEqual([`raftarium ${SCOPE} 2`, `raftarium ${SCOPE} 3`]);
+  expect([...storedCaches.keys()]).toEqual([`raftarium ${SCOPE} 2`, `raftarium ${SCOPE} 3`]);
   expect(await get(precache, `${SCOPE}assets/a-2.js`)).toBe('a of 2');
   expect(await get(precache, SCOPE)).toBe('the page of 3');
 });
 
 test('copies on the same host delete only their own caches', async () => {
-  const inner = `${SCOPE}two/`;
+  const nestedScope = `${SCOPE}two/`;
   publish('1');
-  publish('1', inner);
+  publish('1', nestedScope);
   await precacheOf('1').install();
-  await precacheOf('1', inner).install();
+  await precacheOf('1', nestedScope).install();
   await precacheOf('9').deleteOldCaches();
-  await precacheOf('9', inner).deleteOldCaches();
-  expect([...stored.keys()]).toEqual([`raftarium ${SCOPE} 1`, `raftarium ${inner} 1`]);
+  await precacheOf('9', nestedScope).deleteOldCaches();
+  expect([...storedCaches.keys()]).toEqual([`raftarium ${SCOPE} 1`, `raftarium ${nestedScope} 1`]);
 });
 
 test('fetches a file from the server if the browser has evicted it', async () => {
   publish('1');
   const precache = precacheOf('1');
   await precache.install();
-  stored.clear();
+  storedCaches.clear();
   expect(await get(precache, `${SCOPE}icon.svg`)).toBe('the icon');
 });

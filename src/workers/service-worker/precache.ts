@@ -27,7 +27,7 @@ export interface Precache {
 }
 
 /** Files in this folder have a content hash in their name, so they can be served from any version's cache. */
-const ASSETS = 'assets/';
+const ASSETS_FOLDER = 'assets/';
 /**
  * Whether a file is required. Some servers won't serve fonts or the web manifest, and the page works without those.
  */
@@ -39,7 +39,7 @@ export function createPrecache(
 ): Precache {
   // Copies of the page on the same host share its caches, so the cache name includes the scope.
   const prefix = `raftarium ${scope} `;
-  const name = prefix + version;
+  const currentCacheName = prefix + version;
   const urls = new Set(files.map(([path]) => scope + path));
 
   async function fetchInto(cache: Cache, path: string, integrity: string): Promise<void> {
@@ -51,25 +51,25 @@ export function createPrecache(
     await cache.put(url, response.redirected ? await withoutRedirectFlag(response) : response);
   }
 
-  async function find(url: string, request: Request): Promise<Response> {
-    const cached = await (await caches.open(name)).match(url);
-    return cached ?? (await findInOlderVersions(url)) ?? fetch(request);
+  async function findResponse(url: string, request: Request): Promise<Response> {
+    const cachedResponse = await (await caches.open(currentCacheName)).match(url);
+    return cachedResponse ?? (await findInOlderVersions(url)) ?? fetch(request);
   }
   async function findInOlderVersions(url: string): Promise<Response | undefined> {
-    if (!url.startsWith(scope + ASSETS)) return undefined;
-    for (const cacheName of await olderNames()) {
-      const cached = await (await caches.open(cacheName)).match(url);
-      if (cached) return cached;
+    if (!url.startsWith(scope + ASSETS_FOLDER)) return undefined;
+    for (const cacheName of await olderCacheNames()) {
+      const cachedResponse = await (await caches.open(cacheName)).match(url);
+      if (cachedResponse) return cachedResponse;
     }
     return undefined;
   }
   /** Lists the caches of this copy's other versions, oldest first. */
-  const olderNames = async () =>
-    (await caches.keys()).filter((cacheName) => cacheName.startsWith(prefix) && cacheName !== name);
+  const olderCacheNames = async () =>
+    (await caches.keys()).filter((cacheName) => cacheName.startsWith(prefix) && cacheName !== currentCacheName);
 
   return {
     async install() {
-      const cache = await caches.open(name);
+      const cache = await caches.open(currentCacheName);
       try {
         await Promise.all(
           files.map(([path, integrity]) =>
@@ -79,7 +79,7 @@ export function createPrecache(
           ),
         );
       } catch (error) {
-        await caches.delete(name);
+        await caches.delete(currentCacheName);
         throw error;
       }
     },
@@ -87,13 +87,13 @@ export function createPrecache(
      * Deletes old caches, except that of the previous version: another tab may still be running it and load its chunks.
      */
     async deleteOldCaches() {
-      for (const cacheName of (await olderNames()).slice(0, -1)) await caches.delete(cacheName);
+      for (const cacheName of (await olderCacheNames()).slice(0, -1)) await caches.delete(cacheName);
     },
     respond(request) {
       if (request.method !== 'GET') return null;
       const url = request.url.replace(/[?#].*$/s, '').replace(`${scope}index.html`, scope);
-      if (!urls.has(url) && !url.startsWith(scope + ASSETS)) return null;
-      return find(url, request);
+      if (!urls.has(url) && !url.startsWith(scope + ASSETS_FOLDER)) return null;
+      return findResponse(url, request);
     },
   };
 }

@@ -30,12 +30,12 @@ describe.each(cases)(
       [3, 20],
     ])('at %dx with %d clients, under writes and faults', async (speed, clients) => {
       const handle = createSimulationService(() => 0);
-      let largest = { bytes: 0, what: '' };
-      const measure = (what: string, reply: SimulationReply<object>) => {
+      let largestReply = { bytes: 0, what: '' };
+      const measure = (requestName: string, reply: SimulationReply<object>) => {
         const size = sizeOf(reply);
-        if (size > largest.bytes) {
+        if (size > largestReply.bytes) {
           const partSizes = Object.entries(reply.value ?? reply.error).map(([name, part]) => `${name} ${sizeOf(part)}`);
-          largest = { bytes: size, what: `${what}: ${partSizes.join(', ')}` };
+          largestReply = { bytes: size, what: `${requestName}: ${partSizes.join(', ')}` };
         }
       };
       await handle({ type: 'openRun', run: defaultRun(7, servers), at: 0 });
@@ -78,8 +78,8 @@ describe.each(cases)(
           );
         }
       }
-      expect(largest.bytes, largest.what).toBeLessThanOrEqual(bytes);
-      expect(largest.bytes).toBeGreaterThan(1000);
+      expect(largestReply.bytes, largestReply.what).toBeLessThanOrEqual(bytes);
+      expect(largestReply.bytes).toBeGreaterThan(1000);
     });
   },
 );
@@ -90,18 +90,18 @@ test('the data for the space-time diagram is at most 220 kB, however much is req
   const settings = { ...run.options.dials, latency: 100_000, heartbeatInterval: 20_000 };
   // Start late in the run, where message and event ids take more bytes.
   await handle({ type: 'openRun', run: { ...run, options: { ...run.options, dials: settings } }, at: 120_000_000 });
-  let largest = 0;
-  const maxCounts = { strokes: 0, dots: 0 };
+  let largestSize = 0;
+  const maxCounts = { messages: 0, events: 0 };
   for (const span of [500_000, 800_000, 1_100_000, 1_300_000, 1_500_000, 2_500_000]) {
     const query = { from: 120_000_000 - span, to: 120_000_000, maxMessages: 1e6, maxEvents: 1e6 };
     const reply = await handle({ type: 'getTimeline', query });
     if (!reply.ok) throw new Error(reply.error.message);
     const { messages, events } = reply.value;
-    maxCounts.strokes = Math.max(maxCounts.strokes, messages.length);
-    maxCounts.dots = Math.max(maxCounts.dots, events.length);
-    largest = Math.max(largest, sizeOf(reply));
+    maxCounts.messages = Math.max(maxCounts.messages, messages.length);
+    maxCounts.events = Math.max(maxCounts.events, events.length);
+    largestSize = Math.max(largestSize, sizeOf(reply));
   }
-  expect(largest).toBeLessThanOrEqual(220_000);
-  expect(maxCounts.strokes).toBeGreaterThan(900);
-  expect(maxCounts.dots).toBeGreaterThan(1000);
+  expect(largestSize).toBeLessThanOrEqual(220_000);
+  expect(maxCounts.messages).toBeGreaterThan(900);
+  expect(maxCounts.events).toBeGreaterThan(1000);
 });

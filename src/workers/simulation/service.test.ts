@@ -11,8 +11,8 @@ let client: TestClient;
 beforeEach(() => (client = openTestClient()));
 afterEach(() => client.close());
 
-const open = (servers = 5, at = 0) => client.frame({ type: 'openRun', run: defaultRun(1, servers), at });
-const until = (to: number, changes = {}) =>
+const openRun = (servers = 5, at = 0) => client.frame({ type: 'openRun', run: defaultRun(1, servers), at });
+const advanceTo = (to: number, changes = {}) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT, ...changes });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
 const leaderIn = (frame: Frame) => frame.servers.find(({ role }) => role === 'leader')?.id ?? 0;
@@ -27,21 +27,21 @@ describe('over a real channel', () => {
       { type: 'undo', view: TEST_VIEWPORT },
       { type: 'step', view: TEST_VIEWPORT },
     ];
-    const replied: string[] = [];
+    const replyOrder: string[] = [];
     await Promise.all(
-      requests.map(async (request) => replied.push((await client.request(request)).error?.kind ?? request.type)),
+      requests.map(async (request) => replyOrder.push((await client.request(request)).error?.kind ?? request.type)),
     );
-    expect(replied).toEqual(['openRun', 'getEvents', 'getTimeline', 'getMessageFields', 'nothingToUndo', 'step']);
+    expect(replyOrder).toEqual(['openRun', 'getEvents', 'getTimeline', 'getMessageFields', 'nothingToUndo', 'step']);
   });
 
   test('a frame contains only what has changed', async () => {
-    const first = await open();
-    expect(first).toMatchObject({ keyframe: true, now: 0 });
-    expect(first.run).toEqual(defaultRun(1, 5));
-    expect(first.servers).toHaveLength(5);
-    await until(SECOND);
-    const nothing = await until(SECOND);
-    expect(nothing).toMatchObject({
+    const firstFrame = await openRun();
+    expect(firstFrame).toMatchObject({ keyframe: true, now: 0 });
+    expect(firstFrame.run).toEqual(defaultRun(1, 5));
+    expect(firstFrame.servers).toHaveLength(5);
+    await advanceTo(SECOND);
+    const unchangedFrame = await advanceTo(SECOND);
+    expect(unchangedFrame).toMatchObject({
       keyframe: false,
       run: null,
       commands: null,
@@ -52,68 +52,68 @@ describe('over a real channel', () => {
       unsafe: null,
       news: [],
     });
-    expect(nothing.servers).toEqual([]);
-    const crashed = await command('crash', { server: 2 });
-    expect(crashed.servers.map(({ id, status }) => [id, status])).toEqual([[2, 'down']]);
-    expect(crashed.commands).toMatchObject({ keep: 0, added: [{ name: 'crash', args: { server: 2 } }] });
-    const cut = await command('cut', { a: 1, b: 3 });
-    expect(cut.network!.cuts).toEqual([
+    expect(unchangedFrame.servers).toEqual([]);
+    const afterCrash = await command('crash', { server: 2 });
+    expect(afterCrash.servers.map(({ id, status }) => [id, status])).toEqual([[2, 'down']]);
+    expect(afterCrash.commands).toMatchObject({ keep: 0, added: [{ name: 'crash', args: { server: 2 } }] });
+    const afterCut = await command('cut', { a: 1, b: 3 });
+    expect(afterCut.network!.cuts).toEqual([
       [1, 3],
       [3, 1],
     ]);
-    expect(cut.commands).toMatchObject({ keep: 1, added: [{ name: 'cut' }] });
-    expect(cut.servers).toEqual([]);
+    expect(afterCut.commands).toMatchObject({ keep: 1, added: [{ name: 'cut' }] });
+    expect(afterCut.servers).toEqual([]);
   });
 
   test('a server’s revision increases with each change', async () => {
-    await open();
-    const seen = new Map<number, number>();
+    await openRun();
+    const revisionByServer = new Map<number, number>();
     for (let at = 0; at < 3 * SECOND; at += 20_000)
-      for (const { id, revision } of (await until(at)).servers) {
-        expect(revision).toBeGreaterThan(seen.get(id) ?? -1);
-        seen.set(id, revision);
+      for (const { id, revision } of (await advanceTo(at)).servers) {
+        expect(revision).toBeGreaterThan(revisionByServer.get(id) ?? -1);
+        revisionByServer.set(id, revision);
       }
-    expect(seen.size).toBe(5);
+    expect(revisionByServer.size).toBe(5);
   });
 
   test('advancing stops when its time budget is used up, and continues with the next request', async () => {
-    await open();
-    const first = await until(60 * SECOND, { budgetMs: 3 });
-    expect(first.now).toBeGreaterThan(0);
-    expect(first.now).toBeLessThan(60 * SECOND);
-    const second = await until(60 * SECOND, { budgetMs: 3 });
-    expect(second.now).toBeGreaterThan(first.now);
+    await openRun();
+    const firstFrame = await advanceTo(60 * SECOND, { budgetMs: 3 });
+    expect(firstFrame.now).toBeGreaterThan(0);
+    expect(firstFrame.now).toBeLessThan(60 * SECOND);
+    const secondFrame = await advanceTo(60 * SECOND, { budgetMs: 3 });
+    expect(secondFrame.now).toBeGreaterThan(firstFrame.now);
   });
 
   test('stopOnKey stops at each event that sends a message other than a heartbeat or acknowledgment', async () => {
-    await open();
-    const stops = [];
-    let frame = await until(SECOND, { stopOnKey: true });
-    for (; frame.now < SECOND; frame = await until(SECOND, { stopOnKey: true })) {
-      const sent = frame.messages.filter(({ sentAt }) => sentAt === frame.now);
-      expect(sent.some(({ kind }) => kind !== 'heartbeat' && kind !== 'stored')).toBe(true);
-      stops.push(frame.now);
+    await openRun();
+    const stopTimes = [];
+    let frame = await advanceTo(SECOND, { stopOnKey: true });
+    for (; frame.now < SECOND; frame = await advanceTo(SECOND, { stopOnKey: true })) {
+      const sentMessages = frame.messages.filter(({ sentAt }) => sentAt === frame.now);
+      expect(sentMessages.some(({ kind }) => kind !== 'heartbeat' && kind !== 'stored')).toBe(true);
+      stopTimes.push(frame.now);
     }
-    expect(stops.length).toBeGreaterThan(5);
+    expect(stopTimes.length).toBeGreaterThan(5);
   });
 
   test('stopOnMarks stops at the first event with one of the marks, and reports its marks', async () => {
-    await open();
-    const roles = [];
+    await openRun();
+    const leaderAtEachStop = [];
     for (let now = 0; now < SECOND;) {
-      const frame = await until(SECOND, { stopOnMarks: EventMark.role });
-      if (frame.stoppedOn !== 0) roles.push(frame.news[0]!.marks === frame.stoppedOn && leaderIn(frame));
+      const frame = await advanceTo(SECOND, { stopOnMarks: EventMark.role });
+      if (frame.stoppedOn !== 0) leaderAtEachStop.push(frame.news[0]!.marks === frame.stoppedOn && leaderIn(frame));
       ({ now } = frame);
     }
     // A server becomes a candidate, then the leader.
-    expect(roles).toEqual([0, expect.any(Number)]);
-    expect(roles[1]).toBeGreaterThan(0);
-    expect((await until(2 * SECOND)).stoppedOn).toBe(0);
+    expect(leaderAtEachStop).toEqual([0, expect.any(Number)]);
+    expect(leaderAtEachStop[1]).toBeGreaterThan(0);
+    expect((await advanceTo(2 * SECOND)).stoppedOn).toBe(0);
   });
 
   test('opening, undo and redo start a new epoch with a keyframe, and advancing does not', async () => {
-    expect(await open()).toMatchObject({ epoch: 1, keyframe: true });
-    expect(await until(SECOND)).toMatchObject({ epoch: 1, keyframe: false });
+    expect(await openRun()).toMatchObject({ epoch: 1, keyframe: true });
+    expect(await advanceTo(SECOND)).toMatchObject({ epoch: 1, keyframe: false });
     await command('crash', { server: 1 });
     expect(await client.frame({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({
       epoch: 2,
@@ -125,7 +125,7 @@ describe('over a real channel', () => {
       keyframe: true,
       now: SECOND,
     });
-    expect(await open()).toMatchObject({ epoch: 4, keyframe: true });
+    expect(await openRun()).toMatchObject({ epoch: 4, keyframe: true });
   });
 });
 
@@ -133,37 +133,37 @@ describe('undo and redo', () => {
   const crashOf = (server: number) => ({ kind: 'command', command: { name: 'crash', args: { server } } });
 
   test('report the command that they apply to, and restore exactly the same state', async () => {
-    await open();
-    const leader = leaderIn(await until(SECOND));
-    const crashed = await command('crash', { server: leader });
+    await openRun();
+    const leader = leaderIn(await advanceTo(SECOND));
+    const afterCrash = await command('crash', { server: leader });
     const undoable = crashOf(leader);
-    expect(crashed.canUndo).toMatchObject(undoable);
-    await until(2 * SECOND);
-    const undone = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
-    expect(undone).toMatchObject({ now: SECOND, canUndo: null, canRedo: undoable });
-    expect(undone.commands).toMatchObject({ keep: 0, added: [] });
-    expect(leaderIn(undone)).toBe(leader);
-    const redone = await client.frame({ type: 'redo', view: TEST_VIEWPORT });
-    expect(redone).toMatchObject({ now: SECOND, canUndo: undoable, canRedo: null });
-    expect(redone.servers[leader - 1]).toMatchObject({ status: 'down' });
-    expect(redone.events).toBe(crashed.events);
+    expect(afterCrash.canUndo).toMatchObject(undoable);
+    await advanceTo(2 * SECOND);
+    const afterUndo = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
+    expect(afterUndo).toMatchObject({ now: SECOND, canUndo: null, canRedo: undoable });
+    expect(afterUndo.commands).toMatchObject({ keep: 0, added: [] });
+    expect(leaderIn(afterUndo)).toBe(leader);
+    const afterRedo = await client.frame({ type: 'redo', view: TEST_VIEWPORT });
+    expect(afterRedo).toMatchObject({ now: SECOND, canUndo: undoable, canRedo: null });
+    expect(afterRedo.servers[leader - 1]).toMatchObject({ status: 'down' });
+    expect(afterRedo.events).toBe(afterCrash.events);
   });
 
   test('redo returns to the time of the command even after time has advanced', async () => {
-    await open();
-    await until(SECOND);
+    await openRun();
+    await advanceTo(SECOND);
     await command('pause', { server: 1 });
-    const before = await until(3 * SECOND);
+    const frameBefore = await advanceTo(3 * SECOND);
     await client.frame({ type: 'undo', view: TEST_VIEWPORT });
-    await until(2 * SECOND);
+    await advanceTo(2 * SECOND);
     await client.frame({ type: 'redo', view: TEST_VIEWPORT });
-    const after = await until(3 * SECOND);
-    expect(after).toMatchObject({ events: before.events, now: before.now });
-    expect(after.messages).toEqual(before.messages);
+    const frameAfter = await advanceTo(3 * SECOND);
+    expect(frameAfter).toMatchObject({ events: frameBefore.events, now: frameBefore.now });
+    expect(frameAfter.messages).toEqual(frameBefore.messages);
   });
 
   test('a new command discards the undone command', async () => {
-    await open();
+    await openRun();
     await command('crash', { server: 1 });
     await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect(await command('crash', { server: 2 })).toMatchObject({ canRedo: null });
@@ -173,9 +173,9 @@ describe('undo and redo', () => {
   });
 
   test('several commands are undone in reverse order', async () => {
-    await open();
+    await openRun();
     await command('crash', { server: 1 });
-    await until(SECOND);
+    await advanceTo(SECOND);
     await command('crash', { server: 2 });
     expect(await client.frame({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({
       now: SECOND,
@@ -192,8 +192,8 @@ describe('undo and redo', () => {
 
 describe('bad input', () => {
   test('an invalid run is rejected with a message, and the current run stays open', async () => {
-    await open();
-    const before = await until(SECOND);
+    await openRun();
+    const frameBefore = await advanceTo(SECOND);
     for (const run of [
       null,
       7,
@@ -205,7 +205,11 @@ describe('bad input', () => {
       expect(reply).toMatchObject({ error: { kind: 'badRun' } });
       expect(reply.error?.message).toMatch(/\.$/);
     }
-    expect(await until(SECOND)).toMatchObject({ now: before.now, epoch: before.epoch, events: before.events });
+    expect(await advanceTo(SECOND)).toMatchObject({
+      now: frameBefore.now,
+      epoch: frameBefore.epoch,
+      events: frameBefore.events,
+    });
   });
 
   test('an invalid time is rejected, and a very distant time is approached until the deadline', async () => {
@@ -221,18 +225,18 @@ describe('bad input', () => {
   });
 
   test('an inapplicable command is rejected in the frame, a malformed one is an error, and neither is added to the run', async () => {
-    await open();
-    const rejected = await command('restart', { server: 1 });
-    expect(rejected.rejection).toMatchObject({ reason: 'serverIsNotDown' });
-    expect(rejected.commands).toBeNull();
-    const wrong = await client.request({
+    await openRun();
+    const rejectedFrame = await command('restart', { server: 1 });
+    expect(rejectedFrame.rejection).toMatchObject({ reason: 'serverIsNotDown' });
+    expect(rejectedFrame.commands).toBeNull();
+    const malformedReply = await client.request({
       type: 'runCommand',
       name: 'crash',
       args: { server: 'one' },
       view: TEST_VIEWPORT,
     });
-    expect(wrong).toMatchObject({ error: { kind: 'badRequest' } });
-    expect((await until(0)).canUndo).toBeNull();
+    expect(malformedReply).toMatchObject({ error: { kind: 'badRequest' } });
+    expect((await advanceTo(0)).canUndo).toBeNull();
   });
 
   test('replies with an error if no run is open or a method throws', async () => {
@@ -241,13 +245,13 @@ describe('bad input', () => {
       error: { kind: 'badRequest' },
     });
     await handle({ type: 'openRun', run: defaultRun(1), at: 0 });
-    const broken = { type: 'getTimeline', query: null } as unknown as SimulationRequest;
-    expect(await handle(broken)).toMatchObject({ error: { kind: 'crashed' } });
+    const brokenRequest = { type: 'getTimeline', query: null } as unknown as SimulationRequest;
+    expect(await handle(brokenRequest)).toMatchObject({ error: { kind: 'crashed' } });
   });
 
   test('with every server down, a step says that nothing happens', async () => {
-    await open(1);
-    await until(SECOND);
+    await openRun(1);
+    await advanceTo(SECOND);
     await command('crash', { server: 1 });
     let reply = await client.request({ type: 'step', view: TEST_VIEWPORT });
     for (let i = 0; i < 20 && reply.ok; i++) reply = await client.request({ type: 'step', view: TEST_VIEWPORT });

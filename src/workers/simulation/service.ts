@@ -5,14 +5,14 @@ import type { MethodContext } from './methods/context.ts';
 import { createCoreMethods } from './methods/core.ts';
 import type { SimulationApi, SimulationCall, SimulationErrorKind } from './protocol.ts';
 
-/** `wall` returns wall time in milliseconds. It only limits how long a request runs, so tests pass a fake one. */
-export function createSimulationService(wall: () => number, historyOptions: HistoryOptions = {}): SimulationCall {
+/** `wallClock` returns wall time in milliseconds. It only limits how long a request runs, so tests pass a fake one. */
+export function createSimulationService(wallClock: () => number, historyOptions: HistoryOptions = {}): SimulationCall {
   const context: MethodContext = {
     session: null,
     historyOptions,
     startDeadline(budget) {
-      const until = wall() + budget;
-      return () => wall() >= until;
+      const deadline = wallClock() + budget;
+      return () => wallClock() >= deadline;
     },
   };
   const loadOnDemand = async () => (await import('./methods/on-demand.ts')).createOnDemandMethods(context);
@@ -68,11 +68,11 @@ export function createSimulationService(wall: () => number, historyOptions: Hist
   });
 
   // `restoreRun` waits for a chunk. Requests that arrive meanwhile are about the restored run, so they wait too.
-  let restoring: Promise<unknown> | null = null;
+  let pendingRestore: Promise<unknown> | null = null;
   const handleInOrder: SimulationCall = (request) => {
-    if (restoring !== null) return restoring.then(() => handleInOrder(request));
+    if (pendingRestore !== null) return pendingRestore.then(() => handleInOrder(request));
     const reply = handle(request);
-    if (request.type === 'restoreRun') restoring = reply.then(() => (restoring = null));
+    if (request.type === 'restoreRun') pendingRestore = reply.then(() => (pendingRestore = null));
     return reply;
   };
   return handleInOrder;

@@ -48,8 +48,8 @@ export const ELECTION_PREDICATES = {
     timer === 'election' && before?.volatile.role.name === 'candidate' && before !== after,
   /** A leader is elected while the old one still leads, or a paused leader resumes after that election. */
   twoLeaders: ({ nodes }, event) => {
-    const wakes = event.command?.name === 'resume' && event.refusal === null && isLeader(event.after);
-    if (!wakes && !becomesLeader(event)) return false;
+    const leaderResumes = event.command?.name === 'resume' && event.refusal === null && isLeader(event.after);
+    if (!leaderResumes && !becomesLeader(event)) return false;
     return nodes.some(({ id, status, server }) => id !== event.server && status === 'up' && isLeader(server));
   },
   /** The leader steps down because of CheckQuorum. Stepping down because of a higher term doesn't count. */

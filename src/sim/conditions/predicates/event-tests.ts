@@ -4,8 +4,9 @@ import type { Configuration, Server, ServerId } from '../../../raft/core/types.t
 import type { CommandName } from '../../commands/index.ts';
 import type { SimEvent } from '../../state/types.ts';
 
-/** `wanted` is a server, or 0 for any server. */
-export const isEventAtServer = ({ server }: SimEvent, wanted: ServerId): boolean => wanted === 0 || wanted === server;
+/** `serverFilter` is a server, or 0 for any server. */
+export const isEventAtServer = ({ server }: SimEvent, serverFilter: ServerId): boolean =>
+  serverFilter === 0 || serverFilter === server;
 
 /** Whether the event executes one of these commands. */
 export const executes = ({ command, refusal }: SimEvent, ...names: readonly CommandName[]): boolean =>
@@ -25,8 +26,8 @@ export function committedConfigurationChange({
 }: SimEvent): { readonly before: Configuration; readonly now: Configuration } | null {
   if (!isLeader(before) || after === null || after.volatile.commitIndex <= before!.volatile.commitIndex) return null;
   const { log } = (uncompacted ?? after).persistent;
-  const committedAt = ({ volatile }: Server) => configurationAt(log, volatile.commitIndex, options);
-  return { before: committedAt(before!), now: committedAt(after) };
+  const committedConfigurationOf = ({ volatile }: Server) => configurationAt(log, volatile.commitIndex, options);
+  return { before: committedConfigurationOf(before!), now: committedConfigurationOf(after) };
 }
 
 /** Whether a variable of the server reaches `value` in this event. */

@@ -8,15 +8,15 @@ import type { ConditionPredicates } from './types.ts';
 export const NETWORK_PREDICATES = {
   /** Also holds at a paused server, where the message waits. */
   messageArrives: (_, event, { kind, server }) => {
-    const { envelope, lost } = event;
-    if (envelope === null || lost !== null || event.server === 0 || !isEventAtServer(event, server)) return false;
-    const arrived = messageKind(envelope);
-    return endsMessage(event) && (arrived === 'oldTerm' ? 'mismatch' : arrived) === kind;
+    const { envelope, lost: lossReason } = event;
+    if (envelope === null || lossReason !== null || event.server === 0 || !isEventAtServer(event, server)) return false;
+    const arrivedKind = messageKind(envelope);
+    return endsMessage(event) && (arrivedKind === 'oldTerm' ? 'mismatch' : arrivedKind) === kind;
   },
   serverCrashes: (_, event, { server }) => executes(event, 'crash') && isEventAtServer(event, server),
   serverRestarts: (_, event, { server }) => executes(event, 'restart') && isEventAtServer(event, server),
   /** Some servers can no longer reach each other, not even through other servers. */
   networkParts: (world, event) => executes(event, 'partition', 'cut', 'cutOneWay') && partitionSides(world).length > 1,
-  networkHeals: ({ cut }, event) =>
-    executes(event, 'healAll', 'healLink', 'healOneWay', 'partition') && !cut.includes(1),
+  networkHeals: ({ cut: cutLinks }, event) =>
+    executes(event, 'healAll', 'healLink', 'healOneWay', 'partition') && !cutLinks.includes(1),
 } satisfies Partial<ConditionPredicates>;

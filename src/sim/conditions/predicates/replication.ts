@@ -36,18 +36,20 @@ export const REPLICATION_PREDICATES = {
   becomesVoter: (_, event, { server }) => {
     const change = committedConfigurationChange(event);
     if (change === null) return false;
-    const before = settledVoters(change.before);
-    return settledVoters(change.now).some((id) => !before.includes(id) && (server === 0 || server === id));
+    const votersBefore = settledVoters(change.before);
+    return settledVoters(change.now).some((id) => !votersBefore.includes(id) && (server === 0 || server === id));
   },
 } satisfies Partial<ConditionPredicates>;
 
 /** Compares only the last entries: by Log Matching (§5.3), all earlier entries are then equal too. */
 export function haveAppliedSameLog(servers: readonly Server[]): boolean {
   const { log } = servers[0]!.persistent;
-  const last = lastIndex(log);
+  const lastLogIndex = lastIndex(log);
   return servers.every(
     ({ persistent, volatile }) =>
-      lastIndex(persistent.log) === last && lastTerm(persistent.log) === lastTerm(log) && volatile.lastApplied === last,
+      lastIndex(persistent.log) === lastLogIndex &&
+      lastTerm(persistent.log) === lastTerm(log) &&
+      volatile.lastApplied === lastLogIndex,
   );
 }
 

@@ -17,8 +17,8 @@ function stepsThatSatisfy(name: ConditionName, servers: number, script: string):
   const world = createWorld({ ...defaultRun(1, servers), clock: 'manual' });
   advanceTo(world, 0);
   function play(step: string): SimEvent {
-    const [command = '', first, second] = step.split(' ');
-    const [from, to] = [Number(first), Number(second)];
+    const [command = '', firstArg, secondArg] = step.split(' ');
+    const [from, to] = [Number(firstArg), Number(secondArg)];
     if (command === 'isolate') return executeCommand(world, 'partition', { sides: [[from]] });
     if (command !== 'deliver') return executeCommand(world, findCommand(command)!.id, { server: from });
     const message = messagesInFlight(world).findLast((candidate) => candidate.from === from && candidate.to === to)!;
@@ -60,20 +60,20 @@ test('a candidate times out with or without a split vote', () => {
 });
 
 test('in random runs without crashes, a term with a split vote never gets a leader', () => {
-  let splits = 0;
+  let splitVoteCount = 0;
   for (let seed = 1; seed <= 30; seed++) {
     const run = defaultRun(seed, 3 + (seed % 3));
     const settings = { ...run.options.dials, electionTimeoutMin: 150_000, electionTimeoutMax: 165_000 };
     const world = createWorld({ ...run, options: { ...run.options, dials: settings } });
-    const split = new Set<number>();
-    const won = new Set<number>();
+    const splitTerms = new Set<number>();
+    const termsWithLeader = new Set<number>();
     while (world.now < 1_000_000) {
       const event = takeEvent(world)!;
-      if (predicateFor('voteSplits')(world, event, {})) split.add(event.after!.persistent.currentTerm);
-      if (event.after?.volatile.role.name === 'leader') won.add(event.after.persistent.currentTerm);
+      if (predicateFor('voteSplits')(world, event, {})) splitTerms.add(event.after!.persistent.currentTerm);
+      if (event.after?.volatile.role.name === 'leader') termsWithLeader.add(event.after.persistent.currentTerm);
     }
-    expect([...split].filter((term) => won.has(term))).toEqual([]);
-    splits += split.size;
+    expect([...splitTerms].filter((term) => termsWithLeader.has(term))).toEqual([]);
+    splitVoteCount += splitTerms.size;
   }
-  expect(splits).toBeGreaterThan(10);
+  expect(splitVoteCount).toBeGreaterThan(10);
 });

@@ -10,23 +10,27 @@ import { isLeader } from './event-tests.ts';
  */
 export function isSplitVote(world: World, servers: readonly Server[], term: Term): boolean {
   const isUp = (id: ServerId): boolean => world.nodes[id - 1]?.status === 'up';
-  const connected = (a: ServerId, b: ServerId): boolean =>
+  const areConnected = (a: ServerId, b: ServerId): boolean =>
     isUp(a) && isUp(b) && !isCut(world, a, b) && !isCut(world, b, a);
-  const hasMajority = (server: Server, counts: (candidate: ServerId, voter: ServerId) => boolean): boolean =>
-    isMajority(configurationOf(server, world.options), (voter) => counts(server.id, voter));
+  const hasMajority = (server: Server, voterCounts: (candidate: ServerId, voter: ServerId) => boolean): boolean =>
+    isMajority(configurationOf(server, world.options), (voter) => voterCounts(server.id, voter));
 
   function mayVoteFor(candidate: ServerId, voter: ServerId): boolean {
-    const state = servers[voter - 1]?.persistent;
-    if (state === undefined) return false;
+    const voterState = servers[voter - 1]?.persistent;
+    if (voterState === undefined) return false;
     // A server in a later term no longer records its vote in this one, so it may have voted for any candidate.
-    if (state.currentTerm > term) return true;
-    const vote = state.currentTerm === term ? state.votedFor : NOBODY;
-    return vote === NOBODY ? connected(candidate, voter) : vote === candidate;
+    if (voterState.currentTerm > term) return true;
+    const vote = voterState.currentTerm === term ? voterState.votedFor : NOBODY;
+    return vote === NOBODY ? areConnected(candidate, voter) : vote === candidate;
   }
 
-  const inTerm = servers.filter(({ persistent }) => persistent.currentTerm === term);
-  const candidates = inTerm.filter(
-    (server) => server.volatile.role.name === 'candidate' && hasMajority(server, connected),
+  const serversInTerm = servers.filter(({ persistent }) => persistent.currentTerm === term);
+  const candidates = serversInTerm.filter(
+    (server) => server.volatile.role.name === 'candidate' && hasMajority(server, areConnected),
   );
-  return candidates.length >= 2 && !inTerm.some(isLeader) && !servers.some((server) => hasMajority(server, mayVoteFor));
+  return (
+    candidates.length >= 2 &&
+    !serversInTerm.some(isLeader) &&
+    !servers.some((server) => hasMajority(server, mayVoteFor))
+  );
 }

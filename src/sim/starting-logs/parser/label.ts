@@ -12,26 +12,26 @@ export interface LabeledRow {
 }
 
 /** Matches a remark after a name, such as "(leader)" or "for term 8". */
-const REMARK = String.raw`(?: ?\((?!empty|none)\p{L}[^()]*\)| (?:(?:for|of|in) )?term \d+)?`;
+const REMARK_PATTERN = String.raw`(?: ?\((?!empty|none)\p{L}[^()]*\)| (?:(?:for|of|in) )?term \d+)?`;
 
 /** Each pattern captures the server's number, if the label has one. */
-const LABELS = [
-  String.raw`(?:s|n|r|p|server|node|replica|peer)[ _#-]?s?(\d{1,3})${REMARK}`,
-  String.raw`follower(?: ?\d{1,2}| \(?[a-z]\)?)?${REMARK}`,
-  String.raw`(?:server|node|replica|peer) \(?[a-z]\)?${REMARK}`,
-  String.raw`(?:(?:new|old) )?(?:leader|candidate)${REMARK}`,
-  String.raw`(?:\(?[a-z]\)|[a-z]\.|[a-h](?! \p{L}))${REMARK}`,
+const LABEL_PATTERNS = [
+  String.raw`(?:s|n|r|p|server|node|replica|peer)[ _#-]?s?(\d{1,3})${REMARK_PATTERN}`,
+  String.raw`follower(?: ?\d{1,2}| \(?[a-z]\)?)?${REMARK_PATTERN}`,
+  String.raw`(?:server|node|replica|peer) \(?[a-z]\)?${REMARK_PATTERN}`,
+  String.raw`(?:(?:new|old) )?(?:leader|candidate)${REMARK_PATTERN}`,
+  String.raw`(?:\(?[a-z]\)|[a-z]\.|[a-h](?! \p{L}))${REMARK_PATTERN}`,
   String.raw`(\d{1,2})(?:[.)](?=\s)|(?=:(?:\s|$)))`,
   String.raw`\((\d{1,2})\)(?=\s+\d)`,
-  String.raw`\p{L}[\p{L}\d_-]{0,19}${REMARK}(?= ?[:=])`,
+  String.raw`\p{L}[\p{L}\d_-]{0,19}${REMARK_PATTERN}(?= ?[:=])`,
 ].map((label) => new RegExp(String.raw`^[\s|]*(${label})(?![\p{L}\d]) ?[:=]? ?(?:[\t,;] ?)?`, 'iu'));
 
 /** Splits a row into its label and its text. `row` must have gone through `normalizeLogText`. */
 export function splitLabel(row: string): LabeledRow {
-  for (const pattern of LABELS) {
-    const [match, label, number] = pattern.exec(row) ?? [];
+  for (const pattern of LABEL_PATTERNS) {
+    const [match, label, serverNumber] = pattern.exec(row) ?? [];
     if (match === undefined || label === undefined) continue;
-    return { label, server: number === undefined ? null : Number(number), text: row.slice(match.length) };
+    return { label, server: serverNumber === undefined ? null : Number(serverNumber), text: row.slice(match.length) };
   }
   return { label: '', server: null, text: row };
 }

@@ -4,7 +4,7 @@ import { formatLog, omittedEntriesText, parseLogs } from './index.ts';
 
 const CONTEXT = { maxEntries: 12, firstIndex: 1 };
 const parseAsS2 = (text: string) => parseLogs(['', text], CONTEXT)[1]!;
-function read(text: string): string {
+function termsOrProblem(text: string): string {
   const { log, problem } = parseAsS2(text);
   return problem || log.join(' ');
 }
@@ -59,12 +59,12 @@ test.each([
   ['1,1,2; 1,1,2; 1', 'looks like several logs'],
   ['[1 2] [1 3]', 'looks like several logs'],
   ['S3: 1 1', 'S2’s log is labeled as server 3.'],
-])('%j is rejected with the cause and the place', (text, problem) => expect(read(text)).toContain(problem));
+])('%j is rejected with the cause and the place', (text, problem) => expect(termsOrProblem(text)).toContain(problem));
 
 test('entries before the first index are filled in, and messages use the real indexes', () => {
-  const [first, second] = parseLogs(['2 3', '2 x'], { maxEntries: 2, firstIndex: 4 });
-  expect(first).toEqual({ log: [1, 1, 1, 2, 3], problem: '', note: '' });
-  expect(second!.problem).toContain('S2’s entry 5');
+  const [firstLog, secondLog] = parseLogs(['2 3', '2 x'], { maxEntries: 2, firstIndex: 4 });
+  expect(firstLog).toEqual({ log: [1, 1, 1, 2, 3], problem: '', note: '' });
+  expect(secondLog!.problem).toContain('S2’s entry 5');
   expect(omittedEntriesText(4)).toContain('entries 1 to 3, with term 1');
 });
 

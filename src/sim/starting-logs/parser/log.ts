@@ -24,25 +24,25 @@ export interface ParsedLog {
 }
 
 /** Matches a placeholder for an empty log, or for an empty cell after the last entry. */
-const PLACEHOLDER = /^(?:[-–—_.∅]*|\(?(?:empty|none)\)?)$/i;
+const PLACEHOLDER_PATTERN = /^(?:[-–—_.∅]*|\(?(?:empty|none)\)?)$/i;
 
 /** Accepts "1 1 2", "1,1,2", "[1, 1, 2]", "[1][1][2]", "| 1 | 1 | 2 |", tab-separated cells and "112". */
 export function parseLog(text: string, context: LogContext): ParsedLog {
   const { name, maxTerm, maxEntries, firstIndex } = context;
   const line = normalizeLogText(text).replaceAll('\n', ' ');
-  const { cells, note, mixed } = splitDigits(line, context) ?? splitCells(line);
-  if (mixed) {
+  const { cells, note, mixed: hasMixedSeparators } = splitDigits(line, context) ?? splitCells(line);
+  if (hasMixedSeparators) {
     const problem = `The text for ${name} looks like several logs or columns. Use one kind of separator between terms.`;
     return { log: [], problem, note: '' };
   }
-  const invalid = cells.findIndex((cell) => !/^\d+$/.test(cell) || Number(cell) < 1 || Number(cell) > maxTerm);
-  const log = cells.slice(0, Math.min(invalid < 0 ? Infinity : invalid, maxEntries)).map(Number);
+  const invalidPosition = cells.findIndex((cell) => !/^\d+$/.test(cell) || Number(cell) < 1 || Number(cell) > maxTerm);
+  const log = cells.slice(0, Math.min(invalidPosition < 0 ? Infinity : invalidPosition, maxEntries)).map(Number);
   if (log.length === cells.length) return { log, problem: '', note };
   if (log.length === maxEntries) {
     return { log, problem: `${name}’s log has ${cells.length} entries, but the limit is ${maxEntries}.`, note: '' };
   }
-  const [entry, cell] = [`${name}’s entry ${firstIndex + invalid}`, cells[invalid]!];
-  const problem = PLACEHOLDER.test(cell)
+  const [entry, cell] = [`${name}’s entry ${firstIndex + invalidPosition}`, cells[invalidPosition]!];
+  const problem = PLACEHOLDER_PATTERN.test(cell)
     ? `${entry} is missing, but a log can’t have gaps.`
     : `${entry}, “${showValue(cell)}”, is not a valid term. Terms are whole numbers from 1 to ${maxTerm}.`;
   return { log, problem, note: '' };
@@ -76,15 +76,15 @@ function splitDigits(line: string, { maxTerm, highestPlausibleTerm }: LogContext
 }
 
 function splitCells(line: string): Cells {
-  const inner = withoutTrailing(line, /[\s,;|]/)
+  const innerText = withoutTrailing(line, /[\s,;|]/)
     .replace(/^ ?\|? ?/, '')
     .replaceAll(/[\])}]\s*[,;|]?\s*[[({]/g, '|')
     .replace(/^[[({] ?(.*?)[\])}]?$/, '$1')
     // Tabs before space-separated terms are indentation. Before tab-separated terms they are empty cells.
     .replace(/^\s+(?=\d+ \d)/, '');
-  const parts = inner.split(/( ?[\t,;|] ?| )/);
-  const all = parts.filter((_, i) => i % 2 === 0);
-  const cells = all.slice(0, all.findLastIndex((cell) => !PLACEHOLDER.test(cell)) + 1);
+  const parts = innerText.split(/( ?[\t,;|] ?| )/);
+  const allCells = parts.filter((_, i) => i % 2 === 0);
+  const cells = allCells.slice(0, allCells.findLastIndex((cell) => !PLACEHOLDER_PATTERN.test(cell)) + 1);
   const separators = new Set(cells.slice(1).map((_, i) => parts[2 * i + 1]!.replaceAll(' ', '')));
   if (separators.size < 2) return { cells, note: '' };
   if (separators.has(';') || separators.has('|')) return { cells, note: '', mixed: true };

@@ -35,10 +35,10 @@ export function parseLogs(
   };
   // Next to "9 12", the text "13" is one term. Next to "1 2", it is two.
   const hasLongTerms = texts.some((text, i) => parse(text, i, 0).log.some((term) => term > 9));
-  const omitted = Array.from({ length: firstIndex - 1 }, () => 1);
+  const omittedEntries = Array.from({ length: firstIndex - 1 }, () => 1);
   return texts.map((text, i) => {
     const parsed = parse(text, i, currentTerms[i] ?? (hasLongTerms ? MAX_TYPED_TERM : 0));
-    return { ...parsed, log: [...omitted, ...parsed.log] };
+    return { ...parsed, log: [...omittedEntries, ...parsed.log] };
   });
 }
 

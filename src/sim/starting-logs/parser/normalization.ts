@@ -13,8 +13,8 @@ export function normalizeLogText(text: string): string {
       // Remove code fences, and list bullets before labels.
       .replaceAll(/^ ?```[a-z]* ?$|^ ?[-•*] (?=[\p{L}(*])/gmu, '')
       // Quotes around several terms group them, as brackets do.
-      .replaceAll(/["“]([^"“”\n]*)["”]/g, (_, inner: string) =>
-        /^\d+[ ,]+\d/.test(inner) ? `[${inner}]` : ` ${inner} `,
+      .replaceAll(/["“]([^"“”\n]*)["”]/g, (_, quotedText: string) =>
+        /^\d+[ ,]+\d/.test(quotedText) ? `[${quotedText}]` : ` ${quotedText} `,
       )
       .replaceAll(/(?<![\d*`])[*`]+|(?<![*`])[*`]+(?![\d*`])/g, '')
       .replaceAll(/ {2,}/g, ' ')

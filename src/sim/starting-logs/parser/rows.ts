@@ -8,20 +8,20 @@ export interface TextLine {
 }
 
 /** Table borders, the rule below a Markdown header, and the brackets around a list that spans several lines. */
-const DECORATION = /^(?=.*(?:-{3}|[=─-╿]{2}|[+:]-|-[+:]))[-=+|:\s─-╿]+$|^\s*[[\]{}]\s*$/;
+const DECORATION_PATTERN = /^(?=.*(?:-{3}|[=─-╿]{2}|[+:]-|-[+:]))[-=+|:\s─-╿]+$|^\s*[[\]{}]\s*$/;
 
 /**
  * Returns the lines of normalized text, without borders. Blank lines between other lines are kept, because they may be
  * empty logs.
  */
 export function contentLines(text: string): readonly TextLine[] {
-  const all = text.split('\n').map((line, i) => ({ number: i + 1, text: line.replace(/^ | $/g, '') }));
+  const allLines = text.split('\n').map((line, i) => ({ number: i + 1, text: line.replace(/^ | $/g, '') }));
   // Markdown also allows single dashes below the header. In any other row they are empty cells.
-  const header = all.findIndex((line) => line.text.startsWith('|'));
-  const isShortRule = (line: TextLine, i: number) => i === header + 1 && /^(?:\| ?-+ ?)+\|$/.test(line.text);
-  const lines = all.filter((line, i) => !DECORATION.test(line.text) && !isShortRule(line, i));
-  const first = lines.findIndex((line) => line.text !== '');
-  const content = lines.slice(first, lines.findLastIndex((line) => line.text.trim() !== '') + 1);
+  const headerPosition = allLines.findIndex((line) => line.text.startsWith('|'));
+  const isShortRule = (line: TextLine, i: number) => i === headerPosition + 1 && /^(?:\| ?-+ ?)+\|$/.test(line.text);
+  const lines = allLines.filter((line, i) => !DECORATION_PATTERN.test(line.text) && !isShortRule(line, i));
+  const firstContentPosition = lines.findIndex((line) => line.text !== '');
+  const content = lines.slice(firstContentPosition, lines.findLastIndex((line) => line.text.trim() !== '') + 1);
   // A spreadsheet selection may include empty columns on the left.
   const indents = content.filter((line) => line.text.trim() !== '').map((line) => line.text.search(/[^\t]/));
   const indent = Math.min(...indents);
@@ -32,7 +32,7 @@ export function contentLines(text: string): readonly TextLine[] {
  * Separators, ordered from most to least likely to separate logs rather than entries. They don't match inside brackets.
  */
 const SEPARATORS = ['[;/]', '[|]', ','].map((separator) => new RegExp(`${separator}(?![^[({]*[\\])}])`));
-const SEVERAL_TERMS = /\d[\s,|]+\d/;
+const SEVERAL_TERMS_PATTERN = /\d[\s,|]+\d/;
 
 /**
  * The rows on one line. A line with two kinds of separator lists several logs: "1,1; 1,2" or "1 1, 1 2". A line with
@@ -45,10 +45,11 @@ export function splitLine(line: string, splitAlways: boolean): readonly string[]
   for (const separator of SEPARATORS) {
     const pieces = text.split(separator);
     if (pieces.length < 2) continue;
-    const filled = pieces.map((piece) => piece.trim()).filter((piece) => piece !== '');
+    const nonEmptyPieces = pieces.map((piece) => piece.trim()).filter((piece) => piece !== '');
     if (isLabeled) {
-      if (filled.length > 1 && filled.every((piece) => splitLabel(piece).label !== '')) return filled;
-    } else if (splitAlways || filled.some((piece) => SEVERAL_TERMS.test(piece))) {
+      if (nonEmptyPieces.length > 1 && nonEmptyPieces.every((piece) => splitLabel(piece).label !== ''))
+        return nonEmptyPieces;
+    } else if (splitAlways || nonEmptyPieces.some((piece) => SEVERAL_TERMS_PATTERN.test(piece))) {
       // In "1 1, 1," the last log is empty. Elsewhere a separator at the end only ends the row.
       const rows = !splitAlways && pieces.at(-1)!.trim() === '' ? pieces.slice(0, -1) : pieces;
       return rows.flatMap((row) => splitLine(row.trim(), false));

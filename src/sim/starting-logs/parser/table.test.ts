@@ -3,7 +3,7 @@ import { parseLogs, parseLogTable } from './index.ts';
 import type { LogTableOptions } from './table.ts';
 
 /** Parses a table, and returns each log as its terms from the first index on, or as its error message. */
-function read(text: string, options?: LogTableOptions) {
+function parseTable(text: string, options?: LogTableOptions) {
   const parsed = parseLogTable(text, options);
   if (!parsed.ok) return { problem: parsed.problem };
   const logs = parseLogs(parsed.table.rows, { maxEntries: 12, firstIndex: 1 });
@@ -34,7 +34,7 @@ test.each([
   '"S1","1","1","2"\n"S2","1","1",""\n"S3","1","",""',
   '| 1 | 1 | 2 |\n|---|---|---|\n| 1 | 1 |   |\n| 1 | - | - |',
 ])('%j is three logs', (text) => {
-  expect(read(text)).toMatchObject({ logs: LOGS, firstServer: 1, firstIndex: null, notes: [], ambiguity: null });
+  expect(parseTable(text)).toMatchObject({ logs: LOGS, firstServer: 1, firstIndex: null, notes: [], ambiguity: null });
 });
 
 test.each([
@@ -49,7 +49,7 @@ test.each([
   '| | 7 | 8 | 9 |\n| - | - | - | - |\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | 1 | | |',
   '┌────┬───┬───┬───┐\n│    │ 7 │ 8 │ 9 │\n├────┼───┼───┼───┤\n│ S1 │ 1 │ 1 │ 2 │\n│ S2 │ 1 │ 1 │   │\n│ S3 │ 1 │   │   │',
 ])('%j is three logs below an index row', (text) => {
-  expect(read(text)).toMatchObject({
+  expect(parseTable(text)).toMatchObject({
     logs: LOGS,
     firstIndex: 7,
     notes: [expect.stringContaining('is read as the index row')],
@@ -74,23 +74,23 @@ test.each([
   ['S1: 1 1 2\nS2: 1 1\nS3 (down): 1', '“S3 (down)” is treated as a label'],
   ['1 1 2, 1 1\n1', 'Line 1 is read as 2 logs.'],
 ])('%j is three logs, with a note on how it was read', (text, note) => {
-  expect(read(text)).toMatchObject({ logs: LOGS, notes: [expect.stringContaining(note)] });
+  expect(parseTable(text)).toMatchObject({ logs: LOGS, notes: [expect.stringContaining(note)] });
 });
 
 test.each(['1 1, 1,', '1 1; 1; -', '1 1\n1\n-', 'S1: 1 1\nS2: 1\nS3:', '1,1\n1,\n,'])(
   '%j ends in an empty log',
   (text) => {
-    expect(read(text)).toMatchObject({ logs: ['1 1', '1', ''] });
+    expect(parseTable(text)).toMatchObject({ logs: ['1 1', '1', ''] });
   },
 );
 
 test.each(['Server 1 1 2 3\nServer 2 1 2', 'Server A: 1 2 3\nServer B: 1 2', 'Node 1: 1 2 3\nNode 2: 1 2'])(
   '%j has no index row',
-  (text) => expect(read(text)).toMatchObject({ logs: ['1 2 3', '1 2'], firstIndex: null, ambiguity: null }),
+  (text) => expect(parseTable(text)).toMatchObject({ logs: ['1 2 3', '1 2'], firstIndex: null, ambiguity: null }),
 );
 
 test('a blank line between unlabeled rows is an empty log', () => {
-  expect(read('1\n\n1')).toMatchObject({
+  expect(parseTable('1\n\n1')).toMatchObject({
     logs: ['1', '', '1'],
     notes: ['Line 2 is blank and is read as an empty log.'],
   });
@@ -98,10 +98,14 @@ test('a blank line between unlabeled rows is an empty log', () => {
 
 test('an unlabeled row of consecutive numbers is a log until the caller says that it is the index row', () => {
   const text = '  7 8 9\n  2\n  2 2 3\n  2 2 4\n';
-  expect(read(text)).toMatchObject({ logs: ['7 8 9', '2', '2 2 3', '2 2 4'], firstIndex: null, ambiguity: 'indexRow' });
-  expect(read(text, { hasIndexRow: true })).toMatchObject({ logs: ['2', '2 2 3', '2 2 4'], firstIndex: 7 });
-  expect(read('1,2\n,')).toMatchObject({ logs: ['1 2', ''], ambiguity: 'indexRow' });
-  expect(read('1 2\n1 2 2')).toMatchObject({ ambiguity: null });
+  expect(parseTable(text)).toMatchObject({
+    logs: ['7 8 9', '2', '2 2 3', '2 2 4'],
+    firstIndex: null,
+    ambiguity: 'indexRow',
+  });
+  expect(parseTable(text, { hasIndexRow: true })).toMatchObject({ logs: ['2', '2 2 3', '2 2 4'], firstIndex: 7 });
+  expect(parseTable('1,2\n,')).toMatchObject({ logs: ['1 2', ''], ambiguity: 'indexRow' });
+  expect(parseTable('1 2\n1 2 2')).toMatchObject({ ambiguity: null });
 });
 
 test.each([
@@ -109,12 +113,12 @@ test.each([
   ['1,1,2', ['1', '1', '2']],
   ['[12], [12], [13]', ['12', '12', '13']],
 ])('%j is several logs, but is reported as possibly one', (text, logs) => {
-  expect(read(text)).toMatchObject({ logs, ambiguity: 'singleLog' });
+  expect(parseTable(text)).toMatchObject({ logs, ambiguity: 'singleLog' });
 });
 
 test('numbered labels choose the servers; other rows start at the given server', () => {
-  expect(read('S4: 1\nS3: 2', { firstServer: 2 })).toMatchObject({ logs: ['2', '1'], firstServer: 3 });
-  expect(read('1\n2', { firstServer: 2 })).toMatchObject({ logs: ['1', '2'], firstServer: 2 });
+  expect(parseTable('S4: 1\nS3: 2', { firstServer: 2 })).toMatchObject({ logs: ['2', '1'], firstServer: 3 });
+  expect(parseTable('1\n2', { firstServer: 2 })).toMatchObject({ logs: ['1', '2'], firstServer: 2 });
 });
 
 test.each([
@@ -128,7 +132,7 @@ test.each([
   ['Server,1,2,3\n1,1,1\n2,1,1', 'line 2 must start with a label'],
   ['Server,,2,3\nS1,1,1,2', 'Line 2 has more entries than the index row'],
   ['1 '.repeat(5001), 'the limit is 10000'],
-])('table %# is rejected with the cause', (text, problem) => expect(read(text).problem).toContain(problem));
+])('table %# is rejected with the cause', (text, problem) => expect(parseTable(text).problem).toContain(problem));
 
 test.each([
   ['S1 | 3 | 1 1 2', 'looks like several logs or columns'],
@@ -137,7 +141,7 @@ test.each([
   ['S1\t\t1\t2', 'S1’s entry 1 is missing'],
   ['| S1 | | 1 | 2 |', 'S1’s entry 1 is missing'],
 ])('the row %j is not read as a log', (text, problem) => {
-  expect(read(text)).toMatchObject({ logs: [expect.stringContaining(problem)] });
+  expect(parseTable(text)).toMatchObject({ logs: [expect.stringContaining(problem)] });
 });
 
 test('a row for S52 is rejected with the limit', () => {

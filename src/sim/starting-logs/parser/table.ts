@@ -56,22 +56,22 @@ function readTable(text: string, { firstServer = 1, hasIndexRow = false }: LogTa
   if (header?.isCertain) notes.push(`Line ${body[0]!.number} is read as the index row.`);
   requireLabels(lines.slice(0, lines.length - logLines.length), logLines);
   const rows = readRows(logLines, lines.length === 1, notes);
-  const placed = placeRows(rows, firstServer, notes);
+  const placedRows = placeRows(rows, firstServer, notes);
   const couldBeOneLog = lines.length === 1 && rows.length > 1 && splitLine(lines[0]!.text, false).length === 1;
   return {
-    ...placed,
+    ...placedRows,
     firstIndex: header?.isCertain ? header.firstIndex : null,
     notes,
     ambiguity: couldBeOneLog ? 'singleLog' : header?.isCertain === false ? 'indexRow' : null,
   };
 }
 
-const unframed = (line: string): string => line.replace(/^[\s|,;]+/, '');
-const hasLabel = ({ text }: TextLine): boolean => splitLabel(unframed(text)).label !== '';
+const withoutLeadingSeparators = (line: string): string => line.replace(/^[\s|,;]+/, '');
+const hasLabel = ({ text }: TextLine): boolean => splitLabel(withoutLeadingSeparators(text)).label !== '';
 
 /** Whether the line starts with a word and doesn't list numbers, as in "Figure 7" or "Logs:". */
 function isHeading(line: TextLine): boolean {
-  const text = unframed(line.text);
+  const text = withoutLeadingSeparators(line.text);
   if (!/^(?:#+ )?\p{L}/u.test(text) || /\d[\s,;|]+\d|\b(?:empty|none)\b/i.test(text)) return false;
   if (INDEX_LABEL.test(text) && /\d/.test(text) && !text.startsWith('#')) return false;
   return !hasLabel(line) || /^logs?\b\D*$/i.test(text);
@@ -79,7 +79,9 @@ function isHeading(line: TextLine): boolean {
 
 /** Skips titles and column headings such as "Server | Log". A third column could be mistaken for entries. */
 function withoutHeadings(lines: readonly TextLine[], notes: string[]): readonly TextLine[] {
-  const start = lines.findIndex((line, i) => !isHeading(line) && (i === 0 || unframed(line.text) !== ''));
+  const start = lines.findIndex(
+    (line, i) => !isHeading(line) && (i === 0 || withoutLeadingSeparators(line.text) !== ''),
+  );
   if (start <= 0) return lines;
   for (const { number, text } of lines.slice(0, start).filter(isHeading)) {
     if (text.split(/[\t,;|]/).filter((cell) => cell.trim() !== '').length > 2) {
@@ -99,16 +101,18 @@ const INDEX_LABEL =
  * Parses the first line as an index row, or returns null if it is a log. An unlabeled "1 2 3" is also a valid log, so
  * it is certainly an index row only above labeled rows.
  */
-function readIndexRow([first, ...others]: readonly TextLine[], hasIndexRow: boolean) {
-  const text = unframed(first!.text);
+function readIndexRow([firstLine, ...otherLines]: readonly TextLine[], hasIndexRow: boolean) {
+  const text = withoutLeadingSeparators(firstLine!.text);
   const numbers = (text.match(/\d+/g) ?? []).map(Number);
   const isConsecutive = numbers.length > 0 && numbers.every((index, i) => index === numbers[0]! + i);
-  const isNamed = isNamedIndexRow(text, others);
+  const isNamed = isNamedIndexRow(text, otherLines);
   if (isNamed && !isConsecutive) {
-    throw new TableError(`Line ${first!.number} is an index row, so its numbers must count up by one, such as 7 8 9.`);
+    throw new TableError(
+      `Line ${firstLine!.number} is an index row, so its numbers must count up by one, such as 7 8 9.`,
+    );
   }
   if (!isNamed && !(isConsecutive && /^[\d\s,;|]+$/.test(text))) return null;
-  const rows = others.filter((line) => unframed(line.text) !== '');
+  const rows = otherLines.filter((line) => withoutLeadingSeparators(line.text) !== '');
   const isCertain = isNamed || hasIndexRow || (rows.length > 0 && rows.every(hasLabel));
   const firstIndex = numbers[0]!;
   const isInRange = firstIndex >= 1 && firstIndex <= MAX_FIRST_INDEX;
@@ -117,28 +121,30 @@ function readIndexRow([first, ...others]: readonly TextLine[], hasIndexRow: bool
       `The index row starts at ${firstIndex}. The first index must be from 1 to ${MAX_FIRST_INDEX}.`,
     );
   }
-  const longer = rows.find((line) => (splitLabel(line.text).text.match(/\d+/g) ?? []).length > numbers.length);
+  const overlongRow = rows.find((line) => (splitLabel(line.text).text.match(/\d+/g) ?? []).length > numbers.length);
   // A single number, as in "index: 7", gives only the first index.
-  if (isCertain && numbers.length > 1 && longer !== undefined) {
-    throw new TableError(`Line ${longer.number} has more entries than the index row on line ${first!.number}.`);
+  if (isCertain && numbers.length > 1 && overlongRow !== undefined) {
+    throw new TableError(
+      `Line ${overlongRow.number} has more entries than the index row on line ${firstLine!.number}.`,
+    );
   }
-  return isCertain || (isInRange && numbers.length > 1 && longer === undefined) ? { firstIndex, isCertain } : null;
+  return isCertain || (isInRange && numbers.length > 1 && overlongRow === undefined) ? { firstIndex, isCertain } : null;
 }
 
 /** "Server A: 1 2 3" is a log. "Server 1 2 3" is an index row only above labels of another form, such as "S1". */
-function isNamedIndexRow(text: string, others: readonly TextLine[]): boolean {
+function isNamedIndexRow(text: string, otherLines: readonly TextLine[]): boolean {
   const word = INDEX_LABEL.exec(text)?.[0].toLowerCase();
   if (word === undefined) return false;
   const { label, server } = splitLabel(text);
   if (server === null) return label === '' || label.toLowerCase() === word;
-  const labels = others.map((line) => splitLabel(unframed(line.text)));
+  const labels = otherLines.map((line) => splitLabel(withoutLeadingSeparators(line.text)));
   return labels[0]!.server === 1 && labels.every((row) => !row.label.toLowerCase().startsWith(word));
 }
 
 function readRows(lines: readonly TextLine[], isOnlyLine: boolean, notes: string[]): readonly LabeledRow[] {
   const hasLabels = lines.some(hasLabel);
   const rows = lines.flatMap(({ number, text }) => {
-    if (hasLabels && unframed(text) === '') return [];
+    if (hasLabels && withoutLeadingSeparators(text) === '') return [];
     if (text.trim() === '') notes.push(`Line ${number} is blank and is read as an empty log.`);
     const pieces = splitLine(text, isOnlyLine);
     if (pieces.length > 1 && !isOnlyLine) notes.push(`Line ${number} is read as ${pieces.length} logs.`);
@@ -149,38 +155,40 @@ function readRows(lines: readonly TextLine[], isOnlyLine: boolean, notes: string
 
 /** Requires a label on every row below a "Server" heading. A bare leading number could be either a label or a term. */
 function requireLabels(headings: readonly TextLine[], rows: readonly TextLine[]): void {
-  const heading = headings.find(({ text }) => /^(?:server|node|replica) ?[\t,;|]/i.test(unframed(text)));
-  const unlabeled = rows.find((line) => unframed(line.text) !== '' && !hasLabel(line));
-  if (heading === undefined || unlabeled === undefined) return;
+  const heading = headings.find(({ text }) =>
+    /^(?:server|node|replica) ?[\t,;|]/i.test(withoutLeadingSeparators(text)),
+  );
+  const unlabeledRow = rows.find((line) => withoutLeadingSeparators(line.text) !== '' && !hasLabel(line));
+  if (heading === undefined || unlabeledRow === undefined) return;
   throw new TableError(
-    `Line ${heading.number} has a column for servers, so line ${unlabeled.number} must start with a label such as “S1”.`,
+    `Line ${heading.number} has a column for servers, so line ${unlabeledRow.number} must start with a label such as “S1”.`,
   );
 }
 
 /** Rows labeled S1, S2, ... go to those servers. Any other rows are assigned in order, and a note says how. */
 function placeRows(rows: readonly LabeledRow[], firstServer: ServerId, notes: string[]) {
   const keys = rows.map(({ label, server }) => server ?? label.toLowerCase());
-  const repeated = rows.find(({ label }, i) => /\d/.test(label) && keys.indexOf(keys[i]!) < i);
-  if (repeated !== undefined) {
+  const duplicateRow = rows.find(({ label }, i) => /\d/.test(label) && keys.indexOf(keys[i]!) < i);
+  if (duplicateRow !== undefined) {
     throw new TableError(
-      `Two rows have the label “${showValue(repeated.label)}”. Give each row its own label, such as “S1:”.`,
+      `Two rows have the label “${showValue(duplicateRow.label)}”. Give each row its own label, such as “S1:”.`,
     );
   }
   if (rows.every(({ server }) => server !== null && server > 0)) {
-    const sorted = rows.toSorted((a, b) => a.server! - b.server!);
-    const last = sorted.at(-1)!.server!;
-    const limit = serverLimitNote(last);
-    if (limit !== '') throw new TableError(`The table has a row for S${last}.${limit}`);
-    const first = sorted[0]!.server!;
-    const gap = sorted.findIndex(({ server }, i) => server !== first + i);
-    if (gap >= 0) throw new TableError(missingRowText(first + gap));
-    notes.push(...sorted.map(labelNote).filter((note) => note !== ''));
-    return { rows: sorted.map(({ text }) => text), firstServer: first };
+    const sortedRows = rows.toSorted((a, b) => a.server! - b.server!);
+    const highestServer = sortedRows.at(-1)!.server!;
+    const limitNote = serverLimitNote(highestServer);
+    if (limitNote !== '') throw new TableError(`The table has a row for S${highestServer}.${limitNote}`);
+    const lowestServer = sortedRows[0]!.server!;
+    const gapPosition = sortedRows.findIndex(({ server }, i) => server !== lowestServer + i);
+    if (gapPosition >= 0) throw new TableError(missingRowText(lowestServer + gapPosition));
+    notes.push(...sortedRows.map(labelNote).filter((note) => note !== ''));
+    return { rows: sortedRows.map(({ text }) => text), firstServer: lowestServer };
   }
-  const renamed = rows.flatMap(({ label, server }, i) =>
+  const assignments = rows.flatMap(({ label, server }, i) =>
     label === '' || server === firstServer + i ? [] : [`“${showValue(label)}” is S${firstServer + i}`],
   );
-  if (renamed.length > 0) notes.push(`Rows are assigned to servers in order: ${renamed.join(', ')}.`);
+  if (assignments.length > 0) notes.push(`Rows are assigned to servers in order: ${assignments.join(', ')}.`);
   return { rows: rows.map(({ text }) => text), firstServer };
 }
 

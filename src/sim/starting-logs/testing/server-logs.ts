@@ -5,9 +5,9 @@ import type { ServerLog } from '../validity.ts';
  * logs.
  */
 export function serverLogsFrom(logs: readonly string[], terms: readonly number[] = []): readonly ServerLog[] {
-  const read = logs.map((log) => log.split(' ').filter(Boolean).map(Number));
-  const latest = Math.max(0, ...read.flat());
-  return read.map((log, i) => ({ id: i + 1, currentTerm: terms[i] ?? latest, log }));
+  const parsedLogs = logs.map((log) => log.split(' ').filter(Boolean).map(Number));
+  const highestTerm = Math.max(0, ...parsedLogs.flat());
+  return parsedLogs.map((log, i) => ({ id: i + 1, currentTerm: terms[i] ?? highestTerm, log }));
 }
 
 /** Returns every log with at most two entries and no term above `term`. */

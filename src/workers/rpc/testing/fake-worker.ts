@@ -31,7 +31,7 @@ export class FakeWorker<Api> implements WorkerLike {
   crash(): void {
     this.emit('error', {});
   }
-  private emit(emitted: string, event: unknown): void {
-    for (const { type, listener } of this.listeners) if (type === emitted) listener(event as never);
+  private emit(eventType: string, event: unknown): void {
+    for (const { type, listener } of this.listeners) if (type === eventType) listener(event as never);
   }
 }

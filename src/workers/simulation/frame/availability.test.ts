@@ -9,24 +9,26 @@ let client: TestClient;
 beforeEach(() => (client = openTestClient()));
 afterEach(() => client.close());
 
-const until = (to: number) =>
+const advanceTo = (to: number) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
-const heardIn = ({ servers }: Awaited<ReturnType<typeof until>>) =>
+const serversHeardByLeader = ({ servers }: Awaited<ReturnType<typeof advanceTo>>) =>
   servers.find(({ role }) => role === 'leader')?.heard ?? null;
 
 test('a frame lists the servers that a leader has heard from only while CheckQuorum is on', async () => {
   await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
-  const { servers } = await until(SECOND);
+  const { servers } = await advanceTo(SECOND);
   const { id } = servers.find(({ role }) => role === 'leader')!;
-  expect(servers.map(({ heard }) => heard)).toEqual(Array(5).fill(undefined));
-  expect(heardIn(await command('setOption', { option: 'checkQuorum', state: 'on' }))).toEqual([id]);
-  expect(heardIn(await until(1.1 * SECOND))).toHaveLength(5);
+  expect(servers.map(({ heard: heardServers }) => heardServers)).toEqual(Array(5).fill(undefined));
+  expect(serversHeardByLeader(await command('setOption', { option: 'checkQuorum', state: 'on' }))).toEqual([id]);
+  expect(serversHeardByLeader(await advanceTo(1.1 * SECOND))).toHaveLength(5);
   // The frame includes the leader although only the option has changed.
-  const after = await command('setOption', { option: 'checkQuorum', state: 'off' });
-  expect(after.servers.filter((server) => server.id === id).map(({ heard }) => heard)).toEqual([undefined]);
+  const frameAfter = await command('setOption', { option: 'checkQuorum', state: 'off' });
+  expect(
+    frameAfter.servers.filter((server) => server.id === id).map(({ heard: heardServers }) => heardServers),
+  ).toEqual([undefined]);
   // During a transfer the leader's election timer runs, but not for a quorum check.
   const to = id === 1 ? 2 : 1;
   await command('crash', { server: to === 1 ? 3 : 4 });
-  expect(heardIn(await command('transfer', { server: id, to }))).toBe(null);
+  expect(serversHeardByLeader(await command('transfer', { server: id, to }))).toBe(null);
 });

@@ -56,15 +56,16 @@ export function buildFrame(
   context: FrameContext,
 ): Frame {
   const { world } = history;
-  const { view, news, ...rest } = context;
-  const { messages, leftOut } = selectMessagesInFlight(world, view);
+  const { view, news, ...passedFields } = context;
+  const { messages, leftOut: omittedCount } = selectMessagesInFlight(world, view);
   const { keyframe } = sent;
   sent.keyframe = false;
   const revision = ++sent.revision;
-  const isNewConflict = rest.verdict?.kind === 'notLinearizable' && rest.verdict.conflict.event >= sent.events;
+  const isNewConflict =
+    passedFields.verdict?.kind === 'notLinearizable' && passedFields.verdict.conflict.event >= sent.events;
   const hasNewViolation = (isNewConflict || world.violations.length > sent.violations) && !keyframe;
   return {
-    ...rest,
+    ...passedFields,
     ...newsOf(sent, history, news, keyframe),
     keyframe,
     hasNewViolation,
@@ -82,7 +83,7 @@ export function buildFrame(
     servers: newServers(sent, world, view, revision),
     timers: timersOf(world),
     messages,
-    messagesLeftOut: leftOut,
+    messagesLeftOut: omittedCount,
     network: newNetwork(sent, world, revision),
     members: newMembers(sent, world),
     logs: newLogs(sent, world, view, revision),
@@ -110,14 +111,14 @@ function newsOf(
   filter: EventFilter,
   keyframe: boolean,
 ): Pick<Frame, 'news' | 'skipped'> {
-  const { events: now } = history.world;
+  const { events: eventCount } = history.world;
   const before = sent.events;
-  sent.events = now;
+  sent.events = eventCount;
   if (keyframe) return filter === 'all' ? { news: lastEvent(history), skipped: 0 } : NO_NEWS;
-  const happened = filter === 'all' ? now - before : keyEventsBetween(history, before, now);
-  if (happened === 0) return NO_NEWS;
+  const newEventCount = filter === 'all' ? eventCount - before : keyEventsBetween(history, before, eventCount);
+  if (newEventCount === 0) return NO_NEWS;
   const { rows } = listEvents(history, { filter, after: before - 1, limit: MAX_NEWS_ROWS });
-  return { news: rows, skipped: Math.max(0, happened - rows.length) };
+  return { news: rows, skipped: Math.max(0, newEventCount - rows.length) };
 }
 
 function lastEvent(history: History): readonly EventRow[] {
@@ -143,19 +144,24 @@ function newBranches(sent: SentState, branches: readonly BranchInfo[]): Frame['b
   return branches;
 }
 
-function newServers(sent: SentState, world: World, { inspected }: FrameViewport, revision: number): Frame['servers'] {
+function newServers(
+  sent: SentState,
+  world: World,
+  { inspected: inspectedServer }: FrameViewport,
+  revision: number,
+): Frame['servers'] {
   // A newly inspected server must be sent again, because earlier frames had only part of its key-value store.
-  if (sent.inspected !== inspected) sent.servers[inspected] = [];
-  sent.inspected = inspected;
+  if (sent.inspected !== inspectedServer) sent.servers[inspectedServer] = [];
+  sent.inspected = inspectedServer;
   const nodes = takeChangedNodes(sent, world);
-  const store = createKeyValueSampler(nodes, inspected);
+  const sampleStore = createKeyValueSampler(nodes, inspectedServer);
   const members = displayedConfiguration(world);
   return nodes.map((node) => {
     const state = {
-      ...serverState(node, world.options, members, revision, store(node)),
+      ...serverState(node, world.options, members, revision, sampleStore(node)),
       ...readsAndSessionsState(world, node),
     };
-    return node.id === inspected ? { ...state, ...inspectedSnapshot(node), ...sessionsAt(world, node) } : state;
+    return node.id === inspectedServer ? { ...state, ...inspectedSnapshot(node), ...sessionsAt(world, node) } : state;
   });
 }
 
@@ -163,9 +169,11 @@ function newCommands(sent: SentState, { run: { commands } }: World): Frame['comm
   const before = sent.commands;
   if (commands === before) return null;
   const firstDifference = commands.findIndex((command, i) => command !== before[i]);
-  const keep = firstDifference === -1 ? commands.length : firstDifference;
+  const sharedCount = firstDifference === -1 ? commands.length : firstDifference;
   sent.commands = commands;
-  return keep === before.length && keep === commands.length ? null : { keep, added: commands.slice(keep) };
+  return sharedCount === before.length && sharedCount === commands.length
+    ? null
+    : { keep: sharedCount, added: commands.slice(sharedCount) };
 }
 
 /**
@@ -173,38 +181,38 @@ function newCommands(sent: SentState, { run: { commands } }: World): Frame['comm
  */
 function timersOf({ nodes, now }: World): Float64Array {
   const timers = new Float64Array(2 * nodes.length).fill(NaN);
-  nodes.forEach(({ status, since, election: { setAt, deadline, remaining } }, i) => {
-    const frozen = status === 'paused';
-    const left = frozen ? remaining : deadline - now;
-    if (status === 'down' || left === Infinity) return;
-    timers[2 * i] = frozen ? now - (since - setAt) : setAt;
-    timers[2 * i + 1] = now + left;
+  nodes.forEach(({ status, since: pausedAt, election: { setAt, deadline, remaining } }, i) => {
+    const isPaused = status === 'paused';
+    const remainingTime = isPaused ? remaining : deadline - now;
+    if (status === 'down' || remainingTime === Infinity) return;
+    timers[2 * i] = isPaused ? now - (pausedAt - setAt) : setAt;
+    timers[2 * i + 1] = now + remainingTime;
   });
   return timers;
 }
 
 function newNetwork(sent: SentState, world: World, revision: number): Frame['network'] {
-  const parts = networkDependencies(world);
-  if (sameList(sent.networkParts, parts)) return null;
-  sent.networkParts = parts;
+  const dependencies = networkDependencies(world);
+  if (sameList(sent.networkParts, dependencies)) return null;
+  sent.networkParts = dependencies;
   return networkState(world, revision);
 }
 
 function newMembers(sent: SentState, world: World): Frame['members'] {
-  const parts = membershipDependencies(world);
-  if (sameList(sent.membersParts, parts)) return null;
-  sent.membersParts = parts;
+  const dependencies = membershipDependencies(world);
+  if (sameList(sent.membersParts, dependencies)) return null;
+  sent.membersParts = dependencies;
   return membershipState(world);
 }
 
 function newLogs(sent: SentState, world: World, view: FrameViewport, revision: number): Frame['logs'] {
   const logs: (Log | undefined)[] = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
   // An entry can become committed or reach a majority of disks without a change to any in-memory log.
-  const committed = [world.ghost?.ledger.length, world.violations.length > 0];
-  const durableState = [...world.nodes.map(({ durable }) => durable.log), ...committed];
-  const parts = [...logs, ...durableState, view.logEnd, view.logColumns];
-  if (sameList(sent.logParts, parts)) return null;
-  sent.logParts = parts;
+  const commitmentState = [world.ghost?.ledger.length, world.violations.length > 0];
+  const durableState = [...world.nodes.map(({ durable }) => durable.log), ...commitmentState];
+  const dependencies = [...logs, ...durableState, view.logEnd, view.logColumns];
+  if (sameList(sent.logParts, dependencies)) return null;
+  sent.logParts = dependencies;
   return logWindow(logs, world, view, revision);
 }
 
@@ -225,8 +233,10 @@ function newUnsafe(sent: SentState, { unsafe }: World): Frame['unsafe'] {
 function newViolations(sent: SentState, { violations }: World): Frame['violations'] {
   if (sent.violations === violations.length) return null;
   sent.violations = violations.length;
-  const all = toArray(violations);
-  return all.filter(({ check }, i) => i < MAX_VIOLATIONS || all.findIndex((other) => other.check === check) === i);
+  const allViolations = toArray(violations);
+  return allViolations.filter(
+    ({ check }, i) => i < MAX_VIOLATIONS || allViolations.findIndex((other) => other.check === check) === i,
+  );
 }
 
 /** A broken rule may fail the same check at every event. Past this many, only each check's first violation is sent. */

@@ -9,28 +9,42 @@ const MAX_SEARCHED_OPERATIONS = 400;
 
 /** Returns each client's last operation, plus the newest other operations up to `MAX_OPERATIONS`, oldest first. */
 export function newestOperations({ clients }: World): readonly SimOperation[] {
-  const { open, closed, all } = clients;
-  const last = new Map(open.map((operation) => [operation.client, operation]));
+  const { open: openOperations, closed: closedOperations, all: allClients } = clients;
+  const lastByClient = new Map(openOperations.map((operation) => [operation.client, operation]));
   for (
-    let i = closed.length - 1;
-    i >= Math.max(0, closed.length - MAX_SEARCHED_OPERATIONS) && last.size < all.length;
+    let i = closedOperations.length - 1;
+    i >= Math.max(0, closedOperations.length - MAX_SEARCHED_OPERATIONS) && lastByClient.size < allClients.length;
     i--
   ) {
-    const operation = closed.items[i]!;
-    if (!last.has(operation.client)) last.set(operation.client, operation);
+    const operation = closedOperations.items[i]!;
+    if (!lastByClient.has(operation.client)) lastByClient.set(operation.client, operation);
   }
-  const sent = new Set(last.values());
-  const others = [...closed.items.slice(Math.max(0, closed.length - MAX_OPERATIONS), closed.length), ...open].sort(
-    byAge,
-  );
-  while (sent.size < MAX_OPERATIONS && others.length > 0) sent.add(others.pop()!);
-  return [...sent].sort(byAge);
+  const selectedOperations = new Set(lastByClient.values());
+  const recentOperations = [
+    ...closedOperations.items.slice(Math.max(0, closedOperations.length - MAX_OPERATIONS), closedOperations.length),
+    ...openOperations,
+  ].sort(byAge);
+  while (selectedOperations.size < MAX_OPERATIONS && recentOperations.length > 0)
+    selectedOperations.add(recentOperations.pop()!);
+  return [...selectedOperations].sort(byAge);
 }
 
 const byAge = (a: SimOperation, b: SimOperation): number => a.id - b.id;
 
 export function clientOperation(world: World, operation: SimOperation): ClientOperationState {
-  const { client, id, invokedAt, askedAt, returnedAt, outcome, result, attempts, way, remark, registers } = operation;
+  const {
+    client,
+    id,
+    invokedAt,
+    askedAt,
+    returnedAt,
+    outcome,
+    result,
+    attempts,
+    way: readMode,
+    remark,
+    registers,
+  } = operation;
   return {
     ...clientStatusOf(operation),
     client,
@@ -41,7 +55,7 @@ export function clientOperation(world: World, operation: SimOperation): ClientOp
     outcome,
     result,
     attempts,
-    ...(way !== null && { way }),
+    ...(readMode !== null && { way: readMode }),
     ...(remark !== '' && { remark }),
     ...(registers && { registers }),
     ...(isStale(world, operation) && { stale: true }),

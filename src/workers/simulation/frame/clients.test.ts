@@ -8,7 +8,7 @@ import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-
 
 const view = { ...TEST_VIEWPORT, inspected: 1 };
 let client: TestClient;
-const until = (ms: number) =>
+const advanceToMs = (ms: number) =>
   client.frame({ type: 'advance', to: Math.round(ms * MS), budgetMs: 1e9, stopOnKey: false, view });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view });
 const leaderIn = ({ servers }: Frame) => servers.find(({ id }) => id === 1)!;
@@ -16,7 +16,7 @@ const leaderIn = ({ servers }: Frame) => servers.find(({ id }) => id === 1)!;
 beforeEach(async () => {
   client = openTestClient();
   await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
-  await until(500);
+  await advanceToMs(500);
   // Every message takes 5 ms.
   await command('setDial', { dial: 'jitter', value: 0 });
 });
@@ -31,34 +31,35 @@ test('frames show a read while it is in flight, while it waits for heartbeats, a
       ['readMode', 'ReadIndex'],
     ],
   });
-  const waiting = await until(506);
-  expect(leaderIn(waiting).reads).toMatchObject({ count: 1, waitsFor: 'round' });
-  expect(waiting.messages.filter(({ forRead }) => forRead)).toHaveLength(4);
-  const answered = await until(530);
-  expect(leaderIn(answered).reads).toBeUndefined();
-  expect(answered.clients).toMatchObject([{ client: 2, outcome: 'done', way: 'readIndex', remark: 'noValue' }]);
+  const waitingFrame = await advanceToMs(506);
+  expect(leaderIn(waitingFrame).reads).toMatchObject({ count: 1, waitsFor: 'round' });
+  expect(waitingFrame.messages.filter(({ forRead }) => forRead)).toHaveLength(4);
+  const answeredFrame = await advanceToMs(530);
+  expect(leaderIn(answeredFrame).reads).toBeUndefined();
+  expect(answeredFrame.clients).toMatchObject([{ client: 2, outcome: 'done', way: 'readIndex', remark: 'noValue' }]);
 });
 
 test('a busy client’s operations do not displace the last operation of a quiet client', async () => {
   await command('write', { key: 'q', value: '1', target: 1, client: 2 });
   await command('setClientDial', { dial: 'writeRate', value: 50 });
-  const { clients } = await until(2000);
+  const { clients } = await advanceToMs(2000);
   expect(clients!.map(({ client }) => client)).toEqual([2, 1, 1, 1, 1, 1, 1, 1]);
 });
 
 test.each([
   [-1, 'done'],
   [1, 'pending'],
-])('with a slow clock, a read %i ms from the reported end of the lease is %s', async (offset, outcome) => {
+])('with a slow clock, a read %i ms from the reported end of the lease is %s', async (offsetMs, outcome) => {
   await command('setReads', { way: 'lease' });
-  await until(700);
+  await advanceToMs(700);
   await command('partition', { sides: [[1]] });
   const { lease, clockRate } = leaderIn(await command('drift', { server: 1, rate: 25 }));
   expect(clockRate).toBe(25);
-  const sent = lease!.ends / MS + offset - 5;
-  await until(sent);
+  // Subtract the 5 ms that the request takes to reach the leader.
+  const sendTimeMs = lease!.ends / MS + offsetMs - 5;
+  await advanceToMs(sendTimeMs);
   const afterRequest = await command('read', { key: 'x', target: 1 });
-  expect((await until(sent + 11)).clients ?? afterRequest.clients).toMatchObject([{ outcome }]);
+  expect((await advanceToMs(sendTimeMs + 11)).clients ?? afterRequest.clients).toMatchObject([{ outcome }]);
 });
 
 test.each([
@@ -66,16 +67,16 @@ test.each([
   ['stall', true],
 ])('after %s, the lease still has an end time: %s', async (name, hasEndTime) => {
   await command('setReads', { way: 'lease' });
-  await until(700);
+  await advanceToMs(700);
   expect(Number.isFinite(leaderIn(await command(name, { server: 1 })).lease!.ends)).toBe(hasEndTime);
 });
 
 test('a duplicate command is marked in the log, and its session has one saved response', async () => {
   await command('setOption', { option: 'sessions', state: 'on' });
   await command('write', { op: 'increment', key: 'n', target: 1 });
-  const { messages } = await until(521);
+  const { messages } = await advanceToMs(521);
   await command('duplicate', { message: messages.find(({ kind }) => kind === 'clientRequest')!.id });
-  const frame = await until(700);
+  const frame = await advanceToMs(700);
   expect(frame.logs!.entries.map(({ command, repeats }) => [command, repeats])).toEqual([
     ['', undefined],
     ['register', undefined],

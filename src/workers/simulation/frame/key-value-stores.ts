@@ -11,15 +11,18 @@ const MAX_OTHER_KEYS = 48;
  * Returns a function that picks a server's keys. Servers with the same state machine share one array, which is sent
  * only once.
  */
-export function createKeyValueSampler(nodes: readonly SimNode[], inspected: ServerId): (node: SimNode) => KeyValues {
-  const others = new Set(nodes.filter(({ id }) => id !== inspected).map(({ machine }) => machine));
-  const keysPerStore = Math.floor(MAX_OTHER_KEYS / Math.max(1, others.size));
+export function createKeyValueSampler(
+  nodes: readonly SimNode[],
+  inspectedServer: ServerId,
+): (node: SimNode) => KeyValues {
+  const otherMachines = new Set(nodes.filter(({ id }) => id !== inspectedServer).map(({ machine }) => machine));
+  const keysPerStore = Math.floor(MAX_OTHER_KEYS / Math.max(1, otherMachines.size));
   const cache = new Map<StateMachine, KeyValues>();
   return ({ id, machine }) => {
-    if (id === inspected) return firstKeys(machine, MAX_INSPECTED_KEYS);
-    const known = cache.get(machine) ?? firstKeys(machine, keysPerStore);
-    cache.set(machine, known);
-    return known;
+    if (id === inspectedServer) return firstKeys(machine, MAX_INSPECTED_KEYS);
+    const keyValues = cache.get(machine) ?? firstKeys(machine, keysPerStore);
+    cache.set(machine, keyValues);
+    return keyValues;
   };
 }
 

@@ -13,7 +13,7 @@ test('an entry in several starting logs is a single cell', () => {
     { index: 1, committed: false, majority: true },
     { index: 2, committed: false, majority: true },
   ]);
-  expect([0, 1].map((place) => holdersOf(view, place))).toEqual([
+  expect([0, 1].map((column) => holdersOf(view, column))).toEqual([
     [1, 2, 3],
     [1, 2],
   ]);
@@ -24,13 +24,13 @@ test('an entry that one server has compacted is still the same cell as in the ot
   advanceTo(world, 1_000_000);
   for (const value of ['1', '2', '3']) executeCommand(world, 'write', { op: 'set', key: 'x', value, target: 0 });
   advanceTo(world, 1_500_000);
-  const before = pageViewOf(world);
+  const viewBefore = pageViewOf(world);
   executeCommand(world, 'compact', { server: 1, upTo: 2 });
-  const after = pageViewOf(world);
-  expect(after.servers.map(({ snapshotIndex }) => snapshotIndex).slice(1)).toEqual([2, 0, 0]);
-  expect(after.logs.entries).toEqual(before.logs.entries);
-  expect(after.logs.rows).toEqual(before.logs.rows);
-  expect(holdersOf(after, 0)).toEqual([1, 2, 3]);
+  const viewAfter = pageViewOf(world);
+  expect(viewAfter.servers.map(({ snapshotIndex }) => snapshotIndex).slice(1)).toEqual([2, 0, 0]);
+  expect(viewAfter.logs.entries).toEqual(viewBefore.logs.entries);
+  expect(viewAfter.logs.rows).toEqual(viewBefore.logs.rows);
+  expect(holdersOf(viewAfter, 0)).toEqual([1, 2, 3]);
   expect(isOnMajority(world, entryAt(world.nodes[1]!.durable.log, 1)!)).toBe(true);
 });
 

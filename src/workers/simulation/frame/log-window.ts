@@ -15,9 +15,9 @@ export function logWindow(
   viewport: FrameViewport,
   revision: number,
 ): LogWindow {
-  const longest = Math.max(0, ...logs.map((log) => (log ? lastIndex(log) : 0)));
-  const last = viewport.logEnd === 0 ? longest : Math.min(viewport.logEnd, longest);
-  const first = Math.max(1, last - viewport.logColumns + 1);
+  const longestLogLength = Math.max(0, ...logs.map((log) => (log ? lastIndex(log) : 0)));
+  const windowEnd = viewport.logEnd === 0 ? longestLogLength : Math.min(viewport.logEnd, longestLogLength);
+  const windowStart = Math.max(1, windowEnd - viewport.logColumns + 1);
   const entries: LogCell[] = [];
   const positions = new Map<Entry, number>();
   /** Compares by content, because one entry can be several objects if it was in the starting logs or was resent. */
@@ -26,8 +26,8 @@ export function logWindow(
     return entries.push(logCell(entry, log, world)) - 1;
   };
   const rows = logs.map((log) => {
-    const row = new Int16Array(last - first + 1).fill(-1);
-    for (let index = first; log && index <= Math.min(last, lastIndex(log)); index++) {
+    const row = new Int16Array(windowEnd - windowStart + 1).fill(-1);
+    for (let index = windowStart; log && index <= Math.min(windowEnd, lastIndex(log)); index++) {
       const entry = entryHeldAt(world, log, index);
       if (entry === undefined) continue;
       let position = positions.get(entry);
@@ -35,9 +35,9 @@ export function logWindow(
         position = positionOf(entry, log);
         positions.set(entry, position);
       }
-      row[index - first] = position;
+      row[index - windowStart] = position;
     }
     return row;
   });
-  return { revision, first, last, longest, entries, rows };
+  return { revision, first: windowStart, last: windowEnd, longest: longestLogLength, entries, rows };
 }

@@ -4,47 +4,47 @@ import { defaultRun, newestLeader } from '../../../sim/index.ts';
 import { membershipDependencies, membershipState, displayedConfiguration } from './membership-state.ts';
 
 /** Changes a cluster of three to these voters, and returns the phases that the change goes through. */
-function stepsOf(voters: readonly number[]): readonly string[] {
+function phasesOf(voters: readonly number[]): readonly string[] {
   const history = createHistory(defaultRun(7, 3));
   advance(history, 1_000_000);
   issueCommand(history, 'changeMembers', { voters, learners: [], leader: newestLeader(history.world)!.id });
-  const steps: string[] = [];
+  const phases: string[] = [];
   for (let event = 0; event < 400; event++) {
     const { step } = membershipState(history.world);
     const phase = step === null ? 'none' : `${step.now}${step.isJoint ? ', joint' : ''}`;
-    if (phase !== steps.at(-1)) steps.push(phase);
+    if (phase !== phases.at(-1)) phases.push(phase);
     stepEvent(history);
   }
-  return steps;
+  return phases;
 }
 
 test('JC-1: a change of several servers goes through joint consensus', () => {
-  expect(stepsOf([1, 2, 3, 4, 5])).toEqual(['old, joint', 'both, joint', 'new, joint', 'none']);
+  expect(phasesOf([1, 2, 3, 4, 5])).toEqual(['old, joint', 'both, joint', 'new, joint', 'none']);
 });
 
 test('MC-1: adding one server is a single step', () => {
-  expect(stepsOf([1, 2, 3, 4])).toEqual(['old', 'new', 'none']);
+  expect(phasesOf([1, 2, 3, 4])).toEqual(['old', 'new', 'none']);
 });
 
 test('the membership state has the same dependencies as long as the configuration does not change', () => {
   const history = createHistory(defaultRun(7, 3));
   advance(history, 1_000_000);
-  const parts = membershipDependencies(history.world);
+  const dependencies = membershipDependencies(history.world);
   advance(history, 1_200_000);
-  const later = membershipDependencies(history.world);
-  expect(later.every((part, i) => part === parts[i])).toBe(true);
+  const laterDependencies = membershipDependencies(history.world);
+  expect(laterDependencies.every((part, i) => part === dependencies[i])).toBe(true);
 });
 
 test('with a rule off, servers in a newer configuration than the leader’s are shown as members (Figure 10)', () => {
   const history = createHistory(defaultRun(7, 3));
   advance(history, 1_000_000);
-  const first = newestLeader(history.world)!;
+  const firstLeader = newestLeader(history.world)!;
   issueCommand(history, 'setRule', { rule: 'switchesDirectly', state: 'off' });
-  issueCommand(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: first.id });
+  issueCommand(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: firstLeader.id });
   while (membershipState(history.world).now.voters.length < 5) stepEvent(history);
   // The other original servers haven't received the new configuration, so they elect their own leader.
-  issueCommand(history, 'partition', { sides: [[first.id, 4, 5]] });
-  while (newestLeader(history.world)!.id === first.id) stepEvent(history);
+  issueCommand(history, 'partition', { sides: [[firstLeader.id, 4, 5]] });
+  while (newestLeader(history.world)!.id === firstLeader.id) stepEvent(history);
   expect(membershipState(history.world).now.voters).toEqual([1, 2, 3]);
   expect(displayedConfiguration(history.world).voters).toEqual([1, 2, 3, 4, 5]);
 });

@@ -20,17 +20,23 @@ import type { KnownConfiguration, MembershipChangeState, MembershipChangeStep, M
 
 export function membershipState(world: World): MembershipState {
   const { nodes, options } = world;
-  const known: KnownConfiguration[] = [];
+  const knownConfigurations: KnownConfiguration[] = [];
   const positions = nodes.map(({ server }) => {
     const configuration = configurationOf(server, options);
     const index = activeConfigurationIndex(server, options);
-    const position = known.findIndex((entry) => sameConfiguration(entry.configuration, configuration));
-    if (position < 0) return known.push({ index, configuration }) - 1;
-    if (index < known[position]!.index) known[position] = { index, configuration };
+    const position = knownConfigurations.findIndex((entry) => sameConfiguration(entry.configuration, configuration));
+    if (position < 0) return knownConfigurations.push({ index, configuration }) - 1;
+    if (index < knownConfigurations[position]!.index) knownConfigurations[position] = { index, configuration };
     return position;
   });
-  const now = currentConfiguration(world);
-  return { now, configurationByServer: [-1, ...positions], known, change: changeState(world), step: changeStep(world) };
+  const activeConfiguration = currentConfiguration(world);
+  return {
+    now: activeConfiguration,
+    configurationByServer: [-1, ...positions],
+    known: knownConfigurations,
+    change: changeState(world),
+    step: changeStep(world),
+  };
 }
 
 /** Returns the leader with the highest term and its requested changes, or null if there is no leader. */
@@ -46,16 +52,22 @@ function changeStep(world: World): MembershipChangeStep | null {
   if (leader === null) return null;
   const { server, extras } = leader;
   const { log } = server.persistent;
-  const [now, latest] = [configurationOf(server, options), latestConfiguration(log, options)];
-  if (isJoint(now)) return { now: 'both', isJoint: true };
-  const since = activeConfigurationIndex(server, options);
-  if (since > server.volatile.commitIndex) {
-    return { now: 'new', isJoint: isJoint(configurationAt(log, since - 1, options)) };
+  const [activeConfiguration, lastConfiguration] = [
+    configurationOf(server, options),
+    latestConfiguration(log, options),
+  ];
+  if (isJoint(activeConfiguration)) return { now: 'both', isJoint: true };
+  const activeIndex = activeConfigurationIndex(server, options);
+  if (activeIndex > server.volatile.commitIndex) {
+    return { now: 'new', isJoint: isJoint(configurationAt(log, activeIndex - 1, options)) };
   }
   // If configurations take effect at apply time, the latest one can be in the log but not yet in effect.
-  if (!sameConfiguration(now, latest)) return { now: 'old', isJoint: isJoint(latest) };
-  const [wanted] = extras.changes;
-  return wanted === undefined ? null : { now: 'old', isJoint: options.rules.needsBoth(now.voters, wanted.voters) };
+  if (!sameConfiguration(activeConfiguration, lastConfiguration))
+    return { now: 'old', isJoint: isJoint(lastConfiguration) };
+  const [nextConfiguration] = extras.changes;
+  return nextConfiguration === undefined
+    ? null
+    : { now: 'old', isJoint: options.rules.needsBoth(activeConfiguration.voters, nextConfiguration.voters) };
 }
 
 function changeState(world: World): MembershipChangeState | null {
@@ -65,12 +77,12 @@ function changeState(world: World): MembershipChangeState | null {
   const { role } = server.volatile;
   const { changes, catchUp } = extras;
   const catchUpRule = role.name === 'leader' ? catchUpBlockerOf(role) : null;
-  const behind = catchUp !== null && catchUpRule !== null;
+  const isCatchingUp = catchUp !== null && catchUpRule !== null;
   const rule = changeBlockerOf(server, world.options);
   return {
     leader: server.id,
     wanted: changes,
-    catchUp: behind ? { servers: catchUp.servers, round: catchUp.round, upTo: catchUp.upTo } : null,
+    catchUp: isCatchingUp ? { servers: catchUp.servers, round: catchUp.round, upTo: catchUp.upTo } : null,
     waitsFor: rule === 'LT-1' ? rule : (catchUpRule ?? rule),
   };
 }
@@ -81,13 +93,19 @@ function changeState(world: World): MembershipChangeState | null {
  */
 export function displayedConfiguration(world: World): Configuration {
   const { nodes, options, unsafe } = world;
-  const now = currentConfiguration(world);
+  const activeConfiguration = currentConfiguration(world);
   const leader = newestLeader(world);
-  if (unsafe.length === 0 || leader === null) return now;
-  const since = activeConfigurationIndex(leader.server, options);
-  const newer = nodes.filter(({ server }) => activeConfigurationIndex(server, options) > since);
-  const others = new Set(newer.flatMap(({ server }) => configurationOf(server, options).voters));
-  return { ...now, voters: [...now.voters, ...[...others].filter((id) => memberStatusIn(now, id) === 'none')] };
+  if (unsafe.length === 0 || leader === null) return activeConfiguration;
+  const activeIndex = activeConfigurationIndex(leader.server, options);
+  const nodesAhead = nodes.filter(({ server }) => activeConfigurationIndex(server, options) > activeIndex);
+  const newerVoters = new Set(nodesAhead.flatMap(({ server }) => configurationOf(server, options).voters));
+  return {
+    ...activeConfiguration,
+    voters: [
+      ...activeConfiguration.voters,
+      ...[...newerVoters].filter((id) => memberStatusIn(activeConfiguration, id) === 'none'),
+    ],
+  };
 }
 
 /**
@@ -99,18 +117,18 @@ export const membershipDependencies = (world: World): readonly unknown[] => [
     activeConfigurationIndex(server, world.options),
     ...listsOf(configurationOf(server, world.options)),
   ]),
-  ...changeParts(world),
+  ...changeDependencies(world),
 ];
 
 /** The initial configuration is a new object on every call, but its arrays keep their identity. */
 const listsOf = ({ voters, outgoing, learners }: Configuration): readonly unknown[] => [voters, outgoing, learners];
 
-function changeParts(world: World): readonly unknown[] {
+function changeDependencies(world: World): readonly unknown[] {
   const leader = currentLeader(world);
   if (leader === null) return [];
   const { server, extras } = leader;
   const { changes, catchUp } = extras;
-  const latest = changeIndexOf(server.persistent.log);
+  const lastChangeIndex = changeIndexOf(server.persistent.log);
   const rule = changes.length > 0 && changeBlockerOf(server, world.options);
-  return [server.id, changes, catchUp, rule, latest, latest > server.volatile.commitIndex];
+  return [server.id, changes, catchUp, rule, lastChangeIndex, lastChangeIndex > server.volatile.commitIndex];
 }

@@ -12,11 +12,21 @@ export interface MessagesInFlight {
   readonly leftOut: number;
 }
 
-export function selectMessagesInFlight(world: World, { selected, maxMessages }: FrameViewport): MessagesInFlight {
-  const all = messagesInFlight(world);
-  const wanted = selected === 0 ? all : all.filter(({ from, to }) => from === selected || to === selected);
-  const shown = wanted.length <= maxMessages ? wanted : mostInteresting(wanted, maxMessages);
-  return { messages: shown.map((envelope) => messageState(world, envelope)), leftOut: all.length - shown.length };
+export function selectMessagesInFlight(
+  world: World,
+  { selected: selectedServer, maxMessages }: FrameViewport,
+): MessagesInFlight {
+  const allMessages = messagesInFlight(world);
+  const matchingMessages =
+    selectedServer === 0
+      ? allMessages
+      : allMessages.filter(({ from, to }) => from === selectedServer || to === selectedServer);
+  const shownMessages =
+    matchingMessages.length <= maxMessages ? matchingMessages : mostInteresting(matchingMessages, maxMessages);
+  return {
+    messages: shownMessages.map((envelope) => messageState(world, envelope)),
+    leftOut: allMessages.length - shownMessages.length,
+  };
 }
 
 function messageState(world: World, envelope: Envelope): MessageInFlight {
@@ -46,9 +56,9 @@ const REQUEST_KINDS: Readonly<Record<string, Pick<MessageInFlight, 'asks'>>> = {
 function isForRead({ nodes }: World, { from, to, body }: Envelope): boolean {
   if (body.type !== 'AppendEntriesRequest' || body.round === undefined || body.entries.length > 0) return false;
   const { server } = nodes[from - 1]!;
-  const [answered = 0, sent] = [roundsOf(server).answered[to], body.round];
+  const [answeredRound = 0, sentRound] = [roundsOf(server).answered[to], body.round];
   return waitingReadsOf(server).some(
-    ({ waitsFor, round }) => waitsFor === 'round' && answered < round && round <= sent,
+    ({ waitsFor, round }) => waitsFor === 'round' && answeredRound < round && round <= sentRound,
   );
 }
 

@@ -21,18 +21,18 @@ import { pageViewOf } from '../testing/page-view.ts';
 /**
  * The test has its own random number generator, so that its faults are independent of the simulation's random choices.
  */
-function createRandom(seed: number): (below: number) => number {
+function createRandom(seed: number): (limit: number) => number {
   let state = seed * 2654435761 + 1;
-  return (below) => {
+  return (limit) => {
     state = (Math.imul(state ^ (state >>> 15), 0x2c1b3c6d) + 0x9e3779b9) >>> 0;
-    return (state >>> 8) % below;
+    return (state >>> 8) % limit;
   };
 }
 
-function injectFault(world: World, random: (below: number) => number): void {
+function injectFault(world: World, random: (limit: number) => number): void {
   const size = world.nodes.length;
   const randomServer = () => 1 + random(size);
-  const other = (id: number) => 1 + ((id - 1 + 1 + random(Math.max(1, size - 1))) % size);
+  const otherServer = (id: number) => 1 + ((id - 1 + 1 + random(Math.max(1, size - 1))) % size);
   const a = randomServer();
   const commands: [CommandName, Parameters<typeof executeCommand>[2]][] = [
     ['crash', { server: a }],
@@ -43,8 +43,8 @@ function injectFault(world: World, random: (below: number) => number): void {
     ['resume', { server: a }],
     ['timeout', { server: a }],
     ['timeout', { server: a }],
-    ['cut', { a, b: other(a) }],
-    ['cutOneWay', { from: a, to: other(a) }],
+    ['cut', { a, b: otherServer(a) }],
+    ['cutOneWay', { from: a, to: otherServer(a) }],
     ['partition', { sides: [[a]] }],
     ['healAll', {}],
     ['write', { op: 'set', key: 'x', value: '1', target: 0 }],
@@ -61,11 +61,11 @@ const termsWithLeader = (world: World): Set<number> => {
 
 /** Returns the terms that have a leader within this many events if no command is issued. */
 function futureLeaderTerms(world: World, events: number): Set<number> {
-  const future = forkWorld(world);
+  const futureWorld = forkWorld(world);
   const terms = new Set<number>();
   for (let i = 0; i < events; i++) {
-    if (takeEvent(future) === null) break;
-    for (const term of termsWithLeader(future)) terms.add(term);
+    if (takeEvent(futureWorld) === null) break;
+    for (const term of termsWithLeader(futureWorld)) terms.add(term);
   }
   return terms;
 }
@@ -78,28 +78,28 @@ describe.each([1, 2, 3, 4, 5, 7])('with %i servers', (size) => {
     const random = createRandom(seed * 31 + size);
     for (let boots = 0; boots < size; boots++) takeEvent(world);
     const leaderByTerm = new Map<number, number>();
-    const seen = new Set<string>();
+    const checkedClaims = new Set<string>();
     for (let i = 0; i < 600; i++) {
       if (random(6) === 0) injectFault(world, random);
       else if (takeEvent(world) === null) injectFault(world, random);
       for (const { id, server } of world.nodes)
         if (server.volatile.role.name === 'leader') leaderByTerm.set(server.persistent.currentTerm, id);
 
-      const { text, support } = headlineOf(pageViewOf(world));
-      const before = termsWithLeader(world);
+      const { text, support: detailText } = headlineOf(pageViewOf(world));
+      const ledTerms = termsWithLeader(world);
       const claimedTerm = Number(/term (\d+)/.exec(text)?.[1] ?? -1);
       if (text.startsWith('Split vote')) expect(leaderByTerm.has(claimedTerm), text).toBe(false);
-      if (/no server can win/i.test(support) && !seen.has(text + world.nodes.map((n) => n.status).join())) {
-        seen.add(text + world.nodes.map((n) => n.status).join());
-        for (const term of futureLeaderTerms(world, 400)) expect(before, text).toContain(term);
+      if (/no server can win/i.test(detailText) && !checkedClaims.has(text + world.nodes.map((n) => n.status).join())) {
+        checkedClaims.add(text + world.nodes.map((n) => n.status).join());
+        for (const term of futureLeaderTerms(world, 400)) expect(ledTerms, text).toContain(term);
       }
-      if (/can’t win/.test(text) && !seen.has(text)) {
-        seen.add(text);
+      if (/can’t win/.test(text) && !checkedClaims.has(text)) {
+        checkedClaims.add(text);
         const id = Number(/S(\d+)/.exec(text)![1]);
         expect(leaderByTerm.get(claimedTerm), text).not.toBe(id);
-        const future = forkWorld(world);
-        for (let k = 0; k < 400 && takeEvent(future) !== null; k++) {
-          const { server } = future.nodes[id - 1]!;
+        const futureWorld = forkWorld(world);
+        for (let k = 0; k < 400 && takeEvent(futureWorld) !== null; k++) {
+          const { server } = futureWorld.nodes[id - 1]!;
           if (server.volatile.role.name === 'leader') expect(server.persistent.currentTerm, text).not.toBe(claimedTerm);
         }
       }
@@ -123,10 +123,10 @@ test('every event of a run with random faults has a well-formed sentence', () =>
   expect(distinctTexts.size).toBeGreaterThan(40);
 });
 
-function randomCommand(random: (below: number) => number): [CommandName, Parameters<typeof executeCommand>[2]] {
+function randomCommand(random: (limit: number) => number): [CommandName, Parameters<typeof executeCommand>[2]] {
   const server = 1 + random(5);
   const message = 1 + random(3000);
-  const all: [CommandName, Parameters<typeof executeCommand>[2]][] = [
+  const commands: [CommandName, Parameters<typeof executeCommand>[2]][] = [
     ['crash', { server }],
     ['restart', { server }],
     ['pause', { server }],
@@ -141,5 +141,5 @@ function randomCommand(random: (below: number) => number): [CommandName, Paramet
     ['write', { op: 'set', key: 'x', value: '7', target: server }],
     ['setDial', { dial: 'loss', value: 100 }],
   ];
-  return all[random(all.length)]!;
+  return commands[random(commands.length)]!;
 }

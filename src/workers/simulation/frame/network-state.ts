@@ -11,9 +11,9 @@ export function networkState(world: World, revision: number): NetworkState {
   const cuts = ids.flatMap((from) =>
     ids.filter((to) => to !== from && isCut(world, from, to)).map((to) => [from, to] as const),
   );
-  const clients = world.clients.all.map(({ cutFrom, dials }) => ({
+  const clients = world.clients.all.map(({ cutFrom, dials: settings }) => ({
     ...(cutFrom.length > 0 && { cutFrom }),
-    ...(Object.keys(dials).length > 0 && { dials }),
+    ...(Object.keys(settings).length > 0 && { dials: settings }),
   }));
   return {
     revision,
@@ -30,7 +30,13 @@ export function networkState(world: World, revision: number): NetworkState {
 /**
  * Lists the values that the network state is built from. If they are all identical, the state needn't be sent again.
  */
-export function networkDependencies({ dials, options, cut, poorLinks, clients }: World): readonly unknown[] {
-  const parts = [dials, options, poorLinks, clients.reads, ...cut];
-  return [...parts, ...clients.all.flatMap((client) => [client.cutFrom, client.dials])];
+export function networkDependencies({
+  dials: settings,
+  options,
+  cut,
+  poorLinks: degradedLinks,
+  clients,
+}: World): readonly unknown[] {
+  const sharedDependencies = [settings, options, degradedLinks, clients.reads, ...cut];
+  return [...sharedDependencies, ...clients.all.flatMap((client) => [client.cutFrom, client.dials])];
 }

@@ -33,13 +33,18 @@ interface ClientSessionState {
 
 export function readsAndSessionsState(world: World, node: SimNode): ReadsAndSessionsState {
   const { server, clock, status, stalled } = node;
-  const drift = clock.rate === ACCURATE_CLOCK.rate ? {} : { clockRate: clock.rate };
+  const driftFields = clock.rate === ACCURATE_CLOCK.rate ? {} : { clockRate: clock.rate };
   return status === 'down'
-    ? drift
-    : { ...drift, ...(stalled && { stalled }), ...waiting(waitingReadsOf(server)), ...leaseOf(world, node) };
+    ? driftFields
+    : {
+        ...driftFields,
+        ...(stalled && { stalled }),
+        ...waitingReadsState(waitingReadsOf(server)),
+        ...leaseOf(world, node),
+      };
 }
 
-function waiting(reads: readonly WaitingRead[]): Pick<ReadsAndSessionsState, 'reads'> {
+function waitingReadsState(reads: readonly WaitingRead[]): Pick<ReadsAndSessionsState, 'reads'> {
   if (reads[0] === undefined) return {};
   const { waitsFor, readIndex, round } = reads[0];
   return { reads: { count: reads.length, waitsFor, readIndex, round } };
@@ -62,10 +67,10 @@ export function sessionsAt(
   { machine: { sessions } }: SimNode,
 ): Pick<ReadsAndSessionsState, 'sessions'> {
   if (sessions.length === 0) return {};
-  const newest = sessions.slice(-MAX_SESSIONS).map(({ clientId, responses }) => ({
+  const newestSessions = sessions.slice(-MAX_SESSIONS).map(({ clientId, responses }) => ({
     clientId,
     client: clients.all.find((client) => client.clientId === clientId)?.id ?? 0,
     ...(responses.at(-1) ?? { sequenceNum: 0, response: '' }),
   }));
-  return { sessions: { newest: newest.reverse(), count: sessions.length } };
+  return { sessions: { newest: newestSessions.reverse(), count: sessions.length } };
 }

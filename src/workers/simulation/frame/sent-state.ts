@@ -62,10 +62,10 @@ export function resetSentState({ revision, commands, branches, unsafe }: SentSta
 export function takeChangedNodes(sent: SentState, world: World): SimNode[] {
   const members = displayedConfiguration(world);
   return world.nodes.filter((node) => {
-    const parts = serverDependencies(node, world.options, members);
-    const before = sent.servers[node.id];
-    if (before !== undefined && sameList(before, parts)) return false;
-    sent.servers[node.id] = parts;
+    const dependencies = serverDependencies(node, world.options, members);
+    const sentDependencies = sent.servers[node.id];
+    if (sentDependencies !== undefined && sameList(sentDependencies, dependencies)) return false;
+    sent.servers[node.id] = dependencies;
     return true;
   });
 }

@@ -30,10 +30,10 @@ export function serverState(
   store: KeyValues,
 ): ServerState {
   const { server, durable, machine, status } = node;
-  const down = status === 'down';
+  const isDown = status === 'down';
   const { currentTerm, votedFor, log } = persistentStateOf(node);
   const { volatile } = server;
-  const role: Role = down ? { name: 'follower' } : volatile.role;
+  const role: Role = isDown ? { name: 'follower' } : volatile.role;
   const memberStatus = memberStatusIn(members, node.id);
   return {
     id: node.id,
@@ -44,7 +44,7 @@ export function serverState(
     ...(memberStatus !== 'voter' && { standing: memberStatus }),
     currentTerm,
     votedFor,
-    leaderId: down ? 0 : volatile.leaderId,
+    leaderId: isDown ? 0 : volatile.leaderId,
     // A crash loses these two values, but they are still sent so that the page can draw what was lost.
     commitIndex: volatile.commitIndex,
     lastApplied: volatile.lastApplied,
@@ -60,7 +60,7 @@ export function serverState(
       currentTerm: durable.currentTerm,
       votedFor: durable.votedFor,
       lastIndex: lastIndex(durable.log),
-      sameTo: sameTo(log, durable.log),
+      sameTo: lastMatchingIndex(log, durable.log),
     },
     writesUnderWay: node.writes.length,
     inbox: node.inbox.length,
@@ -71,18 +71,20 @@ export function serverState(
 
 /** Returns a leader's state beyond Figure 2. Unused fields are omitted to keep frames small in large clusters. */
 function leaderExtras(leader: Leader, id: ServerId, checksQuorum: boolean): Partial<ServerState> {
-  const { transferee, sending } = leader.extras;
+  const { transferee, sending: snapshotTransfers } = leader.extras;
   return {
     ...(checksQuorum && { heard: heardBy(leader, id) }),
     ...(transferee !== NOBODY && { transferee }),
-    ...(sending.length > 0 && { sending: sending.map(sendingState) }),
+    ...(snapshotTransfers.length > 0 && { sending: snapshotTransfers.map(sendingState) }),
   };
 }
 
-function followerExtras({ hearsLeader, receiving }: Follower): Partial<ServerState> {
+function followerExtras({ hearsLeader, receiving: incomingSnapshot }: Follower): Partial<ServerState> {
   return {
     ...(hearsLeader === true && { hearsLeader }),
-    ...(receiving && { receiving: { last: receiving.lastIncludedIndex, size: receiving.data.length } }),
+    ...(incomingSnapshot && {
+      receiving: { last: incomingSnapshot.lastIncludedIndex, size: incomingSnapshot.data.length },
+    }),
   };
 }
 
@@ -109,9 +111,9 @@ export function inspectedSnapshot(node: SimNode): Pick<ServerState, 'snapshot'> 
  * Returns the last index at which two versions of a server's log have the same term. By Log Matching, they agree up to
  * there.
  */
-function sameTo(log: Log, other: Log): number {
-  let index = Math.min(lastIndex(log), lastIndex(other));
-  while (index > 0 && termAt(log, index) !== termAt(other, index)) index--;
+function lastMatchingIndex(log: Log, otherLog: Log): number {
+  let index = Math.min(lastIndex(log), lastIndex(otherLog));
+  while (index > 0 && termAt(log, index) !== termAt(otherLog, index)) index--;
   return index;
 }
 

@@ -3,10 +3,10 @@ import { advanceTo, createWorld, defaultRun, type Run, type RunCommand, toArray 
 import { MS } from '../../../sim/util/time.ts';
 import { openTestClient } from '../testing/test-client.ts';
 
-const ELECTIONS = 10;
+const ELECTION_COUNT = 10;
 /** Shorter than the election timeout, so only the scripted elections happen. */
 const INTERVAL = 100 * MS;
-const END = (ELECTIONS + 2) * INTERVAL;
+const END_TIME = (ELECTION_COUNT + 2) * INTERVAL;
 
 /**
  * Servers may vote twice. S1 and S2 can't reach each other and become candidates at the same time, so each term has two
@@ -15,12 +15,12 @@ const END = (ELECTIONS + 2) * INTERVAL;
 function runWithManyViolations(): Run {
   const run = defaultRun(1, 3);
   const commands: RunCommand[] = [{ at: MS, after: 0, name: 'cut', args: { a: 1, b: 2 } }];
-  for (let term = 1; term <= ELECTIONS; term++)
+  for (let term = 1; term <= ELECTION_COUNT; term++)
     for (const name of ['crash', 'restart', 'timeout'] as const)
       for (const server of [1, 2]) commands.push({ at: term * INTERVAL, after: 0, name, args: { server } });
   for (const target of [1, 2]) {
     const args = { op: 'set', key: 'x', value: String(target), target };
-    commands.push({ at: END - INTERVAL, after: 0, name: 'write', args });
+    commands.push({ at: END_TIME - INTERVAL, after: 0, name: 'write', args });
   }
   return { ...run, options: { ...run.options, unsafe: ['votesTwice'] }, commands };
 }
@@ -28,16 +28,18 @@ function runWithManyViolations(): Run {
 test('a frame has the first 8 violations, and after them the first violation of every other property', async () => {
   const run = runWithManyViolations();
   const world = createWorld(run);
-  advanceTo(world, END);
-  const all = toArray(world.violations);
-  const firstEight = all.slice(0, 8);
-  const firstMismatch = all.find(({ check }) => check === 'logMatching');
-  expect(all.slice(0, ELECTIONS).map(({ check }) => check)).toEqual(Array(ELECTIONS).fill('electionSafety'));
+  advanceTo(world, END_TIME);
+  const allViolations = toArray(world.violations);
+  const firstEight = allViolations.slice(0, 8);
+  const firstMismatch = allViolations.find(({ check }) => check === 'logMatching');
+  expect(allViolations.slice(0, ELECTION_COUNT).map(({ check }) => check)).toEqual(
+    Array(ELECTION_COUNT).fill('electionSafety'),
+  );
   expect(firstMismatch).toBeDefined();
 
   const client = openTestClient();
   onTestFinished(client.close);
-  const violations = (await client.frame({ type: 'openRun', run, at: END })).violations!;
+  const violations = (await client.frame({ type: 'openRun', run, at: END_TIME })).violations!;
   expect(violations.slice(0, 9)).toEqual([...firstEight, firstMismatch]);
-  expect(violations.slice(7).map(({ check }) => check)).toEqual([...new Set(all.map(({ check }) => check))]);
+  expect(violations.slice(7).map(({ check }) => check)).toEqual([...new Set(allViolations.map(({ check }) => check))]);
 });

@@ -38,22 +38,33 @@ export function createCoreMethods(context: MethodContext) {
   const { startDeadline, historyOptions } = context;
   const history = () => currentHistory(requireSession(context));
 
-  function startSession(branches: Branches, run: Run, lost: readonly string[]): Frame {
+  function startSession(branches: Branches, run: Run, restoreProblems: readonly string[]): Frame {
     context.session = createSession(branches, context.session);
-    return { ...buildSessionFrame(context.session, INITIAL_VIEWPORT, { news: 'key' }), run, commands: null, lost };
+    return {
+      ...buildSessionFrame(context.session, INITIAL_VIEWPORT, { news: 'key' }),
+      run,
+      commands: null,
+      lost: restoreProblems,
+    };
   }
 
   return {
     openRun(params) {
       const run = parseRunToOpen(params);
-      const opened = openHistoryAt(run, params, startDeadline(MAX_REPLAY_MS), historyOptions);
-      return startSession(createBranches(opened), run, []);
+      const openedHistory = openHistoryAt(run, params, startDeadline(MAX_REPLAY_MS), historyOptions);
+      return startSession(createBranches(openedHistory), run, []);
     },
     async restoreRun(params) {
       const run = parseRunToOpen(params);
       const { openSavedBranches } = await import('../session/saved-branches.ts');
-      const { branches, lost } = openSavedBranches(run, params, startDeadline, MAX_REPLAY_MS, historyOptions);
-      return startSession(branches, run, lost);
+      const { branches, lost: restoreProblems } = openSavedBranches(
+        run,
+        params,
+        startDeadline,
+        MAX_REPLAY_MS,
+        historyOptions,
+      );
+      return startSession(branches, run, restoreProblems);
     },
 
     advance: moveMethod(context, (session, params) =>
@@ -62,9 +73,9 @@ export function createCoreMethods(context: MethodContext) {
     step: moveMethod(context, stepSession),
     stepBack: moveMethod(context, stepSessionBack),
     seek: moveMethod(context, (session, { to }) => seekSession(session, to)),
-    findEvent: moveMethod(context, (session, { goal, direction, begins, until, budgetMs }) => {
+    findEvent: moveMethod(context, (session, { goal, direction, begins: isFirstSlice, until, budgetMs }) => {
       const limits = { until, exhausted: startDeadline(budgetMs) };
-      return runSearchSlice(session, begins, () => findEvent(session, goal, direction === -1, limits));
+      return runSearchSlice(session, isFirstSlice, () => findEvent(session, goal, direction === -1, limits));
     }),
     runCommand: moveMethod(context, (session, params) => withoutHold(session, () => runCommand(session, params))),
     undo: moveMethod(context, (session) => withoutHold(session, () => undoCommand(session))),

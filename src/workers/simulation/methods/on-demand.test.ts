@@ -11,9 +11,9 @@ let client: TestClient;
 beforeEach(() => (client = openTestClient()));
 afterEach(() => client.close());
 
-const open = (clock: 'auto' | 'manual' = 'auto') =>
+const openRun = (clock: 'auto' | 'manual' = 'auto') =>
   client.frame({ type: 'openRun', run: { ...defaultRun(1), clock }, at: 0 });
-const until = (to: number) =>
+const advanceTo = (to: number) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
 const runUntil = (name: string, args = {}, limit = 60 * SECOND, budgetMs = 1e9) =>
   client.request({ type: 'runUntil', name, args, begins: true, until: limit, budgetMs, view: TEST_VIEWPORT });
@@ -22,15 +22,15 @@ describe('the methods that are loaded on demand', () => {
   test('do not hold up later requests while their chunk loads', async () => {
     const handle = createSimulationService(() => 0);
     await handle({ type: 'openRun', run: defaultRun(1), at: 0 });
-    const replied: string[] = [];
+    const replyOrder: string[] = [];
     const send = async (request: SimulationRequest) =>
-      replied.push((await handle(request)).error?.kind ?? request.type);
+      replyOrder.push((await handle(request)).error?.kind ?? request.type);
     await Promise.all([send({ type: 'getRuleCounts' }), send({ type: 'step', view: TEST_VIEWPORT })]);
-    expect(replied).toEqual(['step', 'getRuleCounts']);
+    expect(replyOrder).toEqual(['step', 'getRuleCounts']);
   });
 
   test('report an exception as a crash only if it may have damaged the run', async () => {
-    await open();
+    await openRun();
     const query = await client.request({ type: 'getRuleFirings', query: null as never });
     expect(query.error?.kind).toBe('badRequest');
     const move = await client.request({
@@ -44,8 +44,8 @@ describe('the methods that are loaded on demand', () => {
   });
 
   test('explain returns a causal chain that ends at the event, and accepts other kinds of query', async () => {
-    await open();
-    const { events } = await until(SECOND);
+    await openRun();
+    const { events } = await advanceTo(SECOND);
     const explanation = await client.value({ type: 'explain', question: { about: 'event', event: events - 1 } });
     expect(explanation.causes.at(-1)).toMatchObject({ by: 'self', row: { id: events - 1 } });
     for (const question of [
@@ -58,9 +58,9 @@ describe('the methods that are loaded on demand', () => {
   });
 
   test('getEventDetail returns the server’s state before and after an event', async () => {
-    await open();
-    const found = await runUntil('leaderElected');
-    const id = found.value!.events - 1;
+    await openRun();
+    const searchReply = await runUntil('leaderElected');
+    const id = searchReply.value!.events - 1;
     const detail = await client.value({ type: 'getEventDetail', event: id });
     expect(detail).toMatchObject({ row: { id }, before: { role: 'candidate' }, after: { role: 'leader' } });
     expect(detail!.logAfter.length).toBe(detail!.logBefore.length + 1);
@@ -70,21 +70,21 @@ describe('the methods that are loaded on demand', () => {
   });
 
   test('return rule counts, rule firings, a server’s knowledge and the possible next events', async () => {
-    await open();
-    await until(SECOND);
+    await openRun();
+    await advanceTo(SECOND);
     const counts = await client.value({ type: 'getRuleCounts' });
-    const granted = counts.find(({ rule }) => rule === 'RV-3')!;
-    expect(granted.acted).toBeGreaterThan(0);
+    const voteRuleCount = counts.find(({ rule }) => rule === 'RV-3')!;
+    expect(voteRuleCount.acted).toBeGreaterThan(0);
     const query = { rule: 'RV-3', verdict: 'acted', before: Infinity, limit: 1000 } as const;
     const rows = await client.value({ type: 'getRuleFirings', query });
-    expect(rows).toHaveLength(Math.min(granted.acted, 24));
+    expect(rows).toHaveLength(Math.min(voteRuleCount.acted, 24));
     expect((await client.value({ type: 'getServerKnowledge', server: 2 })).others).toHaveLength(4);
     expect((await client.value({ type: 'getNextEventChoices' })).length).toBeGreaterThan(0);
   });
 
   test('compareBranches returns the differences, or null for an unknown branch', async () => {
-    await open();
-    await until(2 * SECOND);
+    await openRun();
+    await advanceTo(2 * SECOND);
     await client.frame({ type: 'seek', to: { kind: 'time', at: SECOND }, view: TEST_VIEWPORT });
     await client.frame({ type: 'runCommand', name: 'crash', args: { server: 3 }, view: TEST_VIEWPORT });
     const comparison = await client.value({ type: 'compareBranches', with: 1 });
@@ -94,36 +94,36 @@ describe('the methods that are loaded on demand', () => {
   });
 
   test('takeRandomChoice makes the same choice at the same moment', async () => {
-    await open('manual');
+    await openRun('manual');
     const takeRandomChoice = () => client.frame({ type: 'takeRandomChoice', view: TEST_VIEWPORT });
-    const first = await takeRandomChoice();
-    expect(first.commands?.added).toHaveLength(1);
+    const firstResult = await takeRandomChoice();
+    expect(firstResult.commands?.added).toHaveLength(1);
     await client.frame({ type: 'undo', view: TEST_VIEWPORT });
-    expect((await takeRandomChoice()).commands?.added).toEqual(first.commands?.added);
+    expect((await takeRandomChoice()).commands?.added).toEqual(firstResult.commands?.added);
   });
 });
 
 describe('running until a condition holds', () => {
   test('stops right after the matching event, and a second search considers only later events', async () => {
-    await open();
-    const first = await runUntil('leaderElected');
-    expect(first.value!.search).toEqual({ found: true, over: true });
-    const second = await runUntil('leaderElected', {}, 5 * SECOND);
-    expect(second).toMatchObject({ value: { search: { found: false, over: true } } });
+    await openRun();
+    const firstResult = await runUntil('leaderElected');
+    expect(firstResult.value!.search).toEqual({ found: true, over: true });
+    const secondResult = await runUntil('leaderElected', {}, 5 * SECOND);
+    expect(secondResult).toMatchObject({ value: { search: { found: false, over: true } } });
   });
 
   test('searches the recorded part of the run first', async () => {
-    await open();
-    const first = await runUntil('leaderElected');
-    await until(5 * SECOND);
+    await openRun();
+    const firstResult = await runUntil('leaderElected');
+    await advanceTo(5 * SECOND);
     await client.frame({ type: 'seek', to: { kind: 'start' }, view: TEST_VIEWPORT });
-    const again = await runUntil('leaderElected');
-    expect(again.value!.events).toBe(first.value!.events);
-    expect(again.value!.end.now).toBe(5 * SECOND);
+    const repeatedResult = await runUntil('leaderElected');
+    expect(repeatedResult.value!.events).toBe(firstResult.value!.events);
+    expect(repeatedResult.value!.end.now).toBe(5 * SECOND);
   });
 
   test('rejects an unknown condition or invalid arguments with a message', async () => {
-    await open();
+    await openRun();
     for (const reply of [await runUntil('theCowsComeHome'), await runUntil('leaderElected', { server: 77 })]) {
       expect(reply).toMatchObject({ error: { kind: 'badRequest', message: expect.stringMatching(/\.$/) } });
     }
@@ -131,7 +131,7 @@ describe('running until a condition holds', () => {
 
   test('finds the violation that a broken rule causes, and its explanation includes the offending vote', async () => {
     const handle = createSimulationService(() => 0, { unsafe: ['forgetsVote'] });
-    await handle({ type: 'openRun', run: twoVotes(), at: 0 });
+    await handle({ type: 'openRun', run: doubleVoteRun(), at: 0 });
     const search = {
       name: 'violation',
       args: {},
@@ -144,8 +144,8 @@ describe('running until a condition holds', () => {
     expect(reply.value!.search).toEqual({ found: true, over: true });
     expect(reply.value!.violations).toMatchObject([{ check: 'electionSafety', servers: [1, 3], term: 1 }]);
     const question = { about: 'event', event: reply.value!.events - 1 } as const;
-    const why = await handle({ type: 'explain', question });
-    const votes = why.value!.causes.filter(({ row }) =>
+    const explanationReply = await handle({ type: 'explain', question });
+    const votes = explanationReply.value!.causes.filter(({ row }) =>
       row.happenings.some((happening) => happening.what === 'votes' && happening.term === 1 && row.server === 2),
     );
     expect(votes.length).toBeGreaterThan(0);
@@ -154,39 +154,47 @@ describe('running until a condition holds', () => {
 
 describe('a rule that is turned off', () => {
   const unsafeRun = () => {
-    const run = twoVotes();
+    const run = doubleVoteRun();
     return { ...run, options: { ...run.options, unsafe: ['forgetsVote'] } };
   };
 
   test('is reported in the first frame, and again when it is turned on or off', async () => {
-    const opened = await client.frame({ type: 'openRun', run: unsafeRun(), at: 0 });
-    expect(opened.unsafe).toEqual(['forgetsVote']);
-    expect((await until(SECOND)).unsafe).toBeNull();
+    const firstFrame = await client.frame({ type: 'openRun', run: unsafeRun(), at: 0 });
+    expect(firstFrame.unsafe).toEqual(['forgetsVote']);
+    expect((await advanceTo(SECOND)).unsafe).toBeNull();
     const args = { rule: 'forgetsVote', state: 'on' };
     expect((await client.frame({ type: 'runCommand', name: 'setRule', args, view: TEST_VIEWPORT })).unsafe).toEqual([]);
     await client.frame({ type: 'undo', view: TEST_VIEWPORT });
-    const back = await client.frame({ type: 'seek', to: { kind: 'end' }, view: TEST_VIEWPORT });
-    expect(back.unsafe ?? ['forgetsVote']).toEqual(['forgetsVote']);
+    const finalFrame = await client.frame({ type: 'seek', to: { kind: 'end' }, view: TEST_VIEWPORT });
+    expect(finalFrame.unsafe ?? ['forgetsVote']).toEqual(['forgetsVote']);
   });
 
   test('can be turned on in a new branch that replays the same commands up to the same time', async () => {
     await client.frame({ type: 'openRun', run: unsafeRun(), at: 0 });
-    const before = await until(SECOND);
-    const replayed = await client.frame({ type: 'replayWith', on: 'forgetsVote', view: TEST_VIEWPORT });
-    expect(replayed).toMatchObject({ keyframe: true, branch: 2, unsafe: [], violations: [], now: before.now });
-    expect(replayed.epoch).toBe(before.epoch + 1);
-    expect(replayed.branches).toMatchObject([{ id: 1 }, { id: 2, parent: 1, fork: { events: 3, now: 0 } }]);
-    const again = await client.request({ type: 'replayWith', on: 'forgetsVote', view: TEST_VIEWPORT });
-    expect(again).toMatchObject({
+    const originalFrame = await advanceTo(SECOND);
+    const replayFrame = await client.frame({ type: 'replayWith', on: 'forgetsVote', view: TEST_VIEWPORT });
+    expect(replayFrame).toMatchObject({
+      keyframe: true,
+      branch: 2,
+      unsafe: [],
+      violations: [],
+      now: originalFrame.now,
+    });
+    expect(replayFrame.epoch).toBe(originalFrame.epoch + 1);
+    expect(replayFrame.branches).toMatchObject([{ id: 1 }, { id: 2, parent: 1, fork: { events: 3, now: 0 } }]);
+    const repeatedResult = await client.request({ type: 'replayWith', on: 'forgetsVote', view: TEST_VIEWPORT });
+    expect(repeatedResult).toMatchObject({
       error: { message: 'That rule or option is already on for the whole run, so a replay would change nothing.' },
     });
-    const unknown = await client.request({ type: 'replayWith', on: 'gravity' as never, view: TEST_VIEWPORT });
-    expect(unknown).toMatchObject({ error: { message: '“gravity” is not a rule, an option or a read mode.' } });
+    const unknownRuleReply = await client.request({ type: 'replayWith', on: 'gravity' as never, view: TEST_VIEWPORT });
+    expect(unknownRuleReply).toMatchObject({
+      error: { message: '“gravity” is not a rule, an option or a read mode.' },
+    });
   });
 });
 
 /** S2 votes for S1, loses contact with S1, crashes and restarts. S3 then requests its vote in the same term. */
-function twoVotes() {
+function doubleVoteRun() {
   const commands = [
     [1000, 'cut', { a: 1, b: 3 }],
     [2000, 'timeout', { server: 1 }],

@@ -51,8 +51,8 @@ export function createOnDemandMethods(context: MethodContext) {
       const choice = randomChoice(currentHistory(session).world);
       return choice === null ? problem('nothingHappensNext') : withoutHold(session, () => runCommand(session, choice));
     }),
-    replayWith: moveMethod(context, (session, { on }) =>
-      withoutHold(session, () => addWhatIfBranch(session, on, startDeadline(MAX_REPLAY_MS))),
+    replayWith: moveMethod(context, (session, { on: switchId }) =>
+      withoutHold(session, () => addWhatIfBranch(session, switchId, startDeadline(MAX_REPLAY_MS))),
     ),
     addBranch: moveMethod(context, (session, params) => withoutHold(session, () => addBranch(session, params))),
     setHold: moveMethod(context, (session, { at }) => setHold(session, at, startDeadline(MAX_REPLAY_MS))),
@@ -69,9 +69,9 @@ export function createOnDemandMethods(context: MethodContext) {
     getStateHash: () => stateHash(history().world),
     async exportScenario(params) {
       // The user may open another run while the code loads.
-      const exported = history();
+      const exportedHistory = history();
       const { exportScenario } = await import('../queries/scenario-export.ts');
-      return exportScenario(exported, params);
+      return exportScenario(exportedHistory, params);
     },
     exportTrace: ({ from, limit }) => traceSlice(history(), from, limit),
     exportEventRows: ({ from }) => exportEventRows(history(), from),
@@ -81,7 +81,7 @@ export function createOnDemandMethods(context: MethodContext) {
 function runUntilCondition(
   session: SimulationSession,
   params: SimulationParams<'runUntil'>,
-  exhausted: () => boolean,
+  isOutOfTime: () => boolean,
 ): MoveResult {
   const parsed = parseCondition({ name: params.name, args: params.args });
   if (!parsed.ok) return problem('badRequest', parsed.problem);
@@ -90,17 +90,17 @@ function runUntilCondition(
   const history = currentHistory(session);
   const isGoal = (event: SimEvent) => holds(history.world, event, args);
   return runSearchSlice(session, params.begins, () =>
-    runUntilEvent(history, { until: params.until, exhausted }, isGoal),
+    runUntilEvent(history, { until: params.until, exhausted: isOutOfTime }, isGoal),
   );
 }
 
-function addWhatIfBranch(session: SimulationSession, id: unknown, exhausted: () => boolean): MoveResult {
+function addWhatIfBranch(session: SimulationSession, id: unknown, isOutOfTime: () => boolean): MoveResult {
   if (!isMutantId(id) && !isOptionId(id) && !isReadModeId(id)) {
     return problem('badRequest', `“${String(id)}” is not a rule, an option or a read mode.`);
   }
-  const replayed = replayWith(session.branches, id, exhausted);
-  if (!replayed.ok) {
-    return replayed.problem === 'isOn'
+  const replayResult = replayWith(session.branches, id, isOutOfTime);
+  if (!replayResult.ok) {
+    return replayResult.problem === 'isOn'
       ? problem('badRequest', 'That rule or option is already on for the whole run, so a replay would change nothing.')
       : problem('tooManyBranches', TOO_MANY_BRANCHES);
   }

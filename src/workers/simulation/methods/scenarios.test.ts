@@ -46,10 +46,10 @@ describe('scenarios', () => {
 
   test('are stopped with a message if they take too long', async () => {
     let now = 0;
-    const slow = openTestClient(() => (now += 1000));
+    const slowClient = openTestClient(() => (now += 1000));
     const text = JSON.stringify({ raftarium: 1, title: 'Long', steps: [{ after: 600_000 }, { after: 1 }] });
-    const reply = await slow.value({ type: 'playScenario', text });
-    slow.close();
+    const reply = await slowClient.value({ type: 'playScenario', text });
+    slowClient.close();
     assert('result' in reply);
     const { end, failures } = reply.result;
     expect(failures.map(({ path, problem }) => [path, problem])).toEqual([
@@ -60,10 +60,10 @@ describe('scenarios', () => {
 
   test('do not affect the open run', async () => {
     await client.frame({ type: 'openRun', run: defaultRun(3), at: 400_000 });
-    const before = await client.value({ type: 'getStateHash' });
+    const hashBefore = await client.value({ type: 'getStateHash' });
     for (const { text } of SCENARIO_LIBRARY.slice(0, 3)) await client.value({ type: 'previewScenario', text });
     await client.value({ type: 'createSurpriseRun', seed: 5 });
-    expect(await client.value({ type: 'getStateHash' })).toBe(before);
+    expect(await client.value({ type: 'getStateHash' })).toBe(hashBefore);
   });
 
   test('that add servers have previews that include the new servers', async () => {
@@ -97,10 +97,10 @@ describe('opening a run at a given time', () => {
       takenNow: 2,
     });
     expect(await client.frame({ type: 'openRun', run, at, taken: 99 })).toMatchObject({ now: 0, events: 5 });
-    const later = await client.frame({ type: 'openRun', run, at: 900_000, taken: 0 });
-    expect(later).toMatchObject({ now: 900_000, takenNow: 0 });
-    const wrong = await client.request({ type: 'openRun', run, at, taken: -1 });
-    expect(wrong).toMatchObject({ error: { kind: 'badRun' } });
+    const laterFrame = await client.frame({ type: 'openRun', run, at: 900_000, taken: 0 });
+    expect(laterFrame).toMatchObject({ now: 900_000, takenNow: 0 });
+    const invalidReply = await client.request({ type: 'openRun', run, at, taken: -1 });
+    expect(invalidReply).toMatchObject({ error: { kind: 'badRun' } });
   });
 });
 

@@ -14,19 +14,19 @@ export function createScenarioMethods({ historyOptions, startDeadline }: MethodC
   const runOptions = (): ScenarioRunOptions => ({ ...historyOptions, isOutOfTime: startDeadline(MAX_REPLAY_MS) });
   return {
     validateScenario({ text }) {
-      const read = readScenario(text);
-      return read.ok ? [] : read.problems;
+      const parsed = readScenario(text);
+      return parsed.ok ? [] : parsed.problems;
     },
     playScenario({ text }) {
-      const read = readScenario(text);
-      if (!read.ok) return { problems: read.problems };
-      const { result } = runScenarioWithHistory(read.scenario, runOptions());
-      return { ...readMetadata(read.scenario), result, unmet: locateFailure(text, result.failures) };
+      const parsed = readScenario(text);
+      if (!parsed.ok) return { problems: parsed.problems };
+      const { result } = runScenarioWithHistory(parsed.scenario, runOptions());
+      return { ...readMetadata(parsed.scenario), result, unmet: locateFailure(text, result.failures) };
     },
     previewScenario({ text }) {
-      const read = readScenario(text);
-      if (!read.ok) return { problems: read.problems };
-      return buildScenarioPreview(runScenarioWithHistory(read.scenario, runOptions()).history);
+      const parsed = readScenario(text);
+      if (!parsed.ok) return { problems: parsed.problems };
+      return buildScenarioPreview(runScenarioWithHistory(parsed.scenario, runOptions()).history);
     },
     createSurpriseRun: ({ seed }) => createSurpriseRun(seed),
   };

@@ -32,20 +32,20 @@ export function eventDetail(history: History, id: EventId): EventDetail | null {
   if (event === undefined) return null;
   const row = describeRecordedEvent(history, event);
   if (event.server === CLIENT) return { row, ...NO_SERVER_STATE, logFirst: 1, logBefore: [], logAfter: [] };
-  const before = worldAt(history, momentBefore(history, id));
-  const after = worldAt(history, momentAfter(history, id));
-  const [nodeBefore, nodeAfter] = [nodeOf(before, event.server), nodeOf(after, event.server)];
+  const worldBefore = worldAt(history, momentBefore(history, id));
+  const worldAfter = worldAt(history, momentAfter(history, id));
+  const [nodeBefore, nodeAfter] = [nodeOf(worldBefore, event.server), nodeOf(worldAfter, event.server)];
   const logs = [persistentStateOf(nodeBefore).log, persistentStateOf(nodeAfter).log] as const;
-  const logFirst = Math.max(1, Math.max(...logs.map(lastIndex)) - MAX_ENTRIES + 1);
+  const firstLogIndex = Math.max(1, Math.max(...logs.map(lastIndex)) - MAX_ENTRIES + 1);
   return {
     row,
-    before: stateOf(before, nodeBefore),
-    after: stateOf(after, nodeAfter),
-    timerBefore: timerLeft(before, nodeBefore),
-    timerAfter: timerLeft(after, nodeAfter),
-    logFirst,
-    logBefore: termsFrom(before, logs[0], logFirst),
-    logAfter: termsFrom(after, logs[1], logFirst),
+    before: stateOf(worldBefore, nodeBefore),
+    after: stateOf(worldAfter, nodeAfter),
+    timerBefore: timerLeft(worldBefore, nodeBefore),
+    timerAfter: timerLeft(worldAfter, nodeAfter),
+    logFirst: firstLogIndex,
+    logBefore: termsFrom(worldBefore, logs[0], firstLogIndex),
+    logAfter: termsFrom(worldAfter, logs[1], firstLogIndex),
   };
 }
 

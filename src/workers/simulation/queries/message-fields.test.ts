@@ -24,16 +24,16 @@ const envelopeFields = {
 function sampleMessages(): Map<string, Record<string, unknown>> {
   const world = createWorld(defaultRun(1, 5));
   const fields = new Map<string, Record<string, unknown>>();
-  const collect = (at: World) => {
-    for (const envelope of messagesInFlight(at)) {
+  const collect = (currentWorld: World) => {
+    for (const envelope of messagesInFlight(currentWorld)) {
       const { body } = envelope;
       const type = body.type === 'AppendEntriesRequest' && body.entries.length > 0 ? 'Append' : body.type;
       if (!fields.has(type)) fields.set(type, Object.fromEntries(messageFields(envelope)));
     }
   };
-  for (let at = 0; at < 2_000_000; at += 2_000) {
-    advanceTo(world, at);
-    if (at % 500_000 === 0) executeCommand(world, 'write', { op: 'set', key: 'x', value: '4', target: 0 });
+  for (let time = 0; time < 2_000_000; time += 2_000) {
+    advanceTo(world, time);
+    if (time % 500_000 === 0) executeCommand(world, 'write', { op: 'set', key: 'x', value: '4', target: 0 });
     collect(world);
   }
   return fields;
@@ -41,14 +41,14 @@ function sampleMessages(): Map<string, Record<string, unknown>> {
 
 test('messages have the field names of Figure 2', () => {
   const fields = sampleMessages();
-  const names = (type: string) => Object.keys(fields.get(type) ?? {});
-  expect(names('RequestVoteRequest')).toEqual(['term', 'candidateId', 'lastLogIndex', 'lastLogTerm']);
-  expect(names('RequestVoteResponse')).toEqual(['term', 'voteGranted']);
-  const append = ['term', 'leaderId', 'prevLogIndex', 'prevLogTerm', 'entries[]', 'leaderCommit'];
-  expect(names('AppendEntriesRequest')).toEqual(append);
-  expect(names('Append')).toEqual(append);
-  expect(names('AppendEntriesResponse')).toEqual(['term', 'success', 'matchIndex']);
-  expect(names('ClientRequest')).toEqual(['command']);
+  const fieldNames = (type: string) => Object.keys(fields.get(type) ?? {});
+  expect(fieldNames('RequestVoteRequest')).toEqual(['term', 'candidateId', 'lastLogIndex', 'lastLogTerm']);
+  expect(fieldNames('RequestVoteResponse')).toEqual(['term', 'voteGranted']);
+  const appendFieldNames = ['term', 'leaderId', 'prevLogIndex', 'prevLogTerm', 'entries[]', 'leaderCommit'];
+  expect(fieldNames('AppendEntriesRequest')).toEqual(appendFieldNames);
+  expect(fieldNames('Append')).toEqual(appendFieldNames);
+  expect(fieldNames('AppendEntriesResponse')).toEqual(['term', 'success', 'matchIndex']);
+  expect(fieldNames('ClientRequest')).toEqual(['command']);
   expect(fields.get('ClientRequest')).toEqual({ command: 'x=4' });
 });
 

@@ -62,7 +62,7 @@ function ownFields(body: Envelope['body']): readonly MessageField[] {
         lastIncludedTerm,
         lastConfig: configurationText(lastConfig),
         offset,
-        data: shortened(data),
+        data: truncateData(data),
         done,
       });
     }
@@ -87,9 +87,14 @@ function ownFields(body: Envelope['body']): readonly MessageField[] {
     case 'TimeoutNowRequest':
       return Object.entries({ term: body.term });
     case 'ClientRequest': {
-      const { command, way: readMode = 'log', seen } = body;
+      const { command, way: readMode = 'log', seen: lastSeenIndex } = body;
       const label = command['op'] === 'get' ? readModeOf(readMode).label : undefined;
-      return definedFields({ command: clientCommandText(command), readMode: label, seen, ...serialOf(command) });
+      return definedFields({
+        command: clientCommandText(command),
+        readMode: label,
+        seen: lastSeenIndex,
+        ...serialOf(command),
+      });
     }
     case 'ClientAnswer':
       return definedFields({ ...body.answer, result: body.result || undefined, remark: REMARKS[body.remark ?? ''] });
@@ -98,13 +103,13 @@ function ownFields(body: Envelope['body']): readonly MessageField[] {
 
 /** The number of characters to show from a snapshot chunk. */
 const MAX_DATA_LENGTH = 60;
-const shortened = (data: string): string =>
+const truncateData = (data: string): string =>
   data.length > MAX_DATA_LENGTH ? `${data.slice(0, MAX_DATA_LENGTH)}… (${data.length} characters)` : data;
 
 /** Formats each entry as index, term and command: `6:3 x=4`. */
 function formatEntries(entries: readonly Entry[]): readonly string[] {
-  const sent = entries.slice(0, MAX_ENTRIES).map((entry) => {
+  const entryTexts = entries.slice(0, MAX_ENTRIES).map((entry) => {
     return `${entry.index}:${entry.term} ${entryText(entry) || 'no-op'}`;
   });
-  return entries.length > MAX_ENTRIES ? [...sent, `and ${entries.length - MAX_ENTRIES} more`] : sent;
+  return entries.length > MAX_ENTRIES ? [...entryTexts, `and ${entries.length - MAX_ENTRIES} more`] : entryTexts;
 }

@@ -3,7 +3,7 @@ import type { TimelineData, TimelineMark } from '../../../history/index.ts';
 import { thinTimeline } from './timeline.ts';
 
 describe('a crowded timeline', () => {
-  const empty: TimelineData = {
+  const emptyTimeline: TimelineData = {
     from: 0,
     to: 1000,
     tracks: [],
@@ -24,7 +24,7 @@ describe('a crowded timeline', () => {
       term: i,
       status: 'up' as const,
     }));
-    const [track] = thinTimeline({ ...empty, tracks: [{ server: 1, pieces }] }).tracks;
+    const [track] = thinTimeline({ ...emptyTimeline, tracks: [{ server: 1, pieces }] }).tracks;
     expect(track!.pieces.length).toBeLessThan(1000);
     expect(track!.pieces.at(-1)).toEqual(pieces.at(-1));
   });
@@ -35,9 +35,9 @@ describe('a crowded timeline', () => {
       if (event % 2 === 0) return { ...mark, kind: 'client', name: 'write' };
       return { ...mark, kind: event === 3 ? 'violation' : 'timeout', name: '' };
     });
-    const kept = thinTimeline({ ...empty, marks }).marks;
-    expect(kept.length).toBeLessThan(100);
-    expect(kept[0]).toEqual(marks[3]);
-    expect(kept.map(({ event }) => event)).toEqual(kept.map(({ event }) => event).sort((a, b) => a - b));
+    const keptMarks = thinTimeline({ ...emptyTimeline, marks }).marks;
+    expect(keptMarks.length).toBeLessThan(100);
+    expect(keptMarks[0]).toEqual(marks[3]);
+    expect(keptMarks.map(({ event }) => event)).toEqual(keptMarks.map(({ event }) => event).sort((a, b) => a - b));
   });
 });

@@ -18,7 +18,14 @@ const MAX_MARKS = 48;
 /** The total number of track segments, shared by all servers. */
 const MAX_SEGMENTS = 900;
 /** The kinds of mark, most important first. */
-const RANKS: readonly TimelineMark['kind'][] = ['violation', 'leader', 'command', 'timeout', 'snapshot', 'client'];
+const KINDS_BY_IMPORTANCE: readonly TimelineMark['kind'][] = [
+  'violation',
+  'leader',
+  'command',
+  'timeout',
+  'snapshot',
+  'client',
+];
 
 export function queryBoundedTimeline(history: History, query: TimelineQuery): TimelineData {
   const timeline = queryTimeline(history, {
@@ -34,7 +41,7 @@ export function thinTimeline(timeline: TimelineData): TimelineData {
   const width = (to - from) / Math.floor(MAX_SEGMENTS / Math.max(1, tracks.length));
   return {
     ...timeline,
-    tracks: tracks.map(({ server, pieces }) => ({ server, pieces: lastOfEach(pieces, from, width) })),
+    tracks: tracks.map(({ server, pieces }) => ({ server, pieces: lastSegmentPerInterval(pieces, from, width) })),
     marks: mostImportant(marks),
   };
 }
@@ -43,15 +50,15 @@ export function thinTimeline(timeline: TimelineData): TimelineData {
  * Keeps only the last segment that starts in each interval of `width`, because that segment continues past the
  * interval.
  */
-function lastOfEach(pieces: readonly TrackPiece[], from: number, width: number): readonly TrackPiece[] {
-  const bucket = ({ at }: TrackPiece) => Math.floor((at - from) / width);
-  return pieces.filter((piece, i) => i + 1 === pieces.length || bucket(piece) !== bucket(pieces[i + 1]!));
+function lastSegmentPerInterval(pieces: readonly TrackPiece[], from: number, width: number): readonly TrackPiece[] {
+  const intervalOf = ({ at }: TrackPiece) => Math.floor((at - from) / width);
+  return pieces.filter((piece, i) => i + 1 === pieces.length || intervalOf(piece) !== intervalOf(pieces[i + 1]!));
 }
 
 /** Keeps the most important marks, in chronological order. */
 function mostImportant(marks: readonly TimelineMark[]): readonly TimelineMark[] {
   if (marks.length <= MAX_MARKS) return marks;
-  const rank = ({ kind }: TimelineMark) => RANKS.indexOf(kind);
+  const rank = ({ kind }: TimelineMark) => KINDS_BY_IMPORTANCE.indexOf(kind);
   return [...marks]
     .sort((a, b) => rank(a) - rank(b) || b.event - a.event)
     .slice(0, MAX_MARKS)

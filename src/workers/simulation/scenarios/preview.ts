@@ -23,14 +23,14 @@ export function buildScenarioPreview(history: History): ScenarioPreview {
 
 /** With more messages than this, the picture on a card is just a gray patch. */
 const MAX_MESSAGES = 120;
-const MIN_LENGTH: Micros = 1000;
+const MIN_DURATION: Micros = 1000;
 
 /** Returns the whole timeline, or as much of its end as a card can show. */
 function timelineTail(history: History): TimelineData {
   const to = history.end.now;
-  for (let length: Micros = to; ; length = Math.floor(length / 2)) {
-    const query = { from: to - length, to, maxMessages: MAX_MESSAGES, maxEvents: 0 };
-    const part = queryBoundedTimeline(history, query);
-    if (!part.messagesOmitted || length < MIN_LENGTH) return part;
+  for (let duration: Micros = to; ; duration = Math.floor(duration / 2)) {
+    const query = { from: to - duration, to, maxMessages: MAX_MESSAGES, maxEvents: 0 };
+    const timeline = queryBoundedTimeline(history, query);
+    if (!timeline.messagesOmitted || duration < MIN_DURATION) return timeline;
   }
 }

@@ -13,9 +13,9 @@ import { drawRandom, scaleRandom } from '../../../sim/util/random.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import { MS } from '../../../sim/util/time.ts';
 
-const SIZES = [3, 5, 5, 7] as const;
+const CLUSTER_SIZES = [3, 5, 5, 7] as const;
 /** The time before the first command, which is enough to elect a leader. */
-const WARM_UP = 800 * MS;
+const WARM_UP_TIME = 800 * MS;
 const COMMAND_COUNT = 9;
 /** The range of the wait between two commands. The longer waits leave time for an election. */
 const SHORTEST_WAIT = 60 * MS;
@@ -29,10 +29,10 @@ const STREAM = 0x5eed;
 type RandomInt = (max: number) => number;
 
 export function createSurpriseRun(seed: number): ScenarioResult {
-  let drawn = 0;
-  const random: RandomInt = (max) => scaleRandom(drawRandom(seed, STREAM, drawn++), max);
-  const world = createWorld(defaultRun(seed, SIZES[random(SIZES.length - 1)]));
-  advanceTo(world, WARM_UP);
+  let drawCount = 0;
+  const random: RandomInt = (max) => scaleRandom(drawRandom(seed, STREAM, drawCount++), max);
+  const world = createWorld(defaultRun(seed, CLUSTER_SIZES[random(CLUSTER_SIZES.length - 1)]));
+  advanceTo(world, WARM_UP_TIME);
   for (let i = 0; i < COMMAND_COUNT; i++) {
     tryCommand(world, randomCommand(world, random));
     advanceTo(world, world.now + SHORTEST_WAIT + random(LONGEST_WAIT - SHORTEST_WAIT));
@@ -46,14 +46,14 @@ export function createSurpriseRun(seed: number): ScenarioResult {
 function randomCommand(world: World, random: RandomInt): CommandCall {
   const leader = leaderOf(world);
   const randomServer = 1 + random(world.nodes.length - 1);
-  const down = world.nodes.find(({ status }) => status === 'down')?.id;
+  const crashedServer = world.nodes.find(({ status }) => status === 'down')?.id;
   switch (random(9)) {
     case 0:
       return ['crash', { server: leader || randomServer }];
     case 1:
-      return down === undefined ? ['crash', { server: randomServer }] : ['restart', { server: down }];
+      return crashedServer === undefined ? ['crash', { server: randomServer }] : ['restart', { server: crashedServer }];
     case 2:
-      return ['partition', { sides: sides(world, random) }];
+      return ['partition', { sides: randomSides(world, random) }];
     case 3:
       return ['healAll', {}];
     case 4:
@@ -64,12 +64,12 @@ function randomCommand(world: World, random: RandomInt): CommandCall {
 }
 
 /** Splits the servers into a random minority and the rest. */
-function sides({ nodes }: World, random: RandomInt): readonly (readonly ServerId[])[] {
+function randomSides({ nodes }: World, random: RandomInt): readonly (readonly ServerId[])[] {
   const ids = nodes.map(({ id }) => id);
-  const from = random(ids.length - 1);
-  const rotated = [...ids.slice(from), ...ids.slice(0, from)];
+  const offset = random(ids.length - 1);
+  const rotatedIds = [...ids.slice(offset), ...ids.slice(0, offset)];
   const minoritySize = 1 + random(Math.floor(ids.length / 2) - 1);
-  return [rotated.slice(0, minoritySize), rotated.slice(minoritySize)];
+  return [rotatedIds.slice(0, minoritySize), rotatedIds.slice(minoritySize)];
 }
 
 function repairAll(world: World): void {

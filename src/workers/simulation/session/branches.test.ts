@@ -11,19 +11,20 @@ let client: TestClient;
 beforeEach(() => (client = openTestClient()));
 afterEach(() => client.close());
 
-const open = (changes: Partial<Run> = {}) =>
+const openRun = (changes: Partial<Run> = {}) =>
   client.frame({ type: 'openRun', run: { ...defaultRun(1), ...changes }, at: 0 });
-const until = (to: number) =>
+const advanceTo = (to: number) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
 const seek = (at: number) => client.frame({ type: 'seek', to: { kind: 'time', at }, view: TEST_VIEWPORT });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
-const change = (what: BranchChange) => client.frame({ type: 'changeBranch', change: what, view: TEST_VIEWPORT });
+const change = (branchChange: BranchChange) =>
+  client.frame({ type: 'changeBranch', change: branchChange, view: TEST_VIEWPORT });
 const statusIn = (frame: Frame, server: number) => frame.servers[server - 1]!.status;
 
 /** Runs for two seconds, then goes back and crashes S2 at one second, which starts a second branch. */
-async function forked() {
-  await open();
-  const main = await until(2 * SECOND);
+async function openForkedRun() {
+  await openRun();
+  const main = await advanceTo(2 * SECOND);
   await seek(SECOND);
   const fork = await command('crash', { server: 2 });
   return { main, fork };
@@ -31,7 +32,7 @@ async function forked() {
 
 describe('branches', () => {
   test('a command in the past starts a new branch and keeps the original one', async () => {
-    const { main, fork } = await forked();
+    const { main, fork } = await openForkedRun();
     expect(fork).toMatchObject({ keyframe: true, epoch: main.epoch + 1, branch: 2, now: SECOND });
     expect(fork.commands).toMatchObject({ keep: 0, added: [{ name: 'crash' }] });
     expect(fork.news).toHaveLength(1);
@@ -40,107 +41,111 @@ describe('branches', () => {
       { id: 1, parent: 0, firstCommand: null, end: main.end },
       { id: 2, parent: 1, fork: { now: SECOND }, firstCommand: { name: 'crash' } },
     ]);
-    const shown = await change({ op: 'show', branch: 1 });
-    expect(shown).toMatchObject({ keyframe: true, branch: 1, now: SECOND, end: main.end });
-    expect(statusIn(shown, 2)).toBe('up');
-    expect(await until(2 * SECOND)).toMatchObject({ events: main.events });
+    const afterShow = await change({ op: 'show', branch: 1 });
+    expect(afterShow).toMatchObject({ keyframe: true, branch: 1, now: SECOND, end: main.end });
+    expect(statusIn(afterShow, 2)).toBe('up');
+    expect(await advanceTo(2 * SECOND)).toMatchObject({ events: main.events });
   });
 
   test('a command at the end of the recorded run stays on the same branch', async () => {
-    await open();
-    const before = await until(SECOND);
-    expect(await command('crash', { server: 2 })).toMatchObject({ keyframe: false, epoch: before.epoch, branch: 1 });
+    await openRun();
+    const frameBefore = await advanceTo(SECOND);
+    expect(await command('crash', { server: 2 })).toMatchObject({
+      keyframe: false,
+      epoch: frameBefore.epoch,
+      branch: 1,
+    });
   });
 
   test('are sent only when they change', async () => {
-    expect((await open()).branches).toHaveLength(1);
-    expect((await until(10_000)).branches).toBeNull();
-    await until(2 * SECOND);
+    expect((await openRun()).branches).toHaveLength(1);
+    expect((await advanceTo(10_000)).branches).toBeNull();
+    await advanceTo(2 * SECOND);
     await seek(SECOND);
     expect((await command('pause', { server: 3 })).branches).toHaveLength(2);
-    expect((await until(SECOND + 1000)).branches).toBeNull();
+    expect((await advanceTo(SECOND + 1000)).branches).toBeNull();
     expect((await seek(SECOND / 2)).branches).toBeNull();
-    const named = await change({ op: 'rename', branch: 2, name: '  Without S3  ' });
-    expect(named.branches?.map(({ name }) => name)).toEqual(['', 'Without S3']);
+    const afterRename = await change({ op: 'rename', branch: 2, name: '  Without S3  ' });
+    expect(afterRename.branches?.map(({ name }) => name)).toEqual(['', 'Without S3']);
   });
 
   test('a command on a message is reported with the message’s type, sender and recipient', async () => {
-    await open({ ...defaultRun(1, 3), clock: 'manual' });
+    await openRun({ ...defaultRun(1, 3), clock: 'manual' });
     await command('timeout', { server: 1 });
     expect(await command('deliver', { message: 1 })).toMatchObject({
       canUndo: { message: { kind: 'voteRequest', from: 1 } },
     });
-    const written = await command('write', { op: 'set', key: 'x', value: '1', target: 1 });
-    expect(written.canUndo).not.toHaveProperty('message');
+    const afterWrite = await command('write', { op: 'set', key: 'x', value: '1', target: 1 });
+    expect(afterWrite.canUndo).not.toHaveProperty('message');
     await client.frame({ type: 'stepBack', view: TEST_VIEWPORT });
     await client.frame({ type: 'stepBack', view: TEST_VIEWPORT });
-    const dropped = await command('drop', { message: 2 });
-    expect(dropped.canUndo).toMatchObject({
+    const afterDrop = await command('drop', { message: 2 });
+    expect(afterDrop.canUndo).toMatchObject({
       command: { name: 'drop' },
       message: { kind: 'voteRequest', from: 1, to: 3 },
     });
-    expect(dropped.news[0]!.happenings[0]).toMatchObject({ message: { kind: 'voteRequest', from: 1, to: 3 } });
-    expect(dropped.branches![1]!.message).toEqual({ kind: 'voteRequest', from: 1, to: 3 });
-    const undone = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
-    expect(undone).toMatchObject({
+    expect(afterDrop.news[0]!.happenings[0]).toMatchObject({ message: { kind: 'voteRequest', from: 1, to: 3 } });
+    expect(afterDrop.branches![1]!.message).toEqual({ kind: 'voteRequest', from: 1, to: 3 });
+    const afterUndo = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
+    expect(afterUndo).toMatchObject({
       canRedo: { command: { name: 'drop' }, message: { kind: 'voteRequest', from: 1, to: 3 } },
       canUndo: { command: { name: 'timeout' } },
     });
   });
 
   test('undo restores a removed branch', async () => {
-    const { fork } = await forked();
-    const removed = await change({ op: 'remove', branch: 2 });
-    expect(removed).toMatchObject({ branch: 1, canUndo: { kind: 'removal', branch: 2 } });
-    expect(removed.branches).toHaveLength(1);
-    const back = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
-    expect(back).toMatchObject({ branch: 2, events: fork.events, canRedo: { kind: 'removal', branch: 2 } });
-    expect(back.branches).toHaveLength(2);
+    const { fork } = await openForkedRun();
+    const afterRemoval = await change({ op: 'remove', branch: 2 });
+    expect(afterRemoval).toMatchObject({ branch: 1, canUndo: { kind: 'removal', branch: 2 } });
+    expect(afterRemoval.branches).toHaveLength(1);
+    const restoredFrame = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
+    expect(restoredFrame).toMatchObject({ branch: 2, events: fork.events, canRedo: { kind: 'removal', branch: 2 } });
+    expect(restoredFrame.branches).toHaveLength(2);
   });
 
   test('undoing the command that started a branch returns to the original branch, and redo returns to the new one', async () => {
-    const { fork, main } = await forked();
-    const undone = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
-    expect(undone).toMatchObject({
+    const { fork, main } = await openForkedRun();
+    const afterUndo = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
+    expect(afterUndo).toMatchObject({
       branch: 1,
       now: SECOND,
       canRedo: { command: { name: 'crash', args: { server: 2 } } },
       end: main.end,
     });
-    const redone = await client.frame({ type: 'redo', view: TEST_VIEWPORT });
-    expect(redone).toMatchObject({ branch: 2, now: SECOND, events: fork.events, canRedo: null });
-    expect(statusIn(redone, 2)).toBe('down');
+    const afterRedo = await client.frame({ type: 'redo', view: TEST_VIEWPORT });
+    expect(afterRedo).toMatchObject({ branch: 2, now: SECOND, events: fork.events, canRedo: null });
+    expect(statusIn(afterRedo, 2)).toBe('down');
   });
 
   test('under the manual clock, each choice takes one millisecond, even in the past', async () => {
-    await open({ clock: 'manual' });
+    await openRun({ clock: 'manual' });
     expect(await command('timeout', { server: 1 })).toMatchObject({ now: 1000, manual: true });
     await command('timeout', { server: 2 });
     await client.frame({ type: 'seek', to: { kind: 'time', at: 1000 }, view: TEST_VIEWPORT });
-    const other = await command('timeout', { server: 3 });
-    expect(other).toMatchObject({ now: 2000, branch: 2 });
-    expect(other.commands).toMatchObject({ keep: 1, added: [{ name: 'timeout', args: { server: 3 } }] });
+    const forkFrame = await command('timeout', { server: 3 });
+    expect(forkFrame).toMatchObject({ now: 2000, branch: 2 });
+    expect(forkFrame.commands).toMatchObject({ keep: 1, added: [{ name: 'timeout', args: { server: 3 } }] });
   });
 
   test('rejects an unknown branch, and the removal of the only branch', async () => {
-    await open();
+    await openRun();
     for (const op of ['show', 'remove'] as const) {
       const reply = await client.request({ type: 'changeBranch', change: { op, branch: 7 }, view: TEST_VIEWPORT });
       expect(reply).toMatchObject({
         error: { kind: 'badRequest', message: expect.stringMatching(/branch 7.*\.$/) },
       });
     }
-    const last = await client.request({
+    const removalReply = await client.request({
       type: 'changeBranch',
       change: { op: 'remove', branch: 1 },
       view: TEST_VIEWPORT,
     });
-    expect(last).toMatchObject({ error: { message: 'You can’t remove the only branch.' } });
+    expect(removalReply).toMatchObject({ error: { message: 'You can’t remove the only branch.' } });
   });
 
   test('are limited to 32, after which a command in the past is rejected with advice', async () => {
-    await open();
-    await until(SECOND);
+    await openRun();
+    await advanceTo(SECOND);
     for (let i = 2; i <= 32; i++) {
       await seek(10_000 * i);
       expect((await command('pause', { server: 1 })).branch).toBe(i);
@@ -156,7 +161,7 @@ describe('branches', () => {
     expect(reply).toMatchObject({
       error: { kind: 'tooManyBranches', message: expect.stringMatching(/Remove a branch/) },
     });
-    expect((await until(SECOND / 2)).branch).toBe(1);
+    expect((await advanceTo(SECOND / 2)).branch).toBe(1);
   });
 });
 

@@ -26,9 +26,9 @@ export function runCommand(
   const { name, args } = parsed.command;
   const rejection = commandRejection(currentHistory(session).world, name, args);
   if (rejection !== null) return { news: 'all', rejection };
-  const before = currentHistory(session);
+  const historyBefore = currentHistory(session);
   if (!issueOnBranch(session.branches, name, args).ok) return problem('tooManyBranches', TOO_MANY_BRANCHES);
-  if (currentHistory(session) !== before) startNewEpoch(session);
+  if (currentHistory(session) !== historyBefore) startNewEpoch(session);
   return { news: 'all' };
 }
 
@@ -55,7 +55,7 @@ export function changeBranch(session: SimulationSession, change: BranchChange): 
     const ids = infos.map(({ id }) => id).join(', ');
     return problem('badRequest', `There is no branch ${change.branch}. Available branches: ${ids}.`);
   }
-  const before = currentHistory(session);
+  const historyBefore = currentHistory(session);
   switch (change.op) {
     case 'show':
       showBranch(branches, change.branch);
@@ -67,7 +67,7 @@ export function changeBranch(session: SimulationSession, change: BranchChange): 
       if (!removeBranch(branches, change.branch))
         return problem('badRequest', infos.length === 1 ? CANNOT_REMOVE_ONLY_BRANCH : CANNOT_REMOVE_ROOT_BRANCH);
   }
-  if (currentHistory(session) !== before) startNewEpoch(session);
+  if (currentHistory(session) !== historyBefore) startNewEpoch(session);
   return { news: 'key' };
 }
 

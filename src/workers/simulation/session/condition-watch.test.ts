@@ -10,7 +10,7 @@ let client: TestClient;
 beforeEach(() => (client = openTestClient()));
 afterEach(() => client.close());
 
-const until = (to: number) =>
+const advanceTo = (to: number) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
 const seek = (at: number) => client.frame({ type: 'seek', to: { kind: 'time', at }, view: TEST_VIEWPORT });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
@@ -19,35 +19,36 @@ const watch = (name: string, args = {}) =>
 
 beforeEach(async () => {
   await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
-  await until(SECOND);
+  await advanceTo(SECOND);
 });
 
 test('a condition is reported in the frame of the command that meets it, and in all later frames', async () => {
   await command('crash', { server: 3 });
   expect(await watch('serverCrashes', { server: 0 })).toMatchObject({ conditionMet: false });
-  expect(await until(1.1 * SECOND)).toMatchObject({ conditionMet: false });
+  expect(await advanceTo(1.1 * SECOND)).toMatchObject({ conditionMet: false });
   expect(await command('crash', { server: 2 })).toMatchObject({ conditionMet: true });
-  expect(await until(2 * SECOND)).toMatchObject({ conditionMet: true });
+  expect(await advanceTo(2 * SECOND)).toMatchObject({ conditionMet: true });
   expect(await watch('serverCrashes', { server: 0 })).toMatchObject({ conditionMet: false });
 });
 
 test('a condition can become true during playback', async () => {
   await watch('leaderElected');
-  const leader = await client.value({
+  const keyEvents = await client.value({
     type: 'getEvents',
     query: { filter: 'key', server: 0, before: Infinity, limit: 24 },
   });
-  const { server } = leader.rows.find(({ marks }) => (marks & 1) !== 0)!;
+  // Bit 1 is `EventMark.role`: the newest role change is the election of the current leader.
+  const { server } = keyEvents.rows.find(({ marks }) => (marks & 1) !== 0)!;
   expect(await command('crash', { server })).toMatchObject({ conditionMet: false });
-  expect(await until(3 * SECOND)).toMatchObject({ conditionMet: true });
+  expect(await advanceTo(3 * SECOND)).toMatchObject({ conditionMet: true });
 });
 
 test('a new command in the past meets a condition, but replaying an earlier command does not', async () => {
   await command('crash', { server: 3 });
-  await until(2 * SECOND);
+  await advanceTo(2 * SECOND);
   await watch('serverCrashes');
   expect(await seek(SECOND / 2)).toMatchObject({ conditionMet: false });
-  expect(await until(1.5 * SECOND)).toMatchObject({ conditionMet: false });
+  expect(await advanceTo(1.5 * SECOND)).toMatchObject({ conditionMet: false });
   await seek(SECOND / 2);
   expect(await command('restart', { server: 3 })).toMatchObject({ conditionMet: false });
   expect(await command('crash', { server: 4 })).toMatchObject({ conditionMet: true, branch: 2 });

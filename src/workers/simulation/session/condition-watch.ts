@@ -25,20 +25,20 @@ export function setConditionWatch(session: SimulationSession, raw: unknown): Mov
 type EventPredicate = (world: History['world'], event: History['world']['draft']) => boolean;
 
 /** Watches from the current moment on. For a branch that forks earlier, it watches from the fork. */
-function createWatch(since: History, isMet: EventPredicate): ConditionWatch {
-  const start = forkHistory(since);
+function createWatch(watchedHistory: History, isMet: EventPredicate): ConditionWatch {
+  const startHistory = forkHistory(watchedHistory);
   let conditionMet = false;
   /** The history that was last checked. `world` is its state after the last checked event. */
   let checkedHistory: History | null = null;
-  let world = start.world;
+  let world = startHistory.world;
 
   return {
     conditionMet(history) {
       if (conditionMet) return true;
       // Start over if the branch has changed, or if a failed search has truncated it.
       if (checkedHistory !== history || history.end.events < world.events) {
-        const first = Math.min(start.world.events, firstDivergentEvent(history, start));
-        world = worldAt(history, { events: first, now: 0 });
+        const firstEvent = Math.min(startHistory.world.events, firstDivergentEvent(history, startHistory));
+        world = worldAt(history, { events: firstEvent, now: 0 });
         checkedHistory = history;
       }
       world.run = history.end.run;

@@ -32,9 +32,9 @@ const EVENTS_PER_CLOCK_CHECK = 64;
 /**
  * Runs one slice. A failed search discards what it simulated, so that a command at the old end doesn't start a branch.
  */
-export function runSearchSlice(session: SimulationSession, begins: boolean, slice: () => MoveResult): MoveResult {
+export function runSearchSlice(session: SimulationSession, isFirstSlice: boolean, slice: () => MoveResult): MoveResult {
   const history = currentHistory(session);
-  if (begins) {
+  if (isFirstSlice) {
     const { violations } = history.end;
     session.search = { history, from: currentMoment(history), end: endMoment(history), violations: violations.length };
   }
@@ -54,37 +54,37 @@ function returnToSearchStart(session: SimulationSession): void {
   if (verdict.kind === 'notLinearizable' && verdict.conflict.event >= search.end.events) return;
   const { events, now } = currentMoment(history);
   const { from, end } = search;
-  const known = endMoment(history);
+  const recordedEnd = endMoment(history);
   const wasTruncated = truncateHistory(history, end);
   seek(history, from);
-  if (wasTruncated && known.events > end.events) startNewEpoch(session);
+  if (wasTruncated && recordedEnd.events > end.events) startNewEpoch(session);
   else if (from.events !== events || from.now !== now) requestKeyframe(session);
 }
 
 /** Takes events one at a time until `isGoal` returns true for one of them. */
 export function runUntilEvent(
   history: History,
-  { until, exhausted }: EventSearchLimits,
+  { until, exhausted: isOutOfTime }: EventSearchLimits,
   isGoal: (event: SimEvent) => boolean,
 ): MoveResult {
   do {
-    for (let taken = 0; taken < EVENTS_PER_CLOCK_CHECK; taken++) {
+    for (let eventCount = 0; eventCount < EVENTS_PER_CLOCK_CHECK; eventCount++) {
       if (nextEventTime(history.world) > until) return { news: 'key', search: { found: false, over: true } };
       const event = stepEvent(history);
       if (event === null) return { news: 'key', search: { found: false, over: true } };
       if (isGoal(event)) return { news: 'all', search: { found: true, over: true } };
     }
-  } while (!exhausted());
+  } while (!isOutOfTime());
   return { news: 'key', search: { found: false, over: false } };
 }
 
 export function findEvent(
   session: SimulationSession,
   goal: EventSearchGoal,
-  back: boolean,
+  isBackward: boolean,
   search: EventSearchLimits,
 ): MoveResult {
-  return back ? findBefore(session, goal, search) : findAfter(session, goal, search);
+  return isBackward ? findBefore(session, goal, search) : findAfter(session, goal, search);
 }
 
 function findAfter(session: SimulationSession, goal: EventSearchGoal, search: EventSearchLimits): MoveResult {
@@ -92,8 +92,8 @@ function findAfter(session: SimulationSession, goal: EventSearchGoal, search: Ev
   if (goal.kind === 'message') return runUntilEvent(history, search, endsMessage);
   if (goal.kind === 'time') return runToTime(session, search);
   const { marks } = goal;
-  const known = findNextEvent(history, history.world.events, marks);
-  if (known !== null) return stopAt(session, known.id);
+  const matchingEvent = findNextEvent(history, history.world.events, marks);
+  if (matchingEvent !== null) return stopAt(session, matchingEvent.id);
   goToEnd(session);
   return runUntilEvent(history, search, (event) => (event.marks & marks) !== 0);
 }
@@ -107,23 +107,29 @@ function goToEnd(session: SimulationSession): void {
 }
 
 /** Simulates past the end of the recorded run, up to the time `until`. */
-function runToTime(session: SimulationSession, { until, exhausted }: EventSearchLimits): MoveResult {
+function runToTime(session: SimulationSession, { until, exhausted: isOutOfTime }: EventSearchLimits): MoveResult {
   goToEnd(session);
   const history = currentHistory(session);
   do {
-    const { stopped } = advance(history, until, { maxEvents: EVENTS_PER_CLOCK_CHECK });
-    if (stopped === 'time') return { news: 'key', search: { found: history.world.now >= until, over: true } };
-  } while (!exhausted());
+    const { stopped: stopReason } = advance(history, until, { maxEvents: EVENTS_PER_CLOCK_CHECK });
+    if (stopReason === 'time') return { news: 'key', search: { found: history.world.now >= until, over: true } };
+  } while (!isOutOfTime());
   return { news: 'key', search: { found: false, over: false } };
 }
 
 /** Searches backward. It skips the latest event, so that repeating a search doesn't find the same event again. */
-function findBefore(session: SimulationSession, goal: EventSearchGoal, { exhausted }: EventSearchLimits): MoveResult {
+function findBefore(
+  session: SimulationSession,
+  goal: EventSearchGoal,
+  { exhausted: isOutOfTime }: EventSearchLimits,
+): MoveResult {
   const history = currentHistory(session);
   const before = history.world.events - 1;
-  if (goal.kind === 'message') return findArrivalBefore(session, before, exhausted);
-  const known = goal.kind === 'marks' ? findLastEvent(history, before, goal.marks) : null;
-  return known === null ? { news: 'key', search: { found: false, over: true } } : stopAt(session, known.id);
+  if (goal.kind === 'message') return findArrivalBefore(session, before, isOutOfTime);
+  const matchingEvent = goal.kind === 'marks' ? findLastEvent(history, before, goal.marks) : null;
+  return matchingEvent === null
+    ? { news: 'key', search: { found: false, over: true } }
+    : stopAt(session, matchingEvent.id);
 }
 
 function stopAt(session: SimulationSession, event: EventId): MoveResult {
@@ -136,12 +142,12 @@ function stopAt(session: SimulationSession, event: EventId): MoveResult {
 /**
  * Deliveries have no event mark, so this scans every event. That can take long if all servers were down for a while.
  */
-function findArrivalBefore(session: SimulationSession, before: EventId, exhausted: () => boolean): MoveResult {
+function findArrivalBefore(session: SimulationSession, before: EventId, isOutOfTime: () => boolean): MoveResult {
   const history = currentHistory(session);
-  let scanned = 0;
+  let scannedCount = 0;
   for (const event of eventsBackFrom(history, before - 1)) {
     if (endsMessage(event)) return stopAt(session, event.id);
-    if (++scanned % EVENTS_PER_CLOCK_CHECK === 0 && exhausted()) {
+    if (++scannedCount % EVENTS_PER_CLOCK_CHECK === 0 && isOutOfTime()) {
       seek(history, momentAfter(history, event.id));
       requestKeyframe(session);
       return { news: 'key', search: { found: false, over: false } };

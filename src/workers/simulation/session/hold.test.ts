@@ -15,13 +15,13 @@ let client: TestClient;
 beforeEach(() => (client = openTestClient()));
 afterEach(() => client.close());
 
-const until = (to: number, changes = {}) =>
+const advanceTo = (to: number, changes = {}) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT, ...changes });
 const seek = (to: SeekTarget) => client.frame({ type: 'seek', to, view: TEST_VIEWPORT });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
-const hold = (at: Moment | null) => client.frame({ type: 'setHold', at, view: TEST_VIEWPORT });
+const setHold = (at: Moment | null) => client.frame({ type: 'setHold', at, view: TEST_VIEWPORT });
 const step = () => client.request({ type: 'step', view: TEST_VIEWPORT });
-const marks = (direction: 1 | -1): FrameRequest => {
+const findRoleChange = (direction: 1 | -1): FrameRequest => {
   const goal = { kind: 'marks', marks: EventMark.role } as const;
   return { type: 'findEvent', goal, direction, begins: true, until: 60 * SECOND, budgetMs: 1e9, view: TEST_VIEWPORT };
 };
@@ -29,15 +29,15 @@ const marks = (direction: 1 | -1): FrameRequest => {
 /** Records three seconds with a crash at 1.5 s, sets a hold at about 1 s, and seeks to 0.5 s. */
 async function openHeldRun() {
   await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
-  await until(1.5 * SECOND);
+  await advanceTo(1.5 * SECOND);
   await command('crash', { server: 2 });
-  const known = await until(3 * SECOND);
+  const recordedFrame = await advanceTo(3 * SECOND);
   const { now, events } = await seek({ kind: 'time', at: SECOND });
   await seek({ kind: 'after', event: events - 1 });
   const at = { events, now: (await seek({ kind: 'after', event: events - 1 })).now };
   expect(now).toBeGreaterThan(at.now);
   await seek({ kind: 'time', at: SECOND / 2 });
-  return { known, at, frame: await hold(at) };
+  return { known: recordedFrame, at, frame: await setHold(at) };
 }
 const momentOf = ({ events, now }: Frame): Moment => ({ events, now });
 
@@ -58,49 +58,49 @@ describe('a held run', () => {
     'plays up to the hold and no further: %j',
     async (options) => {
       const { at } = await openHeldRun();
-      let frame = await until(20 * SECOND, options);
-      for (let i = 0; i < 400 && frame.now < at.now; i++) frame = await until(20 * SECOND, options);
+      let frame = await advanceTo(20 * SECOND, options);
+      for (let i = 0; i < 400 && frame.now < at.now; i++) frame = await advanceTo(20 * SECOND, options);
       expect(frame).toMatchObject({ ...at, nextAt: Infinity });
-      expect(momentOf(await until(20 * SECOND, options))).toEqual(at);
+      expect(momentOf(await advanceTo(20 * SECOND, options))).toEqual(at);
     },
   );
 
   test('stops a forward search at the hold, and has no next step there', async () => {
     const { at } = await openHeldRun();
-    const found = await client.frame(marks(1));
-    expect(found.search).toEqual({ found: false, over: true });
-    expect(momentOf(found)).toEqual(at);
+    const searchFrame = await client.frame(findRoleChange(1));
+    expect(searchFrame.search).toEqual({ found: false, over: true });
+    expect(momentOf(searchFrame)).toEqual(at);
     expect(await step()).toMatchObject({ error: { kind: 'nothingHappensNext' } });
-    const later = await client.frame({ ...marks(1), goal: { kind: 'time' } } as FrameRequest);
-    expect(later.search).toMatchObject({ found: false });
-    const back = await client.frame(marks(-1));
-    expect(back.search).toMatchObject({ found: true });
+    const timeSearchFrame = await client.frame({ ...findRoleChange(1), goal: { kind: 'time' } } as FrameRequest);
+    expect(timeSearchFrame.search).toMatchObject({ found: false });
+    const backwardSearchFrame = await client.frame(findRoleChange(-1));
+    expect(backwardSearchFrame.search).toMatchObject({ found: true });
   });
 
   test('continues from the current moment when the hold is removed, with its recorded part restored', async () => {
-    const { at, known } = await openHeldRun();
-    await until(20 * SECOND);
-    const freed = await hold(null);
-    expect(freed).toMatchObject({ ...at, hold: null, end: known.end });
-    expect((await until(2 * SECOND)).events).toBeGreaterThan(at.events);
+    const { at, known: recorded } = await openHeldRun();
+    await advanceTo(20 * SECOND);
+    const releasedFrame = await setHold(null);
+    expect(releasedFrame).toMatchObject({ ...at, hold: null, end: recorded.end });
+    expect((await advanceTo(2 * SECOND)).events).toBeGreaterThan(at.events);
   });
 
   test('seeks back to a hold that is in the past, and lets the hold move later', async () => {
-    const { at, known } = await openHeldRun();
-    await hold(null);
+    const { at, known: recorded } = await openHeldRun();
+    await setHold(null);
     await seek({ kind: 'end' });
-    expect(momentOf(await hold(at))).toEqual(at);
-    const last = { events: known.end.events - 5, now: known.end.now };
-    const next = await hold(last);
-    expect(next).toMatchObject({ ...at, end: { events: last.events } });
-    expect((await until(60 * SECOND)).events).toBe(last.events);
+    expect(momentOf(await setHold(at))).toEqual(at);
+    const laterHold = { events: recorded.end.events - 5, now: recorded.end.now };
+    const nextFrame = await setHold(laterHold);
+    expect(nextFrame).toMatchObject({ ...at, end: { events: laterHold.events } });
+    expect((await advanceTo(60 * SECOND)).events).toBe(laterHold.events);
   });
 
   test('is simulated up to a hold that is beyond its recorded part', async () => {
     await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
-    const frame = await hold({ events: 300, now: 60 * SECOND });
+    const frame = await setHold({ events: 300, now: 60 * SECOND });
     expect(frame).toMatchObject({ now: 0, end: { events: 300 } });
-    expect((await until(60 * SECOND)).events).toBe(300);
+    expect((await advanceTo(60 * SECOND)).events).toBe(300);
   });
 
   test('loses its hold when another run is opened, and rejects an invalid hold position', async () => {
@@ -118,8 +118,10 @@ describe('a held run', () => {
   });
 
   test('is exported in full', async () => {
-    const { known } = await openHeldRun();
-    expect(await client.request({ type: 'exportBranches' })).toMatchObject({ value: { list: [{ end: known.end }] } });
+    const { known: recorded } = await openHeldRun();
+    expect(await client.request({ type: 'exportBranches' })).toMatchObject({
+      value: { list: [{ end: recorded.end }] },
+    });
   });
 });
 
@@ -127,77 +129,86 @@ describe('a command before or at the hold', () => {
   test('starts a branch that is not held, while the original branch stays held', async () => {
     const { at } = await openHeldRun();
     expect(await command('crash', { server: 3 })).toMatchObject({ branch: 2, hold: null });
-    expect((await until(5 * SECOND)).now).toBe(5 * SECOND);
-    const main = await client.frame({ type: 'changeBranch', change: { op: 'show', branch: 1 }, view: TEST_VIEWPORT });
-    expect(main).toMatchObject({ ...at, hold: at });
-    const { branches } = await hold(null);
+    expect((await advanceTo(5 * SECOND)).now).toBe(5 * SECOND);
+    const mainBranchFrame = await client.frame({
+      type: 'changeBranch',
+      change: { op: 'show', branch: 1 },
+      view: TEST_VIEWPORT,
+    });
+    expect(mainBranchFrame).toMatchObject({ ...at, hold: at });
+    const { branches } = await setHold(null);
     expect(branches).toMatchObject([{ id: 1 }, { id: 2, end: { now: 5 * SECOND } }]);
   });
 
   test('starts a branch exactly at the hold too, and keeps the hidden part of the original', async () => {
-    const { at, known } = await openHeldRun();
-    await until(20 * SECOND);
+    const { at, known: recorded } = await openHeldRun();
+    await advanceTo(20 * SECOND);
     const afterCommand = await command('crash', { server: 3 });
     expect(afterCommand).toMatchObject({ branch: 2, hold: null, events: at.events + 1 });
-    await until(5 * SECOND);
-    const other = await client.request({ type: 'compareBranches', with: 1 });
-    expect(other).toMatchObject({ value: { bEndsAt: at.now } });
+    await advanceTo(5 * SECOND);
+    const comparison = await client.request({ type: 'compareBranches', with: 1 });
+    expect(comparison).toMatchObject({ value: { bEndsAt: at.now } });
     await client.frame({ type: 'undo', view: TEST_VIEWPORT });
-    expect(await hold(null)).toMatchObject({ branch: 1, ...at, end: known.end });
+    expect(await setHold(null)).toMatchObject({ branch: 1, ...at, end: recorded.end });
   });
 
   test('does not reveal branches that fork after the hold, which can be neither listed nor shown', async () => {
     const { at } = await openHeldRun();
-    await hold(null);
+    await setHold(null);
     await seek({ kind: 'time', at: 2 * SECOND });
     await command('crash', { server: 3 });
-    await until(4 * SECOND);
-    const frame = await hold(at);
+    await advanceTo(4 * SECOND);
+    const frame = await setHold(at);
     expect(frame).toMatchObject({ ...at, branch: 1, hold: at });
     expect(frame.branches).toHaveLength(1);
-    const shown = await client.frame({ type: 'changeBranch', change: { op: 'show', branch: 2 }, view: TEST_VIEWPORT });
-    expect(shown).toMatchObject({ ...at, branch: 1 });
-    expect((await hold(null)).branches).toHaveLength(2);
+    const afterShow = await client.frame({
+      type: 'changeBranch',
+      change: { op: 'show', branch: 2 },
+      view: TEST_VIEWPORT,
+    });
+    expect(afterShow).toMatchObject({ ...at, branch: 1 });
+    expect((await setHold(null)).branches).toHaveLength(2);
   });
 
   test('is the limit for redo, which does not move past the hold', async () => {
     const { at } = await openHeldRun();
-    await hold(null);
+    await setHold(null);
     await seek({ kind: 'time', at: 2 * SECOND });
     await command('crash', { server: 3 });
     await client.frame({ type: 'undo', view: TEST_VIEWPORT });
-    await hold(at);
+    await setHold(at);
     expect(momentOf(await client.frame({ type: 'redo', view: TEST_VIEWPORT }))).toEqual(at);
   });
 });
 
 test('playback in small steps reaches a hold at the time of the next event, without taking that event', async () => {
   await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
-  await until(SECOND);
-  const next = await seek({ kind: 'after', event: 20 });
+  await advanceTo(SECOND);
+  const nextFrame = await seek({ kind: 'after', event: 20 });
   await seek({ kind: 'before', event: 20 });
-  const at = { events: 20, now: next.now };
+  const at = { events: 20, now: nextFrame.now };
   await seek({ kind: 'after', event: 10 });
-  await hold(at);
+  await setHold(at);
   for (const stopOnKey of [true, false]) {
     let frame = await seek({ kind: 'after', event: 10 });
-    for (let i = 0; i < 100 && frame.now < at.now; i++) frame = await until(frame.now + 1000, { stop: at, stopOnKey });
-    expect(momentOf(await until(at.now + 1000, { stop: at, stopOnKey }))).toEqual(at);
+    for (let i = 0; i < 100 && frame.now < at.now; i++)
+      frame = await advanceTo(frame.now + 1000, { stop: at, stopOnKey });
+    expect(momentOf(await advanceTo(at.now + 1000, { stop: at, stopOnKey }))).toEqual(at);
   }
 });
 
 test('advancing stops at the given `stop` moment without a hold', async () => {
   const { at } = await openHeldRun();
-  await hold(null);
+  await setHold(null);
   for (const options of [{}, { stopOnKey: true }, { singleEvent: true }]) {
     let frame = await seek({ kind: 'start' });
-    for (let i = 0; i < 400 && frame.now < at.now; i++) frame = await until(20 * SECOND, { stop: at, ...options });
+    for (let i = 0; i < 400 && frame.now < at.now; i++) frame = await advanceTo(20 * SECOND, { stop: at, ...options });
     expect(momentOf(frame)).toEqual(at);
-    expect(momentOf(await until(20 * SECOND, { stop: at, ...options }))).toEqual(at);
+    expect(momentOf(await advanceTo(20 * SECOND, { stop: at, ...options }))).toEqual(at);
   }
 });
 
-const KINDS = ['all', 'key', 'faults', 'refused'] as const;
+const EVENT_FILTERS = ['all', 'key', 'faults', 'refused'] as const;
 /** Returns a random query, which may refer to events after the hold. */
 function randomQuery(random: RandomSource, events: number, now: number): SimulationRequest {
   const event = random(events);
@@ -206,7 +217,7 @@ function randomQuery(random: RandomSource, events: number, now: number): Simulat
     case 0:
       return {
         type: 'getEvents',
-        query: { filter: KINDS[random(3)]!, server, before: random(1) === 0 ? Infinity : event, limit: 24 },
+        query: { filter: EVENT_FILTERS[random(3)]!, server, before: random(1) === 0 ? Infinity : event, limit: 24 },
       };
     case 1:
       return { type: 'getTimeline', query: { from: 0, to: random(now), maxMessages: 400, maxEvents: 400 } };
@@ -286,14 +297,19 @@ test.each(Array.from({ length: cases(6) }, (_, i) => i + 1))(
     const random = createRandomSource(seed);
     const history = busyHistory(seed);
     const { run } = history.end;
-    const { end: known } = await client.frame({ type: 'openRun', run, at: history.end.now, known: endMoment(history) });
-    const event = 10 + random(known.events - 20);
+    const { end: recorded } = await client.frame({
+      type: 'openRun',
+      run,
+      at: history.end.now,
+      known: endMoment(history),
+    });
+    const event = 10 + random(recorded.events - 20);
     const at = momentOf(await seek({ kind: 'after', event }));
-    await hold(at);
-    const other = openTestClient();
-    await other.frame({ type: 'openRun', run, at: 0, known: at });
+    await setHold(at);
+    const referenceClient = openTestClient();
+    await referenceClient.frame({ type: 'openRun', run, at: 0, known: at });
     for (let i = 0; i < 60; i++) {
-      const reply = await client.request(randomMove(random, known.events, known.now));
+      const reply = await client.request(randomMove(random, recorded.events, recorded.now));
       if (reply.ok) {
         const frame = reply.value;
         expect(frame.events).toBeLessThanOrEqual(at.events);
@@ -301,15 +317,19 @@ test.each(Array.from({ length: cases(6) }, (_, i) => i + 1))(
         expect([frame.hold, frame.end]).toEqual([at, at]);
         for (const row of frame.news) expect(row.id).toBeLessThan(at.events);
       } else expect(reply.error.kind).not.toBe('crashed');
-      const here = await until(0);
-      await other.frame({ type: 'seek', to: { kind: 'moment', moment: momentOf(here) }, view: TEST_VIEWPORT });
-      const question = randomQuery(random, known.events, known.now);
+      const currentFrame = await advanceTo(0);
+      await referenceClient.frame({
+        type: 'seek',
+        to: { kind: 'moment', moment: momentOf(currentFrame) },
+        view: TEST_VIEWPORT,
+      });
+      const question = randomQuery(random, recorded.events, recorded.now);
       expect({ question, ...(await client.request(question)) }).toEqual({
         question,
-        ...(await other.request(question)),
+        ...(await referenceClient.request(question)),
       });
     }
-    expect(await hold(null)).toMatchObject({ end: known });
-    other.close();
+    expect(await setHold(null)).toMatchObject({ end: recorded });
+    referenceClient.close();
   },
 );

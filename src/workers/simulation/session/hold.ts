@@ -23,19 +23,19 @@ import { latestReachableTime } from './stop-conditions.ts';
 /**
  * Sets or removes the hold. If the hold is beyond the recorded part of the branch, the branch is simulated up to it.
  */
-export function setHold(session: SimulationSession, at: Moment | null, exhausted: () => boolean): MoveResult {
+export function setHold(session: SimulationSession, at: Moment | null, isOutOfTime: () => boolean): MoveResult {
   if (at !== null && !isMoment(at)) return problem('badRequest', INVALID_MOMENT);
-  const before = endMoment(currentHistory(session));
+  const endBefore = endMoment(currentHistory(session));
   session.hold?.lift();
   session.hold = null;
   if (at !== null) {
-    simulateTo(currentHistory(session), at, exhausted);
+    simulateTo(currentHistory(session), at, isOutOfTime);
     session.hold = createHold(session, at);
     session.hold.apply();
   }
-  const after = endMoment(currentHistory(session));
+  const endAfter = endMoment(currentHistory(session));
   // The set of visible events has changed.
-  if (after.events !== before.events || after.now !== before.now) startNewEpoch(session);
+  if (endAfter.events !== endBefore.events || endAfter.now !== endBefore.now) startNewEpoch(session);
   return { news: 'key' };
 }
 
@@ -44,13 +44,13 @@ const isMoment = ({ events, now }: Moment): boolean =>
 const INVALID_MOMENT =
   'The point at which playback stops must have an event count and a time in microseconds, both 0 or more.';
 
-function simulateTo(history: History, { events, now }: Moment, exhausted: () => boolean): void {
+function simulateTo(history: History, { events, now }: Moment, isOutOfTime: () => boolean): void {
   const at = { events, now: Math.min(now, latestReachableTime(history)) };
   if (!isBefore(endMoment(history), at)) return;
-  const here = currentMoment(history);
+  const currentPosition = currentMoment(history);
   seek(history, endMoment(history));
-  catchUp(history, at, exhausted);
-  seek(history, here);
+  catchUp(history, at, isOutOfTime);
+  seek(history, currentPosition);
 }
 
 /**
@@ -58,40 +58,42 @@ function simulateTo(history: History, { events, now }: Moment, exhausted: () => 
  * run.
  */
 function truncatedCopy(history: History, at: Moment): History {
-  const visible = forkHistory(history, at);
-  visible.end.run = history.end.run;
-  visible.closed = true;
-  return visible;
+  const visibleHistory = forkHistory(history, at);
+  visibleHistory.end.run = history.end.run;
+  visibleHistory.closed = true;
+  return visibleHistory;
 }
 
 function createHold(session: SimulationSession, at: Moment): BranchHold {
-  const { branches: all } = session;
+  const { branches: allBranches } = session;
   /** The visible part of every held branch. Those branches are identical up to the hold. */
-  const visible = truncatedCopy(currentHistory(session), at);
-  const moment = endMoment(visible);
-  const isHeld = (history: History) => firstDivergentEvent(history, visible) > moment.events;
+  const visibleHistory = truncatedCopy(currentHistory(session), at);
+  const holdMoment = endMoment(visibleHistory);
+  const isHeld = (history: History) => firstDivergentEvent(history, visibleHistory) > holdMoment.events;
 
   return {
-    all,
+    all: allBranches,
     lift() {
-      if (currentHistory(session) === visible) seek(shownBranch(all).history, currentMoment(visible));
-      session.branches = all;
+      if (currentHistory(session) === visibleHistory)
+        seek(shownBranch(allBranches).history, currentMoment(visibleHistory));
+      session.branches = allBranches;
     },
     apply() {
-      const shown = shownBranch(all);
-      const { history } = shown;
+      const currentBranch = shownBranch(allBranches);
+      const { history } = currentBranch;
       if (isHeld(history)) {
-        const here = currentMoment(history);
-        if (isBefore(moment, shown.fork)) all.shown = owningBranch(all, shown, moment).id;
-        seek(visible, here);
-        if (isBefore(moment, here)) startNewEpoch(session);
+        const currentPosition = currentMoment(history);
+        if (isBefore(holdMoment, currentBranch.fork))
+          allBranches.shown = owningBranch(allBranches, currentBranch, holdMoment).id;
+        seek(visibleHistory, currentPosition);
+        if (isBefore(holdMoment, currentPosition)) startNewEpoch(session);
       }
       // Hide the branches that fork from a held branch after the hold.
-      const list = all.list.flatMap((branch) => {
+      const list = allBranches.list.flatMap((branch) => {
         if (!isHeld(branch.history)) return [branch];
-        return isBefore(moment, branch.fork) ? [] : [{ ...branch, history: visible }];
+        return isBefore(holdMoment, branch.fork) ? [] : [{ ...branch, history: visibleHistory }];
       });
-      session.branches = { ...all, list };
+      session.branches = { ...allBranches, list };
     },
   };
 }

@@ -6,16 +6,16 @@ import { scriptedHistory, readAtOldLeader, set } from '../../../history/testing/
 import type { Frame } from '../frame/types.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT as view } from '../testing/test-client.ts';
 
-const stale = scriptedHistory(readAtOldLeader('leader'));
-checkLinearizability(stale);
-const violation = momentAfter(stale, stale.conflict!.event);
-const justBefore = momentAfter(stale, violation.events - 2);
-const LATER = 2_000_000;
+const staleReadHistory = scriptedHistory(readAtOldLeader('leader'));
+checkLinearizability(staleReadHistory);
+const violationMoment = momentAfter(staleReadHistory, staleReadHistory.conflict!.event);
+const momentBeforeViolation = momentAfter(staleReadHistory, violationMoment.events - 2);
+const END_TIME = 2_000_000;
 
-async function opened(at: number): Promise<TestClient> {
+async function openClientAt(at: number): Promise<TestClient> {
   const client = openTestClient();
   onTestFinished(client.close);
-  expect((await client.frame({ type: 'openRun', run: stale.end.run, at })).verdict).toEqual({
+  expect((await client.frame({ type: 'openRun', run: staleReadHistory.end.run, at })).verdict).toEqual({
     kind: 'checking',
     clients: 2,
   });
@@ -23,44 +23,50 @@ async function opened(at: number): Promise<TestClient> {
   return client;
 }
 const play = (client: TestClient): Promise<Frame> =>
-  client.frame({ type: 'advance', to: LATER, budgetMs: 1000, stopOnKey: false, view });
+  client.frame({ type: 'advance', to: END_TIME, budgetMs: 1000, stopOnKey: false, view });
 
 test('playback stops at the first non-linearizable response each time it passes that response', async () => {
-  const client = await opened(0);
+  const client = await openClientAt(0);
   expect(await play(client)).toMatchObject({
-    ...violation,
-    end: violation,
+    ...violationMoment,
+    end: violationMoment,
     hasNewViolation: true,
     verdict: { kind: 'notLinearizable' },
   });
-  expect(await play(client)).toMatchObject({ now: LATER, hasNewViolation: false, verdict: null });
-  const back = await client.frame({ type: 'seek', to: { kind: 'moment', moment: justBefore }, view });
-  expect(back.verdict?.kind).toBe('linearizable');
-  expect(await play(client)).toMatchObject({ ...violation, end: { now: LATER }, hasNewViolation: true });
+  expect(await play(client)).toMatchObject({ now: END_TIME, hasNewViolation: false, verdict: null });
+  const earlierFrame = await client.frame({
+    type: 'seek',
+    to: { kind: 'moment', moment: momentBeforeViolation },
+    view,
+  });
+  expect(earlierFrame.verdict?.kind).toBe('linearizable');
+  expect(await play(client)).toMatchObject({ ...violationMoment, end: { now: END_TIME }, hasNewViolation: true });
 });
 
 test('a held branch does not reveal a violation after the hold', async () => {
-  const client = await opened(LATER);
-  expect((await client.frame({ type: 'setHold', at: justBefore, view })).verdict?.kind).toBe('linearizable');
-  const waiting = [{ op: 'get', outcome: 'pending', value: null }];
+  const client = await openClientAt(END_TIME);
+  expect((await client.frame({ type: 'setHold', at: momentBeforeViolation, view })).verdict?.kind).toBe('linearizable');
+  const pendingOperations = [{ op: 'get', outcome: 'pending', value: null }];
   expect(await client.value({ type: 'getLinearizationTail' })).toMatchObject({
     length: 2,
-    waiting,
+    waiting: pendingOperations,
     nextViolation: null,
   });
-  const range = { from: justBefore.now, to: LATER };
+  const range = { from: momentBeforeViolation.now, to: END_TIME };
   expect(await client.value({ type: 'getOperationBars', range, clients: [1] })).toMatchObject({
-    bars: waiting,
+    bars: pendingOperations,
   });
   await client.frame({ type: 'setHold', at: null, view });
-  expect(await client.value({ type: 'getLinearizationTail' })).toMatchObject({ nextViolation: violation.events - 1 });
+  expect(await client.value({ type: 'getLinearizationTail' })).toMatchObject({
+    nextViolation: violationMoment.events - 1,
+  });
 });
 
 test('a replay with ReadIndex has its own verdict and a different client result', async () => {
-  const client = await opened(violation.now);
+  const client = await openClientAt(violationMoment.now);
   expect((await client.frame({ type: 'replayWith', on: 'readIndex', view })).verdict?.kind).toBe('linearizable');
-  const compared = await client.value({ type: 'compareBranches', with: 1 });
-  expect(compared?.differences.find(({ what }) => what === 'answers')).toMatchObject({
+  const comparison = await client.value({ type: 'compareBranches', with: 1 });
+  expect(comparison?.differences.find(({ what }) => what === 'answers')).toMatchObject({
     a: 'C1 get x: pending',
     b: 'C1 get x: 1',
   });
@@ -68,14 +74,14 @@ test('a replay with ReadIndex has its own verdict and a different client result'
 });
 
 test('a failed search keeps a violation that it has passed', async () => {
-  const client = await opened(0);
+  const client = await openClientAt(0);
   const goal = { kind: 'marks', marks: EventMark.truncate } as const;
   const frame = await client.frame({
     type: 'findEvent',
     goal,
     direction: 1,
     begins: true,
-    until: LATER,
+    until: END_TIME,
     budgetMs: 1000,
     view,
   });
@@ -83,7 +89,7 @@ test('a failed search keeps a violation that it has passed', async () => {
 });
 
 test('a run with a single writing client stays unchecked even after the checker has loaded', async () => {
-  const client = await opened(0);
-  const frame = await client.frame({ type: 'openRun', run: scriptedHistory([set('1', 1)]).end.run, at: LATER });
+  const client = await openClientAt(0);
+  const frame = await client.frame({ type: 'openRun', run: scriptedHistory([set('1', 1)]).end.run, at: END_TIME });
   expect(frame.verdict).toEqual({ kind: 'unchecked', clients: 0 });
 });

@@ -9,10 +9,12 @@ import { shownHistory } from '../../../history/index.ts';
 import type { Frame } from '../frame/types.ts';
 import type { SimulationSession } from './session.ts';
 
-export function currentVerdict({ branches, check }: SimulationSession): ClientVerdict {
+export function currentVerdict({ branches, check: checkLinearizability }: SimulationSession): ClientVerdict {
   const history = shownHistory(branches);
-  const clients = countClientsToCheck(history);
-  return clients === 0 ? { kind: 'unchecked', clients } : { ...(check?.(history) ?? { kind: 'checking' }), clients };
+  const clientCount = countClientsToCheck(history);
+  return clientCount === 0
+    ? { kind: 'unchecked', clients: clientCount }
+    : { ...(checkLinearizability?.(history) ?? { kind: 'checking' }), clients: clientCount };
 }
 
 /** Returns the verdict and records it as sent, or returns null if the page already has it. */

@@ -11,15 +11,15 @@ let client: TestClient;
 beforeEach(() => (client = openTestClient()));
 afterEach(() => client.close());
 
-const open = (servers = 5) => client.frame({ type: 'openRun', run: defaultRun(1, servers), at: 0 });
-const until = (to: number) =>
+const openRun = (servers = 5) => client.frame({ type: 'openRun', run: defaultRun(1, servers), at: 0 });
+const advanceTo = (to: number) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
 const seek = (to: SeekTarget) => client.frame({ type: 'seek', to, view: TEST_VIEWPORT });
 const step = () => client.frame({ type: 'step', view: TEST_VIEWPORT });
 const stepBack = () => client.frame({ type: 'stepBack', view: TEST_VIEWPORT });
 const find = (goal: EventSearchGoal, direction: 1 | -1 = 1, until = 60 * SECOND, budgetMs = 1e9, begins = true) =>
   client.frame({ type: 'findEvent', goal, direction, begins, until, budgetMs, view: TEST_VIEWPORT });
-const row = async (event: number) => {
+const getEventRow = async (event: number) => {
   const found = await client.value({ type: 'getEventRow', event });
   if (found === null) throw new Error(`There is no event ${event}.`);
   return found;
@@ -34,53 +34,59 @@ function stateIn(frame: Frame) {
 
 describe('seeking', () => {
   test('sends a keyframe in the same epoch, and keeps the recorded future', async () => {
-    const first = await open();
-    const end = await until(3 * SECOND);
-    const back = await seek({ kind: 'time', at: SECOND });
-    expect(back).toMatchObject({ keyframe: true, epoch: first.epoch, now: SECOND, commands: null, branches: null });
-    expect(back.servers).toHaveLength(5);
-    expect(back.end).toEqual({ events: end.events, now: 3 * SECOND });
-    const again = await seek({ kind: 'end' });
-    expect(again).toMatchObject({ now: 3 * SECOND, events: end.events, end: { events: end.events } });
+    const firstFrame = await openRun();
+    const endFrame = await advanceTo(3 * SECOND);
+    const backFrame = await seek({ kind: 'time', at: SECOND });
+    expect(backFrame).toMatchObject({
+      keyframe: true,
+      epoch: firstFrame.epoch,
+      now: SECOND,
+      commands: null,
+      branches: null,
+    });
+    expect(backFrame.servers).toHaveLength(5);
+    expect(backFrame.end).toEqual({ events: endFrame.events, now: 3 * SECOND });
+    const repeatedFrame = await seek({ kind: 'end' });
+    expect(repeatedFrame).toMatchObject({ now: 3 * SECOND, events: endFrame.events, end: { events: endFrame.events } });
   });
 
   test('reaches the same state by time, by event and by moment', async () => {
-    await open();
-    await until(2 * SECOND);
+    await openRun();
+    await advanceTo(2 * SECOND);
     const after = await seek({ kind: 'after', event: 100 });
     expect(after.events).toBe(101);
     await seek({ kind: 'start' });
     expect(stateIn(await seek({ kind: 'moment', moment: { events: 101, now: after.now } }))).toEqual(stateIn(after));
     const before = await seek({ kind: 'before', event: 101 });
     expect(before.events).toBe(101);
-    expect(before.now).toBe((await row(101)).at);
-    const { at } = await row(100);
+    expect(before.now).toBe((await getEventRow(101)).at);
+    const { at } = await getEventRow(100);
     const atTime = await seek({ kind: 'time', at });
     expect(atTime.now).toBe(at);
     expect(atTime.events).toBeGreaterThanOrEqual(101);
   });
 
   test('has no events at the start, and clamps a target beyond the recorded run to its end', async () => {
-    await open();
-    const end = await until(SECOND);
+    await openRun();
+    const endFrame = await advanceTo(SECOND);
     expect(await seek({ kind: 'start' })).toMatchObject({ now: 0, events: 0, takenNow: 0 });
-    expect(await seek({ kind: 'time', at: 900 * SECOND })).toMatchObject({ now: SECOND, events: end.events });
-    const far = { kind: 'moment', moment: { events: 1e9, now: 0 } } as const;
-    expect(await seek(far)).toMatchObject({ now: SECOND, events: end.events });
+    expect(await seek({ kind: 'time', at: 900 * SECOND })).toMatchObject({ now: SECOND, events: endFrame.events });
+    const distantTarget = { kind: 'moment', moment: { events: 1e9, now: 0 } } as const;
+    expect(await seek(distantTarget)).toMatchObject({ now: SECOND, events: endFrame.events });
   });
 
   test('back and then playing replays the recorded events and continues past them', async () => {
-    await open();
-    const straight = await until(2 * SECOND);
+    await openRun();
+    const uninterruptedFrame = await advanceTo(2 * SECOND);
     await seek({ kind: 'time', at: SECOND / 2 });
-    expect(await until(2 * SECOND)).toMatchObject({ now: 2 * SECOND, events: straight.events });
-    const beyond = await until(3 * SECOND);
-    expect(beyond.end).toEqual({ events: beyond.events, now: 3 * SECOND });
+    expect(await advanceTo(2 * SECOND)).toMatchObject({ now: 2 * SECOND, events: uninterruptedFrame.events });
+    const laterFrame = await advanceTo(3 * SECOND);
+    expect(laterFrame.end).toEqual({ events: laterFrame.events, now: 3 * SECOND });
   });
 
   test('rejects an invalid time, moment or event with a message', async () => {
-    await open();
-    await until(SECOND);
+    await openRun();
+    await advanceTo(SECOND);
     const targets: SeekTarget[] = [
       { kind: 'time', at: -1 },
       { kind: 'time', at: NaN },
@@ -93,36 +99,38 @@ describe('seeking', () => {
       expect(reply).toMatchObject({ error: { kind: 'badRequest' } });
       expect(reply.error?.message).toMatch(/\.$/);
     }
-    expect((await until(SECOND)).now).toBe(SECOND);
+    expect((await advanceTo(SECOND)).now).toBe(SECOND);
   });
 });
 
 describe('stepping', () => {
   test('a step back and a step forward cancel each other, all the way to the start', async () => {
-    const { events: first } = await open();
+    const { events: initialEventCount } = await openRun();
     for (let i = 0; i < 40; i++) await step();
-    const seen: Frame[] = [];
+    const backwardFrames: Frame[] = [];
     for (;;) {
       const reply = await client.request({ type: 'stepBack', view: TEST_VIEWPORT });
       if (!reply.ok) {
         expect(reply.error.kind).toBe('nothingBefore');
         break;
       }
-      seen.push(reply.value);
+      backwardFrames.push(reply.value);
     }
-    expect(seen.map(({ events }) => events)).toEqual(Array.from({ length: first + 40 }, (_, i) => first + 39 - i));
-    for (const before of seen.slice(0, -1).reverse()) {
+    expect(backwardFrames.map(({ events }) => events)).toEqual(
+      Array.from({ length: initialEventCount + 40 }, (_, i) => initialEventCount + 39 - i),
+    );
+    for (const before of backwardFrames.slice(0, -1).reverse()) {
       const { now, events } = await step();
       expect({ now, events }).toEqual({ now: before.now, events: before.events });
       await seek({ kind: 'end' });
-      const again = await seek({ kind: 'moment', moment: { now, events } });
-      expect(stateIn(again)).toEqual(stateIn(before));
+      const repeatedFrame = await seek({ kind: 'moment', moment: { now, events } });
+      expect(stateIn(repeatedFrame)).toEqual(stateIn(before));
     }
   });
 
   test('a step back reports the event that it returned to', async () => {
-    await open();
-    await until(SECOND);
+    await openRun();
+    await advanceTo(SECOND);
     const { events } = await stepBack();
     const { news } = await stepBack();
     expect(news.map(({ id }) => id)).toEqual([events - 2]);
@@ -131,41 +139,41 @@ describe('stepping', () => {
 
 describe('searching', () => {
   test('for a time proceeds in slices, and gives the same result as playing to that time', async () => {
-    await open();
+    await openRun();
     let frame = await find({ kind: 'time' }, 1, 2 * SECOND, 0);
     expect(frame.search).toEqual({ found: false, over: false });
     while (!frame.search!.over) frame = await find({ kind: 'time' }, 1, 2 * SECOND, 0, false);
     expect(frame).toMatchObject({ now: 2 * SECOND, search: { found: true, over: true } });
     await seek({ kind: 'start' });
     frame = await find({ kind: 'time' }, 1, 3 * SECOND);
-    await open();
-    expect(await until(3 * SECOND)).toMatchObject({ now: frame.now, events: frame.events, end: frame.end });
+    await openRun();
+    expect(await advanceTo(3 * SECOND)).toMatchObject({ now: frame.now, events: frame.events, end: frame.end });
   });
 
   test('finds marked events forward and backward, including beyond the recorded run', async () => {
-    await open();
+    await openRun();
     const goal: EventSearchGoal = { kind: 'marks', marks: EventMark.vote };
-    const forwards: number[] = [];
+    const forwardStops: number[] = [];
     for (let i = 0; i < 3; i++) {
       const found = await find(goal);
       expect(found.search).toEqual({ found: true, over: true });
-      expect((await row(found.events - 1)).marks & EventMark.vote).not.toBe(0);
-      forwards.push(found.events);
+      expect((await getEventRow(found.events - 1)).marks & EventMark.vote).not.toBe(0);
+      forwardStops.push(found.events);
     }
-    const backwards = [await find(goal, -1), await find(goal, -1)].map(({ events }) => events);
-    expect(backwards).toEqual([forwards[1], forwards[0]]);
+    const backwardStops = [await find(goal, -1), await find(goal, -1)].map(({ events }) => events);
+    expect(backwardStops).toEqual([forwardStops[1], forwardStops[0]]);
     expect((await find(goal, -1)).search).toEqual({ found: false, over: true });
-    expect((await find(goal)).events).toBe(forwards[1]);
+    expect((await find(goal)).events).toBe(forwardStops[1]);
   });
 
   test('stops at each message that arrives', async () => {
-    await open();
-    await until(SECOND);
-    const back = await find({ kind: 'message' }, -1);
-    expect((await row(back.events - 1)).kind).toBe('deliver');
-    const further = await find({ kind: 'message' }, -1);
-    expect(further.events).toBeLessThan(back.events);
-    expect((await find({ kind: 'message' })).events).toBe(back.events);
+    await openRun();
+    await advanceTo(SECOND);
+    const backFrame = await find({ kind: 'message' }, -1);
+    expect((await getEventRow(backFrame.events - 1)).kind).toBe('deliver');
+    const earlierFrame = await find({ kind: 'message' }, -1);
+    expect(earlierFrame.events).toBeLessThan(backFrame.events);
+    expect((await find({ kind: 'message' })).events).toBe(backFrame.events);
   });
 
   test('stops at each message that a command delivers or drops, forward and backward', async () => {
@@ -174,46 +182,46 @@ describe('searching', () => {
       client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
     await runCommand('timeout', { server: 1 });
     expect((await find({ kind: 'message' }, -1)).search!.found).toBe(false);
-    const [first, second] = [1, 2];
-    const delivered = await runCommand('deliver', { message: first });
+    const [firstMessage, secondMessage] = [1, 2];
+    const afterDelivery = await runCommand('deliver', { message: firstMessage });
     // Neither a rejected delivery nor holding a message counts as a match.
-    await runCommand('deliver', { message: first });
-    await runCommand('hold', { message: second });
-    const dropped = await runCommand('drop', { message: second });
-    const last = await runCommand('timeout', { server: 2 });
-    expect((await find({ kind: 'message' }, -1)).events).toBe(dropped.events);
-    expect((await find({ kind: 'message' }, -1)).events).toBe(delivered.events);
-    expect((await find({ kind: 'message' })).events).toBe(dropped.events);
-    expect(await find({ kind: 'message' })).toMatchObject({ search: { found: false, over: true }, end: last.end });
+    await runCommand('deliver', { message: firstMessage });
+    await runCommand('hold', { message: secondMessage });
+    const afterDrop = await runCommand('drop', { message: secondMessage });
+    const lastFrame = await runCommand('timeout', { server: 2 });
+    expect((await find({ kind: 'message' }, -1)).events).toBe(afterDrop.events);
+    expect((await find({ kind: 'message' }, -1)).events).toBe(afterDelivery.events);
+    expect((await find({ kind: 'message' })).events).toBe(afterDrop.events);
+    expect(await find({ kind: 'message' })).toMatchObject({ search: { found: false, over: true }, end: lastFrame.end });
   });
 
   test('proceeds in slices, and gives up at the time limit', async () => {
-    await open();
-    const never: EventSearchGoal = { kind: 'marks', marks: EventMark.violation };
-    const slice = await find(never, 1, 5 * SECOND, 2);
+    await openRun();
+    const unreachableGoal: EventSearchGoal = { kind: 'marks', marks: EventMark.violation };
+    const slice = await find(unreachableGoal, 1, 5 * SECOND, 2);
     expect(slice.search).toEqual({ found: false, over: false });
     expect(slice.now).toBeGreaterThan(0);
-    let last = slice;
-    while (!last.search!.over) {
-      last = await find(never, 1, 5 * SECOND, 2, false);
-      expect(last.now).toBeLessThanOrEqual(5 * SECOND);
+    let lastFrame = slice;
+    while (!lastFrame.search!.over) {
+      lastFrame = await find(unreachableGoal, 1, 5 * SECOND, 2, false);
+      expect(lastFrame.now).toBeLessThanOrEqual(5 * SECOND);
     }
-    expect(last.search).toEqual({ found: false, over: true });
+    expect(lastFrame.search).toEqual({ found: false, over: true });
     expect(slice.now).toBeLessThanOrEqual(5 * SECOND);
   });
 
   test('returns to its start if it finds nothing, and discards the events that it simulated', async () => {
-    await open();
-    const known = await until(SECOND);
+    await openRun();
+    const recordedFrame = await advanceTo(SECOND);
     const start = await seek({ kind: 'after', event: 30 });
-    const never: EventSearchGoal = { kind: 'marks', marks: EventMark.violation };
-    const slice = await find(never, 1, 5 * SECOND, 2);
-    expect(slice.end.events).toBeGreaterThan(known.events);
-    const back = await find(never, 1, 5 * SECOND, 1e9, false);
-    expect(back).toMatchObject({ search: { found: false, over: true }, keyframe: true, end: known.end });
-    expect(stateIn(back)).toEqual(stateIn(start));
+    const unreachableGoal: EventSearchGoal = { kind: 'marks', marks: EventMark.violation };
+    const slice = await find(unreachableGoal, 1, 5 * SECOND, 2);
+    expect(slice.end.events).toBeGreaterThan(recordedFrame.events);
+    const backFrame = await find(unreachableGoal, 1, 5 * SECOND, 1e9, false);
+    expect(backFrame).toMatchObject({ search: { found: false, over: true }, keyframe: true, end: recordedFrame.end });
+    expect(stateIn(backFrame)).toEqual(stateIn(start));
     // The new epoch invalidates replies about the discarded events.
-    expect(back.epoch).toBe(known.epoch + 1);
+    expect(backFrame.epoch).toBe(recordedFrame.epoch + 1);
     // A command at the old end therefore doesn't start a branch.
     await seek({ kind: 'end' });
     const afterCommand = await client.frame({
@@ -226,17 +234,25 @@ describe('searching', () => {
   });
 
   test('backward also returns to its start if it finds nothing', async () => {
-    await open();
-    const here = await until(SECOND / 100);
-    const back = await find({ kind: 'marks', marks: EventMark.violation }, -1);
-    expect(back).toMatchObject({ search: { found: false, over: true }, epoch: here.epoch, events: here.events });
+    await openRun();
+    const startFrame = await advanceTo(SECOND / 100);
+    const backFrame = await find({ kind: 'marks', marks: EventMark.violation }, -1);
+    expect(backFrame).toMatchObject({
+      search: { found: false, over: true },
+      epoch: startFrame.epoch,
+      events: startFrame.events,
+    });
     const arrival = await find({ kind: 'message' }, -1);
-    expect(arrival).toMatchObject({ search: { found: false, over: true }, events: here.events, now: here.now });
+    expect(arrival).toMatchObject({
+      search: { found: false, over: true },
+      events: startFrame.events,
+      now: startFrame.now,
+    });
   });
 
   test('backward for a distant message proceeds in slices', async () => {
-    await open();
-    await until(SECOND);
+    await openRun();
+    await advanceTo(SECOND);
     for (const server of [1, 2, 3, 4, 5]) {
       await client.frame({ type: 'runCommand', name: 'crash', args: { server }, view: TEST_VIEWPORT });
     }
@@ -253,16 +269,16 @@ describe('searching', () => {
     expect(slices.length).toBeGreaterThan(2);
     const { events, search } = slices.at(-1)!;
     expect(search!.found).toBe(true);
-    expect(['deliver', 'lost']).toContain((await row(events - 1)).kind);
+    expect(['deliver', 'lost']).toContain((await getEventRow(events - 1)).kind);
     await seek({ kind: 'end' });
     expect((await find({ kind: 'message' }, -1)).events).toBe(events);
   });
 
   test('finds nothing if no more events can happen', async () => {
-    await open(1);
-    await until(SECOND);
+    await openRun(1);
+    await advanceTo(SECOND);
     await client.frame({ type: 'runCommand', name: 'crash', args: { server: 1 }, view: TEST_VIEWPORT });
-    const over = await find({ kind: 'marks', marks: EventMark.role });
-    expect(over.search).toEqual({ found: false, over: true });
+    const finalFrame = await find({ kind: 'marks', marks: EventMark.role });
+    expect(finalFrame.search).toEqual({ found: false, over: true });
   });
 });

@@ -23,20 +23,21 @@ import { currentVerdict } from './linearizability-verdict.ts';
 
 export function advanceSession(session: SimulationSession, conditions: StopConditions): MoveResult {
   const history = currentHistory(session);
-  const { events } = history.world;
-  const known = history.end.events;
+  const { events: eventsBefore } = history.world;
+  const recordedEventCount = history.end.events;
   advanceUntilStop(history, conditions);
   // Linearizability is checked once per batch of events, so rewind to the first violation before the page sees later
   // events.
   const verdict = currentVerdict(session);
-  if (verdict.kind === 'notLinearizable' && verdict.conflict.event >= events) {
+  if (verdict.kind === 'notLinearizable' && verdict.conflict.event >= eventsBefore) {
     const violation = momentAfter(history, verdict.conflict.event);
-    if (violation.events > known) truncateHistory(history, violation);
+    if (violation.events > recordedEventCount) truncateHistory(history, violation);
     else seek(history, violation);
   }
   const { stopOnMarks = 0 } = conditions;
-  const last = stopOnMarks !== 0 && history.world.events > events && eventById(history, history.world.events - 1);
-  return { news: 'key', stoppedOn: last && (last.marks & stopOnMarks) !== 0 ? last.marks : 0 };
+  const lastEvent =
+    stopOnMarks !== 0 && history.world.events > eventsBefore && eventById(history, history.world.events - 1);
+  return { news: 'key', stoppedOn: lastEvent && (lastEvent.marks & stopOnMarks) !== 0 ? lastEvent.marks : 0 };
 }
 
 export function stepSession(session: SimulationSession): MoveResult {
@@ -53,11 +54,11 @@ export function seekSession(session: SimulationSession, to: SeekTarget): MoveRes
   const history = currentHistory(session);
   const message = problemOf(history, to);
   if (message !== '') return problem('badRequest', message);
-  const before = currentMoment(history);
+  const previousMoment = currentMoment(history);
   if (to.kind === 'time') seekTime(history, to.at);
   else seek(history, momentOfTarget(history, to));
-  const now = currentMoment(history);
-  if (now.events !== before.events || now.now < before.now) requestKeyframe(session);
+  const newMoment = currentMoment(history);
+  if (newMoment.events !== previousMoment.events || newMoment.now < previousMoment.now) requestKeyframe(session);
   // While the user drags the timeline, announce only key events.
   return { news: to.kind === 'time' ? 'key' : 'all' };
 }
@@ -69,7 +70,7 @@ function momentOfTarget(history: History, to: Exclude<SeekTarget, { kind: 'time'
     case 'after':
       return momentAfter(history, to.event);
     case 'moment':
-      return clamped(to.moment, endMoment(history));
+      return clampToEnd(to.moment, endMoment(history));
     case 'start':
       return { events: 0, now: 0 };
     case 'end':
@@ -78,17 +79,18 @@ function momentOfTarget(history: History, to: Exclude<SeekTarget, { kind: 'time'
 }
 
 /** A branch may have been truncated since the moment was saved. */
-const clamped = (moment: Moment, end: Moment): Moment => (moment.events > end.events ? end : moment);
+const clampToEnd = (moment: Moment, end: Moment): Moment => (moment.events > end.events ? end : moment);
 
 function problemOf(history: History, to: SeekTarget): string {
   if (to.kind === 'time') return isTime(to.at) ? '' : INVALID_TIME;
   if (to.kind === 'moment') return isTime(to.moment.now) && isTime(to.moment.events) ? '' : INVALID_TIME;
-  if (to.kind === 'before' || to.kind === 'after') return isKnown(history, to.event) ? '' : noEvent(history);
+  if (to.kind === 'before' || to.kind === 'after')
+    return isKnown(history, to.event) ? '' : unknownEventMessage(history);
   return '';
 }
 
 const isTime = (time: number) => Number.isSafeInteger(time) && time >= 0;
 const isKnown = (history: History, event: EventId) => isTime(event) && event < endMoment(history).events;
 const INVALID_TIME = 'A time must be a whole number of microseconds, 0 or more.';
-const noEvent = (history: History) =>
+const unknownEventMessage = (history: History) =>
   `There is no such event. The last recorded event is number ${endMoment(history).events - 1}.`;

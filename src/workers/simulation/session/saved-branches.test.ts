@@ -9,17 +9,17 @@ import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-
 
 const run = defaultRun(1);
 let client: TestClient;
-let next: TestClient;
+let restoringClient: TestClient;
 beforeEach(() => {
   client = openTestClient();
-  next = openTestClient();
+  restoringClient = openTestClient();
 });
 afterEach(() => {
   client.close();
-  next.close();
+  restoringClient.close();
 });
 
-const until = (to: number) =>
+const advanceTo = (to: number) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
 
@@ -27,21 +27,21 @@ const command = (name: string, args = {}) => client.frame({ type: 'runCommand', 
  * Runs for two seconds, starts a branch in which S2 crashes at one second, and seeks to a specific event in that
  * branch.
  */
-async function forked(): Promise<{ shown: Frame; branches: StoredBranches }> {
+async function exportForkedRun(): Promise<{ shown: Frame; branches: StoredBranches }> {
   await client.frame({ type: 'openRun', run, at: 0 });
-  await until(2 * SECOND);
+  await advanceTo(2 * SECOND);
   await client.frame({ type: 'seek', to: { kind: 'time', at: SECOND }, view: TEST_VIEWPORT });
   await command('crash', { server: 2 });
-  await until(1.5 * SECOND);
+  await advanceTo(1.5 * SECOND);
   const shown = await client.frame({ type: 'seek', to: { kind: 'after', event: 150 }, view: TEST_VIEWPORT });
   return { shown, branches: await client.value({ type: 'exportBranches' }) };
 }
 const restore = ({ events, now: at }: Frame, branches: unknown) =>
-  next.frame({ type: 'restoreRun', run: { ...run, commands: [] }, branches, at, events });
+  restoringClient.frame({ type: 'restoreRun', run: { ...run, commands: [] }, branches, at, events });
 
 describe('a worker that restores exported branches', () => {
   test('shows the same moment of the same branch, and restores the other branches to their full length', async () => {
-    const { shown, branches } = await forked();
+    const { shown, branches } = await exportForkedRun();
     const frame = await restore(shown, JSON.parse(JSON.stringify(branches)));
     const { now, events, takenNow, nextAt, end, branch, canUndo } = shown;
     expect(frame).toMatchObject({ now, events, takenNow, nextAt, end, branch, canUndo, lost: [], keyframe: true });
@@ -53,16 +53,19 @@ describe('a worker that restores exported branches', () => {
   });
 
   test('handles requests that arrive during the restore after it has finished', async () => {
-    const { shown, branches } = await forked();
-    const [, frame] = await Promise.all([restore(shown, branches), next.frame({ type: 'step', view: TEST_VIEWPORT })]);
+    const { shown, branches } = await exportForkedRun();
+    const [, frame] = await Promise.all([
+      restore(shown, branches),
+      restoringClient.frame({ type: 'step', view: TEST_VIEWPORT }),
+    ]);
     expect(frame).toMatchObject({ branch: 2, events: shown.events + 1 });
   });
 
   test('skips an invalid branch and reports it', async () => {
-    const { shown, branches } = await forked();
-    const [first, second] = branches.list;
-    const third = { ...second!, id: 3, parent: 7 };
-    expect(await restore(shown, { ...branches, list: [first, second, third] })).toMatchObject({
+    const { shown, branches } = await exportForkedRun();
+    const [firstBranch, secondBranch] = branches.list;
+    const orphanBranch = { ...secondBranch!, id: 3, parent: 7 };
+    expect(await restore(shown, { ...branches, list: [firstBranch, secondBranch, orphanBranch] })).toMatchObject({
       branch: 2,
       branches: [{ id: 1 }, { id: 2 }],
       lost: ['Branch 3 descends from a branch that is missing.'],
@@ -72,9 +75,9 @@ describe('a worker that restores exported branches', () => {
   test.each([null, { list: [] }, { list: Array(20).fill(7), shown: 1 }])(
     'opens only the current run if the branches are unusable: %j',
     async (branches) => {
-      const { shown } = await forked();
-      const crashed = { ...run, commands: [{ at: SECOND, after: 0, name: 'crash', args: { server: 2 } }] };
-      const frame = await next.frame({ type: 'restoreRun', run: crashed, branches, at: shown.now });
+      const { shown } = await exportForkedRun();
+      const runWithCrash = { ...run, commands: [{ at: SECOND, after: 0, name: 'crash', args: { server: 2 } }] };
+      const frame = await restoringClient.frame({ type: 'restoreRun', run: runWithCrash, branches, at: shown.now });
       expect(frame).toMatchObject({ branch: 1, now: shown.now, branches: [{ id: 1 }] });
       expect(frame.servers[1]!.status).toBe('down');
       expect(frame.lost.length).toBeGreaterThan(0);
@@ -84,10 +87,10 @@ describe('a worker that restores exported branches', () => {
   );
 
   test('rejects an invalid run and keeps the current one', async () => {
-    const { shown, branches } = await forked();
+    const { shown, branches } = await exportForkedRun();
     await restore(shown, branches);
-    const reply = await next.request({ type: 'restoreRun', run: null, branches, at: 0 });
+    const reply = await restoringClient.request({ type: 'restoreRun', run: null, branches, at: 0 });
     expect(reply).toMatchObject({ error: { kind: 'badRun' } });
-    expect(await next.frame({ type: 'step', view: TEST_VIEWPORT })).toMatchObject({ branch: 2 });
+    expect(await restoringClient.frame({ type: 'step', view: TEST_VIEWPORT })).toMatchObject({ branch: 2 });
   });
 });

@@ -18,32 +18,33 @@ const MAX_MESSAGES = 3;
 /** Restores the branches, or opens only `run` if they are unusable. `budget` is in milliseconds of wall time. */
 export function openSavedBranches(
   run: Run,
-  wanted: OpenPosition & { readonly branches: unknown },
+  request: OpenPosition & { readonly branches: unknown },
   startDeadline: StartDeadline,
   budget: number,
   options: HistoryOptions,
 ): OpenedBranches {
-  const { kept, problems } = parseBranches(wanted.branches, run);
-  const all = kept === null ? null : restoreBranches(run, kept, startDeadline(budget), options);
-  if (all === null) {
-    const singleBranch = createBranches(openHistoryAt(run, wanted, startDeadline(budget), options));
+  const { kept: storedBranches, problems } = parseBranches(request.branches, run);
+  const restoreResult =
+    storedBranches === null ? null : restoreBranches(run, storedBranches, startDeadline(budget), options);
+  if (restoreResult === null) {
+    const singleBranch = createBranches(openHistoryAt(run, request, startDeadline(budget), options));
     return {
       branches: singleBranch,
       lost: limitMessages([...problems, 'Only the current run was restored, without its other branches.']),
     };
   }
-  seekToOpenPosition(shownHistory(all.branches), wanted, startDeadline(budget));
-  return { branches: all.branches, lost: limitMessages([...problems, ...losses(all)]) };
+  seekToOpenPosition(shownHistory(restoreResult.branches), request, startDeadline(budget));
+  return { branches: restoreResult.branches, lost: limitMessages([...problems, ...describeLosses(restoreResult)]) };
 }
 
 /**
  * Describes the branches that were not fully restored. The shown branch is left out, because the timeline shows where
  * it ends.
  */
-function losses({ branches, lost, shortened }: RestoredBranches): string[] {
+function describeLosses({ branches, lost: lostIds, shortened: shortenedIds }: RestoredBranches): string[] {
   return [
-    ...lost.map((id) => `Branch ${id} could not be restored, because the replay did not reach its fork point.`),
-    ...shortened
+    ...lostIds.map((id) => `Branch ${id} could not be restored, because the replay did not reach its fork point.`),
+    ...shortenedIds
       .filter((id) => id !== branches.shown)
       .map(
         (id) => `Branch ${id} took too long to replay and was only partly restored. Play the branch to continue it.`,
@@ -52,10 +53,10 @@ function losses({ branches, lost, shortened }: RestoredBranches): string[] {
 }
 
 function limitMessages(problems: readonly string[]): readonly string[] {
-  const others = problems.length - MAX_MESSAGES;
-  if (others <= 0) return problems;
+  const unlistedCount = problems.length - MAX_MESSAGES;
+  if (unlistedCount <= 0) return problems;
   return [
     ...problems.slice(0, MAX_MESSAGES),
-    `${others} more ${others === 1 ? 'problem is' : 'problems are'} not listed.`,
+    `${unlistedCount} more ${unlistedCount === 1 ? 'problem is' : 'problems are'} not listed.`,
   ];
 }

@@ -38,7 +38,7 @@ const EVENTS_PER_CLOCK_CHECK = 64;
 export function advanceUntilStop(history: History, conditions: StopConditions): void {
   const { to, singleEvent = false, stop = NO_STOP } = conditions;
   const until = { now: Math.min(to, latestReachableTime(history), stop.now), events: stop.events };
-  if (singleEvent) advance(history, until.now, { maxEvents: eventsTo(history, until, 1) });
+  if (singleEvent) advance(history, until.now, { maxEvents: eventCountUntil(history, until, 1) });
   else advanceInBatches(history, until, conditions);
   // The next event may be due exactly at the stop's time. Advance the clock to that time without taking the event.
   if (history.world.events === stop.events && history.world.now < until.now) seek(history, until);
@@ -47,18 +47,18 @@ export function advanceUntilStop(history: History, conditions: StopConditions): 
 function advanceInBatches(
   history: History,
   until: Moment,
-  { stopOnKey, stopOnMarks = 0, exhausted }: StopConditions,
+  { stopOnKey, stopOnMarks = 0, exhausted: isOutOfTime }: StopConditions,
 ): void {
   const shouldStop = (event: SimEvent) =>
     (event.marks & stopOnMarks) !== 0 || (stopOnKey && sendsKeyMessage(history, event));
   const checksEachEvent = stopOnKey || stopOnMarks !== 0;
   do {
     if (checksEachEvent ? !advanceBatchUntil(history, until, shouldStop) : !advanceBatch(history, until)) return;
-  } while (!exhausted());
+  } while (!isOutOfTime());
 }
 const NO_STOP: Moment = { events: Infinity, now: Infinity };
 
-const eventsTo = ({ world }: History, { events }: Moment, limit: number): number =>
+const eventCountUntil = ({ world }: History, { events }: Moment, limit: number): number =>
   Math.max(0, Math.min(limit, events - world.events));
 
 /** Under the manual clock, time can't pass beyond the last recorded event or command. */
@@ -68,19 +68,19 @@ export function latestReachableTime({ end }: History): Micros {
 
 /** Takes one batch of events. Like `advanceBatchUntil`, it returns false if advancing should stop. */
 function advanceBatch(history: History, until: Moment): boolean {
-  const maxEvents = eventsTo(history, until, EVENTS_PER_CLOCK_CHECK);
-  const { stopped } = advance(history, until.now, { maxEvents, stopOnViolation: true });
-  return stopped === 'events' && history.world.events < until.events;
+  const maxEvents = eventCountUntil(history, until, EVENTS_PER_CLOCK_CHECK);
+  const { stopped: stopReason } = advance(history, until.now, { maxEvents, stopOnViolation: true });
+  return stopReason === 'events' && history.world.events < until.events;
 }
 
 function advanceBatchUntil(history: History, until: Moment, shouldStop: (event: SimEvent) => boolean): boolean {
   for (let taken = 0; taken < EVENTS_PER_CLOCK_CHECK; taken++) {
     if (nextEventTime(history.world) > until.now || history.world.events >= until.events)
       return advanceBatch(history, until);
-    const { length } = history.world.violations;
+    const { length: violationCount } = history.world.violations;
     const event = stepEvent(history);
     if (event === null) return false;
-    if (history.world.violations.length > length || shouldStop(event)) return false;
+    if (history.world.violations.length > violationCount || shouldStop(event)) return false;
   }
   return true;
 }
@@ -92,37 +92,37 @@ function sendsKeyMessage({ world }: History, { sent, firstSent }: SimEvent): boo
 }
 
 /**
- * Creates the history of `run`, replays it up to `known` as far as the wall time allows, and seeks to the wanted
- * position.
+ * Creates the history of `run`, replays it up to `position.known` as far as the wall time allows, and seeks to
+ * `position`.
  */
 export function openHistoryAt(
   run: Run,
-  wanted: OpenPosition,
-  exhausted: StopConditions['exhausted'],
+  position: OpenPosition,
+  isOutOfTime: StopConditions['exhausted'],
   options: HistoryOptions,
 ): History {
   const history = createHistory(run, options);
-  if (wanted.known !== undefined) catchUp(history, wanted.known, exhausted);
-  seekToOpenPosition(history, wanted, exhausted);
+  if (position.known !== undefined) catchUp(history, position.known, isOutOfTime);
+  seekToOpenPosition(history, position, isOutOfTime);
   return history;
 }
 
-/** Seeks to the wanted position. If that is beyond the recorded part of the history, it simulates up to there. */
+/** Seeks to `position`. If that is beyond the recorded part of the history, it simulates up to there. */
 export function seekToOpenPosition(
   history: History,
-  wanted: OpenPosition,
-  exhausted: StopConditions['exhausted'],
+  position: OpenPosition,
+  isOutOfTime: StopConditions['exhausted'],
 ): void {
-  const { known, events, taken } = wanted;
+  const { known: replayEnd, events, taken } = position;
   // Under the manual clock, don't move past the recorded time.
-  const at = known === undefined ? wanted.at : Math.min(wanted.at, latestReachableTime(history));
+  const at = replayEnd === undefined ? position.at : Math.min(position.at, latestReachableTime(history));
   const end = endMoment(history);
-  const isShort = events === undefined ? end.now <= at : end.events < events;
-  if (isShort) catchUp(history, { events: events ?? Infinity, now: at }, exhausted);
+  const needsSimulation = events === undefined ? end.now <= at : end.events < events;
+  if (needsSimulation) catchUp(history, { events: events ?? Infinity, now: at }, isOutOfTime);
   if (events !== undefined) return seek(history, { events, now: at });
-  const before = taken === undefined ? Infinity : eventsBefore(history, at) + taken;
+  const maxEventCount = taken === undefined ? Infinity : eventsBefore(history, at) + taken;
   seekTime(history, at);
-  if (before < history.world.events) seek(history, { events: before, now: at });
+  if (maxEventCount < history.world.events) seek(history, { events: maxEventCount, now: at });
 }
 
 /** Returns the number of events before the time `at`. As a side effect, it seeks to just before that time. */

@@ -20,14 +20,14 @@ export interface PageView extends ClusterView {
 
 /** `logColumns` is the number of log indices to include, counted from the end. */
 export function pageViewOf(world: World, logColumns = VIEWPORT.logColumns): PageView {
-  const nodes = world.nodes.map((node) => serverState(node, world.options, currentConfiguration(world), 0, []));
+  const serverStates = world.nodes.map((node) => serverState(node, world.options, currentConfiguration(world), 0, []));
   const logs = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
-  const { messages, leftOut } = selectMessagesInFlight(world, VIEWPORT);
+  const { messages, leftOut: omittedCount } = selectMessagesInFlight(world, VIEWPORT);
   return {
-    size: nodes.length,
-    servers: [nodes[0]!, ...nodes],
+    size: serverStates.length,
+    servers: [serverStates[0]!, ...serverStates],
     messages,
-    messagesLeftOut: leftOut,
+    messagesLeftOut: omittedCount,
     network: networkState(world, 0),
     members: membershipState(world),
     logs: logWindow(logs, world, { ...VIEWPORT, logColumns }, 0),

@@ -29,19 +29,19 @@ export interface TestClient {
 }
 
 /** By default, the wall clock advances by one millisecond each time it is read. */
-export function openTestClient(wall: () => number = createCounter()): TestClient {
-  const client = connectOverChannel<SimulationApi, SimulationErrorKind>(createSimulationService(wall));
-  const request: SimulationCall = async (sent) => {
-    const reply = await client.request(sent);
+export function openTestClient(wallClock: () => number = createCounter()): TestClient {
+  const client = connectOverChannel<SimulationApi, SimulationErrorKind>(createSimulationService(wallClock));
+  const request: SimulationCall = async (rpcRequest) => {
+    const reply = await client.request(rpcRequest);
     if (reply === null) throw new Error('The client was closed before the reply arrived.');
     return reply;
   };
-  const value: TestClient['value'] = async (sent) => {
-    const reply = await request(sent);
+  const value: TestClient['value'] = async (rpcRequest) => {
+    const reply = await request(rpcRequest);
     if (!reply.ok) throw new Error(JSON.stringify(reply.error));
     return reply.value;
   };
-  return { request, value, frame: (sent) => value(sent), close: client.close };
+  return { request, value, frame: (rpcRequest) => value(rpcRequest), close: client.close };
 }
 
 function createCounter(): () => number {
