@@ -74,8 +74,8 @@ export function safetyObserver(
       if (tracked.has('ledger')) addShapes(shape, rowsShape(ghost.ledger));
       if (tracked.has('applied')) addShapes(shape, rowsShape(ghost.applied));
       const activeTerms = [...allTerms(ghost)].filter(({ term }) => term >= firstTerm).sort((a, b) => a.term - b.term);
-      for (const { term, leaders, stretches } of activeTerms) {
-        if (tracked.has('entries')) for (const { created } of stretches) addShapes(shape, rowsShape(created));
+      for (const { term, leaders, entryRanges } of activeTerms) {
+        if (tracked.has('entries')) for (const { created } of entryRanges) addShapes(shape, rowsShape(created));
         for (const leader of tracked.has('leaders') || tracked.has('ledger') ? leaders : []) {
           addValue(shape, term);
           addServers(shape, leader.server);

@@ -108,6 +108,6 @@ export function progressOfLeader(view: Situation, leader: ServerView): CommitPro
     ...leader,
     termAt: (index) => termOf(view.logs, leader.id, index),
     copiesAt: (index) => quorumStatusForServer(view, leader.id, holdersAt(view, leader.id, index)),
-    anyTerm: isRuleOff(view, 'commitsByCount'),
+    countsAnyTerm: isRuleOff(view, 'commitsByCount'),
   });
 }

@@ -17,7 +17,7 @@ export interface LeaderLog {
   /** Returns how many servers have stored the entry at an index, and how many are needed. */
   readonly copiesAt: (index: Index) => QuorumStatus;
   /** Whether the current-term commit rule (CM-1) is off, so that replicas of an entry from any term count. */
-  readonly anyTerm: boolean;
+  readonly countsAnyTerm: boolean;
 }
 
 /** An entry and the number of servers that have stored it. */
@@ -47,7 +47,7 @@ export type CommitProgress =
     };
 
 export function commitProgressOf(leader: LeaderLog): CommitProgress {
-  const { currentTerm, commitIndex, lastIndex, anyTerm: countsAnyTerm, termAt, copiesAt } = leader;
+  const { currentTerm, commitIndex, lastIndex, countsAnyTerm, termAt, copiesAt } = leader;
   let next: EntryReplication | null = null;
   let inherited: EntryReplication | null = null;
   // Earlier entries have at least as many replicas, so the search can stop at the first inherited entry on a majority.

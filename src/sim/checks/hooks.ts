@@ -24,7 +24,7 @@ export interface CheckHooks {
   /** The server has taken or installed a snapshot. */
   readonly snapshotChanged?: (change: ServerChange, snapshot: Snapshot) => void;
   /** An entry has become committed. */
-  readonly rowWritten?: (change: ServerChange, index: Index, row: CommittedRecord) => void;
+  readonly entryCommitted?: (change: ServerChange, index: Index, row: CommittedRecord) => void;
   /** The server has advanced its commitIndex. */
   readonly commitAdvanced?: (change: ServerChange) => void;
   /** The server has applied an entry. `expected` is the index that it should have applied next. */

@@ -30,7 +30,7 @@ export const leaderCompleteness: CheckHooks = {
       return;
     }
   },
-  rowWritten: ({ ghost, report }, index, committedRecord) => {
+  entryCommitted: ({ ghost, report }, index, committedRecord) => {
     if (committedRecord.committedIn >= ghost.highestTerm) return;
     for (const { term, server, log, electedBy } of allLeaders(ghost)) {
       if (term <= committedRecord.committedIn) continue;

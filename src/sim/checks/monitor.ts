@@ -44,7 +44,7 @@ const HOOKS = Object.values({
 const ELECTED_HOOKS = HOOKS.flatMap(({ elected }) => elected ?? []);
 const LOG_CHANGED_HOOKS = HOOKS.flatMap(({ logChanged }) => logChanged ?? []);
 const SNAPSHOT_CHANGED_HOOKS = HOOKS.flatMap(({ snapshotChanged }) => snapshotChanged ?? []);
-const ENTRY_COMMITTED_HOOKS = HOOKS.flatMap(({ rowWritten }) => rowWritten ?? []);
+const ENTRY_COMMITTED_HOOKS = HOOKS.flatMap(({ entryCommitted }) => entryCommitted ?? []);
 const COMMIT_ADVANCED_HOOKS = HOOKS.flatMap(({ commitAdvanced }) => commitAdvanced ?? []);
 const APPLIED_HOOKS = HOOKS.flatMap(({ applied }) => applied ?? []);
 
@@ -79,8 +79,8 @@ export function recordAcknowledgment(
  * event, and also within an event before entries are compacted or when the configuration may change.
  */
 export function checkServer(world: World, ghost: Ghost, node: SimNode): void {
-  const before = ghost.watched ?? world.draft.before!;
-  ghost.watched = node.server;
+  const before = ghost.lastCheckedState ?? world.draft.before!;
+  ghost.lastCheckedState = node.server;
   checkChangeSince(world, ghost, node, before);
 }
 

@@ -23,7 +23,7 @@ export function finishEvent(world: World, kind: EventKind): void {
     node.previous = draft.id;
     if (world.ghost !== null) {
       checkServer(world, world.ghost, node);
-      world.ghost.watched = null;
+      world.ghost.lastCheckedState = null;
     }
   }
   draft.marks |= marksOf(world, draft);

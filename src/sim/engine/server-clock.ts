@@ -8,7 +8,7 @@ import type { World } from '../state/world.ts';
 /** Returns the time on the server's clock. A paused server's clock is stopped, as in a suspended virtual machine. */
 export function serverTime({ now }: World, { clock, status, stalled, since: statusChangedAt }: SimNode): Micros {
   const runningUntil = status === 'paused' && !stalled ? statusChangedAt : now;
-  return clock.showed + Math.floor(((runningUntil - clock.at) * clock.rate) / ACCURATE_CLOCK.rate);
+  return clock.reading + Math.floor(((runningUntil - clock.at) * clock.rate) / ACCURATE_CLOCK.rate);
 }
 
 /** Returns the simulated time that passes while this server's clock advances by `duration`. */
@@ -17,7 +17,7 @@ export const realDuration = ({ clock: { rate } }: SimNode, duration: Micros): Mi
 
 /** Changes the clock's speed from now on, without making it jump. */
 export function setClockRate(world: World, node: SimNode, rate: number): void {
-  node.clock = { rate, at: world.now, showed: serverTime(world, node) };
+  node.clock = { rate, at: world.now, reading: serverTime(world, node) };
 }
 
 /** A lease ends before leader stickiness expires at any voter, as long as clock drift is within the bound (LL-1). */

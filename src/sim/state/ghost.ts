@@ -23,7 +23,7 @@ export interface Ghost {
   /** For each server, the contents of its disk after the last event. */
   readonly durable: (Persistent | null)[];
   /** The server's state when it was last checked during the current event; null if it has not been checked yet. */
-  watched: Server | null;
+  lastCheckedState: Server | null;
   /** The acknowledgments sent in the current event, as flattened triples of leader, term and matchIndex. */
   acknowledgements: number[];
   /** The entries applied in the current event. */
@@ -38,7 +38,7 @@ export interface TermGhost {
    * The entries created in this term. There are several ranges only if two leaders of the term started at different
    * indexes.
    */
-  readonly stretches: EntryRange[];
+  readonly entryRanges: EntryRange[];
 }
 
 /** One leader of one term. A replica counts only for the leader to which it was acknowledged. */
@@ -105,7 +105,7 @@ export function createGhost(servers: number): Ghost {
     applied: emptyList(),
     verified: new Int32Array(servers + 1),
     durable: new Array<Persistent | null>(servers + 1).fill(null),
-    watched: null,
+    lastCheckedState: null,
     acknowledgements: [],
     applications: [],
   };
@@ -138,16 +138,16 @@ export function forkGhost(ghost: Ghost): Ghost {
     terms: ghost.terms.map(forkTerm),
     verified: ghost.verified.slice(),
     durable: ghost.durable.slice(),
-    watched: null,
+    lastCheckedState: null,
     acknowledgements: [],
     applications: [],
   };
 }
 
-const forkTerm = ({ term, leaders, stretches }: TermGhost): TermGhost => ({
+const forkTerm = ({ term, leaders, entryRanges }: TermGhost): TermGhost => ({
   term,
   leaders: leaders.map((leader) => ({ ...leader, acked: leader.acked.slice(), seen: leader.seen.slice() })),
-  stretches: stretches.map((range) => ({ ...range })),
+  entryRanges: entryRanges.map((range) => ({ ...range })),
 });
 
 /** Returns the mutable record of `term`, or null if there is none. The newest terms are searched first. */
@@ -158,7 +158,7 @@ export function termGhost(ghost: Ghost, term: Term): TermGhost | null {
 }
 
 function addTerm(ghost: Ghost, term: Term): TermGhost {
-  const newTerm: TermGhost = { term, leaders: [], stretches: [] };
+  const newTerm: TermGhost = { term, leaders: [], entryRanges: [] };
   ghost.highestTerm = Math.max(ghost.highestTerm, term);
   activateTerm(ghost, newTerm);
   return newTerm;
@@ -181,8 +181,8 @@ export function* allLeaders(ghost: Ghost): Generator<LeaderGhost> {
 }
 
 /** Returns the entry that was created at `index` in a term, with the server and event that created it. */
-export function createdAt({ stretches }: TermGhost, index: Index): CreatedEntry | undefined {
-  for (const { first, created } of stretches) {
+export function createdAt({ entryRanges }: TermGhost, index: Index): CreatedEntry | undefined {
+  for (const { first, created } of entryRanges) {
     if (index >= first && index < first + created.length) return itemAt(created, index - first);
   }
   return undefined;
@@ -192,8 +192,8 @@ export function createdAt({ stretches }: TermGhost, index: Index): CreatedEntry 
 export function recordEntry(ghost: Ghost, entry: Entry, server: ServerId, event: EventId): void {
   const term = termGhost(ghost, entry.term) ?? addTerm(ghost, entry.term);
   if (createdAt(term, entry.index) !== undefined) return;
-  let range = term.stretches.find(({ first, created }) => first + created.length === entry.index);
-  if (range === undefined) term.stretches.push((range = { first: entry.index, created: emptyList() }));
+  let range = term.entryRanges.find(({ first, created }) => first + created.length === entry.index);
+  if (range === undefined) term.entryRanges.push((range = { first: entry.index, created: emptyList() }));
   range.created = appendItem(range.created, { entry, server, event });
 }
 

@@ -48,13 +48,13 @@ export interface SimNode {
   previous: EventId;
 }
 
-/** A server's clock. It read `showed` at the simulated time `at`, and runs at `rate` percent of normal speed. */
+/** A server's clock. It showed `reading` at the simulated time `at`, and runs at `rate` percent of normal speed. */
 export interface ServerClock {
   readonly rate: number;
   readonly at: Micros;
-  readonly showed: Micros;
+  readonly reading: Micros;
 }
-export const ACCURATE_CLOCK: ServerClock = { rate: 100, at: 0, showed: 0 };
+export const ACCURATE_CLOCK: ServerClock = { rate: 100, at: 0, reading: 0 };
 
 export interface ServerTimer {
   /** Infinity while the timer is not running. */

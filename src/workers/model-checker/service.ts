@@ -39,16 +39,16 @@ export function createModelCheckerService(wallClock: () => number): RpcCall<Mode
 
   return createRpcHandler<ModelCheckerApi>({
     proposeCheck({ start, question: requestedQuestion }) {
-      const { searched, problem } = startStateFor(start);
+      const { searchWorld, problem } = startStateFor(start);
       const question = requestedQuestion ?? problem?.query ?? { kind: 'committedLost' };
       const isDefaultQuery = problem !== null && JSON.stringify(question) === JSON.stringify(problem.query);
-      const bounds = isDefaultQuery ? problem.bounds : defaultBoundsFor(searched, question);
-      return { cluster: buildDiagramCluster(searched), unsafe: searched.unsafe, question, bounds };
+      const bounds = isDefaultQuery ? problem.bounds : defaultBoundsFor(searchWorld, question);
+      return { cluster: buildDiagramCluster(searchWorld), unsafe: searchWorld.unsafe, question, bounds };
     },
     getRuleNecessity: ({ rule }) => getRuleNecessity(rule),
     startCheck({ start, question, bounds, after: priorSteps = [] }) {
       const { search } = unwrap(
-        startModelCheck(startStateFor(start).searched, question, bounds, { after: priorSteps }),
+        startModelCheck(startStateFor(start).searchWorld, question, bounds, { after: priorSteps }),
       );
       activeCheck = { search, start, question, took: 0 };
       const necessity = start.kind === 'rule' ? getRuleNecessity(start.rule) : null;
@@ -69,10 +69,10 @@ export function createModelCheckerService(wallClock: () => number): RpcCall<Mode
       const diagram = foundRun && activeCheck.question.kind === 'logs' ? { ...foundRun, decisive: null } : foundRun;
       return { progress, took: activeCheck.took, found: diagram };
     },
-    getNextOutcomes: ({ start }) => unwrap(listNextOutcomes(startStateFor(start).searched)).outcomes,
+    getNextOutcomes: ({ start }) => unwrap(listNextOutcomes(startStateFor(start).searchWorld)).outcomes,
     playChoices({ start, choices }) {
-      const { world, searched } = startStateFor(start);
-      return buildRunDiagram(world, playSteps(searched, choices));
+      const { world, searchWorld } = startStateFor(start);
+      return buildRunDiagram(world, playSteps(searchWorld, choices));
     },
     getGameLevels: () =>
       BREAK_IT_LEVELS.flatMap((rule): GameLevel[] => {
@@ -82,8 +82,12 @@ export function createModelCheckerService(wallClock: () => number): RpcCall<Mode
         return [{ rule, property: necessity.property, par: necessity.steps, question: query, bounds }];
       }),
     getGamePosition({ start, question, bounds, after: priorSteps = [] }) {
-      const { world, searched } = startStateFor(start);
-      const { witness, reachesGoal, next: nextSteps } = unwrap(walkSteps(searched, question, bounds, priorSteps)).walk;
+      const { world, searchWorld } = startStateFor(start);
+      const {
+        witness,
+        reachesGoal,
+        next: nextSteps,
+      } = unwrap(walkSteps(searchWorld, question, bounds, priorSteps)).walk;
       return { run: buildRunDiagram(world, witness), isBroken: reachesGoal, next: nextSteps };
     },
   });

@@ -15,21 +15,21 @@ import type { ModelCheckStart } from './protocol.ts';
 export interface StartState {
   readonly world: World;
   /** A copy of `world` without its future commands, and with the start's `off` rule turned off. */
-  readonly searched: World;
+  readonly searchWorld: World;
   /** The start's default query and bounds, or null if the start is a moment in a run. */
   readonly problem: ModelCheckProblem | null;
 }
 
 export function createStartState(start: ModelCheckStart): StartState {
   const { world, problem } = worldOf(start);
-  const searched = forkWorld(world);
-  searched.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommand) };
+  const searchWorld = forkWorld(world);
+  searchWorld.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommand) };
   if (start.off && !world.unsafe.includes(start.off))
-    executeCommand(searched, 'setRule', { rule: start.off, state: 'off' });
-  return { world, searched, problem };
+    executeCommand(searchWorld, 'setRule', { rule: start.off, state: 'off' });
+  return { world, searchWorld, problem };
 }
 
-function worldOf(start: ModelCheckStart): Omit<StartState, 'searched'> {
+function worldOf(start: ModelCheckStart): Omit<StartState, 'searchWorld'> {
   if (start.kind !== 'moment') {
     const problem = problemFor(start);
     return { world: worldAfter(problem.run), problem };

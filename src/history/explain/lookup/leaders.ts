@@ -69,6 +69,6 @@ export function progressOfLeader(world: World, leader: SimNode): CommitProgress 
     lastIndex: lastIndex(log),
     termAt: (index) => termAt(log, index),
     copiesAt: (index) => quorumStatusAt(world, leader, holdersOf(world, entryAt(log, index)!)),
-    anyTerm: world.unsafe.includes('commitsByCount'),
+    countsAnyTerm: world.unsafe.includes('commitsByCount'),
   });
 }
