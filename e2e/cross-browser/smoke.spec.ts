@@ -12,30 +12,30 @@ const STATE_HASH = /State hash:? ([0-9a-f]{8})/;
 // a lock.
 test.describe.configure({ mode: 'default', timeout: 600_000 });
 
-for (const { name, launch, needs } of [
+for (const { name, launch, needs: requiredPrograms } of [
   { name: 'Firefox', launch: launchFirefox, needs: 'firefox or firefox-esr' },
   { name: 'WebKit', launch: launchWebKit, needs: 'WebKitWebDriver and Xvfb' },
 ]) {
   test(`${name} plays Figure 8 to the end and reaches the same state hash as the CLI`, async ({ baseURL }) => {
-    const output = execFileSync(process.execPath, [`${root}/src/dev/raftarium.mjs`, 'run', 'figure-8']).toString();
-    expect(output).toMatch(STATE_HASH);
+    const cliOutput = execFileSync(process.execPath, [`${root}/src/dev/raftarium.mjs`, 'run', 'figure-8']).toString();
+    expect(cliOutput).toMatch(STATE_HASH);
 
     const browser = await launch();
-    test.skip(browser === undefined && !process.env['CI'], `This test needs ${needs} on the PATH.`);
-    if (browser === undefined) throw new Error(`In CI, this test needs ${needs} on the PATH.`);
+    test.skip(browser === undefined && !process.env['CI'], `This test needs ${requiredPrograms} on the PATH.`);
+    if (browser === undefined) throw new Error(`In CI, this test needs ${requiredPrograms} on the PATH.`);
     try {
       await browser.open(`${baseURL}/#figure-8`);
       await expect.poll(() => browser.text(STEP_COUNT)).toMatch(/^0 of \d+$/);
-      const steps = Number((await browser.text(STEP_COUNT)).split(' of ')[1]);
-      for (let step = 1; step <= steps; step++) {
+      const stepCount = Number((await browser.text(STEP_COUNT)).split(' of ')[1]);
+      for (let step = 1; step <= stepCount; step++) {
         await browser.click(`${SCENARIO}//button[@aria-label="Next step"]`);
-        await expect.poll(() => browser.text(STEP_COUNT), { intervals: [50] }).toBe(`${step} of ${steps}`);
+        await expect.poll(() => browser.text(STEP_COUNT), { intervals: [50] }).toBe(`${step} of ${stepCount}`);
       }
 
       await browser.click('//button[normalize-space()="Share"]');
       await expect
         .poll(async () => STATE_HASH.exec(await browser.text('//p[starts-with(., "State hash")]'))?.[1])
-        .toBe(STATE_HASH.exec(output)?.[1]);
+        .toBe(STATE_HASH.exec(cliOutput)?.[1]);
     } finally {
       await browser.close();
     }

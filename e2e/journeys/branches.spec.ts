@@ -9,7 +9,7 @@ test('an action in the past creates a branch, which can be compared, renamed, de
   await cluster.open();
   await cluster.skipUntil(/^S\d is the leader of term 1/);
   const leader = await cluster.leader();
-  const elected = await cluster.clock.innerText();
+  const electionTime = await cluster.clock.innerText();
   await page.keyboard.press('Shift+ArrowLeft');
   await page.keyboard.press('Shift+ArrowLeft');
   const branches = page.getByRole('region', { name: /^Branches/ });
@@ -21,11 +21,11 @@ test('an action in the past creates a branch, which can be compared, renamed, de
   await expect(branches).toContainText(`S${leader} crashes`);
 
   await branches.getByRole('button', { name: /^Compare/ }).click();
-  const compared = page.getByRole('tabpanel', { name: 'Inspect' });
-  await expect(compared.getByRole('heading', { name: /^Comparison at/ })).toBeVisible();
-  await expect(compared.getByRole('row', { name: new RegExp(`S${leader}`) }).first()).toBeVisible();
+  const comparisonPanel = page.getByRole('tabpanel', { name: 'Inspect' });
+  await expect(comparisonPanel.getByRole('heading', { name: /^Comparison at/ })).toBeVisible();
+  await expect(comparisonPanel.getByRole('row', { name: new RegExp(`S${leader}`) }).first()).toBeVisible();
   await expectAccessible(page);
-  await compared.getByRole('button', { name: 'Stop comparing' }).click();
+  await comparisonPanel.getByRole('button', { name: 'Stop comparing' }).click();
 
   await branches
     .getByRole('button', { name: /Original run/ })
@@ -35,7 +35,7 @@ test('an action in the past creates a branch, which can be compared, renamed, de
   // Focus a server first. In the branch grid, End would move to the last cell instead of the end of the run.
   await cluster.server(leader).focus();
   await page.keyboard.press('End');
-  await expect(cluster.clock).toHaveText(elected);
+  await expect(cluster.clock).toHaveText(electionTime);
   await expect(cluster.headline).toHaveText(new RegExp(`^S${leader} is the leader of term 1`));
 
   // A blank name restores the default name, which describes the action, and a long name is truncated.
@@ -49,11 +49,11 @@ test('an action in the past creates a branch, which can be compared, renamed, de
     await page.keyboard.press('Enter');
     await expect(page.getByRole('dialog')).toHaveCount(0);
   };
-  const original = /^Branch 2, ([^,]*),/.exec((await newBranch.getAttribute('aria-label'))!)![1]!;
+  const defaultName = /^Branch 2, ([^,]*),/.exec((await newBranch.getAttribute('aria-label'))!)![1]!;
   await rename('What if');
   await expect(newBranch).toHaveAccessibleName(/^Branch 2, What if, /);
   await rename('   ');
-  await expect(newBranch).toHaveAccessibleName(new RegExp(`^Branch 2, ${original}, `));
+  await expect(newBranch).toHaveAccessibleName(new RegExp(`^Branch 2, ${defaultName}, `));
   await rename('long '.repeat(40));
   await expect(newBranch).toHaveAccessibleName(/^Branch 2, (long ?){1,12}, /);
   await expectAccessible(page);

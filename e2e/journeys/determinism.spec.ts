@@ -12,26 +12,30 @@ const view: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected:
  * partition.
  */
 function runWithFaults(): Run {
-  const base = defaultRun(20260123, 5);
+  const baseRun = defaultRun(20260123, 5);
   // `dials` holds the simulator's settings.
-  const { dials } = base.options;
-  const at = (ms: number, name: CommandName, args: Run['commands'][number]['args']) => ({
+  const { dials } = baseRun.options;
+  const commandAt = (ms: number, name: CommandName, args: Run['commands'][number]['args']) => ({
     at: 1000 * ms,
     after: 0,
     name,
     args,
   });
-  const write = (ms: number, value: string, target: number) => at(ms, 'write', { op: 'set', key: 'x', value, target });
+  const write = (ms: number, value: string, target: number) =>
+    commandAt(ms, 'write', { op: 'set', key: 'x', value, target });
   return {
-    ...base,
-    options: { ...base.options, dials: { ...dials, loss: 50, duplication: 50, diskLatency: 3000, timerJitter: 500 } },
+    ...baseRun,
+    options: {
+      ...baseRun.options,
+      dials: { ...dials, loss: 50, duplication: 50, diskLatency: 3000, timerJitter: 500 },
+    },
     commands: [
       write(600, 'a', 0),
-      at(900, 'partition', { sides: [[1, 2]] }),
+      commandAt(900, 'partition', { sides: [[1, 2]] }),
       ...[1, 2, 3, 4, 5].map((target) => write(1300 + target, `b${target}`, target)),
-      at(2200, 'crash', { server: 3 }),
-      at(2600, 'healAll', {}),
-      at(3100, 'restart', { server: 3 }),
+      commandAt(2200, 'crash', { server: 3 }),
+      commandAt(2600, 'healAll', {}),
+      commandAt(3100, 'restart', { server: 3 }),
       write(4000, 'c', 0),
     ],
   };
@@ -55,7 +59,7 @@ test('a run has exactly the same history in the browser and in Node', async ({ p
   // This link opens paused, so the page's own run doesn't compete for the CPU.
   await page.goto('./#cluster');
   await page.getByRole('button', { name: /^S5, / }).waitFor();
-  const inBrowser = await page.evaluate(async (workerRequests) => {
+  const browserReplies = await page.evaluate(async (workerRequests) => {
     const files = performance.getEntriesByType('resource').map(({ name }) => name);
     const worker = new Worker(
       files.find((name) => /\/entry-[^/]*\.js$/.test(name))!,
@@ -74,11 +78,11 @@ test('a run has exactly the same history in the browser and in Node', async ({ p
   }, requests());
 
   const handle = createSimulationService(() => 0);
-  const inNode: string[] = [];
+  const nodeReplies: string[] = [];
   for (const request of requests())
-    inNode.push(
+    nodeReplies.push(
       JSON.stringify(await handle(request), (_, value) => (ArrayBuffer.isView(value) ? Object.values(value) : value)),
     );
-  expect(inNode.join('').length).toBeGreaterThan(20_000);
-  expect(inBrowser).toEqual(inNode);
+  expect(nodeReplies.join('').length).toBeGreaterThan(20_000);
+  expect(browserReplies).toEqual(nodeReplies);
 });

@@ -145,12 +145,12 @@ test('an open question blocks playback, and the submit button is visible at ever
   await lesson.open('two-writes');
   await lesson.expectPhase('Predict');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toHaveAttribute('aria-disabled', 'true');
-  const moment = page.getByRole('heading', { name: /^Logs at/ });
-  const initialText = await moment.innerText();
+  const logsHeading = page.getByRole('heading', { name: /^Logs at/ });
+  const initialText = await logsHeading.innerText();
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('End');
   await page.keyboard.press('Space');
-  await expect(moment).toHaveText(initialText);
+  await expect(logsHeading).toHaveText(initialText);
   await lesson.expectPhase('Predict');
 
   for (const [width, height] of [
@@ -173,24 +173,24 @@ test('the cluster view shows neither the scenario title nor the replica counts w
   const lesson = new Lesson(page);
   await page.goto('./#lesson/both-must-agree/three-of-five');
   await lesson.expectPhase('Predict');
-  const count = page.getByText(/^Cnew: only 1 of 3$/);
-  await expect(count).toBeAttached();
-  await expect(count).toBeHidden();
+  const replicaCount = page.getByText(/^Cnew: only 1 of 3$/);
+  await expect(replicaCount).toBeAttached();
+  await expect(replicaCount).toBeHidden();
   await expect(page.getByText('Replacing two servers through joint consensus')).toHaveCount(0);
   await page.goto('./#lesson/both-must-agree/both');
   await expect(page.getByText(/^Cnew: /)).toBeVisible();
 });
 
 test('a link to a question reveals nothing about the run while the lesson panel is still loading', async ({ page }) => {
-  let deliver = () => {};
-  const delivered = new Promise<void>((resolve) => (deliver = resolve));
-  await page.route(/LessonLayout-.*\.js/, (route) => delivered.then(() => route.continue()));
-  const requested = page.waitForRequest(/LessonLayout-.*\.js/);
+  let releaseScript = () => {};
+  const scriptReleased = new Promise<void>((resolve) => (releaseScript = resolve));
+  await page.route(/LessonLayout-.*\.js/, (route) => scriptReleased.then(() => route.continue()));
+  const scriptRequest = page.waitForRequest(/LessonLayout-.*\.js/);
   await page.goto('./#lesson/leases/slow');
-  await requested;
+  await scriptRequest;
   await expect(page.getByRole('heading', { level: 1 })).toHaveCount(0);
   await expect(page.getByRole('region', { name: 'Cluster' })).toHaveCount(0);
-  deliver();
+  releaseScript();
   await new Lesson(page).expectPhase('Predict');
   await expect(page.getByText(/lease is still valid/)).toHaveCount(0);
 });

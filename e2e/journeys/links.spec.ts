@@ -52,19 +52,19 @@ test('a link restores the state, time, branches and view in another browser', as
   await cluster.skipUntil(/^S\d is the leader of term/);
   const leader = await cluster.leader();
   // Partition the leader and one follower from the rest, and crash a server on the majority side.
-  const [follower, other] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
+  const [follower, majorityServer] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
   await page.keyboard.press('l');
   for (const id of [leader, follower]) await page.keyboard.press(String(id));
   await page.keyboard.press('Enter');
   await expect(cluster.button(/^Undo (cut|partition)/)).toBeVisible();
   await cluster.step(3);
-  await page.keyboard.press(String(other));
+  await page.keyboard.press(String(majorityServer));
   await page.keyboard.press('c');
-  await expect(cluster.server(other)).toHaveAccessibleName(/down/);
+  await expect(cluster.server(majorityServer)).toHaveAccessibleName(/down/);
   await cluster.step(2);
   // Create a second branch, in which the partition heals and no server crashes.
   for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowLeft');
-  await expect(cluster.server(other)).toHaveAccessibleName(/follower/);
+  await expect(cluster.server(majorityServer)).toHaveAccessibleName(/follower/);
   await page.keyboard.press('h');
   await expect(page.getByRole('region', { name: /^Branches/ })).toBeVisible();
   await cluster.step(2);
@@ -145,12 +145,12 @@ test('a truncated link shows an error, can be copied, and falls back to the defa
   await cluster.open({ seed: 4 });
   await cluster.skipUntil(/^S\d is the leader of term 1/);
   const { link } = await readShareDialog(page);
-  const damaged = link.slice(0, -9);
+  const truncatedLink = link.slice(0, -9);
   await page.goto('about:blank');
-  await page.goto(damaged);
+  await page.goto(truncatedLink);
   await expect(notices(page)).toContainText('The default run is shown instead.');
   await notices(page).getByRole('button', { name: 'Copy link' }).click();
   await expect(notices(page)).toContainText('Link copied.');
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(damaged);
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(truncatedLink);
   await expect(cluster.headline).toHaveText(/is the leader of term 1/);
 });

@@ -42,47 +42,47 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
     await expect(cluster.button('Play')).toBeVisible();
   });
 
-  const first = await cluster.leader();
+  const firstLeader = await cluster.leader();
   await test.step('the leader crashes and another one is elected', async () => {
-    await press(String(first), 'c');
-    await expect(cluster.server(first)).toHaveAccessibleName(/down/);
-    await playUntil(new RegExp(`^S[^${first}] is the leader of term`));
+    await press(String(firstLeader), 'c');
+    await expect(cluster.server(firstLeader)).toHaveAccessibleName(/down/);
+    await playUntil(new RegExp(`^S[^${firstLeader}] is the leader of term`));
   });
 
-  const second = await cluster.leader();
+  const secondLeader = await cluster.leader();
   await test.step('the old leader restarts and catches up', async () => {
-    await press(String(first), 'c');
-    await expect(cluster.server(first)).toHaveAccessibleName(/follower/);
+    await press(String(firstLeader), 'c');
+    await expect(cluster.server(firstLeader)).toHaveAccessibleName(/follower/);
     await press('Space');
-    await expect.poll(() => cluster.haveSameLog(first, second)).toBe(true);
+    await expect.poll(() => cluster.haveSameLog(firstLeader, secondLeader)).toBe(true);
     await press('Space');
   });
 
   await test.step('the new leader and one follower are partitioned from the rest, and the majority elects another leader', async () => {
-    await press('l', String(second), String(first));
+    await press('l', String(secondLeader), String(firstLeader));
     await expect(page.getByText(/^Partition: S\d, S\d on one side/)).toBeVisible();
     await press('Enter');
-    await write(second, 'x', 'old');
-    await playUntil(new RegExp(`^S[^${first}${second}] is the leader of term`));
+    await write(secondLeader, 'x', 'old');
+    await playUntil(new RegExp(`^S[^${firstLeader}${secondLeader}] is the leader of term`));
   });
 
-  const third = await cluster.leader();
+  const thirdLeader = await cluster.leader();
   await test.step('after healing, the minority’s entry is replaced, and the event list names the rule', async () => {
-    await write(third, 'x', 'new');
+    await write(thirdLeader, 'x', 'new');
     await press('Space');
     await expect(page.getByRole('gridcell', { name: /set x to new|x=new/ }).first()).toBeVisible();
     await press('h');
-    await expect.poll(() => cluster.haveSameLog(second, third)).toBe(true);
+    await expect.poll(() => cluster.haveSameLog(secondLeader, thirdLeader)).toBe(true);
     await press('Space', 'Shift+Y');
-    const removal = cluster.eventList
+    const deletionRow = cluster.eventList
       .getByRole('row')
-      .filter({ hasText: new RegExp(`S[${first}${second}] (steps down and )?deletes entr`) });
-    await expect(removal.getByRole('button', { name: /AE-3/ }).first()).toBeVisible();
+      .filter({ hasText: new RegExp(`S[${firstLeader}${secondLeader}] (steps down and )?deletes entr`) });
+    await expect(deletionRow.getByRole('button', { name: /AE-3/ }).first()).toBeVisible();
   });
 
   await test.step('all followers time out together, so the vote is split', async () => {
-    const followers = ['1', '2', '3', '4', '5'].filter((id) => id !== String(third));
-    await press(String(third), 'c');
+    const followers = ['1', '2', '3', '4', '5'].filter((id) => id !== String(thirdLeader));
+    await press(String(thirdLeader), 'c');
     for (const id of followers) await press(id, 't');
     await cluster.skipUntil(/^Split vote in term \d+/);
   });

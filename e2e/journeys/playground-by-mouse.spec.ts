@@ -16,51 +16,51 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
   await cluster.speed.selectOption('2');
 
   await cluster.playUntil(/^S\d is the leader of term 1/);
-  const first = await cluster.leader();
+  const firstLeader = await cluster.leader();
   await test.step('the leader crashes and another one is elected', async () => {
-    await cluster.server(first).dblclick();
-    await expect(cluster.server(first)).toHaveAccessibleName(/down/);
-    await cluster.playUntil(new RegExp(`^S[^${first}] is the leader of term`));
+    await cluster.server(firstLeader).dblclick();
+    await expect(cluster.server(firstLeader)).toHaveAccessibleName(/down/);
+    await cluster.playUntil(new RegExp(`^S[^${firstLeader}] is the leader of term`));
   });
 
-  const second = await cluster.leader();
+  const secondLeader = await cluster.leader();
   await test.step('the old leader restarts and catches up', async () => {
-    await cluster.chooseServerAction(first, 'Restart');
+    await cluster.chooseServerAction(firstLeader, 'Restart');
     await cluster.button('Play').click();
-    await expect.poll(() => cluster.haveSameLog(first, second)).toBe(true);
+    await expect.poll(() => cluster.haveSameLog(firstLeader, secondLeader)).toBe(true);
     await cluster.pause();
   });
 
-  const neighbor = (second % 5) + 1;
+  const neighbor = (secondLeader % 5) + 1;
   await test.step('the new leader and its neighbor are partitioned from the rest, and the majority elects another leader', async () => {
     await cluster.button('Partition').click();
-    await lasso(page, cluster, second, neighbor);
+    await lasso(page, cluster, secondLeader, neighbor);
     await cluster.button('Select').click();
     await expect(page.getByText('Minority side: 2 of 5').first()).toBeVisible();
-    await write(page, cluster, second, 'Set');
-    await cluster.playUntil(new RegExp(`^S[^${second}${neighbor}] is the leader of term`));
+    await write(page, cluster, secondLeader, 'Set');
+    await cluster.playUntil(new RegExp(`^S[^${secondLeader}${neighbor}] is the leader of term`));
   });
 
-  const third = await cluster.leader();
+  const thirdLeader = await cluster.leader();
   await test.step('after healing, the minority’s entry is replaced, and the event list names the rule', async () => {
-    await write(page, cluster, third, 'Increment');
+    await write(page, cluster, thirdLeader, 'Increment');
     await cluster.tab('Network').click();
     await cluster.button('Play').click();
     await page.getByRole('tabpanel', { name: 'Network' }).getByRole('button', { name: 'Heal all' }).click();
-    await expect.poll(() => cluster.haveSameLog(second, third)).toBe(true);
+    await expect.poll(() => cluster.haveSameLog(secondLeader, thirdLeader)).toBe(true);
     await cluster.pause();
     await cluster.tab('Events').click();
-    const minority = new RegExp(`S[${second}${neighbor}] (steps down and )?deletes entr`);
-    const removal = cluster.eventList.getByRole('row').filter({ hasText: minority });
-    await removal.first().getByRole('button', { name: /AE-3/ }).click();
+    const deletionPattern = new RegExp(`S[${secondLeader}${neighbor}] (steps down and )?deletes entr`);
+    const deletionRow = cluster.eventList.getByRole('row').filter({ hasText: deletionPattern });
+    await deletionRow.first().getByRole('button', { name: /AE-3/ }).click();
     const rules = page.getByRole('tabpanel', { name: 'Rules' });
     await expect(rules.getByRole('button', { name: /AE-3/, expanded: true })).toBeVisible();
     await expect(rules.getByText('§5.3').first()).toBeVisible();
   });
 
   await test.step('all followers time out together, so the vote is split', async () => {
-    await cluster.server(third).dblclick();
-    for (const id of [1, 2, 3, 4, 5].filter((server) => server !== third))
+    await cluster.server(thirdLeader).dblclick();
+    for (const id of [1, 2, 3, 4, 5].filter((server) => server !== thirdLeader))
       await cluster.chooseServerAction(id, 'Time out');
     await cluster.skipUntil(/^Split vote in term \d+/);
   });
@@ -74,13 +74,13 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
 async function lasso(page: Page, cluster: Cluster, a: number, b: number): Promise<void> {
   const [from, to] = [await cluster.centerOf(a), await cluster.centerOf(b)];
   const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const along = { x: (70 * (to.x - from.x)) / length, y: (70 * (to.y - from.y)) / length };
-  const across = { x: -along.y, y: along.x };
+  const parallelOffset = { x: (70 * (to.x - from.x)) / length, y: (70 * (to.y - from.y)) / length };
+  const perpendicularOffset = { x: -parallelOffset.y, y: parallelOffset.x };
   const corners = [
-    { x: from.x - along.x + across.x, y: from.y - along.y + across.y },
-    { x: from.x - along.x - across.x, y: from.y - along.y - across.y },
-    { x: to.x + along.x - across.x, y: to.y + along.y - across.y },
-    { x: to.x + along.x + across.x, y: to.y + along.y + across.y },
+    { x: from.x - parallelOffset.x + perpendicularOffset.x, y: from.y - parallelOffset.y + perpendicularOffset.y },
+    { x: from.x - parallelOffset.x - perpendicularOffset.x, y: from.y - parallelOffset.y - perpendicularOffset.y },
+    { x: to.x + parallelOffset.x - perpendicularOffset.x, y: to.y + parallelOffset.y - perpendicularOffset.y },
+    { x: to.x + parallelOffset.x + perpendicularOffset.x, y: to.y + parallelOffset.y + perpendicularOffset.y },
   ];
   const [start, ...rest] = corners;
   await page.mouse.move(start!.x, start!.y);

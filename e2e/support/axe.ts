@@ -10,11 +10,14 @@ export async function expectAccessible(page: Page): Promise<void> {
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     const findings = await page.evaluate(
-      async (only) => {
+      async (ruleIds) => {
         // Finish the transitions, so that axe doesn't measure a color halfway between the two themes.
         for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish();
-        const loaded = window as unknown as { readonly axe: typeof axe };
-        const { violations } = await loaded.axe.run({ resultTypes: ['violations'], ...(only && { runOnly: only }) });
+        const windowWithAxe = window as unknown as { readonly axe: typeof axe };
+        const { violations } = await windowWithAxe.axe.run({
+          resultTypes: ['violations'],
+          ...(ruleIds && { runOnly: ruleIds }),
+        });
         return violations.flatMap(({ id, help, nodes }) =>
           nodes.map(({ target, failureSummary }) => `${id} (${help}) at ${target.join(' ')}: ${failureSummary}`),
         );

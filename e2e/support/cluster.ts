@@ -65,7 +65,7 @@ export class Cluster {
   /** Presses a navigation key until `isDone` returns true. After each press, it waits for the run to move. */
   async pressUntil(key: string, isDone: () => Promise<boolean>): Promise<void> {
     const moment = async () => `${await this.eventCount()} at ${await this.clock.innerText()}`;
-    for (let pressed = 0; pressed < 120 && !(await isDone()); pressed++) {
+    for (let presses = 0; presses < 120 && !(await isDone()); presses++) {
       const before = await moment();
       await this.page.keyboard.press(key);
       await expect.poll(moment, { intervals: [5, 10, 20, 50] }).not.toBe(before);

@@ -9,12 +9,13 @@ export async function speedUpClock(page: Page, times = 4): Promise<void> {
     const { requestAnimationFrame } = window;
     const now = performance.now.bind(performance);
     performance.now = () => times * now();
-    window.requestAnimationFrame = (callback) => requestAnimationFrame.call(window, (at) => callback(times * at));
+    window.requestAnimationFrame = (callback) =>
+      requestAnimationFrame.call(window, (timestamp) => callback(times * timestamp));
     for (const name of ['setTimeout', 'setInterval'] as const) {
-      const start = window[name];
-      const scaled = (callback: TimerHandler, after = 0, ...rest: unknown[]): unknown =>
-        Reflect.apply(start, window, [callback, after / times, ...rest]);
-      Object.assign(window, { [name]: scaled });
+      const startTimer = window[name];
+      const startScaledTimer = (callback: TimerHandler, delay = 0, ...rest: unknown[]): unknown =>
+        Reflect.apply(startTimer, window, [callback, delay / times, ...rest]);
+      Object.assign(window, { [name]: startScaledTimer });
     }
   }, times);
 }

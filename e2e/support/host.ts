@@ -14,7 +14,7 @@ export interface Host {
   open(): Promise<void>;
 }
 
-const TYPES: Readonly<Record<string, string>> = {
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript',
   '.css': 'text/css',
@@ -30,33 +30,33 @@ export async function serve(mounts: Readonly<Record<string, string>>, hostname =
   let count = 0;
   let server: Server;
   let port = 0;
-  const [first] = Object.keys(mounts);
+  const [firstPath] = Object.keys(mounts);
 
   async function readResponse(path: string): Promise<{ type: string; body: Buffer } | null> {
     const mount = Object.keys(mounts)
       .filter((prefix) => path.startsWith(prefix))
       .sort((a, b) => b.length - a.length)[0];
     if (mount === undefined) return null;
-    const rest = normalize(path.slice(mount.length)) === '.' ? 'index.html' : normalize(path.slice(mount.length));
-    const body = await readFile(join(mounts[mount]!, rest)).catch(() => null);
-    return body && { type: TYPES[extname(rest)] ?? 'application/octet-stream', body };
+    const filePath = normalize(path.slice(mount.length)) === '.' ? 'index.html' : normalize(path.slice(mount.length));
+    const body = await readFile(join(mounts[mount]!, filePath)).catch(() => null);
+    return body && { type: CONTENT_TYPES[extname(filePath)] ?? 'application/octet-stream', body };
   }
   async function open(): Promise<void> {
     server = createServer((request, response) => {
       count++;
-      void readResponse(new URL(request.url ?? '/', 'http://host').pathname).then((found) => {
-        if (found === null) response.writeHead(404).end();
-        else response.writeHead(200, { 'Content-Type': found.type }).end(found.body);
+      void readResponse(new URL(request.url ?? '/', 'http://host').pathname).then((file) => {
+        if (file === null) response.writeHead(404).end();
+        else response.writeHead(200, { 'Content-Type': file.type }).end(file.body);
       });
     });
     await new Promise<void>((done) => server.listen(port, hostname, done));
-    const bound = server.address();
-    port = typeof bound === 'object' && bound ? bound.port : port;
+    const address = server.address();
+    port = typeof address === 'object' && address ? address.port : port;
   }
   await open();
   const name = hostname.includes(':') ? `[${hostname}]` : hostname;
   return {
-    url: `http://${name}:${port}${first}`,
+    url: `http://${name}:${port}${firstPath}`,
     requestCount: () => count,
     open,
     close: () =>

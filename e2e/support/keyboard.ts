@@ -27,7 +27,7 @@ export class Keyboard {
    * one.
    */
   async moveFocusTo(target: Locator, key = 'Tab'): Promise<void> {
-    for (let pressed = 0; pressed < MAX_PRESSES; pressed++) {
+    for (let presses = 0; presses < MAX_PRESSES; presses++) {
       if (await this.hasFocus(target)) return;
       await this.press(key);
     }

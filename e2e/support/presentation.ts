@@ -54,7 +54,7 @@ export class Presentation {
   async advanceTo(targetPhase: WaitingPhase, press = () => this.page.keyboard.press('PageDown')): Promise<void> {
     const phase = () => this.root.getAttribute('data-lesson');
     const moment = async () => `${await phase()} at ${this.page.url()}`;
-    for (let pressed = 0; pressed < 20; pressed++) {
+    for (let presses = 0; presses < 20; presses++) {
       await expect(this.root).toHaveAttribute('data-lesson', WAITING_PHASES);
       if ((await phase()) === targetPhase) return;
       // The button is briefly disabled when a question appears, so that the class has time to read it.
@@ -71,7 +71,7 @@ export class Presentation {
    */
   async findSmallText(): Promise<SmallText[]> {
     return this.page.evaluate(() => {
-      const found: SmallText[] = [];
+      const smallTexts: SmallText[] = [];
       const walker = document.createTreeWalker(document.querySelector('[data-presentation]')!, NodeFilter.SHOW_TEXT);
       for (let node = walker.nextNode(); node; node = walker.nextNode()) {
         const element = node.parentElement!;
@@ -87,9 +87,9 @@ export class Presentation {
           ? Math.hypot(svgTransform.a, svgTransform.b)
           : box.getBoundingClientRect().width / box.offsetWidth;
         const isGlyph = svgTransform !== null && /^\+?\d+$/.test(node.textContent.trim());
-        if (size * scale < (isGlyph ? 24 : 25.99)) found.push({ text: node.textContent.trim(), px: size * scale });
+        if (size * scale < (isGlyph ? 24 : 25.99)) smallTexts.push({ text: node.textContent.trim(), px: size * scale });
       }
-      return found;
+      return smallTexts;
     });
   }
 }

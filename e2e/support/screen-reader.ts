@@ -12,12 +12,12 @@ export class ScreenReader {
   async listen(): Promise<void> {
     await this.page.addInitScript(() => {
       const announcements: string[] = [];
-      const last = new WeakMap<Element, string>();
+      const lastTextByRegion = new WeakMap<Element, string>();
       const record = () => {
         for (const region of document.querySelectorAll<HTMLElement>('[role=status], [role=alert]')) {
           const text = region.innerText.trim();
-          if (text !== '' && text !== last.get(region)) announcements.push(text);
-          last.set(region, text);
+          if (text !== '' && text !== lastTextByRegion.get(region)) announcements.push(text);
+          lastTextByRegion.set(region, text);
         }
       };
       new MutationObserver(record).observe(document, { subtree: true, childList: true, characterData: true });

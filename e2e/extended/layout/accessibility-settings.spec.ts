@@ -13,14 +13,14 @@ const TARGETS =
  * Lists the visible targets that are less than 44 px wide or high, counting labels and pseudo-elements that enlarge
  * them. Also lists each pair of enlarged targets that overlap.
  */
-const findTargetProblems = (page: Page, within = 'body') =>
+const findTargetProblems = (page: Page, rootSelector = 'body') =>
   page.evaluate(
-    async ([targets, within]) => {
+    async ([targets, rootSelector]) => {
       // After a resize, layout takes one frame, and components that measure themselves need another.
       await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
-      const top = [...document.querySelectorAll(within!)].at(-1);
-      if (top === undefined) return [`no element matches ${within}`];
-      const areas = [...top.querySelectorAll<HTMLElement>(targets!)]
+      const container = [...document.querySelectorAll(rootSelector!)].at(-1);
+      if (container === undefined) return [`no element matches ${rootSelector}`];
+      const areas = [...container.querySelectorAll<HTMLElement>(targets!)]
         .filter(
           (element) =>
             element.checkVisibility({ visibilityProperty: true }) &&
@@ -35,8 +35,8 @@ const findTargetProblems = (page: Page, within = 'body') =>
             !(element.matches('[href="#transport"]') && document.activeElement !== element),
         )
         .map((element) => {
-          const own = element.getBoundingClientRect();
-          let [left, top, right, bottom] = [own.left, own.top, own.right, own.bottom];
+          const ownBox = element.getBoundingClientRect();
+          let [left, top, right, bottom] = [ownBox.left, ownBox.top, ownBox.right, ownBox.bottom];
           const widen = (to: { left: number; top: number; right: number; bottom: number }) => {
             left = Math.min(left, to.left);
             top = Math.min(top, to.top);
@@ -46,11 +46,11 @@ const findTargetProblems = (page: Page, within = 'body') =>
           for (const pseudo of ['::before', '::after']) {
             const style = getComputedStyle(element, pseudo);
             if (style.content === 'none' || style.position !== 'absolute') continue;
-            const x = own.left + element.clientLeft + parseFloat(style.left);
-            const y = own.top + element.clientTop + parseFloat(style.top);
+            const x = ownBox.left + element.clientLeft + parseFloat(style.left);
+            const y = ownBox.top + element.clientTop + parseFloat(style.top);
             widen({ left: x, top: y, right: x + parseFloat(style.width), bottom: y + parseFloat(style.height) });
           }
-          const isWidened = bottom - top > own.height + 1 || right - left > own.width + 1;
+          const isWidened = bottom - top > ownBox.height + 1 || right - left > ownBox.width + 1;
           if (element.matches('input')) {
             const label = element.closest('label') ?? document.querySelector(`label[for="${element.id}"]`);
             if (label) widen(label.getBoundingClientRect());
@@ -61,12 +61,12 @@ const findTargetProblems = (page: Page, within = 'body') =>
         .filter(({ left, right, top, bottom }) => right > left && bottom > top);
       const size = ({ left, top, right, bottom }: (typeof areas)[number]) =>
         `${Math.round(right - left)} x ${Math.round(bottom - top)}`;
-      const small = areas.filter(
+      const smallAreas = areas.filter(
         ({ left, top, right, bottom }) => Math.round(right - left) < 44 || Math.round(bottom - top) < 44,
       );
-      const widened = areas.filter(({ isWidened }) => isWidened);
-      const overlapping = widened.flatMap((a, i) =>
-        widened
+      const widenedAreas = areas.filter(({ isWidened }) => isWidened);
+      const overlaps = widenedAreas.flatMap((a, i) =>
+        widenedAreas
           .slice(i + 1)
           .filter(
             (b) =>
@@ -75,17 +75,17 @@ const findTargetProblems = (page: Page, within = 'body') =>
           )
           .map((b) => `${a.name} overlaps ${b.name}`),
       );
-      return [...small.map((area) => `${area.name}: ${size(area)}`), ...overlapping];
+      return [...smallAreas.map((area) => `${area.name}: ${size(area)}`), ...overlaps];
     },
-    [TARGETS, within],
+    [TARGETS, rootSelector],
   );
 
 const horizontalOverflow = (page: Page) =>
   page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
 
 /** Expects large enough touch targets in the last element that matches `within`, and no horizontal scrolling. */
-async function expectTouchFriendly(page: Page, label: string, within = 'body'): Promise<void> {
-  await expect.poll(() => findTargetProblems(page, within), { message: label, timeout: 5_000 }).toEqual([]);
+async function expectTouchFriendly(page: Page, label: string, rootSelector = 'body'): Promise<void> {
+  await expect.poll(() => findTargetProblems(page, rootSelector), { message: label, timeout: 5_000 }).toEqual([]);
   expect(await horizontalOverflow(page), label).toBeLessThanOrEqual(0);
 }
 
@@ -105,10 +105,10 @@ test.describe('on a touch screen', () => {
     test(`on ${device} touch targets are at least 44 px, and nothing scrolls sideways`, async ({ page }) => {
       const cluster = new Cluster(page);
       await cluster.open({ seed: 6 });
-      const checkAllSizes = async (label: string, within?: string) => {
+      const checkAllSizes = async (label: string, rootSelector?: string) => {
         for (const size of sizes) {
           await page.setViewportSize(size);
-          await expectTouchFriendly(page, `${label}, ${size.width} x ${size.height}`, within);
+          await expectTouchFriendly(page, `${label}, ${size.width} x ${size.height}`, rootSelector);
         }
       };
       const openView = async (name: string) => {
@@ -160,10 +160,10 @@ test.describe('on a touch screen', () => {
     });
 
   test('touch targets are at least 44 px in lessons and questions', async ({ page }) => {
-    const checkAllSizes = async (label: string, within?: string) => {
+    const checkAllSizes = async (label: string, rootSelector?: string) => {
       for (const size of [...PHONES, ...TABLETS]) {
         await page.setViewportSize(size);
-        await expectTouchFriendly(page, `${label}, ${size.width} x ${size.height}`, within);
+        await expectTouchFriendly(page, `${label}, ${size.width} x ${size.height}`, rootSelector);
       }
     };
     await page.goto('#lessons');
@@ -178,17 +178,17 @@ test.describe('on a touch screen', () => {
 });
 
 test.describe('at 200% zoom', () => {
-  const [wide, short] = [
+  const [largerViewport, smallerViewport] = [
     { width: 720, height: 450 },
     { width: 640, height: 360 },
   ] as const;
-  test.use({ viewport: wide, deviceScaleFactor: 2 });
+  test.use({ viewport: largerViewport, deviceScaleFactor: 2 });
 
   test('every playback control, every tab and the logs are reachable', async ({ page }) => {
     const cluster = new Cluster(page);
     await cluster.open({ seed: 6 });
     await cluster.button('Next key event').click();
-    for (const size of [wide, short])
+    for (const size of [largerViewport, smallerViewport])
       await test.step(`${size.width} x ${size.height}`, async () => {
         await page.setViewportSize(size);
         await page.getByRole('radio', { name: 'Details' }).check();
@@ -198,13 +198,13 @@ test.describe('at 200% zoom', () => {
           ...(await page.getByRole('tab').all()),
         ]) {
           if (!(await control.isVisible())) continue;
-          const covered = await control.evaluate((element) => {
+          const obscuredControl = await control.evaluate((element) => {
             const { left, top, right, bottom } = element.getBoundingClientRect();
             const inside = left >= 0 && top >= 0 && right <= innerWidth + 1 && bottom <= innerHeight + 1;
             const topElement = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
             return inside && element.contains(topElement) ? '' : element.outerHTML.slice(0, 80);
           });
-          expect(covered, 'the control is in the viewport and not covered').toBe('');
+          expect(obscuredControl, 'the control is in the viewport and not covered').toBe('');
         }
         await page.getByRole('radio', { name: 'Logs' }).check();
         await expect(page.getByRole('heading', { name: /^Logs at/ })).toBeInViewport();
@@ -223,12 +223,12 @@ test('in forced-colors mode, no text is drawn on a backplate of its own color', 
    */
   const findBackplatedText = () =>
     page.evaluate(() => {
-      const canvas = getComputedStyle(document.body).backgroundColor;
+      const pageBackground = getComputedStyle(document.body).backgroundColor;
       return [...document.querySelectorAll<HTMLElement>('button, [role=tab], label span, kbd')]
         .filter((element) => element.checkVisibility() && element.innerText.trim() !== '')
         .filter((element) => {
           const { backgroundColor, forcedColorAdjust } = getComputedStyle(element);
-          const hasCustomBackground = backgroundColor !== canvas && !/, 0\)$/.test(backgroundColor);
+          const hasCustomBackground = backgroundColor !== pageBackground && !/, 0\)$/.test(backgroundColor);
           return hasCustomBackground && forcedColorAdjust !== 'none';
         })
         .map((element) => element.innerText);
@@ -247,7 +247,7 @@ test('with reduced motion nothing moves by itself, even in a lesson', async ({ p
   const cluster = new Cluster(page);
   await page.goto('#cluster?seed=6');
   await expect(cluster.button('Play')).toBeFocused();
-  for (let keys = 0; keys < 4; keys++) {
+  for (let presses = 0; presses < 4; presses++) {
     await cluster.button('Next key event').click();
     expect(await countAnimations()).toBe(0);
   }

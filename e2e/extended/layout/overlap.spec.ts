@@ -38,10 +38,13 @@ const findOverlaps = (page: Page) =>
     return { labels: boxes.filter(({ element }) => element.matches('g')).length, overlapping };
   });
 
-async function expectLegible(page: Page, labels: number, when: string): Promise<void> {
+async function expectLegible(page: Page, labels: number, situation: string): Promise<void> {
   for (const size of sizes) {
     await page.setViewportSize(size);
-    expect(await findOverlaps(page), `${when}, ${size.width} x ${size.height}`).toEqual({ labels, overlapping: [] });
+    expect(await findOverlaps(page), `${situation}, ${size.width} x ${size.height}`).toEqual({
+      labels,
+      overlapping: [],
+    });
   }
 }
 
@@ -57,6 +60,7 @@ for (const servers of [3, 5, 9])
     await page.keyboard.press('w');
     await page.getByRole('dialog', { name: 'Client write' }).getByRole('button', { name: 'Send', exact: true }).click();
     await expect(cluster.button(/^Client, sent x=1 to S\d/)).toBeVisible();
+    // The client has a label too.
     await expectLegible(page, servers + 1, 'write');
     for (const key of ['l', String(leader), 'Enter']) await page.keyboard.press(key);
     await expect(cluster.button(/^Undo isolate S\d/)).toBeVisible();
@@ -74,22 +78,25 @@ const findCoveredMessages = (page: Page) =>
         ({ left, right, top, bottom }) =>
           left < message.right && message.left < right && top < message.bottom && message.top < bottom,
       );
-    return { buttons: buttons.length > 2, messages: boxes('[data-kind] [data-kind]').filter(isCovered).length };
+    return {
+      hasToolbar: buttons.length > 2,
+      coveredMessages: boxes('[data-kind] [data-kind]').filter(isCovered).length,
+    };
   });
 
 test('a server’s buttons cover no text or message, with or without a partition', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
   await cluster.skipUntil(/^S1 is the leader of term 1/);
-  for (const when of ['connected', 'partitioned']) {
+  for (const situation of ['connected', 'partitioned']) {
     for (const id of [1, 2, 3, 4, 5]) {
       await cluster.server(id).click();
       await expect(page.getByRole('toolbar', { name: `S${id}` })).toBeVisible();
-      await expectLegible(page, 5, `S${id}, ${when}`);
-      expect(await findCoveredMessages(page), `S${id}, ${when}`).toEqual({ buttons: true, messages: 0 });
+      await expectLegible(page, 5, `S${id}, ${situation}`);
+      expect(await findCoveredMessages(page), `S${id}, ${situation}`).toEqual({ hasToolbar: true, coveredMessages: 0 });
     }
     await page.keyboard.press('Escape');
-    if (when === 'connected') for (const key of ['l', '1', '2', 'Enter']) await page.keyboard.press(key);
+    if (situation === 'connected') for (const key of ['l', '1', '2', 'Enter']) await page.keyboard.press(key);
   }
 });
 
@@ -98,21 +105,21 @@ const CROWDED_STEPS = [5, 11, 14];
 
 test('nothing overlaps text in Figure 8', async ({ page }) => {
   await page.goto('./#figure-8');
-  const next = page.getByRole('button', { name: 'Next step' });
+  const nextButton = page.getByRole('button', { name: 'Next step' });
   const steps = page.getByRole('group', { name: /^Step/ });
   for (let step = 1; step <= CROWDED_STEPS.at(-1)!; step++) {
-    await next.click();
+    await nextButton.click();
     await expect(steps).toHaveAccessibleName(new RegExp(`^Step ${step} `));
     if (CROWDED_STEPS.includes(step)) await expectLegible(page, 6, `step ${step}`);
   }
   // Messages that no later step uses are collapsed into one button until the user expands them.
-  const collapsed = page.getByRole('button', { name: /^\d+ old messages between S1 and S5$/ });
+  const collapsedButton = page.getByRole('button', { name: /^\d+ old messages between S1 and S5$/ });
   const messages = page.getByRole('group', { name: 'Servers and messages' }).getByRole('button');
-  const before = await messages.count();
-  const old = parseInt(await collapsed.innerText(), 10);
-  await collapsed.click();
-  await expect(collapsed).toHaveCount(0);
-  await expect(messages).toHaveCount(before + old);
+  const countBefore = await messages.count();
+  const oldMessageCount = parseInt(await collapsedButton.innerText(), 10);
+  await collapsedButton.click();
+  await expect(collapsedButton).toHaveCount(0);
+  await expect(messages).toHaveCount(countBefore + oldMessageCount);
   await expect(page.locator(':focus')).toHaveAccessibleName(/S[15].*S[15]/);
 });
 
@@ -125,13 +132,13 @@ const extensionScenarios = [
   { name: 'other-members', steps: 2, shows: 'Cold: only 1 of 3', labels: 6 },
 ] as const;
 
-for (const { name, steps, shows, labels } of extensionScenarios)
+for (const { name, steps, shows: expectedText, labels } of extensionScenarios)
   test(`nothing overlaps text in ${name}`, async ({ page }) => {
     await page.goto(`./#${name}`);
     for (let step = 1; step <= steps; step++) {
       await page.getByRole('button', { name: 'Next step' }).click();
       await expect(page.getByRole('group', { name: /^Step/ })).toHaveAccessibleName(new RegExp(`^Step ${step} `));
     }
-    await expect(page.getByText(shows).first()).toBeVisible();
-    await expectLegible(page, labels, shows);
+    await expect(page.getByText(expectedText).first()).toBeVisible();
+    await expectLegible(page, labels, expectedText);
   });

@@ -60,20 +60,20 @@ test('a phone shows one view at a time, without horizontal scrolling', async ({ 
   await cluster.button('Next key event').tap();
   await expect(cluster.headline).toHaveText(/is requesting votes$/);
   const views = page.getByRole('navigation', { name: 'Views' });
-  const open = async (name: string) => {
+  const openView = async (name: string) => {
     await views.getByRole('button', { name }).tap();
     await expect(views.getByRole('button', { name })).toHaveAttribute('aria-current', 'page');
     await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   };
-  await open('Logs');
+  await openView('Logs');
   await expect(page.getByText(/^Logs at/)).toBeVisible();
-  await open('Events');
+  await openView('Events');
   await expect(cluster.eventList.getByText(/becomes a candidate in term 1/)).toBeVisible();
-  await open('More');
+  await openView('More');
   await expect(cluster.tab('Network')).toBeVisible();
   await cluster.tab('Network').tap();
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-  await open('Cluster');
+  await openView('Cluster');
   await expect(cluster.server(1)).toBeVisible();
 });
 
@@ -94,7 +94,7 @@ test('stepping, Why? and the space-time diagram work by touch', async ({ page })
     await tapControl('More');
     await page.getByRole('menuitem', { name: item, exact: true }).tap();
   };
-  for (let key = 0; key < 20 && !/^S\d is the leader/.test(await cluster.headline.innerText()); key++)
+  for (let presses = 0; presses < 20 && !/^S\d is the leader/.test(await cluster.headline.innerText()); presses++)
     await nextKeyEvent();
   const leader = await cluster.leader();
   const electionTime = await cluster.clock.innerText();
@@ -102,8 +102,8 @@ test('stepping, Why? and the space-time diagram work by touch', async ({ page })
 
   await expect(sheet.getByRole('heading').first()).toContainText(`S${leader} becomes the leader of term 1`);
   await sheet.getByRole('button', { name: 'Why?' }).tap();
-  const why = page.getByRole('tabpanel', { name: 'Why?' });
-  const firstCause = why.getByRole('list', { name: 'Causes' }).getByRole('button').first();
+  const whyPanel = page.getByRole('tabpanel', { name: 'Why?' });
+  const firstCause = whyPanel.getByRole('list', { name: 'Causes' }).getByRole('button').first();
   const [time] = /^[\d.]+ s/.exec((await firstCause.getAttribute('aria-label'))!)!;
   await firstCause.tap();
   await expect(cluster.clock).toHaveText(time);
@@ -116,7 +116,8 @@ test('stepping, Why? and the space-time diagram work by touch', async ({ page })
   await expect(cluster.clock).not.toHaveText(time);
   await tapControl('Step back one event');
   await expect(cluster.clock).toHaveText(time);
-  for (let key = 0; key < 20 && (await cluster.clock.innerText()) !== electionTime; key++) await nextKeyEvent();
+  for (let presses = 0; presses < 20 && (await cluster.clock.innerText()) !== electionTime; presses++)
+    await nextKeyEvent();
   await expect.poll(() => cluster.serverStates()).toBe(states);
 
   await chooseFromMoreMenu('Space-time');

@@ -19,12 +19,12 @@ const measureOverflow = (page: Page) =>
     // After a resize, layout takes one frame, and components that measure themselves need another.
     await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
     const { scrollWidth, scrollHeight } = document.documentElement;
-    const outside = [...document.querySelectorAll('button, select, input')].filter((element) => {
+    const controlsOutside = [...document.querySelectorAll('button, select, input')].filter((element) => {
       const { left, right, width: elementWidth } = element.getBoundingClientRect();
-      const scrolls = element.closest('[role=tabpanel], [role=grid], [popover], [role=group]');
-      return elementWidth > 0 && !scrolls && (left < -1 || right > innerWidth + 1);
+      const scrollingAncestor = element.closest('[role=tabpanel], [role=grid], [popover], [role=group]');
+      return elementWidth > 0 && !scrollingAncestor && (left < -1 || right > innerWidth + 1);
     });
-    return { width: scrollWidth - innerWidth, height: scrollHeight - innerHeight, outside: outside.length };
+    return { width: scrollWidth - innerWidth, height: scrollHeight - innerHeight, outside: controlsOutside.length };
   });
 
 test('the page fits any window without scrolling, and the chosen theme persists', async ({ page }) => {
@@ -66,8 +66,8 @@ test('accessible in both themes: every panel, and a rule with its firings', asyn
   await cluster.open();
   await test.step('the header and the playback controls have the expected positions and sizes', async () => {
     const box = async (role: 'banner' | 'region', name?: string) => {
-      const found = await page.getByRole(role, name ? { name } : {}).boundingBox();
-      return found && [found.x, found.y, found.width, found.height].map(Math.round);
+      const bounds = await page.getByRole(role, name ? { name } : {}).boundingBox();
+      return bounds && [bounds.x, bounds.y, bounds.width, bounds.height].map(Math.round);
     };
     expect(await box('banner')).toEqual([0, 0, 1440, 80]);
     expect(await box('region', 'Playback controls')).toEqual([0, 576, 1020, 52]);
@@ -95,7 +95,7 @@ test('accessible in both themes: every dialog', async ({ page }) => {
   const dialog = page.getByRole('dialog');
   await cluster.open();
   await cluster.step(4);
-  for (const [name, open] of Object.entries({
+  for (const [name, openDialog] of Object.entries({
     'Keyboard shortcuts': () => cluster.button('Keyboard shortcuts').click(),
     'New run': () => cluster.button('New run').click(),
     'Client write': () => cluster.button('Client write').click(),
@@ -118,7 +118,7 @@ test('accessible in both themes: every dialog', async ({ page }) => {
     await test.step(name, async () => {
       await page.keyboard.press('Escape');
       await expect(dialog).toHaveCount(0);
-      await open();
+      await openDialog();
       await expect(page.getByRole('dialog', { name })).toBeVisible();
       await expectAccessible(page);
     });
@@ -155,8 +155,8 @@ test('accessible in both themes: branches, their dialog, their comparison, and t
   await test.step('the list of possible next events', async () => {
     await cluster.chooseFromMoreMenu(/^Manual clock/);
     await expect(cluster.headline).toHaveText(/^Your move/);
-    const next = page.getByRole('region', { name: 'What can happen next' });
-    await next.getByRole('listitem').first().getByRole('button').first().click();
+    const nextEvents = page.getByRole('region', { name: 'What can happen next' });
+    await nextEvents.getByRole('listitem').first().getByRole('button').first().click();
     await expectAccessible(page);
   });
 });

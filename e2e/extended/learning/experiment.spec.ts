@@ -20,10 +20,10 @@ class Experiment {
   }
 
   /** Submits both predictions by keyboard, and starts 100 trials for each range. */
-  async predict(fastest: string, longestTail: string): Promise<void> {
+  async predict(fastestRange: string, longestTailRange: string): Promise<void> {
     for (const [question, range] of [
-      ['Which timeout range gives the shortest median downtime?', fastest],
-      ['Which timeout range gives the longest tail?', longestTail],
+      ['Which timeout range gives the shortest median downtime?', fastestRange],
+      ['Which timeout range gives the longest tail?', longestTailRange],
     ] as const) {
       const choice = this.dialog.getByRole('radiogroup', { name: question }).getByRole('radio', { name: range });
       await choice.focus();

@@ -79,6 +79,7 @@ test('Escape stops a search, which can be continued, and a second Escape closes 
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
+  // Only the simulation worker remains.
   await expect.poll(() => page.workers().length).toBe(1);
 });
 

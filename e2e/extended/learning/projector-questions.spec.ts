@@ -64,17 +64,17 @@ test('votes are tallied privately in the presentation and the notes, then reveal
   await test.step('the notes reconnect to the presentation', async () => {
     // A reopened notes window gets the current state of the presentation.
     await notes.close();
-    const reopened = await openNotes();
-    await expect(reopened.getByRole('button', { name: 'Stop' })).toBeVisible();
-    await expect(reopened.getByText(/^15 votes/)).toBeVisible();
+    const reopenedNotes = await openNotes();
+    await expect(reopenedNotes.getByRole('button', { name: 'Stop' })).toBeVisible();
+    await expect(reopenedNotes.getByText(/^15 votes/)).toBeVisible();
     await page.mouse.move(900, 500);
     await presentation.button('Exit').click();
-    await expect(reopened.getByRole('status').first()).toHaveText(/^The presentation has closed/);
-    await expect(reopened.getByRole('button', { name: 'Next step' })).toHaveAttribute('aria-disabled', 'true');
+    await expect(reopenedNotes.getByRole('status').first()).toHaveText(/^The presentation has closed/);
+    await expect(reopenedNotes.getByRole('button', { name: 'Next step' })).toHaveAttribute('aria-disabled', 'true');
     await page.keyboard.press('F');
-    await expect(reopened.getByText(/^The presentation has closed/)).toBeHidden();
+    await expect(reopenedNotes.getByText(/^The presentation has closed/)).toBeHidden();
     // The presentation timer is still running.
-    await expect(reopened.getByRole('button', { name: 'Stop' })).toBeVisible();
+    await expect(reopenedNotes.getByRole('button', { name: 'Stop' })).toBeVisible();
   });
 
   await test.step('the correct answer is revealed, with the votes for each answer', async () => {
@@ -133,18 +133,18 @@ test('a question in the presentation gives nothing away; votes can be typed, and
 test('after the last step the presentation names the next lesson, and one more press opens it', async ({ page }) => {
   const presentation = new Presentation(page);
   await presentation.presentLesson('several-copies/agree');
-  const ending = presentation.root.getByRole('status', { name: 'Lesson complete' });
+  const endScreen = presentation.root.getByRole('status', { name: 'Lesson complete' });
   await presentation.advanceTo('ended');
-  await expect(ending.getByRole('heading', { name: /^Next: / })).toBeVisible();
+  await expect(endScreen.getByRole('heading', { name: /^Next: / })).toBeVisible();
   expect(await presentation.findSmallText()).toEqual([]);
   await expectAccessible(page);
   // Going back shows the last step again.
   await page.keyboard.press('PageUp');
-  await expect(ending).toBeHidden();
+  await expect(endScreen).toBeHidden();
   await presentation.advanceTo('ended');
-  await expect(ending).toBeVisible();
+  await expect(endScreen).toBeVisible();
   await page.keyboard.press('PageDown');
-  await expect(ending).toBeHidden();
+  await expect(endScreen).toBeHidden();
   await expect.poll(() => page.url()).toContain('#lesson/a-majority/');
   await expect(presentation.root).toBeVisible();
 });

@@ -45,20 +45,20 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
     const url = page.url();
     await page.keyboard.press('PageDown');
     await expect.poll(() => page.url()).not.toBe(url);
-    const after = page.url();
+    const urlAfterStep = page.url();
     await page.keyboard.press('.');
-    const blank = page.locator('[data-blank]');
-    await expect(blank).toBeVisible();
-    await expect(blank.getByRole('status')).toHaveText('The screen is blank. Press any key to show it again.');
+    const blankScreen = page.locator('[data-blank]');
+    await expect(blankScreen).toBeVisible();
+    await expect(blankScreen.getByRole('status')).toHaveText('The screen is blank. Press any key to show it again.');
     await page.keyboard.press('PageDown');
-    await expect(blank).toBeHidden();
+    await expect(blankScreen).toBeHidden();
     await page.keyboard.press('b');
-    await expect(blank).toBeVisible();
+    await expect(blankScreen).toBeVisible();
     await page.mouse.click(960, 500);
-    await expect(blank).toBeHidden();
-    expect(page.url()).toBe(after);
+    await expect(blankScreen).toBeHidden();
+    expect(page.url()).toBe(urlAfterStep);
     await page.keyboard.press('PageUp');
-    await expect.poll(() => page.url()).not.toBe(after);
+    await expect.poll(() => page.url()).not.toBe(urlAfterStep);
     await page.keyboard.press('PageUp');
     await expect(cluster.headline).not.toHaveText(before);
     await page.keyboard.press('PageDown');
@@ -66,9 +66,9 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
     // The period key also blanks the screen while a server is focused, although it normally opens the server's menu.
     await cluster.server(2).click();
     await page.keyboard.press('.');
-    await expect(blank).toBeVisible();
+    await expect(blankScreen).toBeVisible();
     await page.keyboard.press('Escape');
-    await expect(blank).toBeHidden();
+    await expect(blankScreen).toBeHidden();
     await page.keyboard.press('Escape');
     await expect(cluster.server(2)).toHaveAttribute('aria-pressed', 'false');
   });
@@ -81,6 +81,7 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
       const { x, y, width, height } = (await ring.boundingBox())!;
       return [x + width / 2, y + height / 2, width];
     };
+    // The ring is centered on the pointer and 86 px wide.
     expect(await ringGeometry()).toEqual([600, 400, 86]);
     const { x, y } = await cluster.centerOf(2);
     await page.mouse.move(x, y);
@@ -98,22 +99,22 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
   });
 
   await test.step('the spotlight dims everything except the selection', async () => {
-    const S2 = (await cluster.server(2).boundingBox())!;
+    const serverBox = (await cluster.server(2).boundingBox())!;
     // Sample one pixel inside the server's circle, below its id, and one in an empty part of the cluster view.
-    const [inside, outside] = [
-      [Math.round(S2.x + S2.width / 2), Math.round(S2.y + S2.height * 0.66)],
+    const [insidePoint, outsidePoint] = [
+      [Math.round(serverBox.x + serverBox.width / 2), Math.round(serverBox.y + serverBox.height * 0.66)],
       [60, 300],
     ] as const;
     const brightnessAt = async ([x, y]: readonly [number, number]) => {
       const { data } = PNG.sync.read(await page.screenshot({ clip: { x, y, width: 1, height: 1 } }));
       return data[0]! + data[1]! + data[2]!;
     };
-    const before = [await brightnessAt(inside), await brightnessAt(outside)] as const;
+    const before = [await brightnessAt(insidePoint), await brightnessAt(outsidePoint)] as const;
     await page.keyboard.press('z');
-    await expect.poll(() => brightnessAt(outside)).toBeLessThan(before[1] - 100);
-    expect(await brightnessAt(inside)).toBe(before[0]);
+    await expect.poll(() => brightnessAt(outsidePoint)).toBeLessThan(before[1] - 100);
+    expect(await brightnessAt(insidePoint)).toBe(before[0]);
     await page.keyboard.press('z');
-    await expect.poll(() => brightnessAt(outside)).toBe(before[1]);
+    await expect.poll(() => brightnessAt(outsidePoint)).toBe(before[1]);
   });
 
   await test.step('actions on servers are readable from the back row and can be undone with one key', async () => {
@@ -242,8 +243,8 @@ test('the presentation has the expected layout, fits any screen, and cannot be e
     await page.evaluate(
       () =>
         new Promise<void>((resolve) => {
-          let moves = 0;
-          window.addEventListener('popstate', () => ++moves === 2 && resolve());
+          let popStateCount = 0;
+          window.addEventListener('popstate', () => ++popStateCount === 2 && resolve());
           window.history.back();
         }),
     );
@@ -267,10 +268,10 @@ test('the QR code links to the current state, exiting restores the page, and a s
   const presentation = new Presentation(page);
   await page.getByRole('tab', { name: 'Events' }).click();
   // Drag a server, to check later that it keeps its position.
-  const from = await cluster.centerOf(3);
-  await page.mouse.move(from.x, from.y);
+  const dragStart = await cluster.centerOf(3);
+  await page.mouse.move(dragStart.x, dragStart.y);
   await page.mouse.down();
-  await page.mouse.move(from.x - 90, from.y - 90, { steps: 4 });
+  await page.mouse.move(dragStart.x - 90, dragStart.y - 90, { steps: 4 });
   await page.mouse.up();
   const draggedBox = await cluster.server(3).boundingBox();
   await page.keyboard.press('s');
@@ -281,20 +282,20 @@ test('the QR code links to the current state, exiting restores the page, and a s
   await presentation.present();
   await expectAccessible(page);
 
-  const other = await context.newPage();
+  const otherPage = await context.newPage();
   await test.step('the QR code links to the current state', async () => {
     await page.keyboard.press('a');
     const code = page.getByRole('dialog').getByRole('img', { name: 'QR code for the link' });
     await expect(code).toBeVisible();
     expect((await code.boundingBox())!.height).toBeGreaterThan(0.6 * 1080);
     const { data, width, height } = PNG.sync.read(await code.screenshot());
-    const scanned = jsQR(new Uint8ClampedArray(data), width, height)?.data ?? '';
-    expect(scanned).toContain('#');
+    const scannedUrl = jsQR(new Uint8ClampedArray(data), width, height)?.data ?? '';
+    expect(scannedUrl).toContain('#');
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toBeHidden();
     await expect(presentation.root).toBeVisible();
-    await other.goto(scanned);
-    await expect(new Cluster(other).headline).toHaveText(await cluster.headline.innerText());
+    await otherPage.goto(scannedUrl);
+    await expect(new Cluster(otherPage).headline).toHaveText(await cluster.headline.innerText());
   });
 
   await test.step('a second presentation neither takes over the notes nor responds to them', async () => {
@@ -302,13 +303,13 @@ test('the QR code links to the current state, exiting restores the page, and a s
     await expect(notes.getByRole('button', { name: 'Blank screen' })).toBeVisible();
     // Imitate a duplicated tab, which inherits the presentation's name through sessionStorage.
     const name = new URL(notes.url()).search.slice('?speaker='.length);
-    await other.evaluate((value) => sessionStorage.setItem('raftarium.wall', value), name);
-    await other.reload();
-    await other.getByRole('button', { name: 'Present' }).click();
-    await expect(new Presentation(other).root).toBeVisible();
+    await otherPage.evaluate((value) => sessionStorage.setItem('raftarium.wall', value), name);
+    await otherPage.reload();
+    await otherPage.getByRole('button', { name: 'Present' }).click();
+    await expect(new Presentation(otherPage).root).toBeVisible();
     await notes.getByRole('button', { name: 'Blank screen' }).click();
     await expect(page.locator('[data-blank]')).toBeVisible();
-    await expect(other.locator('[data-blank]')).toBeHidden();
+    await expect(otherPage.locator('[data-blank]')).toBeHidden();
     await notes.getByRole('button', { name: 'Show screen' }).click();
     await expect(page.locator('[data-blank]')).toBeHidden();
     await notes.close();

@@ -170,16 +170,17 @@ const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
 
 /** Plays every scenario and then replays its recorded run. Returns the failures and the final state hash of each. */
 async function playAll(request: SimulationCall) {
-  const ends: { name: string; failures: unknown; digest: unknown }[] = [];
+  const finalStates: { name: string; failures: unknown; digest: unknown }[] = [];
   for (const { name, text } of files) {
-    const played = await request({ type: 'playScenario', text });
-    if (!played.ok || 'problems' in played.value) throw new Error(`${name} failed to play: ${JSON.stringify(played)}`);
-    const { run, end, failures } = played.value.result;
+    const playReply = await request({ type: 'playScenario', text });
+    if (!playReply.ok || 'problems' in playReply.value)
+      throw new Error(`${name} failed to play: ${JSON.stringify(playReply)}`);
+    const { run, end, failures } = playReply.value.result;
     await request({ type: 'openRun', run, at: end.now, events: end.events });
-    const hashed = await request({ type: 'getStateHash' });
-    ends.push({ name, failures, digest: hashed.value ?? hashed.error });
+    const hashReply = await request({ type: 'getStateHash' });
+    finalStates.push({ name, failures, digest: hashReply.value ?? hashReply.error });
   }
-  return ends;
+  return finalStates;
 }
 
 test('every scenario passes its expectations in the browser, and ends in the same state as in Node', async ({
@@ -188,13 +189,13 @@ test('every scenario passes its expectations in the browser, and ends in the sam
   // Open a paused run, because a playing one would compete with the scenarios for the CPU.
   await new Cluster(page).open();
   const worker = await page.evaluateHandle(() => {
-    const loaded = performance.getEntriesByType('resource').map(({ name }) => name);
+    const resourceUrls = performance.getEntriesByType('resource').map(({ name }) => name);
     return new Worker(
-      loaded.find((name) => /\/entry-[^/]*\.js$/.test(name))!,
+      resourceUrls.find((name) => /\/entry-[^/]*\.js$/.test(name))!,
       { type: 'module' },
     );
   });
-  const inBrowser = await playAll((request) =>
+  const browserResults = await playAll((request) =>
     worker.evaluate(
       (worker, request) =>
         new Promise<never>((resolve) => {
@@ -205,8 +206,8 @@ test('every scenario passes its expectations in the browser, and ends in the sam
     ),
   );
   const handle = createSimulationService(() => 0);
-  const inNode = await playAll(handle);
-  expect(inNode.flatMap(({ failures }) => failures)).toEqual([]);
-  expect(new Set(inNode.map(({ digest }) => digest)).size).toBeGreaterThan(files.length / 2);
-  expect(inBrowser).toEqual(inNode);
+  const nodeResults = await playAll(handle);
+  expect(nodeResults.flatMap(({ failures }) => failures)).toEqual([]);
+  expect(new Set(nodeResults.map(({ digest }) => digest)).size).toBeGreaterThan(files.length / 2);
+  expect(browserResults).toEqual(nodeResults);
 });

@@ -3,10 +3,10 @@ import { speedUpClock } from '../../support/fast-clock.ts';
 import { expect, test } from '../../support/test.ts';
 
 /** Finds the number key of the announced option that matches `pattern`. For "2: S1 and S2." the key is 2. */
-function keyOf(announced: string, pattern: RegExp): string {
-  const options = [...announced.matchAll(/(\d): ([^:]+?)(?=\s\d: |\n|$)/g)];
+function keyOf(announcement: string, pattern: RegExp): string {
+  const options = [...announcement.matchAll(/(\d): ([^:]+?)(?=\s\d: |\n|$)/g)];
   const [, key] = options.find(([, , text]) => pattern.test(text!)) ?? [];
-  expect(key, `${pattern} matches an option in: ${announced}`).toBeDefined();
+  expect(key, `${pattern} matches an option in: ${announcement}`).toBeDefined();
   return key!;
 }
 
@@ -18,9 +18,9 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
   await speedUpClock(page);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('#lesson/losing-a-leader');
-  const start = await screenReader.waitForAnnouncement(/is the leader of term/);
+  const atStart = await screenReader.waitForAnnouncement(/is the leader of term/);
   // The leader and its term are announced.
-  expect(start).toMatch(/S1 is the leader of term 3/);
+  expect(atStart).toMatch(/S1 is the leader of term 3/);
   const tree = await screenReader.tree();
   expect(tree).toMatch(/heading "Lesson \d+: Replacing an unreachable leader" \[level=1\]/);
   expect(tree).toContain('Step 1 of 8');
@@ -28,26 +28,26 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
 
   /** Presses the keys and returns everything announced until `pattern` matches. */
   const pressAndListen = async (keys: readonly string[], pattern: RegExp) => {
-    const from = (await screenReader.announcements()).length;
+    const offset = (await screenReader.announcements()).length;
     await screenReader.press(...keys);
-    return screenReader.waitForAnnouncement(pattern, from);
+    return screenReader.waitForAnnouncement(pattern, offset);
   };
 
   // The event and the question are announced.
-  const cut = await pressAndListen(['Enter'], /Predict\./);
-  expect(cut).toMatch(/You partition S1 and S2 from the rest of the cluster/);
-  expect(cut).toMatch(
+  const afterPartition = await pressAndListen(['Enter'], /Predict\./);
+  expect(afterPartition).toMatch(/You partition S1 and S2 from the rest of the cluster/);
+  expect(afterPartition).toMatch(
     /Which followers no longer have their election timers reset by heartbeats\? Select all that apply\./,
   );
   // After a wrong answer, the events are announced and the observation question follows.
-  const watched = await pressAndListen(['3', 'Enter'], /Events since you submitted/);
-  expect(watched).toMatch(/Your answer has been submitted/);
-  expect(watched).toMatch(/S2 receives a heartbeat from S1/);
-  expect(watched).not.toMatch(/S[345] receives? (a )?heartbeats? from S1/);
+  const afterPrediction = await pressAndListen(['3', 'Enter'], /Events since you submitted/);
+  expect(afterPrediction).toMatch(/Your answer has been submitted/);
+  expect(afterPrediction).toMatch(/S2 receives a heartbeat from S1/);
+  expect(afterPrediction).not.toMatch(/S[345] receives? (a )?heartbeats? from S1/);
   // After a wrong observation, the events are replayed and announced again.
-  const [observationQuestion = ''] = /Which followers received[^\n]*/.exec(watched) ?? [];
-  const replayed = await pressAndListen([keyOf(observationQuestion, /None of them/)], /Events since you submitted/);
-  expect(replayed).toMatch(/That is not what happened/);
+  const [observationQuestion = ''] = /Which followers received[^\n]*/.exec(afterPrediction) ?? [];
+  const afterReplay = await pressAndListen([keyOf(observationQuestion, /None of them/)], /Events since you submitted/);
+  expect(afterReplay).toMatch(/That is not what happened/);
   const verdict = await pressAndListen([keyOf(observationQuestion, /Only S2/)], /Not quite|Correct/);
   expect(verdict).toMatch(/Not quite\. Your answer: S3\. Correct answer: S3, S4 and S5\. Common misconception: /);
 
@@ -56,10 +56,10 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
   );
   await pressAndListen(['Enter'], /is about to reach S5/);
 
-  const write = await pressAndListen(['Enter'], /Predict\./);
-  expect(write).toMatch(/a client sends the write x=8 to S1\. What happens to x=8\?/);
+  const writeQuestion = await pressAndListen(['Enter'], /Predict\./);
+  expect(writeQuestion).toMatch(/a client sends the write x=8 to S1\. What happens to x=8\?/);
   const afterWrite = await pressAndListen(
-    [keyOf(write, /stored but not committed/), 'Enter'],
+    [keyOf(writeQuestion, /stored but not committed/), 'Enter'],
     /Events since you submitted/,
   );
   expect(afterWrite).toMatch(/S1 appends x=8 as entry 2/);
@@ -70,14 +70,14 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
 
   await pressAndListen(['Enter'], /Three of the five servers have stored x=9/);
   // This question is answered by typing a log into a text field.
-  const heal = await pressAndListen(['Enter'], /Predict\./);
-  expect(heal).toMatch(/Enter the term of each entry/);
+  const healQuestion = await pressAndListen(['Enter'], /Predict\./);
+  expect(healQuestion).toMatch(/Enter the term of each entry/);
   await screenReader.press('Tab');
   await expect(page.getByRole('textbox', { name: 'Terms of the entries in S1’s log' })).toBeFocused();
   await page.keyboard.type('3 4');
   expect(await screenReader.tree()).toMatch(/3 4: 2 entries/);
   const submit = page.getByRole('button', { name: 'Submit answer' });
-  for (let pressed = 0; pressed < 12 && !(await submit.and(page.locator(':focus')).count()); pressed++)
+  for (let presses = 0; presses < 12 && !(await submit.and(page.locator(':focus')).count()); presses++)
     await screenReader.press('Tab');
   const afterHeal = await pressAndListen(['Enter'], /Events since you submitted/);
   expect(afterHeal).toMatch(/^S1 [^\n]*deletes entry 2/m);

@@ -8,7 +8,7 @@ test('keeps the most recently chosen number of servers, and typing replaces an e
   const editor = page.getByRole('dialog', { name: 'Log editor' });
   const log = (id: number) => editor.getByRole('textbox', { name: `Log of S${id} (entry terms)` });
   const logs = editor.getByRole('textbox', { name: /^Log of/ });
-  const openFor = async (servers: string) => {
+  const openEditorWithServers = async (servers: string) => {
     await cluster.button('New run').click();
     const dialog = page.getByRole('dialog', { name: 'New run' });
     await dialog.getByRole('radio', { name: servers }).click();
@@ -16,7 +16,7 @@ test('keeps the most recently chosen number of servers, and typing replaces an e
   };
 
   await test.step('the size can be chosen in the New run dialog or in the editor, and the latest choice wins', async () => {
-    await openFor('3');
+    await openEditorWithServers('3');
     await expect(logs).toHaveCount(3);
     await editor.getByRole('radio', { name: '4', exact: true }).check({ force: true });
     await editor.getByRole('button', { name: 'Empty logs' }).click();
@@ -26,7 +26,7 @@ test('keeps the most recently chosen number of servers, and typing replaces an e
     await page.keyboard.press('Shift+E');
     await expect(logs).toHaveCount(4);
     await page.keyboard.press('Escape');
-    await openFor('2');
+    await openEditorWithServers('2');
     await expect(logs).toHaveCount(2);
     await expect(log(1)).toHaveValue('1 1');
   });
@@ -80,7 +80,7 @@ test('typed logs are analyzed, validated and used to start a run', async ({ page
   await page.keyboard.press('Shift+E');
   const editor = page.getByRole('dialog', { name: 'Log editor' });
   const log = (id: number) => editor.getByRole('textbox', { name: `Log of S${id} (entry terms)` });
-  const start = editor.getByRole('button', { name: 'Start from here' });
+  const startButton = editor.getByRole('button', { name: 'Start from here' });
 
   await test.step('by keyboard, each keystroke is analyzed immediately and announced after a delay', async () => {
     await expect(log(1)).toBeFocused();
@@ -119,7 +119,7 @@ test('typed logs are analyzed, validated and used to start a run', async ({ page
       'Term 2 would need two leaders, because its first entry is at index 3 on S2 but at index 1 on S3.',
     );
     expect(await row.boundingBox()).toEqual(before);
-    await expect(start).toBeDisabled();
+    await expect(startButton).toBeDisabled();
     await expectAccessible(page);
     await log(3).fill('1');
   });
@@ -129,7 +129,7 @@ test('typed logs are analyzed, validated and used to start a run', async ({ page
       .getByRole('radiogroup', { name: 'State of S1' })
       .getByRole('radio', { name: 'Down' })
       .check({ force: true });
-    await start.click();
+    await startButton.click();
     await expect(editor).toBeHidden();
     await expect(page.getByRole('heading', { level: 1, name: 'The cluster has no leader' })).toBeVisible();
     await expect(cluster.server(1)).toHaveAccessibleName(/down/);
@@ -143,9 +143,9 @@ test('a pasted exam table is read with its index row, and all impossible logs ar
   await new Cluster(page).open();
   await page.keyboard.press('Shift+E');
   const editor = page.getByRole('dialog', { name: 'Log editor' });
-  const first = editor.getByRole('textbox', { name: 'Log of S1 (entry terms)' });
+  const firstLogField = editor.getByRole('textbox', { name: 'Log of S1 (entry terms)' });
   const paste = (text: string) =>
-    first.evaluate((field, data) => {
+    firstLogField.evaluate((field, data) => {
       const clipboardData = new DataTransfer();
       clipboardData.setData('text/plain', data);
       const event = new Event('paste', { bubbles: true, cancelable: true });
@@ -156,7 +156,7 @@ test('a pasted exam table is read with its index row, and all impossible logs ar
   await paste('  7 8 9\n  2\n  2 2 3\n  2 2 4\n');
   await expectAccessible(page);
   await editor.getByRole('button', { name: 'Use as header' }).click();
-  await expect(first).toBeFocused();
+  await expect(firstLogField).toBeFocused();
   await expect(editor.getByRole('heading', { name: 'S2 and S3 can win an election now' })).toBeVisible();
   await expect(editor.getByRole('textbox', { name: 'First index' })).toHaveValue('7');
 

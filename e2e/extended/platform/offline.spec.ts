@@ -13,14 +13,14 @@ import { Presentation } from '../../support/presentation.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-const build = new URL('../../../dist', import.meta.url).pathname;
+const buildFolder = new URL('../../../dist', import.meta.url).pathname;
 let folder: string;
 let host: Host;
 let errors: string[];
 
 test.beforeEach(async ({ context }) => {
   folder = await mkdtemp(join(tmpdir(), 'raftarium-'));
-  await cp(build, folder, { recursive: true });
+  await cp(buildFolder, folder, { recursive: true });
   host = await serve({ '/course/raft/': folder });
   errors = [];
   context.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
@@ -64,7 +64,7 @@ test('the manual opens from the menu when the server is down, and is accessible'
 test('everything works when the server is closed after the first visit', async ({ page, context }) => {
   await visit(page);
   await host.close();
-  const before = host.requestCount();
+  const requestsBefore = host.requestCount();
 
   await page.reload();
   const cluster = new Cluster(page);
@@ -87,7 +87,7 @@ test('everything works when the server is closed after the first visit', async (
     await expect(page.getByRole('tabpanel', { name: 'Rules' })).toContainText('RequestVote');
     await page.keyboard.press('e');
     await expect(page.getByRole('region', { name: /space-time/i }).first()).toBeVisible();
-    const missing = await page.evaluate(async () => {
+    const missingPaths = await page.evaluate(async () => {
       const results = await Promise.all(
         ['manifest.webmanifest', 'scenario.schema.json', 'icon-192.png', 'index.html', './?embed'].map((path) =>
           fetch(path).then(
@@ -98,7 +98,7 @@ test('everything works when the server is closed after the first visit', async (
       );
       return results.filter(Boolean);
     });
-    expect(missing).toEqual([]);
+    expect(missingPaths).toEqual([]);
   });
 
   await test.step('the presentation and the notes window open', async () => {
@@ -106,7 +106,7 @@ test('everything works when the server is closed after the first visit', async (
     const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('Shift+N')]);
     await expect(notes.getByRole('button', { name: 'Blank screen' })).toBeVisible();
   });
-  expect(host.requestCount()).toBe(before);
+  expect(host.requestCount()).toBe(requestsBefore);
 });
 
 test('an update installs atomically, is offered, and applies only to the tab that accepts it', async ({
@@ -130,24 +130,24 @@ test('an update installs atomically, is offered, and applies only to the tab tha
     await host.open();
   });
 
-  const other = await context.newPage();
+  const otherTab = await context.newPage();
   await test.step('a complete update is offered, and accepting it keeps the position in the run', async () => {
     await completeUpdate();
     // The browser checks for an update when a page loads, and shows the cached version in the meantime.
-    await other.goto(host.url + RUN);
-    const cluster = new Cluster(other);
-    await expect(other.getByText('A new version is available.')).toBeVisible();
-    expect(await other.title()).toBe('Raftarium');
+    await otherTab.goto(host.url + RUN);
+    const cluster = new Cluster(otherTab);
+    await expect(otherTab.getByText('A new version is available.')).toBeVisible();
+    expect(await otherTab.title()).toBe('Raftarium');
     await cluster.skipUntil(/^S\d is the leader of term 1/);
     await cluster.step(2);
     const clock = await cluster.clock.innerText();
     const headline = await cluster.headline.innerText();
-    await other.getByRole('button', { name: 'Reload to update' }).click();
+    await otherTab.getByRole('button', { name: 'Reload to update' }).click();
 
-    await expect(other).toHaveTitle('Newer');
+    await expect(otherTab).toHaveTitle('Newer');
     await expect(cluster.clock).toHaveText(clock);
     await expect(cluster.headline).toHaveText(headline);
-    await expect(other.getByText('A new version is available.')).toBeHidden();
+    await expect(otherTab.getByText('A new version is available.')).toBeHidden();
   });
 
   await test.step('another tab keeps its version, and can still load code on demand', async () => {
@@ -159,24 +159,25 @@ test('an update installs atomically, is offered, and applies only to the tab tha
 });
 
 test('two copies on one host do not share their files', async ({ page, context }) => {
-  const second = await mkdtemp(join(tmpdir(), 'raftarium-'));
+  const secondFolder = await mkdtemp(join(tmpdir(), 'raftarium-'));
   await host.close();
-  await cp(build, second, { recursive: true });
-  host = await serve({ '/one/': folder, '/one/two/': second });
+  await cp(buildFolder, secondFolder, { recursive: true });
+  host = await serve({ '/one/': folder, '/one/two/': secondFolder });
   await visit(page);
-  const other = await context.newPage();
-  await visit(other, `${host.url}two/`);
+  const otherTab = await context.newPage();
+  await visit(otherTab, `${host.url}two/`);
   // The first copy's service worker also handles the subpath until the second copy has its own.
-  const names = () => other.evaluate(async () => (await caches.keys()).map((name) => / \S*\/(\w+)\/ /.exec(name)?.[1]));
-  await expect.poll(async () => (await names()).sort()).toEqual(['one', 'two']);
-  await other.evaluate(async () => {
+  const cachedFolderNames = () =>
+    otherTab.evaluate(async () => (await caches.keys()).map((name) => / \S*\/(\w+)\/ /.exec(name)?.[1]));
+  await expect.poll(async () => (await cachedFolderNames()).sort()).toEqual(['one', 'two']);
+  await otherTab.evaluate(async () => {
     for (const name of await caches.keys()) if (name.includes('/two/ ')) await caches.delete(name);
   });
-  await other.close();
+  await otherTab.close();
   await host.close();
   await page.reload();
   await expect(new Cluster(page).server(5)).toBeVisible();
-  await rm(second, { recursive: true });
+  await rm(secondFolder, { recursive: true });
 });
 
 /**
@@ -185,14 +186,14 @@ test('two copies on one host do not share their files', async ({ page, context }
  */
 async function beginUpdate(): Promise<() => Promise<void>> {
   const page = join(folder, 'index.html');
-  const newer = (await readFile(page, 'utf8')).replace('<title>Raftarium<', '<title>Newer<');
-  const integrity = `sha256-${createHash('sha256').update(newer).digest('base64')}`;
+  const updatedHtml = (await readFile(page, 'utf8')).replace('<title>Raftarium<', '<title>Newer<');
+  const integrity = `sha256-${createHash('sha256').update(updatedHtml).digest('base64')}`;
   const script = join(folder, 'sw.js');
   const text = await readFile(script, 'utf8');
-  const changed = text
+  const updatedScript = text
     .replace(/(\[``,`)sha256-[^`]*/, (_, start: string) => start + integrity)
     .replace(/(version:`)[0-9a-f]{16}/, '$1newer');
-  if (changed === text) throw new Error('The service worker names no version.');
-  await writeFile(script, changed);
-  return () => writeFile(page, newer);
+  if (updatedScript === text) throw new Error('The service worker names no version.');
+  await writeFile(script, updatedScript);
+  return () => writeFile(page, updatedHtml);
 }

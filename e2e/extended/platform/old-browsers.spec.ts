@@ -6,9 +6,9 @@ const notice = (page: Page) => page.getByText(/too old for Raftarium.*Safari 17\
 
 test('a browser without a required API shows the notice', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(URL, 'canParse'));
-  const thrown = page.waitForEvent('pageerror');
+  const pageError = page.waitForEvent('pageerror');
   await page.goto('./');
-  expect((await thrown).message).toContain('too old');
+  expect((await pageError).message).toContain('too old');
   await expect(notice(page)).toBeVisible();
   await expect(page.getByRole('button')).toHaveCount(0);
 });

@@ -15,8 +15,8 @@ let folder: string;
 
 test.beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'raftarium-'));
-  const vite = ['node_modules/vite/bin/vite.js', 'build', '--mode', 'single', '--outDir', folder, '--emptyOutDir'];
-  const { status, stderr } = spawnSync(process.execPath, vite, { cwd: root, encoding: 'utf8' });
+  const viteArgs = ['node_modules/vite/bin/vite.js', 'build', '--mode', 'single', '--outDir', folder, '--emptyOutDir'];
+  const { status, stderr } = spawnSync(process.execPath, viteArgs, { cwd: root, encoding: 'utf8' });
   expect(status, stderr).toBe(0);
   expect(readdirSync(folder)).toEqual(['raftarium.html']);
 });
@@ -61,13 +61,13 @@ test('the single-file build runs, writes, shows the library and exports a scenar
 
   // A link to a local file is useless to other people, so the run is shared as a scenario file.
   await page.keyboard.press('s');
-  const share = page.getByRole('dialog');
-  await expect(share).toContainText('This page was opened from a local file');
-  const saved = page.waitForEvent('download');
-  await share.getByRole('button', { name: 'Scenario file' }).click();
+  const shareDialog = page.getByRole('dialog');
+  await expect(shareDialog).toContainText('This page was opened from a local file');
+  const download = page.waitForEvent('download');
+  await shareDialog.getByRole('button', { name: 'Scenario file' }).click();
   // A local file can't be embedded either.
-  await expect(share.getByRole('textbox', { name: 'Embed code' })).toBeHidden();
-  expect((await saved).suggestedFilename()).toMatch(/\.json$/);
+  await expect(shareDialog.getByRole('textbox', { name: 'Embed code' })).toBeHidden();
+  expect((await download).suggestedFilename()).toMatch(/\.json$/);
   await page.keyboard.press('Escape');
 
   // A reload restores the run once the URL is updated, which happens half a second after the last action.

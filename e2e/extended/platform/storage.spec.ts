@@ -19,10 +19,13 @@ test('a run survives a reload', async ({ page }) => {
 });
 
 test('the panel width and the run that the first release stored are restored', async ({ page }) => {
-  const copy = readFileSync(new URL('../../../src/ui/app/testing/releases/c5dc288.json', import.meta.url), 'utf8');
+  const storedData = readFileSync(
+    new URL('../../../src/ui/app/testing/releases/c5dc288.json', import.meta.url),
+    'utf8',
+  );
   await page.addInitScript((text) => {
     Object.assign(localStorage, (JSON.parse(text) as { localStorage: object }).localStorage);
-  }, copy);
+  }, storedData);
   await page.goto('./');
   // The stored 518 pixels include the line beside the panel.
   await expect(page.getByRole('separator', { name: 'Side panel width' })).toHaveAttribute('aria-valuenow', '517');
@@ -75,7 +78,7 @@ test('a crashed worker restarts automatically, and after a second crash the user
       }
     };
   });
-  const kill = () =>
+  const crashWorker = () =>
     page.evaluate(() => {
       const { workers } = window as unknown as { workers: Worker[] };
       workers.at(-1)?.dispatchEvent(new Event('error'));
@@ -85,12 +88,12 @@ test('a crashed worker restarts automatically, and after a second crash the user
   await cluster.skipUntil(/^S\d is the leader of term 1/);
   const [headline, clock] = [await cluster.headline.innerText(), await cluster.clock.innerText()];
 
-  await kill();
+  await crashWorker();
   await expect(page.getByRole('list', { name: 'Notifications' })).toContainText('was restarted');
   await expect(cluster.headline).toHaveText(headline);
   await expect(cluster.clock).toHaveText(clock);
 
-  await kill();
+  await crashWorker();
   await expect(page.getByRole('alert').filter({ hasText: 'Your run has been saved' })).toBeVisible();
   await cluster.button('Restart from here').click();
   await expect(cluster.button('Restart from here')).toBeHidden();

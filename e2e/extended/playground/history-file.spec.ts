@@ -43,6 +43,7 @@ test('a dropped history is checked and drawn, and a dropped scenario still opens
   await test.step('a conflict is shown, with an initial value that would resolve it', async () => {
     await dropFile(page, 'history.edn', READS_ZERO);
     await expect(verdict).toHaveText('Not linearizable');
+    // The cells run together: the conflict marker, line 2, client 0 and the operation.
     await expect(rows).toHaveText([/^!20get: 0/]);
     await dialog.getByRole('radio', { name: 'All operations' }).check();
     await expect(rows).toHaveCount(2);

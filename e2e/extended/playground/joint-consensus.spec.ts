@@ -57,13 +57,13 @@ test('disjoint majorities are shown side by side, and safety holds with the rule
   const panel = page.getByRole('tabpanel', { name: 'Safety' });
   await expect(panel.getByRole('heading', { name: 'Two disjoint majorities' })).toBeVisible();
   await expect(panel).toContainText('No server is in both quorums.');
-  const [first, second] = [
+  const [firstQuorum, secondQuorum] = [
     panel.getByRole('button', { name: /^1 for S2/ }),
     panel.getByRole('button', { name: /^2 for S4/ }),
   ];
-  await expect(second).toBeVisible();
-  await first.press('Enter');
-  await expect(first).toHaveAttribute('aria-pressed', 'true');
+  await expect(secondQuorum).toBeVisible();
+  await firstQuorum.press('Enter');
+  await expect(firstQuorum).toHaveAttribute('aria-pressed', 'true');
   await expectAccessible(page);
   await cluster.button('Turn the rule on and replay').click();
   await expect(page.getByText('Safety holds', { exact: true })).toBeVisible();

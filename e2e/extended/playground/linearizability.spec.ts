@@ -6,7 +6,7 @@ import { Cluster } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
-const STALE = 'Stale read: C1 got x=1, but x was already 2';
+const STALE_READ_HEADLINE = 'Stale read: C1 got x=1, but x was already 2';
 const requestGrid = (page: Page): Locator => page.getByRole('grid', { name: 'Client requests and responses' });
 
 async function openStaleRead(page: Page): Promise<Cluster> {
@@ -15,7 +15,7 @@ async function openStaleRead(page: Page): Promise<Cluster> {
   await expect(page.getByRole('img', { name: 'Linearizability holds' })).toBeVisible();
   await cluster.tab('Safety').click();
   await cluster.button('Skip ahead to the violation').click();
-  await expect(cluster.headline).toHaveText(STALE);
+  await expect(cluster.headline).toHaveText(STALE_READ_HEADLINE);
   return cluster;
 }
 
@@ -44,7 +44,7 @@ test('a stale read shows its two conflicting operations, and a replay with ReadI
   await expectAccessible(page);
 
   await page.keyboard.press('Control+z');
-  await expect(cluster.headline).toHaveText(STALE);
+  await expect(cluster.headline).toHaveText(STALE_READ_HEADLINE);
   await cluster.button(/^Space-time/).click();
   await expect(cluster.button('Zoom to causes')).toBeVisible();
   await expect(staleRead).toBeAttached();
@@ -54,8 +54,16 @@ test('the six read modes are compared side by side, and each can be replayed', a
   const cluster = await openStaleRead(page);
   await cluster.button('Compare read modes').click();
   const rows = page.getByRole('dialog').getByRole('row');
-  const [stale, right] = [/returns 1 \(stale\).*not linearizable/, /returns 2 after \d+ ms linearizable/];
-  await expect(rows).toHaveText([/C1 reads x at/, stale, stale, right, right, right, right]);
+  const [staleRow, linearizableRow] = [/returns 1 \(stale\).*not linearizable/, /returns 2 after \d+ ms linearizable/];
+  await expect(rows).toHaveText([
+    /C1 reads x at/,
+    staleRow,
+    staleRow,
+    linearizableRow,
+    linearizableRow,
+    linearizableRow,
+    linearizableRow,
+  ]);
   await expect(rows.nth(2)).toContainText('This run');
   await expectAccessible(page);
   await cluster.button('Replay with read mode: Lease read').press('Enter');
@@ -68,19 +76,22 @@ test('a time range can be checked separately, and the downloaded history gets th
   const cluster = await openStaleRead(page);
   await cluster.button('Check a time range…').click();
   const dialog = page.getByRole('dialog');
-  const [from, to] = ['From', 'To'].map((name) => dialog.getByRole('textbox', { name })) as [Locator, Locator];
+  const [fromField, toField] = ['From', 'To'].map((name) => dialog.getByRole('textbox', { name })) as [
+    Locator,
+    Locator,
+  ];
   const check = async (field: Locator, text: string) => {
     await field.fill(text);
     await field.press('Enter');
   };
-  await check(from, 'soon');
-  await expect(from).toHaveAccessibleDescription(/^Enter a valid time/);
-  await check(from, '600 ms');
+  await check(fromField, 'soon');
+  await expect(fromField).toHaveAccessibleDescription(/^Enter a valid time/);
+  await check(fromField, '600 ms');
   await expect(dialog.getByRole('status')).toHaveText('From 0.600 to 0.622 s: not linearizable.');
   await expectAccessible(page);
-  await check(to, '0,5');
-  await expect(to).toHaveAccessibleDescription('The end time must not be earlier than the start time.');
-  await check(from, '0');
+  await check(toField, '0,5');
+  await expect(toField).toHaveAccessibleDescription('The end time must not be earlier than the start time.');
+  await check(fromField, '0');
   await expect(dialog.getByRole('status')).toHaveText('From 0.000 to 0.500 s: linearizable.');
   await page.keyboard.press('Escape');
 
@@ -89,6 +100,8 @@ test('a time range can be checked separately, and the downloaded history gets th
     page.waitForEvent('download'),
     cluster.button('Client history (JSONL)').click(),
   ]);
-  const read = readHistory(await readFile(await download.path(), 'utf8'));
-  expect(read.ok && checkHistory(read.operations)).toMatchObject({ conflict: { kind: 'staleRead', key: 'x' } });
+  const historyFile = readHistory(await readFile(await download.path(), 'utf8'));
+  expect(historyFile.ok && checkHistory(historyFile.operations)).toMatchObject({
+    conflict: { kind: 'staleRead', key: 'x' },
+  });
 });

@@ -21,10 +21,10 @@ test('a selected server shows its actions, and a partition can be healed in the 
 
   await test.step('the Heal button disappears with the partition', async () => {
     for (const key of ['l', '1', '2', 'Enter']) await page.keyboard.press(key);
-    const heal = cluster.button('Heal the partition');
+    const healButton = cluster.button('Heal the partition');
     await expect(page.getByText('Minority side: 2 of 5').first()).toBeVisible();
-    await heal.click();
-    await expect(heal).toBeHidden();
+    await healButton.click();
+    await expect(healButton).toBeHidden();
     await expect(page.getByText('Minority side: 2 of 5')).toHaveCount(0);
   });
 });
@@ -45,12 +45,12 @@ test('Space and arrow keys control playback after a click, and the focused contr
   });
 
   await test.step('the keys still control playback after a click on a server or a tab', async () => {
-    for (const clicked of [cluster.server(2), cluster.tab('Rules')]) {
-      await clicked.click();
+    for (const clickTarget of [cluster.server(2), cluster.tab('Rules')]) {
+      await clickTarget.click();
       const before = await cluster.eventCount();
       await page.keyboard.press('ArrowRight');
       await expect.poll(() => cluster.eventCount()).toBeGreaterThan(before);
-      await expect(clicked).toBeFocused();
+      await expect(clickTarget).toBeFocused();
     }
     await page.keyboard.press('Space');
     await expect(cluster.button('Pause')).toBeVisible();

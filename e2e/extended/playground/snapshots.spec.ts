@@ -2,19 +2,19 @@ import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
 /** A link to the moment when S1 has ten entries, the first eight of them in a snapshot, and S3 has none. */
-const COMPACTED = './#install-snapshot?at=0.060.1&view=logs';
+const COMPACTED_LOG_LINK = './#install-snapshot?at=0.060.1&view=logs';
 
 test('a compacted log can be read entry by entry with a keyboard and a screen reader', async ({ page }) => {
-  await page.goto(COMPACTED);
+  await page.goto(COMPACTED_LOG_LINK);
   const grid = page.getByRole('grid', { name: 'Logs of all servers' });
   const row = grid.getByRole('row', { name: /^S1, / });
   await expect(row.getByRole('rowheader')).toHaveText(/Entries 1 to 8, in a snapshot\./);
   await grid.locator('[tabindex="0"]').focus();
   for (const key of ['Home', 'ArrowDown', 'ArrowRight', 'ArrowRight']) await page.keyboard.press(key);
-  const third = row.getByRole('gridcell', { name: 'Entry 3 on S1, in a snapshot of entries 1 to 8.' });
-  await expect(third).toBeFocused();
+  const thirdEntry = row.getByRole('gridcell', { name: 'Entry 3 on S1, in a snapshot of entries 1 to 8.' });
+  await expect(thirdEntry).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(third).toHaveAttribute('aria-selected', 'true');
+  await expect(thirdEntry).toHaveAttribute('aria-selected', 'true');
   await page.getByRole('tab', { name: 'Inspect' }).click();
   const panel = page.getByRole('tabpanel', { name: 'Inspect' });
   await expect(panel.getByRole('heading', { name: 'Entry 3' })).toBeVisible();
@@ -29,12 +29,12 @@ test('a compacted log can be read entry by entry with a keyboard and a screen re
 });
 
 test('after a snapshot is taken, the next key press triggers no other action', async ({ page }) => {
-  await page.goto(COMPACTED);
+  await page.goto(COMPACTED_LOG_LINK);
   const leader = page.getByRole('button', { name: /^S1, leader/ });
   await leader.click();
-  const take = page.getByRole('toolbar', { name: 'S1' }).getByRole('button', { name: /^Take a snapshot/ });
-  await take.click();
-  await expect(take).toHaveCount(0);
+  const snapshotButton = page.getByRole('toolbar', { name: 'S1' }).getByRole('button', { name: /^Take a snapshot/ });
+  await snapshotButton.click();
+  await expect(snapshotButton).toHaveCount(0);
   await expect(leader).toBeFocused();
   await page.keyboard.press('Space');
   await expect(leader).toHaveAccessibleName(/^S1, leader/);

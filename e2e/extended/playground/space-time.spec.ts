@@ -8,7 +8,7 @@ test('selecting an event in the space-time diagram by keyboard selects it in eve
   await keyboard.open();
   await cluster.skipUntil(/^S\d is the leader of term 1/);
   const leader = await cluster.leader();
-  const elected = await cluster.clock.innerText();
+  const electionTime = await cluster.clock.innerText();
   await keyboard.press('e');
   const diagram = page.getByRole('region', { name: 'Space-time diagram' });
   const grid = diagram.getByRole('grid', { name: 'Events by server and time' });
@@ -27,15 +27,15 @@ test('selecting an event in the space-time diagram by keyboard selects it in eve
   await keyboard.press('Enter');
 
   await expect(cluster.clock).toHaveText(`${time} s`);
-  expect(`${time} s`).not.toBe(elected);
+  expect(`${time} s`).not.toBe(electionTime);
   await expect(grid.getByRole('gridcell', { selected: true })).toContainText(`${time} s`);
   // Unrelated events are dimmed.
   await expect(diagram.locator('[data-story]')).toHaveCount(1);
   await expect(cluster.headline).toHaveText(/^Space-time: /);
 
   await keyboard.press('y');
-  const why = page.getByRole('tabpanel', { name: 'Why?' });
-  await expect(why.getByText(new RegExp(`^${time} s, event \\d`))).toBeVisible();
+  const whyPanel = page.getByRole('tabpanel', { name: 'Why?' });
+  await expect(whyPanel.getByText(new RegExp(`^${time} s, event \\d`))).toBeVisible();
   await keyboard.press('Shift+Y');
   await expect(cluster.eventList.getByRole('row', { selected: true })).toContainText(time!);
 

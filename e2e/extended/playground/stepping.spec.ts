@@ -8,26 +8,26 @@ test('with the manual clock, choosing events by keyboard can produce a split vot
   await keyboard.open({ servers: 4 });
   await keyboard.moveFocusTo(cluster.playbackControls.getByRole('button', { name: 'More', exact: true }));
   await keyboard.press('Enter');
-  const manual = page.getByRole('menuitem', { name: /^Manual clock/ });
-  await expect(manual).toBeVisible();
-  await keyboard.moveFocusTo(manual, 'ArrowDown');
+  const manualClockItem = page.getByRole('menuitem', { name: /^Manual clock/ });
+  await expect(manualClockItem).toBeVisible();
+  await keyboard.moveFocusTo(manualClockItem, 'ArrowDown');
   await keyboard.press('Enter');
   await expect(cluster.headline).toHaveText(/^Your move/);
 
   await keyboard.press('Shift+Y');
-  const next = page.getByRole('region', { name: 'What can happen next' });
-  const choices = next.getByRole('listitem').getByRole('button');
+  const nextEvents = page.getByRole('region', { name: 'What can happen next' });
+  const choices = nextEvents.getByRole('listitem').getByRole('button');
   await expect(choices.first()).toBeVisible();
   await keyboard.moveFocusTo(choices);
   /** Finds the event in the list and runs it. */
   const choose = async (name: RegExp) => {
-    const choice = next.getByRole('button', { name }).first();
+    const choice = nextEvents.getByRole('button', { name }).first();
     await expect(choice).toBeVisible();
     await keyboard.moveFocusTo(choice, 'ArrowDown');
     await keyboard.press('Enter');
     await expect(choice).toBeHidden();
     // The focus moves to the next event in the list.
-    await expect(next.locator(':focus')).toHaveCount(1);
+    await expect(nextEvents.locator(':focus')).toHaveCount(1);
   };
   await choose(/S1’s election timer\. Then S1 becomes a candidate in term 1/);
   await choose(/S2’s election timer\. Then S2 becomes a candidate in term 1/);

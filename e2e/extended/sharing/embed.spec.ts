@@ -11,7 +11,7 @@ import { speedUpClock } from '../../support/fast-clock.ts';
 // Allow service workers, so that the tests would notice if an embed registered one.
 test.use({ serviceWorkers: 'allow' });
 
-const build = new URL('../../../dist', import.meta.url).pathname;
+const buildFolder = new URL('../../../dist', import.meta.url).pathname;
 let folder: string;
 let host: Host;
 let blog: Host;
@@ -19,7 +19,7 @@ let errors: string[];
 
 test.beforeEach(async ({ context }) => {
   folder = await mkdtemp(join(tmpdir(), 'raftarium-'));
-  host = await serve({ '/raft/': build }, 'localhost');
+  host = await serve({ '/raft/': buildFolder }, 'localhost');
   blog = await serve({ '/': folder });
   errors = [];
   context.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
@@ -86,7 +86,7 @@ test('an embed starts paused, plays, accepts shortcuts, stores nothing, and link
   await page.keyboard.press('s');
   await page.keyboard.press('?');
   await expect(frame.getByRole('dialog')).toHaveCount(0);
-  const stored = await page.frames()[1]!.evaluate(async () => ({
+  const storageState = await page.frames()[1]!.evaluate(async () => ({
     local: localStorage.length,
     session: sessionStorage.length,
     cookie: document.cookie,
@@ -94,16 +94,16 @@ test('an embed starts paused, plays, accepts shortcuts, stores nothing, and link
     workers: (await navigator.serviceWorker.getRegistrations()).length,
     address: location.href,
   }));
-  expect(stored).toEqual({ local: 0, session: 0, cookie: '', databases: 0, workers: 0, address });
+  expect(storageState).toEqual({ local: 0, session: 0, cookie: '', databases: 0, workers: 0, address });
   expect(await context.cookies()).toEqual([]);
 
   await test.step('the Open link shows the same moment in the full app', async () => {
     const clock = await clockOf(frame).innerText();
     expect(clock).not.toBe('0.000 s');
     const headline = await frame.getByRole('heading', { level: 1 }).innerText();
-    const opened = context.waitForEvent('page');
+    const newTab = context.waitForEvent('page');
     await frame.getByRole('link', { name: `Open in Raftarium at ${clock} (new tab)` }).click();
-    const fullApp = await opened;
+    const fullApp = await newTab;
     await expect(fullApp.getByRole('region', { name: 'Playback controls' }).getByText(clock)).toBeVisible();
     await expect(fullApp.getByRole('heading', { level: 1 })).toHaveText(headline);
     expect(fullApp.url()).toMatch(/^http:\/\/localhost:\d+\/raft\/#1/);
@@ -136,7 +136,7 @@ test('the parameters set autoplay, a time range, the theme and the view', async 
   await expect(frame.getByRole('button', { name: /^S1, / })).toHaveCount(0);
   expect(await page.frames()[1]!.evaluate(() => document.documentElement.dataset['theme'])).toBe('dark');
   // Play restarts the range. The page watches for the restart itself, because polling from the test could miss it.
-  const restarted = clockOf(frame).evaluate(
+  const restart = clockOf(frame).evaluate(
     (clock) =>
       new Promise<void>((done) => {
         const check = () => parseFloat(clock.textContent) < 0.3 && done();
@@ -144,7 +144,7 @@ test('the parameters set autoplay, a time range, the theme and the view', async 
       }),
   );
   await frame.getByRole('button', { name: 'Play' }).click();
-  await restarted;
+  await restart;
   await expect(clockOf(frame)).toHaveText('0.300 s', { timeout: 45_000 });
 });
 
@@ -168,22 +168,22 @@ test('an embedded library scenario switches views, plays to its end and restarts
   });
 
   await test.step('a manual-clock run stops at its last recorded event, and Play restarts it', async () => {
-    const forward = frame.getByRole('button', {
+    const forwardButton = frame.getByRole('button', {
       name: 'Step forward one event (unavailable: this is the end of the run)',
     });
-    await expect(forward).toHaveCount(0);
+    await expect(forwardButton).toHaveCount(0);
     // The slider covers the whole recorded run.
     await frame.getByRole('slider', { name: 'Playback position' }).press('End');
-    await expect(forward).toHaveAttribute('aria-disabled', 'true');
-    const end = await secondsOf(frame);
-    expect(end).toBeGreaterThan(0.05);
-    await forward.focus();
+    await expect(forwardButton).toHaveAttribute('aria-disabled', 'true');
+    const endSeconds = await secondsOf(frame);
+    expect(endSeconds).toBeGreaterThan(0.05);
+    await forwardButton.focus();
     await page.keyboard.press('Shift+ArrowRight');
     await expect(frame.getByText('This is the end of the run. Press Play to watch it again.')).toBeVisible();
     await frame.getByRole('button', { name: 'Play' }).click();
     await expect(frame.getByRole('button', { name: 'Pause' })).toBeVisible();
-    expect(await secondsOf(frame)).toBeLessThan(end);
-    await expect(forward).toHaveCount(0);
+    expect(await secondsOf(frame)).toBeLessThan(endSeconds);
+    await expect(forwardButton).toHaveCount(0);
     await expect(frame.getByText(/manual clock/)).toHaveCount(0);
   });
 });
@@ -197,7 +197,7 @@ test('autoplay restarts a manual-clock run if the link points to its end', async
 
 test('the embed fits a frame of any size, and is accessible', async ({ page }) => {
   await page.goto(`${host.url}?embed#figure-8?at=0.05`);
-  for (const { width, height, logs } of [
+  for (const { width, height, logs: showsLogs } of [
     { width: 320, height: 240, logs: false },
     { width: 320, height: 420, logs: false },
     { width: 520, height: 400, logs: true },
@@ -207,7 +207,7 @@ test('the embed fits a frame of any size, and is accessible', async ({ page }) =
     await test.step(`${width} x ${height}`, async () => {
       await page.setViewportSize({ width, height });
       await expect(page.getByRole('button', { name: /^S5, / }).first()).toBeVisible();
-      await expect(page.getByRole('grid')).toHaveCount(logs ? 1 : 0);
+      await expect(page.getByRole('grid')).toHaveCount(showsLogs ? 1 : 0);
       // After a resize, layout takes one frame, and components that measure themselves need another.
       await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
       for (const name of [/^S1, /, 'Play', 'Step back one event', 'Step forward one event', /^Open/]) {
@@ -220,11 +220,11 @@ test('the embed fits a frame of any size, and is accessible', async ({ page }) =
         expect(box.y + box.height).toBeLessThanOrEqual(height);
         expect(Math.min(box.width, box.height)).toBeGreaterThanOrEqual(24);
       }
-      const scrolls = await page.evaluate(() => {
+      const hasOverflow = await page.evaluate(() => {
         const { scrollWidth, clientWidth, scrollHeight, clientHeight } = document.documentElement;
         return scrollWidth > clientWidth || scrollHeight > clientHeight;
       });
-      expect(scrolls).toBe(false);
+      expect(hasOverflow).toBe(false);
       await expectAccessible(page);
     });
 });

@@ -16,6 +16,7 @@ test('a question is printed with the logs that it is about, and the page stays w
   await page.getByRole('button', { name: 'Print a handout' }).click();
   await expect(handout).toBeAttached();
   await page.emulateMedia({ media: 'print' });
+  // The cells run together: S3, then term 1 with x=1, and term 2 with x=A.
   await expect(handout.getByRole('row', { name: 'S3' })).toHaveText('S31x=12x=A');
   await expect(handout.getByRole('heading', { name: 'Answer key' })).toBeVisible();
   await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));

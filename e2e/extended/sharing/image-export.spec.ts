@@ -16,9 +16,9 @@ test('an exported SVG does not depend on installed fonts or on browser-only feat
 
   const viewer = await context.newPage();
   await viewer.setContent(svg);
-  const texts = await viewer.locator('text').evaluateAll(async (all) => {
+  const texts = await viewer.locator('text').evaluateAll(async (elements) => {
     await document.fonts.ready;
-    return (all as SVGTextElement[]).map((text) => {
+    return (elements as SVGTextElement[]).map((text) => {
       const expectedWidth = Number(text.getAttribute('textLength'));
       text.removeAttribute('textLength');
       return { text: text.textContent, expectedWidth, actualWidth: text.getComputedTextLength() };

@@ -48,11 +48,11 @@ class Share {
   async save(button: string): Promise<{ readonly name: string; readonly bytes: Buffer }> {
     const [download] = await Promise.all([this.page.waitForEvent('download'), this.button(button).click()]);
     await expect(this.dialog.getByText(`Saved ${download.suggestedFilename()}.`)).toBeVisible();
-    return { name: download.suggestedFilename(), bytes: await read(download) };
+    return { name: download.suggestedFilename(), bytes: await readDownload(download) };
   }
 }
 
-const read = async (download: Download): Promise<Buffer> => readFile(await download.path());
+const readDownload = async (download: Download): Promise<Buffer> => readFile(await download.path());
 
 /** Decodes a QR code from a screenshot, as a phone's camera would. */
 async function scan(code: Locator): Promise<string | undefined> {
@@ -91,13 +91,13 @@ test('the link can be copied, encodes the chosen starting point, and shows the s
   });
 
   await test.step('the recipient sees the same state', async () => {
-    const digest = await share.dialog.getByText(/^State hash/).innerText();
-    const other = await context.newPage();
-    await other.goto(link);
-    await expect(new Cluster(other).server(3)).toHaveAccessibleName(/down/);
-    const theirs = await new Share(other).open();
-    await expect(theirs.dialog.getByText(/^State hash/)).toHaveText(digest);
-    await other.close();
+    const stateHash = await share.dialog.getByText(/^State hash/).innerText();
+    const recipientPage = await context.newPage();
+    await recipientPage.goto(link);
+    await expect(new Cluster(recipientPage).server(3)).toHaveAccessibleName(/down/);
+    const recipientShare = await new Share(recipientPage).open();
+    await expect(recipientShare.dialog.getByText(/^State hash/)).toHaveText(stateHash);
+    await recipientPage.close();
   });
 
   await test.step('keys do not reach the page behind the dialog', async () => {
@@ -121,10 +121,10 @@ test('if the clipboard is blocked, the link is selected in its field', async ({ 
   const share = await openShare(page);
   await share.button('Copy link').click();
   await expect(share.dialog.getByText('Press Ctrl + C to copy.')).toBeVisible();
-  const selected = await share.link.evaluate((field: HTMLInputElement) =>
+  const selectedText = await share.link.evaluate((field: HTMLInputElement) =>
     field.value.slice(field.selectionStart ?? 0, field.selectionEnd ?? 0),
   );
-  expect(selected).toBe(await share.link.inputValue());
+  expect(selectedText).toBe(await share.link.inputValue());
 });
 
 test('the QR code encodes the link in both themes, and its squares are a whole number of pixels wide', async ({
@@ -134,9 +134,9 @@ test('the QR code encodes the link in both themes, and its squares are a whole n
   const link = await share.link.inputValue();
   const squareSizeOf = (code: Locator) =>
     code.locator('svg').evaluate((svg: SVGSVGElement) => svg.getBoundingClientRect().width / svg.viewBox.baseVal.width);
-  const small = await squareSizeOf(qrCodeIn(share.dialog));
-  expect(small).toBeGreaterThanOrEqual(2);
-  expect(small).toBe(Math.round(small));
+  const dialogSquareSize = await squareSizeOf(qrCodeIn(share.dialog));
+  expect(dialogSquareSize).toBeGreaterThanOrEqual(2);
+  expect(dialogSquareSize).toBe(Math.round(dialogSquareSize));
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme });
     expect(await scan(qrCodeIn(share.dialog)), colorScheme).toBe(link);
@@ -148,9 +148,9 @@ test('the QR code encodes the link in both themes, and its squares are a whole n
     await expect(qrCodeIn(fullScreen)).toBeVisible();
     const box = await qrCodeIn(fullScreen).boundingBox();
     expect(Math.round(box?.height ?? 0)).toBe(0.7 * 900);
-    const large = await squareSizeOf(qrCodeIn(fullScreen));
-    expect(large).toBeGreaterThan(small);
-    expect(large).toBe(Math.round(large));
+    const fullScreenSquareSize = await squareSizeOf(qrCodeIn(fullScreen));
+    expect(fullScreenSquareSize).toBeGreaterThan(dialogSquareSize);
+    expect(fullScreenSquareSize).toBe(Math.round(fullScreenSquareSize));
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme });
       expect(await scan(qrCodeIn(fullScreen)), colorScheme).toBe(link);
@@ -172,13 +172,13 @@ test('the base URL is validated, used everywhere and remembered', async ({ page 
   const share = await openShare(page);
   await expect(share.dialog.getByText(/^Other devices cannot open links to 127\.0\.0\.1\./)).toBeVisible();
 
-  for (const [bad, why] of [
+  for (const [invalidUrl, expectedError] of [
     ['nonsense', 'must start with http'],
     ['https://me:secret@example.org/', 'username and password'],
     ['https://example.org/?x=1', '? or #'],
   ] as const) {
-    await share.setBaseUrl(bad);
-    await expect(share.dialog.getByRole('alert')).toContainText(why);
+    await share.setBaseUrl(invalidUrl);
+    await expect(share.dialog.getByRole('alert')).toContainText(expectedError);
     await expect(share.baseUrl).toBeFocused();
     await page.keyboard.press('Escape');
   }

@@ -19,8 +19,8 @@ function rewriteToken(token: string): string {
 }
 
 export function parseEdnRecord(source: string, span: SourceSpan): RecordFields {
-  const exact = NEEDS_REWRITING.test(source) ? source.replace(TOKENS, rewriteToken) : source;
-  const items = parseItems(exact.slice(1, -1), span);
+  const rewrittenSource = NEEDS_REWRITING.test(source) ? source.replace(TOKENS, rewriteToken) : source;
+  const items = parseItems(rewrittenSource.slice(1, -1), span);
   const fields = new RecordFields(span);
   for (let i = 0; i < items.length; i += 2) {
     const [key, value] = [items[i], items[i + 1]];

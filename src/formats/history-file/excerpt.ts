@@ -60,26 +60,30 @@ export function createExcerpts(
   const conflictNumbers = numberItems(conflict?.operations ?? [], operations.length);
   const timeOf = (id: number): number => (orderNumbers[id]! > 0 ? verdict.points[id]! : operations[id]!.call);
   const compare = (a: number, b: number): number => timeOf(a) - timeOf(b) || orderNumbers[a]! - orderNumbers[b]!;
-  const sorted = [...operations.keys()].sort(compare);
-  const focus = verdict.kind === 'undecided' ? verdict.at : (conflict?.operations.at(-1) ?? -1);
-  const evidence = new Set(conflict === null ? [] : [...conflict.operations, ...conflict.background]);
+  const sortedIds = [...operations.keys()].sort(compare);
+  const failedOperationId = verdict.kind === 'undecided' ? verdict.at : (conflict?.operations.at(-1) ?? -1);
+  const conflictIds = new Set(conflict === null ? [] : [...conflict.operations, ...conflict.background]);
 
-  return ({ scope, key, start: wanted }) => {
-    const matching = sorted.filter(
-      (id) => (scope === 'all' || evidence.has(id)) && (key === null || operations[id]!.key === key),
+  return ({ scope, key, start: requestedStart }) => {
+    const matchingIds = sortedIds.filter(
+      (id) => (scope === 'all' || conflictIds.has(id)) && (key === null || operations[id]!.key === key),
     );
     const start =
-      wanted ?? Math.max(0, Math.min(matching.indexOf(focus) + 1 + TRAILING_OPERATIONS, matching.length) - PAGE_SIZE);
-    const ids = matching.slice(start, start + PAGE_SIZE);
+      requestedStart ??
+      Math.max(
+        0,
+        Math.min(matchingIds.indexOf(failedOperationId) + 1 + TRAILING_OPERATIONS, matchingIds.length) - PAGE_SIZE,
+      );
+    const ids = matchingIds.slice(start, start + PAGE_SIZE);
     const end = start + ids.length;
     return {
       scope,
       key,
       start,
       end,
-      total: matching.length,
+      total: matchingIds.length,
       previous: start > 0 ? Math.max(0, start - PAGE_SIZE) : null,
-      next: end < matching.length ? end : null,
+      next: end < matchingIds.length ? end : null,
       operations: ids.map((id): ExcerptOperation => {
         const operation = operations[id]!;
         return {
@@ -114,12 +118,12 @@ function showValue(value: RegisterValue): string {
 
 function labelOf(operation: HistoryOperation): string {
   const subject = operation.key === REGISTER_KEY ? operation.op : `${operation.op} ${showValue(operation.key)}`;
-  const argument = operation.key === REGISTER_KEY ? ' ' : ' = ';
+  const separator = operation.key === REGISTER_KEY ? ' ' : ' = ';
   switch (operation.op) {
     case 'put':
-      return `${subject}${argument}${showValue(operation.value)}`;
+      return `${subject}${separator}${showValue(operation.value)}`;
     case 'append':
-      return `${subject}${argument.replace('=', '+=')}${showValue(operation.value)}`;
+      return `${subject}${separator.replace('=', '+=')}${showValue(operation.value)}`;
     case 'cas': {
       const request = `${subject} from ${showValue(operation.from)} to ${showValue(operation.to)}`;
       return operation.result === undefined ? request : `${request}: ${operation.result}`;

@@ -21,7 +21,7 @@ const ARGUMENTS: Readonly<Record<RegisterAction['op'], readonly string[]>> = {
   delete: [],
   increment: [],
 };
-const COMMON: readonly string[] = ['client', 'op', 'key', 'result', 'call', 'return'];
+const COMMON_FIELDS: readonly string[] = ['client', 'op', 'key', 'result', 'call', 'return'];
 
 const RESULT_NAME = /^(val(ue)?|out(put)?|res(p(onse)?)?|reply|answer|got|read|data|ret|returned|ret(urn)?_?val(ue)?)$/;
 const RETURN_NAME = /^(end|ret|return|finish|stop|complete|response|reply)(e?d)?[_-]?(at|time|ts|[mnu]s)?$/;
@@ -45,30 +45,30 @@ export class ExtraFields {
   /** `completed` is whether the operation counts as executed, because its client received a response. */
   check(fields: RecordFields, action: RegisterAction, completed: boolean): void {
     const { op } = action;
-    for (const [name, datum] of fields.values) {
-      if (COMMON.includes(name) || ARGUMENTS[op].includes(name)) continue;
-      checkArgument(fields, op, name, datum);
-      const reportsFailure = checkOutcome(fields, action, completed, name, datum);
-      this.#checkReturn(fields, name, datum, reportsFailure);
-      if (!reportsFailure) this.#checkResult(fields, op, completed, name, datum);
+    for (const [name, fieldValue] of fields.values) {
+      if (COMMON_FIELDS.includes(name) || ARGUMENTS[op].includes(name)) continue;
+      checkArgument(fields, op, name, fieldValue);
+      const reportsFailure = checkOutcome(fields, action, completed, name, fieldValue);
+      this.#checkReturn(fields, name, fieldValue, reportsFailure);
+      if (!reportsFailure) this.#checkResult(fields, op, completed, name, fieldValue);
       if (!HISTORY_FIELDS.includes(name)) this.#warn(`The field ${quoteName(name)} is ignored.`, fields.span.line);
     }
   }
 
   /** Call this after the last record. */
   finish(): void {
-    for (const missing of ['return', 'result'] as const) {
-      for (const [name, fields] of this.#suspects[missing]) {
-        if (!this.#seenBeside[missing].has(name)) throw misnamedFieldError(fields, name, missing);
+    for (const missingField of ['return', 'result'] as const) {
+      for (const [name, fields] of this.#suspects[missingField]) {
+        if (!this.#seenBeside[missingField].has(name)) throw misnamedFieldError(fields, name, missingField);
       }
     }
   }
 
-  #checkReturn(fields: RecordFields, name: string, datum: FieldValue, reportsFailure: boolean): void {
+  #checkReturn(fields: RecordFields, name: string, fieldValue: FieldValue, reportsFailure: boolean): void {
     if (fields.raw('return') != null) this.#seenBeside.return.add(name);
-    else if (isPlaceholder(datum) || datum === 0 || reportsFailure || name === 'timeout') return;
+    else if (isPlaceholder(fieldValue) || fieldValue === 0 || reportsFailure || name === 'timeout') return;
     else if (RETURN_NAME.test(name) || closestMatch(name, ['return'])) throw misnamedFieldError(fields, name, 'return');
-    else if (!HISTORY_FIELDS.includes(name) && isScalar(datum) && isNumeral(String(datum)))
+    else if (!HISTORY_FIELDS.includes(name) && isScalar(fieldValue) && isNumeral(String(fieldValue)))
       this.#suspect('return', name, fields);
   }
 
@@ -77,40 +77,45 @@ export class ExtraFields {
     op: RegisterAction['op'],
     completed: boolean,
     name: string,
-    datum: FieldValue,
+    fieldValue: FieldValue,
   ): void {
-    if (op === 'put' || op === 'append' || (op === 'increment' && isAmountOfOne(name, datum))) return;
+    if (op === 'put' || op === 'append' || (op === 'increment' && isAmountOfOne(name, fieldValue))) return;
     const result = fields.raw('result');
     if (result !== undefined) this.#seenBeside.result.add(name);
     const isMissing = completed && result === undefined;
     // A program that always writes every field leaves a placeholder in "result" if it stores the value elsewhere, and a
     // placeholder in "value" for operations that have no argument.
-    const mayHoldResult = isPlaceholder(datum) ? isMissing && op === 'get' : result == null || result === '';
+    const mayHoldResult = isPlaceholder(fieldValue) ? isMissing && op === 'get' : result == null || result === '';
     if (mayHoldResult && (RESULT_NAME.test(name) || closestMatch(name, ['result'])))
       throw misnamedFieldError(fields, name, 'result');
     if (isMissing && !HISTORY_FIELDS.includes(name)) this.#suspect('result', name, fields);
   }
 
-  #suspect(missing: MissingField, name: string, fields: RecordFields): void {
-    if (!this.#suspects[missing].has(name)) this.#suspects[missing].set(name, fields);
+  #suspect(missingField: MissingField, name: string, fields: RecordFields): void {
+    if (!this.#suspects[missingField].has(name)) this.#suspects[missingField].set(name, fields);
   }
 }
 
-function misnamedFieldError(fields: RecordFields, name: string, missing: MissingField): BadRecordError {
-  const content = missing === 'result' ? 'what the operation returned' : 'the time of the response';
+function misnamedFieldError(fields: RecordFields, name: string, missingField: MissingField): BadRecordError {
+  const content = missingField === 'result' ? 'what the operation returned' : 'the time of the response';
   return fields.error(
-    `This operation has ${quoteName(name)} but no “${missing}”. If ${quoteName(name)} is ${content}, rename it to “${missing}”. Otherwise, remove it.`,
+    `This operation has ${quoteName(name)} but no “${missingField}”. If ${quoteName(name)} is ${content}, rename it to “${missingField}”. Otherwise, remove it.`,
   );
 }
 
-const isAmountOfOne = (name: string, datum: FieldValue): boolean =>
-  AMOUNT_NAME.test(name) && (datum === 1 || datum === '1');
+const isAmountOfOne = (name: string, fieldValue: FieldValue): boolean =>
+  AMOUNT_NAME.test(name) && (fieldValue === 1 || fieldValue === '1');
 
-function checkArgument(fields: RecordFields, op: RegisterAction['op'], name: string, datum: FieldValue): void {
-  if (isPlaceholder(datum)) return;
-  if (op === 'increment' && AMOUNT_NAME.test(name) && !isAmountOfOne(name, datum) && datum !== fields.raw('result')) {
+function checkArgument(fields: RecordFields, op: RegisterAction['op'], name: string, fieldValue: FieldValue): void {
+  if (isPlaceholder(fieldValue)) return;
+  if (
+    op === 'increment' &&
+    AMOUNT_NAME.test(name) &&
+    !isAmountOfOne(name, fieldValue) &&
+    fieldValue !== fields.raw('result')
+  ) {
     throw fields.error(
-      `An increment always adds 1, but ${quoteName(name)} is ${formatFieldValue(datum)}. The new value belongs in “result”.`,
+      `An increment always adds 1, but ${quoteName(name)} is ${formatFieldValue(fieldValue)}. The new value belongs in “result”.`,
     );
   }
   if ((op === 'put' || op === 'delete') && CONDITION_NAME.test(name)) {
@@ -126,17 +131,17 @@ function checkOutcome(
   action: RegisterAction,
   completed: boolean,
   name: string,
-  datum: FieldValue,
+  fieldValue: FieldValue,
 ): boolean {
-  const outcome = outcomeOfField(name, datum);
+  const outcome = outcomeOfField(name, fieldValue);
   if (outcome === undefined) return false;
-  const description = `${quoteName(name)} is ${formatFieldValue(datum)}`;
+  const description = `${quoteName(name)} is ${formatFieldValue(fieldValue)}`;
   if (outcome === 'success' && fields.raw('return') == null && !RETURN_NAME.test(name)) {
     throw fields.error(
       `${description}, but “return” is missing. A completed operation needs the time of its response.`,
     );
   }
-  const repeatsResult = action.op === 'cas' && action.result === false && datum === false;
+  const repeatsResult = action.op === 'cas' && action.result === false && fieldValue === false;
   if (outcome !== 'success' && completed && !repeatsResult) {
     throw fields.error(`${description}, but an operation with “return” counts as successful. ${OUTCOME_ADVICE}`);
   }

@@ -10,7 +10,7 @@ export const NESTED: unique symbol = Symbol('nested');
 /** EDN keywords and symbols are strings without the colon. Numbers that a double would round are strings too. */
 export type FieldValue = string | number | boolean | null | typeof NESTED | readonly FieldValue[];
 
-const MAX_SHOWN = 40;
+const MAX_QUOTED_LENGTH = 40;
 
 export class RecordFields {
   readonly span: SourceSpan;
@@ -23,10 +23,10 @@ export class RecordFields {
 
   add(writtenName: string, value: FieldValue): void {
     const name = writtenName.trim().toLowerCase();
-    const earlier = this.values.get(name);
-    if (earlier !== undefined && earlier !== value) {
+    const earlierValue = this.values.get(name);
+    if (earlierValue !== undefined && earlierValue !== value) {
       throw this.error(
-        `${quoteName(name)} appears twice, as ${formatFieldValue(earlier)} and as ${formatFieldValue(value)}.`,
+        `${quoteName(name)} appears twice, as ${formatFieldValue(earlierValue)} and as ${formatFieldValue(value)}.`,
       );
     }
     this.values.set(name, value);
@@ -85,7 +85,8 @@ export const isScalar = (datum: FieldValue | undefined): datum is string | numbe
 
 export const isList = (datum: FieldValue | undefined): datum is readonly FieldValue[] => Array.isArray(datum);
 
-const shorten = (text: string): string => (text.length > MAX_SHOWN ? `${text.slice(0, MAX_SHOWN)}…` : text);
+const shorten = (text: string): string =>
+  text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text;
 
 export const quoteName = (name: string): string => `“${shorten(name)}”`;
 

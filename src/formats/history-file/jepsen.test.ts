@@ -17,8 +17,10 @@ describe('syntax', () => {
     [1, 'info', 'cas', ':timed-out'],
     [0, 'ok', 'read', '2'],
   ] as const;
-  const maps = EVENTS.map(([p, type, f, value]) => `{:process ${p}, :type :${type}, :f :${f}, :value ${value}}`);
-  const columns = EVENTS.map(([p, type, f, value]) => `${p}\t:${type}\t:${f}\t${value}`);
+  const maps = EVENTS.map(
+    ([processId, type, f, value]) => `{:process ${processId}, :type :${type}, :f :${f}, :value ${value}}`,
+  );
+  const columns = EVENTS.map(([processId, type, f, value]) => `${processId}\t:${type}\t:${f}\t${value}`);
   const JSON_VALUES = [1, null, [1, 2], 1, null, 'timed-out', 2];
 
   test.each([
@@ -92,8 +94,8 @@ describe('semantics', () => {
       { key: '8', op: 'put', value: '3' },
       { key: 'k', op: 'get', result: '4' },
     ];
-    for (const first of events.keys()) {
-      const rotate = <T>(items: readonly T[]): T[] => [...items.slice(first), ...items.slice(0, first)];
+    for (const firstIndex of events.keys()) {
+      const rotate = <T>(items: readonly T[]): T[] => [...items.slice(firstIndex), ...items.slice(0, firstIndex)];
       expect(readValid(log(rotate(events).join('; '))).operations).toMatchObject(rotate(expected));
     }
   });

@@ -31,15 +31,15 @@ export const isJepsenEvent = (fields: RecordFields): boolean =>
 
 export function readJepsenEvents(
   events: Iterable<RecordFields>,
-  initial: RegisterValue,
+  initialValue: RegisterValue,
   warn: WarningHandler,
 ): SourcedOperation[] {
-  const open = new Map<string, Invocation>();
-  const found: SourcedOperation[] = [];
+  const pendingInvocations = new Map<string, Invocation>();
+  const operations: SourcedOperation[] = [];
   const requests: RegisterAction[] = [];
-  const addUnknown = ({ client, key, request, call, fields }: Invocation): number =>
-    found.push({ operation: { client, key, call, ...request }, span: fields.span });
-  let style: KeyStyle | undefined;
+  const addWithUnknownOutcome = ({ client, key, request, call, fields }: Invocation): number =>
+    operations.push({ operation: { client, key, call, ...request }, span: fields.span });
+  let keyStyle: KeyStyle | undefined;
   let time = -1;
   let lastIndex = -1;
   for (const fields of events) {
@@ -49,7 +49,7 @@ export function readJepsenEvents(
     if (client === 'nemesis' || client === ':nemesis') continue;
     const type = fields.choice('type', TYPES);
     const op = fields.choice('f', FUNCTIONS);
-    const invocation = open.get(String(client));
+    const invocation = pendingInvocations.get(String(client));
     checkExtraFields(fields, type, warn);
     if (type === 'invoke') {
       if (invocation !== undefined) {
@@ -58,38 +58,38 @@ export function readJepsenEvents(
           `Process ${client} invokes an operation, but its operation on line ${line} has not completed.`,
         );
       }
-      style ??= keyStyleOf(fields, op);
-      const { key, argument } = splitKey(fields, style);
+      keyStyle ??= keyStyleOf(fields, op);
+      const { key, argument } = splitKey(fields, keyStyle);
       const request = readRequest(fields, op, argument);
       requests.push(request);
-      open.set(String(client), { fields, client, key, request, call: time });
+      pendingInvocations.set(String(client), { fields, client, key, request, call: time });
       continue;
     }
     if (invocation === undefined) throw fields.error(`This :${type} has no earlier :invoke by process ${client}.`);
     if (op !== invocation.request.op) throw mismatch(fields, invocation, 'function');
-    open.delete(String(client));
+    pendingInvocations.delete(String(client));
     // A :fail certainly had no effect, so it is left out. An :info may still take effect at any later time.
-    if (type === 'ok') found.push({ operation: complete(invocation, fields, style!, time), span: fields.span });
-    if (type === 'info') addUnknown(invocation);
+    if (type === 'ok') operations.push({ operation: complete(invocation, fields, keyStyle!, time), span: fields.span });
+    if (type === 'info') addWithUnknownOutcome(invocation);
   }
-  for (const invocation of open.values()) {
+  for (const invocation of pendingInvocations.values()) {
     warn('This operation never completes, so it may or may not have taken effect.', invocation.fields.span.line);
-    addUnknown(invocation);
+    addWithUnknownOutcome(invocation);
   }
   if (requests.length === 0) throw new BadRecordError(null, 'This Jepsen history contains no client operations.');
   checkReads(
-    found,
-    createMayBeStored(() => requests, initial),
+    operations,
+    createMayBeStored(() => requests, initialValue),
   );
-  return found.sort((a, b) => a.operation.call - b.operation.call);
+  return operations.sort((a, b) => a.operation.call - b.operation.call);
 }
 
 /** Returns the latest `:index`. A file that was sorted, or joined from several runs, has events out of order. */
-function checkIndex(fields: RecordFields, last: number): number {
+function checkIndex(fields: RecordFields, lastIndex: number): number {
   const index = fields.raw('index');
-  if (typeof index !== 'number' || index < 0) return last;
-  if (index > last) return index;
-  throw fields.error(`:index ${index} comes after :index ${last}. The events must be in their original order.`);
+  if (typeof index !== 'number' || index < 0) return lastIndex;
+  if (index > lastIndex) return index;
+  throw fields.error(`:index ${index} comes after :index ${lastIndex}. The events must be in their original order.`);
 }
 
 function checkExtraFields(fields: RecordFields, type: string, warn: WarningHandler): void {
@@ -119,12 +119,12 @@ function keyStyleOf(fields: RecordFields, op: RegisterAction['op']): KeyStyle {
   return isPair(value) && (op !== 'cas' || isList(value[1])) ? 'tuple' : 'none';
 }
 
-function splitKey(fields: RecordFields, style: KeyStyle): { key: string; argument: FieldValue | undefined } {
+function splitKey(fields: RecordFields, keyStyle: KeyStyle): { key: string; argument: FieldValue | undefined } {
   const value = fields.raw('value');
-  if (style === 'field') return { key: fields.text('key'), argument: value };
+  if (keyStyle === 'field') return { key: fields.text('key'), argument: value };
   if (fields.raw('key') !== undefined)
     throw fields.error('This operation has a “key”, but the first operation has none.');
-  if (style === 'none') return { key: REGISTER_KEY, argument: value };
+  if (keyStyle === 'none') return { key: REGISTER_KEY, argument: value };
   if (!isPair(value)) throw fields.wrongType('value', 'a [key value] pair, as in the first operation');
   return { key: fields.text('value', 'a pair whose key is a string or a number', value[0]), argument: value[1] };
 }
@@ -137,25 +137,25 @@ function readRequest(fields: RecordFields, op: RegisterAction['op'], argument: F
   return { op, from: fields.value('value', argument[0]), to: fields.value('value', argument[1]) };
 }
 
-function complete(invocation: Invocation, fields: RecordFields, style: KeyStyle, time: number): HistoryOperation {
+function complete(invocation: Invocation, fields: RecordFields, keyStyle: KeyStyle, time: number): HistoryOperation {
   const { client, key, request, call } = invocation;
-  const timed = { client, key, call, return: time };
+  const commonFields = { client, key, call, return: time };
   // The completion of a write only repeats its invocation.
   if (request.op === 'get' || fields.raw('value') !== undefined) {
-    const completion = splitKey(fields, style);
+    const completion = splitKey(fields, keyStyle);
     if (completion.key !== key) throw mismatch(fields, invocation, 'key');
-    if (request.op === 'get') return { ...timed, op: 'get', result: fields.value('value', completion.argument) };
-    const repeated = readRequest(fields, request.op, completion.argument);
-    if (JSON.stringify(repeated) !== JSON.stringify(request)) throw mismatch(fields, invocation, 'value');
+    if (request.op === 'get') return { ...commonFields, op: 'get', result: fields.value('value', completion.argument) };
+    const repeatedRequest = readRequest(fields, request.op, completion.argument);
+    if (JSON.stringify(repeatedRequest) !== JSON.stringify(request)) throw mismatch(fields, invocation, 'value');
   }
-  return request.op === 'cas' ? { ...timed, ...request, result: true } : { ...timed, ...request };
+  return request.op === 'cas' ? { ...commonFields, ...request, result: true } : { ...commonFields, ...request };
 }
 
 const mismatch = (fields: RecordFields, invocation: Invocation, part: string): BadRecordError =>
   fields.error(`This completion has a different ${part} than its invocation on line ${invocation.fields.span.line}.`);
 
-function checkReads(found: readonly SourcedOperation[], mayBeStored: MayBeStored): void {
-  for (const { operation, span } of found) {
+function checkReads(operations: readonly SourcedOperation[], mayBeStored: MayBeStored): void {
+  for (const { operation, span } of operations) {
     if (operation.op !== 'get' || operation.result == null) continue;
     if (isStatusWord(operation.result) && !mayBeStored(operation.result)) {
       throw new BadRecordError(

@@ -8,28 +8,29 @@ import type { SourceSpan } from './types.ts';
 export function parseJsonRecord(source: string, span: SourceSpan): RecordFields {
   const fields = new RecordFields(span);
   /** A stack with the items of each unclosed list, and null for each unclosed object. */
-  const open: (FieldValue[] | null)[] = [];
+  const openContainers: (FieldValue[] | null)[] = [];
   let name = '';
   const add = (datum: FieldValue): void => {
-    if (open.length === 1) fields.add(name, datum);
-    else open.at(-1)?.push(datum);
+    if (openContainers.length === 1) fields.add(name, datum);
+    else openContainers.at(-1)?.push(datum);
   };
   visit(
     source,
     {
-      onObjectBegin: () => void open.push(null),
-      onArrayBegin: () => void open.push([]),
-      onObjectEnd: () => add(open.pop() ?? NESTED),
-      onArrayEnd: () => add(open.pop()!),
+      onObjectBegin: () => void openContainers.push(null),
+      onArrayBegin: () => void openContainers.push([]),
+      onObjectEnd: () => add(openContainers.pop() ?? NESTED),
+      onArrayEnd: () => add(openContainers.pop()!),
       onObjectProperty(property) {
-        if (open.length === 1) name = property;
+        if (openContainers.length === 1) name = property;
       },
       onLiteralValue: (value: FieldValue, offset, length) =>
         add(typeof value === 'number' ? exactNumber(source.slice(offset, offset + length)) : value),
       onError(_code, offset, _length, line, column) {
-        const near = source.slice(offset, offset + 20).split('\n', 1)[0];
-        const place = line === 0 ? `column ${span.column + column}` : `line ${span.line + line}, column ${column + 1}`;
-        throw fields.error(`This is not valid JSON at ${place}, near “${near}”.`);
+        const nearbyText = source.slice(offset, offset + 20).split('\n', 1)[0];
+        const location =
+          line === 0 ? `column ${span.column + column}` : `line ${span.line + line}, column ${column + 1}`;
+        throw fields.error(`This is not valid JSON at ${location}, near “${nearbyText}”.`);
       },
     },
     { allowTrailingComma: true },

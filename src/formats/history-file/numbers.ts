@@ -13,17 +13,18 @@ export const isNumeral = (text: string): boolean => /^-?\d{1,40}(\.\d{1,40})?(e[
 
 function decimalOf(numeral: string): Decimal {
   const [mantissa = '', power = '0'] = numeral.split(/e/i);
-  const [whole = '', fraction = ''] = mantissa.split('.');
-  return { digits: BigInt(whole + fraction), exponent: Number(power) - fraction.length };
+  const [integerPart = '', fraction = ''] = mantissa.split('.');
+  return { digits: BigInt(integerPart + fraction), exponent: Number(power) - fraction.length };
 }
 
 export function compareNumerals(a: string, b: string): number {
-  const rounded = Number(a) - Number(b);
-  if (rounded !== 0 || a === b) return rounded;
+  const roundedDifference = Number(a) - Number(b);
+  if (roundedDifference !== 0 || a === b) return roundedDifference;
   const [x, y] = [decimalOf(a), decimalOf(b)];
   const minExponent = Math.min(x.exponent, y.exponent);
-  const scaled = ({ digits, exponent }: Decimal): bigint => BigInt(`${digits}${'0'.repeat(exponent - minExponent)}`);
-  return Number(scaled(x) - scaled(y));
+  const scaledDigits = ({ digits, exponent }: Decimal): bigint =>
+    BigInt(`${digits}${'0'.repeat(exponent - minExponent)}`);
+  return Number(scaledDigits(x) - scaledDigits(y));
 }
 
 const survivesRounding = (numeral: string): boolean =>
@@ -47,11 +48,11 @@ export function exactNumber(numeral: string): number | string {
  */
 export function createTimestampConverter(times: readonly string[]): (time: string) => number {
   if (times.every(survivesRounding)) return Number;
-  const sorted = times.toSorted(compareNumerals);
+  const sortedTimes = times.toSorted(compareNumerals);
   const ranks = new Map<string, number>();
   let rank = 0;
-  for (const [i, time] of sorted.entries()) {
-    if (i > 0 && compareNumerals(sorted[i - 1]!, time) < 0) rank++;
+  for (const [i, time] of sortedTimes.entries()) {
+    if (i > 0 && compareNumerals(sortedTimes[i - 1]!, time) < 0) rank++;
     ranks.set(time, rank);
   }
   return (time) => ranks.get(time)!;

@@ -28,11 +28,11 @@ const BOOLEANS: ReadonlyMap<string, boolean> = new Map([
 /** `records` may be iterated twice. */
 export function readOperations(
   records: Iterable<RecordFields>,
-  initial: RegisterValue,
+  initialValue: RegisterValue,
   warn: WarningHandler,
 ): SourcedOperation[] {
-  const mayBeStored = createMayBeStored(() => Array.from(records, readRequest), initial);
-  const extras = new ExtraFields(warn);
+  const mayBeStored = createMayBeStored(() => Array.from(records, readRequest), initialValue);
+  const extraFields = new ExtraFields(warn);
   const times: string[] = [];
   const rows = Array.from(records, (fields) => {
     const request = readRequest(fields);
@@ -41,11 +41,11 @@ export function readOperations(
     if (end !== null && compareNumerals(end, call) < 0) {
       throw fields.error(`“return” (${end}) is before “call” (${call}). Leave it out if there was no response.`);
     }
-    extras.check(fields, action, end !== null);
+    extraFields.check(fields, action, end !== null);
     times.push(call, end ?? call);
     return { client: fields.label('client'), key: fields.text('key'), action, call, end, span: fields.span };
   });
-  extras.finish();
+  extraFields.finish();
   const timeOf = createTimestampConverter(times);
   return rows.map(({ client, key, action, call, end, span }) => {
     const operation: HistoryOperation =

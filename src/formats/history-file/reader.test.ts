@@ -8,14 +8,15 @@ import { readValid } from './testing/read-valid.ts';
 const DEFAULTS = { client: '0', op: '"get"', key: '"x"', call: '1' };
 
 /** Builds a JSON record from `fields`, and fills in the rest from `DEFAULTS`. */
-function line(fields: string): string {
+function recordLine(fields: string): string {
   const defaults = Object.entries(DEFAULTS).filter(([name]) => !fields.includes(`"${name}":`));
   return `{${defaults.map(([name, value]) => `"${name}":${value},`).join('')}${fields}}`;
 }
-const put = (fields: string): string => line(`"op":"put","value":"v",${fields}`);
-const cas = (fields: string): string => line(`"op":"cas","from":1,"to":2,${fields}`);
+const put = (fields: string): string => recordLine(`"op":"put","value":"v",${fields}`);
+const cas = (fields: string): string => recordLine(`"op":"cas","from":1,"to":2,${fields}`);
 
 test.each(Object.entries(OPERATION_MIXES))('reads back the output of serializeHistory: %s', (_, mix) => {
+  // `lost` is the percentage of operations that get no response.
   const operations = generateHistory({ mix, operations: 100, clients: 5, keys: 2, lost: 20 }, seededRandomInt(1));
   const file = readValid(serializeHistory(operations));
   expect(file.operations).toEqual(operations);
@@ -23,17 +24,21 @@ test.each(Object.entries(OPERATION_MIXES))('reads back the output of serializeHi
 });
 
 describe('syntax', () => {
-  const [a, b] = [put('"return":2'), line('"result":"} // ]","return":3')];
-  const { operations } = readValid(`${a}\n${b}`);
+  const [putRecord, getRecord] = [put('"return":2'), recordLine('"result":"} // ]","return":3')];
+  const { operations } = readValid(`${putRecord}\n${getRecord}`);
 
   test.each([
-    ['comments', `// {\n${a} /* "\n } */\n# note\n${b} // end`, [2, 5]],
-    ['a comment inside a record', `${a.replace(',', ', /* } */')}\n${b}`, [1, 2]],
-    ['a code fence', `\`\`\`jsonl\n${a}\n${b}\n\`\`\``, [2, 3]],
-    ['trailing commas', `${a.replace('}', ',}')},\n${b},`, [1, 2]],
-    ['an array', `[\n${a},\n${b},\n]`, [2, 3]],
-    ['an indented array', JSON.stringify([JSON.parse(a), JSON.parse(b)], null, 2), [2, 10]],
-    ['typographic quotes and invisible characters', `\uFEFF${a.replace('"op"', '“op”')}\n\u00A0${b}`, [1, 2]],
+    ['comments', `// {\n${putRecord} /* "\n } */\n# note\n${getRecord} // end`, [2, 5]],
+    ['a comment inside a record', `${putRecord.replace(',', ', /* } */')}\n${getRecord}`, [1, 2]],
+    ['a code fence', `\`\`\`jsonl\n${putRecord}\n${getRecord}\n\`\`\``, [2, 3]],
+    ['trailing commas', `${putRecord.replace('}', ',}')},\n${getRecord},`, [1, 2]],
+    ['an array', `[\n${putRecord},\n${getRecord},\n]`, [2, 3]],
+    ['an indented array', JSON.stringify([JSON.parse(putRecord), JSON.parse(getRecord)], null, 2), [2, 10]],
+    [
+      'typographic quotes and invisible characters',
+      `\uFEFF${putRecord.replace('"op"', '“op”')}\n\u00A0${getRecord}`,
+      [1, 2],
+    ],
     [
       'EDN',
       '{:client 0 :op :put :key "x" :value v :call 1 :return 2}\n{:client 0 :op :get :key :x :result "} // ]" :call 1 :return 3}',
@@ -46,14 +51,14 @@ describe('syntax', () => {
   });
 
   test.each([
-    [`[${a},`, 'never closed'],
-    [`{"client":0\n${a}`, 'no closing “}”'],
+    [`[${putRecord},`, 'never closed'],
+    [`{"client":0\n${putRecord}`, 'no closing “}”'],
     ['{"client":"0}', 'no closing quote'],
     ['{"client":[0}}', 'has a “}” before its “]”'],
-    [line('"return":02'), 'not valid JSON at column 53'],
+    [recordLine('"return":02'), 'not valid JSON at column 53'],
     [`{"a":${'['.repeat(10_000)}`, 'nested more than 100 levels'],
     ['client,op,key', 'not a JSON object'],
-    [`${a}; ${b}`, 'not a JSON object'],
+    [`${putRecord}; ${getRecord}`, 'not a JSON object'],
     ['[[1]]', 'not a JSON object'],
   ])('rejects %.40s', (text, problem) =>
     expect(readHistory(`\r\n${text}`)).toMatchObject({ ok: false, line: 2, problem: expect.stringContaining(problem) }),
@@ -81,18 +86,20 @@ describe('fields', () => {
     ['"op":"increment","value":1,"result":7,"return":2', { op: 'increment', result: '7', return: 2 }],
     ['"value":"","from":null,"result":"a","return":2', { result: 'a', return: 2 }],
   ])('reads %s', (fields, expected) =>
-    expect(readValid(line(fields)).operations).toEqual([{ client: 0, op: 'get', key: 'x', call: 1, ...expected }]),
+    expect(readValid(recordLine(fields)).operations).toEqual([
+      { client: 0, op: 'get', key: 'x', call: 1, ...expected },
+    ]),
   );
 
   test.each(['170000000000000000', '1700000000.00000000'])('keeps the order of times that start with %s', (digits) => {
-    const text = `${line(`"call":${digits}2,"return":${digits}3`)}\n${line(`"call":${digits}1,"return":${digits}2e0`)}`;
+    const text = `${recordLine(`"call":${digits}2,"return":${digits}3`)}\n${recordLine(`"call":${digits}1,"return":${digits}2e0`)}`;
     expect(readValid(text).operations).toMatchObject([
       { call: 1, return: 2 },
       { call: 0, return: 1 },
     ]);
   });
 
-  test.each([put, cas, line, (fields: string) => line(`"op":"increment",${fields}`)])(
+  test.each([put, cas, recordLine, (fields: string) => recordLine(`"op":"increment",${fields}`)])(
     'a result that reports a timeout makes the outcome unknown (%#)',
     (operation) => {
       for (const word of ['timeout', 'Timed out', 'UNKNOWN', ':info']) {
@@ -104,54 +111,57 @@ describe('fields', () => {
   );
 
   test('treats a status word as an ordinary value if it is written in the history or is the initial value', () => {
-    const get = (word: string): string => line(`"return":2,"result":"${word}"`);
-    const append = line('"op":"append","value":"k"');
+    const get = (word: string): string => recordLine(`"return":2,"result":"${word}"`);
+    const append = recordLine('"op":"append","value":"k"');
     const { operations } = readValid(
-      [get('timeout'), get('ok'), line('"op":"put","value":"timeout"'), append].join('\n'),
+      [get('timeout'), get('ok'), recordLine('"op":"put","value":"timeout"'), append].join('\n'),
     );
     expect(operations.slice(0, 2)).toMatchObject([{ result: 'timeout' }, { result: 'ok' }]);
     expect(readHistory(get('none'), 'none').ok).toBe(true);
   });
 
   test('a put may return the previous value, with a warning', () => {
-    const file = readValid(`${put('"return":2')}\n${line('"op":"put","value":"w","result":"v","return":3')}`);
+    const file = readValid(`${put('"return":2')}\n${recordLine('"op":"put","value":"w","result":"v","return":3')}`);
     expect(file.operations[1]).toMatchObject({ value: 'w', return: 3 });
     expect([...file.warnings]).toEqual([[expect.stringContaining('not a status'), 2]]);
   });
 
   test.each([
-    [line('"op":"swap"'), '“op” must be get, read, put, write, set, append, cas, delete or increment, not "swap".'],
-    [line('"op":"put"'), '“value” is missing'],
-    [line('"result":[1],"return":2'), 'not a list'],
-    [line('"result":{"value":1},"return":2'), 'not an object'],
-    [line('"call":"noon"'), '“call” must be a number'],
-    [line('"call":1e999'), '“call” must be a number'],
-    [line('"return":0'), '“return” (0) is before “call” (1)'],
-    [line('"return":2,"result":1,"Result":2'), '“result” appears twice, as 1 and as 2'],
+    [
+      recordLine('"op":"swap"'),
+      '“op” must be get, read, put, write, set, append, cas, delete or increment, not "swap".',
+    ],
+    [recordLine('"op":"put"'), '“value” is missing'],
+    [recordLine('"result":[1],"return":2'), 'not a list'],
+    [recordLine('"result":{"value":1},"return":2'), 'not an object'],
+    [recordLine('"call":"noon"'), '“call” must be a number'],
+    [recordLine('"call":1e999'), '“call” must be a number'],
+    [recordLine('"return":0'), '“return” (0) is before “call” (1)'],
+    [recordLine('"return":2,"result":1,"Result":2'), '“result” appears twice, as 1 and as 2'],
     // Results that are not values.
     [cas('"result":"ok","return":2'), '“result” must be true or false'],
     [put('"result":false,"return":2'), 'unclear whether this write took effect'],
     [put('"result":"no quorum","return":2'), 'unclear whether this write took effect'],
     [put('"result":503,"return":2'), 'unclear whether this write took effect'],
     [put('"result":{"ok":false},"return":2'), 'unclear whether this write took effect'],
-    [line('"result":"ErrNoKey","return":2'), 'which no operation writes'],
-    [line('"result":"null","return":2'), 'which no operation writes'],
-    [line('"result":"rpc error: connection refused","return":2'), 'which no operation writes'],
-    [line('"op":"delete","result":true,"return":2'), 'which no operation writes'],
-    [line('"op":"delete","result":1,"return":2'), 'which no operation writes'],
-    [line('"op":"increment","result":"ok","return":2'), 'must be a whole number'],
+    [recordLine('"result":"ErrNoKey","return":2'), 'which no operation writes'],
+    [recordLine('"result":"null","return":2'), 'which no operation writes'],
+    [recordLine('"result":"rpc error: connection refused","return":2'), 'which no operation writes'],
+    [recordLine('"op":"delete","result":true,"return":2'), 'which no operation writes'],
+    [recordLine('"op":"delete","result":1,"return":2'), 'which no operation writes'],
+    [recordLine('"op":"increment","result":"ok","return":2'), 'must be a whole number'],
     // A result in another field.
-    [line('"value":1,"return":2'), 'has “value” but no “result”'],
-    [line('"value":null,"return":2'), 'has “value” but no “result”'],
-    [line('"value":1,"result":null,"return":2'), 'has “value” but no “result”'],
-    [line('"reslut":1,"return":2'), 'has “reslut” but no “result”'],
-    [line('"observed":1,"return":2'), 'has “observed” but no “result”'],
+    [recordLine('"value":1,"return":2'), 'has “value” but no “result”'],
+    [recordLine('"value":null,"return":2'), 'has “value” but no “result”'],
+    [recordLine('"value":1,"result":null,"return":2'), 'has “value” but no “result”'],
+    [recordLine('"reslut":1,"return":2'), 'has “reslut” but no “result”'],
+    [recordLine('"observed":1,"return":2'), 'has “observed” but no “result”'],
     [cas('"ok":true,"return":2'), 'has “ok” but no “result”'],
     // A return time that is missing or is in another field.
     [put('"retrun":2'), 'has “retrun” but no “return”'],
     [put('"end":"12:00:01"'), 'has “end” but no “return”'],
     [put('"latency":2'), 'has “latency” but no “return”'],
-    [line('"result":1'), 'has a “result” but no “return”'],
+    [recordLine('"result":1'), 'has a “result” but no “return”'],
     [put('"result":"ok"'), 'has a “result” but no “return”'],
     [put('"ok":true'), '“return” is missing'],
     // An outcome in another field.
@@ -160,9 +170,9 @@ describe('fields', () => {
     [put('"return":2,"status":503'), '“status” is 503'],
     [put('"return":2,"type":"info"'), '“type” is "info"'],
     [put('"return":2,"timedOut":true'), '“timedout” is true'],
-    [line('"return":2,"result":"","err":"EOF"'), '“err” is "EOF"'],
+    [recordLine('"return":2,"result":"","err":"EOF"'), '“err” is "EOF"'],
     // Arguments that would change what the operation does.
-    [line('"op":"increment","by":5'), 'always adds 1'],
+    [recordLine('"op":"increment","by":5'), 'always adds 1'],
     [put('"from":"u"'), 'A put does not take “from”'],
   ])('rejects %s', (text, problem) =>
     expect(readHistory(`\n${text}`)).toEqual({
@@ -175,7 +185,7 @@ describe('fields', () => {
 
   test('ignores annotations, even on operations without a result or a return time', () => {
     const lines = (note: string): string =>
-      [line('"result":"v","return":2'), put('"return":null'), line('"op":"delete","return":2')]
+      [recordLine('"result":"v","return":2'), put('"return":null'), recordLine('"op":"delete","return":2')]
         .map((text) => text.replace(/}$/, `${note}}`))
         .join('\n');
     const file = readValid(lines(',"node":3,"error":null,"timeout":500,"level":"info"'));
@@ -187,8 +197,8 @@ describe('fields', () => {
     [put('"return":2,"status":200'), '“status” is ignored'],
     [put('"error":"timeout"'), '“error” is ignored'],
     [cas('"return":2,"result":false,"ok":false'), '“ok” is ignored'],
-    [line('"result":""'), 'without “return” is ignored'],
-    [line('"return":2'), 'is not checked'],
+    [recordLine('"result":""'), 'without “return” is ignored'],
+    [recordLine('"return":2'), 'is not checked'],
   ])('warns once about %s', (text, warning) =>
     expect([...readValid(`${text}\n${text}`).warnings]).toEqual([[expect.stringContaining(warning), 1]]),
   );

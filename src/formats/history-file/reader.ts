@@ -23,16 +23,16 @@ export function readHistory(text: string, initial: RegisterValue = null): ReadHi
   };
   try {
     const records = readRecords(text, warn);
-    const [first] = records;
-    const format = first !== undefined && isJepsenEvent(first) ? 'jepsen' : 'operations';
-    const found = (format === 'jepsen' ? readJepsenEvents : readOperations)(records, initial, warn);
+    const [firstRecord] = records;
+    const format = firstRecord !== undefined && isJepsenEvent(firstRecord) ? 'jepsen' : 'operations';
+    const sourcedOperations = (format === 'jepsen' ? readJepsenEvents : readOperations)(records, initial, warn);
     return {
       ok: true,
       format,
       text,
-      operations: found.map(({ operation }) => operation),
-      spans: found.map(({ span }) => span),
-      sharesLines: new Set(found.map(({ span }) => span.line)).size < found.length,
+      operations: sourcedOperations.map(({ operation }) => operation),
+      spans: sourcedOperations.map(({ span }) => span),
+      sharesLines: new Set(sourcedOperations.map(({ span }) => span.line)).size < sourcedOperations.length,
       warnings,
     };
   } catch (error) {
@@ -43,16 +43,16 @@ export function readHistory(text: string, initial: RegisterValue = null): ReadHi
 }
 
 /** Each iteration parses the records again, one at a time. Keeping them all would take more time and memory. */
-function readRecords(raw: string, warn: WarningHandler): Iterable<RecordFields> {
-  if (raw.trimEnd().split('\n', MAX_LINES + 1).length > MAX_LINES) throw tooLong('lines');
+function readRecords(rawText: string, warn: WarningHandler): Iterable<RecordFields> {
+  if (rawText.trimEnd().split('\n', MAX_LINES + 1).length > MAX_LINES) throw tooLongError('lines');
   // `toPlainText` preserves offsets. It is slow on large files, so skip it for ASCII text without code fences, which it
   // would not change.
-  const text = /[^\t\n\r -_a-~]/.test(raw) ? toPlainText(raw) : raw;
+  const text = /[^\t\n\r -_a-~]/.test(rawText) ? toPlainText(rawText) : rawText;
   const syntax = syntaxOf(text);
   if (syntax === 'log') return { [Symbol.iterator]: () => readLogEvents(text, warn) };
   const parse = syntax === 'json' ? parseJsonRecord : parseEdnRecord;
   const spans: SourceSpan[] = [];
-  for (const span of findRecords(text, syntax)) if (spans.push(span) > MAX_LINES) throw tooLong('records');
+  for (const span of findRecords(text, syntax)) if (spans.push(span) > MAX_LINES) throw tooLongError('records');
   return {
     *[Symbol.iterator]() {
       for (const span of spans) yield parse(text.slice(span.start, span.end), span);
@@ -60,7 +60,7 @@ function readRecords(raw: string, warn: WarningHandler): Iterable<RecordFields> 
   };
 }
 
-const tooLong = (unit: string): BadRecordError =>
+const tooLongError = (unit: string): BadRecordError =>
   new BadRecordError(
     null,
     `The file has more than ${MAX_LINES} ${unit}. Split it into several files by key, and check each file separately.`,

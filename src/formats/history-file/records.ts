@@ -28,27 +28,27 @@ const EXAMPLES = {
 
 export function* findRecords(text: string, syntax: 'json' | 'edn'): Generator<SourceSpan> {
   const spanAt = createLocator(text);
-  const between = BETWEEN_RECORDS[syntax];
-  let list: SourceSpan | null = null;
+  const separatorPattern = BETWEEN_RECORDS[syntax];
+  let openListSpan: SourceSpan | null = null;
   let discardNext = false;
   for (let offset = 0; offset < text.length;) {
     const character = text[offset]!;
-    between.lastIndex = offset;
+    separatorPattern.lastIndex = offset;
     if (character === '{') {
       const restOfLine = spanAt(offset);
       offset = findRecordEnd(text, offset, syntax, restOfLine);
       if (!discardNext)
         yield { line: restOfLine.line, column: restOfLine.column, start: restOfLine.start, end: offset };
       discardNext = false;
-    } else if (between.test(text)) {
-      offset = between.lastIndex;
+    } else if (separatorPattern.test(text)) {
+      offset = separatorPattern.lastIndex;
     } else if (syntax === 'edn' && text.startsWith('#_', offset)) {
       discardNext = true;
       offset += 2;
-    } else if (list === null && !discardNext && character in CLOSERS) {
-      list = spanAt(offset++);
-    } else if (list !== null && character === CLOSERS[text[list.start]!]) {
-      list = null;
+    } else if (openListSpan === null && !discardNext && character in CLOSERS) {
+      openListSpan = spanAt(offset++);
+    } else if (openListSpan !== null && character === CLOSERS[text[openListSpan.start]!]) {
+      openListSpan = null;
       offset++;
     } else {
       const expected = syntax === 'json' ? 'a JSON object' : 'an EDN map';
@@ -58,32 +58,32 @@ export function* findRecords(text: string, syntax: 'json' | 'edn'): Generator<So
       );
     }
   }
-  if (list !== null)
-    throw new BadRecordError(list, 'The list that starts here is never closed. The file may be truncated.');
+  if (openListSpan !== null)
+    throw new BadRecordError(openListSpan, 'The list that starts here is never closed. The file may be truncated.');
 }
 
 /** Returns the offset after the bracket that closes the bracket at `start`. Errors are reported at `span`. */
 export function findRecordEnd(text: string, start: number, syntax: 'json' | 'edn', span: SourceSpan): number {
-  const next = NEXT_DELIMITER[syntax];
-  const skipped = STRING_OR_COMMENT[syntax];
-  const expected: string[] = [];
-  for (next.lastIndex = start; next.test(text);) {
-    const offset = next.lastIndex - 1;
+  const delimiterPattern = NEXT_DELIMITER[syntax];
+  const stringOrComment = STRING_OR_COMMENT[syntax];
+  const expectedClosers: string[] = [];
+  for (delimiterPattern.lastIndex = start; delimiterPattern.test(text);) {
+    const offset = delimiterPattern.lastIndex - 1;
     const delimiter = text[offset]!;
     if (delimiter in CLOSERS) {
-      if (expected.push(CLOSERS[delimiter]!) > MAX_DEPTH) break;
+      if (expectedClosers.push(CLOSERS[delimiter]!) > MAX_DEPTH) break;
     } else if (')]}'.includes(delimiter)) {
-      const closer = expected.pop();
+      const closer = expectedClosers.pop();
       if (delimiter !== closer)
         throw new BadRecordError(span, `This record has a “${delimiter}” before its “${closer}”.`);
-      if (expected.length === 0) return next.lastIndex;
+      if (expectedClosers.length === 0) return delimiterPattern.lastIndex;
     } else {
-      skipped.lastIndex = offset;
-      if (skipped.test(text)) next.lastIndex = skipped.lastIndex;
+      stringOrComment.lastIndex = offset;
+      if (stringOrComment.test(text)) delimiterPattern.lastIndex = stringOrComment.lastIndex;
       else if (delimiter === '"') throw new BadRecordError(span, 'A string in this record has no closing quote.');
     }
   }
-  if (expected.length > MAX_DEPTH)
+  if (expectedClosers.length > MAX_DEPTH)
     throw new BadRecordError(span, `This record is nested more than ${MAX_DEPTH} levels deep.`);
   throw new BadRecordError(span, 'This record has no closing “}”. The file may be truncated.');
 }

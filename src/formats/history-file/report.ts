@@ -3,7 +3,7 @@ import type { HistoryConflict, RegisterValue } from '../../linearizability/types
 import { pluralize } from '../../sim/util/english.ts';
 import type { HistoryFile, SourceSpan } from './types.ts';
 
-const MAX_QUOTED = 240;
+const MAX_QUOTED_LENGTH = 240;
 
 /**
  * Returns a record's text on one line. A long record is shortened in the middle, because values built by appends differ
@@ -11,9 +11,9 @@ const MAX_QUOTED = 240;
  */
 export function quoteSource(text: string, { start, end }: SourceSpan): string {
   const source =
-    end - start <= MAX_QUOTED
+    end - start <= MAX_QUOTED_LENGTH
       ? text.slice(start, end)
-      : `${text.slice(start, start + MAX_QUOTED / 2)}…${text.slice(end - MAX_QUOTED / 2, end)}`;
+      : `${text.slice(start, start + MAX_QUOTED_LENGTH / 2)}…${text.slice(end - MAX_QUOTED_LENGTH / 2, end)}`;
   return source.trim().replace(/\s*[\t\n]\s*/g, ' ');
 }
 

@@ -19,8 +19,8 @@ function skipPreamble(text: string, from: number): number {
 
 /** Unrecognized text is treated as JSON, so that the JSON reader reports what is wrong with it. */
 export function syntaxOf(text: string): HistorySyntax {
-  const first = skipPreamble(text, 0);
-  if (text[first] === '{') return text[skipPreamble(text, first + 1)] === ':' ? 'edn' : 'json';
+  const recordStart = skipPreamble(text, 0);
+  if (text[recordStart] === '{') return text[skipPreamble(text, recordStart + 1)] === ':' ? 'edn' : 'json';
   return LOG_EVENT.test(text) ? 'log' : 'json';
 }
 

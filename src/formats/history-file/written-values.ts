@@ -9,18 +9,21 @@ import type { RegisterAction, RegisterValue } from '../../linearizability/types.
 export type MayBeStored = (text: string) => boolean;
 
 /** `getActions` is called at most once, on first use. Most histories never need it. */
-export function createMayBeStored(getActions: () => readonly RegisterAction[], initial: RegisterValue): MayBeStored {
-  let test: MayBeStored | undefined;
-  return (text) => (test ??= indexWrites(getActions(), initial))(text);
+export function createMayBeStored(
+  getActions: () => readonly RegisterAction[],
+  initialValue: RegisterValue,
+): MayBeStored {
+  let mayBeStored: MayBeStored | undefined;
+  return (text) => (mayBeStored ??= indexWrites(getActions(), initialValue))(text);
 }
 
-function indexWrites(actions: readonly RegisterAction[], initial: RegisterValue): MayBeStored {
-  const whole = new Set([initial, ...actions.map((action) => valueWritten(requestOf(action)))]);
-  const appended = new Set(actions.flatMap((action) => (action.op === 'append' ? action.value : [])));
-  const lengths = [...new Set([...appended].map(({ length }) => length))];
+function indexWrites(actions: readonly RegisterAction[], initialValue: RegisterValue): MayBeStored {
+  const writtenValues = new Set([initialValue, ...actions.map((action) => valueWritten(requestOf(action)))]);
+  const appendedValues = new Set(actions.flatMap((action) => (action.op === 'append' ? action.value : [])));
+  const appendedLengths = [...new Set([...appendedValues].map(({ length }) => length))];
   const hasIncrements = actions.some(({ op }) => op === 'increment');
   return (text) =>
-    whole.has(text) ||
+    writtenValues.has(text) ||
     (hasIncrements && /^-?\d+$/.test(text)) ||
-    lengths.some((length) => appended.has(text.slice(-length)));
+    appendedLengths.some((length) => appendedValues.has(text.slice(-length)));
 }

@@ -11,24 +11,24 @@ const TRAILING_PUNCTUATION = '.,;:!?\'"’”»›…*~`)]}>|\\-_/&';
  * Accepts a hash or a whole URL.
  */
 export function cleanUpHash(text: string): string {
-  let clean = text;
+  let cleanText = text;
   for (let i = 0; i < MAX_ESCAPES; i++) {
-    clean = clean.replaceAll(/&(amp|#38|#x26);/gi, '&').replaceAll(/(%[0-9a-f]{2})+/gi, decodeEscapes);
+    cleanText = cleanText.replaceAll(/&(amp|#38|#x26);/gi, '&').replaceAll(/(%[0-9a-f]{2})+/gi, decodeEscapes);
   }
   // Remove invisible characters, such as zero-width spaces and soft hyphens.
-  clean = clean.replaceAll(/\p{Cf}|(?!\s)\p{Cc}/gu, '');
+  cleanText = cleanText.replaceAll(/\p{Cf}|(?!\s)\p{Cc}/gu, '');
   // Replace Unicode hyphens and the minus sign with an ASCII hyphen.
-  clean = clean.replaceAll(/[\u2010\u2011\u2212]/g, '-');
-  clean = clean.replaceAll(/\s+/g, (gap) => (/[\r\n\u2028\u2029]/.test(gap) ? '' : ' '));
-  const link = afterHash(clean).trim();
+  cleanText = cleanText.replaceAll(/[\u2010\u2011\u2212]/g, '-');
+  cleanText = cleanText.replaceAll(/\s+/g, (gap) => (/[\r\n\u2028\u2029]/.test(gap) ? '' : ' '));
+  const link = afterHash(cleanText).trim();
   // A run link contains its own length, so trailing text does no harm. See `payload/envelope.ts`.
   return /^\d/.test(link) ? link.replaceAll(' ', '') : stripTrailingText(link);
 }
 
 function afterHash(text: string): string {
-  const at = text.indexOf('#');
+  const hashIndex = text.indexOf('#');
   // Strip the prefix only if it is empty or looks like a URL.
-  return at === 0 || /[/:.]/.test(text.slice(0, Math.max(at, 0))) ? text.slice(at + 1) : text;
+  return hashIndex === 0 || /[/:.]/.test(text.slice(0, Math.max(hashIndex, 0))) ? text.slice(hashIndex + 1) : text;
 }
 
 /**
@@ -36,11 +36,11 @@ function afterHash(text: string): string {
  * servers=9`.
  */
 function stripTrailingText(link: string): string {
-  const joined = link
+  const compactLink = link
     .replaceAll(/[–—]/g, '-')
     .replaceAll(/ ?(=|:(?=\d)) ?/g, '$1')
     .replaceAll(/ ?([?&]) ?(?=[\w-]+=)/g, '$1');
-  const [firstWord = ''] = joined.split(' ', 1);
+  const [firstWord = ''] = compactLink.split(' ', 1);
   let { length } = firstWord;
   while (length > 0 && TRAILING_PUNCTUATION.includes(firstWord[length - 1]!)) length--;
   return firstWord.slice(0, length);

@@ -13,26 +13,27 @@ test.each([
   [200, 1500],
 ])('a link with %i commands and a view state fits in %i characters', async (commandCount, maxLength) => {
   for (const seed of SEEDS) {
-    const shared = toSharedRun(randomSession(seed, commandCount), VIEW_STATE, 'Monday, group 2');
-    const hash = await writeRunLink(shared);
+    const sharedRun = toSharedRun(randomSession(seed, commandCount), VIEW_STATE, 'Monday, group 2');
+    const hash = await writeRunLink(sharedRun);
     expect(hash.length).toBeLessThanOrEqual(maxLength);
-    expect(await readLink(hash)).toEqual({ kind: 'run', shared });
+    expect(await readLink(hash)).toEqual({ kind: 'run', shared: sharedRun });
   }
 });
 
 test('a link with 20 commands, custom settings and nine servers fits in 300 characters', async () => {
   for (const seed of SEEDS) {
     const run = defaultRun(seed * 0x10001001, 9);
+    // `dials` holds the settings. Loss is in parts per thousand, and latency is in microseconds.
     const options = { ...run.options, noop: false, dials: { ...run.options.dials, loss: 100, diskLatency: 2000 } };
-    const shared = toSharedRun(randomSession(seed, 20, { ...run, options }));
-    expect((await writeRunLink(shared)).length).toBeLessThanOrEqual(300);
+    const sharedRun = toSharedRun(randomSession(seed, 20, { ...run, options }));
+    expect((await writeRunLink(sharedRun)).length).toBeLessThanOrEqual(300);
   }
 });
 
 test('four branches add at most 160 characters, because shared commands are stored once', async () => {
   for (const seed of SEEDS) {
-    const unbranched = await writeRunLink(toSharedRun(randomSession(seed, 20)));
-    const branched = await writeRunLink(branchedSession(seed, 20, 4));
-    expect(branched.length - unbranched.length).toBeLessThanOrEqual(160);
+    const unbranchedLink = await writeRunLink(toSharedRun(randomSession(seed, 20)));
+    const branchedLink = await writeRunLink(branchedSession(seed, 20, 4));
+    expect(branchedLink.length - unbranchedLink.length).toBeLessThanOrEqual(160);
   }
 });

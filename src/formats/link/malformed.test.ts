@@ -9,16 +9,16 @@ import { wrapPayload, wrapBytes } from './payload/envelope.ts';
 import { branchedSession, randomSession, toSharedRun } from './testing/random-sessions.ts';
 import { cases } from '../../dev/testing/cases.ts';
 
-const COUNT = cases(2000);
+const LINK_COUNT = cases(2000);
 
-const SHARED = [
+const SHARED_RUNS = [
   toSharedRun(randomSession(1, 0)),
   toSharedRun(randomSession(2, 20), { view: 'logs', selection: 'S3' }, 'A title'),
   branchedSession(3, 10, 3),
 ];
-const TEXTS = SHARED.map(encodePayload);
-const LINKS = await Promise.all(SHARED.map(writeRunLink));
-const READABLE = [
+const PAYLOADS = SHARED_RUNS.map(encodePayload);
+const LINKS = await Promise.all(SHARED_RUNS.map(writeRunLink));
+const READABLE_LINKS = [
   writeScenarioLink('figure-8', { at: 1_288_000, taken: 2 }, { view: 'space-time', as: 2 }),
   '#cluster?seed=7&servers=9',
 ];
@@ -32,22 +32,23 @@ const FRAGMENTS = [
 function corruptText(text: string, random: RandomSource): string {
   let result = text;
   for (let changes = 1 + random(3); changes > 0; changes--) {
-    const at = random(result.length);
-    const to = Math.min(result.length, at + random(6));
-    const middle = [
+    const start = random(result.length);
+    const end = Math.min(result.length, start + random(6));
+    const replacement = [
       '',
       FRAGMENTS[random(FRAGMENTS.length - 1)]!,
       String.fromCharCode(random(1) === 0 ? random(127) : random(0xffff)),
       String(random(1 << random(30)) - random(1) * 5),
-      result.slice(at, to).repeat(1 + random(2)),
+      result.slice(start, end).repeat(1 + random(2)),
       result.slice(random(result.length)).slice(0, 8),
     ][random(5)]!;
-    result = result.slice(0, at) + middle + result.slice(to);
+    result = result.slice(0, start) + replacement + result.slice(end);
   }
   return random(9) === 0 ? result.slice(0, random(result.length)) : result;
 }
 
 function corruptBytes(link: string, random: RandomSource): string {
+  // The payload starts after a 10-character header.
   const bytes = fromBase64url(link.slice(10));
   for (let changes = 1 + random(3); changes > 0; changes--) bytes[random(bytes.length - 1)] = random(255);
   return wrapBytes(random(3) === 0 ? bytes.slice(0, random(bytes.length)) : bytes);
@@ -65,11 +66,11 @@ async function malformedLink(seed: number): Promise<string> {
     case 1:
       return corruptText(pick(LINKS), random);
     case 2:
-      return corruptText(pick(READABLE), random);
+      return corruptText(pick(READABLE_LINKS), random);
     case 3:
       return corruptBytes(pick(LINKS), random);
     default:
-      return wrapPayload(corruptText(pick(TEXTS), random));
+      return wrapPayload(corruptText(pick(PAYLOADS), random));
   }
 }
 
@@ -100,16 +101,16 @@ function findDefect(hash: string, parsedLink: ParsedLink): string {
   }
 }
 
-test(`each of ${COUNT} malformed links is either parsed or rejected with a message, and none throws`, async () => {
-  const kinds: Record<string, number> = {};
-  for (let seed = 1; seed <= COUNT; seed++) {
+test(`each of ${LINK_COUNT} malformed links is either parsed or rejected with a message, and none throws`, async () => {
+  const countByKind: Record<string, number> = {};
+  for (let seed = 1; seed <= LINK_COUNT; seed++) {
     const hash = await malformedLink(seed);
     const parsedLink = await readLink(hash);
-    const found = findDefect(hash, parsedLink);
-    expect(found === '' ? '' : `seed ${seed}: ${found}\n${hash}`).toBe('');
-    kinds[parsedLink.kind] = (kinds[parsedLink.kind] ?? 0) + 1;
+    const defect = findDefect(hash, parsedLink);
+    expect(defect === '' ? '' : `seed ${seed}: ${defect}\n${hash}`).toBe('');
+    countByKind[parsedLink.kind] = (countByKind[parsedLink.kind] ?? 0) + 1;
   }
   // Check that the generator produces both valid and invalid links.
-  expect(kinds['run']).toBeGreaterThan(COUNT / 50);
-  expect(kinds['unreadable']).toBeGreaterThan(COUNT / 2);
+  expect(countByKind['run']).toBeGreaterThan(LINK_COUNT / 50);
+  expect(countByKind['unreadable']).toBeGreaterThan(LINK_COUNT / 2);
 });

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { type ParsedLink, readLink, writeRunLink } from './index.ts';
 
-const VOTED_ONCE = {
+const ONE_VOTE_RUN = {
   kind: 'run',
   shared: {
     run: {
@@ -46,6 +46,8 @@ const VOTED_ONCE = {
   },
 } as const satisfies ParsedLink;
 
+// `dials` holds the settings and `look` the view state. `after` and `taken` count earlier events at the same time.
+// In a branch, `acted` means that a command created it, and `shared` counts the commands inherited from its parent.
 const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] = [
   [
     '#1AAAgIptlizbUMdcx1TGAw2goIzYWAA',
@@ -275,12 +277,12 @@ const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] 
   ['#cluster?seed=7&servers=9', { kind: 'cluster', seed: 7, servers: 9 }],
   [
     '#1AADqu6d2PY3BbsJADER_ZZTzKgIqPoAv4FBuKAcrGfBWyVpaW4n4-yrbgnyx541n7sd0PJ--0jkdPnP_P4Z0SN21EKsFux000l2wyI_VHC_YA4-8Es66sjqyI7SSPW6bvW2ZDlephARmigesvH8SpEwIlT9RxVvdBCvzC1ZGIheE7smsS49vQ7G2N3NstmdOrJ6waR6VKysWusuTjr12No9Ws6k1OlZxpffdMAy_',
-    VOTED_ONCE,
+    ONE_VOTE_RUN,
   ],
   // The same link in the current format, which always ends with a letter or a digit.
   [
     '#1AADrP8qEPY3BbsJADER_ZZTzKgIqPoAv4FBuKAcrGfBWyVpaW4n4-yrbgnyx541n7sd0PJ--0jkdPnP_P4Z0SN21EKsFux000l2wyI_VHC_YA4-8Es66sjqyI7SSPW6bvW2ZDlephARmigesvH8SpEwIlT9RxVvdBCvzC1ZGIheE7smsS49vQ7G2N3NstmdOrJ6waR6VKysWusuTjr12No9Ws6k1OlZxpffdMAy_A',
-    VOTED_ONCE,
+    ONE_VOTE_RUN,
   ],
   [
     '#1AACkOPuYLYyxCoNAEER_Ra6eYnfPQy1jYlJaGALhuOIECYJYBBXy9-H2nOY9BmY8g8WWcCB4qbB99wlSn2yUAd4SmGAZjgIIpqGUC7dSg9WvLFnu8rDZbs8-S_fO3F8Ek84I7LRJY4iq_g5b_M3rp4hHnJc4LpMJfw',

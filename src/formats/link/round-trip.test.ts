@@ -9,6 +9,7 @@ import type { SharedRun } from './types.ts';
 import { cases } from '../../dev/testing/cases.ts';
 
 const START = { events: 0, now: 0 };
+/** Shares a run at its first moment. `look` is the view state. */
 const atStart = (run: Run): SharedRun => ({ run, branches: null, moment: START, end: START, look: {}, title: '' });
 
 async function roundTrip(shared: SharedRun): Promise<unknown> {
@@ -23,9 +24,9 @@ function randomCommands(seed: number, servers: number): readonly RunCommand[] {
   let [at, after] = [0, 0];
   return Array.from({ length: random(40) }, () => {
     const definition = COMMANDS[random(COMMANDS.length - 1)]!;
-    const time = random(1) * random(1 << random(30));
-    after = time === 0 ? after + random(2) : random(1) * random(100);
-    at += time;
+    const timeDelta = random(1) * random(1 << random(30));
+    after = timeDelta === 0 ? after + random(2) : random(1) * random(100);
+    at += timeDelta;
     return { at, after, name: definition.id, args: randomArgs(world, definition, random) };
   });
 }
@@ -42,7 +43,7 @@ describe('writing and then reading a link preserves', () => {
 
   test('options, settings, disabled rules, starting logs and the manual clock', async () => {
     const { options, ...run } = defaultRun(0xffff_ffff, 3);
-    const dials = { ...options.dials, electionTimeoutMin: 10_000, loss: 1000, timerJitter: 70 };
+    const settings = { ...options.dials, electionTimeoutMin: 10_000, loss: 1000, timerJitter: 70 };
     const initial = [
       { id: 1, currentTerm: 6, votedFor: 0, log: [1, 1, 4, 6] },
       { id: 3, currentTerm: 4, votedFor: 3, log: [] },
@@ -55,7 +56,7 @@ describe('writing and then reading a link preserves', () => {
         ...options,
         ...{ noop: false, fastBacktrack: false, maxEntries: 1, preVote: true, checkQuorum: true, stickiness: true },
         unsafe: ['commitsByCount'],
-        dials: { ...dials, writeRate: 10, compactAfter: 50 },
+        dials: { ...settings, writeRate: 10, compactAfter: 50 },
       },
     });
     expect(await roundTrip(shared)).toEqual(shared);
@@ -64,8 +65,8 @@ describe('writing and then reading a link preserves', () => {
   test('any written value and any title', async () => {
     const text = fc.string({ unit: 'grapheme', maxLength: 16 }).filter((value) => !/\p{C}/u.test(value));
     await fc.assert(
-      fc.asyncProperty(text, text, async (written, title) => {
-        const value = written.length > 16 ? '' : written;
+      fc.asyncProperty(text, text, async (writtenValue, title) => {
+        const value = writtenValue.length > 16 ? '' : writtenValue;
         const args = { op: 'set', key: 'x', value, target: 0 };
         const run = { ...defaultRun(1), commands: [{ at: 1, after: 0, name: 'write', args } as const] };
         const shared = { ...atStart(run), title: [...title.trim().replaceAll(/\s+/g, ' ')].slice(0, 80).join('') };
@@ -77,9 +78,9 @@ describe('writing and then reading a link preserves', () => {
   test('branches, the current moment, the end and the view state', async () => {
     for (let seed = 1; seed <= 10; seed++) {
       const shared = branchedSession(seed, 20, seed % 6);
-      const look = { view: 'logs', tab: 'inspect', selection: 'S1:4', as: 5, rule: 'RV-3' } as const;
-      const sent = { ...shared, moment: { events: 17, now: 123_456 }, look, title: 'Two branches' };
-      expect(await roundTrip(sent)).toEqual(sent);
+      const viewState = { view: 'logs', tab: 'inspect', selection: 'S1:4', as: 5, rule: 'RV-3' } as const;
+      const sharedRun = { ...shared, moment: { events: 17, now: 123_456 }, look: viewState, title: 'Two branches' };
+      expect(await roundTrip(sharedRun)).toEqual(sharedRun);
     }
   });
 
@@ -105,9 +106,9 @@ describe('writing and then reading a link preserves', () => {
   });
 
   test('joined emoji in a title, but not text direction overrides', async () => {
-    const titled = (title: string) => ({ ...atStart(defaultRun(1)), title });
-    expect(await roundTrip(titled('👩‍🏫 Raft'))).toEqual(titled('👩‍🏫 Raft'));
-    expect(await roundTrip(titled('a\u202eb'))).toEqual(titled('a b'));
+    const runWithTitle = (title: string) => ({ ...atStart(defaultRun(1)), title });
+    expect(await roundTrip(runWithTitle('👩‍🏫 Raft'))).toEqual(runWithTitle('👩‍🏫 Raft'));
+    expect(await roundTrip(runWithTitle('a\u202eb'))).toEqual(runWithTitle('a b'));
   });
 
   test('a run of 5,000 commands', async () => {

@@ -50,8 +50,8 @@ export const VIEW_STATE_READERS: Readonly<Record<keyof LinkViewState, FieldReade
 /** Drops invalid fields without an error, because the run is still useful without them. */
 export function decodeViewState(raw: unknown): LinkViewState {
   const values: readonly unknown[] = Array.isArray(raw) ? raw : [];
-  const read = VIEW_STATE_FIELDS.map(
+  const entries = VIEW_STATE_FIELDS.map(
     ({ key }, i) => [key, values[i] ? VIEW_STATE_READERS[key].read(String(values[i])) : undefined] as const,
   );
-  return Object.fromEntries(read.filter(([, value]) => value !== undefined));
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }

@@ -2,8 +2,8 @@
 import { type CheckId, isEarlyCheck } from '../../sim/index.ts';
 
 /**
- * Whether a violation of `check` matches the name `named` in a file. Released files also use `stateMachineSafety` for
- * the stricter checks that detect its violation early, so that name covers them too.
+ * Whether a violation of `check` matches the name that a scenario file uses. Released files also use
+ * `stateMachineSafety` for the stricter checks that detect its violation early, so that name covers them too.
  */
-export const isCoveredBy = (check: CheckId, named: unknown): boolean =>
-  check === named || (named === 'stateMachineSafety' && isEarlyCheck(check));
+export const isCoveredBy = (check: CheckId, nameInFile: unknown): boolean =>
+  check === nameInFile || (nameInFile === 'stateMachineSafety' && isEarlyCheck(check));

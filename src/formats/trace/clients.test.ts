@@ -27,14 +27,14 @@ test.each([3, 4, 5])(
     );
     for (const { id, server, clock, stalled } of nodes) {
       const { round, leaseUntil } = roundsOf(server);
-      const serving = lines.findLast((line) => line.server === `S${id}` && line.serving)?.serving;
-      expect(serving ?? { reads: [], round: 0, leaseUntil: 0 }).toEqual({
+      const readState = lines.findLast((line) => line.server === `S${id}` && line.serving)?.serving;
+      expect(readState ?? { reads: [], round: 0, leaseUntil: 0 }).toEqual({
         reads: waitingReadsOf(server),
         round,
         leaseUntil,
       });
-      const traced = lines.findLast(({ changed }) => `S${id}` in changed)!.changed[`S${id}`]!;
-      expect([traced.clockRate ?? 100, traced.stalled ?? false]).toEqual([clock.rate, stalled]);
+      const tracedServer = lines.findLast(({ changed }) => `S${id}` in changed)!.changed[`S${id}`]!;
+      expect([tracedServer.clockRate ?? 100, tracedServer.stalled ?? false]).toEqual([clock.rate, stalled]);
     }
   },
 );
@@ -48,6 +48,7 @@ test('sessions have their own fields, and the data of a snapshot contains only t
   issueCommand(history, 'compact', { server: 1, upTo: 0 });
   const states = linesOf(history).flatMap(({ changed }) => changed['S1'] ?? []);
   expect(states.at(-2)!.log).toEqual([
+    // `mostSessions` is the maximum number of sessions.
     { index: 1, term: 1, command: 'register', mostSessions: 50 },
     { index: 2, term: 1, command: 'x=4', session: { clientId: 1, sequenceNum: 1, firstUnanswered: 1 } },
   ]);

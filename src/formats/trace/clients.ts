@@ -12,16 +12,18 @@ export function toTraceCommand(command: Command): TraceCommand {
   return {
     command: clientCommandText(command),
     ...(session !== null && { session }),
+    // A `register` command stores the maximum number of sessions in `most`.
     ...(command['op'] === 'register' && { mostSessions: Number(command['most']) }),
   };
 }
 
 export function clientFields({ id, operation, before, after }: SimEvent): Pick<TraceLine, 'operation' | 'serving'> {
+  // `askedBy` and `returnedBy` are the ids of the events that started and ended the operation.
   const startsOrEndsOperation = operation?.askedBy === id || operation?.returnedBy === id;
-  const serving = after && servingOf(after);
+  const readState = after && servingOf(after);
   return {
     ...(startsOrEndsOperation && { operation: operationOf(operation) }),
-    ...(before !== null && serving !== null && !deepEqual(servingOf(before), serving) && { serving }),
+    ...(before !== null && readState !== null && !deepEqual(servingOf(before), readState) && { serving: readState }),
   };
 }
 
@@ -29,7 +31,7 @@ function operationOf({
   id,
   client,
   command,
-  way,
+  way: readMode,
   attempts,
   retries,
   outcome,
@@ -38,7 +40,15 @@ function operationOf({
   index,
 }: SimOperation): TraceOperation {
   return {
-    ...{ id, client, command: clientCommandText(command), ...(way !== null && { way }), attempts, retries, outcome },
+    ...{
+      id,
+      client,
+      command: clientCommandText(command),
+      ...(readMode !== null && { way: readMode }),
+      attempts,
+      retries,
+      outcome,
+    },
     ...(outcome === 'done' && { result, index }),
     ...(remark !== '' && { remark }),
   };

@@ -5,7 +5,7 @@ import { toTraceEntries, toTraceConfiguration } from './servers.ts';
 
 export function toTraceMessage(
   { id, from, to, sentAt, body }: Envelope,
-  lost: LossReason | null,
+  lossReason: LossReason | null,
 ): Record<string, unknown> {
   return {
     id,
@@ -13,7 +13,7 @@ export function toTraceMessage(
     to: endpointName(to),
     sentAt,
     ...fieldsOf(body),
-    ...(lost === null ? {} : { lost }),
+    ...(lossReason === null ? {} : { lost: lossReason }),
   };
 }
 

@@ -16,8 +16,8 @@ export const serverStatesOf = (world: World): readonly State[] =>
 
 /** Returns the servers that changed or were added since `before`, or all servers if `before` is null. */
 export function changedServers(before: readonly State[] | null, world: World): Readonly<Record<string, TraceServer>> {
-  const changed = world.nodes.filter((node, i) => differs(before?.[i], node));
-  return Object.fromEntries(changed.map((node) => [`S${node.id}`, toTraceServer(node)]));
+  const changedNodes = world.nodes.filter((node, i) => differs(before?.[i], node));
+  return Object.fromEntries(changedNodes.map((node) => [`S${node.id}`, toTraceServer(node)]));
 }
 
 function differs(a: State | undefined, b: State): boolean {

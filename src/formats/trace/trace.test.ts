@@ -8,21 +8,21 @@ import { looksLikeTrace, playTrace, readTraceHeader, traceLines, traceSlice } fr
 import type { TraceHeader, TraceLine, TraceServer } from './types.ts';
 
 const allLines = (history: History) => [...traceLines(history)];
-const parsed = (history: History) =>
+const parsedLines = (history: History) =>
   allLines(history)
     .slice(1)
     .map((line) => JSON.parse(line) as TraceLine);
 
-function headOf(line: string): TraceHeader {
-  const read = readTraceHeader(line);
-  if (!read.ok) throw new Error(read.problem);
-  return read.head;
+function headerOf(line: string): TraceHeader {
+  const result = readTraceHeader(line);
+  if (!result.ok) throw new Error(result.problem);
+  return result.head;
 }
 
 test('the whole trace can be regenerated from its first line', () => {
   for (let seed = 1; seed <= 10; seed++) {
     const lines = allLines(busyHistory(seed));
-    expect(allLines(playTrace(headOf(lines[0]!)))).toEqual(lines);
+    expect(allLines(playTrace(headerOf(lines[0]!)))).toEqual(lines);
   }
 });
 
@@ -30,21 +30,23 @@ test('applying the changes of every line in order gives the final server states'
   for (let seed = 1; seed <= 5; seed++) {
     const history = busyHistory(seed);
     const state: Record<string, TraceServer> = {};
-    for (const { changed } of parsed(history)) Object.assign(state, changed);
+    for (const { changed } of parsedLines(history)) Object.assign(state, changed);
     for (const { id, status, server } of history.end.nodes) {
       const { log, currentTerm, votedFor } = server.persistent;
       const { role, commitIndex, lastApplied } = server.volatile;
-      const traced = state[`S${id}`]!;
-      expect(traced).toMatchObject({ currentTerm, votedFor, role: role.name, commitIndex, lastApplied });
-      expect([traced.up, traced.paused]).toEqual([status !== 'down', status === 'paused']);
-      expect(traced.log.map(({ term }) => term)).toEqual(log.entries.slice(0, log.length).map(({ term }) => term));
+      const tracedServer = state[`S${id}`]!;
+      expect(tracedServer).toMatchObject({ currentTerm, votedFor, role: role.name, commitIndex, lastApplied });
+      expect([tracedServer.up, tracedServer.paused]).toEqual([status !== 'down', status === 'paused']);
+      expect(tracedServer.log.map(({ term }) => term)).toEqual(
+        log.entries.slice(0, log.length).map(({ term }) => term),
+      );
     }
   }
 });
 
 test('a trace has a start line with all servers, and then one line per event, numbered from 1', () => {
   const history = busyHistory(1);
-  const [start, ...events] = parsed(history);
+  const [start, ...events] = parsedLines(history);
   expect(start).toMatchObject({ n: 0, t: 0, kind: 'start', server: '', rules: [] });
   const { servers } = history.end.run.options;
   expect(Object.keys(start!.changed)).toEqual(Array.from({ length: servers }, (_, i) => `S${i + 1}`));
@@ -59,7 +61,7 @@ describe('the trace of a write and a crash', () => {
   advance(history, 1100 * MS);
   issueCommand(history, 'crash', { server: 2 });
   issueCommand(history, 'crash', { server: 2 });
-  const lines = parsed(history);
+  const lines = parsedLines(history);
 
   test('contains the write command, the client request and the replicated entry', () => {
     const args = { op: 'set', key: 'x', value: '1', target: 0 };
@@ -69,10 +71,10 @@ describe('the trace of a write and a crash', () => {
     const request = lines.find(({ message }) => message?.['type'] === 'ClientRequest')!;
     expect(request.message).toMatchObject({ from: 'client', command: 'x=1' });
     const entry = { index: 2, term: 1, command: 'x=1' };
-    const append = lines.find(({ message }) => JSON.stringify(message?.['entries'] ?? '').includes('x=1'))!;
-    expect(append.message).toMatchObject({ type: 'AppendEntriesRequest', prevLogIndex: 1, entries: [entry] });
-    expect(append.rules.length).toBeGreaterThan(0);
-    expect(append.changed[append.server]!.log.at(-1)).toEqual(entry);
+    const appendLine = lines.find(({ message }) => JSON.stringify(message?.['entries'] ?? '').includes('x=1'))!;
+    expect(appendLine.message).toMatchObject({ type: 'AppendEntriesRequest', prevLogIndex: 1, entries: [entry] });
+    expect(appendLine.rules.length).toBeGreaterThan(0);
+    expect(appendLine.changed[appendLine.server]!.log.at(-1)).toEqual(entry);
   });
 
   test('shows the crashed server as down, and a second crash command as rejected', () => {
@@ -94,19 +96,19 @@ test("a server's key-value store can be rebuilt from the snapshot and the entrie
   issueCommand(history, 'healAll', {});
   advance(history, 3000 * MS);
   const state: Record<string, TraceServer> = {};
-  for (const { changed } of parsed(history)) Object.assign(state, changed);
+  for (const { changed } of parsedLines(history)) Object.assign(state, changed);
   for (const { id, server, machine } of history.end.nodes) {
     const { snapshot, log, lastApplied } = state[`S${id}`]!;
     expect(log[0]!.index).toBe(snapshot!.lastIncludedIndex + 1);
     expect(log.at(-1)!.index).toBe(lastIndex(server.persistent.log));
-    const rebuilt = new Map(JSON.parse(snapshot!.data) as [string, string][]);
+    const rebuiltStore = new Map(JSON.parse(snapshot!.data) as [string, string][]);
     for (const { index, command } of log) {
       const [key = '', value = ''] = command.split('=');
-      if (index <= lastApplied && command !== '') rebuilt.set(key, value);
+      if (index <= lastApplied && command !== '') rebuiltStore.set(key, value);
     }
-    expect([...rebuilt].sort()).toEqual(machine.keys.map((key, i) => [key, machine.values[i]]));
+    expect([...rebuiltStore].sort()).toEqual(machine.keys.map((key, i) => [key, machine.values[i]]));
   }
-  expect(parsed(history)).toContainEqual(
+  expect(parsedLines(history)).toContainEqual(
     expect.objectContaining({
       message: expect.objectContaining({ type: 'InstallSnapshotRequest', to: 'S3', offset: 0, lastConfig: [1, 2, 3] }),
     }),
@@ -121,22 +123,22 @@ test('a new server first appears in the line that adds it, and entries and snaps
   advance(history, 2000 * MS);
   issueCommand(history, 'compact', { server: 1, upTo: 0 });
   advance(history, 2100 * MS);
-  const lines = parsed(history);
-  const added = lines.find(({ command }) => command?.['name'] === 'addServer')!;
-  expect(added.changed['S4']).toMatchObject({ up: true, role: 'follower', currentTerm: 0, log: [] });
-  expect(lines.filter(({ n }) => n < added.n).some(({ changed }) => 'S4' in changed)).toBe(false);
+  const lines = parsedLines(history);
+  const addServerLine = lines.find(({ command }) => command?.['name'] === 'addServer')!;
+  expect(addServerLine.changed['S4']).toMatchObject({ up: true, role: 'follower', currentTerm: 0, log: [] });
+  expect(lines.filter(({ n }) => n < addServerLine.n).some(({ changed }) => 'S4' in changed)).toBe(false);
   const members = { voters: [1, 2, 3], outgoing: [], learners: [4] };
   const replicatedLine = lines.find(({ changed }) => changed['S4']?.log.some((entry) => entry.members !== undefined))!;
   expect(replicatedLine.changed['S4']!.log.at(-1)).toMatchObject({ command: '', members });
   const state: Record<string, TraceServer> = {};
   for (const { changed } of lines) Object.assign(state, changed);
   expect(state['S1']!.snapshot).toMatchObject({ lastConfig: [1, 2, 3], members });
-  expect(allLines(playTrace(headOf(allLines(history)[0]!)))).toEqual(allLines(history));
+  expect(allLines(playTrace(headerOf(allLines(history)[0]!)))).toEqual(allLines(history));
 });
 
 test('slices of any size add up to the whole trace, and do not move the current position', () => {
   const history = busyHistory(2);
-  const whole = allLines(history)
+  const wholeTrace = allLines(history)
     .map((line) => `${line}\n`)
     .join('');
   seekTime(history, history.end.now / 2);
@@ -148,13 +150,13 @@ test('slices of any size add up to the whole trace, and do not move the current 
       text += slice.lines;
       from = slice.next;
     }
-    expect(text === whole).toBe(true);
+    expect(text === wholeTrace).toBe(true);
   }
   expect(traceSlice(history, 1e6, 1000)).toEqual({ lines: '', next: null });
   expect([currentMoment(history), stateHash(history.world)]).toEqual([moment, state]);
 });
 
-const headWith = (end: object) => JSON.stringify({ raftarium: 'trace', version: 1, run: defaultRun(1), end });
+const headerWith = (end: object) => JSON.stringify({ raftarium: 'trace', version: 1, run: defaultRun(1), end });
 
 test('the trace of a run without events has two lines', () => {
   expect(allLines(createHistory(defaultRun(1, 1)))).toHaveLength(2);
@@ -166,11 +168,14 @@ test.each([
   ['{"raftarium":1}', 'must begin'],
   ['{"raftarium":"trace","version":2}', 'expected trace version 1, got 2'],
   ['{"raftarium":"trace","version":1}', 'A run must be an object'],
-  [headWith({ events: -1, now: 0 }), '“end”'],
+  [headerWith({ events: -1, now: 0 }), '“end”'],
   // Replaying this header would never finish.
-  [headWith({ events: 1e15, now: 1e15 }), 'at most one year'],
-])('rejects the header %s with a message', (line, part) => {
-  expect(readTraceHeader(line)).toMatchObject({ ok: false, problem: expect.stringContaining(part) as string });
+  [headerWith({ events: 1e15, now: 1e15 }), 'at most one year'],
+])('rejects the header %s with a message', (line, expectedMessage) => {
+  expect(readTraceHeader(line)).toMatchObject({
+    ok: false,
+    problem: expect.stringContaining(expectedMessage) as string,
+  });
 });
 
 test('looksLikeTrace distinguishes a trace from a scenario file', () => {

@@ -12,9 +12,10 @@ import type { TraceHeader, TraceLine } from './types.ts';
  */
 export function* traceLines(history: History, from = 0): Generator<string> {
   if (from <= 0) yield JSON.stringify(headerOf(history));
-  const next = Math.max(from, 2);
-  // Replay in a separate copy of the world, so that the history's current position doesn't move.
-  const world = worldAt(history, momentAfter(history, next - 3));
+  const firstEventLine = Math.max(from, 2);
+  // Replay in a separate copy of the world, so that the history's current position doesn't move. Event 0 is on line 2,
+  // so subtracting 3 gives the id of the event just before the first one to write.
+  const world = worldAt(history, momentAfter(history, firstEventLine - 3));
   if (from <= 1) yield JSON.stringify(startOf(world));
   while (world.events < history.end.events) {
     const before = serverStatesOf(world);
@@ -33,17 +34,17 @@ export interface TraceSlice {
 
 /**
  * Returns whole lines, starting at line `from`, until they reach `limit` characters. The last line may exceed the
- * limit.
+ * limit. A trace has two more lines than events: the header and the initial state.
  */
 export function traceSlice(history: History, from: number, limit: number): TraceSlice {
   let lines = '';
-  let next = from;
+  let nextLine = from;
   for (const line of traceLines(history, from)) {
     lines += `${line}\n`;
-    next++;
+    nextLine++;
     if (lines.length >= limit) break;
   }
-  return { lines, next: next < history.end.events + 2 ? next : null };
+  return { lines, next: nextLine < history.end.events + 2 ? nextLine : null };
 }
 
 function headerOf(history: History): TraceHeader {
@@ -55,17 +56,28 @@ function startOf(world: World): TraceLine {
 }
 
 function lineOf(event: SimEvent, changed: TraceLine['changed']): TraceLine {
-  const { id, at, kind, server, operation, envelope, lost, command, refusal: rejection, fired } = event;
+  const {
+    id,
+    at,
+    kind,
+    server,
+    operation,
+    envelope,
+    lost: lossReason,
+    command,
+    refusal: rejection,
+    fired: firedRules,
+  } = event;
   const rejectionField = rejection === null ? {} : { refused: rejection.reason };
   return {
     n: id + 1,
     t: at,
     kind,
     server: server === CLIENT ? (operation === null ? '' : 'client') : `S${server}`,
-    ...(envelope === null ? {} : { message: toTraceMessage(envelope, lost) }),
+    ...(envelope === null ? {} : { message: toTraceMessage(envelope, lossReason) }),
     ...(command === null ? {} : { command: { name: command.name, args: command.args, ...rejectionField } }),
     ...clientFields(event),
-    rules: [...new Set(fired.map(({ rule }) => rule))],
+    rules: [...new Set(firedRules.map(({ rule }) => rule))],
     changed,
   };
 }

@@ -10,16 +10,16 @@ const selectBranches = (state: State) => state.branches;
  */
 export function useBranchRemoval(list: RefObject<HTMLElement | null>): (branch: BranchId) => void {
   const branches = useStore(selectBranches);
-  const removed = useRef(0);
+  const removedBranchId = useRef(0);
   useEffect(() => {
-    if (removed.current === 0 || branches.some(({ id }) => id === removed.current)) return;
-    removed.current = 0;
+    if (removedBranchId.current === 0 || branches.some(({ id }) => id === removedBranchId.current)) return;
+    removedBranchId.current = 0;
     list.current?.querySelector<HTMLElement>('[data-shown] button')?.focus();
   }, [branches, list]);
   // Removing the second-to-last branch may unmount the list itself.
-  useEffect(() => () => void (removed.current !== 0 && recoverFocus()), []);
+  useEffect(() => () => void (removedBranchId.current !== 0 && recoverFocus()), []);
   return (branch) => {
-    removed.current = branch;
+    removedBranchId.current = branch;
     actions.removeBranch(branch);
   };
 }

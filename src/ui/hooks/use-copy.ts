@@ -12,15 +12,18 @@ type Field = HTMLInputElement | HTMLTextAreaElement;
  * fallback copies through a selection in `field`. If that fails too, the text stays selected for the user to copy.
  */
 export function useCopy(field: RefObject<Field | null>) {
-  const [{ copied, copiedText }, setStatus] = useState<{ readonly copied: CopyStatus; readonly copiedText: string }>({
+  const [{ copied: status, copiedText }, setStatus] = useState<{
+    readonly copied: CopyStatus;
+    readonly copiedText: string;
+  }>({
     copied: 'no',
     copiedText: '',
   });
   useEffect(() => {
-    if (copied !== 'yes') return;
+    if (status !== 'yes') return;
     const timer = setTimeout(() => setStatus({ copied: 'no', copiedText }), STATUS_DURATION);
     return () => clearTimeout(timer);
-  }, [copied, copiedText]);
+  }, [status, copiedText]);
   const copy = async (text: string) => {
     const isCopied =
       'clipboard' in navigator
@@ -32,7 +35,7 @@ export function useCopy(field: RefObject<Field | null>) {
     if (!isCopied) select(field.current!);
     setStatus({ copied: isCopied ? 'yes' : 'refused', copiedText: text });
   };
-  return { copied, copiedText, copy };
+  return { copied: status, copiedText, copy };
 }
 
 function select(field: Field): void {

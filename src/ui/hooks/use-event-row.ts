@@ -8,20 +8,20 @@ import { actions, useStore, type State } from '../store/index.ts';
  */
 export function useEventRow(event: number): EventRow | null | undefined {
   const select = useMemo(() => (state: State) => state.eventList.rows.find((row) => row.id === event), [event]);
-  const listed = useStore(select);
+  const listedRow = useStore(select);
   const epoch = useStore((state) => state.epoch);
-  const [fetched, setFetched] = useState<{ event: number; epoch: number; row: EventRow | null } | null>(null);
-  const isListed = listed !== undefined;
+  const [fetchResult, setFetchResult] = useState<{ event: number; epoch: number; row: EventRow | null } | null>(null);
+  const isListed = listedRow !== undefined;
   useEffect(() => {
     if (isListed) return undefined;
     let isCurrent = true;
     void actions.fetchEvent(event).then((row) => {
-      if (isCurrent) setFetched({ event, epoch, row });
+      if (isCurrent) setFetchResult({ event, epoch, row });
     });
     return () => {
       isCurrent = false;
     };
   }, [event, epoch, isListed]);
-  if (listed) return listed;
-  return fetched?.event === event && fetched.epoch === epoch ? fetched.row : undefined;
+  if (listedRow) return listedRow;
+  return fetchResult?.event === event && fetchResult.epoch === epoch ? fetchResult.row : undefined;
 }

@@ -11,58 +11,60 @@ export type RovingGrid = ReturnType<typeof useSparseRovingGrid>;
  * Handles a key. Returns true if it consumed the key, a cell to move the focus there, or false for the default
  * behavior.
  */
-type OnKey = (event: KeyboardEvent, at: RovingCell) => boolean | RovingCell;
+type OnKey = (event: KeyboardEvent, activeCell: RovingCell) => boolean | RovingCell;
 
 /** A grid whose rows and columns are numbered from 0. `columns(row)` returns the number of cells in a row. */
 export const useRovingGrid = (rows: number, columns: (row: number) => number, onKey: OnKey = () => false): RovingGrid =>
-  useSparseRovingGrid((wanted) => {
-    const row = clamp(wanted.row, rows);
-    return { row, column: clamp(wanted.column, columns(row)) };
+  useSparseRovingGrid((requestedCell) => {
+    const row = clamp(requestedCell.row, rows);
+    return { row, column: clamp(requestedCell.column, columns(row)) };
   }, onKey);
 
 /** A position before every cell, so that the grid starts at its first cell. */
 const START: RovingCell = { row: -1, column: -1 };
 
 /**
- * A grid whose rows and columns have arbitrary numbers. `nearest` maps any position to the closest cell that exists.
+ * A grid whose rows and columns have arbitrary numbers. `nearestCell` maps any position to the closest cell that
+ * exists.
  */
-export function useSparseRovingGrid(nearest: (wanted: RovingCell) => RovingCell, onKey: OnKey) {
+export function useSparseRovingGrid(nearestCell: (requestedCell: RovingCell) => RovingCell, onKey: OnKey) {
   const ref = useRef<HTMLDivElement>(null);
-  const [wanted, setWanted] = useState(START);
-  const [focused, setFocused] = useState(false);
-  const at = nearest(wanted);
+  const [requestedCell, setRequestedCell] = useState(START);
+  const [hasFocus, setHasFocus] = useState(false);
+  const activeCell = nearestCell(requestedCell);
 
   // Cells appear and disappear during playback, so restore the focus after every render.
   useLayoutEffect(() => {
-    if (focused) ref.current?.querySelector<HTMLElement>(`[data-cell="${nameOf(at)}"]`)?.focus({ preventScroll: true });
+    if (hasFocus)
+      ref.current?.querySelector<HTMLElement>(`[data-cell="${nameOf(activeCell)}"]`)?.focus({ preventScroll: true });
   });
 
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
-    const result = onKey(event, at);
-    const next = typeof result === 'object' ? result : result ? at : cellAfterKey(event.key, at);
-    if (!next) return;
+    const result = onKey(event, activeCell);
+    const nextCell = typeof result === 'object' ? result : result ? activeCell : cellAfterKey(event.key, activeCell);
+    if (!nextCell) return;
     event.preventDefault();
     // Keep the key from also triggering the page's arrow key shortcuts.
     event.stopPropagation();
-    if (next !== at) setWanted(nearest(next));
+    if (nextCell !== activeCell) setRequestedCell(nearestCell(nextCell));
   };
   const onFocus = (event: FocusEvent) => {
-    setFocused(true);
+    setHasFocus(true);
     const cell = rovingCellOf(event.target);
-    if (cell) setWanted(cell);
+    if (cell) setRequestedCell(cell);
   };
   const onBlur = (event: FocusEvent) => {
-    if (!event.currentTarget.contains(event.relatedTarget)) setFocused(false);
+    if (!event.currentTarget.contains(event.relatedTarget)) setHasFocus(false);
   };
   return {
     /** The cell that has, or last had, the focus. */
-    at,
-    focused,
+    at: activeCell,
+    focused: hasFocus,
     gridProps: { ref, onKeyDown, onFocus, onBlur },
     cellProps: (row: number, column: number) => ({
       'data-cell': nameOf({ row, column }),
-      tabIndex: row === at.row && column === at.column ? 0 : -1,
+      tabIndex: row === activeCell.row && column === activeCell.column ? 0 : -1,
     }),
   };
 }

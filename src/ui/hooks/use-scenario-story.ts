@@ -10,7 +10,7 @@ import {
   useStore,
 } from '../store/index.ts';
 
-const NONE: readonly StoryStep[] = [];
+const NO_STEPS: readonly StoryStep[] = [];
 
 const isReplayed = (state: State) => state.events > countEventsSharedWithScenario(state);
 
@@ -30,7 +30,7 @@ export interface ScenarioStoryPosition {
 
 /** Returns the narrated steps of the open scenario, and the playhead's position among them. */
 export function useScenarioStory(): ScenarioStoryPosition {
-  const steps = useStore((state) => state.scenario?.story ?? NONE);
+  const steps = useStore((state) => state.scenario?.story ?? NO_STEPS);
   const at = useStore(getCurrentStep);
   const left = useStore(hasLeftScenario);
   const replayed = useStore(isReplayed);

@@ -18,20 +18,20 @@ const isNarrow = (): boolean => window.innerWidth < 600;
 
 const selectUnfolded = (state: State): boolean => state.timelineUnfolded;
 
-/** Whether the timeline is collapsed to a strip that the user can expand. */
+/** Whether the timeline is collapsed to a strip that the user can expand. The size class 'low' is a small laptop. */
 export const isTimelineFolded = (): boolean =>
   !useStore.getState().presenting &&
   screenClassOf(window.innerWidth, window.innerHeight, selectUnfolded(useStore.getState())) === 'low';
 /** Whether the user has expanded the timeline on a small laptop, and can therefore collapse it again. */
 export const useCanFoldTimeline = (): boolean => {
-  const unfolded = useStore(selectUnfolded);
-  return useWindowValue(() => unfolded && screenClassOf(window.innerWidth, window.innerHeight) === 'low', false);
+  const isUnfolded = useStore(selectUnfolded);
+  return useWindowValue(() => isUnfolded && screenClassOf(window.innerWidth, window.innerHeight) === 'low', false);
 };
 
 /** Returns the window's size class, ignoring presentation mode. */
 export function useBreakpoint(): ScreenClass {
-  const unfolded = useStore(selectUnfolded);
-  return useWindowValue(() => screenClassOf(window.innerWidth, window.innerHeight, unfolded), 'desktop');
+  const isUnfolded = useStore(selectUnfolded);
+  return useWindowValue(() => screenClassOf(window.innerWidth, window.innerHeight, isUnfolded), 'desktop');
 }
 
 /** Returns the height that is available for the timeline and the logs, in pixels. */
@@ -53,7 +53,7 @@ export function useScreen(): ScreenClass {
  */
 export function useLogsPlacement(): 'page' | 'foot' | null {
   const screen = useScreen();
-  const narrow = useNarrow();
+  const isNarrowWindow = useNarrow();
   if (screen === 'presentation') return null;
-  return screen === 'low' ? 'foot' : narrow || /tablet|short/.test(screen) ? 'page' : null;
+  return screen === 'low' ? 'foot' : isNarrowWindow || /tablet|short/.test(screen) ? 'page' : null;
 }

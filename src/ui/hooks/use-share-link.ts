@@ -34,19 +34,19 @@ export function useShareLink(opensAt: LinkStart): ShareLinkState {
     readonly scenario: State['scenario'];
     readonly link: ShareLink | null;
   } | null>(null);
-  const moment = usePausedMoment();
+  const momentKey = usePausedMoment();
   const scenario = useStore((state) => state.scenario);
-  const requestKey = `${opensAt} ${version} ${moment}`;
+  const requestKey = `${opensAt} ${version} ${momentKey}`;
   useEffect(() => {
-    if (moment === '') return;
+    if (momentKey === '') return;
     let isCurrent = true;
     const onResult = (link: ShareLink | null) => isCurrent && setResult({ requestKey, scenario, link });
     actions.fetchLink(opensAt).then(onResult, () => onResult(null));
     return () => {
       isCurrent = false;
     };
-  }, [requestKey, opensAt, moment, scenario]);
+  }, [requestKey, opensAt, momentKey, scenario]);
   // Never return a link that was built for earlier options, because the user might copy it.
-  const current = result?.requestKey === requestKey && result.scenario === scenario ? result : null;
-  return { link: current?.link ?? null, isLoading: current === null, rebuild };
+  const currentResult = result?.requestKey === requestKey && result.scenario === scenario ? result : null;
+  return { link: currentResult?.link ?? null, isLoading: currentResult === null, rebuild };
 }

@@ -5,20 +5,22 @@ export interface ElementSize {
   readonly height: number;
 }
 
-/** Tracks an element's inner size in pixels. Returns `unmeasured` until the element has been laid out. */
-export function useSize(element: RefObject<HTMLElement | null>, unmeasured: ElementSize): ElementSize {
-  const [size, setSize] = useState(unmeasured);
+/** Tracks an element's inner size in pixels. Returns `initialSize` until the element has been laid out. */
+export function useSize(element: RefObject<HTMLElement | null>, initialSize: ElementSize): ElementSize {
+  const [size, setSize] = useState(initialSize);
   useLayoutEffect(() => {
-    const observed = element.current;
-    if (!observed) return;
+    const node = element.current;
+    if (!node) return;
     const measure = () => {
-      const { clientWidth: width, clientHeight: height } = observed;
+      const { clientWidth: width, clientHeight: height } = node;
       if (width > 0 && height > 0)
-        setSize((before) => (before.width === width && before.height === height ? before : { width, height }));
+        setSize((previousSize) =>
+          previousSize.width === width && previousSize.height === height ? previousSize : { width, height },
+        );
     };
     measure();
     const observer = new ResizeObserver(measure);
-    observer.observe(observed);
+    observer.observe(node);
     return () => observer.disconnect();
   }, [element]);
   return size;
@@ -28,10 +30,10 @@ export function useSize(element: RefObject<HTMLElement | null>, unmeasured: Elem
 export function useWidth(element: RefObject<HTMLElement | null>, initialWidth: number): number {
   const [width, setWidth] = useState(initialWidth);
   useLayoutEffect(() => {
-    const observed = element.current;
-    if (!observed) return;
+    const node = element.current;
+    if (!node) return;
     const observer = new ResizeObserver(([entry]) => entry && setWidth(Math.floor(entry.contentRect.width)));
-    observer.observe(observed);
+    observer.observe(node);
     return () => observer.disconnect();
   }, [element]);
   return width;

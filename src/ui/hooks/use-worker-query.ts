@@ -18,14 +18,14 @@ const momentOf = ({ epoch, branch, events, end }: State): string => `${epoch} ${
  * Returns the result of a query: undefined while the first result loads, and null if there is no result. The previous
  * result stays until the next arrives, so that panels don't flicker.
  * @param query Pass null to query nothing. Keep its identity stable while the query is unchanged.
- * @param held Freezes the result, for example while the user is reading it.
+ * @param isFrozen Freezes the result, for example while the user is reading it.
  */
 export function useWorkerQuery<Query, T>(
   fetch: (query: Query) => Promise<T | null>,
   query: Query | null,
-  held = false,
+  isFrozen = false,
 ): T | null | undefined {
-  const [cached, setCached] = useState<CachedResult<Query, T> | null>(null);
+  const [cacheEntry, setCacheEntry] = useState<CachedResult<Query, T> | null>(null);
   useEffect(() => {
     if (query === null) return undefined;
     let isCurrent = true;
@@ -44,7 +44,7 @@ export function useWorkerQuery<Query, T>(
       fetchedMoment = moment;
       hasResult = result !== null;
       // Ignore an empty result for an outdated position, because another request follows.
-      if (result !== null || momentOf(useStore.getState()) === moment) setCached({ query, result });
+      if (result !== null || momentOf(useStore.getState()) === moment) setCacheEntry({ query, result });
       scheduleRefresh();
     };
     // Only one request runs at a time. Changes in the meantime trigger another request afterward.
@@ -55,20 +55,20 @@ export function useWorkerQuery<Query, T>(
       if (state.playing && hasResult) timer = window.setTimeout(() => void refresh(), MIN_DISPLAY_TIME);
       else void refresh();
     };
-    const onStateChange = (state: State, before: State) => {
-      if (!state.playing && before.playing && timer !== 0) {
+    const onStateChange = (state: State, previousState: State) => {
+      if (!state.playing && previousState.playing && timer !== 0) {
         clearTimeout(timer);
         timer = 0;
       }
       scheduleRefresh();
     };
-    if (!held) scheduleRefresh();
-    const unsubscribe = held ? () => undefined : useStore.subscribe(onStateChange);
+    if (!isFrozen) scheduleRefresh();
+    const unsubscribe = isFrozen ? () => undefined : useStore.subscribe(onStateChange);
     return () => {
       isCurrent = false;
       clearTimeout(timer);
       unsubscribe();
     };
-  }, [fetch, query, held]);
-  return cached !== null && cached.query === query ? cached.result : undefined;
+  }, [fetch, query, isFrozen]);
+  return cacheEntry !== null && cacheEntry.query === query ? cacheEntry.result : undefined;
 }

@@ -6,7 +6,7 @@
 type FrameCallback = (now: DOMHighResTimeStamp) => boolean;
 
 const callbacks = new Set<FrameCallback>();
-let scheduled = 0;
+let frameRequestId = 0;
 
 /**
  * Registers a callback, starting with the next frame. The callback returns true while it needs more frames. Returns a
@@ -20,12 +20,12 @@ export function onAnimationFrame(callback: FrameCallback): () => void {
 
 /** Restarts the loop after a change, such as a new simulation frame or the start of playback. */
 export function wakeAnimationLoop(): void {
-  if (scheduled === 0 && callbacks.size > 0) scheduled = requestAnimationFrame(tick);
+  if (frameRequestId === 0 && callbacks.size > 0) frameRequestId = requestAnimationFrame(tick);
 }
 
 function tick(now: DOMHighResTimeStamp): void {
-  scheduled = 0;
-  let moving = false;
-  for (const callback of callbacks) moving = callback(now) || moving;
-  if (moving) wakeAnimationLoop();
+  frameRequestId = 0;
+  let needsNextFrame = false;
+  for (const callback of callbacks) needsNextFrame = callback(now) || needsNextFrame;
+  if (needsNextFrame) wakeAnimationLoop();
 }

@@ -19,18 +19,18 @@ export function lazyComponent<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   waitUntil?: () => Promise<void>,
 ): LazyComponent<Props> {
-  let loaded: ComponentType<Props> | null = null;
+  let loadedComponent: ComponentType<Props> | null = null;
 
   async function loadOnce(): Promise<ComponentType<Props>> {
-    if (loaded === null) {
+    if (loadedComponent === null) {
       await waitUntil?.();
-      loaded = await load();
+      loadedComponent = await load();
     }
-    return loaded;
+    return loadedComponent;
   }
 
   function Lazy({ fallback = null, ...props }: Props & { readonly fallback?: ReactNode }): ReactNode {
-    const [Component, setComponent] = useState(() => loaded);
+    const [Component, setComponent] = useState(() => loadedComponent);
     useLayoutEffect(() => {
       if (Component !== null) return;
       loadOnce().then(

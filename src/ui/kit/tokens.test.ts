@@ -5,11 +5,11 @@ const css = readFileSync(new URL('./tokens.css', import.meta.url), 'utf8').repla
 
 /** Returns the color tokens of one theme. A token with a single value is the same in both themes. */
 function colorsOf(theme: 'light' | 'dark'): Map<string, string> {
-  const inTheme = new RegExp(`(--[\\w-]+):(?: | [^;]*--in-${theme}, )(#[0-9a-f]{6})`, 'gi');
-  return new Map([...css.matchAll(inTheme)].map(([, name, value]) => [name!, value!]));
+  const tokenPattern = new RegExp(`(--[\\w-]+):(?: | [^;]*--in-${theme}, )(#[0-9a-f]{6})`, 'gi');
+  return new Map([...css.matchAll(tokenPattern)].map(([, name, value]) => [name!, value!]));
 }
-const light = colorsOf('light');
-const dark = colorsOf('dark');
+const lightColors = colorsOf('light');
+const darkColors = colorsOf('dark');
 
 /** Returns the declarations of the first rule with this selector. */
 function ruleOf(selector: string): string {
@@ -20,14 +20,14 @@ function ruleOf(selector: string): string {
 /** Computes relative luminance as defined in WCAG 2.2. */
 function luminance(hex: string): number {
   const [r, g, b] = [1, 3, 5]
-    .map((at) => parseInt(hex.slice(at, at + 2), 16) / 255)
-    .map((c) => (c <= 0.04045 ? c / 12.92 : ((c + 0.055) / 1.055) ** 2.4));
+    .map((offset) => parseInt(hex.slice(offset, offset + 2), 16) / 255)
+    .map((channel) => (channel <= 0.04045 ? channel / 12.92 : ((channel + 0.055) / 1.055) ** 2.4));
   return 0.2126 * r! + 0.7152 * g! + 0.0722 * b!;
 }
 function contrast(theme: Map<string, string>, a: string, b: string): number {
   const value = (name: string) => luminance(theme.get(`--${name}`)!);
-  const [high, low] = [value(a), value(b)].sort((x, y) => y - x);
-  return (high! + 0.05) / (low! + 0.05);
+  const [lighterLuminance, darkerLuminance] = [value(a), value(b)].sort((x, y) => y - x);
+  return (lighterLuminance! + 0.05) / (darkerLuminance! + 0.05);
 }
 
 const textPairs = [
@@ -58,8 +58,8 @@ const graphicPairs = [
 const terms = [1, 2, 3, 4, 5, 6, 7, 8];
 
 describe.each([
-  ['light', light],
-  ['dark', dark],
+  ['light', lightColors],
+  ['dark', darkColors],
 ] as const)('in the %s theme', (_, theme) => {
   test.each(textPairs)('%s text on %s has a contrast of at least 4.5:1', (a, b) =>
     expect(contrast(theme, a, b)).toBeGreaterThanOrEqual(4.5),
@@ -78,8 +78,8 @@ describe.each([
 
 test('uses the same dark theme whether the system or the user selects it', () => {
   expect(ruleOf(":root:not([data-theme='light'])")).toBe(ruleOf(":root[data-theme='dark']"));
-  expect(dark.size).toBeGreaterThan(40);
-  expect([...dark.keys()]).toEqual([...light.keys()]);
+  expect(darkColors.size).toBeGreaterThan(40);
+  expect([...darkColors.keys()]).toEqual([...lightColors.keys()]);
 });
 
 test('defines a fill color and a pattern for every term slot', () => {

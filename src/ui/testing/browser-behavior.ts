@@ -34,8 +34,8 @@ function installModalDialogs(): () => void {
 
   // Closing is the key's default action, so it comes after all listeners, even if one of them stopped propagation.
   const closeOnEscape = (event: KeyboardEvent) => {
-    const topmost = [...openers.keys()].findLast(({ isConnected }) => isConnected);
-    if (event.key === 'Escape') queueMicrotask(() => event.defaultPrevented || topmost?.close());
+    const topmostDialog = [...openers.keys()].findLast(({ isConnected }) => isConnected);
+    if (event.key === 'Escape') queueMicrotask(() => event.defaultPrevented || topmostDialog?.close());
   };
   window.addEventListener('keydown', closeOnEscape, true);
 

@@ -10,9 +10,9 @@ export async function press(...chords: readonly string[]): Promise<void> {
   for (const chord of chords) {
     const modifiers = chord.split(/\+(?=.)/);
     const key = modifiers.pop()!;
-    const down = modifiers.map((name) => `{${name}>}`).join('');
-    const up = modifiers.map((name) => `{/${name}}`).join('');
-    await user.keyboard(down + descriptorOf(key) + up);
+    const keyDowns = modifiers.map((name) => `{${name}>}`).join('');
+    const keyUps = modifiers.map((name) => `{/${name}}`).join('');
+    await user.keyboard(keyDowns + descriptorOf(key) + keyUps);
   }
 }
 

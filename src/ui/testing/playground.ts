@@ -27,7 +27,9 @@ export const region = (name: Name): HTMLElement => screen.getByRole('region', { 
 export const tab = (name: Name): HTMLElement => screen.getByRole('tab', { name });
 export const panel = (name: Name): HTMLElement => screen.getByRole('tabpanel', { name });
 
+/** The playback controls. */
 export const transport = (): HTMLElement => screen.getByLabelText('Playback controls');
+/** The cluster view. */
 export const stage = (): HTMLElement => screen.getByLabelText('Cluster');
 export const headline = (): string => screen.getByRole('heading', { level: 1 }).textContent;
 export const clock = (): string => within(transport()).getByText(/^\d+\.\d{3} s$/).textContent;
@@ -36,14 +38,14 @@ export const clock = (): string => within(transport()).getByText(/^\d+\.\d{3} s$
 export const eventCount = (): number =>
   Number(screen.getByText(/^[\d,]+ events? checked$/).textContent.replace(/\D/g, ''));
 
-const stageControls = () => within(screen.getByLabelText('Servers and messages'));
+const clusterControls = () => within(screen.getByLabelText('Servers and messages'));
 export const queryServer = (id: number): HTMLElement | null =>
-  stageControls().queryByRole('button', { name: new RegExp(`^S${id}, `) });
+  clusterControls().queryByRole('button', { name: new RegExp(`^S${id}, `) });
 export const server = (id: number): HTMLElement =>
-  stageControls().getByRole('button', { name: new RegExp(`^S${id}, `) });
+  clusterControls().getByRole('button', { name: new RegExp(`^S${id}, `) });
 export const serverLabel = (id: number): string => server(id).getAttribute('aria-label') ?? '';
 export const serverLabels = (): string[] =>
-  stageControls()
+  clusterControls()
     .getAllByRole('button', { name: /^S\d+, / })
     .map((element) => element.getAttribute('aria-label') ?? '');
 
@@ -58,11 +60,11 @@ export function leaderId(): number {
 
 /** Clicks "Step forward one event" `count` times. */
 export async function stepEvents(count = 1): Promise<void> {
-  const before = eventCount();
+  const countBefore = eventCount();
   const step = button('Step forward one event', transport());
   for (let steps = 1; steps <= count; steps++) {
     await user.click(step);
-    expect(eventCount()).toBe(before + steps);
+    expect(eventCount()).toBe(countBefore + steps);
   }
 }
 

@@ -31,7 +31,7 @@ const MAX_ROUNDS = 10_000;
 /** Unloads the current page. Null between tests. */
 let closePage: (() => void) | null = null;
 /** Set whenever the page adds or removes an element or sends a request to a worker. */
-let active = false;
+let hasActivity = false;
 
 /** Simulates user input on the page that `renderApp` opened. */
 export let user: UserEvent;
@@ -54,7 +54,7 @@ export async function renderApp(link: string, options: AppOptions = {}): Promise
   };
   vi.stubGlobal(
     'Worker',
-    inProcessWorkerClass(options.simulation ?? {}, () => (active = true)),
+    inProcessWorkerClass(options.simulation ?? {}, () => (hasActivity = true)),
   );
   vi.stubGlobal('matchMedia', (query: string) => matchMedia(query, options));
   window.history.replaceState(null, '', new URL(link, window.location.origin));
@@ -70,7 +70,7 @@ export async function renderApp(link: string, options: AppOptions = {}): Promise
 
 /** Lets time pass until `assertion` stops throwing. */
 export async function waitUntil(assertion: () => void): Promise<void> {
-  for (let waited = 0; waited < WAIT_LIMIT; waited += POLL_INTERVAL) {
+  for (let waitedMs = 0; waitedMs < WAIT_LIMIT; waitedMs += POLL_INTERVAL) {
     try {
       return assertion();
     } catch {
@@ -83,7 +83,7 @@ export async function waitUntil(assertion: () => void): Promise<void> {
 /** Runs the timers and animation frames of the next `duration` milliseconds. */
 async function advanceTime(duration: number): Promise<void> {
   await act(async () => {
-    for (let passed = 0; passed < duration; passed += FRAME) {
+    for (let elapsedMs = 0; elapsedMs < duration; elapsedMs += FRAME) {
       vi.advanceTimersByTime(FRAME);
       await drainPromises();
     }
@@ -94,7 +94,7 @@ async function advanceTime(duration: number): Promise<void> {
 /** Installs the fakes that persist across page loads, and removes them when the test ends. */
 function startBrowser(): void {
   const { asyncWrapper } = getConfig();
-  const errors = vi.spyOn(console, 'error');
+  const consoleErrorSpy = vi.spyOn(console, 'error');
   vi.useFakeTimers({
     toFake: [
       'setTimeout',
@@ -117,7 +117,7 @@ function startBrowser(): void {
   });
   // The page ignores keyboard events that come from a script.
   Object.defineProperty(KeyboardEvent.prototype, 'isTrusted', { value: true, configurable: true });
-  const observer = new MutationObserver(() => (active = true));
+  const observer = new MutationObserver(() => (hasActivity = true));
   observer.observe(document.body, { subtree: true, childList: true });
   user = userEvent.setup({ delay: null, pointerEventsCheck: 0 });
 
@@ -132,7 +132,7 @@ function startBrowser(): void {
     vi.unstubAllGlobals();
     // Test files share modules, and the next file must not get this page's running store.
     vi.resetModules();
-    expect(errors.mock.calls, 'console errors').toEqual([]);
+    expect(consoleErrorSpy.mock.calls, 'console errors').toEqual([]);
   });
 }
 
@@ -143,10 +143,10 @@ function clearStorage(): void {
 
 /** Returns a function that removes every listener that was added to the window in the meantime. */
 function trackWindowListeners(): () => void {
-  const add = vi.spyOn(window, 'addEventListener');
+  const addListenerSpy = vi.spyOn(window, 'addEventListener');
   return () => {
-    for (const call of add.mock.calls) window.removeEventListener(...call);
-    add.mockRestore();
+    for (const call of addListenerSpy.mock.calls) window.removeEventListener(...call);
+    addListenerSpy.mockRestore();
   };
 }
 
@@ -166,10 +166,10 @@ async function settle(): Promise<void> {
  * Runs imports, worker messages, due timers and renders until none of them causes another. The clock doesn't advance.
  */
 async function flush(): Promise<void> {
-  active = true;
-  for (let round = 0; active; round++) {
+  hasActivity = true;
+  for (let round = 0; hasActivity; round++) {
     if (round === MAX_ROUNDS) throw new Error('The page never becomes idle.');
-    active = false;
+    hasActivity = false;
     await act(async () => {
       await vi.dynamicImportSettled();
       vi.advanceTimersByTime(0);

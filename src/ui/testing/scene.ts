@@ -27,8 +27,8 @@ export const sceneSettings: Settings = {
 };
 
 /** Creates a running, idle follower, with the given overrides. */
-export function makeServer(id: number, changes: Partial<ServerState> = {}): ServerState {
-  const { currentTerm = 3, votedFor = 1, lastIndex = 5 } = changes;
+export function makeServer(id: number, overrides: Partial<ServerState> = {}): ServerState {
+  const { currentTerm = 3, votedFor = 1, lastIndex = 5 } = overrides;
   return {
     id,
     revision: 1,
@@ -46,6 +46,7 @@ export function makeServer(id: number, changes: Partial<ServerState> = {}): Serv
     nextIndex: [],
     matchIndex: [],
     snapshotIndex: 0,
+    // The state on disk. It matches the log in memory up to the index `sameTo`.
     durable: { currentTerm, votedFor, lastIndex, sameTo: lastIndex },
     writesUnderWay: 0,
     inbox: 0,
@@ -55,12 +56,12 @@ export function makeServer(id: number, changes: Partial<ServerState> = {}): Serv
       ['z', '7'],
     ],
     storeSize: 3,
-    ...changes,
+    ...overrides,
   };
 }
 
 /** Creates a heartbeat in flight, with the given overrides. */
-export function makeMessage(id: number, changes: Partial<MessageInFlight> = {}): MessageInFlight {
+export function makeMessage(id: number, overrides: Partial<MessageInFlight> = {}): MessageInFlight {
   return {
     id,
     from: 1,
@@ -72,13 +73,14 @@ export function makeMessage(id: number, changes: Partial<MessageInFlight> = {}):
     count: 0,
     fate: 'arrive',
     duplicate: false,
-    ...changes,
+    ...overrides,
   };
 }
 
-const none = undefined as unknown as ServerState;
+/** Arrays are indexed by server id, so index 0 is unused. */
+const unusedSlot = undefined as unknown as ServerState;
 export const sceneServers: readonly ServerState[] = [
-  none,
+  unusedSlot,
   makeServer(1, {
     role: 'leader',
     lastIndex: 7,
@@ -131,13 +133,14 @@ export const sceneMessages: readonly MessageInFlight[] = [
   }),
 ];
 
-const cell = (index: number, term: number, command: string, committed = true): LogCell => ({
+const logCell = (index: number, term: number, command: string, committed = true): LogCell => ({
   index,
   term,
   command,
   kind: 'command',
   committed,
   majority: committed,
+  // Whether the entry will be overwritten.
   doomed: false,
 });
 export const sceneLogs: LogWindow = {
@@ -146,14 +149,15 @@ export const sceneLogs: LogWindow = {
   last: 7,
   longest: 7,
   entries: [
-    cell(1, 1, 'x=3'),
-    cell(2, 1, 'y=1'),
-    cell(3, 2, 'x=2'),
-    cell(4, 3, 'y=9'),
-    cell(5, 3, 'z=7'),
-    cell(6, 3, 'x=4', false),
-    cell(7, 3, 'q=1', false),
+    logCell(1, 1, 'x=3'),
+    logCell(2, 1, 'y=1'),
+    logCell(3, 2, 'x=2'),
+    logCell(4, 3, 'y=9'),
+    logCell(5, 3, 'z=7'),
+    logCell(6, 3, 'x=4', false),
+    logCell(7, 3, 'q=1', false),
   ],
+  // One row per server id. Each cell is an index into `entries`, or -1 if the server has no entry there.
   rows: [
     Int16Array.of(),
     Int16Array.of(0, 1, 2, 3, 4, 5, 6),
@@ -168,6 +172,7 @@ const clients: readonly ClientOperationState[] = [
   {
     client: 1,
     request: 7,
+    // The client is waiting for a response.
     state: 'asks',
     command: 'q=1',
     target: 1,
@@ -180,7 +185,7 @@ const clients: readonly ClientOperationState[] = [
   },
 ];
 
-const rows: readonly EventRow[] = [
+const eventRows: readonly EventRow[] = [
   {
     id: 140,
     at: 1283 * MS,
@@ -189,6 +194,7 @@ const rows: readonly EventRow[] = [
     cause: 133,
     previous: 120,
     message: 78,
+    // A bit set of `EventMark` values.
     marks: 4,
     happenings: [{ what: 'votes', candidate: 4, term: 4, again: false }],
     fired: [{ rule: 'RV-3', verdict: 'acted', facts: {} }],
@@ -230,6 +236,7 @@ export const scene: State = {
     ],
   },
   epoch: 1,
+  // Counts the jumps to another moment, branch or run.
   jumps: 1,
   servers: sceneServers,
   size: 5,
@@ -269,6 +276,7 @@ export const scene: State = {
   unsafe: [],
   events: 141,
   end: { events: 141, now: SCENE_NOW },
+  // The number of events at exactly the current time.
   takenNow: 1,
   manual: false,
   branch: 1,
@@ -276,6 +284,7 @@ export const scene: State = {
   manualSpeed: 1,
   comparedBranch: 0,
   bookmarks: [],
+  // The kinds of event that count as key events.
   interests: ['role', 'vote', 'refusal', 'commit', 'client', 'fault', 'violation'],
   search: null,
   viewAs: 0,
@@ -290,6 +299,7 @@ export const scene: State = {
   headline: {
     term: 4,
     text: 'Election: S4 needs 2 more votes',
+    // The headline's second line.
     support: 'The network is cut. S1 still leads term 3 on the other side.',
     broken: false,
   },
@@ -309,7 +319,7 @@ export const scene: State = {
   redoLabel: '',
   previousRun: null,
   hint: 'none',
-  eventList: { filter: 'key', server: 0, rows, matching: 2, total: 141, waiting: 0 },
+  eventList: { filter: 'key', server: 0, rows: eventRows, matching: 2, total: 141, waiting: 0 },
   page: 'run',
   scenario: null,
   completedScenarios: [],

@@ -6,9 +6,9 @@ const namesOf = (params: readonly { readonly name: string }[]) => params.map(({ 
 
 test('every layout belongs to a command, and each parameter is either in the layout or has a default', () => {
   for (const [command, ...params] of COMMAND_LAYOUTS) {
-    const { params: declared } = COMMANDS.find(({ id }) => id === command)!;
-    const omitted = Object.keys(OMITTED_ARGS[command] ?? {}).filter((name) => !params.includes(name));
-    expect([command, ...[...params, ...omitted].sort()]).toEqual([command, ...namesOf(declared)]);
+    const { params: declaredParams } = COMMANDS.find(({ id }) => id === command)!;
+    const omittedParams = Object.keys(OMITTED_ARGS[command] ?? {}).filter((name) => !params.includes(name));
+    expect([command, ...[...params, ...omittedParams].sort()]).toEqual([command, ...namesOf(declaredParams)]);
   }
 });
 
@@ -33,7 +33,7 @@ test('every layout has a letter, and layouts, letters and keywords are unique', 
 // A mismatch would only make links longer. Don't fix one by changing the base values, because existing links depend on
 // them.
 test('the base options and settings of links match the current defaults', () => {
-  const { servers: _, dials, ...options } = defaultRun(1).options;
+  const { servers: _, dials: settings, ...options } = defaultRun(1).options;
   expect(BASE_OPTIONS).toEqual(options);
-  expect(BASE_SETTINGS).toEqual(dials);
+  expect(BASE_SETTINGS).toEqual(settings);
 });

@@ -31,15 +31,15 @@ export function createCommandTextReader(source: string): CommandTextReader {
     if (offset >= source.length) throw new InvalidLinkError(linkMessages.commandsUnreadable);
     return source[offset++]!;
   };
-  const skip = (wanted: string): boolean => {
-    const found = source[offset] === wanted;
-    if (found) offset++;
-    return found;
+  const skip = (expectedCharacter: string): boolean => {
+    const isMatch = source[offset] === expectedCharacter;
+    if (isMatch) offset++;
+    return isMatch;
   };
   const digits = (): number => {
-    const from = offset;
+    const start = offset;
     while (source[offset]! >= '0' && source[offset]! <= '9') offset++;
-    const number = Number(source.slice(from, offset));
+    const number = Number(source.slice(start, offset));
     if (!Number.isSafeInteger(number)) throw new InvalidLinkError(linkMessages.commandsUnreadable);
     return number;
   };

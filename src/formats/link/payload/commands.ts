@@ -20,43 +20,43 @@ import { linkMessages } from '../messages.ts';
 /** The limit on the number of commands in a run. */
 const MAX_COMMANDS = 100_000;
 
-/** `from` is the base time for the first command. No command may be earlier. */
-export function encodeCommands(commands: readonly RunCommand[], from: number, layouts = COMMAND_LAYOUTS): string {
-  let [at, after, message] = [from, -1, 0];
+/** `baseTime` is the time that the first command's time is relative to. No command may be earlier. */
+export function encodeCommands(commands: readonly RunCommand[], baseTime: number, layouts = COMMAND_LAYOUTS): string {
+  let [at, after, previousMessageId] = [baseTime, -1, 0];
   const texts = commands.map((command) => {
-    const time = command.at - at;
-    const position = time === 0 ? command.after - after - 1 : command.after;
+    const timeDelta = command.at - at;
+    const position = timeDelta === 0 ? command.after - after - 1 : command.after;
     const layout = layoutOf(command, layouts);
     const args = paramsOf(layout).map(({ name, type }) => {
       const value = command.args[name]!;
       if (type !== 'message') return encodeArgument(type, value);
       // Store the difference between message ids, because consecutive commands usually target nearby ids.
-      const delta = (value as number) - message;
-      message = value as number;
+      const delta = (value as number) - previousMessageId;
+      previousMessageId = value as number;
       return encodeArgument('integer', delta);
     });
     ({ at, after } = command);
-    return `${time || ''}${formatCommandPosition(position)}${codeOf(layout, layouts)}${args.join('')}`;
+    return `${timeDelta || ''}${formatCommandPosition(position)}${codeOf(layout, layouts)}${args.join('')}`;
   });
   return texts.join('');
 }
 
 /** Decodes commands without validating their arguments. The caller must pass them to `parseRun`. */
-export function decodeCommands(raw: unknown, from: number, layouts = COMMAND_LAYOUTS): RunCommand[] {
+export function decodeCommands(raw: unknown, baseTime: number, layouts = COMMAND_LAYOUTS): RunCommand[] {
   if (typeof raw !== 'string') throw new InvalidLinkError(linkMessages.commandsUnreadable);
   const reader = createCommandTextReader(raw);
   const commands: RunCommand[] = [];
-  let [at, after, message] = [from, -1, 0];
+  let [at, after, previousMessageId] = [baseTime, -1, 0];
   while (!reader.atEnd()) {
-    const time = reader.digits();
+    const timeDelta = reader.digits();
     const position = readCommandPosition(reader);
-    after = time === 0 ? after + position + 1 : position;
-    at += time;
+    after = timeDelta === 0 ? after + position + 1 : position;
+    at += timeDelta;
     const layout = readLayout(reader, layouts);
     const args: Record<string, unknown> = { ...OMITTED_ARGS[layout[0]] };
     for (const { name, type } of paramsOf(layout)) {
-      if (type === 'message') message += reader.number();
-      args[name] = type === 'message' ? message : readArgument(type, reader);
+      if (type === 'message') previousMessageId += reader.number();
+      args[name] = type === 'message' ? previousMessageId : readArgument(type, reader);
     }
     commands.push({ at, after, name: layout[0], args: args as RunCommand['args'] });
     if (commands.length > MAX_COMMANDS) throw new InvalidLinkError(linkMessages.tooManyCommands(MAX_COMMANDS));
@@ -75,12 +75,12 @@ function readCommandPosition(reader: CommandTextReader): number {
 
 /** Returns the shortest layout that can represent all of the command's arguments. */
 function layoutOf({ name, args }: RunCommand, layouts: typeof COMMAND_LAYOUTS): CommandLayout {
-  const omitted = OMITTED_ARGS[name] ?? {};
+  const omittedArgs = OMITTED_ARGS[name] ?? {};
   const candidates = layouts.filter(
     ([layoutCommand, ...params]) =>
       layoutCommand === name &&
       Object.keys(args).every(
-        (arg) => params.includes(arg) || (arg in omitted && String(omitted[arg]) === String(args[arg])),
+        (arg) => params.includes(arg) || (arg in omittedArgs && String(omittedArgs[arg]) === String(args[arg])),
       ),
   );
   const [first = fullLayout(name), ...others] = candidates;
@@ -92,17 +92,19 @@ const fullLayout = (name: CommandName): CommandLayout => [
   name,
   ...commandDefinition(name).params.map((param) => param.name),
 ];
-const BY_NAME = '!';
+const NAMED_COMMAND_PREFIX = '!';
 
 function codeOf(layout: CommandLayout, layouts: typeof COMMAND_LAYOUTS): string {
   const letter = COMMAND_LETTERS[layouts.indexOf(layout)];
-  return letter ?? `${BY_NAME}${encodeText(layout[0])}`;
+  return letter ?? `${NAMED_COMMAND_PREFIX}${encodeText(layout[0])}`;
 }
 
 function readLayout(reader: CommandTextReader, layouts: typeof COMMAND_LAYOUTS): CommandLayout {
   const code = reader.character();
   const layout =
-    code === BY_NAME ? layoutNamed(reader.text(reader.smallNumber())) : layouts[COMMAND_LETTERS.indexOf(code)];
+    code === NAMED_COMMAND_PREFIX
+      ? layoutNamed(reader.text(reader.smallNumber()))
+      : layouts[COMMAND_LETTERS.indexOf(code)];
   if (layout === undefined) throw new NewerLinkError(linkMessages.unknownCommand);
   return layout;
 }
@@ -116,8 +118,8 @@ function paramsOf([command, ...names]: CommandLayout): readonly {
   readonly name: string;
   readonly type: CommandParam['type'];
 }[] {
-  const declared = commandDefinition(command).params;
-  return names.map((name) => ({ name, type: declared.find((param) => param.name === name)?.type ?? 'integer' }));
+  const declaredParams = commandDefinition(command).params;
+  return names.map((name) => ({ name, type: declaredParams.find((param) => param.name === name)?.type ?? 'integer' }));
 }
 
 function encodeArgument(type: CommandParam['type'], value: RunCommand['args'][string]): string {

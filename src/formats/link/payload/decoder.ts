@@ -1,4 +1,9 @@
-/** Decodes a link's payload into a shared run. The payload is untrusted, so every field is validated. */
+/**
+ * Decodes a link's payload into a shared run. The payload is untrusted, so every field is validated. It is an array
+ * with these positions: 0 simulator version, 1 seed, 2 server count, 3 manual clock flag, 4 options, 5 settings, 6
+ * initial server states, 7 commands, 8 linked moment and end, 9 view state, 10 title, 11 branches, 12 story. An empty
+ * field is 0.
+ */
 import { isBefore, type StoredBranches, type Moment, MAX_BRANCHES, parseMoment } from '../../../history/index.ts';
 import { parseRun, type Run, type RunCommand, SIMULATOR_VERSION } from '../../../sim/index.ts';
 import { parseBranches } from '../../../history/branches/parse.ts';
@@ -28,9 +33,10 @@ export function decodePayload(text: string): SharedRun {
   const end = requireMoment(moment.events + (extraEvents ?? 0), moment.now + (extraTime ?? 0));
   if (isBefore(end, moment)) throw new InvalidLinkError(linkMessages.endsTooEarly);
   const branches = field(11) === 0 ? null : readBranches(field(11), run);
-  const shown = branches === null ? run : requireRun({ ...run, commands: commandsOfBranch(branches, branches.shown) });
+  const shownRun =
+    branches === null ? run : requireRun({ ...run, commands: commandsOfBranch(branches, branches.shown) });
   return {
-    run: { ...shown, simulatorVersion: version },
+    run: { ...shownRun, simulatorVersion: version },
     branches,
     moment,
     end,
@@ -45,14 +51,14 @@ function readRun(field: (position: number) => unknown): Run {
   const options = decodeDiff(field(4) || [], BASE_OPTIONS);
   const settings = decodeDiff(field(5) || [], BASE_SETTINGS);
   const commands = field(7) === 0 ? [] : decodeCommands(field(7), 0);
-  const initial = field(6) === 0 ? {} : { initial: readInitial(field(6)) };
+  const initialServers = field(6) === 0 ? {} : { initial: readInitial(field(6)) };
   const run = requireRun({
     simulatorVersion: Math.min(requireInteger(field(0)), SIMULATOR_VERSION),
     seed: field(1),
     clock: field(3) === 1 ? 'manual' : 'auto',
     options: { ...options, servers: field(2), dials: settings },
     commands,
-    ...initial,
+    ...initialServers,
   });
   requireKnownKeys(options, run.options);
   requireKnownKeys(settings, run.options.dials);
@@ -65,18 +71,19 @@ function readInitial(raw: unknown): unknown {
 }
 
 function readBranches(raw: unknown, run: Run): StoredBranches {
+  // The first two items are the current branch id and the next unused id. The rest are branches.
   if (!isList(raw) || raw.length - 2 > MAX_BRANCHES)
     throw new InvalidLinkError(linkMessages.tooManyBranches(MAX_BRANCHES));
-  const [shown, next, ...list] = raw;
-  const { kept, problems } = parseBranches({ shown, next, list: list.map(readBranch) }, run);
+  const [shownId, nextId, ...list] = raw;
+  const { kept: branches, problems } = parseBranches({ shown: shownId, next: nextId, list: list.map(readBranch) }, run);
   const [problem] = problems;
-  if (kept === null || problem !== undefined) throw new InvalidLinkError(problem ?? linkMessages.invalidRun);
-  return kept;
+  if (branches === null || problem !== undefined) throw new InvalidLinkError(problem ?? linkMessages.invalidRun);
+  return branches;
 }
 
 function readBranch(raw: unknown): unknown {
   if (!isList(raw)) throw new InvalidLinkError(linkMessages.invalidRun);
-  const [id, name, parent, events, now, acted, extraEvents, extraTime, shared, commands] = raw;
+  const [id, name, parent, events, now, commandFlag, extraEvents, extraTime, sharedCommandCount, commands] = raw;
   const fork = requireMoment(requireInteger(events), requireInteger(now));
   const end = requireMoment(fork.events + requireInteger(extraEvents), fork.now + requireInteger(extraTime));
   return {
@@ -84,9 +91,9 @@ function readBranch(raw: unknown): unknown {
     name: name === 0 ? '' : name,
     parent,
     fork,
-    acted: acted === 1,
+    acted: commandFlag === 1,
     end,
-    shared,
+    shared: sharedCommandCount,
     commands: decodeCommands(commands, fork.now),
   };
 }

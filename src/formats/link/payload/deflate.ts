@@ -30,7 +30,7 @@ async function pipeThrough(
 ): Promise<Uint8Array[] | null> {
   const writer = writable.getWriter();
   // Write errors can be ignored here, because the reader reports them too.
-  const written = Promise.all([writer.write(bytes), writer.close()]).catch(() => {});
+  const pendingWrite = Promise.all([writer.write(bytes), writer.close()]).catch(() => {});
   const reader = readable.getReader();
   const chunks: Uint8Array[] = [];
   let length = 0;
@@ -44,7 +44,7 @@ async function pipeThrough(
       return null;
     }
   }
-  await written;
+  await pendingWrite;
   return chunks;
 }
 

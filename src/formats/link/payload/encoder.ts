@@ -16,20 +16,20 @@ import type { SharedRun } from '../types.ts';
  * server states, commands, [events, time] of the linked moment followed by the offsets from there to the end, view
  * state, title, branches, story. An empty field is 0, and trailing zeros are omitted.
  */
-export function encodePayload({ run, branches, moment, end, look, title, story }: SharedRun): string {
-  const { servers, dials, ...options } = run.options;
+export function encodePayload({ run, branches, moment, end, look: viewState, title, story }: SharedRun): string {
+  const { servers, dials: settings, ...options } = run.options;
   const fields: unknown[] = [
     run.simulatorVersion,
     run.seed,
     servers,
     run.clock === 'manual' ? 1 : 0,
     orZero(encodeDiff(options, BASE_OPTIONS)),
-    orZero(encodeDiff(dials, BASE_SETTINGS)),
+    orZero(encodeDiff(settings, BASE_SETTINGS)),
     orZero(initialServers(run)),
     // If there are branches, the commands are stored with them instead.
     (branches === null && encodeCommands(run.commands, 0)) || 0,
     [moment.events, moment.now, end.events - moment.events, end.now - moment.now],
-    orZero(encodeViewState(look)),
+    orZero(encodeViewState(viewState)),
     cleanTitle(title) || 0,
     branches === null ? 0 : encodeBranches(branches),
     story === undefined ? 0 : encodeStory(story),
@@ -43,21 +43,34 @@ const orZero = (list: readonly unknown[]) => (list.length === 0 ? 0 : list);
 const initialServers = ({ initial = [] }: Run) =>
   initial.map(({ id, currentTerm, votedFor, log }) => [id, currentTerm, votedFor, ...log]);
 
-const encodeBranches = ({ shown, next, list }: StoredBranches) => [shown, next, ...list.map(encodeBranch)];
+const encodeBranches = ({ shown: shownId, next: nextId, list }: StoredBranches) => [
+  shownId,
+  nextId,
+  ...list.map(encodeBranch),
+];
 
 /**
  * Encodes a branch as [id, name, parent, fork events, fork time, 1 if a command created the branch, events and time
  * from the fork to the end, number of commands shared with the parent, its own commands].
  */
-const encodeBranch = ({ id, name, parent, fork, acted, end, shared, commands }: StoredBranch) => [
+const encodeBranch = ({
+  id,
+  name,
+  parent,
+  fork,
+  acted: createdByCommand,
+  end,
+  shared: sharedCommandCount,
+  commands,
+}: StoredBranch) => [
   id,
   name || 0,
   parent,
   fork.events,
   fork.now,
-  acted ? 1 : 0,
+  createdByCommand ? 1 : 0,
   end.events - fork.events,
   end.now - fork.now,
-  shared,
+  sharedCommandCount,
   encodeCommands(commands, fork.now),
 ];

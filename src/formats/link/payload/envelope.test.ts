@@ -5,8 +5,8 @@ import { MAX_INFLATED_BYTES } from './deflate.ts';
 import { wrapPayload, wrapBytes } from './envelope.ts';
 import { randomSession, toSharedRun } from '../testing/random-sessions.ts';
 
-const SHARED = toSharedRun(randomSession(3, 30), { view: 'logs' }, 'A title');
-const LINK = await writeRunLink(SHARED);
+const SHARED_RUN = toSharedRun(randomSession(3, 30), { view: 'logs' }, 'A title');
+const LINK = await writeRunLink(SHARED_RUN);
 
 async function problemOf(hash: string): Promise<string> {
   const parsed = await readLink(hash);
@@ -16,49 +16,50 @@ async function problemOf(hash: string): Promise<string> {
 }
 
 describe('a run link still opens after an email or chat app has altered it', () => {
-  const half = LINK.length >> 1;
+  const midpoint = LINK.length >> 1;
   test.each([
     ['followed by a period', `${LINK}.`],
     ['followed by a quote, a bracket and an ellipsis', `${LINK}")...`],
     ['followed by a word without a space', `${LINK}thanks`],
     ['with base64 padding', `${LINK}==`],
-    ['with a line break', `${LINK.slice(0, half)}\r\n  ${LINK.slice(half)}`],
+    ['with a line break', `${LINK.slice(0, midpoint)}\r\n  ${LINK.slice(midpoint)}`],
     ['with standard base64 digits', LINK.replaceAll('-', '+').replaceAll('_', '/')],
     ['with an escaped #', `%2523${LINK.slice(1)}`],
     ['followed by tracking parameters', `${LINK}?utm_source=chat&amp;x=1`],
     ['as a whole URL', `http://127.0.0.1:5173/${LINK}`],
     ['without its #', LINK.slice(1)],
   ])('%s', async (_, hash) => {
-    expect(await readLink(hash)).toEqual({ kind: 'run', shared: SHARED });
+    expect(await readLink(hash)).toEqual({ kind: 'run', shared: SHARED_RUN });
   });
 });
 
 test('a link ends with a letter or a digit, because apps often leave a trailing `_` or `-` out of the clickable text', () => {
-  for (const last of [0xfe, 0xff]) {
-    const bytes = Uint8Array.of(1, 2, last);
+  for (const lastByte of [0xfe, 0xff]) {
+    const bytes = Uint8Array.of(1, 2, lastByte);
     const link = wrapBytes(bytes);
     expect(link).toMatch(/[A-Za-z0-9]$/);
+    // The payload starts after a 10-character header.
     expect(fromBase64url(link.slice(10))).toEqual(bytes);
   }
 });
 
 describe('an older link that ends with `_` and contains `--`', () => {
-  const older =
+  const olderLink =
     '#1AADqu6d2PY3BbsJADER_ZZTzKgIqPoAv4FBuKAcrGfBWyVpaW4n4-yrbgnyx541n7sd0PJ--0jkdPnP_P4Z0SN21EKsFux000l2wyI_VHC_YA4-8Es66sjqyI7SSPW6bvW2ZDlephARmigesvH8SpEwIlT9RxVvdBCvzC1ZGIheE7smsS49vQ7G2N3NstmdOrJ6waR6VKysWusuTjr12No9Ws6k1OlZxpffdMAy_';
   test.each([
-    ['without its last character', older.slice(0, -1)],
-    ['with an en dash in place of two hyphens', older.replace('--', '–')],
-    ['with an em dash in place of two hyphens', older.replace('--', '—')],
-    ['with an en dash in place of each hyphen', older.replaceAll('-', '–')],
-    ['with non-breaking hyphens', older.replaceAll('-', '\u2011')],
-    ['with an en dash and without its last character', older.replace('--', '–').slice(0, -1)],
+    ['without its last character', olderLink.slice(0, -1)],
+    ['with an en dash in place of two hyphens', olderLink.replace('--', '–')],
+    ['with an em dash in place of two hyphens', olderLink.replace('--', '—')],
+    ['with an en dash in place of each hyphen', olderLink.replaceAll('-', '–')],
+    ['with non-breaking hyphens', olderLink.replaceAll('-', '\u2011')],
+    ['with an en dash and without its last character', olderLink.replace('--', '–').slice(0, -1)],
   ])('opens %s', async (_, hash) => {
     expect(await readLink(hash)).toMatchObject({ kind: 'run', shared: { title: 'One vote' } });
   });
 
   test('is reported as truncated if two characters are missing', async () => {
-    expect(await problemOf(older.slice(0, -2))).toContain(
-      `expected ${older.length} characters, got ${older.length - 2}.`,
+    expect(await problemOf(olderLink.slice(0, -2))).toContain(
+      `expected ${olderLink.length} characters, got ${olderLink.length - 2}.`,
     );
   });
 });
@@ -73,9 +74,9 @@ test('a truncated link reports how many characters were received', async () => {
 });
 
 test('a change to any single character is detected', async () => {
-  for (let at = 2; at < LINK.length; at++) {
-    const changed = LINK[at] === 'A' ? 'B' : 'A';
-    expect(await problemOf(LINK.slice(0, at) + changed + LINK.slice(at + 1))).toMatch(/corrupted|truncated/);
+  for (let index = 2; index < LINK.length; index++) {
+    const replacement = LINK[index] === 'A' ? 'B' : 'A';
+    expect(await problemOf(LINK.slice(0, index) + replacement + LINK.slice(index + 1))).toMatch(/corrupted|truncated/);
   }
 });
 
@@ -93,6 +94,8 @@ test('rejects a payload that decompresses beyond the size limit', async () => {
 
 describe('a link with a valid checksum and an invalid payload', () => {
   const cases: readonly (readonly [text: string, part: string])[] = [
+    // A payload is [version, seed, servers, clock, options, settings, initial states, commands, moment, view state,
+    // title, branches, story], with 0 for an empty field.
     ['', 'does not contain a valid run'],
     ['{}', 'does not contain a valid run'],
     ['[', 'does not contain a valid run'],
@@ -132,16 +135,19 @@ describe('a link with a valid checksum and an invalid payload', () => {
     ['[1,1,5,0,0,0,0,0,0,0,0,0,[[-5,0,"a"]]]', 'invalid time'],
     ['[1,1,5,0,0,0,0,0,0,0,0,0,[[5,0,"a","b",0,"c"]]]', 'fewer than two answer choices'],
   ];
-  test.each(cases.map(([text, part]) => [text.slice(0, 60), text, part]))('is rejected: %s', async (_, text, part) => {
-    const problem = await problemOf(await wrapPayload(text));
-    expect(problem).toContain(part);
-    expect(problem.length).toBeLessThan(600);
-  });
+  test.each(cases.map(([text, expectedMessage]) => [text.slice(0, 60), text, expectedMessage]))(
+    'is rejected: %s',
+    async (_, text, expectedMessage) => {
+      const problem = await problemOf(await wrapPayload(text));
+      expect(problem).toContain(expectedMessage);
+      expect(problem.length).toBeLessThan(600);
+    },
+  );
 });
 
 test('drops an invalid view state, and shortens the title to one line', async () => {
-  const look = ['<script>', 5, '"><img onerror=x>', 99, 'constructor'];
-  const text = JSON.stringify([1, 1, 5, 0, 0, 0, 0, 0, [0, 0], look, `<b>\u0000\n\u202e${'x'.repeat(200)}`]);
+  const viewState = ['<script>', 5, '"><img onerror=x>', 99, 'constructor'];
+  const text = JSON.stringify([1, 1, 5, 0, 0, 0, 0, 0, [0, 0], viewState, `<b>\u0000\n\u202e${'x'.repeat(200)}`]);
   const parsed = await readLink(await wrapPayload(text));
   expect(parsed).toMatchObject({ kind: 'run', shared: { look: {} } });
   const { title } = (parsed as Extract<typeof parsed, { kind: 'run' }>).shared;

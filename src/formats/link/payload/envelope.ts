@@ -33,9 +33,9 @@ export function wrapBytes(bytes: Uint8Array): string {
 /** `text` is the part of the link after the version digit. Any text after the payload is ignored. */
 export async function unwrapPayload(text: string): Promise<{ text: string } | { problem: string }> {
   const results = repairCandidates(text).map(bodyOf);
-  const found = results.find((result) => 'body' in result) ?? results[0]!;
-  if ('problem' in found) return found;
-  const inflated = await inflate(fromBase64url(found.body));
+  const bestResult = results.find((result) => 'body' in result) ?? results[0]!;
+  if ('problem' in bestResult) return bestResult;
+  const inflated = await inflate(fromBase64url(bestResult.body));
   if (inflated === 'tooLarge') return { problem: linkMessages.tooLarge };
   // The checksum matched, so the payload was already invalid when the link was created.
   return inflated === 'damaged' ? { problem: linkMessages.cannotOpen(linkMessages.invalidRun) } : inflated;
@@ -44,36 +44,36 @@ export async function unwrapPayload(text: string): Promise<{ text: string } | { 
 /** Returns the text as received, followed by possible repairs of it. The checksum determines which one is right. */
 function repairCandidates(text: string): readonly string[] {
   // Word processors replace two hyphens with a dash, and some do the same for one or three.
-  const hyphens = /[–—]/.test(text) ? ['--', '---', '-'] : [''];
-  return hyphens.flatMap((replacement) => {
+  const dashReplacements = /[–—]/.test(text) ? ['--', '---', '-'] : [''];
+  return dashReplacements.flatMap((replacement) => {
     // Some programs convert `-` and `_` to their standard base64 equivalents.
-    const received = takeBase64urlPrefix(
+    const receivedText = takeBase64urlPrefix(
       text.replaceAll(/[–—]/g, replacement).replaceAll('+', '-').replaceAll('/', '_'),
     );
     // An older link may have lost a trailing `-` or `_` when it was made clickable.
-    return [received, `${received}-`, `${received}_`];
+    return [receivedText, `${receivedText}-`, `${receivedText}_`];
   });
 }
 
-function bodyOf(received: string): { body: string } | { problem: string } {
-  const length = received.slice(0, 4);
+function bodyOf(receivedText: string): { body: string } | { problem: string } {
+  const length = receivedText.slice(0, 4);
   const expectedLength = decodeUint24(length) - PREFIX_LENGTH;
-  if (received.length < expectedLength && expectedLength > MAX_URL_LENGTH)
+  if (receivedText.length < expectedLength && expectedLength > MAX_URL_LENGTH)
     return { problem: linkMessages.wrongLength(expectedLength + PREFIX_LENGTH) };
-  if (received.length < HEADER_LENGTH || received.length < expectedLength)
+  if (receivedText.length < HEADER_LENGTH || receivedText.length < expectedLength)
     return {
       problem: linkMessages.truncated(
-        received.length + PREFIX_LENGTH,
-        received.length < HEADER_LENGTH ? null : expectedLength + PREFIX_LENGTH,
+        receivedText.length + PREFIX_LENGTH,
+        receivedText.length < HEADER_LENGTH ? null : expectedLength + PREFIX_LENGTH,
       ),
     };
-  const body = received.slice(HEADER_LENGTH, expectedLength);
-  return expectedLength < HEADER_LENGTH || checksum(length + body) !== received.slice(4, HEADER_LENGTH)
+  const body = receivedText.slice(HEADER_LENGTH, expectedLength);
+  return expectedLength < HEADER_LENGTH || checksum(length + body) !== receivedText.slice(4, HEADER_LENGTH)
     ? { problem: linkMessages.corrupted }
     : { body };
 }
 
-/** FNV-1a, 24 bits of it: one changed character passes in one of sixteen million cases. */
+/** A 24-bit FNV-1a hash. It misses a corrupted link in about one of 16 million cases. */
 function checksum(text: string): string {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);

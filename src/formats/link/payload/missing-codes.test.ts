@@ -19,6 +19,6 @@ test('a command without a letter is encoded by name, with all of its arguments',
 
 test('decoding an unknown command name reports an unknown action', () => {
   const delay: RunCommand = { at: 1, after: 0, name: 'delay', args: { message: 7, by: 2000 } };
-  const unknown = encodeCommands([delay], 0, layouts).replace('delay', 'relay');
-  expect(() => decodeCommands(unknown, 0)).toThrow(/an unknown action/);
+  const textWithUnknownName = encodeCommands([delay], 0, layouts).replace('delay', 'relay');
+  expect(() => decodeCommands(textWithUnknownName, 0)).toThrow(/an unknown action/);
 });

@@ -25,6 +25,7 @@ export function decodeDiff(raw: unknown, base: Readonly<Record<string, unknown>>
 }
 
 /** Throws if `parseRun` dropped an unknown option, because the run would behave differently without that option. */
-export function requireKnownKeys(given: Record<string, unknown>, parsed: object): void {
-  if (Object.keys(given).some((name) => !(name in parsed))) throw new NewerLinkError(linkMessages.unknownOption);
+export function requireKnownKeys(linkValues: Record<string, unknown>, parsedValues: object): void {
+  if (Object.keys(linkValues).some((name) => !(name in parsedValues)))
+    throw new NewerLinkError(linkMessages.unknownOption);
 }

@@ -20,15 +20,15 @@ const START: Moment = { events: 0, now: 0 };
 export function encodeStory(story: Story): unknown {
   if (typeof story === 'string') return story;
   return story.map(({ moment, note, question }, i) => {
-    const previous = story[i - 1]?.moment ?? START;
-    const offsets = [moment.events - previous.events, moment.now - previous.now];
+    const previousMoment = story[i - 1]?.moment ?? START;
+    const offsets = [moment.events - previousMoment.events, moment.now - previousMoment.now];
     if (question === null) return [...offsets, note];
     return [...offsets, note, question.text, question.until === 'end' ? 1 : 0, ...question.answers.map(encodeAnswer)];
   });
 }
 
-const encodeAnswer = ({ text, right, because }: ScenarioAnswer) =>
-  right || because !== '' ? [text, right ? 1 : 0, because] : text;
+const encodeAnswer = ({ text, right: isRight, because: explanation }: ScenarioAnswer) =>
+  isRight || explanation !== '' ? [text, isRight ? 1 : 0, explanation] : text;
 
 /** Throws `InvalidLinkError`. */
 export function decodeStory(raw: unknown): Story {
@@ -39,12 +39,12 @@ export function decodeStory(raw: unknown): Story {
   return steps;
 }
 
-function decodeStep(raw: unknown, previous: Moment): SharedStep {
+function decodeStep(raw: unknown, previousMoment: Moment): SharedStep {
   if (!isList(raw)) throw new InvalidLinkError(linkMessages.invalidRun);
   const [events, time, note, questionText, until, ...answers] = raw;
   const moment = parseMoment({
-    events: previous.events + requireInteger(events),
-    now: previous.now + requireInteger(time),
+    events: previousMoment.events + requireInteger(events),
+    now: previousMoment.now + requireInteger(time),
   });
   if (moment === null) throw new InvalidLinkError(linkMessages.invalidTime);
   if (questionText === undefined) return { moment, note: requireText(note), question: null };
@@ -58,8 +58,8 @@ function decodeStep(raw: unknown, previous: Moment): SharedStep {
 }
 
 function decodeAnswer(raw: unknown): ScenarioAnswer {
-  const [answer, right, because] = isList(raw) ? raw : [raw, 0, ''];
-  return { text: requireText(answer), right: right === 1, because: requireText(because) };
+  const [answer, isRight, explanation] = isList(raw) ? raw : [raw, 0, ''];
+  return { text: requireText(answer), right: isRight === 1, because: requireText(explanation) };
 }
 
 function requireText(value: unknown): string {

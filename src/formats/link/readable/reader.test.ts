@@ -83,11 +83,13 @@ describe('a lesson link', () => {
   });
 });
 
+// `place` is the position: the time `at` in microseconds, and the number of events `taken` at that time. `look` is the
+// view state.
 describe('a scenario link', () => {
   test('contains the scenario name, and the position and view state as parameters', async () => {
     expect(writeScenarioLink('figure-8', null, {})).toBe('#figure-8');
-    const look = { view: 'space-time', tab: 'rules', selection: 'S3', as: 2, rule: 'CM-1' } as const;
-    expect(writeScenarioLink('figure-8', { at: 1_288_000, taken: 2 }, look)).toBe(
+    const viewState = { view: 'space-time', tab: 'rules', selection: 'S3', as: 2, rule: 'CM-1' } as const;
+    expect(writeScenarioLink('figure-8', { at: 1_288_000, taken: 2 }, viewState)).toBe(
       '#figure-8?at=1.288.2&view=space-time&tab=rules&select=S3&as=2&rule=CM-1',
     );
     expect(await readLink('#figure-8?view=logs')).toEqual({
@@ -104,19 +106,27 @@ describe('a scenario link', () => {
     ['61.000001.12', 61_000_001, 12],
     ['5', 5_000_000, 0],
     ['5.5', 5_500_000, 0],
-  ])('parses at=%s', async (text, at, taken) => {
-    expect(await readLink(`#split-vote?at=${text}`)).toMatchObject({ name: 'split-vote', place: { at, taken } });
+  ])('parses at=%s', async (text, at, eventCount) => {
+    expect(await readLink(`#split-vote?at=${text}`)).toMatchObject({
+      name: 'split-vote',
+      place: { at, taken: eventCount },
+    });
   });
 
   test('round-trips every position and selection', async () => {
     const at = fc.integer({ min: 0, max: MAX_RUN_TIME });
-    const taken = fc.integer({ min: 0, max: 9_999_999 });
+    const eventCount = fc.integer({ min: 0, max: 9_999_999 });
     const selection = fc.constantFrom('S3', 'm7', 'S1-S2', 'S1:4', 'e120');
     await fc.assert(
-      fc.asyncProperty(at, taken, selection, async (at, taken, selection) => {
-        const hash = writeScenarioLink('read-only-2', { at, taken }, { selection });
-        const look = { selection };
-        expect(await readLink(hash)).toEqual({ kind: 'scenario', name: 'read-only-2', place: { at, taken }, look });
+      fc.asyncProperty(at, eventCount, selection, async (at, eventCount, selection) => {
+        const hash = writeScenarioLink('read-only-2', { at, taken: eventCount }, { selection });
+        const viewState = { selection };
+        expect(await readLink(hash)).toEqual({
+          kind: 'scenario',
+          name: 'read-only-2',
+          place: { at, taken: eventCount },
+          look: viewState,
+        });
       }),
     );
   });

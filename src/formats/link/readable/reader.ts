@@ -44,7 +44,7 @@ export function parseReadableLink(text: string): ParsedLink | { readonly problem
   const allowed = name === CLUSTER_PATH ? CLUSTER_PARAMETERS : SCENARIO_PARAMETERS;
   const params = new Map<string, string>();
   for (const part of parts) {
-    const [key, value] = split(part);
+    const [key, value] = splitParameter(part);
     if (!allowed.includes(key)) return { problem: linkMessages.unknownParameter(shorten(part), allowed) };
     if (params.has(key)) return { problem: linkMessages.duplicateParameter(key) };
     params.set(key, value);
@@ -56,12 +56,13 @@ export function parseReadableLink(text: string): ParsedLink | { readonly problem
  * Whether another site added the parameter, such as `fbclid`. Our own parameter names don't count, even if misspelled.
  */
 function isThirdPartyParameter(part: string): boolean {
-  const [key] = split(part);
+  const [key] = splitParameter(part);
   // Compare lengths first, because the edit distance is slow for a very long key.
-  const isMisspellingOf = (reserved: string) =>
-    Math.abs(key.length - reserved.length) <= 1 && editDistance(key, reserved) <= 1;
-  const resembles = (reserved: string) =>
-    key === reserved || (reserved.length > 3 && (key.startsWith(reserved) || isMisspellingOf(reserved)));
+  const isMisspellingOf = (reservedName: string) =>
+    Math.abs(key.length - reservedName.length) <= 1 && editDistance(key, reservedName) <= 1;
+  const resembles = (reservedName: string) =>
+    key === reservedName ||
+    (reservedName.length > 3 && (key.startsWith(reservedName) || isMisspellingOf(reservedName)));
   return /^[a-z_][\w-]*$/.test(key) && !RESERVED_NAMES.some(resembles);
 }
 
@@ -86,22 +87,22 @@ function readCluster(params: ReadonlyMap<string, string>): ParsedLink | { proble
 
 function readScenario(name: string, params: ReadonlyMap<string, string>): ParsedLink | { problem: string } {
   const at = params.get('at');
-  const place = at === undefined ? null : parsePosition(at);
-  if (at !== undefined && place === null)
+  const position = at === undefined ? null : parsePosition(at);
+  if (at !== undefined && position === null)
     return { problem: linkMessages.badValue('at', linkMessages.timeFormat, shorten(at)) };
-  const look: Record<string, unknown> = {};
+  const viewState: Record<string, unknown> = {};
   for (const { key, name: parameter } of VIEW_STATE_FIELDS) {
     const { allowed, defaults = [], read } = VIEW_STATE_READERS[key];
     const text = params.get(parameter);
     if (text === undefined || defaults.includes(text.toLowerCase())) continue;
     const value = read(text);
     if (value === undefined) return { problem: linkMessages.badValue(parameter, allowed, shorten(text)) };
-    look[key] = value;
+    viewState[key] = value;
   }
-  return { kind: 'scenario', name, place, look };
+  return { kind: 'scenario', name, place: position, look: viewState };
 }
 
-function split(part: string): [key: string, value: string] {
+function splitParameter(part: string): [key: string, value: string] {
   const at = part.indexOf('=');
   return at < 0 ? [part.toLowerCase(), ''] : [part.slice(0, at).toLowerCase(), part.slice(at + 1)];
 }

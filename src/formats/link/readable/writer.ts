@@ -14,11 +14,11 @@ export const EXPERIMENT_PATH = 'experiment';
 
 /** Returns a hash such as `#figure-8?at=1.288.2&view=space-time`. */
 export function writeScenarioLink(name: string, position: LinkPosition | null, viewState: LinkViewState): string {
-  const at = position === null ? [] : [`at=${formatPosition(position)}`];
+  const positionParams = position === null ? [] : [`at=${formatPosition(position)}`];
   const viewParams = VIEW_STATE_FIELDS.flatMap(({ key, name }) =>
     viewState[key] === undefined ? [] : [`${name}=${viewState[key]}`],
   );
-  return withQuery(name, [...at, ...viewParams]);
+  return withQuery(name, [...positionParams, ...viewParams]);
 }
 
 /** Returns a hash such as `#cluster?seed=7&servers=9&options=etcd`. The default preset, `paper`, is omitted. */

@@ -24,8 +24,8 @@ export function randomSession(seed: number, commandCount: number, run: Run = def
   const random = createRandomSource(seed);
   const history = createHistory(run);
   advance(history, SECOND);
-  const issued = () => history.world.run.commands.length;
-  while (issued() < commandCount) {
+  const issuedCount = () => history.world.run.commands.length;
+  while (issuedCount() < commandCount) {
     // During playback a command falls between events. After stepping, it has the same time as an event.
     if (random(2) > 0) advance(history, history.world.now + random(1 << (10 + random(11))));
     for (let steps = random(3); steps > 0; steps--) stepEvent(history);
@@ -38,12 +38,12 @@ function issueRandomCommand(history: History, random: RandomSource): void {
   const { world } = history;
   const server = 1 + random(world.nodes.length - 1);
   const message = messagesInFlight(world)[random(4)]?.id;
-  const down = world.nodes.find(({ status }) => status === 'down');
+  const crashedServer = world.nodes.find(({ status }) => status === 'down');
   const hasCutLink = world.cut.some((state) => state === 1);
   const value = String(1 + world.run.commands.length);
   const kind = random(9);
   if (kind < 3) issueCommand(history, 'write', { op: 'set', key: 'xyz'[random(2)]!, value, target: 0 });
-  else if (kind === 3 && down) issueCommand(history, 'restart', { server: down.id });
+  else if (kind === 3 && crashedServer) issueCommand(history, 'restart', { server: crashedServer.id });
   else if (kind === 3) issueCommand(history, 'crash', { server });
   else if (kind === 4 && hasCutLink) issueCommand(history, 'healAll', {});
   else if (kind === 4) issueCommand(history, 'partition', { sides: randomSides(world.nodes.length, random) });
@@ -56,18 +56,18 @@ function issueRandomCommand(history: History, random: RandomSource): void {
 }
 
 function randomSides(servers: number, random: RandomSource): number[][] {
-  const first = 1 + random(servers - 2);
+  const firstSideSize = 1 + random(servers - 2);
   const ids = Array.from({ length: servers }, (_, i) => i + 1);
-  return [ids.slice(0, first), ids.slice(first)];
+  return [ids.slice(0, firstSideSize), ids.slice(firstSideSize)];
 }
 
-export function toSharedRun(history: History, look: LinkViewState = {}, title = ''): SharedRun {
+export function toSharedRun(history: History, viewState: LinkViewState = {}, title = ''): SharedRun {
   return {
     run: history.end.run,
     branches: null,
     moment: currentMoment(history),
     end: endMoment(history),
-    look,
+    look: viewState,
     title,
   };
 }

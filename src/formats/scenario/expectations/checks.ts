@@ -32,10 +32,13 @@ export const breaks = defineExpectation({
   ),
   check: ({ world }, expected) => {
     const isExact = expected.some(isEarlyCheck);
-    const failed = toArray(world.violations).map(({ check }) => check);
+    const violatedChecks = toArray(world.violations).map(({ check }) => check);
     return expected
-      .filter((named) => !failed.some((check) => (isExact ? check === named : isCoveredBy(check, named))))
-      .map((named) => `${checkOf(named).label}: expected a violation, got none.`)
+      .filter(
+        (expectedCheck) =>
+          !violatedChecks.some((check) => (isExact ? check === expectedCheck : isCoveredBy(check, expectedCheck))),
+      )
+      .map((expectedCheck) => `${checkOf(expectedCheck).label}: expected a violation, got none.`)
       .join(' ');
   },
 });

@@ -38,8 +38,8 @@ export const response = defineExpectation({
   check: ({ world }, expected) =>
     Object.entries(expected)
       .map(([name, value]) => {
-        const last = operationsOf(world).findLast((operation) => operation.client === clientId(name));
-        return describeMismatch(`Response to ${name}`, valueText(value), responseText(last));
+        const lastOperation = operationsOf(world).findLast((operation) => operation.client === clientId(name));
+        return describeMismatch(`Response to ${name}`, valueText(value), responseText(lastOperation));
       })
       .filter((sentence) => sentence !== '')
       .join(' '),
@@ -60,8 +60,8 @@ export const waiting = defineExpectation({
 });
 
 /** Returns all client operations in the order in which they were submitted. */
-const operationsOf = ({ clients: { closed, open } }: World): SimOperation[] =>
-  [...toArray(closed), ...open].sort((a, b) => a.id - b.id);
+const operationsOf = ({ clients: { closed: finishedOperations, open: pendingOperations } }: World): SimOperation[] =>
+  [...toArray(finishedOperations), ...pendingOperations].sort((a, b) => a.id - b.id);
 
 const NO_RESPONSE: Readonly<Record<Exclude<OperationOutcome, 'done'>, string>> = {
   pending: 'no response (the client is still waiting)',

@@ -14,8 +14,9 @@ export const committed = defineExpectation({
     logSchema('“committed”'),
     v.description('The terms of all committed entries, whether or not any server knows that they are committed.'),
   ),
-  check({ world: { ghost } }, expected) {
-    const rows = ghost === null ? [] : toArray(ghost.ledger);
+  check({ world: { ghost: globalRecord } }, expected) {
+    // The ledger lists the committed entries. A row is `claimed` if only a broken rule made a server commit it.
+    const rows = globalRecord === null ? [] : toArray(globalRecord.ledger);
     const firstWronglyCommitted = rows.findIndex((row) => row.claimed);
     const committedRows = firstWronglyCommitted < 0 ? rows : rows.slice(0, firstWronglyCommitted);
     return describeMismatch(

@@ -10,8 +10,8 @@ function counterExpectation<const Id extends string>(id: Id, description: string
   return defineExpectation({
     id,
     schema: perServerSchema(id, description, integerSchema(id, 0, MAX_VALUE)),
-    check: (history, wanted) =>
-      checkEachServer(history, wanted, (node, expected, name) =>
+    check: (history, expectedByServer) =>
+      checkEachServer(history, expectedByServer, (node, expected, name) =>
         describeMismatch(`${name}’s ${id}`, expected, getValue(node)),
       ),
   });

@@ -26,9 +26,9 @@ export const executed = defineExpectation({
       'The number of times that each write is executed when the committed entries are applied, regardless of which client sent it.',
     ),
   ),
-  check({ world }, wanted) {
+  check({ world }, expectedCounts) {
     const commands = executedCommands(world);
-    return Object.entries(wanted)
+    return Object.entries(expectedCounts)
       .flatMap(([text, expected]) => {
         const actual = commands.filter((command) => command === text).length;
         return describeMismatch(`Executions of ${text}`, expected, actual) || [];
@@ -41,11 +41,12 @@ export const executed = defineExpectation({
  * Lists the commands that the state machine executes. Duplicates (CL-3) and commands without a session (CL-4) are in
  * the log, but are not executed.
  */
-function executedCommands({ ghost }: World): string[] {
+function executedCommands({ ghost: globalRecord }: World): string[] {
   const texts: string[] = [];
   let machine = EMPTY_STATE_MACHINE;
-  for (const { entry } of ghost === null ? [] : toArray(ghost.ledger)) {
+  for (const { entry } of globalRecord === null ? [] : toArray(globalRecord.ledger)) {
     machine = applyEntry(machine, entry);
+    // The state machine leaves a remark if it skipped the command.
     if (entry.payload.kind === 'command' && machine.remark === '')
       texts.push(normalizeWrite(clientCommandText(entry.payload.command)));
   }

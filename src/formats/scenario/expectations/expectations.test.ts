@@ -52,22 +52,22 @@ const CASES: Record<ExpectationName, readonly [is: unknown, isNot: unknown, prob
 };
 
 describe.each(EXPECTATIONS)('$id', ({ id, schema }) => {
-  const [matching, mismatching, problem] = CASES[id];
+  const [matchingValue, mismatchingValue, problem] = CASES[id];
 
   test('passes when the value matches', () => {
-    expect(problemsFor({ [id]: matching })).toEqual([]);
+    expect(problemsFor({ [id]: matchingValue })).toEqual([]);
   });
 
   if (problem !== '') {
     test('reports the expected and actual values on a mismatch', () => {
-      expect(problemsFor({ [id]: mismatching })).toEqual(atTheEnd(problem));
+      expect(problemsFor({ [id]: mismatchingValue })).toEqual(atTheEnd(problem));
     });
   }
 
   test('has a schema with a description that rejects invalid values', () => {
     expect(v.getDescription(schema)).toMatch(/\.$/);
     for (const value of [77, true, 'S', ['S'], { S0: 1 }, { S1: [true] }])
-      expect(v.is(schema, value)).toBe(value === matching);
+      expect(v.is(schema, value)).toBe(value === matchingValue);
   });
 });
 
@@ -77,9 +77,9 @@ test('`holds` fails with the message of the violated check', () => {
     { do: 'elect', server: 'S3', via: ['S2'] },
   ];
   const cluster = { ...MANUAL_CLUSTER, unsafe: ['votesTwice'] };
-  const played = play(cluster, twoElections, { holds: ['electionSafety'], breaks: ['electionSafety'] });
-  expect(problemsOf(played)).toHaveLength(1);
-  expect(problemsOf(played)[0]).toMatch(/^At the end: .*S1.*S3/);
+  const result = play(cluster, twoElections, { holds: ['electionSafety'], breaks: ['electionSafety'] });
+  expect(problemsOf(result)).toHaveLength(1);
+  expect(problemsOf(result)[0]).toMatch(/^At the end: .*S1.*S3/);
 });
 
 test('reports each mismatching or nonexistent server separately', () => {
@@ -91,10 +91,10 @@ test('reports each mismatching or nonexistent server separately', () => {
 });
 
 test('a crashed server has the role "down" and the log that is on its disk', () => {
-  const down = [...STEPS, { do: 'crash', server: 'S1' }];
-  expect(problemsOf(play(MANUAL_CLUSTER, down, { role: { S1: 'down' }, leader: null, log: { S1: '1 1' } }))).toEqual(
-    [],
-  );
+  const stepsWithCrash = [...STEPS, { do: 'crash', server: 'S1' }];
+  expect(
+    problemsOf(play(MANUAL_CLUSTER, stepsWithCrash, { role: { S1: 'down' }, leader: null, log: { S1: '1 1' } })),
+  ).toEqual([]);
 });
 
 test('`committed` excludes an entry that a leader only considers committed because of a broken rule', () => {
@@ -103,9 +103,9 @@ test('`committed` excludes an entry that a leader only considers committed becau
     { do: 'replicate', from: 'S1', to: 'S2' },
   ];
   const initial = { S1: { currentTerm: 1, log: '1' } };
-  const played = play({ ...MANUAL_CLUSTER, initial, unsafe: ['commitsByCount'] }, steps, {
+  const result = play({ ...MANUAL_CLUSTER, initial, unsafe: ['commitsByCount'] }, steps, {
     commitIndex: { S1: 1 },
     committed: '',
   });
-  expect(problemsOf(played)).toEqual([]);
+  expect(problemsOf(result)).toEqual([]);
 });

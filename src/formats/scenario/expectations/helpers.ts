@@ -13,10 +13,10 @@ export function perServerSchema<Value extends v.GenericSchema>(subject: string, 
 /** Runs `check` on each named server and joins the failure messages. Returns '' if all servers pass. */
 export function checkEachServer<Value>(
   { world }: History,
-  wanted: Readonly<Record<string, Value>>,
+  expectedByServer: Readonly<Record<string, Value>>,
   check: (node: SimNode, value: Value, name: string) => string,
 ): string {
-  const messages = Object.entries(wanted).map(([name, value]) => {
+  const messages = Object.entries(expectedByServer).map(([name, value]) => {
     const node = world.nodes[serverId(name) - 1];
     return node === undefined
       ? `There is no ${name}: the highest server id is S${world.nodes.length}.`
@@ -31,8 +31,8 @@ export function describeMismatch(subject: string, expected: string | number, act
 }
 
 /** Returns the server's log. For a crashed server, this is the log on its disk. */
-export const serverLog = ({ status, server: { persistent }, durable }: SimNode): Log =>
-  (status === 'down' ? durable : persistent).log;
+export const serverLog = ({ status, server: { persistent }, durable: diskState }: SimNode): Log =>
+  (status === 'down' ? diskState : persistent).log;
 
 /** Formats a log as in scenario files: the terms of the entries after the snapshot, separated by spaces. */
 export const logTermsText = ({ entries, length }: Log): string =>

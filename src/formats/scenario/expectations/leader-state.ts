@@ -14,11 +14,11 @@ function perFollowerExpectation<const Id extends 'nextIndex' | 'matchIndex'>(id:
       description,
       perServerSchema(id, 'The value for each follower.', integerSchema(id, 0, MAX_INDEX)),
     ),
-    check: (history, wanted) =>
-      checkEachServer(history, wanted, ({ server }, byFollower, leader) => {
+    check: (history, expectedByLeader) =>
+      checkEachServer(history, expectedByLeader, ({ server }, expectedByFollower, leader) => {
         const { role } = server.volatile;
         if (role.name !== 'leader') return describeMismatch(`${leader}’s role`, 'leader', role.name);
-        return checkEachServer(history, byFollower, ({ id: follower }, expected, name) =>
+        return checkEachServer(history, expectedByFollower, ({ id: follower }, expected, name) =>
           describeMismatch(`${leader}’s ${id} for ${name}`, expected, (role as Leader)[id][follower]!),
         );
       }),

@@ -10,11 +10,11 @@ export const leader = defineExpectation({
     v.nullable(serverSchema('The leader')),
     v.description('The current leader, or null if there is none.'),
   ),
-  check({ world }, wanted) {
+  check({ world }, expectedLeader) {
     const leaders = world.nodes.filter(({ status, server }) => {
       return status === 'up' && server.volatile.role.name === 'leader';
     });
     leaders.sort((a, b) => b.server.persistent.currentTerm - a.server.persistent.currentTerm);
-    return describeMismatch('Leader', wanted ?? 'none', serverOrNone(leaders[0]?.id ?? 0));
+    return describeMismatch('Leader', expectedLeader ?? 'none', serverOrNone(leaders[0]?.id ?? 0));
   },
 });

@@ -4,19 +4,21 @@ import { serverSchema, recordSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 import { describeMismatch, serverOrNone } from './helpers.ts';
 
-const term = v.pipe(v.string(), v.regex(/^\d{1,7}$/, 'A term must be a whole number, such as "2".'));
+const termSchema = v.pipe(v.string(), v.regex(/^\d{1,7}$/, 'A term must be a whole number, such as "2".'));
 
 export const leaders = defineExpectation({
   id: 'leaders',
   schema: v.pipe(
-    recordSchema('“leaders”', term, v.nullable(serverSchema('A leader'))),
+    recordSchema('“leaders”', termSchema, v.nullable(serverSchema('A leader'))),
     v.description('The first leader of each term, or null if the term has had no leader so far.'),
   ),
-  check({ world: { ghost } }, wanted) {
+  check({ world: { ghost: globalRecord } }, expectedByTerm) {
     const leaderByTerm = new Map(
-      ghost === null ? [] : Array.from(allTerms(ghost), ({ term, leaders }) => [term, leaders[0]?.server]),
+      globalRecord === null
+        ? []
+        : Array.from(allTerms(globalRecord), ({ term, leaders }) => [term, leaders[0]?.server]),
     );
-    const messages = Object.entries(wanted).map(([number, expected]) =>
+    const messages = Object.entries(expectedByTerm).map(([number, expected]) =>
       describeMismatch(
         `Leader of term ${number}`,
         expected ?? 'none',

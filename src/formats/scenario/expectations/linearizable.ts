@@ -11,14 +11,14 @@ export const linearizable = defineExpectation({
     booleanSchema('“linearizable”'),
     v.description('Whether the history of client operations so far is linearizable.'),
   ),
-  check({ world }, wanted) {
-    const { operations, recorded } = clientHistory(world);
-    const verdict = checkHistory(recorded);
+  check({ world }, expectsLinearizable) {
+    const { operations, recorded: recordedOperations } = clientHistory(world);
+    const verdict = checkHistory(recordedOperations);
     if (verdict.kind === 'undecided')
       return 'The checker reached its step limit before it could decide whether the client history is linearizable.';
     if (verdict.kind === 'linearizable')
-      return wanted ? '' : 'Client history: expected not linearizable, got linearizable.';
-    if (!wanted) return '';
+      return expectsLinearizable ? '' : 'Client history: expected not linearizable, got linearizable.';
+    if (!expectsLinearizable) return '';
     const { client, command, returnedAt } = operations[verdict.conflict.operations.at(-1)!]!;
     return `Client history: expected linearizable, got not linearizable. No ordering of the operations explains the response to C${client}’s “${clientCommandText(command)}” at ${returnedAt / 1000} ms.`;
   },

@@ -9,8 +9,8 @@ export const log = defineExpectation({
     'The terms of the entries in each server’s log, starting at index 1 or just after the server’s snapshot.',
     logSchema('A log'),
   ),
-  check: (history, wanted) =>
-    checkEachServer(history, wanted, (node, expected, name) => {
+  check: (history, expectedByServer) =>
+    checkEachServer(history, expectedByServer, (node, expected, name) => {
       const actualLog = serverLog(node);
       const { index } = actualLog.base;
       const subject = index === 0 ? `${name}’s log` : `${name}’s log after index ${index}`;

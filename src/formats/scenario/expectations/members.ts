@@ -14,15 +14,15 @@ export const members = defineExpectation({
     configurationSchema('“members”'),
     v.description('The voting members of the cluster. Write a joint configuration as "S1 S2 S3 -> S3 S4 S5".'),
   ),
-  check: ({ world }, wanted) =>
-    describeMismatch('Voting members', wanted || 'none', configurationText(currentConfiguration(world))),
+  check: ({ world }, expectedServers) =>
+    describeMismatch('Voting members', expectedServers || 'none', configurationText(currentConfiguration(world))),
 });
 
 export const learners = defineExpectation({
   id: 'learners',
   schema: v.pipe(serverListSchema('“learners”'), v.description('The learners (non-voting members) of the cluster.')),
-  check({ world }, wanted) {
-    const ids = wanted.map((name) => Number(name.slice(1))).sort((a, b) => a - b);
+  check({ world }, expectedServers) {
+    const ids = expectedServers.map((name) => Number(name.slice(1))).sort((a, b) => a - b);
     return describeMismatch('Learners', serverListText(ids), serverListText(currentConfiguration(world).learners));
   },
 });

@@ -13,14 +13,14 @@ export const mismatches = defineExpectation({
     'The number of AppendEntries requests that each server has rejected because the consistency check failed.',
     integerSchema('The number of mismatches', 0, MAX_COUNT),
   ),
-  check(history, wanted) {
+  check(history, expectedByServer) {
     const rejections = new Map<number, number>();
-    for (const { server, fired, id } of eventsFrom(history, 0)) {
+    for (const { server, fired: firedRules, id } of eventsFrom(history, 0)) {
       if (id >= history.world.events) break;
-      if (!fired.some(isLogMismatch)) continue;
+      if (!firedRules.some(isLogMismatch)) continue;
       rejections.set(server, (rejections.get(server) ?? 0) + 1);
     }
-    return checkEachServer(history, wanted, ({ id }, expected, name) =>
+    return checkEachServer(history, expectedByServer, ({ id }, expected, name) =>
       describeMismatch(`Failed consistency checks at ${name}`, expected, rejections.get(id) ?? 0),
     );
   },

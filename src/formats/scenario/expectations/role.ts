@@ -7,8 +7,8 @@ const ROLES = ['follower', 'preCandidate', 'candidate', 'leader', 'down'] as con
 export const role = defineExpectation({
   id: 'role',
   schema: perServerSchema('role', 'The current role of each server.', keywordSchema('A role', ROLES)),
-  check: (history, wanted) =>
-    checkEachServer(history, wanted, ({ status, server }, expected, name) =>
+  check: (history, expectedByServer) =>
+    checkEachServer(history, expectedByServer, ({ status, server }, expected, name) =>
       describeMismatch(`${name}’s role`, expected, status === 'down' ? 'down' : server.volatile.role.name),
     ),
 });

@@ -1,4 +1,7 @@
-/** The `fires` and `rejects` expectations, which test what rules have done so far. */
+/**
+ * The `fires` and `rejects` expectations, which test what rules have done so far. A rule's verdict is `acted` if the
+ * rule took effect, and `refused` if it rejected a request or blocked an action.
+ */
 import * as v from 'valibot';
 import type { RuleCount } from '../../../history/index.ts';
 import { countRuleFirings } from '../../../history/queries/rule-firings.ts';
@@ -7,7 +10,7 @@ import { listSchema, keywordSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 
 const RULE_IDS = Object.keys(RULES) as readonly RuleId[];
-const NOUNS = { acted: 'firing', refused: 'rejection' } as const;
+const NOUN_BY_VERDICT = { acted: 'firing', refused: 'rejection' } as const;
 
 function ruleExpectation<const Id extends string>(
   id: Id,
@@ -20,11 +23,13 @@ function ruleExpectation<const Id extends string>(
       listSchema(`“${id}”`, keywordSchema('A rule', RULE_IDS), RULE_IDS.length),
       v.description(description),
     ),
-    check(history, wanted) {
+    check(history, expectedRules) {
       const counts = countRuleFirings(history);
-      const missing = wanted.filter((rule) => !counts.some((count) => count.rule === rule && count[verdict] > 0));
-      return missing
-        .map((rule) => `${RULES[rule].name} (${rule}): expected at least one ${NOUNS[verdict]}, got none.`)
+      const missingRules = expectedRules.filter(
+        (rule) => !counts.some((count) => count.rule === rule && count[verdict] > 0),
+      );
+      return missingRules
+        .map((rule) => `${RULES[rule].name} (${rule}): expected at least one ${NOUN_BY_VERDICT[verdict]}, got none.`)
         .join(' ');
     },
   });

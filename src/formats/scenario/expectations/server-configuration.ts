@@ -11,8 +11,8 @@ export const serverConfiguration = defineExpectation({
     'The voters in the configuration that each server currently uses.',
     configurationSchema('A configuration'),
   ),
-  check: (history, wanted) =>
-    checkEachServer(history, wanted, ({ server }, expected, name) =>
+  check: (history, expectedByServer) =>
+    checkEachServer(history, expectedByServer, ({ server }, expected, name) =>
       describeMismatch(
         `${name}’s configuration`,
         expected || 'none',

@@ -10,8 +10,8 @@ export const store = defineExpectation({
     'The complete contents of each server’s key-value store.',
     recordSchema('A key-value store', v.string(), textSchema('A value')),
   ),
-  check: (history, wanted) =>
-    checkEachServer(history, wanted, ({ machine: { keys, values } }, expected, name) => {
+  check: (history, expectedByServer) =>
+    checkEachServer(history, expectedByServer, ({ machine: { keys, values } }, expected, name) => {
       const pairs = Object.entries(expected).sort(([a], [b]) => (a < b ? -1 : 1));
       return describeMismatch(
         `${name}’s key-value store`,

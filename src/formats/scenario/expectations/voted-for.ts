@@ -10,8 +10,8 @@ export const votedFor = defineExpectation({
     'The candidate that each server voted for in its current term, or null if it has not voted.',
     v.nullable(serverSchema('votedFor')),
   ),
-  check: (history, wanted) =>
-    checkEachServer(history, wanted, (node, expected, name) =>
+  check: (history, expectedByServer) =>
+    checkEachServer(history, expectedByServer, (node, expected, name) =>
       describeMismatch(`${name}’s votedFor`, expected ?? 'none', serverOrNone(node.server.persistent.votedFor)),
     ),
 });

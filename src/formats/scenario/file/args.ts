@@ -1,4 +1,7 @@
-/** Validates, reads and writes the arguments of commands, verbs and conditions in scenario files. */
+/**
+ * Validates, reads and writes the arguments of commands, verbs and conditions in scenario files. In internal names,
+ * `dial` means "setting".
+ */
 import * as v from 'valibot';
 import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 import { findSetting, FIRST_CLIENT, type Micros, SETTINGS } from '../../../sim/index.ts';
@@ -46,20 +49,22 @@ export function argEntries({ id, params }: Parameterized): v.ObjectEntries {
  * Converts file arguments to their internal form. `args` must already be validated by the schemas from `argEntries`.
  */
 export function readArgs({ id, params }: Parameterized, args: FileArgs): StepActionArgs {
-  const given = params.filter(({ type, name }) => type !== 'client' || args[name] !== undefined);
-  const read = Object.fromEntries(given.map((param) => [param.name, readValue(param, args[param.name])]));
-  if (!changesSetting(id) || !isInMilliseconds(read['dial'])) return read;
-  return { ...read, value: toMicros(read['value'] as number) };
+  const includedParams = params.filter(({ type, name }) => type !== 'client' || args[name] !== undefined);
+  const internalArgs = Object.fromEntries(
+    includedParams.map((param) => [param.name, readValue(param, args[param.name])]),
+  );
+  if (!changesSetting(id) || !isInMilliseconds(internalArgs['dial'])) return internalArgs;
+  return { ...internalArgs, value: toMicros(internalArgs['value'] as number) };
 }
 
 /** Converts arguments to their file form. Optional arguments with an empty value (0, [], "" or "none") are omitted. */
 export function writeArgs({ id, params }: Parameterized, args: StepActionArgs): FileArgs {
-  const included = params.filter((param) => defaultOf(param) === undefined || !isEmptyValue(args[param.name]));
-  const file = withStandardKeys(
-    Object.fromEntries(included.map((param) => [param.name, writeValue(param, args[param.name]!)])),
+  const writtenParams = params.filter((param) => defaultOf(param) === undefined || !isEmptyValue(args[param.name]));
+  const fileArgs = withStandardKeys(
+    Object.fromEntries(writtenParams.map((param) => [param.name, writeValue(param, args[param.name]!)])),
   );
-  if (!changesSetting(id) || !isInMilliseconds(args['dial'])) return file;
-  return { ...file, value: toMilliseconds(args['value'] as Micros) };
+  if (!changesSetting(id) || !isInMilliseconds(args['dial'])) return fileArgs;
+  return { ...fileArgs, value: toMilliseconds(args['value'] as Micros) };
 }
 const isEmptyValue = (value: StepActionValue | undefined): boolean =>
   value === undefined ||

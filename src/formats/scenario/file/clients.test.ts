@@ -1,10 +1,17 @@
-/** Tests that client steps and expectations in scenario files are read, run and written correctly. */
+/**
+ * Tests that client steps and expectations in scenario files are read, run and written correctly. Some fields use their
+ * former names: `dial` (setting), `way` (read mode) and `answer` (response).
+ */
 import { expect, test } from 'vitest';
 import { stateHash } from '../../../sim/index.ts';
 import { recordScenario, runScenarioWithHistory, writeScenario } from '../index.ts';
 import { MANUAL_CLUSTER, play, problemsOf, scenarioOf, scenarioWith } from '../testing/scenarios.ts';
 
-const X_IS_1 = [{ do: 'elect', server: 'S1', via: ['S2'] }, { do: 'client', key: 'x', value: 1 }, { do: 'deliverAll' }];
+const COMMIT_X_STEPS = [
+  { do: 'elect', server: 'S1', via: ['S2'] },
+  { do: 'client', key: 'x', value: 1 },
+  { do: 'deliverAll' },
+];
 
 test.each(['C2', 'c2', ' C 2 ', '2', 2])('reads %j as client C2', (client) => {
   expect(writeScenario(scenarioWith({}, [{ do: 'read', client }]))).toContain('"client": "C2"');
@@ -30,7 +37,7 @@ test('lease reads turn on the options that they need, unless the file overrides 
 
 test('a follower read can be delivered message by message under the manual clock', () => {
   const steps = [
-    ...X_IS_1,
+    ...COMMIT_X_STEPS,
     { do: 'clientRead', client: 'C2', target: 'S3', way: 'follower' },
     { do: 'deliver', message: { type: 'ReadIndex', from: 'S3', to: 'S1' } },
     { do: 'replicate', from: 'S1', to: 'S3' },
@@ -41,12 +48,12 @@ test('a follower read can be delivered message by message under the manual clock
 });
 
 test('a message description can select a response by its client', () => {
-  const deliver = { do: 'deliver', message: { type: 'ClientAnswer', from: 1, to: 'c2' } };
+  const deliverResponse = { do: 'deliver', message: { type: 'ClientAnswer', from: 1, to: 'c2' } };
   const steps = [
-    ...X_IS_1,
+    ...COMMIT_X_STEPS,
     ...[1, 2, 3].map((client) => ({ do: 'clientRead', way: 'leader', client })),
-    deliver,
-    deliver,
+    deliverResponse,
+    deliverResponse,
   ];
   expect(problemsOf(play(MANUAL_CLUSTER, steps, { waiting: 'C3, c 1' }))).toEqual([
     'Step 8: No ClientResponse from S1 to C2 is in flight.',
@@ -55,12 +62,12 @@ test('a message description can select a response by its client', () => {
 });
 
 test('reports a client request that cannot reach the server because of a cut link', () => {
-  const steps = [...X_IS_1, { do: 'cutClient', servers: 'S1' }, { do: 'clientRead' }];
+  const steps = [...COMMIT_X_STEPS, { do: 'cutClient', servers: 'S1' }, { do: 'clientRead' }];
   expect(problemsOf(play(MANUAL_CLUSTER, steps))).toEqual(['Step 5: The request does not reach S1.']);
 });
 
 test('a failed response expectation names the client', () => {
-  const steps = [...X_IS_1, { do: 'clientRead', client: 2, target: 'S3', way: 'any' }, { do: 'deliverAll' }];
+  const steps = [...COMMIT_X_STEPS, { do: 'clientRead', client: 2, target: 'S3', way: 'any' }, { do: 'deliverAll' }];
   expect(problemsOf(play(MANUAL_CLUSTER, steps, { answer: { C2: '', C3: null }, linearizable: true }))).toEqual([
     'At the end: Response to C2: expected “”, got no value.',
     'At the end: Response to C3: expected no value, got no response (the client has sent no request).',
@@ -69,7 +76,7 @@ test('a failed response expectation names the client', () => {
 });
 
 test('a recording of every client and clock command replays to the same state hash', () => {
-  const dials = {
+  const settings = {
     clients: 3,
     readRate: 20,
     writeRate: 5,
@@ -91,14 +98,14 @@ test('a recording of every client and clock command replays to the same state ha
     { do: 'slowLink', from: 'S3', to: 'S1', by: 12.5 },
     { do: 'cutClient', client: 'C2' },
   ];
-  const first = play(
-    { reads: 'follower', sessions: true, monotonicReads: true, dials },
+  const originalRun = play(
+    { reads: 'follower', sessions: true, monotonicReads: true, dials: settings },
     steps.map((step) => ({ after: 100, ...step })),
   );
-  const { world } = first.history;
+  const { world } = originalRun.history;
   const recording = recordScenario({ run: world.run, end: { at: world.now, after: world.takenNow }, title: 'Again' });
-  const replayed = runScenarioWithHistory(scenarioOf(writeScenario(recording)));
-  expect(problemsOf(first)).toEqual([]);
-  expect(replayed.result.run).toEqual(world.run);
-  expect(stateHash(replayed.history.world)).toBe(stateHash(world));
+  const replay = runScenarioWithHistory(scenarioOf(writeScenario(recording)));
+  expect(problemsOf(originalRun)).toEqual([]);
+  expect(replay.result.run).toEqual(world.run);
+  expect(stateHash(replay.history.world)).toBe(stateHash(world));
 });

@@ -30,69 +30,76 @@ export function readCluster(cluster: FileCluster, report: ProblemReporter): Run 
     seed = DEFAULT_SEED,
     clock,
     preset,
-    dials,
+    dials: settings,
     initial = {},
-    unsafe,
+    unsafe: brokenRules,
     ...options
   } = cluster;
   const defaults = defaultRun(seed, servers, preset);
-  const base = {
+  const baseRun = {
     ...defaults,
     simulatorVersion: simulatorVersion ?? defaults.simulatorVersion,
     clock: clock ?? defaults.clock,
     options: { ...defaults.options, ...optionsRequiredBy(options.reads ?? DEFAULT_READ_MODE), ...options },
   };
-  const withBrokenRules = unsafe === undefined || unsafe.length === 0 ? base : withOptions(base, { unsafe });
-  const withSettings = withOptions(withBrokenRules, { dials: toRunSettings(readSettings(dials ?? {})) });
+  const withBrokenRules =
+    brokenRules === undefined || brokenRules.length === 0 ? baseRun : withOptions(baseRun, { unsafe: brokenRules });
+  const withSettings = withOptions(withBrokenRules, { dials: toRunSettings(readSettings(settings ?? {})) });
   const initialServers = Object.entries(initial).map(([name, server]) => ({ name, server: readServer(name, server) }));
-  const complete =
+  const completeRun =
     initialServers.length === 0
       ? withSettings
       : { ...withSettings, initial: initialServers.map(({ server }) => server) };
 
   // Validate the run in stages, so that each problem is reported at the field that causes it.
   const stages: { path: string[]; run: unknown }[] = [
-    { path: ['cluster'], run: base },
+    { path: ['cluster'], run: baseRun },
     { path: ['cluster', 'unsafe'], run: withBrokenRules },
     { path: ['cluster', 'dials'], run: withSettings },
     ...initialServers.map(({ name, server }) => ({
       path: ['cluster', 'initial', name],
       run: { ...withBrokenRules, initial: [server] },
     })),
-    { path: ['cluster', 'initial'], run: complete },
+    { path: ['cluster', 'initial'], run: completeRun },
   ];
-  const reported = new Set<string>();
+  const reportedProblems = new Set<string>();
   let run: Run | null = null;
   for (const stage of stages) {
     const parsed = parseRun(stage.run);
     run = parsed.ok ? parsed.run : null;
-    if (parsed.ok || reported.has(parsed.problem)) continue;
-    reported.add(parsed.problem);
+    if (parsed.ok || reportedProblems.has(parsed.problem)) continue;
+    reportedProblems.add(parsed.problem);
     report(stage.path, parsed.problem);
   }
-  return reported.size === 0 ? run : null;
+  return reportedProblems.size === 0 ? run : null;
 }
 
 export function writeCluster({ simulatorVersion, seed, clock, options, initial }: Run): object {
-  const { servers, dials, unsafe, ...others } = options;
+  const { servers, dials: settings, unsafe: brokenRules, ...otherOptions } = options;
   const defaults = defaultRun(seed, servers);
-  const changed = Object.entries(others).filter(([name, value]) => defaults.options[name as 'noop'] !== value);
+  const changedOptions = Object.entries(otherOptions).filter(
+    ([name, value]) => defaults.options[name as 'noop'] !== value,
+  );
   // The reader turns on the options that the read mode requires, so write them explicitly if they are off.
-  const implied = Object.keys(optionsRequiredBy(options.reads ?? DEFAULT_READ_MODE)).map((id) => [id, false] as const);
+  const impliedOptions = Object.keys(optionsRequiredBy(options.reads ?? DEFAULT_READ_MODE)).map(
+    (id) => [id, false] as const,
+  );
   const changedSettings = SETTINGS.filter(
-    ({ id, default: defaultValue }) => (dials[id] ?? defaultValue) !== defaultValue,
+    ({ id, default: defaultValue }) => (settings[id] ?? defaultValue) !== defaultValue,
   );
   return withStandardKeys({
     simulatorVersion,
     servers,
     seed,
     ...(clock === defaults.clock ? {} : { clock }),
-    ...Object.fromEntries([...implied, ...changed]),
-    ...(unsafe === undefined || unsafe.length === 0 ? {} : { unsafe: unsafe.map(standardName) }),
+    ...Object.fromEntries([...impliedOptions, ...changedOptions]),
+    ...(brokenRules === undefined || brokenRules.length === 0 ? {} : { unsafe: brokenRules.map(standardName) }),
     ...(changedSettings.length === 0
       ? {}
       : {
-          dials: Object.fromEntries(changedSettings.map(({ id }) => [standardName(id), writeSetting(id, dials[id]!)])),
+          dials: Object.fromEntries(
+            changedSettings.map(({ id }) => [standardName(id), writeSetting(id, settings[id]!)]),
+          ),
         }),
     ...(initial === undefined ? {} : { initial: Object.fromEntries(initial.map(writeServer)) }),
   });

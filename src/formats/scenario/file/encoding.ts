@@ -11,10 +11,7 @@ declare const TextDecoder: new (
   options?: { readonly fatal: boolean },
 ) => { decode(bytes: Uint8Array): string };
 
-/**
- * Removes the byte order mark and converts line endings to `
- * `.
- */
+/** Removes the byte order mark and converts line endings to LF. */
 export function decodeText(bytes: Uint8Array): DecodedText {
   const encoding = detectEncoding(bytes);
   try {
@@ -33,7 +30,7 @@ export function decodeText(bytes: Uint8Array): DecodedText {
 const normalizeNewlines = (text: string): string => text.replaceAll(/\r\n?/g, '\n');
 
 /** Returns the encoding that the byte order mark indicates, or UTF-8 if there is none. */
-export function detectEncoding([first, second]: Uint8Array): string {
-  if (first === 0xff && second === 0xfe) return 'utf-16le';
-  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
+export function detectEncoding([firstByte, secondByte]: Uint8Array): string {
+  if (firstByte === 0xff && secondByte === 0xfe) return 'utf-16le';
+  return firstByte === 0xfe && secondByte === 0xff ? 'utf-16be' : 'utf-8';
 }

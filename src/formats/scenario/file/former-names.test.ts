@@ -7,10 +7,10 @@ import { locateFailure } from './failure-location.ts';
 import { readScenario } from './reader.ts';
 import { writeScenario } from './writer.ts';
 
-const when = (condition: string, args = {}) => ({ when: { condition, ...args } });
+const whenStep = (condition: string, args = {}) => ({ when: { condition, ...args } });
 
 /** A file as the released versions wrote it, with every former name. */
-const RELEASED = JSON.stringify({
+const RELEASED_FILE = JSON.stringify({
   raftarium: 1,
   title: 'T',
   shows: 'tape',
@@ -33,31 +33,34 @@ const RELEASED = JSON.stringify({
     { do: 'drop', message: { type: 'ClientAnswer', from: 'S1', to: 'client' } },
     ...'splitVote asksFirst voteRefused leaderResigns successorStarts membersChange clientHears networkParts'
       .split(' ')
-      .map((condition) => when(condition)),
+      .map((condition) => whenStep(condition)),
     ...'voteRequest append stored mismatch snapshotPart preVoteRefused readIndexRefused'
       .split(' ')
-      .map((kind) => when('messageArrives', { kind })),
-    when('session', { step: 'refuses' }),
+      .map((kind) => whenStep('messageArrives', { kind })),
+    whenStep('session', { step: 'refuses' }),
   ],
   expect: { goesBy: { S1: 'S1-S3' }, answer: { C1: '1' }, refuses: ['RV-3'] },
 });
 
 const formerNamesIn = (text: string) => [...STANDARD_NAMES.keys()].filter((name) => text.includes(`"${name}"`));
 const problemsOf = (steps: object[], cluster = {}) => {
-  const read = readScenario(JSON.stringify({ raftarium: 1, title: 'T', cluster, steps }));
-  return read.ok ? [] : read.problems.map(({ path, problem }) => `${path}: ${problem}`);
+  const result = readScenario(JSON.stringify({ raftarium: 1, title: 'T', cluster, steps }));
+  return result.ok ? [] : result.problems.map(({ path, problem }) => `${path}: ${problem}`);
 };
 
 test('former and standard names give the same scenario', () => {
-  expect(formerNamesIn(RELEASED)).toEqual([...STANDARD_NAMES.keys()]);
-  const standard = RELEASED.replaceAll(/"(\w+)"/g, (_, name: string) => `"${STANDARD_NAMES.get(name) ?? name}"`);
-  expect(scenarioOf(standard)).toEqual(scenarioOf(RELEASED));
+  expect(formerNamesIn(RELEASED_FILE)).toEqual([...STANDARD_NAMES.keys()]);
+  const standardFile = RELEASED_FILE.replaceAll(
+    /"(\w+)"/g,
+    (_, name: string) => `"${STANDARD_NAMES.get(name) ?? name}"`,
+  );
+  expect(scenarioOf(standardFile)).toEqual(scenarioOf(RELEASED_FILE));
 });
 
 test('a scenario is written with standard names only', () => {
-  const written = writeScenario(scenarioOf(RELEASED));
-  expect(formerNamesIn(written)).toEqual([]);
-  expect(scenarioOf(written)).toEqual(scenarioOf(RELEASED));
+  const writtenFile = writeScenario(scenarioOf(RELEASED_FILE));
+  expect(formerNamesIn(writtenFile)).toEqual([]);
+  expect(scenarioOf(writtenFile)).toEqual(scenarioOf(RELEASED_FILE));
 });
 
 test('the published JSON Schema has both the former and the standard names', () => {
@@ -67,8 +70,8 @@ test('the published JSON Schema has both the former and the standard names', () 
 
 test('keys and values of the key-value store are never renamed', () => {
   const steps = [{ do: 'write', key: 'dial', value: 'tape', expect: { store: { S1: { way: 'answer' } } } }];
-  const written = writeScenario(scenarioOf(JSON.stringify({ raftarium: 1, title: 'T', steps })));
-  expect(JSON.parse(written).steps).toMatchObject(steps);
+  const writtenFile = writeScenario(scenarioOf(JSON.stringify({ raftarium: 1, title: 'T', steps })));
+  expect(JSON.parse(writtenFile).steps).toMatchObject(steps);
 });
 
 describe('an error', () => {

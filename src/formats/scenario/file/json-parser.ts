@@ -13,7 +13,7 @@ import { toPlainText } from '../values/plain-text.ts';
 import type { TextProblem } from './problem.ts';
 
 /** The maximum file length in characters. The longest library scenario has about ten thousand. */
-const MAX_TEXT = 1_000_000;
+const MAX_TEXT_LENGTH = 1_000_000;
 /** Limits the work spent on a file that is not JSON at all. */
 const MAX_ERRORS = 100;
 /** A valid scenario is nested at most seven levels deep. */
@@ -32,36 +32,38 @@ export type ParsedJson =
   | { readonly ok: true; readonly value: unknown; place(path: JsonPath, target: 'key' | 'value'): PathPosition }
   | { readonly ok: false; readonly problems: readonly TextProblem[] };
 
-export function parseJson(raw: string): ParsedJson {
-  if (raw.length > MAX_TEXT) {
-    return wholeFileProblem(`A scenario file can have at most ${MAX_TEXT} characters, but this one has ${raw.length}.`);
+export function parseJson(rawText: string): ParsedJson {
+  if (rawText.length > MAX_TEXT_LENGTH) {
+    return wholeFileProblem(
+      `A scenario file can have at most ${MAX_TEXT_LENGTH} characters, but this one has ${rawText.length}.`,
+    );
   }
-  const text = toPlainText(raw);
+  const text = toPlainText(rawText);
   if (text.trim() === '')
     return wholeFileProblem('The file is empty. A scenario starts with “{ "raftarium": 1, ... }”.');
-  const tooDeep = depthProblem(text);
-  if (tooDeep !== null) return { ok: false, problems: [tooDeep] };
+  const nestingProblem = depthProblem(text);
+  if (nestingProblem !== null) return { ok: false, problems: [nestingProblem] };
   const errors: ParseError[] = [];
   const tree = parseTree(text, errors, { allowTrailingComma: true });
   const problems = errors.slice(0, MAX_ERRORS).map((error) => syntaxProblem(text, error));
   if (tree !== undefined && problems.length === 0) problems.push(...findDuplicateKeys(text, tree));
   if (tree === undefined || problems.length > 0) return { ok: false, problems: firstOfEachLine(problems) };
-  const place = (path: JsonPath, target: 'key' | 'value'): PathPosition => {
-    const written = pathAsWritten(tree, path);
-    return { ...positionOfPath(text, tree, written, target), path: formatJsonPath(written) };
+  const locate = (path: JsonPath, target: 'key' | 'value'): PathPosition => {
+    const writtenPath = pathAsWritten(tree, path);
+    return { ...positionOfPath(text, tree, writtenPath, target), path: formatJsonPath(writtenPath) };
   };
-  return { ok: true, value: valueOf(tree), place };
+  return { ok: true, value: valueOf(tree), place: locate };
 }
 
 /** A file can use the standard or the former name of a field. A field that the file lacks gets its standard name. */
 function pathAsWritten(tree: Node, path: JsonPath): JsonPath {
-  const written: (string | number)[] = [];
+  const writtenPath: (string | number)[] = [];
   for (const key of path) {
     const names = typeof key === 'string' ? [key, otherName(key)] : [key];
-    const found = names.find((name) => findNodeAtLocation(tree, [...written, name]) !== undefined);
-    written.push(found ?? (typeof key === 'string' ? standardName(key) : key));
+    const existingName = names.find((name) => findNodeAtLocation(tree, [...writtenPath, name]) !== undefined);
+    writtenPath.push(existingName ?? (typeof key === 'string' ? standardName(key) : key));
   }
-  return written;
+  return writtenPath;
 }
 
 /** Formats a path like `steps[3].server`. */
@@ -80,9 +82,9 @@ function depthProblem(text: string): TextProblem | null {
   const scanner = createScanner(text, true);
   for (scanner.scan(); scanner.getTokenOffset() < text.length; scanner.scan()) {
     const offset = scanner.getTokenOffset();
-    const first = text[offset]!;
-    if ('}]'.includes(first)) depth--;
-    if ('{['.includes(first) && ++depth > MAX_DEPTH) {
+    const firstCharacter = text[offset]!;
+    if ('}]'.includes(firstCharacter)) depth--;
+    if ('{['.includes(firstCharacter) && ++depth > MAX_DEPTH) {
       const problem = `Lists and objects are nested too deeply here. The limit is ${MAX_DEPTH} levels.`;
       return { ...positionAt(text, offset), path: '', problem };
     }
@@ -124,37 +126,37 @@ function explainCommonMistake(text: string, offset: number): string | null {
   }
   if (/^[“”„«»‘’]/.test(rest))
     return `${rest[0]} is a typographic quotation mark. Use straight double quotes (") around names and strings.`;
-  const [before] = /\d+,$/.exec(text.slice(Math.max(0, offset - 20), offset)) ?? [];
-  const [after] = /^\d+/.exec(rest) ?? [];
-  if (before === undefined || after === undefined) return null;
-  return `“${before}${after}” contains a comma. Use a period for decimals, as in 1288.5, and no thousands separator.`;
+  const [digitsBefore] = /\d+,$/.exec(text.slice(Math.max(0, offset - 20), offset)) ?? [];
+  const [digitsAfter] = /^\d+/.exec(rest) ?? [];
+  if (digitsBefore === undefined || digitsAfter === undefined) return null;
+  return `“${digitsBefore}${digitsAfter}” contains a comma. Use a period for decimals, as in 1288.5, and no thousands separator.`;
 }
 
 /** Keeps only the first error on each line, because later errors on that line usually result from it. */
 function firstOfEachLine(problems: readonly TextProblem[]): TextProblem[] {
-  const seen = new Set<number>();
-  return problems.filter(({ line }) => !seen.has(line) && seen.add(line));
+  const seenLines = new Set<number>();
+  return problems.filter(({ line }) => !seenLines.has(line) && seenLines.add(line));
 }
 
 /** Finds duplicate keys. JSON parsers keep only the last value, but the author probably meant both. */
 function findDuplicateKeys(text: string, tree: Node): TextProblem[] {
-  const found: TextProblem[] = [];
+  const duplicates: TextProblem[] = [];
   const visit = (node: Node, path: JsonPath): void => {
-    const seen = new Set<unknown>();
+    const seenKeys = new Set<unknown>();
     for (const [i, child] of (node.children ?? []).entries()) {
-      if (found.length === MAX_ERRORS) return;
+      if (duplicates.length === MAX_ERRORS) return;
       const [key, value] = node.type === 'object' ? child.children! : [undefined, child];
       const childPath = [...path, key === undefined ? i : String(key.value)];
-      if (key !== undefined && seen.has(key.value)) {
+      if (key !== undefined && seenKeys.has(key.value)) {
         const problem = `“${showValue(key.value)}” appears twice in this object. Remove one of the two.`;
-        found.push({ ...positionAt(text, key.offset), path: formatJsonPath(childPath), problem });
+        duplicates.push({ ...positionAt(text, key.offset), path: formatJsonPath(childPath), problem });
       }
-      seen.add(key?.value);
+      seenKeys.add(key?.value);
       if (value !== undefined) visit(value, childPath);
     }
   };
   visit(tree, []);
-  return found;
+  return duplicates;
 }
 
 /** Creates objects without a prototype, so that keys such as `__proto__` have no special meaning. */
@@ -180,7 +182,7 @@ function positionOfPath(text: string, tree: Node, path: JsonPath, target: 'key' 
 }
 
 function positionAt(text: string, offset: number): TextPosition {
-  const before = text.slice(0, offset);
-  const lineStart = before.lastIndexOf('\n') + 1;
-  return { line: before.split('\n').length, column: offset - lineStart + 1 };
+  const textBefore = text.slice(0, offset);
+  const lineStart = textBefore.lastIndexOf('\n') + 1;
+  return { line: textBefore.split('\n').length, column: offset - lineStart + 1 };
 }

@@ -3,16 +3,18 @@
  * always has one object per line.
  */
 
-const WIDTH = 120;
+const MAX_LINE_WIDTH = 120;
 
 export function printJson(value: unknown): string {
   return `${printMultiline(value, '')}\n`;
 }
 
-/** `used` is the number of other characters on the line, not counting the indent. */
-function print(value: unknown, indent: string, used: number): string {
+/**
+ * `reservedWidth` is the number of other characters on the line, such as a key and a comma, not counting the indent.
+ */
+function print(value: unknown, indent: string, reservedWidth: number): string {
   const line = printInline(value);
-  return indent.length + used + line.length <= WIDTH && !containsObjectList(value)
+  return indent.length + reservedWidth + line.length <= MAX_LINE_WIDTH && !containsObjectList(value)
     ? line
     : printMultiline(value, indent);
 }
@@ -25,14 +27,14 @@ function containsObjectList(value: unknown): boolean {
 
 function printMultiline(value: unknown, indent: string): string {
   if (typeof value !== 'object' || value === null) return printInline(value);
-  const inner = `${indent}  `;
+  const innerIndent = `${indent}  `;
   if (Array.isArray(value)) {
     if (value.length === 0) return '[]';
-    return `[\n${value.map((item) => inner + print(item, inner, 1)).join(',\n')}\n${indent}]`;
+    return `[\n${value.map((item) => innerIndent + print(item, innerIndent, 1)).join(',\n')}\n${indent}]`;
   }
   const pairs = Object.entries(value).map(([key, item]) => {
     const name = `${JSON.stringify(key)}: `;
-    return inner + name + print(item, inner, name.length + 1);
+    return innerIndent + name + print(item, innerIndent, name.length + 1);
   });
   return pairs.length === 0 ? '{}' : `{\n${pairs.join(',\n')}\n${indent}}`;
 }

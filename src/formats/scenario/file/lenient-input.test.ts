@@ -7,13 +7,13 @@ import { writeScenario } from './writer.ts';
 
 /** Reads a scenario and returns its canonical text, or its problems if it is invalid. */
 function normalize(text: string): string | readonly string[] {
-  const read = readScenario(text);
-  if (read.ok) return writeScenario(read.scenario);
-  return read.problems.map(({ line, column, problem }) => `${line}:${column}: ${problem}`);
+  const result = readScenario(text);
+  if (result.ok) return writeScenario(result.scenario);
+  return result.problems.map(({ line, column, problem }) => `${line}:${column}: ${problem}`);
 }
-const fileWith = (parts: object): string => JSON.stringify({ raftarium: 1, title: 'A test', steps: [], ...parts });
+const fileWith = (fields: object): string => JSON.stringify({ raftarium: 1, title: 'A test', steps: [], ...fields });
 
-const PLAIN = `{
+const PLAIN_FILE = `{
   "raftarium": 1,
   "title": "Who leads?",
   "steps": [{ "after": 150, "do": "crash", "server": "S1" }]
@@ -21,17 +21,17 @@ const PLAIN = `{
 
 describe('the text of a file', () => {
   test.each([
-    ['comments', PLAIN.replace('"title"', '// it\'s "the {usual} one"\n  /* and\n so on */ "title"')],
-    ['trailing commas', PLAIN.replace('}]', ',},]')],
-    ['CRLF line endings', PLAIN.replaceAll('\n', '\r\n')],
-    ['a byte order mark', `\uFEFF${PLAIN}`],
-    ['Unicode spaces', PLAIN.replaceAll('  ', '\u00A0\u3000')],
-    ['invisible characters', PLAIN.replace('150', '150\u200B').replace('"title"', '\u2060"title"')],
-    ['typographic quotes', PLAIN.replaceAll(/"([^"]*)"/g, '“$1”')],
-    ['French quotes', PLAIN.replaceAll(/"([^"]*)"/g, '«$1»')],
-    ['German quotes', PLAIN.replaceAll(/"([^"]*)"/g, '„$1“')],
-    ['a Markdown code fence', `\`\`\`json\n${PLAIN}\n\`\`\`\n`],
-  ])('is accepted with %s', (_, text) => expect(normalize(text)).toBe(normalize(PLAIN)));
+    ['comments', PLAIN_FILE.replace('"title"', '// it\'s "the {usual} one"\n  /* and\n so on */ "title"')],
+    ['trailing commas', PLAIN_FILE.replace('}]', ',},]')],
+    ['CRLF line endings', PLAIN_FILE.replaceAll('\n', '\r\n')],
+    ['a byte order mark', `\uFEFF${PLAIN_FILE}`],
+    ['Unicode spaces', PLAIN_FILE.replaceAll('  ', '\u00A0\u3000')],
+    ['invisible characters', PLAIN_FILE.replace('150', '150\u200B').replace('"title"', '\u2060"title"')],
+    ['typographic quotes', PLAIN_FILE.replaceAll(/"([^"]*)"/g, '“$1”')],
+    ['French quotes', PLAIN_FILE.replaceAll(/"([^"]*)"/g, '«$1»')],
+    ['German quotes', PLAIN_FILE.replaceAll(/"([^"]*)"/g, '„$1“')],
+    ['a Markdown code fence', `\`\`\`json\n${PLAIN_FILE}\n\`\`\`\n`],
+  ])('is accepted with %s', (_, text) => expect(normalize(text)).toBe(normalize(PLAIN_FILE)));
 
   test.each([
     ['150,5', '4:28: “150,5” contains a comma.'],
@@ -39,9 +39,9 @@ describe('the text of a file', () => {
     ['“150', '4:24: “ is a typographic quotation mark.'],
     ['“He said “hi” there”', '4:24: “ is a typographic quotation mark.'],
     ['150,, "n": 1', '4:28: Expected a field name in double quotes.'],
-  ])('gets a specific error for %s in place of a number', (number, start) => {
-    const [first] = normalize(PLAIN.replace('150', number));
-    expect(first?.slice(0, start.length)).toBe(start);
+  ])('gets a specific error for %s in place of a number', (number, expectedPrefix) => {
+    const [firstProblem] = normalize(PLAIN_FILE.replace('150', number));
+    expect(firstProblem?.slice(0, expectedPrefix.length)).toBe(expectedPrefix);
   });
 
   test('gets an error that says how a scenario starts if it is not JSON', () => {
@@ -52,8 +52,8 @@ describe('the text of a file', () => {
 
   test('is left unchanged inside strings', () => {
     const title = '“S1” // «S2»\u00A0```';
-    const read = readScenario(fileWith({ title }));
-    expect(read.ok && read.scenario.title).toBe(title);
+    const result = readScenario(fileWith({ title }));
+    expect(result.ok && result.scenario.title).toBe(title);
   });
 });
 
@@ -66,7 +66,7 @@ const crash = (server: unknown) => ({
   steps: [{ do: 'crash', server, expect: { leader: server, votedFor: { [String(server)]: server } } }],
 });
 const drop = (message: unknown) => ({ steps: [{ do: 'drop', message }] });
-const sent = (from: unknown) => drop({ type: 'RequestVote', from, to: 'S2' });
+const dropRequestVoteFrom = (from: unknown) => drop({ type: 'RequestVote', from, to: 'S2' });
 
 describe('lenient values', () => {
   test.each([
@@ -80,7 +80,7 @@ describe('lenient values', () => {
     [crash('1'), crash('S1')],
     [crash(1), crash('S1')],
     [crash('S1\u00A0'), crash('S1')],
-    [sent('s1'), sent('S1')],
+    [dropRequestVoteFrom('s1'), dropRequestVoteFrom('S1')],
     [drop('M7'), drop('m7')],
     [drop(7), drop('m7')],
     [logFields([1, 1, 2]), logFields('1 1 2')],
@@ -128,9 +128,9 @@ describe('lenient values', () => {
       { cluster: { preVote: true, checkQuorum: true, noop: true, fastBacktrack: true, membersAtApply: true } },
     ],
     [{ teacher: 'Ask.\r\nShow.\tThen ask.' }, { teacher: 'Ask.\nShow. Then ask.' }],
-  ])('normalizes %j', (typed, canonical) => {
-    expect(normalize(fileWith(typed))).toBe(normalize(fileWith(canonical)));
-    expect(readScenario(fileWith(canonical)).ok).toBe(true);
+  ])('normalizes %j', (typedFields, canonicalFields) => {
+    expect(normalize(fileWith(typedFields))).toBe(normalize(fileWith(canonicalFields)));
+    expect(readScenario(fileWith(canonicalFields)).ok).toBe(true);
   });
 
   test.each([
@@ -144,17 +144,17 @@ describe('lenient values', () => {
     [3, '4', 's5'],
     ['S3-S5'],
   ])('accepts the server list %j', (voters) => {
-    const typed = { steps: [{ do: 'changeMembers', voters }], expect: { members: voters } };
-    const canonical = {
+    const typedFields = { steps: [{ do: 'changeMembers', voters }], expect: { members: voters } };
+    const canonicalFields = {
       steps: [{ do: 'changeMembers', voters: ['S3', 'S4', 'S5'], learners: [] }],
       expect: { members: 'S3 S4 S5' },
     };
-    expect(normalize(fileWith(typed))).toBe(normalize(fileWith(canonical)));
+    expect(normalize(fileWith(typedFields))).toBe(normalize(fileWith(canonicalFields)));
   });
 
   test.each(['👩‍🏫 Who leads?', 'می‌خواهم', 'क्‍ष', 'מי מוביל?\u200F'])('keeps the text %s unchanged', (title) => {
-    const read = readScenario(fileWith({ title }));
-    expect(read.ok && read.scenario.title).toBe(title);
+    const result = readScenario(fileWith({ title }));
+    expect(result.ok && result.scenario.title).toBe(title);
   });
 
   test.each([
@@ -170,7 +170,7 @@ describe('lenient values', () => {
     [{ title: 'A\u0007' }, 'control characters, but it contains U+0007'],
     [{ '\u200Bgoal': 'See.' }, 'the invisible character U+200B. Did you mean “goal”'],
     [{ steps: [{ do: 'heal All' }] }, 'Did you mean “healAll”'],
-  ])('still rejects %j', (parts, cause) => {
-    expect(normalize(fileWith(parts))).toEqual([expect.stringContaining(cause)]);
+  ])('still rejects %j', (fields, cause) => {
+    expect(normalize(fileWith(fields))).toEqual([expect.stringContaining(cause)]);
   });
 });

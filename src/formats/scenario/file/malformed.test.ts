@@ -6,12 +6,12 @@ import { readScenario } from './reader.ts';
 import { examples } from './testing/examples.ts';
 
 // Scenario files are untrusted input, so the reader must handle any text.
-const count = cases(2000);
+const caseCount = cases(2000);
 const BATCHES = 20;
 
 describe.each(Array.from({ length: BATCHES }, (_, batch) => batch))('randomly corrupted files, batch %i', (batch) => {
   test('are either accepted or rejected with messages, and never throw', () => {
-    for (let i = batch; i < count; i += BATCHES) {
+    for (let i = batch; i < caseCount; i += BATCHES) {
       const random = createRandomSource(i);
       const text = corrupt(examples[random(examples.length - 1)]!, random);
       expectValidResult(text);
@@ -42,12 +42,12 @@ test.each([
 });
 
 function expectValidResult(text: string): void {
-  const read = readScenario(text);
-  if (read.ok) return;
-  expect(read.problems.length).toBeGreaterThan(0);
-  expect(read.problems.length).toBeLessThanOrEqual(20);
+  const result = readScenario(text);
+  if (result.ok) return;
+  expect(result.problems.length).toBeGreaterThan(0);
+  expect(result.problems.length).toBeLessThanOrEqual(20);
   const lines = text.split('\n');
-  for (const { line, column, problem } of read.problems) {
+  for (const { line, column, problem } of result.problems) {
     if (!isSentence(problem)) throw new Error(`Malformed message: ${problem}`);
     // A position must be inside the text. Line 0 means the whole file.
     if (line === 0) continue;
@@ -106,8 +106,8 @@ const MUTATIONS: readonly ((text: string, random: RandomSource) => string)[] = [
 ];
 
 function replaceOne(text: string, pattern: RegExp, replacement: string, random: RandomSource): string {
-  const found = [...text.matchAll(pattern)];
-  const match = found[random(found.length - 1)];
+  const matches = [...text.matchAll(pattern)];
+  const match = matches[random(matches.length - 1)];
   if (match === undefined) return text + replacement;
   return text.slice(0, match.index) + replacement + text.slice(match.index + match[0].length);
 }

@@ -30,14 +30,14 @@ test('finds the complete files and the inline examples', () => {
 });
 
 test.each(manualExamples)('complete example %# is valid and meets its expectations', (text) => {
-  const read = readScenario(text);
-  expect(read.ok ? [] : read.problems).toEqual([]);
-  if (read.ok) expect(runScenario(read.scenario).failures).toEqual([]);
+  const result = readScenario(text);
+  expect(result.ok ? [] : result.problems).toEqual([]);
+  if (result.ok) expect(runScenario(result.scenario).failures).toEqual([]);
 });
 
 test.each(fragments)('%s is valid', (text) => {
-  const read = readScenario(`{ "raftarium": 1, "title": "T", "steps": [${toStep(text)}] }`);
-  expect(read.ok ? [] : read.problems).toEqual([]);
+  const result = readScenario(`{ "raftarium": 1, "title": "T", "steps": [${toStep(text)}] }`);
+  expect(result.ok ? [] : result.problems).toEqual([]);
 });
 
 describe('the reference', () => {
@@ -60,11 +60,11 @@ describe('the reference', () => {
   });
 
   test.each(SETTINGS)('gives the range and the default of the setting $id', (setting) => {
-    const [min, max, initial] = [setting.min, setting.max, setting.default].map((value) =>
+    const [min, max, defaultValue] = [setting.min, setting.max, setting.default].map((value) =>
       setting.unit === 'ms' ? toMilliseconds(value) : value,
     );
     const row = compactPage.split('\n').find((line) => line.startsWith(`| \`${standardName(setting.id)}\` |`));
-    expect(row).toContain(`| ${min} to ${max} | ${initial} |`);
+    expect(row).toContain(`| ${min} to ${max} | ${defaultValue} |`);
   });
 
   test('lists every former name next to its standard name', () => {

@@ -10,11 +10,11 @@ import type { JsonPath } from './json-parser.ts';
 export const namesNewServers = (verb: string): boolean => verb === 'addServer' || verb === 'changeMembers';
 
 /** Returns the number of servers after the action, given the number before it. */
-export function serverCountAfter(action: StepAction | null, servers: number): number {
-  if (action?.verb === 'addServer' || action?.verb === 'replaceServer') return servers + 1;
+export function serverCountAfter(action: StepAction | null, serverCount: number): number {
+  if (action?.verb === 'addServer' || action?.verb === 'replaceServer') return serverCount + 1;
   return action?.verb === 'changeMembers'
-    ? Math.max(servers, ...membersIn(action.args).map(({ server }) => server))
-    : servers;
+    ? Math.max(serverCount, ...membersIn(action.args).map(({ server }) => server))
+    : serverCount;
 }
 
 /**
@@ -23,29 +23,30 @@ export function serverCountAfter(action: StepAction | null, servers: number): nu
  */
 export function checkNewServers(
   { verb, args }: StepAction,
-  servers: number,
+  serverCount: number,
   path: JsonPath,
   report: ProblemReporter,
 ): StepActionArgs {
-  const next = servers + 1;
-  const tooHigh = (server: ServerId, expected: ServerId) =>
+  const nextId = serverCount + 1;
+  const tooHighMessage = (server: ServerId, expected: ServerId) =>
     `S${server} does not exist yet. New servers are numbered in order, so the next one must be S${expected}.`;
   if (verb === 'changeMembers') {
-    const newServers = membersIn(args).filter(({ server }) => server > servers);
+    const newServers = membersIn(args).filter(({ server }) => server > serverCount);
     newServers.sort((a, b) => a.server - b.server);
-    const index = newServers.findIndex(({ server }, i) => server > next + i);
-    const outOfOrder = newServers[index];
-    if (outOfOrder !== undefined) report([...path, outOfOrder.list], tooHigh(outOfOrder.server, next + index));
+    const index = newServers.findIndex(({ server }, i) => server > nextId + i);
+    const outOfOrderMember = newServers[index];
+    if (outOfOrderMember !== undefined)
+      report([...path, outOfOrderMember.list], tooHighMessage(outOfOrderMember.server, nextId + index));
     return args;
   }
-  const { server: named, ...others } = args;
-  const server = named as ServerId;
-  if (server > next) report([...path, 'server'], tooHigh(server, next));
-  else if (server > 0 && server < next) {
+  const { server: namedServer, ...otherArgs } = args;
+  const server = namedServer as ServerId;
+  if (server > nextId) report([...path, 'server'], tooHighMessage(server, nextId));
+  else if (server > 0 && server < nextId) {
     const advice = 'Use “promote” to make it a voter or “demote” to make it a learner';
-    report([...path, 'server'], `S${server} already exists. ${advice}. The next new server is S${next}.`);
+    report([...path, 'server'], `S${server} already exists. ${advice}. The next new server is S${nextId}.`);
   }
-  return others;
+  return otherArgs;
 }
 
 /** A list is missing from `args` if it failed validation. */

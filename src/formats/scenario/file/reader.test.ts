@@ -5,10 +5,10 @@ import { readScenario } from './reader.ts';
 // throws.
 
 const problemsOf = (text: string): string[] => {
-  const read = readScenario(text);
-  return read.ok ? [] : read.problems.map(({ path, problem }) => `${path}: ${problem}`);
+  const result = readScenario(text);
+  return result.ok ? [] : result.problems.map(({ path, problem }) => `${path}: ${problem}`);
 };
-const fileWith = (parts: object): string => JSON.stringify({ raftarium: 1, title: 'A test', steps: [], ...parts });
+const fileWith = (fields: object): string => JSON.stringify({ raftarium: 1, title: 'A test', steps: [], ...fields });
 
 test.each([
   [{ cluster: { initial: [] } }, 'cluster.initial: “initial” must be an object in braces, such as { "S1": '],
@@ -57,10 +57,10 @@ test.each([
   [{ steps: [{ label: 'end' }] }, 'steps[0].label: The end of the scenario already has the label “end”.'],
   [{ raftarium: 2 }, 'raftarium: This file uses format version 2'],
   [{ goals: '' }, 'goals: A scenario has no field “goals”'],
-])('reports exactly one error for %j', (parts, start) => {
-  const [first, ...others] = problemsOf(fileWith(parts));
-  expect(first?.slice(0, start.length)).toBe(start);
-  expect(others).toEqual([]);
+])('reports exactly one error for %j', (fields, expectedPrefix) => {
+  const [firstProblem, ...otherProblems] = problemsOf(fileWith(fields));
+  expect(firstProblem?.slice(0, expectedPrefix.length)).toBe(expectedPrefix);
+  expect(otherProblems).toEqual([]);
 });
 
 describe('new servers', () => {
@@ -109,25 +109,27 @@ describe('new servers', () => {
     ],
     [[{ do: 'changeMembers', voters: 'S1', learners: 'S1' }], 'steps[0]: S1 cannot be both a voter and a learner.'],
     [[{ do: 'changeMembers' }], 'steps[0].voters: The step “changeMembership” requires the field “voters”'],
-  ])('rejects %j at the offending field', (steps, start) => {
-    const [first, ...others] = problemsWithThreeServers(...steps);
-    expect(first?.slice(0, start.length)).toBe(start);
-    expect(others).toEqual([]);
+  ])('rejects %j at the offending field', (steps, expectedPrefix) => {
+    const [firstProblem, ...otherProblems] = problemsWithThreeServers(...steps);
+    expect(firstProblem?.slice(0, expectedPrefix.length)).toBe(expectedPrefix);
+    expect(otherProblems).toEqual([]);
   });
 });
 
 test('errors have a line and column, and are sorted by position', () => {
   const text = '{\n  "raftarium": 1,\n  "title": "",\n  "steps": [\n    { "do": "crash", "server": 77 }\n  ]\n}';
-  const read = readScenario(text);
-  expect(read.ok ? [] : read.problems.map(({ line, column }) => [line, column])).toEqual([
+  const result = readScenario(text);
+  expect(result.ok ? [] : result.problems.map(({ line, column }) => [line, column])).toEqual([
     [3, 12],
     [5, 32],
   ]);
 });
 
 test('a misspelled field is reported once, and not also as a missing field', () => {
-  const read = readScenario('{\n  "raftarium": 1,\n  "titel": "A",\n  "steps": [{ "do": "crash", "sever": "S1" }]\n}');
-  const locations = read.ok ? [] : read.problems.map(({ line, path }) => [line, path]);
+  const result = readScenario(
+    '{\n  "raftarium": 1,\n  "titel": "A",\n  "steps": [{ "do": "crash", "sever": "S1" }]\n}',
+  );
+  const locations = result.ok ? [] : result.problems.map(({ line, path }) => [line, path]);
   expect(locations).toEqual([
     [3, 'titel'],
     [4, 'steps[0].sever'],

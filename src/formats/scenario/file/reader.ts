@@ -21,42 +21,42 @@ export type ReadScenarioResult =
 
 /** Never throws. Returns at most 20 problems, sorted by position. */
 export function readScenario(text: string): ReadScenarioResult {
-  const read = parseJson(text);
-  if (!read.ok) return { ok: false, problems: read.problems.slice(0, MAX_PROBLEMS) };
-  const found: { path: JsonPath; problem: string; target: 'key' | 'value' }[] = [];
+  const json = parseJson(text);
+  if (!json.ok) return { ok: false, problems: json.problems.slice(0, MAX_PROBLEMS) };
+  const problems: { path: JsonPath; problem: string; target: 'key' | 'value' }[] = [];
   const report: ProblemReporter = (path, problem, target = 'value') => {
-    found.push({ path, problem, target });
+    problems.push({ path, problem, target });
   };
-  const scenario = readValue(read.value, report);
-  if (scenario !== null && found.length === 0) return { ok: true, scenario };
-  const located = found.slice(0, MAX_PROBLEMS).map(({ path, problem, target }) => ({
-    ...read.place(path, target),
+  const scenario = readValue(json.value, report);
+  if (scenario !== null && problems.length === 0) return { ok: true, scenario };
+  const locatedProblems = problems.slice(0, MAX_PROBLEMS).map(({ path, problem, target }) => ({
+    ...json.place(path, target),
     problem,
   }));
-  return { ok: false, problems: dedupeAndSort(located) };
+  return { ok: false, problems: dedupeAndSort(locatedProblems) };
 }
 
 /** Validates the structure first. Semantic checks run only if the whole structure is valid. */
 function readValue(value: unknown, report: ProblemReporter): Scenario | null {
-  const validated = v.safeParse(fileSchema, value);
-  if (!validated.success) {
-    const unknownFields = validated.issues
+  const validation = v.safeParse(fileSchema, value);
+  if (!validation.success) {
+    const unknownFields = validation.issues
       .filter(({ expected }) => expected === 'never')
       .map(({ path }) => keysOf(path));
-    for (const { path, message, expected, received } of validated.issues) {
+    for (const { path, message, expected, received } of validation.issues) {
       const keys = keysOf(path);
       if (received === 'undefined' && unknownFields.some((unknownField) => isMisspelling(unknownField, keys))) continue;
       report(keys, message, expected === 'never' ? 'key' : 'value');
     }
     return null;
   }
-  const file = validated.output as unknown as ScenarioFile;
-  const start = readCluster(file.cluster ?? {}, report);
+  const file = validation.output as unknown as ScenarioFile;
+  const startRun = readCluster(file.cluster ?? {}, report);
   const steps = readSteps(file.steps, file.cluster?.servers ?? DEFAULT_SERVERS, report);
-  if (start === null) return null;
+  if (startRun === null) return null;
   return {
     ...readMetadata(file),
-    start,
+    start: startRun,
     steps,
     expect: readExpect(file.expect),
   };
@@ -66,16 +66,16 @@ const keysOf = (path: readonly { readonly key?: unknown }[] = []): JsonPath =>
   path.map((item) => item.key as string | number);
 
 /** Whether the unknown field is a misspelling of the missing field, in which case only the misspelling is reported. */
-function isMisspelling(unknownField: JsonPath, missing: JsonPath): boolean {
-  const [written, intended] = [unknownField.at(-1), missing.at(-1)];
-  const sameParent = formatJsonPath(unknownField.slice(0, -1)) === formatJsonPath(missing.slice(0, -1));
-  return sameParent && closestMatch(String(written), [standardName(String(intended))]) !== undefined;
+function isMisspelling(unknownField: JsonPath, missingField: JsonPath): boolean {
+  const [writtenName, intendedName] = [unknownField.at(-1), missingField.at(-1)];
+  const sameParent = formatJsonPath(unknownField.slice(0, -1)) === formatJsonPath(missingField.slice(0, -1));
+  return sameParent && closestMatch(String(writtenName), [standardName(String(intendedName))]) !== undefined;
 }
 
 /** Removes duplicate problems and sorts the rest by position. */
 function dedupeAndSort(problems: readonly TextProblem[]): TextProblem[] {
-  const seen = new Set<string>();
+  const seenProblems = new Set<string>();
   return problems
-    .filter(({ path, problem }) => !seen.has(path + problem) && seen.add(path + problem))
+    .filter(({ path, problem }) => !seenProblems.has(path + problem) && seenProblems.add(path + problem))
     .sort((a, b) => a.line - b.line || a.column - b.column);
 }

@@ -16,7 +16,7 @@ test('the published JSON Schema matches the schema that the reader uses', async 
 });
 
 // In a file, arguments are in the same object as the step's own fields.
-test.each([...STEP_KINDS, ...CONDITIONS].map((declared) => [declared.id, declared] as const))(
+test.each([...STEP_KINDS, ...CONDITIONS].map((definition) => [definition.id, definition] as const))(
   'no parameter of %s has the name of a step field',
   (_, { params }) => {
     const stepFields = ['at', 'n', 'after', 'when', 'do', 'note', 'ask', 'label', 'expect', 'condition', 'within'];
@@ -32,7 +32,7 @@ const library = new URL('../../../content/scenarios/', import.meta.url);
 const files = readdirSync(library, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.json'));
 describe('the scenario library', () => {
   test.each(files)('%s is a valid file', (name) => {
-    const read = readScenario(readFileSync(new URL(name, library), 'utf8'));
-    expect(read.ok ? [] : read.problems).toEqual([]);
+    const result = readScenario(readFileSync(new URL(name, library), 'utf8'));
+    expect(result.ok ? [] : result.problems).toEqual([]);
   });
 });

@@ -61,7 +61,7 @@ export const STEP_KINDS: readonly StepKind[] = [
 ];
 
 const optional = v.exactOptional;
-function described<S extends v.GenericSchema>(description: string, schema: S) {
+function withDescription<S extends v.GenericSchema>(description: string, schema: S) {
   return v.pipe(schema, v.description(description));
 }
 
@@ -80,7 +80,7 @@ function variantSchema(
   return v.variant(key, kinds as unknown as Parameters<typeof v.variant>[1], problem as never) as v.GenericSchema;
 }
 
-export const expectSchema = described(
+export const expectSchema = withDescription(
   'Expectations that must hold at this point.',
   objectSchema(
     '“expect”',
@@ -92,17 +92,17 @@ export const expectSchema = described(
 
 const conditionSchema = (condition: (typeof CONDITIONS)[number]): v.GenericSchema =>
   objectSchema(`The condition “${standardName(condition.id)}”`, {
-    condition: described(`Waits until ${condition.label}.`, kindSchema(condition.id)),
+    condition: withDescription(`Waits until ${condition.label}.`, kindSchema(condition.id)),
     ...argEntries(condition),
     within: optional(
-      described(
+      withDescription(
         `The maximum wait, in milliseconds. Default: ${DEFAULT_WITHIN}.`,
         millisecondsSchema('“within”', 0.001, MAX_DURATION_MS),
       ),
     ),
   });
 
-export const whenSchema = described(
+export const whenSchema = withDescription(
   'Waits until the condition is true, for at most “within” milliseconds.',
   variantSchema(
     'A condition',
@@ -114,16 +114,18 @@ export const whenSchema = described(
 
 const answerSchema = objectSchema('An answer', {
   text: lineSchema('An answer', STORY_LIMITS.answer),
-  right: optional(described('Marks a correct answer. At least one answer must be correct.', booleanSchema('“right”'))),
+  right: optional(
+    withDescription('Marks a correct answer. At least one answer must be correct.', booleanSchema('“right”')),
+  ),
   because: optional(proseSchema('“because”', STORY_LIMITS.because)),
 });
-export const askSchema = described(
+export const askSchema = withDescription(
   'A question that the reader must answer before the scenario continues.',
   objectSchema('“ask”', {
     question: lineSchema('A question', STORY_LIMITS.question),
     answers: listSchema('“answers”', answerSchema, STORY_LIMITS.answers),
     until: optional(
-      described(
+      withDescription(
         'The label of the step that reveals the answer. Default: the next step with a note or a question.',
         labelSchema('“until”'),
       ),
@@ -133,10 +135,10 @@ export const askSchema = described(
 
 /** The fields that any step may have, whatever its action. */
 const commonFields = {
-  note: optional(described('A note that is shown after this step.', proseSchema('A note', STORY_LIMITS.note))),
+  note: optional(withDescription('A note that is shown after this step.', proseSchema('A note', STORY_LIMITS.note))),
   ask: optional(askSchema),
   label: optional(
-    described(
+    withDescription(
       'A name for the point just after this step, such as "third-vote". Lessons and the “until” field of a question use this name to refer to that point.',
       labelSchema('A label'),
     ),
@@ -144,15 +146,17 @@ const commonFields = {
   expect: optional(expectSchema),
 };
 const waitFields = {
-  at: optional(described('Waits until this time, in milliseconds.', millisecondsSchema('“at”', 0, MAX_DURATION_MS))),
+  at: optional(
+    withDescription('Waits until this time, in milliseconds.', millisecondsSchema('“at”', 0, MAX_DURATION_MS)),
+  ),
   n: optional(
-    described(
+    withDescription(
       'The number of events that happen at exactly the time “at” before this step runs.',
       integerSchema('“n”', 0, MAX_NUMBER),
     ),
   ),
   after: optional(
-    described(
+    withDescription(
       'Waits this many milliseconds after the previous step.',
       millisecondsSchema('“after”', 0, MAX_DURATION_MS),
     ),
@@ -170,7 +174,7 @@ export const stepSchema = lenientSchema(
       ...STEP_KINDS.map((kind) =>
         objectSchema(`The step “${standardName(kind.id)}”`, {
           ...waitFields,
-          do: described(kind.help, kindSchema(kind.id)),
+          do: withDescription(kind.help, kindSchema(kind.id)),
           ...argEntries(kind),
           ...commonFields,
         }),
@@ -195,7 +199,7 @@ const settingsSchema = objectSchema(
   Object.fromEntries(
     SETTINGS.map(({ id, label, unit, min, max, description }) => {
       const value = unit === 'ms' ? durationSettingSchema(label, min, max) : integerSchema(label, min, max);
-      return [id, optional(described(`${description}${UNIT_SUFFIXES[unit]}`, value))];
+      return [id, optional(withDescription(`${description}${UNIT_SUFFIXES[unit]}`, value))];
     }),
   ),
 );
@@ -220,24 +224,26 @@ const initialSchema = recordSchema(
 const optionEntries = Object.fromEntries(
   OPTIONS.map(({ id, help, default: defaultValue }) => [
     id,
-    optional(described(`${help} Default: ${defaultValue}.`, booleanSchema(`“${standardName(id)}”`))),
+    optional(withDescription(`${help} Default: ${defaultValue}.`, booleanSchema(`“${standardName(id)}”`))),
   ]),
 );
 
 export const clusterSchema = objectSchema('“cluster”', {
   simulatorVersion: optional(
-    described('The simulator version that created the file.', integerSchema('“simulatorVersion”', 1, 1_000_000)),
+    withDescription('The simulator version that created the file.', integerSchema('“simulatorVersion”', 1, 1_000_000)),
   ),
-  servers: optional(described('The number of servers. Default: 5.', integerSchema('“servers”', 1, 51))),
-  seed: optional(described('The seed for all random choices. Default: 1.', integerSchema('“seed”', 0, 0xffff_ffff))),
+  servers: optional(withDescription('The number of servers. Default: 5.', integerSchema('“servers”', 1, 51))),
+  seed: optional(
+    withDescription('The seed for all random choices. Default: 1.', integerSchema('“seed”', 0, 0xffff_ffff)),
+  ),
   clock: optional(
-    described(
+    withDescription(
       'With "manual", timers expire and messages arrive only when a step says so. Default: "auto".',
       keywordSchema('The clock', ['auto', 'manual']),
     ),
   ),
   preset: optional(
-    described(
+    withDescription(
       'Sets several options to resemble a known system, without modeling it fully. Options that you set explicitly override the preset.',
       keywordSchema(
         'The preset',
@@ -247,66 +253,68 @@ export const clusterSchema = objectSchema('“cluster”', {
   ),
   ...optionEntries,
   reads: optional(
-    described(
+    withDescription(
       `The read mode of the clients. Default: "${DEFAULT_READ_MODE}". With "lease", the options ${formatList(Object.keys(optionsRequiredBy('lease')), 'and')} default to true.`,
       keywordSchema('“reads”', READ_MODE_IDS),
     ),
   ),
   maxEntries: optional(
-    described(
+    withDescription(
       'The maximum number of entries in one AppendEntries request. Default: 64.',
       integerSchema('“maxEntries”', 1, 10_000),
     ),
   ),
   writeJitter: optional(
-    described(
+    withDescription(
       'The maximum random delay added to each disk write, in microseconds.',
       integerSchema('“writeJitter”', 0, 1_000_000),
     ),
   ),
+  // Files call this field `requestVoteWithin`.
   askWithin: optional(
-    described(
+    withDescription(
       'A candidate sends RequestVote within this many microseconds, while it is still writing its new term to disk.',
       integerSchema('“requestVoteWithin”', 0, 1_000_000),
     ),
   ),
   unsafe: optional(
-    described(
+    withDescription(
       'Broken rules: deliberate protocol bugs that are enabled in this scenario.',
       listSchema('“unsafe”', keywordSchema('A broken rule', MUTANT_IDS), 50),
     ),
   ),
+  // Files call this field `settings`.
   dials: optional(settingsSchema),
-  initial: optional(described('The initial currentTerm, votedFor and log of each server.', initialSchema)),
+  initial: optional(withDescription('The initial currentTerm, votedFor and log of each server.', initialSchema)),
 });
 
 const longTextSchema = (label: string) => proseSchema(label, 4000);
 export const fileSchema = v.pipe(
   objectSchema('A scenario', {
-    $schema: optional(described('The location of this schema, for editors.', proseSchema('“$schema”', 1000))),
-    raftarium: described('The version of the file format.', numberSchema(v.literal(1, versionProblem))),
+    $schema: optional(withDescription('The location of this schema, for editors.', proseSchema('“$schema”', 1000))),
+    raftarium: withDescription('The version of the file format.', numberSchema(v.literal(1, versionProblem))),
     title: lineSchema('The title', STORY_LIMITS.title),
-    goal: optional(described('What the reader learns from the scenario.', longTextSchema('The goal'))),
+    goal: optional(withDescription('What the reader learns from the scenario.', longTextSchema('The goal'))),
     misconception: optional(
-      described(
+      withDescription(
         'A false belief that the scenario disproves. It is shown under “Common misconception”.',
         longTextSchema('The misconception'),
       ),
     ),
     correction: optional(
-      described('Why the misconception is wrong. It is shown under “In fact”.', longTextSchema('The correction')),
+      withDescription('Why the misconception is wrong. It is shown under “In fact”.', longTextSchema('The correction')),
     ),
     minutes: optional(integerSchema('“minutes”', 0, 1000)),
     sections: optional(
-      described(
+      withDescription(
         'The relevant sections of the paper or dissertation, such as "§5.4.2".',
         listSchema('“sections”', lineSchema('A section', 80), 20),
       ),
     ),
-    tasks: optional(described('Tasks for the reader.', listSchema('“tasks”', lineSchema('A task', 500), 20))),
-    teacher: optional(described('Notes for the teacher.', longTextSchema('“teacher”'))),
+    tasks: optional(withDescription('Tasks for the reader.', listSchema('“tasks”', lineSchema('A task', 500), 20))),
+    teacher: optional(withDescription('Notes for the teacher.', longTextSchema('“teacher”'))),
     shows: optional(
-      described(
+      withDescription(
         'Whether the preview shows the timeline or the final logs.',
         keywordSchema('“shows”', ['timeline', 'logs']),
       ),

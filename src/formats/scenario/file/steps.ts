@@ -30,20 +30,20 @@ export const CONDITION_BY_NAME: ReadonlyMap<string, Parameterized> = new Map(
 );
 
 export function readSteps(steps: readonly FileStep[], servers: number, report: ProblemReporter): ScenarioStep[] {
-  let last = { at: 0, n: 0, step: -1 };
+  let lastTimedStep = { at: 0, n: 0, step: -1 };
   const labelOwners = new Map<string, string>(BUILT_IN_LABELS);
   let serverCount = servers;
   return steps.map((step, i) => {
     const path = ['steps', i];
     const { at, n = 0 } = step;
     if (at !== undefined) {
-      if (at < last.at || (at === last.at && n < last.n)) {
+      if (at < lastTimedStep.at || (at === lastTimedStep.at && n < lastTimedStep.n)) {
         report(
           [...path, 'at'],
-          `This step is earlier than step ${last.step + 1} (at ${last.at}, n ${last.n}). Steps must be in chronological order.`,
+          `This step is earlier than step ${lastTimedStep.step + 1} (at ${lastTimedStep.at}, n ${lastTimedStep.n}). Steps must be in chronological order.`,
         );
       }
-      last = { at, n, step: i };
+      lastTimedStep = { at, n, step: i };
     }
     if (step.label !== undefined) {
       const owner = labelOwners.get(step.label);
@@ -52,12 +52,12 @@ export function readSteps(steps: readonly FileStep[], servers: number, report: P
       labelOwners.set(step.label, `Step ${i + 1}`);
     }
     const until = step.ask?.until ?? 'end';
-    if (until !== 'end' && !steps.some(({ label }, later) => later > i && label === until)) {
+    if (until !== 'end' && !steps.some(({ label }, otherIndex) => otherIndex > i && label === until)) {
       report([...path, 'ask', 'until'], `No later step has the label “${until}”.`);
     }
-    const read = readStep(step, serverCount, path, report);
-    serverCount = serverCountAfter(read.action, serverCount);
-    return read;
+    const scenarioStep = readStep(step, serverCount, path, report);
+    serverCount = serverCountAfter(scenarioStep.action, serverCount);
+    return scenarioStep;
   });
 }
 
@@ -90,9 +90,9 @@ function readWait(
   path: JsonPath,
   report: ProblemReporter,
 ): StepWait | null {
-  const kinds = Object.entries({ at, after, when }).filter(([, value]) => value !== undefined);
-  if (kinds.length > 1) {
-    report([...path, kinds[1]![0]], 'A step can have only one of “at”, “after” and “when”.', 'key');
+  const waitFields = Object.entries({ at, after, when }).filter(([, value]) => value !== undefined);
+  if (waitFields.length > 1) {
+    report([...path, waitFields[1]![0]], 'A step can have only one of “at”, “after” and “when”.', 'key');
   }
   if (n !== undefined && at === undefined) {
     report([...path, 'n'], '“n” counts the events at the time given by “at”, but this step has no “at”.', 'key');
@@ -112,13 +112,19 @@ function readWait(
 function readAction(step: FileStep, servers: number, path: JsonPath, report: ProblemReporter): StepAction | null {
   const verb = step.do;
   if (verb === undefined) return null;
-  const adds = namesNewServers(verb);
-  const checked = checkedArgs(STEP_KIND_BY_NAME.get(verb)!, step, adds ? MAX_SERVER_ID : servers, path, report);
-  if (checked === null || findCommand(verb) === undefined) return { verb, args: checked ?? {} };
-  const args = adds ? checkNewServers({ verb, args: checked }, servers, path, report) : checked;
+  const addsServers = namesNewServers(verb);
+  const validArgs = checkedArgs(
+    STEP_KIND_BY_NAME.get(verb)!,
+    step,
+    addsServers ? MAX_SERVER_ID : servers,
+    path,
+    report,
+  );
+  if (validArgs === null || findCommand(verb) === undefined) return { verb, args: validArgs ?? {} };
+  const args = addsServers ? checkNewServers({ verb, args: validArgs }, servers, path, report) : validArgs;
   // A message that is described by its type gets its id only when the step runs, so validate with a placeholder id.
-  const numbered = Object.entries(args).map(([name, value]) => [name, isMessageRef(value) ? 1 : value] as const);
-  const parsed = parseCommand({ name: verb, args: Object.fromEntries(numbered) });
+  const argsWithIds = Object.entries(args).map(([name, value]) => [name, isMessageRef(value) ? 1 : value] as const);
+  const parsed = parseCommand({ name: verb, args: Object.fromEntries(argsWithIds) });
   if (!parsed.ok) report(path, parsed.problem);
   return { verb, args };
 }

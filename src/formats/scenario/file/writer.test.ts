@@ -5,10 +5,10 @@ import { busyHistory } from '../../../history/testing/random-histories.ts';
 import { SECOND } from '../../../sim/util/time.ts';
 import { readScenario, recordScenario, runScenarioWithHistory, type Scenario, writeScenario } from '../index.ts';
 
-function read(text: string): Scenario {
-  const read = readScenario(text);
-  if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  return read.scenario;
+function parseScenario(text: string): Scenario {
+  const result = readScenario(text);
+  if (!result.ok) throw new Error(JSON.stringify(result.problems));
+  return result.scenario;
 }
 
 describe('writeScenario', () => {
@@ -67,18 +67,18 @@ describe('writeScenario', () => {
 `;
 
   test('round-trips a file that uses every kind of field', () => {
-    const lines = writeScenario(read(text)).split('\n');
+    const lines = writeScenario(parseScenario(text)).split('\n');
     expect(lines.filter((line) => !text.includes(`${line}\n`))).toEqual([
       '    "initial": {',
       '      "S1": { "currentTerm": 2, "votedFor": "S2", "log": "1 2" },',
       '      "S2": { "currentTerm": 1, "votedFor": null, "log": "" }',
     ]);
-    expect(read(writeScenario(read(text)))).toEqual(read(text));
+    expect(parseScenario(writeScenario(parseScenario(text)))).toEqual(parseScenario(text));
   });
 
   test('omits fields that have their default values', () => {
-    const short = writeScenario(read('{ "raftarium": 1, "title": "Short", "steps": [] }'));
-    expect(short).toBe(`{
+    const minimalFile = writeScenario(parseScenario('{ "raftarium": 1, "title": "Short", "steps": [] }'));
+    expect(minimalFile).toBe(`{
   "$schema": "./scenario.schema.json",
   "raftarium": 1,
   "title": "Short",
@@ -86,41 +86,41 @@ describe('writeScenario', () => {
   "steps": []
 }
 `);
-    expect(writeScenario(read(short))).toBe(short);
+    expect(writeScenario(parseScenario(minimalFile))).toBe(minimalFile);
   });
 });
 
 // A recorded scenario must reproduce the original run exactly.
 describe.each(Array.from({ length: 24 }, (_, i) => i + 1))('the recording of random run %i', (seed) => {
-  const original = busyHistory(seed);
-  advance(original, original.world.now + SECOND);
-  const { world } = original;
+  const originalHistory = busyHistory(seed);
+  advance(originalHistory, originalHistory.world.now + SECOND);
+  const { world } = originalHistory;
   const end = { at: world.now, after: world.takenNow };
   const text = writeScenario(recordScenario({ run: world.run, end, title: 'A random run' }));
 
   test('replays to the same state hash', () => {
-    const { result, history } = runScenarioWithHistory(read(text));
+    const { result, history } = runScenarioWithHistory(parseScenario(text));
     expect(result.run).toEqual(world.run);
-    expect(result.end).toEqual(currentMoment(original));
+    expect(result.end).toEqual(currentMoment(originalHistory));
     expect(stateHash(history.world)).toBe(stateHash(world));
   });
 
-  test('is unchanged after reading and writing it again', () => expect(writeScenario(read(text))).toBe(text));
+  test('is unchanged after reading and writing it again', () => expect(writeScenario(parseScenario(text))).toBe(text));
 });
 
 test('recorded notes are sorted by position, after any command at the same position', () => {
   const { run } = busyHistory(3, 5).world;
-  const [first, second] = run.commands;
+  const [firstCommand, secondCommand] = run.commands;
   const scenario = recordScenario({
     run,
     end: { at: 60 * SECOND, after: 0 },
     title: 'Noted',
     notes: [
-      { at: second!.at, after: second!.after, note: 'then this' },
-      { at: first!.at, after: first!.after + 1, note: 'this' },
+      { at: secondCommand!.at, after: secondCommand!.after, note: 'then this' },
+      { at: firstCommand!.at, after: firstCommand!.after + 1, note: 'this' },
     ],
   });
   const notes = scenario.steps.filter(({ action, note }) => action === null && note !== '').map(({ note }) => note);
   expect(notes).toEqual(['this', 'then this']);
-  expect(read(writeScenario(scenario))).toEqual(scenario);
+  expect(parseScenario(writeScenario(scenario))).toEqual(scenario);
 });

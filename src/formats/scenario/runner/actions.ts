@@ -47,18 +47,18 @@ function command(state: ScenarioRunState, name: string, args: StepActionArgs): s
 
 /** Replaces message descriptions with the ids of messages in flight. Returns an error message if there is no match. */
 function resolveMessageRefs(world: World, args: StepActionArgs): Record<string, ArgValue> | string {
-  const found: Record<string, ArgValue> = {};
+  const resolvedArgs: Record<string, ArgValue> = {};
   for (const [name, value] of Object.entries(args)) {
     if (!isMessageRef(value)) {
-      found[name] = value as ArgValue;
+      resolvedArgs[name] = value as ArgValue;
       continue;
     }
     const message = messagesInFlight(world).find((envelope) => matchesRef(value, envelope));
     if (message === undefined)
       return `No ${standardName(value.type)} from ${endpointName(value.from, value)} to ${endpointName(value.to, value)} is in flight.`;
-    found[name] = message.id;
+    resolvedArgs[name] = message.id;
   }
-  return found;
+  return resolvedArgs;
 }
 
 const isMessageRef = (value: StepActionValue): value is MessageRef =>

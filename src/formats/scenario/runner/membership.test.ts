@@ -7,6 +7,7 @@ import { type CommandArgs, type CommandName, commandRejectionText, newestLeader,
 import { play, problemsOf } from '../testing/scenarios.ts';
 
 const MANUAL = { clock: 'manual', servers: 3 };
+// The scripts use some former field names: `goesBy` (configuration), `dials` (settings) and `loseAll` (dropAll).
 const ELECT_S1 = [
   { do: 'timeout', server: 'S1' },
   { do: 'deliverAll' },
@@ -51,12 +52,12 @@ describe('turning on the Configuration at apply time option', () => {
     { do: 'partition', sides: [['S3']] },
     ...COMMIT,
   ];
-  const SWITCHES: [CommandName, CommandArgs][] = [
+  const ENABLING_COMMANDS: [CommandName, CommandArgs][] = [
     ['setOption', { option: 'membersAtApply', state: 'on' }],
     ['setPreset', { preset: 'etcd' }],
   ];
 
-  test.each(SWITCHES)('%s is rejected while configuration entries wait at a paused server', (name, args) => {
+  test.each(ENABLING_COMMANDS)('%s is rejected while configuration entries wait at a paused server', (name, args) => {
     const history = runWithoutFailures(MANUAL, WAITING_AT_S3);
     expect(commandRejectionText(issueCommand(history, name, args).refusal!)).toMatch(
       /^Configuration entry 3 is still in flight to S3/,
@@ -66,7 +67,7 @@ describe('turning on the Configuration at apply time option', () => {
     expect(issueCommand(history, name, args).refusal?.reason).toBe('configurationInFlight');
   });
 
-  test.each(SWITCHES)(
+  test.each(ENABLING_COMMANDS)(
     '%s is rejected while configuration entries are in flight, and accepted once they are dropped',
     (name, args) => {
       const exchanges = ['S2', 'S4', 'S5'].flatMap((server) => [
@@ -96,7 +97,7 @@ describe('turning on the Configuration at apply time option', () => {
       { do: 'healAll' },
       { do: 'heartbeat', server: 'S1' },
     ];
-    expect(issueCommand(runWithoutFailures(MANUAL, steps), ...SWITCHES[0]!).refusal).toBeNull();
+    expect(issueCommand(runWithoutFailures(MANUAL, steps), ...ENABLING_COMMANDS[0]!).refusal).toBeNull();
   });
 });
 
@@ -146,8 +147,8 @@ test.each<[CommandName, CommandArgs]>([
     { do: 'pause', server: 'S1' },
   ]);
   for (const leader of [0, 1]) {
-    const { refusal: rejection, sent } = issueCommand(history, name, { ...args, leader });
-    expect([rejection, sent]).toEqual([{ reason: 'serverIsPaused', facts: { server: 1 } }, 0]);
+    const { refusal: rejection, sent: sentCount } = issueCommand(history, name, { ...args, leader });
+    expect([rejection, sentCount]).toEqual([{ reason: 'serverIsPaused', facts: { server: 1 } }, 0]);
   }
 });
 
@@ -164,20 +165,20 @@ describe('a leader that removes itself from two servers, with the etcd preset', 
       expect: { role: { S1: 'follower' } },
     },
   ];
-  const LOSE_AND_RUN = [
+  const DROP_MESSAGES_AND_RUN = [
     { do: 'loseAll', from: 'S1' },
     { do: 'setClock', clock: 'auto' },
   ];
 
   test('causes a deadlock if its last AppendEntries is lost', () => {
-    const history = runWithoutFailures(ETCD, [...STEP_DOWN, ...LOSE_AND_RUN]);
+    const history = runWithoutFailures(ETCD, [...STEP_DOWN, ...DROP_MESSAGES_AND_RUN]);
     const deadlock = { candidate: 2, configuration: { voters: [1, 2], outgoing: [], learners: [] }, blockers: [1] };
     expect(findElectionDeadlock(history.world)).toEqual(deadlock);
     expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({ deadlock });
     expect(issueCommand(history, 'addServer', { as: 'voter', leader: 0 }).refusal?.reason).toBe('electionDeadlock');
     advance(history, 60_000_000);
-    const latest = { about: 'event', event: history.world.events - 1 } as const;
-    expect(explain(history, latest).diagnosis).toMatchObject({ deadlock });
+    const lastEventQuery = { about: 'event', event: history.world.events - 1 } as const;
+    expect(explain(history, lastEventQuery).diagnosis).toMatchObject({ deadlock });
     expect([newestLeader(history.world), findElectionDeadlock(history.world)]).toEqual([null, deadlock]);
   });
 
@@ -185,7 +186,7 @@ describe('a leader that removes itself from two servers, with the etcd preset', 
     ['its last AppendEntries is still in flight', [...STEP_DOWN, { do: 'setClock', clock: 'auto' }]],
     [
       'its log is not longer than the log of S2',
-      [...STEP_DOWN.filter((step) => step.do !== 'client'), ...LOSE_AND_RUN],
+      [...STEP_DOWN.filter((step) => step.do !== 'client'), ...DROP_MESSAGES_AND_RUN],
     ],
   ])('causes no deadlock if %s', (_, steps) => {
     const history = runWithoutFailures(ETCD, steps);
@@ -197,8 +198,8 @@ describe('a leader that removes itself from two servers, with the etcd preset', 
 
 describe('the documented differences between the presets and the real systems', () => {
   test('with the hashicorp preset, a short log costs one rejection per missing entry', () => {
-    const long = { currentTerm: 1, log: Array(20).fill(1).join(' ') };
-    const initial = { S1: long, S2: long, S3: { currentTerm: 1, log: '1' } };
+    const longLogState = { currentTerm: 1, log: Array(20).fill(1).join(' ') };
+    const initial = { S1: longLogState, S2: longLogState, S3: { currentTerm: 1, log: '1' } };
     runWithoutFailures({ ...MANUAL, preset: 'hashicorp', initial }, [
       { do: 'timeout', server: 'S1' },
       { do: 'deliverAll', expect: { leader: 'S1', mismatches: { S3: 19 } } },

@@ -14,7 +14,13 @@ import { runScenarioWithHistory } from './runner.ts';
 
 const SERVERS = 3;
 const STEP_KINDS: readonly { readonly id: string; readonly params: readonly VerbParam[] }[] = [...VERBS, ...COMMANDS];
-const TYPES = ['RequestVote', 'RequestVoteResponse', 'AppendEntries', 'AppendEntriesResponse', 'ClientAnswer'] as const;
+const MESSAGE_TYPES = [
+  'RequestVote',
+  'RequestVoteResponse',
+  'AppendEntries',
+  'AppendEntriesResponse',
+  'ClientAnswer',
+] as const;
 
 /** Returns a random argument. It is usually valid, but may refer to a server or message that doesn't exist. */
 function randomValue(param: VerbParam, random: RandomSource): StepActionValue {
@@ -26,7 +32,7 @@ function randomValue(param: VerbParam, random: RandomSource): StepActionValue {
       return random(SERVERS);
     case 'message':
       if (random(1) === 0) return 1 + random(40);
-      return { type: TYPES[random(TYPES.length - 1)]!, from: random(SERVERS), to: random(SERVERS) };
+      return { type: MESSAGE_TYPES[random(MESSAGE_TYPES.length - 1)]!, from: random(SERVERS), to: random(SERVERS) };
     case 'servers':
       return [...new Set([server(), server()])];
     case 'sides':
@@ -72,20 +78,20 @@ test.each(Array.from({ length: 60 }, (_, i) => i + 1))(
   (seed) => {
     const random = createRandomSource(seed);
     const clock = random(2) === 0 ? 'auto' : 'manual';
-    const dials = { diskLatency: random(1) * 5, jitter: random(1) * 5 };
-    const empty = scenarioWith({ servers: SERVERS, seed, clock, dials }, [{ after: 1 }]);
+    const settings = { diskLatency: random(1) * 5, jitter: random(1) * 5 };
+    const baseScenario = scenarioWith({ servers: SERVERS, seed, clock, dials: settings }, [{ after: 1 }]);
     const steps = Array.from({ length: 40 }, (): ScenarioStep => {
       const action = random(5) === 0 ? null : randomAction(random);
       return { wait: randomWait(random), action, note: 'Something.', question: null, label: '', expect: [] };
     });
-    const { result, history } = runScenarioWithHistory({ ...empty, steps }, { maxEvents: 20_000 });
+    const { result, history } = runScenarioWithHistory({ ...baseScenario, steps }, { maxEvents: 20_000 });
     const { run, end, story, failures } = result;
     expect(parseRun(run).ok).toBe(true);
     expect(run.commands.length).toBeGreaterThan(10);
     expect(story.length).toBe(steps.length);
     for (const { problem } of failures) expect(problem).toMatch(/^Step \d+: \S.*\.$/);
-    const replayed = createHistory(run);
-    advance(replayed, end.now, { maxEvents: end.events });
-    expect(stateHash(replayed.world)).toBe(stateHash(history.world));
+    const replay = createHistory(run);
+    advance(replay, end.now, { maxEvents: end.events });
+    expect(stateHash(replay.world)).toBe(stateHash(history.world));
   },
 );

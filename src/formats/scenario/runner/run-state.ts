@@ -42,20 +42,20 @@ export function createRunState(
 export function advanceTo(state: ScenarioRunState, time: Micros, eventsToTake = Infinity): void {
   const { history, maxEvents, isOutOfTime } = state;
   const { world } = history;
-  const last = Math.min(maxEvents, world.events + eventsToTake);
+  const eventLimit = Math.min(maxEvents, world.events + eventsToTake);
   const finishedInTime =
-    !isOutOfTime() && catchUp(history, { events: last, now: Math.min(time, MAX_SIMULATED_TIME) }, isOutOfTime);
-  if (!finishedInTime) state.stopReason = takesTooLong(history.world.events);
-  else if (history.world.events >= maxEvents) state.stopReason = tooManyEvents(maxEvents);
+    !isOutOfTime() && catchUp(history, { events: eventLimit, now: Math.min(time, MAX_SIMULATED_TIME) }, isOutOfTime);
+  if (!finishedInTime) state.stopReason = tooLongMessage(history.world.events);
+  else if (history.world.events >= maxEvents) state.stopReason = tooManyEventsMessage(maxEvents);
   else if (time > MAX_SIMULATED_TIME && history.world.now >= MAX_SIMULATED_TIME) {
     state.stopReason = 'The scenario was stopped here because it reached the limit of one hour of simulated time.';
   }
 }
 
-const takesTooLong = (events: number): string =>
+const tooLongMessage = (events: number): string =>
   `The scenario was stopped after ${events} events because it was taking too long to run.`;
 
-const tooManyEvents = (limit: number): string =>
+const tooManyEventsMessage = (limit: number): string =>
   `The scenario was stopped here because it reached the limit of ${limit} events.`;
 
 /**
@@ -64,8 +64,8 @@ const tooManyEvents = (limit: number): string =>
  */
 export function advanceBeforeManualAction(state: ScenarioRunState): void {
   const { world } = state.history;
-  if (world.events >= state.maxEvents) state.stopReason = tooManyEvents(state.maxEvents);
-  else if (state.isOutOfTime()) state.stopReason = takesTooLong(world.events);
+  if (world.events >= state.maxEvents) state.stopReason = tooManyEventsMessage(state.maxEvents);
+  else if (state.isOutOfTime()) state.stopReason = tooLongMessage(world.events);
   else if (world.manual && !state.exact) advanceTo(state, world.now + MANUAL_STEP_TIME);
   state.exact = false;
 }

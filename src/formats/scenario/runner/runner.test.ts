@@ -5,7 +5,7 @@ import { type SimEvent, stateHash } from '../../../sim/index.ts';
 import { MANUAL_CLUSTER, play, problemsOf, scenarioWith } from '../testing/scenarios.ts';
 import { type ScenarioWithHistory, runScenario } from './runner.ts';
 
-const AUTO = { servers: 3, seed: 1, noop: false } as const;
+const AUTO_CLUSTER = { servers: 3, seed: 1, noop: false } as const;
 const CRASH = { do: 'crash', server: 'S3' } as const;
 
 const commands = ({ result }: ScenarioWithHistory) =>
@@ -18,22 +18,22 @@ test('a label marks the moment just after its step, and does not change the run'
     { when: { condition: 'leaderElected' }, label: 'elected' },
     { do: 'elect', server: 'S1', via: ['S2'], label: 'elected-by-hand' },
   ];
-  const labeled = play({ ...AUTO, seed: 4 }, steps);
-  const { markers, run, end } = labeled.result;
+  const labeledRun = play({ ...AUTO_CLUSTER, seed: 4 }, steps);
+  const { markers, run, end } = labeledRun.result;
   expect(Object.keys(markers)).toEqual(['down', 'elected', 'elected-by-hand']);
   expect(markers['down']).toEqual({ events: 4, now: 0 });
-  expect(events(labeled)[markers['elected']!.events - 1]).toMatchObject({ at: markers['elected']!.now });
+  expect(events(labeledRun)[markers['elected']!.events - 1]).toMatchObject({ at: markers['elected']!.now });
   expect(markers['elected-by-hand']).toEqual(end);
-  const unlabeled = play(
-    { ...AUTO, seed: 4 },
+  const unlabeledRun = play(
+    { ...AUTO_CLUSTER, seed: 4 },
     steps.map((step) => ({ ...step, label: undefined })),
   );
-  expect(unlabeled.result).toMatchObject({ run, end, markers: {} });
+  expect(unlabeledRun.result).toMatchObject({ run, end, markers: {} });
 });
 
 describe('waits', () => {
   test('the first step waits until all servers have booted', () => {
-    expect(commands(play(AUTO, [CRASH]))).toEqual([[0, 3, 'crash']]);
+    expect(commands(play(AUTO_CLUSTER, [CRASH]))).toEqual([[0, 3, 'crash']]);
   });
 
   test('under the manual clock, each action runs one millisecond after the previous one', () => {
@@ -46,87 +46,93 @@ describe('waits', () => {
       { at: 0, n: 2, ...CRASH },
       { at: 7.5, do: 'restart', server: 'S3' },
     ];
-    for (const cluster of [AUTO, MANUAL_CLUSTER]) {
+    for (const cluster of [AUTO_CLUSTER, MANUAL_CLUSTER]) {
       expect(commands(play(cluster, steps))).toEqual([
         [0, 2, 'crash'],
         [7.5, 0, 'restart'],
       ]);
     }
-    const timeout = events(play(AUTO, [{ after: 1000 }])).find(({ kind }) => kind === 'timeout')!;
-    const before = play(AUTO, [{ at: timeout.at / 1000, do: 'crash', server: `S${timeout.server}` }]);
-    expect(events(before).some(({ kind }) => kind === 'timeout')).toBe(false);
-    const crashedAfterTimeout = play(AUTO, [
+    const timeout = events(play(AUTO_CLUSTER, [{ after: 1000 }])).find(({ kind }) => kind === 'timeout')!;
+    const crashedBeforeTimeout = play(AUTO_CLUSTER, [
+      { at: timeout.at / 1000, do: 'crash', server: `S${timeout.server}` },
+    ]);
+    expect(events(crashedBeforeTimeout).some(({ kind }) => kind === 'timeout')).toBe(false);
+    const crashedAfterTimeout = play(AUTO_CLUSTER, [
       { at: timeout.at / 1000, n: 1, do: 'crash', server: `S${timeout.server}` },
     ]);
     expect(events(crashedAfterTimeout).filter(({ kind }) => kind === 'timeout')).toHaveLength(1);
   });
 
   test('"at" reports a time that has already passed, but still runs the step', () => {
-    const late = play(AUTO, [{ after: 50 }, { at: 20, ...CRASH }]);
-    expect(problemsOf(late)).toEqual(['Step 2: This step is scheduled for 20 ms, but the time is already 50 ms.']);
-    expect(commands(late)).toEqual([[50, 0, 'crash']]);
-    const after = play(AUTO, [CRASH, { at: 0, n: 1 }]);
-    expect(problemsOf(after)).toEqual([
+    const pastTimeRun = play(AUTO_CLUSTER, [{ after: 50 }, { at: 20, ...CRASH }]);
+    expect(problemsOf(pastTimeRun)).toEqual([
+      'Step 2: This step is scheduled for 20 ms, but the time is already 50 ms.',
+    ]);
+    expect(commands(pastTimeRun)).toEqual([[50, 0, 'crash']]);
+    const pastEventRun = play(AUTO_CLUSTER, [CRASH, { at: 0, n: 1 }]);
+    expect(problemsOf(pastEventRun)).toEqual([
       'Step 2: This step is scheduled for 0 ms with n = 1, but the event count at that time is already 4.',
     ]);
   });
 
   test('"after" waits for the given time after the previous step', () => {
-    const { result } = play(AUTO, [{ after: 20, ...CRASH }, { after: 30 }]);
+    const { result } = play(AUTO_CLUSTER, [{ after: 20, ...CRASH }, { after: 30 }]);
     expect(result.run.commands[0]!.at).toBe(20_000);
     expect(result.end.now).toBe(50_000);
   });
 
   test('"when" stops waiting at the event that makes the condition true', () => {
     const untilElected = { when: { condition: 'leaderElected', within: 2000 } };
-    const { result, history } = play(AUTO, [{ ...untilElected, ...CRASH }]);
-    const elected = result.run.commands[0]!;
+    const { result, history } = play(AUTO_CLUSTER, [{ ...untilElected, ...CRASH }]);
+    const crashCommand = result.run.commands[0]!;
     expect(history.world.nodes.some(({ server }) => server.volatile.role.name === 'leader')).toBe(true);
     expect(history.world.events).toBe(result.end.events);
-    expect(events({ result, history }).at(-2)!.at).toBe(elected.at);
+    expect(events({ result, history }).at(-2)!.at).toBe(crashCommand.at);
   });
 
   test('"when" can match the event of the previous action, but not an event that an earlier wait matched', () => {
-    const starts = { when: { condition: 'startsElection', server: 'S1', within: 1000 } };
-    expect(problemsOf(play(MANUAL_CLUSTER, [{ do: 'timeout', server: 'S1' }, starts]))).toEqual([]);
-    expect(problemsOf(play(MANUAL_CLUSTER, [{ do: 'timeout', server: 'S1' }, starts, starts]))).toEqual([
-      'Step 3: Timed out after 1000 ms while waiting until S1 starts an election.',
-    ]);
+    const untilElectionStarts = { when: { condition: 'startsElection', server: 'S1', within: 1000 } };
+    expect(problemsOf(play(MANUAL_CLUSTER, [{ do: 'timeout', server: 'S1' }, untilElectionStarts]))).toEqual([]);
+    expect(
+      problemsOf(play(MANUAL_CLUSTER, [{ do: 'timeout', server: 'S1' }, untilElectionStarts, untilElectionStarts])),
+    ).toEqual(['Step 3: Timed out after 1000 ms while waiting until S1 starts an election.']);
   });
 });
 
 describe('actions', () => {
   test('a rejected command is recorded as an event and reported as a failure', () => {
-    const played = play(MANUAL_CLUSTER, [{ do: 'restart', server: 'S3' }, CRASH]);
-    expect(problemsOf(played)).toEqual(['Step 1: S3 is not down, so it can’t be restarted.']);
-    expect(played.result.failures[0]).toMatchObject({ step: 0, event: 3 });
-    expect(events(played).map(({ refusal }) => refusal?.reason)).toContain('serverIsNotDown');
-    expect(played.history.world.nodes[2]!.status).toBe('down');
+    const outcome = play(MANUAL_CLUSTER, [{ do: 'restart', server: 'S3' }, CRASH]);
+    expect(problemsOf(outcome)).toEqual(['Step 1: S3 is not down, so it can’t be restarted.']);
+    expect(outcome.result.failures[0]).toMatchObject({ step: 0, event: 3 });
+    expect(events(outcome).map(({ refusal }) => refusal?.reason)).toContain('serverIsNotDown');
+    expect(outcome.history.world.nodes[2]!.status).toBe('down');
   });
 
   test('a rejected command is not a failure in a recording, where every step has an exact time', () => {
-    const played = play(MANUAL_CLUSTER, [
+    const outcome = play(MANUAL_CLUSTER, [
       { at: 1, do: 'restart', server: 'S3' },
       { at: 2, ...CRASH },
     ]);
-    expect(problemsOf(played)).toEqual([]);
-    expect(events(played).map(({ refusal }) => refusal?.reason)).toContain('serverIsNotDown');
+    expect(problemsOf(outcome)).toEqual([]);
+    expect(events(outcome).map(({ refusal }) => refusal?.reason)).toContain('serverIsNotDown');
   });
 
   test('a message description selects the oldest matching message in flight', () => {
     const request = { type: 'RequestVote', from: 'S1', to: 'S2' };
     const timeout = { do: 'timeout', server: 'S1' };
-    const played = play(MANUAL_CLUSTER, [timeout, timeout, { do: 'deliver', message: request }]);
-    expect(played.result.run.commands[2]).toMatchObject({ name: 'deliver', args: { message: 1 } });
-    const none = play(MANUAL_CLUSTER, [{ do: 'deliver', message: { ...request, type: 'AppendEntriesResponse' } }]);
-    expect(problemsOf(none)).toEqual(['Step 1: No AppendEntriesResponse from S1 to S2 is in flight.']);
+    const outcome = play(MANUAL_CLUSTER, [timeout, timeout, { do: 'deliver', message: request }]);
+    expect(outcome.result.run.commands[2]).toMatchObject({ name: 'deliver', args: { message: 1 } });
+    const unmatchedRun = play(MANUAL_CLUSTER, [
+      { do: 'deliver', message: { ...request, type: 'AppendEntriesResponse' } },
+    ]);
+    expect(problemsOf(unmatchedRun)).toEqual(['Step 1: No AppendEntriesResponse from S1 to S2 is in flight.']);
   });
 
   test('a malformed command is reported as a failure instead of throwing', () => {
     const scenario = scenarioWith(MANUAL_CLUSTER, [CRASH]);
     const [step] = scenario.steps;
-    const malformed = ['fly', 'crash'].map((verb) => ({ ...step!, action: { verb, args: { planet: 3 } } }));
-    const { failures } = runScenario({ ...scenario, steps: malformed });
+    const malformedSteps = ['fly', 'crash'].map((verb) => ({ ...step!, action: { verb, args: { planet: 3 } } }));
+    const { failures } = runScenario({ ...scenario, steps: malformedSteps });
     expect(failures.map(({ step }) => step)).toEqual([0, 1]);
     expect(failures[0]!.problem).toContain('Unknown command “fly”');
   });
@@ -140,33 +146,33 @@ describe('the result', () => {
     { do: 'setClock', clock: 'auto' },
     { after: 300, ask: { question: 'Who leads?', answers: [{ text: 'S1', right: true }, { text: 'S2' }] } },
   ];
-  const played = play(MANUAL_CLUSTER, steps, { leader: 'S3' });
+  const outcome = play(MANUAL_CLUSTER, steps, { leader: 'S3' });
 
   test('contains a run that replays to the same state hash', () => {
-    const { result, history } = played;
-    const replayed = createHistory(result.run);
-    advance(replayed, result.end.now, { maxEvents: result.end.events });
-    expect(stateHash(replayed.world)).toBe(stateHash(history.world));
-    expect([replayed.world.events, replayed.world.now]).toEqual([result.end.events, result.end.now]);
+    const { result, history } = outcome;
+    const replay = createHistory(result.run);
+    advance(replay, result.end.now, { maxEvents: result.end.events });
+    expect(stateHash(replay.world)).toBe(stateHash(history.world));
+    expect([replay.world.events, replay.world.now]).toEqual([result.end.events, result.end.now]);
   });
 
   test('lists the steps that have a note or a question, each with the moment just after it', () => {
-    const { story, run, end } = played.result;
+    const { story, run, end } = outcome.result;
     expect(story.map(({ index, note, question }) => [index, note, question?.text])).toEqual([
       [0, 'S1 leads.', undefined],
       [4, '', 'Who leads?'],
     ]);
-    const elected = run.commands.findIndex(({ name }) => name === 'write') - 1;
-    expect(story[0]!.moment.now).toBe(run.commands[elected]!.at);
+    const lastElectionCommandIndex = run.commands.findIndex(({ name }) => name === 'write') - 1;
+    expect(story[0]!.moment.now).toBe(run.commands[lastElectionCommandIndex]!.at);
     expect(story[1]!.moment).toEqual(end);
   });
 
   test('reports failed expectations, both of steps and at the end', () => {
-    expect(problemsOf(played)).toEqual([
+    expect(problemsOf(outcome)).toEqual([
       'Step 2: S1’s log: expected “1 1”, got “1”.',
       'At the end: Leader: expected S3, got S1.',
     ]);
-    expect(played.result.failures.map(({ step, path }) => [step, path])).toEqual([
+    expect(outcome.result.failures.map(({ step, path }) => [step, path])).toEqual([
       [1, ['steps', 1, 'expect', 'log', 'S1']],
       [-1, ['expect', 'leader']],
     ]);
@@ -184,61 +190,67 @@ describe('the result', () => {
   });
 
   test('ends after the servers boot if there are no steps', () => {
-    const { result } = play(AUTO, []);
+    const { result } = play(AUTO_CLUSTER, []);
     expect(result).toMatchObject({ story: [], failures: [], end: { events: 3, now: 0 } });
   });
 });
 
 describe('limits', () => {
   test('a scenario stops at the event limit', () => {
-    const played = play(AUTO, [{ after: 60_000 }, CRASH], { leader: 'S9' }, { maxEvents: 500 });
-    expect(problemsOf(played)).toEqual([
+    const outcome = play(AUTO_CLUSTER, [{ after: 60_000 }, CRASH], { leader: 'S9' }, { maxEvents: 500 });
+    expect(problemsOf(outcome)).toEqual([
       'Step 1: The scenario was stopped here because it reached the limit of 500 events.',
     ]);
-    expect(played.result.end.events).toBe(500);
+    expect(outcome.result.end.events).toBe(500);
   });
 
   test('a scenario stops when it runs out of real time, in any kind of step', () => {
-    const tooLong = /^Step 1: The scenario was stopped after \d+ events because it was taking too long to run\.$/;
+    const tooLongPattern =
+      /^Step 1: The scenario was stopped after \d+ events because it was taking too long to run\.$/;
     const waits = [
       { after: 3_000_000 },
+      // `clientHears` is the former name of the condition `requestEnds`.
       { when: { condition: 'clientHears', within: 3_000_000 } },
       { do: 'elect', server: 'S1', via: ['S2', 'S3'] },
     ];
     for (const step of waits) {
       let polls = 0;
-      const exhausted = () => ++polls > 3;
-      const { failures, end } = play(AUTO, [step, CRASH], { leader: 'S3' }, { isOutOfTime: exhausted }).result;
-      expect(failures.map(({ problem }) => problem)).toEqual([expect.stringMatching(tooLong)]);
+      const isOutOfTime = () => ++polls > 3;
+      const { failures, end } = play(AUTO_CLUSTER, [step, CRASH], { leader: 'S3' }, { isOutOfTime }).result;
+      expect(failures.map(({ problem }) => problem)).toEqual([expect.stringMatching(tooLongPattern)]);
       expect(end.events).toBeLessThan(20_000);
     }
   });
 
   test('commands count toward the event limit under either clock', () => {
-    for (const cluster of [AUTO, MANUAL_CLUSTER]) {
+    for (const cluster of [AUTO_CLUSTER, MANUAL_CLUSTER]) {
       const crashesAndRestarts = Array.from({ length: 50 }, (_, i) => ({
         do: i % 2 === 0 ? 'crash' : 'restart',
         server: 'S1',
       }));
-      const played = play(cluster, crashesAndRestarts, {}, { maxEvents: 20 });
-      expect(played.result.end.events).toBe(20);
-      expect(problemsOf(played)).toHaveLength(1);
+      const outcome = play(cluster, crashesAndRestarts, {}, { maxEvents: 20 });
+      expect(outcome.result.end.events).toBe(20);
+      expect(problemsOf(outcome)).toHaveLength(1);
     }
   });
 
   test('a scenario stops after one hour of simulated time', () => {
-    const day = { after: 24 * 3600 * 1000 };
+    const oneDayWait = { after: 24 * 3600 * 1000 };
     const steps = [
       { at: 0, n: 3, do: 'crash', server: 'S1' },
       { do: 'crash', server: 'S2' },
       { do: 'crash', server: 'S3' },
     ];
-    for (const last of [day, { at: day.after }, { when: { condition: 'leaderElected', within: day.after } }]) {
-      const played = play(AUTO, [...steps, last]);
-      expect(problemsOf(played).at(-1)).toBe(
+    for (const lastStep of [
+      oneDayWait,
+      { at: oneDayWait.after },
+      { when: { condition: 'leaderElected', within: oneDayWait.after } },
+    ]) {
+      const outcome = play(AUTO_CLUSTER, [...steps, lastStep]);
+      expect(problemsOf(outcome).at(-1)).toBe(
         'Step 4: The scenario was stopped here because it reached the limit of one hour of simulated time.',
       );
-      expect(played.result.end.now).toBe(3600 * 1_000_000);
+      expect(outcome.result.end.now).toBe(3600 * 1_000_000);
     }
   });
 });

@@ -32,12 +32,12 @@ export function runScenarioWithHistory(scenario: Scenario, options: ScenarioRunO
   const failures: ScenarioFailure[] = [];
   const fail = (step: number, problem: string, subpath: ScenarioFailure['path'] = []) => {
     if (problem === '') return;
-    const where = step < 0 ? 'At the end' : `Step ${step + 1}`;
+    const location = step < 0 ? 'At the end' : `Step ${step + 1}`;
     const path = step < 0 ? subpath : ['steps', step, ...subpath];
-    failures.push({ step, path, problem: `${where}: ${problem}`, event: history.world.events - 1 });
+    failures.push({ step, path, problem: `${location}: ${problem}`, event: history.world.events - 1 });
   };
-  const checkExpectations = (step: number, expected: readonly ScenarioExpectation[]) => {
-    for (const { name, value } of expected) {
+  const checkExpectations = (step: number, expectations: readonly ScenarioExpectation[]) => {
+    for (const { name, value } of expectations) {
       for (const [key, part] of splitByKey(value)) {
         fail(step, checkExpectation(history, { name, value: part }), ['expect', name, ...key]);
       }
@@ -74,12 +74,12 @@ function runStep(
 ): EventId {
   fail(waitForStep(state, wait, previousStepStart));
   const { world } = state.history;
-  const first = world.events;
+  const firstEventId = world.events;
   if (action !== null && state.stopReason === '') {
     const problem = runAction(state, action);
     if (state.stopReason === '') fail(problem);
   }
-  return first;
+  return firstEventId;
 }
 
 /**

@@ -35,6 +35,7 @@ function awaitPosition(state: ScenarioRunState, at: Micros, after: number): stri
   const { world } = state.history;
   state.exact = true;
   if (at < world.now) return `This step is scheduled for ${at / MS} ms, but the time is already ${world.now / MS} ms.`;
+  // `takenNow` is the number of events already processed at exactly the current time.
   if (at === world.now && after < world.takenNow) {
     return `This step is scheduled for ${at / MS} ms with n = ${after}, but the event count at that time is already ${world.takenNow}.`;
   }
@@ -46,35 +47,36 @@ function awaitPosition(state: ScenarioRunState, at: Micros, after: number): stri
   return '';
 }
 
-type Until = Extract<StepWait, { kind: 'until' }>;
+type UntilWait = Extract<StepWait, { kind: 'until' }>;
 
 /** The sets of arguments that each end the wait: more than one if a name covers several checks. */
 function alternativesOf({ name, args }: NamedCondition): readonly CommandArgs[] {
-  const covered = name === 'violation' ? CHECKS.filter(({ id }) => isCoveredBy(id, args['property'])) : [];
-  return covered.length > 0 ? covered.map(({ id }) => ({ property: id })) : [args];
+  const coveredChecks = name === 'violation' ? CHECKS.filter(({ id }) => isCoveredBy(id, args['property'])) : [];
+  return coveredChecks.length > 0 ? coveredChecks.map(({ id }) => ({ property: id })) : [args];
 }
 
 /** The last event of the previous step's action is checked first, because it may already satisfy the condition. */
 function awaitCondition(
   state: ScenarioRunState,
-  { condition: name, args, within }: Until,
+  { condition: name, args, within }: UntilWait,
   previousStepStart: EventId,
 ): string {
   const parsed = parseCondition({ name, args });
   if (!parsed.ok) return parsed.problem;
   const { condition } = parsed;
-  const holds = predicateFor(condition.name);
+  const predicate = predicateFor(condition.name);
   const alternatives = alternativesOf(condition);
   const isSatisfiedBy = (event: SimEvent | undefined, world: World) =>
-    event !== undefined && alternatives.some((alternative) => holds(world, event, alternative));
+    event !== undefined && alternatives.some((alternative) => predicate(world, event, alternative));
   const { history } = state;
-  const last = history.world.events - 1;
-  if (last >= previousStepStart && isSatisfiedBy(eventById(history, last), history.world)) return '';
+  const lastEventId = history.world.events - 1;
+  if (lastEventId >= previousStepStart && isSatisfiedBy(eventById(history, lastEventId), history.world)) return '';
   const deadline = history.world.now + within;
   while (state.stopReason === '') {
     const { events } = history.world;
     advanceTo(state, deadline, 1);
     if (history.world.events === events) break;
+    // `draft` is the record of the event that has just been processed.
     if (isSatisfiedBy(history.world.draft, history.world)) return '';
   }
   // If the scenario was stopped, the wait didn't time out, and the caller reports the stop reason instead.

@@ -7,9 +7,9 @@ import type { Scenario } from '../types.ts';
 type Steps = readonly Readonly<Record<string, unknown>>[];
 
 export function scenarioOf(text: string): Scenario {
-  const read = readScenario(text);
-  if (!read.ok) throw new Error(read.problems.map(({ line, problem }) => `line ${line}: ${problem}`).join('\n'));
-  return read.scenario;
+  const result = readScenario(text);
+  if (!result.ok) throw new Error(result.problems.map(({ line, problem }) => `line ${line}: ${problem}`).join('\n'));
+  return result.scenario;
 }
 
 export function scenarioWith(cluster: object, steps: Steps, expect: object = {}): Scenario {

@@ -25,48 +25,57 @@ export function transcript({ result, history }: { result: ScenarioResult; histor
   };
   for (const event of eventsFrom(history, 0)) {
     addNotesUpTo(event.id);
-    const violated = violations.filter((violation) => violation.event === event.id).map(({ check }) => `!! ${check}`);
-    const parts = [describeEvent(event), describeChanges(event), event.fired.map(rule).join(', '), ...violated];
-    lines.push(`${ms(event.at)}  ${parts.filter((part) => part !== '').join('  | ')}`);
+    const violationMarks = violations
+      .filter((violation) => violation.event === event.id)
+      .map(({ check }) => `!! ${check}`);
+    const parts = [
+      describeEvent(event),
+      describeChanges(event),
+      event.fired.map(ruleText).join(', '),
+      ...violationMarks,
+    ];
+    lines.push(`${formatTime(event.at)}  ${parts.filter((part) => part !== '').join('  | ')}`);
   }
   addNotesUpTo(Infinity);
   return lines.join('\n');
 }
 
-const ms = (time: number): string => (time / 1000).toFixed(3).padStart(9);
+const formatTime = (time: number): string => (time / 1000).toFixed(3).padStart(9);
 const nodeName = (server: number): string => (server === 0 ? 'client' : `S${server}`);
 
 function describeEvent(event: SimEvent): string {
-  const { kind, server, timer, command, envelope, refusal: rejection, lost } = event;
-  const message = envelope === null ? '' : `m${envelope.id} ${route(envelope)} ${body(envelope)}`;
-  const loss = lost === null ? '' : ` lost (${lost})`;
+  const { kind, server, timer, command, envelope, refusal: rejection, lost: lossReason } = event;
+  const message = envelope === null ? '' : `m${envelope.id} ${routeText(envelope)} ${bodyText(envelope)}`;
+  const loss = lossReason === null ? '' : ` lost (${lossReason})`;
   if (command !== null) {
-    const args = Object.entries(command.args).map(([name, value]) => `${name}=${text(value)}`);
-    const shown = message === '' ? [command.name, ...args].join(' ') : `${command.name} ${message}`;
-    return `do ${shown}${loss}${rejection === null ? '' : ` refused (${rejection.reason})`}`;
+    const args = Object.entries(command.args).map(([name, value]) => `${name}=${argText(value)}`);
+    const commandText = message === '' ? [command.name, ...args].join(' ') : `${command.name} ${message}`;
+    return `do ${commandText}${loss}${rejection === null ? '' : ` refused (${rejection.reason})`}`;
   }
   if (message !== '') return `${message}${loss}`;
   return kind === 'timeout' ? `${nodeName(server)} ${timer} timeout` : `${nodeName(server)} ${kind}`;
 }
 
-const text = (value: ArgValue): string =>
+const argText = (value: ArgValue): string =>
   typeof value === 'object'
     ? value.map((side) => (typeof side === 'object' ? side.join(',') : side)).join('|')
     : String(value);
 
-function route(envelope: Envelope): string {
+function routeText(envelope: Envelope): string {
   const client = clientOfEnvelope(envelope);
-  return [envelope.from, envelope.to].map((end) => (end === 0 && client > 1 ? `C${client}` : nodeName(end))).join('->');
+  return [envelope.from, envelope.to]
+    .map((endpoint) => (endpoint === 0 && client > 1 ? `C${client}` : nodeName(endpoint)))
+    .join('->');
 }
 
-function body({ body }: Envelope): string {
+function bodyText({ body }: Envelope): string {
   switch (body.type) {
     case 'RequestVoteRequest':
       return `RequestVote T${body.term} last ${body.lastLogIndex}:${body.lastLogTerm}`;
     case 'RequestVoteResponse':
       return `${body.voteGranted ? 'yes' : 'no'} T${body.term}`;
     case 'AppendEntriesRequest':
-      return `AppendEntries T${body.term} prev ${body.prevLogIndex}:${body.prevLogTerm} [${body.entries.map(entry).join(' ')}] commit ${body.leaderCommit}`;
+      return `AppendEntries T${body.term} prev ${body.prevLogIndex}:${body.prevLogTerm} [${body.entries.map(entryText).join(' ')}] commit ${body.leaderCommit}`;
     case 'AppendEntriesResponse':
       return body.success ? `stored ${body.matchIndex} T${body.term}` : `refused ${body.prevLogIndex} T${body.term}`;
     case 'InstallSnapshotRequest':
@@ -90,7 +99,7 @@ function body({ body }: Envelope): string {
   }
 }
 
-const entry = ({ index, term, payload }: Entry): string =>
+const entryText = ({ index, term, payload }: Entry): string =>
   payload.kind === 'configuration'
     ? `${index}:${term} ${configurationText(payload.configuration)}`
     : `${index}:${term}`;
@@ -98,8 +107,8 @@ const entry = ({ index, term, payload }: Entry): string =>
 /** Lists the parts of the server's state that the event changed. */
 function describeChanges({ server, before, after }: SimEvent): string {
   if (before === null || after === null || before === after) return '';
-  const [old, now] = [facts(before), facts(after)];
-  const changes = now.filter((fact, i) => fact !== old[i]);
+  const [oldFacts, newFacts] = [facts(before), facts(after)];
+  const changes = newFacts.filter((fact, i) => fact !== oldFacts[i]);
   return changes.length === 0 ? '' : `${nodeName(server)}: ${changes.join(', ')}`;
 }
 
@@ -115,4 +124,4 @@ function facts({ persistent, volatile }: Server): string[] {
   ];
 }
 
-const rule = ({ rule, verdict }: Fired): string => (verdict === 'acted' ? rule : `${rule} refuses`);
+const ruleText = ({ rule, verdict }: Fired): string => (verdict === 'acted' ? rule : `${rule} refuses`);

@@ -24,11 +24,11 @@ export function clientSchema(label: string): v.GenericSchema<string> {
 
 /** Accepts a list of clients, or a string such as "C1 C2" or "C1, C2". */
 export function clientListSchema(label: string): v.GenericSchema<string[]> {
-  const read = (value: unknown): unknown =>
+  const normalize = (value: unknown): unknown =>
     typeof value === 'string' ? (value.match(/(?:C\s+)?[^\s,;]+/gi) ?? []) : value;
   return lenientSchema(
     listSchema(label, clientSchema(label), MAX_CLIENTS),
-    read,
+    normalize,
     v.pipe(v.string(), v.regex(/^[Cc\d\s,;]*$/)),
   );
 }

@@ -35,9 +35,9 @@ export function logSchema(label: string) {
     const cause = typeof input === 'string' ? parseText(input).problem.replace(/^the /, 'The ') : '';
     return `${label} must list the term of each entry, starting at index 1, such as "1 1 4", not “${showValue(input)}”. ${cause}`.trim();
   };
-  const tooLong = ({ input }: { input: string }) =>
+  const tooLongMessage = ({ input }: { input: string }) =>
     `${label} can have at most ${MAX_CHARACTERS} characters, but it has ${input.length}.`;
-  const schema = v.pipe(v.string(problem), v.maxLength(MAX_CHARACTERS, tooLong), v.regex(TERMS, problem));
+  const schema = v.pipe(v.string(problem), v.maxLength(MAX_CHARACTERS, tooLongMessage), v.regex(TERMS, problem));
   const alternativeForms = [
     v.pipe(v.string(), v.regex(/^[\d\s,;|()[\]{}-]*$/)),
     plainIntegerSchema(0, 9),

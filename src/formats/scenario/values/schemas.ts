@@ -37,7 +37,7 @@ function describedAs<Schema extends v.GenericSchema>(schema: Schema, description
   return { ...(description as Schema), '~run': schema['~run'].bind(schema) };
 }
 
-const deprecated = (schema: v.GenericSchema): v.GenericSchema => v.pipe(schema, v.metadata({ deprecated: true }));
+const markDeprecated = (schema: v.GenericSchema): v.GenericSchema => v.pipe(schema, v.metadata({ deprecated: true }));
 
 const NUMBER = /^\s*-?\d+(\.\d+)?\s*$/;
 /** Also accepts a number in quotes. */
@@ -91,15 +91,15 @@ export function kindSchema(id: string): v.GenericSchema {
  */
 function namesSchema(keywords: readonly string[]): v.GenericSchema {
   const names = keywords.map(standardName);
-  const standard = names.length === 1 ? v.literal(names[0]!) : v.picklist(names);
-  const former = keywords.flatMap((keyword) => formerName(keyword) ?? []);
-  return former.length === 0 ? standard : v.union([standard, deprecated(v.picklist(former))]);
+  const standardSchema = names.length === 1 ? v.literal(names[0]!) : v.picklist(names);
+  const formerNames = keywords.flatMap((keyword) => formerName(keyword) ?? []);
+  return formerNames.length === 0 ? standardSchema : v.union([standardSchema, markDeprecated(v.picklist(formerNames))]);
 }
 
 /**
  * Matches control characters and lone surrogates. Format characters are allowed, because they join emoji and letters.
  */
-const CONTROL = /(?!\n)[\p{Cc}\p{Cs}]/u;
+const CONTROL_CHARACTER = /(?!\n)[\p{Cc}\p{Cs}]/u;
 
 /** Accepts multiline text. Use `lineSchema` for a single line. */
 export function proseSchema(label: string, max: number) {
@@ -107,9 +107,9 @@ export function proseSchema(label: string, max: number) {
     v.string(({ input }) => `${label} must be text in double quotes, not “${showValue(input)}”.`),
     v.maxLength(max, ({ input }) => `${label} can have at most ${max} characters, but it has ${input.length}.`),
     v.check(
-      (text) => !CONTROL.test(text),
+      (text) => !CONTROL_CHARACTER.test(text),
       ({ input }) =>
-        `${label} must not contain control characters, but it contains ${codePointLabel(CONTROL.exec(input)![0])}.`,
+        `${label} must not contain control characters, but it contains ${codePointLabel(CONTROL_CHARACTER.exec(input)![0])}.`,
     ),
   );
   const normalize = (value: unknown) =>
@@ -172,19 +172,19 @@ export function labelSchema(label: string) {
  */
 export function objectSchema<const Entries extends v.ObjectEntries>(label: string, entries: Entries) {
   const keys = Object.keys(entries);
-  const renamed = keys.filter((key) => otherName(key) !== key);
+  const renamedKeys = keys.filter((key) => otherName(key) !== key);
   const schema = v.strictObject(entries, ({ expected, received, input }) => {
     if (expected === 'never') {
-      const duplicate = renamed.find((key) => otherName(key) === input);
-      return duplicate === undefined
+      const duplicateKey = renamedKeys.find((key) => otherName(key) === input);
+      return duplicateKey === undefined
         ? unknownNameMessage(`${label} has no field`, input, keys.map(standardName))
-        : `“${formerName(duplicate)}” is the former name of “${standardName(duplicate)}”. Use only one of them.`;
+        : `“${formerName(duplicateKey)}” is the former name of “${standardName(duplicateKey)}”. Use only one of them.`;
     }
     if (received === 'undefined') return `${label} requires the field “${standardName(expected.slice(1, -1))}”.`;
     return `${label} must be an object in braces, not “${showValue(input)}”.`;
   });
-  if (renamed.length === 0) return withoutLists(schema);
-  const normalize = (value: unknown) => (isRecord(value) ? withKeys(value, renamed) : value);
+  if (renamedKeys.length === 0) return withoutLists(schema);
+  const normalize = (value: unknown) => (isRecord(value) ? withKeys(value, renamedKeys) : value);
   return describedAs(withoutLists(lenientSchema(schema, normalize)), v.strictObject(withBothNames(entries)));
 }
 
@@ -201,12 +201,14 @@ function withKeys(object: Readonly<Record<string, unknown>>, keys: readonly stri
 function withBothNames(entries: v.ObjectEntries): v.ObjectEntries {
   return Object.fromEntries(
     Object.entries(entries).flatMap(([key, schema]) => {
-      const former = formerName(key);
-      if (former === undefined) return [[key, schema]];
-      const formerField = deprecated(v.pipe(v.unknown(), v.description(`The former name of “${standardName(key)}”.`)));
+      const formerKey = formerName(key);
+      if (formerKey === undefined) return [[key, schema]];
+      const formerField = markDeprecated(
+        v.pipe(v.unknown(), v.description(`The former name of “${standardName(key)}”.`)),
+      );
       return [
         [standardName(key), v.exactOptional(schema as v.GenericSchema)],
-        [former, v.exactOptional(formerField)],
+        [formerKey, v.exactOptional(formerField)],
       ];
     }),
   );

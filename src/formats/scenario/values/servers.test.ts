@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { readScenario } from '../file/reader.ts';
 
-const LIMIT = 'A cluster has at most 51 servers, S1 to S51.';
+const LIMIT_MESSAGE = 'A cluster has at most 51 servers, S1 to S51.';
 
-function problemsOf(parts: object): string[] {
-  const read = readScenario(JSON.stringify({ raftarium: 1, title: 'A test', steps: [], ...parts }));
-  return read.ok ? [] : read.problems.map(({ problem }) => problem);
+function problemsOf(fields: object): string[] {
+  const result = readScenario(JSON.stringify({ raftarium: 1, title: 'A test', steps: [], ...fields }));
+  return result.ok ? [] : result.problems.map(({ problem }) => problem);
 }
 
 test.each([
@@ -23,14 +23,15 @@ test.each([
   { expect: { log: { S52: '1' } } },
   { expect: { members: 'S1 S52' } },
   { expect: { members: 'S1-S52' } },
+  // `goesBy` is the former name of the `configuration` expectation.
   { expect: { goesBy: { S1: 'S52' } } },
   { cluster: { initial: { S52: { currentTerm: 1 } } } },
   { cluster: { initial: { S1: { currentTerm: 1, votedFor: 'S52' } } } },
-])('the error for %j names the limit', (parts) => {
-  expect(problemsOf(parts)).toEqual([expect.stringContaining(LIMIT)]);
+])('the error for %j names the limit', (fields) => {
+  expect(problemsOf(fields)).toEqual([expect.stringContaining(LIMIT_MESSAGE)]);
 });
 
 test('S51 is accepted, and other mistakes do not mention the limit', () => {
   expect(problemsOf({ cluster: { servers: 51 }, expect: { leader: 'S51', members: 'S1-S51' } })).toEqual([]);
-  expect(problemsOf({ expect: { leader: 'first' } })).toEqual([expect.not.stringContaining(LIMIT)]);
+  expect(problemsOf({ expect: { leader: 'first' } })).toEqual([expect.not.stringContaining(LIMIT_MESSAGE)]);
 });

@@ -27,10 +27,10 @@ export function serverListSchema(label: string) {
 export function configurationSchema(label: string) {
   const problem = ({ input }: { input: unknown }) =>
     `${label} must be a list of servers such as "S1 S2 S3", or a joint configuration such as "S1 S2 S3 -> S3 S4 S5", not “${showValue(input)}”.${serverLimitNote(input)}`;
-  const read = (value: unknown) => {
+  const normalize = (value: unknown) => {
     const groups = typeof value === 'string' ? value.split(/->|→/) : [value];
-    const named = groups.map(serversIn);
-    return named.includes(null) ? value : named.map((group) => sortUnique(group!).join(' ')).join(' -> ');
+    const serverLists = groups.map(serversIn);
+    return serverLists.includes(null) ? value : serverLists.map((group) => sortUnique(group!).join(' ')).join(' -> ');
   };
   return lenientSchema(
     v.pipe(
@@ -38,7 +38,7 @@ export function configurationSchema(label: string) {
       v.regex(CONFIGURATION_PATTERN, problem),
       v.check((text) => !CONFIGURATION_PATTERN.test(text) || serverLimitNote(text) === '', problem),
     ),
-    read,
+    normalize,
     v.union([v.string(), v.array(serverSchema(label))]),
   );
 }

@@ -9,28 +9,33 @@ export { editDistance };
  * Returns a message such as "Unknown step “partiton”. Did you mean “partition”? Expected ...", given the prefix
  * "Unknown step".
  */
-export function unknownNameMessage(prefix: string, word: unknown, known: readonly string[]): string {
-  const suggestion = typeof word === 'string' ? closestMatch(word, known) : undefined;
+export function unknownNameMessage(prefix: string, word: unknown, knownNames: readonly string[]): string {
+  const suggestion = typeof word === 'string' ? closestMatch(word, knownNames) : undefined;
   const hint =
     suggestion === undefined ? '.' : `${invisibleCharacterNote(String(word))}. Did you mean “${suggestion}”?`;
-  return `${prefix} “${showValue(word)}”${hint} Expected ${describeAllowed(word, known)}.`;
+  return `${prefix} “${showValue(word)}”${hint} Expected ${describeAllowed(word, knownNames)}.`;
 }
 
 /** Points out an invisible character, which text copied from a web page or a chat often contains. */
 function invisibleCharacterNote(word: string): string {
-  const [invisible] = /(?! )[\p{C}\p{Z}]/u.exec(word) ?? [];
-  return invisible === undefined ? '' : `, which contains the invisible character ${codePointLabel(invisible)}`;
+  const [invisibleCharacter] = /(?! )[\p{C}\p{Z}]/u.exec(word) ?? [];
+  return invisibleCharacter === undefined
+    ? ''
+    : `, which contains the invisible character ${codePointLabel(invisibleCharacter)}`;
 }
 
 /**
  * Returns the known word with the smallest edit distance, or undefined if that distance is large for the word's length.
  */
-export function closestMatch(word: string, known: readonly string[]): string | undefined {
+export function closestMatch(word: string, knownNames: readonly string[]): string | undefined {
   if (word.length > 40) return undefined;
-  const ranked = known.map((candidate) => ({
+  const candidates = knownNames.map((candidate) => ({
     candidate,
     changes: editDistance(word.toLowerCase(), candidate.toLowerCase()),
   }));
-  const best = ranked.sort((a, b) => a.changes - b.changes)[0];
-  return best !== undefined && best.changes <= Math.max(1, best.candidate.length / 3) ? best.candidate : undefined;
+  const closestCandidate = candidates.sort((a, b) => a.changes - b.changes)[0];
+  return closestCandidate !== undefined &&
+    closestCandidate.changes <= Math.max(1, closestCandidate.candidate.length / 3)
+    ? closestCandidate.candidate
+    : undefined;
 }

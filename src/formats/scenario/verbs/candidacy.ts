@@ -19,31 +19,35 @@ export const CANDIDACY_PARAMS: readonly VerbParam[] = [
 export function runCandidacy(
   context: VerbContext,
   args: StepActionArgs,
-  run: (context: VerbContext, server: ServerId, via: readonly ServerId[]) => string,
+  run: (context: VerbContext, server: ServerId, voters: readonly ServerId[]) => string,
 ): string {
   const server = args['server'] as ServerId;
-  const via = args['via'] as readonly ServerId[];
-  return checkParticipants(context, server, via) || run(context, server, via);
+  const voters = args['via'] as readonly ServerId[];
+  return checkParticipants(context, server, voters) || run(context, server, voters);
 }
 
 /** Returns why the listed servers cannot hold the election, or '' if they can. */
-function checkParticipants(context: VerbContext, server: ServerId, via: readonly ServerId[]): string {
-  if (via.includes(server)) return `S${server} always votes for itself. Remove it from “via”.`;
-  return firstProblem([server, ...via], (id) => whyUnavailable(context.world, id));
+function checkParticipants(context: VerbContext, server: ServerId, voters: readonly ServerId[]): string {
+  if (voters.includes(server)) return `S${server} always votes for itself. Remove it from “via”.`;
+  return firstProblem([server, ...voters], (id) => whyUnavailable(context.world, id));
 }
 
 /**
  * Makes the server time out and request votes. With PreVote, it requests real votes only after a majority grants
  * pre-votes (PV-4).
  */
-export function requestVotes(context: VerbContext, server: ServerId, via: readonly ServerId[]): string {
-  const since = context.world.nextMessage;
+export function requestVotes(context: VerbContext, server: ServerId, voters: readonly ServerId[]): string {
+  const firstMessageId = context.world.nextMessage;
   return (
     context.command('timeout', { server }) ||
     finishWrites(context, server) ||
-    (roleOf(context.world, server) === 'preCandidate' ? requestAll(context, 'PreVote', server, via, since) : '') ||
-    (roleOf(context.world, server) === 'candidate' ? requestAll(context, 'RequestVote', server, via, since) : '') ||
-    holdOtherMessages(context, server, since)
+    (roleOf(context.world, server) === 'preCandidate'
+      ? requestAll(context, 'PreVote', server, voters, firstMessageId)
+      : '') ||
+    (roleOf(context.world, server) === 'candidate'
+      ? requestAll(context, 'RequestVote', server, voters, firstMessageId)
+      : '') ||
+    holdOtherMessages(context, server, firstMessageId)
   );
 }
 
@@ -52,28 +56,30 @@ function requestAll(
   context: VerbContext,
   rpc: 'PreVote' | 'RequestVote',
   server: ServerId,
-  via: readonly ServerId[],
-  since: MessageId,
+  voters: readonly ServerId[],
+  firstMessageId: MessageId,
 ): string {
   const deliverRequest = (voter: ServerId) => {
-    const [sent] = messagesBetween(context.world, `${rpc}Request`, server, voter, since);
-    return sent === undefined ? `S${server}’s ${rpc} request does not reach S${voter}.` : deliverMessage(context, sent);
+    const [request] = messagesBetween(context.world, `${rpc}Request`, server, voter, firstMessageId);
+    return request === undefined
+      ? `S${server}’s ${rpc} request does not reach S${voter}.`
+      : deliverMessage(context, request);
   };
   const deliverReply = (voter: ServerId) => {
-    const [sent] = messagesBetween(context.world, `${rpc}Response`, voter, server, since);
-    if (sent !== undefined) return deliverMessage(context, sent);
+    const [reply] = messagesBetween(context.world, `${rpc}Response`, voter, server, firstMessageId);
+    if (reply !== undefined) return deliverMessage(context, reply);
     return hearsFromLeader(context.world, voter) ? '' : `No ${rpc} reply from S${voter} reaches S${server}.`;
   };
-  return firstProblem(via, deliverRequest) || firstProblem(via, deliverReply);
+  return firstProblem(voters, deliverRequest) || firstProblem(voters, deliverReply);
 }
 
 /** Holds the server's other new messages, which the automatic clock would otherwise deliver. */
-function holdOtherMessages(context: VerbContext, server: ServerId, since: MessageId): string {
+function holdOtherMessages(context: VerbContext, server: ServerId, firstMessageId: MessageId): string {
   if (context.world.manual) return '';
-  const rest = messagesInFlight(context.world).filter(({ id, from, fate }) => {
-    return from === server && id >= since && fate !== 'held';
+  const otherMessages = messagesInFlight(context.world).filter(({ id, from, fate }) => {
+    return from === server && id >= firstMessageId && fate !== 'held';
   });
-  return firstProblem(rest, ({ id }) => context.command('hold', { message: id }));
+  return firstProblem(otherMessages, ({ id }) => context.command('hold', { message: id }));
 }
 
 /** Whether the server rejects candidates because it recently heard from a leader (PV-2, CQ-3). */

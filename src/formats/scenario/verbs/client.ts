@@ -30,12 +30,12 @@ function request(context: VerbContext, command: 'write' | 'read', args: StepActi
   const target = (args['target'] as ServerId) || leaderOf(context.world);
   if (target === 0)
     return `There is no leader to ${command === 'write' ? 'write to' : 'read from'}. Elect one first, or set “target”.`;
-  const since = context.world.nextMessage;
+  const firstMessageId = context.world.nextMessage;
   const problem = whyUnavailable(context.world, target) || context.command(command, { ...args, target });
   if (problem !== '') return problem;
-  const sent = messagesBetween(context.world, 'ClientRequest', CLIENT, target, since).at(-1);
-  if (sent === undefined) return `The request does not reach S${target}.`;
-  return deliverMessage(context, sent) || finishWrites(context, target);
+  const requestMessage = messagesBetween(context.world, 'ClientRequest', CLIENT, target, firstMessageId).at(-1);
+  if (requestMessage === undefined) return `The request does not reach S${target}.`;
+  return deliverMessage(context, requestMessage) || finishWrites(context, target);
 }
 
 /** Returns the running leader with the highest term, or 0 if there is none. */

@@ -10,7 +10,7 @@ export const deliverAll: ScenarioVerb = {
   params: [],
   help: 'Delivers all messages in flight in the order they were sent, and all the messages that they cause, until none are left.',
   perform(context) {
-    for (let delivered = 0; delivered < MAX_MESSAGES; delivered++) {
+    for (let deliveries = 0; deliveries < MAX_MESSAGES; deliveries++) {
       const writeProblem = firstProblem(context.world.nodes, ({ id }) => finishWrites(context, id));
       const [message] = messagesInFlight(context.world);
       if (writeProblem !== '' || message === undefined) return writeProblem;

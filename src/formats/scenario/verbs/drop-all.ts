@@ -7,7 +7,7 @@ export const dropAll: ScenarioVerb = {
   params: [{ name: 'from', type: 'server', label: 'Sender' }],
   help: 'Drops all of this server’s messages that are still in flight.',
   perform(context, args) {
-    const sent = messagesInFlight(context.world).filter(({ from }) => from === args['from']);
-    return firstProblem(sent, ({ id }) => context.command('drop', { message: id }));
+    const messages = messagesInFlight(context.world).filter(({ from }) => from === args['from']);
+    return firstProblem(messages, ({ id }) => context.command('drop', { message: id }));
   },
 };

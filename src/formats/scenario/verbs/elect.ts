@@ -21,25 +21,25 @@ export const elect: ScenarioVerb = {
  * Retries only if a voter had already reached the candidate's term, because that voter may have voted for another
  * server. A vote denied because of the candidate's log would be denied in every term. Failed tries remain in the run.
  */
-function campaign(context: VerbContext, server: ServerId, via: readonly ServerId[]): string {
+function campaign(context: VerbContext, server: ServerId, voters: readonly ServerId[]): string {
   for (let tries = 1; ; tries++) {
-    const highestVoterTerm = Math.max(0, ...via.map((voter) => termOf(context.world, voter)));
+    const highestVoterTerm = Math.max(0, ...voters.map((voter) => termOf(context.world, voter)));
     const term = termOf(context.world, server) + 1;
-    const problem = requestVotes(context, server, via);
+    const problem = requestVotes(context, server, voters);
     if (problem !== '' || roleOf(context.world, server) === 'leader') return problem;
     if (term > highestVoterTerm || tries === MAX_TRIES) {
-      const votes =
-        via.length === 0
+      const votesText =
+        voters.length === 0
           ? 'with only its own vote. List its voters in “via”'
-          : `after requesting votes from ${listServerNames(via)}`;
-      return `S${server} does not win the election for term ${term} ${votes}.${stickinessHint(context.world, via)}`;
+          : `after requesting votes from ${listServerNames(voters)}`;
+      return `S${server} does not win the election for term ${term} ${votesText}.${stickinessHint(context.world, voters)}`;
     }
   }
 }
 
 /** Explains the failure if some voters recently heard from a leader. Otherwise returns ''. */
-function stickinessHint(world: World, via: readonly ServerId[]): string {
-  const sticky = via.filter((voter) => hearsFromLeader(world, voter));
-  if (sticky.length === 0) return '';
-  return ` A server that recently heard from a leader does not vote for another candidate. First use “expireMinTimeout” on ${listServerNames(sticky)}.`;
+function stickinessHint(world: World, voters: readonly ServerId[]): string {
+  const stickyVoters = voters.filter((voter) => hearsFromLeader(world, voter));
+  if (stickyVoters.length === 0) return '';
+  return ` A server that recently heard from a leader does not vote for another candidate. First use “expireMinTimeout” on ${listServerNames(stickyVoters)}.`;
 }

@@ -13,19 +13,17 @@ type Body = Envelope['body'];
 type Type = Body['type'];
 export type InFlightMessage<T extends Type> = Envelope & { readonly body: Extract<Body, { type: T }> };
 
-/**
- * Returns the matching messages in flight, in the order they were sent. Messages with an id below `since` are skipped.
- */
+/** Returns the matching messages in flight, in the order they were sent. Ids below `firstMessageId` are skipped. */
 export function messagesBetween<T extends Type>(
   world: World,
   type: T,
   from: ServerId,
   to: ServerId,
-  since: MessageId = 0,
+  firstMessageId: MessageId = 0,
 ): InFlightMessage<T>[] {
   return messagesInFlight(world).filter(
     (envelope): envelope is InFlightMessage<T> =>
-      envelope.body.type === type && envelope.from === from && envelope.to === to && envelope.id >= since,
+      envelope.body.type === type && envelope.from === from && envelope.to === to && envelope.id >= firstMessageId,
   );
 }
 

@@ -41,44 +41,47 @@ function bringUpToDate(context: VerbContext, from: ServerId, to: ServerId, upto:
     // A removed leader steps down as soon as its removal is committed (MC-9), which is not a failure.
     if (leader === null && isSameTerm && exchanges > 0) return '';
     if (leader === null || !isSameTerm) return `S${from} is not a leader, so it cannot send entries.`;
-    const last = lastIndex(nodeOf(context.world, from).server.persistent.log);
-    const target = upto === 0 ? last : Math.min(upto, last);
-    const next = requests(context.world, from, to, term).find((request) => lastIndexOf(request) <= target);
-    if (next === undefined && commitIndexDelivered && leader.matchIndex[to]! >= target) return '';
-    const problem = next === undefined ? sendAgain(context, from, to, target) : exchange(context, next);
+    const lastLogIndex = lastIndex(nodeOf(context.world, from).server.persistent.log);
+    const targetIndex = upto === 0 ? lastLogIndex : Math.min(upto, lastLogIndex);
+    const nextRequest = requestsInFlight(context.world, from, to, term).find(
+      (request) => lastIndexOf(request) <= targetIndex,
+    );
+    if (nextRequest === undefined && commitIndexDelivered && leader.matchIndex[to]! >= targetIndex) return '';
+    const problem =
+      nextRequest === undefined ? sendAgain(context, from, to, targetIndex) : exchange(context, nextRequest);
     if (problem !== '') return problem;
-    commitIndexDelivered ||= next !== undefined && carriesCommitIndex(next, commitIndex);
+    commitIndexDelivered ||= nextRequest !== undefined && carriesCommitIndex(nextRequest, commitIndex);
   }
   return `S${to} still rejects AppendEntries after ${MAX_EXCHANGES} messages.`;
 }
 
 /** Triggers a heartbeat, which makes the leader send a request to every follower. */
-function sendAgain(context: VerbContext, from: ServerId, to: ServerId, target: Index): string {
+function sendAgain(context: VerbContext, from: ServerId, to: ServerId, targetIndex: Index): string {
   const problem = context.command('heartbeat', { server: from }) || finishWrites(context, from);
   if (problem !== '') return problem;
-  const sent = requests(context.world, from, to, termOf(context.world, from)).at(-1);
-  if (sent === undefined) return `S${from}’s messages do not reach S${to}.`;
-  if (lastIndexOf(sent) <= target) return '';
-  if (sent.body.type === 'InstallSnapshotRequest') {
-    return `S${from} has compacted its log through index ${lastIndexOf(sent)}, so it cannot stop at index ${target}.`;
+  const request = requestsInFlight(context.world, from, to, termOf(context.world, from)).at(-1);
+  if (request === undefined) return `S${from}’s messages do not reach S${to}.`;
+  if (lastIndexOf(request) <= targetIndex) return '';
+  if (request.body.type === 'InstallSnapshotRequest') {
+    return `S${from} has compacted its log through index ${lastIndexOf(request)}, so it cannot stop at index ${targetIndex}.`;
   }
-  return `S${from} sends all entries through index ${lastIndexOf(sent)} in one request. Lower “maxEntries” to send fewer.`;
+  return `S${from} sends all entries through index ${lastIndexOf(request)} in one request. Lower “maxEntries” to send fewer.`;
 }
 
 /** Delivers a request and then its reply. */
 function exchange(context: VerbContext, request: Request): string {
   const { from, to } = request;
-  const since = context.world.nextMessage;
+  const firstMessageId = context.world.nextMessage;
   const problem = deliverMessage(context, request);
   if (problem !== '') return problem;
   const reply =
-    messagesBetween(context.world, 'AppendEntriesResponse', to, from, since)[0] ??
-    messagesBetween(context.world, 'InstallSnapshotResponse', to, from, since)[0];
+    messagesBetween(context.world, 'AppendEntriesResponse', to, from, firstMessageId)[0] ??
+    messagesBetween(context.world, 'InstallSnapshotResponse', to, from, firstMessageId)[0];
   return reply === undefined ? `No reply from S${to} reaches S${from}.` : deliverMessage(context, reply);
 }
 
 /** Returns the leader's requests in flight to the follower, in the order they were sent. */
-const requests = (world: World, from: ServerId, to: ServerId, term: Term): Request[] =>
+const requestsInFlight = (world: World, from: ServerId, to: ServerId, term: Term): Request[] =>
   [
     ...messagesBetween(world, 'AppendEntriesRequest', from, to),
     ...messagesBetween(world, 'InstallSnapshotRequest', from, to),

@@ -6,9 +6,11 @@ import type { ScenarioWithHistory } from '../runner/runner.ts';
 import { MANUAL_CLUSTER, play, problemsOf } from '../testing/scenarios.ts';
 import { VERBS } from './index.ts';
 
+// `via` lists the voters. The scripts also use former names: `goesBy` (configuration), `dials` (settings), `refuses`
+// (rejects), `silence` (expireMinTimeout) and `loseAll` (dropAll).
 const ELECT = { do: 'elect', server: 'S1', via: ['S2'] } as const;
 const WRITE = { do: 'client', target: 'S1', key: 'x', value: '1' } as const;
-const TO_S2 = { do: 'replicate', from: 'S1', to: 'S2' } as const;
+const REPLICATE_TO_S2 = { do: 'replicate', from: 'S1', to: 'S2' } as const;
 const CRASH_S2 = { do: 'crash', server: 'S2' } as const;
 
 const commandsIssued = ({ history }: ScenarioWithHistory) =>
@@ -27,10 +29,10 @@ test.each(VERBS)('$id has help text and a label for every parameter', ({ help, p
 
 describe('elect', () => {
   test('exchanges RequestVote with only the listed voters, and leaves all other messages in flight', () => {
-    const played = play(MANUAL_CLUSTER, [ELECT], { leader: 'S1', votedFor: { S2: 'S1', S3: null } });
-    expect(problemsOf(played)).toEqual([]);
-    expect(commandsIssued(played)).toEqual(['timeout', 'RequestVoteRequest 1-2', 'RequestVoteResponse 2-1']);
-    expect(inFlight(played)).toEqual([
+    const outcome = play(MANUAL_CLUSTER, [ELECT], { leader: 'S1', votedFor: { S2: 'S1', S3: null } });
+    expect(problemsOf(outcome)).toEqual([]);
+    expect(commandsIssued(outcome)).toEqual(['timeout', 'RequestVoteRequest 1-2', 'RequestVoteResponse 2-1']);
+    expect(inFlight(outcome)).toEqual([
       'RequestVoteRequest 1-3',
       'AppendEntriesRequest 1-2',
       'AppendEntriesRequest 1-3',
@@ -39,22 +41,22 @@ describe('elect', () => {
 
   test('retries in a higher term if a voter has already voted, and keeps the failed try in the run', () => {
     const steps = [ELECT, { do: 'crash', server: 'S1' }, { do: 'elect', server: 'S3', via: ['S2'] }];
-    const played = play(MANUAL_CLUSTER, steps, { leader: 'S3', currentTerm: { S3: 2 }, leaders: { 2: 'S3' } });
-    expect(problemsOf(played)).toEqual([]);
-    expect(commandsIssued(played).filter((name) => name === 'timeout')).toHaveLength(3);
+    const outcome = play(MANUAL_CLUSTER, steps, { leader: 'S3', currentTerm: { S3: 2 }, leaders: { 2: 'S3' } });
+    expect(problemsOf(outcome)).toEqual([]);
+    expect(commandsIssued(outcome).filter((name) => name === 'timeout')).toHaveLength(3);
   });
 
   test('needs only two tries, even if a voter is many terms ahead', () => {
     const initial = { S2: { currentTerm: 900, votedFor: 'S3' } };
-    const played = play({ ...MANUAL_CLUSTER, initial }, [ELECT], { currentTerm: { S1: 901 } });
-    expect(problemsOf(played)).toEqual([]);
-    expect(commandsIssued(played).filter((name) => name === 'timeout')).toHaveLength(2);
+    const outcome = play({ ...MANUAL_CLUSTER, initial }, [ELECT], { currentTerm: { S1: 901 } });
+    expect(problemsOf(outcome)).toEqual([]);
+    expect(commandsIssued(outcome).filter((name) => name === 'timeout')).toHaveLength(2);
   });
 
   test('stops retrying when a voter has a more up-to-date log', () => {
     const initial = { S2: { currentTerm: 1, log: '1' } };
-    const played = play({ ...MANUAL_CLUSTER, initial }, [ELECT]);
-    expect(problemsOf(played)).toEqual([
+    const outcome = play({ ...MANUAL_CLUSTER, initial }, [ELECT]);
+    expect(problemsOf(outcome)).toEqual([
       'Step 1: S1 does not win the election for term 2 after requesting votes from S2.',
     ]);
   });
@@ -65,8 +67,8 @@ describe('elect', () => {
     [[{ do: 'cut', a: 'S1', b: 'S2' }], 'Step 2: S1’s RequestVote request does not reach S2.'],
     [[{ do: 'cutOneWay', from: 'S2', to: 'S1' }], 'Step 2: No RequestVote reply from S2 reaches S1.'],
     [[ELECT], 'Step 2: S1 is already a leader, so it can’t time out and start an election.'],
-  ])('reports why it fails after %j', (before, problem) => {
-    expect(problemsOf(play(MANUAL_CLUSTER, [...before, ELECT]))).toEqual([problem]);
+  ])('reports why it fails after %j', (earlierSteps, problem) => {
+    expect(problemsOf(play(MANUAL_CLUSTER, [...earlierSteps, ELECT]))).toEqual([problem]);
   });
 
   test('rejects the candidate as its own voter, and wins without voters only in a single-server cluster', () => {
@@ -78,28 +80,28 @@ describe('elect', () => {
   });
 
   test('completes the disk writes of the candidate and the voter', () => {
-    const played = play({ ...MANUAL_CLUSTER, dials: { diskLatency: 10 } }, [ELECT], { leader: 'S1' });
-    expect(problemsOf(played)).toEqual([]);
-    expect(commandsIssued(played).filter((name) => name === 'completeWrite')).toHaveLength(2);
+    const outcome = play({ ...MANUAL_CLUSTER, dials: { diskLatency: 10 } }, [ELECT], { leader: 'S1' });
+    expect(problemsOf(outcome)).toEqual([]);
+    expect(commandsIssued(outcome).filter((name) => name === 'completeWrite')).toHaveLength(2);
   });
 
   test('takes no simulated time under the automatic clock, and holds the other messages', () => {
-    const played = play({ servers: 3, noop: false }, [{ after: 10, ...ELECT }, { after: 50 }], { leader: 'S1' });
-    expect(problemsOf(played)).toEqual([]);
-    expect(new Set(played.result.run.commands.map(({ at }) => at))).toEqual(new Set([10_000]));
-    expect(inFlight(played)).toContain('RequestVoteRequest 1-3');
-    expect(played.history.world.nodes[2]!.server.persistent.currentTerm).toBe(0);
+    const outcome = play({ servers: 3, noop: false }, [{ after: 10, ...ELECT }, { after: 50 }], { leader: 'S1' });
+    expect(problemsOf(outcome)).toEqual([]);
+    expect(new Set(outcome.result.run.commands.map(({ at }) => at))).toEqual(new Set([10_000]));
+    expect(inFlight(outcome)).toContain('RequestVoteRequest 1-3');
+    expect(outcome.history.world.nodes[2]!.server.persistent.currentTerm).toBe(0);
   });
 });
 
 test('campaign makes a single attempt, even if the candidate loses', () => {
   const campaign = { do: 'campaign', server: 'S3', via: ['S2'] };
-  const played = play(MANUAL_CLUSTER, [ELECT, campaign], {
+  const outcome = play(MANUAL_CLUSTER, [ELECT, campaign], {
     role: { S1: 'leader', S3: 'candidate' },
     votedFor: { S2: 'S1' },
   });
-  expect(problemsOf(played)).toEqual([]);
-  expect(commandsIssued(played).filter((name) => name === 'timeout')).toHaveLength(2);
+  expect(problemsOf(outcome)).toEqual([]);
+  expect(commandsIssued(outcome).filter((name) => name === 'timeout')).toHaveLength(2);
 });
 
 describe('client', () => {
@@ -124,13 +126,13 @@ describe('client', () => {
 
 describe('replicate', () => {
   test('updates matchIndex after an election, even if the follower already has the entry (EL-5)', () => {
-    const reelect = [{ do: 'crash', server: 'S1' }, { do: 'restart', server: 'S1' }, ELECT, TO_S2];
-    const played = play(MANUAL_CLUSTER, [ELECT, WRITE, TO_S2, ...reelect], {
+    const reelect = [{ do: 'crash', server: 'S1' }, { do: 'restart', server: 'S1' }, ELECT, REPLICATE_TO_S2];
+    const outcome = play(MANUAL_CLUSTER, [ELECT, WRITE, REPLICATE_TO_S2, ...reelect], {
       matchIndex: { S1: { S2: 1, S3: 0 } },
       nextIndex: { S1: { S2: 2 } },
       mismatches: { S2: 0 },
     });
-    expect(problemsOf(played)).toEqual([]);
+    expect(problemsOf(outcome)).toEqual([]);
   });
 
   test('retries after each rejection', () => {
@@ -139,29 +141,33 @@ describe('replicate', () => {
       [false, { S2: 4 }],
       [true, { S2: 1 }],
     ] as const) {
-      const played = play({ ...MANUAL_CLUSTER, initial, fastBacktrack }, [ELECT, TO_S2], {
+      const outcome = play({ ...MANUAL_CLUSTER, initial, fastBacktrack }, [ELECT, REPLICATE_TO_S2], {
         log: { S2: '1 1 1 1' },
         mismatches,
       });
-      expect(problemsOf(played)).toEqual([]);
+      expect(problemsOf(outcome)).toEqual([]);
     }
   });
 
   test('sends the current commitIndex, in a new request if none in flight has it', () => {
-    const played = play(MANUAL_CLUSTER, [ELECT, WRITE, TO_S2, TO_S2], { commitIndex: { S1: 1, S2: 1, S3: 0 } });
-    expect(problemsOf(played)).toEqual([]);
+    const outcome = play(MANUAL_CLUSTER, [ELECT, WRITE, REPLICATE_TO_S2, REPLICATE_TO_S2], {
+      commitIndex: { S1: 1, S2: 1, S3: 0 },
+    });
+    expect(problemsOf(outcome)).toEqual([]);
     // The requests that are still in flight to S3 have an older leaderCommit.
-    const late = play(MANUAL_CLUSTER, [ELECT, WRITE, TO_S2, { ...TO_S2, to: 'S3' }], { commitIndex: { S3: 1 } });
-    expect(problemsOf(late)).toEqual([]);
+    const lateFollowerRun = play(MANUAL_CLUSTER, [ELECT, WRITE, REPLICATE_TO_S2, { ...REPLICATE_TO_S2, to: 'S3' }], {
+      commitIndex: { S3: 1 },
+    });
+    expect(problemsOf(lateFollowerRun)).toEqual([]);
   });
 
   test('stops at the index "upto", or fails if no request ends at that index', () => {
     const oneEntryPerRequest = { ...MANUAL_CLUSTER, maxEntries: 1 };
-    const steps = [ELECT, WRITE, WRITE, WRITE, { ...TO_S2, upto: 2 }];
+    const steps = [ELECT, WRITE, WRITE, WRITE, { ...REPLICATE_TO_S2, upto: 2 }];
     expect(problemsOf(play(oneEntryPerRequest, steps, { log: { S2: '1 1' }, commitIndex: { S1: 2 } }))).toEqual([]);
     expect(problemsOf(play(MANUAL_CLUSTER, steps, { log: { S2: '1 1' } }))).toEqual([]);
     const withStartingLog = { ...MANUAL_CLUSTER, initial: { S1: { currentTerm: 1, log: '1 1 1' } } };
-    expect(problemsOf(play(withStartingLog, [ELECT, { ...TO_S2, upto: 2 }]))[0]).toContain('maxEntries');
+    expect(problemsOf(play(withStartingLog, [ELECT, { ...REPLICATE_TO_S2, upto: 2 }]))[0]).toContain('maxEntries');
   });
 
   test.each([
@@ -170,26 +176,26 @@ describe('replicate', () => {
     [[ELECT, { do: 'cut', a: 'S1', b: 'S2' }], 'Step 3: S1’s messages do not reach S2.'],
     [[ELECT, { do: 'cutOneWay', from: 'S2', to: 'S1' }], 'Step 3: No reply from S2 reaches S1.'],
     [[ELECT, { do: 'elect', server: 'S3', via: ['S2'] }], 'Step 3: S1 is not a leader, so it cannot send entries.'],
-  ])('reports why it fails after %j', (before, problem) => {
-    expect(problemsOf(play(MANUAL_CLUSTER, [...before, TO_S2]))).toEqual([problem]);
+  ])('reports why it fails after %j', (earlierSteps, problem) => {
+    expect(problemsOf(play(MANUAL_CLUSTER, [...earlierSteps, REPLICATE_TO_S2]))).toEqual([problem]);
   });
 });
 
 test('deliverAll delivers messages and completes disk writes until nothing is in flight', () => {
   const cluster = { ...MANUAL_CLUSTER, dials: { diskLatency: 10 } };
-  const played = play(cluster, [ELECT, WRITE, { do: 'deliverAll' }], {
+  const outcome = play(cluster, [ELECT, WRITE, { do: 'deliverAll' }], {
     log: { S1: '1', S2: '1', S3: '1' },
     clients: ['done'],
   });
-  expect(problemsOf(played)).toEqual([]);
-  expect(inFlight(played)).toEqual([]);
+  expect(problemsOf(outcome)).toEqual([]);
+  expect(inFlight(outcome)).toEqual([]);
   expect(problemsOf(play(cluster, [ELECT, CRASH_S2, { do: 'deliverAll' }]))).toEqual([]);
 });
 
 test('dropAll (formerly loseAll) drops only the messages from the given server', () => {
-  const played = play(MANUAL_CLUSTER, [ELECT, { do: 'timeout', server: 'S3' }, { do: 'loseAll', from: 'S1' }]);
-  expect(problemsOf(played)).toEqual([]);
-  expect(inFlight(played)).toEqual(['RequestVoteRequest 3-1', 'RequestVoteRequest 3-2']);
+  const outcome = play(MANUAL_CLUSTER, [ELECT, { do: 'timeout', server: 'S3' }, { do: 'loseAll', from: 'S1' }]);
+  expect(problemsOf(outcome)).toEqual([]);
+  expect(inFlight(outcome)).toEqual(['RequestVoteRequest 3-1', 'RequestVoteRequest 3-2']);
 });
 
 /** S1 is the leader and has committed ten entries with S2. S3 has none of them. */
@@ -197,7 +203,7 @@ const TEN_ENTRIES = [
   ELECT,
   { do: 'cut', a: 'S1', b: 'S3' },
   ...Array.from({ length: 10 }, () => WRITE),
-  TO_S2,
+  REPLICATE_TO_S2,
   { do: 'loseAll', from: 'S1' },
 ];
 const SNAPSHOT = { do: 'snapshot', server: 'S1', upto: 8 } as const;
@@ -205,21 +211,21 @@ const HEAL = { do: 'healAll' } as const;
 
 describe('snapshot', () => {
   test('compacts the log up to the given index, or up to lastApplied by default', () => {
-    const upto = play(MANUAL_CLUSTER, [...TEN_ENTRIES, SNAPSHOT], {
+    const partialSnapshotRun = play(MANUAL_CLUSTER, [...TEN_ENTRIES, SNAPSHOT], {
       lastIncludedIndex: { S1: 8, S2: 0 },
       log: { S1: '1 1' },
     });
-    expect(problemsOf(upto)).toEqual([]);
-    const all = play(MANUAL_CLUSTER, [...TEN_ENTRIES, { do: 'snapshot', server: 'S1' }], {
+    expect(problemsOf(partialSnapshotRun)).toEqual([]);
+    const fullSnapshotRun = play(MANUAL_CLUSTER, [...TEN_ENTRIES, { do: 'snapshot', server: 'S1' }], {
       lastIncludedIndex: { S1: 10 },
     });
-    expect(problemsOf(all)).toEqual([]);
+    expect(problemsOf(fullSnapshotRun)).toEqual([]);
   });
 
   test('writes the snapshot to disk before the next step', () => {
     const steps = [...TEN_ENTRIES, SNAPSHOT, { do: 'crash', server: 'S1' }];
-    const played = play({ ...MANUAL_CLUSTER, dials: { diskLatency: 10 } }, steps, { lastIncludedIndex: { S1: 8 } });
-    expect(problemsOf(played)).toEqual([]);
+    const outcome = play({ ...MANUAL_CLUSTER, dials: { diskLatency: 10 } }, steps, { lastIncludedIndex: { S1: 8 } });
+    expect(problemsOf(outcome)).toEqual([]);
   });
 
   test.each([
@@ -237,34 +243,34 @@ describe('snapshot', () => {
 
 describe('replicate, when the follower needs compacted entries', () => {
   test('sends the snapshot in chunks, and then the entries after it', () => {
-    const played = play(MANUAL_CLUSTER, [...TEN_ENTRIES, SNAPSHOT, HEAL, { ...TO_S2, to: 'S3' }], {
+    const outcome = play(MANUAL_CLUSTER, [...TEN_ENTRIES, SNAPSHOT, HEAL, { ...REPLICATE_TO_S2, to: 'S3' }], {
       lastIncludedIndex: { S3: 8 },
       log: { S3: '1 1' },
       commitIndex: { S3: 10 },
       store: { S3: { x: '1' } },
       fires: ['SN-3', 'SN-8'],
     });
-    expect(problemsOf(played)).toEqual([]);
-    expect(commandsIssued(played).filter((name) => name === 'InstallSnapshotRequest 1-3')).toHaveLength(4);
+    expect(problemsOf(outcome)).toEqual([]);
+    expect(commandsIssued(outcome).filter((name) => name === 'InstallSnapshotRequest 1-3')).toHaveLength(4);
   });
 
   test('fails if "upto" is inside the snapshot', () => {
-    expect(problemsOf(play(MANUAL_CLUSTER, [...TEN_ENTRIES, SNAPSHOT, HEAL, { ...TO_S2, to: 'S3', upto: 5 }]))).toEqual(
-      ['Step 17: S1 has compacted its log through index 8, so it cannot stop at index 5.'],
-    );
+    expect(
+      problemsOf(play(MANUAL_CLUSTER, [...TEN_ENTRIES, SNAPSHOT, HEAL, { ...REPLICATE_TO_S2, to: 'S3', upto: 5 }])),
+    ).toEqual(['Step 17: S1 has compacted its log through index 8, so it cannot stop at index 5.']);
   });
 });
 
 describe('elect, with PreVote or leader stickiness', () => {
-  const S1_LEADS = [ELECT, TO_S2];
+  const S1_LEADS = [ELECT, REPLICATE_TO_S2];
   const ELECT_S3 = { do: 'elect', server: 'S3', via: ['S2'] } as const;
   const EXPIRE_AT_S2 = { do: 'silence', server: 'S2' } as const;
 
   test('requests pre-votes first, and requests votes only after a majority grants them', () => {
     const cluster = { ...MANUAL_CLUSTER, preVote: true };
-    const played = play(cluster, [ELECT], { leader: 'S1' });
-    expect(problemsOf(played)).toEqual([]);
-    expect(commandsIssued(played).slice(1)).toEqual([
+    const outcome = play(cluster, [ELECT], { leader: 'S1' });
+    expect(problemsOf(outcome)).toEqual([]);
+    expect(commandsIssued(outcome).slice(1)).toEqual([
       'PreVoteRequest 1-2',
       'PreVoteResponse 2-1',
       'RequestVoteRequest 1-2',
@@ -293,8 +299,8 @@ test('a leadership transfer brings the target up to date and gets it elected', (
   const steps = [ELECT, WRITE, { do: 'transfer', server: 'S1', to: 'S3' }, { do: 'deliverAll' }];
   const etcd = { servers: 3, clock: 'manual', preset: 'etcd' } as const;
   expect(problemsOf(play(etcd, steps, { leader: 'S3', leaders: { 2: 'S3' }, fires: ['LT-3'] }))).toEqual([]);
-  const down = play(etcd, [ELECT, CRASH_S2, { do: 'transfer', server: 'S1', to: 'S2' }]);
-  expect(problemsOf(down)).toEqual(['Step 3: S2 is down. Restart it first.']);
+  const downTargetRun = play(etcd, [ELECT, CRASH_S2, { do: 'transfer', server: 'S1', to: 'S2' }]);
+  expect(problemsOf(downTargetRun)).toEqual(['Step 3: S2 is down. Restart it first.']);
 });
 
 describe('membership changes', () => {
@@ -310,25 +316,25 @@ describe('membership changes', () => {
       { do: 'elect', server: 'S1', via: 'S3' },
     ];
     const cluster = { ...MANUAL_CLUSTER, servers: 4 };
-    const bug = play({ ...cluster, unsafe: 'changesBeforeCommit' }, steps, { breaks: 'leaderCompleteness' });
-    expect(problemsOf(bug)).toEqual([]);
-    const [first] = problemsOf(play(cluster, steps, { holds: 'leaderCompleteness' }));
-    expect(first).toMatch(/^Step 2: S1’s configuration: expected/);
+    const buggyRun = play({ ...cluster, unsafe: 'changesBeforeCommit' }, steps, { breaks: 'leaderCompleteness' });
+    expect(problemsOf(buggyRun)).toEqual([]);
+    const [firstProblem] = problemsOf(play(cluster, steps, { holds: 'leaderCompleteness' }));
+    expect(firstProblem).toMatch(/^Step 2: S1’s configuration: expected/);
   });
 
   test.each([true, false])('replicate catches up a new server (manual clock: %s)', (isManual) => {
-    const to = (server: string) => ({ do: 'replicate', from: 'S1', to: server });
+    const replicateTo = (server: string) => ({ do: 'replicate', from: 'S1', to: server });
     const steps = [
       { do: 'elect', server: 'S1', via: 'S2' },
-      to('S2'),
+      replicateTo('S2'),
       { do: 'add S4', expect: { members: 'S1-S3' } },
-      to('S4'),
+      replicateTo('S4'),
       { do: 'loseAll', from: 'S1' },
-      to('S4'),
+      replicateTo('S4'),
       { do: 'elect', server: 'S4', via: ['S2', 'S3'] },
     ];
     const cluster = { servers: 3, clock: isManual ? 'manual' : 'auto' };
-    const played = play(cluster, steps, { leader: 'S4', members: 'S1-S4', goesBy: { S4: 'S1-S4', S2: 'S1-S3' } });
-    expect(problemsOf(played)).toEqual([]);
+    const outcome = play(cluster, steps, { leader: 'S4', members: 'S1-S4', goesBy: { S4: 'S1-S4', S2: 'S1-S3' } });
+    expect(problemsOf(outcome)).toEqual([]);
   });
 });

@@ -19,22 +19,22 @@ export function Button({
   look = 'plain',
   type = 'button',
   unavailable = false,
-  tip: hint = '',
+  tip: tooltipText = '',
   className,
   onClick,
   ...rest
 }: ButtonProps) {
-  const { handlers, tip } = useTooltip(hint);
+  const { handlers, tip: tooltip } = useTooltip(tooltipText);
   return (
     <>
       <button
         {...rest}
-        {...(hint !== '' && handlers)}
+        {...(tooltipText !== '' && handlers)}
         type={type}
         className={cx(styles.button, look !== 'plain' && styles[look], className)}
         {...(unavailable ? { 'aria-disabled': true } : { onClick })}
       />
-      {tip}
+      {tooltip}
     </>
   );
 }

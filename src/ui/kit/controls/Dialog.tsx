@@ -16,7 +16,7 @@ export function Dialog(props: {
   readonly className?: string | undefined;
   readonly children: ReactNode;
 }) {
-  const title = useId();
+  const titleId = useId();
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     const element = dialog.current;
@@ -31,7 +31,7 @@ export function Dialog(props: {
     <dialog
       ref={dialog}
       className={cx(styles.dialog, props.className)}
-      aria-labelledby={title}
+      aria-labelledby={titleId}
       // The close event is asynchronous, and React's strict mode may have reopened the dialog by the time it fires.
       onClose={(event) => !event.currentTarget.open && props.onClose()}
       // A key pressed right after Escape can still reach the closed dialog. Let that key through to the page.
@@ -41,7 +41,7 @@ export function Dialog(props: {
       }}
     >
       <div className={styles.head}>
-        <h2 id={title}>{props.title}</h2>
+        <h2 id={titleId}>{props.title}</h2>
         <IconButton label={props.closeLabel} look="quiet" onClick={props.onClose}>
           <Cross />
         </IconButton>

@@ -26,18 +26,18 @@ export function Menu(props: {
   readonly onChoose: (id: string) => void;
   readonly onClose: () => void;
 }) {
-  const { label, items, at, onChoose, onClose } = props;
-  const first = useRef<HTMLDivElement>(null);
+  const { label, items, at: position, onChoose, onClose } = props;
+  const firstItem = useRef<HTMLDivElement>(null);
   const hadFocus = useRef(false);
   // Base UI focuses the container, so move the focus on to the first item.
   const onFocus = () => {
-    if (!hadFocus.current) first.current?.focus();
+    if (!hadFocus.current) firstItem.current?.focus();
     hadFocus.current = true;
   };
   return (
     <Base.Root defaultOpen onOpenChangeComplete={(open) => !open && onClose()}>
       <Base.Portal {...portalContainerOf()}>
-        <Base.Positioner {...usePointAnchor(at)}>
+        <Base.Positioner {...usePointAnchor(position)}>
           <Base.Popup
             className={styles.popup}
             aria-label={label}
@@ -55,7 +55,7 @@ export function Menu(props: {
             {items.map((item, i) => (
               <Base.Item
                 key={item.id}
-                ref={i === 0 ? first : undefined}
+                ref={i === 0 ? firstItem : undefined}
                 className={styles.item}
                 label={item.label}
                 disabled={Boolean(item.unavailable)}

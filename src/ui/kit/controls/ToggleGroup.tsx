@@ -19,14 +19,14 @@ export function ToggleGroup<Value extends string>(props: {
   readonly onChange: (value: Value) => void;
   readonly className?: string | undefined;
 }) {
-  const group = useId();
+  const groupName = useId();
   return (
     <div role="radiogroup" aria-label={props.label} className={cx(styles.group, props.className)}>
       {props.choices.map(({ value, label, name }) => (
         <label key={value}>
           <input
             type="radio"
-            name={group}
+            name={groupName}
             aria-label={name}
             checked={value === props.value}
             onChange={() => props.onChange(value)}

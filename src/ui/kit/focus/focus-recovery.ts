@@ -19,7 +19,7 @@ export function trackLastFocus(fallback: () => HTMLElement | null): () => void {
   };
   // A click on the background clears the focus on purpose, so the next dialog must not restore it.
   const forget = ({ target }: MouseEvent) => {
-    if (isLost() && target instanceof Element && !target.closest(OVERLAYS)) lastFocused = null;
+    if (isFocusLost() && target instanceof Element && !target.closest(OVERLAYS)) lastFocused = null;
   };
   const controller = new AbortController();
   document.addEventListener('focusin', remember, { signal: controller.signal });
@@ -29,9 +29,9 @@ export function trackLastFocus(fallback: () => HTMLElement | null): () => void {
 
 /** If no element has the focus, restores it to the last focused element, or otherwise to the fallback. */
 export function recoverFocus(): void {
-  if (!isLost()) return;
+  if (!isFocusLost()) return;
   if (lastFocused?.isConnected) lastFocused.focus({ preventScroll: true });
-  if (isLost()) findFallback()?.focus();
+  if (isFocusLost()) findFallback()?.focus();
 }
 
-const isLost = () => document.activeElement === null || document.activeElement === document.body;
+const isFocusLost = () => document.activeElement === null || document.activeElement === document.body;

@@ -16,20 +16,20 @@ export function moveRovingFocus(
   // With a modifier, these keys are page shortcuts. For example, Shift + Right moves through time.
   if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return false;
   const items = [...event.currentTarget.querySelectorAll<HTMLElement>(selector)];
-  const current = items.findIndex((item) => item === document.activeElement);
+  const currentIndex = items.findIndex((item) => item === document.activeElement);
   const [previousKey, nextKey] = axis === 'horizontal' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
-  const next =
+  const nextIndex =
     event.key === previousKey
-      ? current - 1
+      ? currentIndex - 1
       : event.key === nextKey
-        ? current + 1
+        ? currentIndex + 1
         : event.key === 'Home'
           ? 0
           : event.key === 'End'
             ? items.length - 1
             : null;
-  if (next === null || items.length === 0) return false;
-  items[(next + items.length) % items.length]?.focus();
+  if (nextIndex === null || items.length === 0) return false;
+  items[(nextIndex + items.length) % items.length]?.focus();
   event.preventDefault();
   event.stopPropagation();
   return true;

@@ -25,50 +25,55 @@ interface ShapeProps {
 }
 
 /** Draws the symbol for a fault, centered on (0, 0). */
-export const FaultShape = memo(function FaultShape({ kind, unit: u }: ShapeProps) {
+export const FaultShape = memo(function FaultShape({ kind, unit }: ShapeProps) {
   switch (kind) {
     case 'crash':
     case 'cut':
     case 'partition':
     case 'lost':
-      return <Cross arm={0.8 * u} width={0.36 * u} />;
+      return <Cross arm={0.8 * unit} width={0.36 * unit} />;
     case 'restart':
-      return <path className={styles.inkFill} d={`M0,${-0.9 * u}L${0.95 * u},${0.8 * u}H${-0.95 * u}Z`} />;
+      return <path className={styles.inkFill} d={`M0,${-0.9 * unit}L${0.95 * unit},${0.8 * unit}H${-0.95 * unit}Z`} />;
     case 'pause':
       return (
         <path
           className={styles.danger}
-          d={`M${-0.42 * u},${-0.85 * u}v${1.7 * u}M${0.42 * u},${-0.85 * u}v${1.7 * u}`}
-          strokeWidth={0.4 * u}
+          d={`M${-0.42 * unit},${-0.85 * unit}v${1.7 * unit}M${0.42 * unit},${-0.85 * unit}v${1.7 * unit}`}
+          strokeWidth={0.4 * unit}
         />
       );
     case 'resume':
-      return <path className={styles.inkFill} d={`M${-0.7 * u},${-0.9 * u}L${0.9 * u},0 ${-0.7 * u},${0.9 * u}Z`} />;
+      return (
+        <path
+          className={styles.inkFill}
+          d={`M${-0.7 * unit},${-0.9 * unit}L${0.9 * unit},0 ${-0.7 * unit},${0.9 * unit}Z`}
+        />
+      );
     case 'heal':
       return (
         <path
-          className={`${styles.bare} ${styles.ink}`}
-          d={`M${-0.8 * u},${0.05 * u}l${0.52 * u},${0.6 * u}L${0.85 * u},${-0.7 * u}`}
-          strokeWidth={0.36 * u}
+          className={`${styles.noFill} ${styles.ink}`}
+          d={`M${-0.8 * unit},${0.05 * unit}l${0.52 * unit},${0.6 * unit}L${0.85 * unit},${-0.7 * unit}`}
+          strokeWidth={0.36 * unit}
         />
       );
     case 'stop':
       return (
         <>
-          <circle className={`${styles.surface} ${styles.danger}`} r={u} strokeWidth="2.2" />
-          <Cross arm={0.384 * u} width={2.6} />
+          <circle className={`${styles.surface} ${styles.danger}`} r={unit} strokeWidth="2.2" />
+          <Cross arm={0.384 * unit} width={2.6} />
         </>
       );
     case 'act':
-      return <path className={styles.dangerFill} d={`M0,${-u}L${u},0 0,${u} ${-u},0Z`} />;
+      return <path className={styles.dangerFill} d={`M0,${-unit}L${unit},0 0,${unit} ${-unit},0Z`} />;
   }
 });
 
-function Cross({ arm, width }: { arm: number; width: number }) {
+function Cross({ arm: armLength, width }: { arm: number; width: number }) {
   return (
     <path
       className={styles.danger}
-      d={`M${-arm},${-arm} ${arm},${arm}M${arm},${-arm} ${-arm},${arm}`}
+      d={`M${-armLength},${-armLength} ${armLength},${armLength}M${armLength},${-armLength} ${-armLength},${armLength}`}
       strokeWidth={width}
     />
   );
@@ -78,7 +83,7 @@ function Cross({ arm, width }: { arm: number; width: number }) {
 export const FaultGlyph = memo(function FaultGlyph(props: { kind: FaultGlyphKind; size?: number; label?: string }) {
   const { kind, size = 16, label } = props;
   return (
-    <InlineGlyph size={size} label={label} reach={10}>
+    <InlineGlyph size={size} label={label} halfWidth={10}>
       <FaultShape kind={kind} unit={8.5} />
     </InlineGlyph>
   );

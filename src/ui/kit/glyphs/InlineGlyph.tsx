@@ -7,18 +7,18 @@ interface InlineGlyphProps {
   /** The accessible name. Without one, the icon is hidden from screen readers. */
   readonly label?: string | undefined;
   /** Half the width of the drawing, in its own units. */
-  readonly reach: number;
+  readonly halfWidth: number;
   readonly children: ReactNode;
 }
 
 /** Wraps a drawing that is centered on (0, 0) in its own inline `svg` element. */
-export function InlineGlyph({ size, label, reach, children }: InlineGlyphProps) {
+export function InlineGlyph({ size, label, halfWidth, children }: InlineGlyphProps) {
   return (
     <svg
       className={styles.icon}
       width={size}
       height={size}
-      viewBox={`${-reach} ${-reach} ${2 * reach} ${2 * reach}`}
+      viewBox={`${-halfWidth} ${-halfWidth} ${2 * halfWidth} ${2 * halfWidth}`}
       {...(label ? { role: 'img', 'aria-label': label } : { 'aria-hidden': true })}
     >
       {children}

@@ -36,7 +36,7 @@ interface ShapeProps {
   /** Half the glyph's height, for example 11 in the cluster view and 14 in a legend. */
   readonly unit: number;
   /**
-   * The direction of the arrowhead ("nose") in radians, where 0 points to the right. If this is omitted, there is no
+   * The direction of the arrowhead in radians, where 0 points to the right. If this is omitted, there is no
    * arrowhead.
    */
   readonly direction?: number;
@@ -52,13 +52,13 @@ export function messageTipOffset(kind: MessageGlyphKind): number {
  * circles are their replies.
  */
 export const MessageShape = memo(function MessageShape({ kind, term, count = 0, unit, direction }: ShapeProps) {
-  const tip = messageTipOffset(kind) * unit;
+  const tipOffset = messageTipOffset(kind) * unit;
   return (
     <g data-term={isClient(kind) ? undefined : termColorSlot(colorTermOfMessage(kind, term))} data-kind={kind}>
       {direction !== undefined && (
         <path
-          className={isClient(kind) ? styles.inkNose : styles.nose}
-          d={`M${tip},0l${-0.63 * unit},${0.42 * unit}v${-0.84 * unit}Z`}
+          className={isClient(kind) ? styles.inkArrowhead : styles.arrowhead}
+          d={`M${tipOffset},0l${-0.63 * unit},${0.42 * unit}v${-0.84 * unit}Z`}
           transform={`rotate(${(direction * 180) / Math.PI})`}
         />
       )}
@@ -67,36 +67,41 @@ export const MessageShape = memo(function MessageShape({ kind, term, count = 0, 
   );
 });
 
-function Body({ kind, count, unit: u }: { kind: MessageGlyphKind; count: number; unit: number }) {
+function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; unit: number }) {
   switch (kind) {
     case 'voteRequest':
       return (
         <>
-          <path className={`${styles.termFill} ${styles.keyline}`} d={diamond(u)} strokeWidth="1.6" />
-          <Sign text="?" size={1.3 * u} />
+          <path className={`${styles.termFill} ${styles.inkOutline}`} d={diamond(unit)} strokeWidth="1.6" />
+          <Sign text="?" size={1.3 * unit} />
         </>
       );
     case 'voteGranted':
       return (
         <>
-          <path className={`${styles.termFill} ${styles.keyline}`} d={diamond(u)} strokeWidth="1.6" />
-          <Tick u={u} />
+          <path className={`${styles.termFill} ${styles.inkOutline}`} d={diamond(unit)} strokeWidth="1.6" />
+          <Tick unit={unit} />
         </>
       );
     case 'voteRefused':
       return (
         <>
-          <path className={`${styles.surface} ${styles.termLine}`} d={diamond(u)} strokeWidth="1.8" />
-          <Cross u={u} />
+          <path className={`${styles.surface} ${styles.termLine}`} d={diamond(unit)} strokeWidth="1.8" />
+          <Cross unit={unit} />
         </>
       );
     case 'heartbeat':
       return (
         <>
-          <rect className={`${styles.surface} ${styles.termLine}`} {...box(u, 0.8 * u)} rx="2" strokeWidth="1.8" />
+          <rect
+            className={`${styles.surface} ${styles.termLine}`}
+            {...box(unit, 0.8 * unit)}
+            rx="2"
+            strokeWidth="1.8"
+          />
           <path
-            className={`${styles.bare} ${styles.ink}`}
-            d={`M${-0.7 * u},0h${0.35 * u}l${0.22 * u},${-0.45 * u}l${0.3 * u},${0.9 * u}l${0.22 * u},${-0.45 * u}h${0.3 * u}`}
+            className={`${styles.noFill} ${styles.ink}`}
+            d={`M${-0.7 * unit},0h${0.35 * unit}l${0.22 * unit},${-0.45 * unit}l${0.3 * unit},${0.9 * unit}l${0.22 * unit},${-0.45 * unit}h${0.3 * unit}`}
             strokeWidth="1.5"
           />
         </>
@@ -104,15 +109,20 @@ function Body({ kind, count, unit: u }: { kind: MessageGlyphKind; count: number;
     case 'append':
       return (
         <>
-          <rect className={`${styles.termFill} ${styles.keyline}`} {...box(1.25 * u, u)} rx="2" strokeWidth="1.6" />
-          <Sign text={count === 0 ? '+' : `+${count}`} size={(count > 9 ? 0.95 : 1.15) * u} />
+          <rect
+            className={`${styles.termFill} ${styles.inkOutline}`}
+            {...box(1.25 * unit, unit)}
+            rx="2"
+            strokeWidth="1.6"
+          />
+          <Sign text={count === 0 ? '+' : `+${count}`} size={(count > 9 ? 0.95 : 1.15) * unit} />
         </>
       );
     case 'stored':
       return (
         <>
-          <circle className={`${styles.termFill} ${styles.keyline}`} r={0.95 * u} strokeWidth="1.6" />
-          <Tick u={u} />
+          <circle className={`${styles.termFill} ${styles.inkOutline}`} r={0.95 * unit} strokeWidth="1.6" />
+          <Tick unit={unit} />
         </>
       );
     // Both kinds of rejection share a glyph. The label gives the reason.
@@ -120,8 +130,8 @@ function Body({ kind, count, unit: u }: { kind: MessageGlyphKind; count: number;
     case 'oldTerm':
       return (
         <>
-          <circle className={`${styles.surface} ${styles.termLine}`} r={0.95 * u} strokeWidth="1.8" />
-          <Cross u={u} />
+          <circle className={`${styles.surface} ${styles.termLine}`} r={0.95 * unit} strokeWidth="1.8" />
+          <Cross unit={unit} />
         </>
       );
     // PreVote messages are dashed, because they aren't real votes.
@@ -132,39 +142,43 @@ function Body({ kind, count, unit: u }: { kind: MessageGlyphKind; count: number;
         <>
           <path
             className={`${styles.surface} ${styles.termLine}`}
-            d={diamond(u)}
+            d={diamond(unit)}
             strokeWidth="2"
             {...diamondDashes(3)}
           />
-          {kind === 'preVoteRequest' && <InkSign text="?" size={1.3 * u} />}
-          {kind === 'preVoteGranted' && <InkTick u={u} />}
-          {kind === 'preVoteRefused' && <Cross u={u} />}
+          {kind === 'preVoteRequest' && <InkSign text="?" size={1.3 * unit} />}
+          {kind === 'preVoteGranted' && <InkTick unit={unit} />}
+          {kind === 'preVoteRefused' && <Cross unit={unit} />}
         </>
       );
     // A crown, because the receiver is about to become leader. The stripe distinguishes it from a leader's own symbol.
     case 'timeoutNow':
       return (
         <>
-          <path className={`${styles.termFill} ${styles.keyline}`} d={crown(u)} strokeWidth="1.6" />
-          <path className={styles.onTerm} d={`M${-0.62 * u},${0.42 * u}H${0.62 * u}`} strokeWidth={0.22 * u} />
+          <path className={`${styles.termFill} ${styles.inkOutline}`} d={crown(unit)} strokeWidth="1.6" />
+          <path
+            className={styles.strokeOnTermFill}
+            d={`M${-0.62 * unit},${0.42 * unit}H${0.62 * unit}`}
+            strokeWidth={0.22 * unit}
+          />
         </>
       );
     case 'snapshot':
       return (
         <>
           <rect
-            className={`${styles.surface} ${styles.keyline}`}
-            {...box(u, 0.82 * u)}
-            x={-0.74 * u}
-            y={-1.12 * u}
+            className={`${styles.surface} ${styles.inkOutline}`}
+            {...box(unit, 0.82 * unit)}
+            x={-0.74 * unit}
+            y={-1.12 * unit}
             rx="2"
             strokeWidth="1.6"
           />
           <rect
-            className={`${styles.termFill} ${styles.keyline}`}
-            {...box(u, 0.82 * u)}
-            x={-1.12 * u}
-            y={-0.6 * u}
+            className={`${styles.termFill} ${styles.inkOutline}`}
+            {...box(unit, 0.82 * unit)}
+            x={-1.12 * unit}
+            y={-0.6 * unit}
             rx="2"
             strokeWidth="1.6"
           />
@@ -173,8 +187,8 @@ function Body({ kind, count, unit: u }: { kind: MessageGlyphKind; count: number;
     case 'snapshotPart':
       return (
         <>
-          <circle className={`${styles.surface} ${styles.termLine}`} r={0.95 * u} strokeWidth="1.8" />
-          <InkTick u={u} />
+          <circle className={`${styles.surface} ${styles.termLine}`} r={0.95 * unit} strokeWidth="1.8" />
+          <InkTick unit={unit} />
         </>
       );
     // ReadIndex messages are hexagons, because they are about neither elections nor replication.
@@ -182,23 +196,23 @@ function Body({ kind, count, unit: u }: { kind: MessageGlyphKind; count: number;
     case 'readIndexGranted':
       return (
         <>
-          <path className={`${styles.termFill} ${styles.keyline}`} d={hexagon(u)} strokeWidth="1.6" />
-          {kind === 'readIndexRequest' ? <Sign text="?" size={1.3 * u} /> : <Tick u={u} />}
+          <path className={`${styles.termFill} ${styles.inkOutline}`} d={hexagon(unit)} strokeWidth="1.6" />
+          {kind === 'readIndexRequest' ? <Sign text="?" size={1.3 * unit} /> : <Tick unit={unit} />}
         </>
       );
     case 'readIndexRefused':
       return (
         <>
-          <path className={`${styles.surface} ${styles.termLine}`} d={hexagon(u)} strokeWidth="1.8" />
-          <Cross u={u} />
+          <path className={`${styles.surface} ${styles.termLine}`} d={hexagon(unit)} strokeWidth="1.8" />
+          <Cross unit={unit} />
         </>
       );
     case 'clientRequest':
-      return <path className={styles.inkFill} d={triangle(u)} />;
+      return <path className={styles.inkFill} d={triangle(unit)} />;
     case 'clientAnswer':
       return (
         <>
-          <path className={`${styles.surface} ${styles.ink}`} d={triangle(u)} strokeWidth="1.8" />
+          <path className={`${styles.surface} ${styles.ink}`} d={triangle(unit)} strokeWidth="1.8" />
         </>
       );
   }
@@ -206,7 +220,7 @@ function Body({ kind, count, unit: u }: { kind: MessageGlyphKind; count: number;
 
 function Sign({ text, size }: { text: string; size: number }) {
   return (
-    <text className={styles.onTermText} textAnchor="middle" y={size * 0.36} fontSize={size}>
+    <text className={styles.textOnTermFill} textAnchor="middle" y={size * 0.36} fontSize={size}>
       {text}
     </text>
   );
@@ -218,34 +232,35 @@ function InkSign({ text, size }: { text: string; size: number }) {
     </text>
   );
 }
-function Tick({ u }: { u: number }) {
-  return <path className={`${styles.bare} ${styles.onTerm}`} d={tick(u)} strokeWidth={0.24 * u} />;
+function Tick({ unit }: { unit: number }) {
+  return <path className={`${styles.noFill} ${styles.strokeOnTermFill}`} d={tick(unit)} strokeWidth={0.24 * unit} />;
 }
-function InkTick({ u }: { u: number }) {
-  return <path className={`${styles.bare} ${styles.ink}`} d={tick(u)} strokeWidth={0.22 * u} />;
+function InkTick({ unit }: { unit: number }) {
+  return <path className={`${styles.noFill} ${styles.ink}`} d={tick(unit)} strokeWidth={0.22 * unit} />;
 }
-function Cross({ u }: { u: number }) {
-  const arm = 0.38 * u;
+function Cross({ unit }: { unit: number }) {
+  const armLength = 0.38 * unit;
   return (
     <path
-      className={`${styles.bare} ${styles.ink}`}
-      d={`M${-arm},${-arm}l${2 * arm},${2 * arm}m0,${-2 * arm}l${-2 * arm},${2 * arm}`}
-      strokeWidth={0.22 * u}
+      className={`${styles.noFill} ${styles.ink}`}
+      d={`M${-armLength},${-armLength}l${2 * armLength},${2 * armLength}m0,${-2 * armLength}l${-2 * armLength},${2 * armLength}`}
+      strokeWidth={0.22 * unit}
     />
   );
 }
 
-const tick = (u: number): string => `M${-0.48 * u},${0.02 * u}l${0.34 * u},${0.38 * u}l${0.64 * u},${-0.78 * u}`;
-const crown = (u: number): string =>
-  `M${-0.95 * u},${0.85 * u}L${-1.15 * u},${-0.75 * u}L${-0.5 * u},${-0.15 * u}L0,${-1.1 * u}L${0.5 * u},${-0.15 * u}L${1.15 * u},${-0.75 * u}L${0.95 * u},${0.85 * u}Z`;
-function diamond(u: number): string {
-  const half = 1.32 * u;
-  return `M0,${-half}L${half},0 0,${half} ${-half},0Z`;
+const tick = (unit: number): string =>
+  `M${-0.48 * unit},${0.02 * unit}l${0.34 * unit},${0.38 * unit}l${0.64 * unit},${-0.78 * unit}`;
+const crown = (unit: number): string =>
+  `M${-0.95 * unit},${0.85 * unit}L${-1.15 * unit},${-0.75 * unit}L${-0.5 * unit},${-0.15 * unit}L0,${-1.1 * unit}L${0.5 * unit},${-0.15 * unit}L${1.15 * unit},${-0.75 * unit}L${0.95 * unit},${0.85 * unit}Z`;
+function diamond(unit: number): string {
+  const halfDiagonal = 1.32 * unit;
+  return `M0,${-halfDiagonal}L${halfDiagonal},0 0,${halfDiagonal} ${-halfDiagonal},0Z`;
 }
-const hexagon = (u: number): string =>
-  `M${-1.3 * u},0L${-0.7 * u},${-0.9 * u}H${0.7 * u}L${1.3 * u},0 ${0.7 * u},${0.9 * u}H${-0.7 * u}Z`;
-function triangle(u: number): string {
-  return `M${-0.9 * u},${-u}L${0.95 * u},0 ${-0.9 * u},${u}Z`;
+const hexagon = (unit: number): string =>
+  `M${-1.3 * unit},0L${-0.7 * unit},${-0.9 * unit}H${0.7 * unit}L${1.3 * unit},0 ${0.7 * unit},${0.9 * unit}H${-0.7 * unit}Z`;
+function triangle(unit: number): string {
+  return `M${-0.9 * unit},${-unit}L${0.95 * unit},0 ${-0.9 * unit},${unit}Z`;
 }
 function box(halfWidth: number, halfHeight: number) {
   return { x: -halfWidth, y: -halfHeight, width: 2 * halfWidth, height: 2 * halfHeight };
@@ -263,7 +278,7 @@ export const MessageGlyph = memo(function MessageGlyph(
 ) {
   const { size = 22, label, ...shape } = props;
   return (
-    <InlineGlyph size={size} label={label} reach={15}>
+    <InlineGlyph size={size} label={label} halfWidth={15}>
       <MessageShape {...shape} unit={10.5} />
     </InlineGlyph>
   );

@@ -24,43 +24,43 @@ interface ShapeProps {
 }
 
 /** Draws the small symbol for a server's role, centered on (0, 0). The caller draws the server's id next to it. */
-export const RoleShape = memo(function RoleShape({ role, status, term, radius, standing }: ShapeProps) {
-  const slot = termColorSlot(term);
+export const RoleShape = memo(function RoleShape({ role, status, term, radius, standing: membership }: ShapeProps) {
+  const colorSlot = termColorSlot(term);
   if (status === 'down') {
-    const arm = radius * 0.95;
+    const armLength = radius * 0.95;
     return (
       <g data-status="down" fill="none">
         <circle className={`${styles.sunken} ${styles.line}`} r={radius} strokeWidth="1.8" strokeDasharray="4 3" />
         <path
           className={styles.danger}
-          d={`M${-arm},${-arm} ${arm},${arm}M${arm},${-arm} ${-arm},${arm}`}
+          d={`M${-armLength},${-armLength} ${armLength},${armLength}M${armLength},${-armLength} ${-armLength},${armLength}`}
           strokeWidth="2.2"
         />
       </g>
     );
   }
-  if (standing === 'learner' && role === 'follower') {
+  if (membership === 'learner' && role === 'follower') {
     return (
-      <g data-term={slot} data-role={role} data-status={status} className={styles.termLine}>
+      <g data-term={colorSlot} data-role={role} data-status={status} className={styles.termLine}>
         <circle className={status === 'paused' ? styles.hatch : styles.surface} r={radius * 0.66} strokeWidth="2.4" />
         <circle r={radius * 1.12} fill="none" strokeWidth="2" strokeDasharray="0.1 3.6" strokeLinecap="round" />
       </g>
     );
   }
-  const isPale = standing === 'none' && role === 'follower';
+  const isPale = membership === 'none' && role === 'follower';
   // The diamond and the crown extend beyond the radius, so scale them down to match the circle.
   const scale = role === 'follower' ? 1 : role === 'leader' ? 0.94 : 0.86;
   // A pre-candidate is hollow like a follower, because it hasn't started a new term.
-  const hollow = role === 'follower' || role === 'preCandidate';
-  const fill = status === 'paused' ? styles.hatch : hollow ? styles.surface : styles.termFill;
+  const isHollow = role === 'follower' || role === 'preCandidate';
+  const fill = status === 'paused' ? styles.hatch : isHollow ? styles.surface : styles.termFill;
   return (
     <path
-      data-term={slot}
+      data-term={colorSlot}
       data-role={role}
       data-status={status}
-      className={`${fill} ${isPale ? styles.line : hollow ? styles.termLine : styles.keyline}`}
+      className={`${fill} ${isPale ? styles.line : isHollow ? styles.termLine : styles.inkOutline}`}
       d={outlinePath(OUTLINE_OF_ROLE[role], radius * scale)}
-      strokeWidth={hollow && !isPale ? 2.6 : 1.6}
+      strokeWidth={isHollow && !isPale ? 2.6 : 1.6}
       {...(role === 'preCandidate' && diamondDashes(3))}
       transform={role === 'leader' ? `translate(0 ${radius * 0.18})` : undefined}
     />
@@ -73,7 +73,7 @@ export const RoleGlyph = memo(function RoleGlyph(
 ) {
   const { size = 26, label, ...shape } = props;
   return (
-    <InlineGlyph size={size} label={label} reach={13}>
+    <InlineGlyph size={size} label={label} halfWidth={13}>
       <RoleShape {...shape} radius={10} />
     </InlineGlyph>
   );

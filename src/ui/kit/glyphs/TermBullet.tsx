@@ -13,37 +13,37 @@ interface ShapeProps {
 
 /** The minimum font size. For a long number, the bullet widens into a pill instead of shrinking the text. */
 const MIN_FONT_SIZE = 13;
-const numberSize = (radius: number): number => Math.max(MIN_FONT_SIZE, radius * 1.22);
+const fontSizeFor = (radius: number): number => Math.max(MIN_FONT_SIZE, radius * 1.22);
 
 /** Returns half the width of the filled part. A digit is 0.62 em wide. */
-const fillHalf = (term: number, radius: number): number =>
-  Math.max(radius, String(term).length * 0.31 * numberSize(radius) + 0.24 * radius);
+const fillHalfWidth = (term: number, radius: number): number =>
+  Math.max(radius, String(term).length * 0.31 * fontSizeFor(radius) + 0.24 * radius);
 
 /** The distance between rims. */
-const RIM = 3;
+const RIM_SPACING = 3;
 
 /** Returns half the width of a bullet, including its rims. */
 export const termBulletHalfWidth = (term: number, radius: number, rims = termRimCount(term)): number =>
-  fillHalf(term, radius) + rims * RIM + 1;
+  fillHalfWidth(term, radius) + rims * RIM_SPACING + 1;
 
 /** Draws a term's number in a colored bullet, centered on (x, y) inside an SVG. */
 export const TermBulletShape = memo(function TermBulletShape(props: ShapeProps) {
   const { term, radius, x = 0, y = 0, rims = termRimCount(term) } = props;
-  const half = fillHalf(term, radius);
-  const size = numberSize(radius);
+  const halfWidth = fillHalfWidth(term, radius);
+  const size = fontSizeFor(radius);
   return (
     <g data-term={termColorSlot(term)} transform={`translate(${x} ${y})`}>
       {Array.from({ length: rims + 1 }, (_, i) => {
-        const out = (rims - i) * RIM;
+        const outset = (rims - i) * RIM_SPACING;
         return (
           <rect
             key={i}
-            className={`${i < rims ? styles.paper : styles.plainFill} ${styles.keyline}`}
-            x={-half - out}
-            y={-radius - out}
-            width={2 * (half + out)}
-            height={2 * (radius + out)}
-            rx={radius + out}
+            className={`${i < rims ? styles.paper : styles.plainFill} ${styles.inkOutline}`}
+            x={-halfWidth - outset}
+            y={-radius - outset}
+            width={2 * (halfWidth + outset)}
+            height={2 * (radius + outset)}
+            rx={radius + outset}
             strokeWidth={radius > 18 ? 2 : 1.5}
           />
         );
@@ -69,7 +69,7 @@ export const TermBullet = memo(function TermBullet({
   label?: string;
 }) {
   const rims = size < MIN_SIZE_WITH_RIMS ? 0 : termRimCount(term);
-  const radius = size / 2 - 1 - rims * RIM;
+  const radius = size / 2 - 1 - rims * RIM_SPACING;
   const width = 2 * termBulletHalfWidth(term, radius, rims);
   return (
     <svg

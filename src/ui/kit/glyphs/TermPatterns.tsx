@@ -2,7 +2,8 @@
  * Defines the eight term patterns and two hatch patterns, which `url(#...)` fills use throughout the page. Mount
  * `TermPatterns` once.
  */
-const strokes = [
+
+const PATTERN_PATHS = [
   '',
   'M-2,10 10,-2M2,14 14,2M-6,6 6,-6',
   'M0,4H12M0,10H12',
@@ -12,20 +13,22 @@ const strokes = [
   'M0,9 3,5 6,9 9,5 12,9',
   'M0,6H12M6,0V12',
 ];
+/** The index of the dotted pattern, whose tiny strokes need thick, round caps. */
+const DOTS_INDEX = 4;
 
 export function TermPatterns() {
   return (
     <svg width="0" height="0" aria-hidden="true" style={{ position: 'absolute' }}>
       <defs>
-        {strokes.map((d, i) => (
+        {PATTERN_PATHS.map((d, i) => (
           <pattern key={i} id={`term-pattern-${i + 1}`} width="12" height="12" patternUnits="userSpaceOnUse">
             <rect width="12" height="12" style={{ fill: `var(--t${i + 1})` }} />
             <path
               d={d}
               fill="none"
               opacity="0.75"
-              strokeWidth={i === 4 ? 4 : 1.6}
-              strokeLinecap={i === 4 ? 'round' : 'butt'}
+              strokeWidth={i === DOTS_INDEX ? 4 : 1.6}
+              strokeLinecap={i === DOTS_INDEX ? 'round' : 'butt'}
               style={{ stroke: `var(--t${i + 1}-on)` }}
             />
           </pattern>

@@ -37,13 +37,13 @@ test('draws a distinct glyph for each kind of message', () => {
 });
 
 test('draws pre-candidates and PreVote messages with dashed lines', () => {
-  const dashed = 'stroke-dasharray';
+  const dashAttribute = 'stroke-dasharray';
   const preVoteKinds = ['preVoteRequest', 'preVoteGranted', 'preVoteRefused'] as const;
   for (const kind of preVoteKinds)
-    expect(renderToStaticMarkup(<MessageGlyph kind={kind} term={4} />)).toContain(dashed);
-  expect(renderToStaticMarkup(<MessageGlyph kind="voteRefused" term={4} />)).not.toContain(dashed);
-  expect(renderToStaticMarkup(<RoleGlyph role="preCandidate" status="up" term={3} />)).toContain(dashed);
-  expect(renderToStaticMarkup(<RoleGlyph role="candidate" status="up" term={3} />)).not.toContain(dashed);
+    expect(renderToStaticMarkup(<MessageGlyph kind={kind} term={4} />)).toContain(dashAttribute);
+  expect(renderToStaticMarkup(<MessageGlyph kind="voteRefused" term={4} />)).not.toContain(dashAttribute);
+  expect(renderToStaticMarkup(<RoleGlyph role="preCandidate" status="up" term={3} />)).toContain(dashAttribute);
+  expect(renderToStaticMarkup(<RoleGlyph role="candidate" status="up" term={3} />)).not.toContain(dashAttribute);
 });
 
 test('distinguishes learners and non-members from voters, but draws every leader the same way', () => {
@@ -59,10 +59,10 @@ test('shows the number of entries in an AppendEntries glyph', () => {
 });
 
 test('shows a term’s number, and adds rims for higher terms if the bullet is large enough', () => {
-  const rects = (term: number, size: number) =>
+  const countRects = (term: number, size: number) =>
     renderToStaticMarkup(<TermBullet term={term} size={size} />).split('<rect').length - 1;
-  expect([4, 9, 17, 25].map((term) => rects(term, 34))).toEqual([1, 2, 3, 3]);
-  expect([4, 9, 17, 25].map((term) => rects(term, 22))).toEqual([1, 1, 1, 1]);
+  expect([4, 9, 17, 25].map((term) => countRects(term, 34))).toEqual([1, 2, 3, 3]);
+  expect([4, 9, 17, 25].map((term) => countRects(term, 22))).toEqual([1, 1, 1, 1]);
   expect(renderToStaticMarkup(<TermBullet term={12} />)).toContain('>12<');
 });
 
@@ -70,11 +70,11 @@ test('widens a bullet instead of shrinking its number below 13 px', () => {
   for (const size of [20, 22, 24, 26, 34, 46]) {
     const widths = [7, 17, 117, 1017, 10_017].map((term) => {
       const html = renderToStaticMarkup(<TermBullet term={term} size={size} />);
-      const [number, fill] = [/font-size="([\d.]+)"/, /.*<rect[^>]* width="([\d.]+)"/].map(
+      const [fontSize, fillWidth] = [/font-size="([\d.]+)"/, /.*<rect[^>]* width="([\d.]+)"/].map(
         (pattern) => pattern.exec(html)![1],
       );
-      expect(Number(number)).toBeGreaterThanOrEqual(13);
-      expect(Number(fill)).toBeGreaterThan(String(term).length * 0.62 * Number(number));
+      expect(Number(fontSize)).toBeGreaterThanOrEqual(13);
+      expect(Number(fillWidth)).toBeGreaterThan(String(term).length * 0.62 * Number(fontSize));
       return Number(/<svg[^>]* width="([\d.]+)"/.exec(html)![1]);
     });
     expect(widths[0]).toBe(size);
@@ -88,8 +88,9 @@ test('exposes a glyph to screen readers only if it has a label', () => {
 });
 
 test('draws a crashed server the same way regardless of its role', () => {
-  const down = (role: 'leader' | 'follower') => renderToStaticMarkup(<RoleGlyph role={role} status="down" term={1} />);
-  expect(down('leader')).toBe(down('follower'));
+  const drawCrashed = (role: 'leader' | 'follower') =>
+    renderToStaticMarkup(<RoleGlyph role={role} status="down" term={1} />);
+  expect(drawCrashed('leader')).toBe(drawCrashed('follower'));
 });
 
 test('defines the term patterns, and the hatch patterns for faults and pauses', () => {

@@ -34,28 +34,33 @@ export function outlinePath(outline: RoleOutline, radius: number): string {
 }
 
 function polygon(points: readonly Point[], radius: number): string {
-  const at = (i: number, j: number, fraction: number): string => {
+  const pointBetween = (i: number, j: number, fraction: number): string => {
     const [ax, ay] = points[i % 8]!;
     const [bx, by] = points[j % 8]!;
-    return pair((ax + (bx - ax) * fraction) * radius, (ay + (by - ay) * fraction) * radius);
+    return formatPoint((ax + (bx - ax) * fraction) * radius, (ay + (by - ay) * fraction) * radius);
   };
-  const sides = points.map((_, i) => `C${at(i, i + 1, 1 / 3)} ${at(i, i + 1, 2 / 3)} ${at(i, i + 1, 1)}`);
-  return `M${at(0, 1, 0)}${sides.join('')}Z`;
+  const sides = points.map(
+    (_, i) => `C${pointBetween(i, i + 1, 1 / 3)} ${pointBetween(i, i + 1, 2 / 3)} ${pointBetween(i, i + 1, 1)}`,
+  );
+  return `M${pointBetween(0, 1, 0)}${sides.join('')}Z`;
 }
 
 function circle(radius: number): string {
   // The distance to the control points of a 45° Bézier arc is 4/3 · tan(45° / 4) times the radius.
-  const handle = (4 / 3) * Math.tan(Math.PI / 16) * radius;
-  const onArc = (i: number, along: number): string => {
+  const handleLength = (4 / 3) * Math.tan(Math.PI / 16) * radius;
+  const pointOnArc = (i: number, tangentOffset: number): string => {
     const angle = (i * Math.PI) / 4;
     const [sin, cos] = [Math.sin(angle), Math.cos(angle)];
-    return pair(radius * sin + along * cos, -radius * cos + along * sin);
+    return formatPoint(radius * sin + tangentOffset * cos, -radius * cos + tangentOffset * sin);
   };
-  const arcs = Array.from({ length: 8 }, (_, i) => `C${onArc(i, handle)} ${onArc(i + 1, -handle)} ${onArc(i + 1, 0)}`);
-  return `M${onArc(0, 0)}${arcs.join('')}Z`;
+  const arcs = Array.from(
+    { length: 8 },
+    (_, i) => `C${pointOnArc(i, handleLength)} ${pointOnArc(i + 1, -handleLength)} ${pointOnArc(i + 1, 0)}`,
+  );
+  return `M${pointOnArc(0, 0)}${arcs.join('')}Z`;
 }
 
-function pair(x: number, y: number): string {
+function formatPoint(x: number, y: number): string {
   return `${Math.round(x * 100) / 100},${Math.round(y * 100) / 100}`;
 }
 
