@@ -17,24 +17,24 @@ const isReplayed = (state: State) => state.events > countEventsSharedWithScenari
 export interface ScenarioStoryPosition {
   readonly steps: readonly StoryStep[];
   /** The index of the current step, or -1 before the first step. */
-  readonly at: number;
+  readonly stepIndex: number;
   readonly step: StoryStep | null;
   /** Whether the user is on their own branch, past the point where it diverged from the scenario. */
-  readonly left: boolean;
+  readonly isOffScenario: boolean;
   /**
    * Whether this is a what-if replay of the scenario's commands, in which case a note may describe something that
    * doesn't happen.
    */
-  readonly replayed: boolean;
+  readonly isWhatIfReplay: boolean;
 }
 
 /** Returns the narrated steps of the open scenario, and the playhead's position among them. */
 export function useScenarioStory(): ScenarioStoryPosition {
   const steps = useStore((state) => state.scenario?.story ?? NO_STEPS);
-  const at = useStore(getCurrentStep);
-  const left = useStore(hasLeftScenario);
-  const replayed = useStore(isReplayed);
-  return { steps, at, step: steps[at] ?? null, left, replayed };
+  const stepIndex = useStore(getCurrentStep);
+  const isOffScenario = useStore(hasLeftScenario);
+  const isWhatIfReplay = useStore(isReplayed);
+  return { steps, stepIndex, step: steps[stepIndex] ?? null, isOffScenario, isWhatIfReplay };
 }
 
 /** Seeks to a step. If the current branch doesn't contain the step, this first switches to the scenario's branch. */

@@ -15,7 +15,7 @@ export const committed = defineExpectation({
     v.description('The terms of all committed entries, whether or not any server knows that they are committed.'),
   ),
   check({ world: { ghost: globalRecord } }, expected) {
-    // The ledger lists the committed entries. A row is `claimed` if only a broken rule made a server commit it.
+    // The ledger lists committed entries. A `claimed` row was only treated as committed by some server.
     const rows = globalRecord === null ? [] : toArray(globalRecord.ledger);
     const firstWronglyCommitted = rows.findIndex((row) => row.claimed);
     const committedRows = firstWronglyCommitted < 0 ? rows : rows.slice(0, firstWronglyCommitted);

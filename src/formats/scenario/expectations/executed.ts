@@ -46,7 +46,7 @@ function executedCommands({ ghost: globalRecord }: World): string[] {
   let machine = EMPTY_STATE_MACHINE;
   for (const { entry } of globalRecord === null ? [] : toArray(globalRecord.ledger)) {
     machine = applyEntry(machine, entry);
-    // The state machine leaves a remark if it skipped the command.
+    // A remark marks a duplicate command, an expired session, or a read of a key without a value.
     if (entry.payload.kind === 'command' && machine.remark === '')
       texts.push(normalizeWrite(clientCommandText(entry.payload.command)));
   }

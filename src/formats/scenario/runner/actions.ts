@@ -42,7 +42,7 @@ function command(state: ScenarioRunState, name: string, args: StepActionArgs): s
   const parsed = parseCommand({ name, args: resolvedArgs });
   if (!parsed.ok) return parsed.problem;
   const { refusal: rejection } = issueCommand(state.history, parsed.command.name, parsed.command.args);
-  return rejection === null || state.recorded ? '' : commandRejectionText(rejection);
+  return rejection === null || state.isRecording ? '' : commandRejectionText(rejection);
 }
 
 /** Replaces message descriptions with the ids of messages in flight. Returns an error message if there is no match. */

@@ -19,11 +19,11 @@ export interface ScenarioRunState {
    * Whether every step has an exact position, as in a recording. A rejected command is then not a failure, because the
    * original run rejected it too.
    */
-  readonly recorded: boolean;
+  readonly isRecording: boolean;
   /** Why the scenario was stopped early, or '' while it is running. */
   stopReason: string;
   /** Whether the next command must run at the current time, without the delay that the manual clock adds. */
-  exact: boolean;
+  skipsManualDelay: boolean;
 }
 
 /** Far more events than any classroom scenario needs. */
@@ -34,8 +34,15 @@ export function createRunState(
   { start, steps }: Scenario,
   { maxEvents = MAX_EVENTS, isOutOfTime = () => false, ...options }: ScenarioRunOptions,
 ): ScenarioRunState {
-  const recorded = steps.every(({ wait }) => wait?.kind === 'at');
-  return { history: createHistory(start, options), maxEvents, isOutOfTime, recorded, stopReason: '', exact: false };
+  const isRecording = steps.every(({ wait }) => wait?.kind === 'at');
+  return {
+    history: createHistory(start, options),
+    maxEvents,
+    isOutOfTime,
+    isRecording,
+    stopReason: '',
+    skipsManualDelay: false,
+  };
 }
 
 /** Runs the simulation up to `time`, or for at most `eventsToTake` events. Sets `stopReason` if a limit is reached. */
@@ -66,8 +73,8 @@ export function advanceBeforeManualAction(state: ScenarioRunState): void {
   const { world } = state.history;
   if (world.events >= state.maxEvents) state.stopReason = tooManyEventsMessage(state.maxEvents);
   else if (state.isOutOfTime()) state.stopReason = tooLongMessage(world.events);
-  else if (world.manual && !state.exact) advanceTo(state, world.now + MANUAL_STEP_TIME);
-  state.exact = false;
+  else if (world.manual && !state.skipsManualDelay) advanceTo(state, world.now + MANUAL_STEP_TIME);
+  state.skipsManualDelay = false;
 }
 
 /** Advances until every server has booted. The initial servers boot at time 0, and others when they are added. */

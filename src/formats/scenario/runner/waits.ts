@@ -23,7 +23,7 @@ export function waitForStep(state: ScenarioRunState, wait: StepWait | null, prev
       return awaitPosition(state, wait.at, wait.after);
     case 'later':
       advanceTo(state, state.history.world.now + wait.by);
-      state.exact = wait.by > 0;
+      state.skipsManualDelay = wait.by > 0;
       return '';
     case 'until':
       return awaitCondition(state, wait, previousStepStart);
@@ -33,7 +33,7 @@ export function waitForStep(state: ScenarioRunState, wait: StepWait | null, prev
 /** Processes all events before the time `at`, and then `after` events at exactly that time. */
 function awaitPosition(state: ScenarioRunState, at: Micros, after: number): string {
   const { world } = state.history;
-  state.exact = true;
+  state.skipsManualDelay = true;
   if (at < world.now) return `This step is scheduled for ${at / MS} ms, but the time is already ${world.now / MS} ms.`;
   // `takenNow` is the number of events already processed at exactly the current time.
   if (at === world.now && after < world.takenNow) {

@@ -33,9 +33,9 @@ export function AmountForm({ command, args, onDone }: Props) {
   return (
     <NumberForm
       label={isVerb ? `${command.label} ${param.label.toLowerCase()}` : param.label.replace(PERCENT, '')}
-      initial={(param.default ?? param.min) / (isTime ? 1000 : 1)}
+      initialValue={(param.default ?? param.min) / (isTime ? 1000 : 1)}
       unit={isTime ? 'ms' : PERCENT.test(param.label) ? '%' : ''}
-      submit={isVerb ? command.label : 'Set'}
+      submitLabel={isVerb ? command.label : 'Set'}
       onSubmit={runCommand}
     />
   );

@@ -6,13 +6,13 @@ import { parseTypedNumber } from './number-parser.ts';
 /** A form with one number input and a submit button. `onSubmit` resolves with an error message, or '' on success. */
 export function NumberForm(props: {
   readonly label: string;
-  readonly initial: number;
+  readonly initialValue: number;
   readonly unit: string;
-  readonly submit: string;
+  readonly submitLabel: string;
   readonly onSubmit: (value: number) => Promise<string>;
 }) {
   const id = useId();
-  const [text, setText] = useState(String(props.initial));
+  const [text, setText] = useState(String(props.initialValue));
   const [problem, setProblem] = useState('');
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -36,7 +36,7 @@ export function NumberForm(props: {
       />
       <span className={styles.unit}>{props.unit}</span>
       <Button look="primary" type="submit">
-        {props.submit}
+        {props.submitLabel}
       </Button>
       {problem && (
         <p id={`${id}-problem`} className={styles.problem} role="alert">

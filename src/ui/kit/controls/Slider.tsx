@@ -12,13 +12,13 @@ export function Slider(props: {
   readonly text: string;
   readonly onChange: (value: number) => void;
   /** Replaces the formatted value, for example with a field for typing the same value. */
-  readonly beside?: ReactNode;
+  readonly valueEditor?: ReactNode;
 }) {
   const id = useId();
   return (
     <div className={styles.slider}>
       <label htmlFor={id}>{props.label}</label>
-      {props.beside ?? <output htmlFor={id}>{props.text}</output>}
+      {props.valueEditor ?? <output htmlFor={id}>{props.text}</output>}
       <input
         id={id}
         type="range"

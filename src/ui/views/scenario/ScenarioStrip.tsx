@@ -31,7 +31,7 @@ export function ScenarioStrip() {
             className={styles.text}
             tabIndex={0}
             role="group"
-            aria-label={scenarioStripText.countName(story.at + 1, story.steps.length)}
+            aria-label={scenarioStripText.countName(story.stepIndex + 1, story.steps.length)}
           >
             <StoryText {...story} />
           </div>
@@ -97,8 +97,8 @@ function useScenarioNumber(name: string): number {
  * Shows the step's note and question. If the user has branched off, it shows a button that returns to the scenario
  * instead.
  */
-function StoryText({ step, steps, left, replayed }: ScenarioStoryPosition) {
-  if (left)
+function StoryText({ step, steps, isOffScenario, isWhatIfReplay }: ScenarioStoryPosition) {
+  if (isOffScenario)
     return (
       <div className={styles.left}>
         <p>{scenarioStripText.left}</p>
@@ -108,7 +108,7 @@ function StoryText({ step, steps, left, replayed }: ScenarioStoryPosition) {
   if (!step) return <p className={styles.quiet}>{scenarioStripText.notYet(steps.length)}</p>;
   return (
     <p>
-      {replayed && <span className={styles.quiet}>{scenarioStripText.replayed} </span>}
+      {isWhatIfReplay && <span className={styles.quiet}>{scenarioStripText.replayed} </span>}
       <SubscriptText text={step.note} />{' '}
       {step.question && (
         <b>
@@ -120,14 +120,14 @@ function StoryText({ step, steps, left, replayed }: ScenarioStoryPosition) {
 }
 
 /** The step counter, and the buttons for the previous and next steps. */
-function StoryButtons({ steps, at }: ScenarioStoryPosition) {
-  const before = steps[at - 1];
-  const after = steps[at + 1];
+function StoryButtons({ steps, stepIndex }: ScenarioStoryPosition) {
+  const before = steps[stepIndex - 1];
+  const after = steps[stepIndex + 1];
   return (
     <div className={styles.buttons}>
       <span className={styles.count}>
-        <span aria-hidden="true">{scenarioStripText.count(at + 1, steps.length)}</span>
-        <span className="visually-hidden">{scenarioStripText.countName(at + 1, steps.length)}</span>
+        <span aria-hidden="true">{scenarioStripText.count(stepIndex + 1, steps.length)}</span>
+        <span className="visually-hidden">{scenarioStripText.countName(stepIndex + 1, steps.length)}</span>
       </span>
       <IconButton
         label={scenarioStripText.previous}
@@ -147,9 +147,10 @@ function StoryButtons({ steps, at }: ScenarioStoryPosition) {
  * Announces a step's note when the user steps or jumps to it. During playback, the event narration is announced
  * instead.
  */
-function Announcement({ step, left }: ScenarioStoryPosition) {
+function Announcement({ step, isOffScenario }: ScenarioStoryPosition) {
   const { playing } = useStoreFields('playing');
-  const announcement = playing || left || !step ? '' : [step.note, step.question?.text].filter(Boolean).join(' ');
+  const announcement =
+    playing || isOffScenario || !step ? '' : [step.note, step.question?.text].filter(Boolean).join(' ');
   return (
     <p role="status" className="visually-hidden">
       {announcement}
@@ -160,10 +161,10 @@ function Announcement({ step, left }: ScenarioStoryPosition) {
 type AnswerToggle = ReturnType<typeof useAnswerToggle>;
 
 /** Tracks whether the current question's answer is shown. The next question starts with its answer hidden. */
-function useAnswerToggle({ step, left }: ScenarioStoryPosition) {
+function useAnswerToggle({ step, isOffScenario }: ScenarioStoryPosition) {
   const id = useId();
   const [revealedStep, setRevealedStep] = useState<number | null>(null);
-  const question = left ? null : (step?.question ?? null);
+  const question = isOffScenario ? null : (step?.question ?? null);
   const shown = question !== null && step?.index === revealedStep;
   return {
     id,

@@ -17,7 +17,7 @@ export function NotesTab() {
   const scenario = useStore((state) => state.scenario);
   const events = useStore((state) => state.events);
   const clock = formatClock(useStore((state) => state.clock));
-  const { steps, at: currentStepIndex } = useScenarioStory();
+  const { steps, stepIndex: currentStepIndex } = useScenarioStory();
   return (
     <TabScrollArea className={styles.notes}>
       <PanelSection title={notesText.title} note={notesText.at(clock)}>

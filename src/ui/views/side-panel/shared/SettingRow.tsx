@@ -94,7 +94,7 @@ export const SettingRow = memo(function SettingRow({ setting, value, verdict, cl
         step={1}
         text={`${displayedValue} ${unitOf(setting)}`}
         onChange={(position) => setDraggedValue(valueAfterSliderMove(setting, draggedValue ?? value, position))}
-        beside={
+        valueEditor={
           <NumberField
             label={labels.exactValue(setting.label)}
             hidesLabel
