@@ -43,7 +43,7 @@ describe.each([1, 2, 3, 4, 5, 6, 7, 8])('in a random run with seed %i', (seed) =
       expect(stateHash(testWorld)).toBe(hashBefore);
       expect(listChoices(testWorld)).toEqual(choices);
       expect(choices.length).toBeGreaterThan(0);
-      for (const { acts: choiceCommands, then: preview } of choices) {
+      for (const { acts: choiceCommands, preview } of choices) {
         for (const { name, args } of choiceCommands) expect(commandRejection(testWorld, name, args)).toBeNull();
         const trialWorld = forkWorld(testWorld);
         if (trialWorld.manual) advanceTo(trialWorld, trialWorld.now + MANUAL_STEP_TIME);
@@ -70,13 +70,16 @@ test('lists messages by arrival time, then timers by deadline', () => {
   ]);
   // The earliest choice is the event that the automatic clock would run next.
   const earliestChoice = choices.reduce((a, b) => (b.dueAt < a.dueAt ? b : a));
-  expect(takeEvent(forkWorld(world))).toMatchObject({ at: earliestChoice.dueAt, server: earliestChoice.then.server });
+  expect(takeEvent(forkWorld(world))).toMatchObject({
+    at: earliestChoice.dueAt,
+    server: earliestChoice.preview.server,
+  });
 });
 
 test('offers a heartbeat for the leader and a timeout for the others, with the remaining share of each timer', () => {
   const world = settledWorld();
   const leader = leaderOf(world);
-  for (const { what, acts: commands, then: preview } of listChoices(world)) {
+  for (const { what, acts: commands, preview } of listChoices(world)) {
     if (what.kind !== 'timer') continue;
     expect(commands).toEqual([
       { name: what.server === leader ? 'heartbeat' : 'timeout', args: { server: what.server } },

@@ -10,7 +10,7 @@ import type { EventRow } from '../describe/types.ts';
 
 export interface NextEventChoice extends EnabledChoice {
   /** The event that the default command would produce. It has the id of the next event. */
-  readonly then: EventRow;
+  readonly preview: EventRow;
 }
 
 export function listChoices(world: World): readonly NextEventChoice[] {
@@ -18,7 +18,7 @@ export function listChoices(world: World): readonly NextEventChoice[] {
   // After seeking back, the run's later commands must not execute before the choice does.
   baseWorld.run = { ...world.run, commands: [] };
   baseWorld.nextCommand = 0;
-  return enabledChoices(world).map((choice) => ({ ...choice, then: outcomeOf(baseWorld, choice) }));
+  return enabledChoices(world).map((choice) => ({ ...choice, preview: outcomeOf(baseWorld, choice) }));
 }
 
 /** Executes the default command on a copy of the world. */

@@ -39,7 +39,7 @@ function choose(world: World, matches: (choice: NextEventChoice) => boolean): Ne
     throw new Error(`${otherMatches.length + 1} choices instead of one`);
   advanceTo(world, world.now + MANUAL_STEP_TIME);
   const event = executeCommand(world, matchingChoice.acts[0]!.name, matchingChoice.acts[0]!.args);
-  expect([event.refusal, event.id]).toEqual([null, matchingChoice.then.id]);
+  expect([event.refusal, event.id]).toEqual([null, matchingChoice.preview.id]);
   return matchingChoice;
 }
 
@@ -59,8 +59,7 @@ function completeWrite(world: World, server: number): NextEventChoice {
   return choose(world, ({ what }) => what.kind === 'write' && what.server === server);
 }
 
-const happeningsOf = ({ then: preview }: NextEventChoice): readonly string[] =>
-  preview.happenings.map(({ what }) => what);
+const happeningsOf = ({ preview }: NextEventChoice): readonly string[] => preview.happenings.map(({ what }) => what);
 const choiceKinds = (world: World): string[] =>
   listChoices(world).map(({ what }) =>
     what.kind === 'message' ? messageKind(messageInFlight(world, what.message)!) : what.kind,
@@ -189,7 +188,7 @@ describe('availability extensions', () => {
     expect(happeningsOf(deliver(world, 'preVoteRequest', 3, 2))).toContain('deniesPreVote');
     expect(happeningsOf(fireTimer(world, 2, 'silence'))).toContain('losesLeaderContact');
     fireTimer(world, 3);
-    const grantingChoices = listChoices(world).filter(({ then: preview }) =>
+    const grantingChoices = listChoices(world).filter(({ preview }) =>
       preview.happenings.some(({ what }) => what === 'wouldVote'),
     );
     expect(grantingChoices.length).toBeGreaterThan(0);

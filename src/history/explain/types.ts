@@ -44,7 +44,7 @@ export interface CausalLink {
   /** How this step led to the next one in the chain. */
   readonly by: CausalLinkKind;
   /** Set for `behind`: the server that fell behind, and its last log index at that time. */
-  readonly left?: { readonly server: ServerId; readonly last: Index };
+  readonly lag?: { readonly server: ServerId; readonly last: Index };
 }
 export type CausalLinkKind =
   /** The step sent the message that later arrived or was lost. */
@@ -148,7 +148,7 @@ export type Diagnosis =
       /**
        * Whether every server has the entry and will keep it, so that it cannot be lost although it is not committed.
        */
-      readonly everywhere: boolean;
+      readonly isOnEveryServer: boolean;
       /** Only for an entry from the starting logs, which may have been committed before the run began. */
       readonly safety?: EntrySafety;
       /** The leader that would have to commit the entry; 0 if there is none. */
@@ -161,17 +161,17 @@ export type Diagnosis =
        */
       readonly blocked: 'noLeader' | 'leaderLacksIt' | 'olderTerm' | 'ruleOff' | LeaderStuckReason | '';
       /** For `olderTerm`, the index of the current-term entry that must be committed first; 0 if there is none yet. */
-      readonly own: Index;
+      readonly ownTermIndex: Index;
       readonly missing: readonly MissingCopy[];
     }
-  /** A conflicting entry is committed at index `other`, which is this entry's index or an earlier one. */
+  /** A conflicting entry is committed at `conflictIndex`, which is this entry's index or an earlier one. */
   | {
       readonly kind: 'superseded';
       readonly index: Index;
       readonly term: Term;
-      readonly other: Index;
+      readonly conflictIndex: Index;
       /** Whether the entry may survive anyway, because a broken rule or lost disk has voided Raft's guarantees. */
-      readonly stays: boolean;
+      readonly maySurvive: boolean;
     }
   /** An entry is committed, but this server does not know yet. */
   | {
@@ -187,7 +187,7 @@ export type Diagnosis =
        * the server (`unreached`). '' means that the server is about to be informed.
        */
       readonly blocked: 'noLeader' | 'leaderLacksIt' | 'answers' | 'olderTerm' | 'unreached' | '';
-      readonly own: Index;
+      readonly ownTermIndex: Index;
       readonly missing: readonly MissingCopy[];
     }
   /** The entry has been compacted at this server and cannot be sent. `last` is the snapshot's last included index. */
@@ -197,7 +197,7 @@ export type Diagnosis =
       readonly index: Index;
       readonly last: Index;
       /** Whether the server is a leader, so that followers may need the entry from it. */
-      readonly leads: boolean;
+      readonly isLeader: boolean;
       /** The servers that are missing the entry; empty if this server is not a leader. */
       readonly missing: readonly MissingCopy[];
     }
@@ -225,20 +225,20 @@ export type Diagnosis =
       /**
        * Whether a removed server's elections depose leaders (MC-12) or are ignored (PV-2, CQ-3); '' if it starts none.
        */
-      readonly disturbs: 'deposes' | 'ignored' | '';
+      readonly disruption: 'deposes' | 'ignored' | '';
     }
   /**
-   * A server uses the configuration `own`, and the leader uses `now`. `since` and `leaderSince` are the indexes of
+   * A server uses a different configuration than the leader. `entryIndex` and `leaderEntryIndex` are the indexes of
    * their entries, or 0 for the initial configuration.
    */
   | {
       readonly kind: 'configurationDiffers';
       readonly server: ServerId;
-      readonly own: Configuration;
-      readonly since: Index;
+      readonly ownConfiguration: Configuration;
+      readonly entryIndex: Index;
       readonly leader: ServerId;
-      readonly now: Configuration;
-      readonly leaderSince: Index;
+      readonly leaderConfiguration: Configuration;
+      readonly leaderEntryIndex: Index;
       /**
        * The server is missing the leader's entry (`behind`), has an entry that the leader does not (`diverged`), no
        * longer gets messages (`removed`), or has the entry but has not applied it (`notApplied`).
@@ -259,8 +259,8 @@ export type Diagnosis =
        * The number of voters that are up, and the largest number that any one server can communicate with, including
        * itself.
        */
-      readonly up: number;
-      readonly most: number;
+      readonly upCount: number;
+      readonly maxConnected: number;
       readonly candidates: readonly Candidacy[];
       /** The servers that still hear from that leader, and therefore reject other candidates (PV-2, CQ-3). */
       readonly stickyVoters: readonly ServerId[];
@@ -270,7 +270,7 @@ export type Diagnosis =
        */
       readonly checksQuorum: 'on' | 'off' | 'ruleOff' | 'newerTerm';
       /** Set if a vote round can take longer than the shortest election timeout (EL-7); otherwise null. */
-      readonly slow: { readonly round: Micros; readonly shortest: Micros; readonly longest: Micros } | null;
+      readonly slowVoteRound: { readonly round: Micros; readonly shortest: Micros; readonly longest: Micros } | null;
       /** Present when no server can ever be elected. */
       readonly deadlock?: ElectionDeadlock;
       /**

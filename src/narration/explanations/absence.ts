@@ -36,8 +36,12 @@ export function absenceText(
     case 'notCommitted':
       return notCommitted(absence, now, strings);
     case 'superseded': {
-      const { index, other, stays } = absence;
-      return { headline: strings.notCommitted(index), sentences: [strings.superseded(other, stays)], lines: [] };
+      const { index, conflictIndex, maySurvive } = absence;
+      return {
+        headline: strings.notCommitted(index),
+        sentences: [strings.superseded(conflictIndex, maySurvive)],
+        lines: [],
+      };
     }
     case 'commitUnknown':
       return commitUnknown(absence, now, strings);
@@ -57,28 +61,29 @@ export function absenceText(
 }
 
 function notCommitted(absence: DiagnosisOf<'notCommitted'>, now: Micros, strings: ExplanationMessages): AbsenceText {
-  const { index, term, copies, needed, group, everywhere, safety, leader, leaderTerm, blocked, own } = absence;
+  const { index, term, copies, needed, group, isOnEveryServer, safety, leader, leaderTerm, blocked, ownTermIndex } =
+    absence;
   return {
     headline: safety === undefined ? strings.notCommitted(index) : strings.safety[safety](index),
     sentences: [
       ...(safety === undefined ? [] : strings.startingEntry(safety)),
       strings.onDisks(index, copies, needed, group),
-      ...(blocked === '' ? [] : strings.blocked[blocked](term, leader, leaderTerm, own)),
-      ...(everywhere && safety === undefined ? [strings.everywhere] : []),
+      ...(blocked === '' ? [] : strings.blocked[blocked](term, leader, leaderTerm, ownTermIndex)),
+      ...(isOnEveryServer && safety === undefined ? [strings.everywhere] : []),
     ],
     lines: linesOf(absence, now, strings),
   };
 }
 
 function commitUnknown(absence: DiagnosisOf<'commitUnknown'>, now: Micros, strings: ExplanationMessages): AbsenceText {
-  const { server, index, term, leader, leaderTerm, blocked, own } = absence;
+  const { server, index, term, leader, leaderTerm, blocked, ownTermIndex } = absence;
   const waits = {
     '': () => [strings.willInform(leader, server)],
     unreached: () => [strings.cannotInform(leader, server)],
     answers: () => [strings.awaitingAcknowledgments(leader)],
     noLeader: () => [strings.noLeaderToAnnounce],
     leaderLacksIt: () => [strings.leaderMissingEntry(leader, leaderTerm)],
-    olderTerm: () => strings.blocked.olderTerm(term, leader, leaderTerm, own),
+    olderTerm: () => strings.blocked.olderTerm(term, leader, leaderTerm, ownTermIndex),
   } satisfies Record<typeof blocked, () => readonly RichText[]>;
   return {
     headline: strings.notKnown(server, index),
@@ -88,7 +93,7 @@ function commitUnknown(absence: DiagnosisOf<'commitUnknown'>, now: Micros, strin
 }
 
 function compacted(
-  { server, index, last, leads: isLeader, missing }: DiagnosisOf<'compacted'>,
+  { server, index, last, isLeader, missing }: DiagnosisOf<'compacted'>,
   now: Micros,
   strings: ExplanationMessages,
 ): AbsenceText {
@@ -134,7 +139,7 @@ function changePending({ wait }: DiagnosisOf<'changePending'>, now: Micros, stri
 }
 
 function noVoter(
-  { server, as, wait, disturbs }: DiagnosisOf<'noVoter'>,
+  { server, as, wait, disruption }: DiagnosisOf<'noVoter'>,
   now: Micros,
   strings: ExplanationMessages,
 ): AbsenceText {
@@ -143,7 +148,7 @@ function noVoter(
     sentences: [
       strings.whyNotCounted[as],
       ...(wait === null ? [] : waitText(wait)),
-      ...(disturbs === '' ? [] : strings.disruption[disturbs](server)),
+      ...(disruption === '' ? [] : strings.disruption[disruption](server)),
     ],
     lines: wait === null ? [] : missingText(wait, now, strings),
   };
@@ -154,12 +159,13 @@ function configurationDiffers(
   now: Micros,
   strings: ExplanationMessages,
 ): AbsenceText {
-  const { server, own, since, leader, now: leaderConfiguration, leaderSince, because, missing } = absence;
+  const { server, ownConfiguration, entryIndex, leader, leaderConfiguration, leaderEntryIndex, because, missing } =
+    absence;
   return {
     headline: strings.differentConfiguration(server, leader),
     sentences: [
-      strings.usesConfiguration(server, own, since),
-      strings.usesConfiguration(leader, leaderConfiguration, leaderSince),
+      strings.usesConfiguration(server, ownConfiguration, entryIndex),
+      strings.usesConfiguration(leader, leaderConfiguration, leaderEntryIndex),
       strings.whyDifferent[because](server, leader),
     ],
     lines:
@@ -196,8 +202,8 @@ function groupLines(lines: readonly (readonly [ServerId, (many: boolean) => Rich
 }
 
 /** Whether too few servers can reach each other, and no candidate can still win with votes that are in flight. */
-const isUnwinnable = ({ most, candidates, needed }: DiagnosisOf<'noLeader'>): boolean =>
-  most < needed && candidates.every(({ mayWin }) => !mayWin);
+const isUnwinnable = ({ maxConnected, candidates, needed }: DiagnosisOf<'noLeader'>): boolean =>
+  maxConnected < needed && candidates.every(({ mayWin }) => !mayWin);
 
 function noLeader(absence: DiagnosisOf<'noLeader'>, now: Micros, strings: ExplanationMessages): AbsenceText {
   if (absence.deadlock)
@@ -207,33 +213,35 @@ function noLeader(absence: DiagnosisOf<'noLeader'>, now: Micros, strings: Explan
     group,
     leader,
     leaderTerm,
-    up,
-    most,
+    upCount,
+    maxConnected,
     candidates,
     stickyVoters,
     checksQuorum,
-    slow,
+    slowVoteRound,
     next,
     at,
     manual,
   } = absence;
   const shortfall =
-    up === 0
+    upCount === 0
       ? strings.noneUp
-      : up < needed
-        ? strings.tooFewUp(up, needed, group)
-        : strings.tooFewConnected(most, needed, group);
+      : upCount < needed
+        ? strings.tooFewUp(upCount, needed, group)
+        : strings.tooFewConnected(maxConnected, needed, group);
   const waits = manual ? [strings.chooseTimer] : next === 0 ? [] : [strings.nextTimer(next, at - now)];
   const mentionsStickiness = candidates.some(({ missing }) => missing.some(({ because }) => because === 'sticky'));
   return {
     headline: leader === 0 ? strings.noLeaderTitle : strings.cannotCommit(leader, leaderTerm),
     sentences: [
-      ...(slow === null ? [] : [strings.slowVotes(slow.round, slow.shortest, slow.longest)]),
+      ...(slowVoteRound === null
+        ? []
+        : [strings.slowVotes(slowVoteRound.round, slowVoteRound.shortest, slowVoteRound.longest)]),
       ...(isUnwinnable(absence) ? [strings.noServerCanWin(leader !== 0, shortfall)] : []),
       ...groupCandidates(candidates).map((same) => strings.candidates(same)),
       ...(stickyVoters.length === 0 || mentionsStickiness ? [] : [strings.stickyFollowers(stickyVoters, leader)]),
       ...(stickyVoters.length === 0 ? [] : [strings.leaderWithoutQuorum[checksQuorum](leader)]),
-      ...(up === 0 ? [] : waits),
+      ...(upCount === 0 ? [] : waits),
     ],
     lines: groupLines(
       candidates.flatMap((candidacy) =>

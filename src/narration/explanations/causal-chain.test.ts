@@ -152,11 +152,11 @@ const notCommitted: DiagnosisOf<'notCommitted'> = {
   term: 3,
   copies: 2,
   needed: 3,
-  everywhere: false,
+  isOnEveryServer: false,
   leader: 1,
   leaderTerm: 3,
   blocked: '',
-  own: 0,
+  ownTermIndex: 0,
   missing,
 };
 const diagnosisLines = (absence: Diagnosis, now = 0) => {
@@ -259,18 +259,27 @@ describe('the explanation of an uncommitted entry', () => {
     [false, 'A different entry is committed at index 5, so this entry will be deleted.'],
     [true, 'A server has already treated a different entry at index 5 as committed.'],
   ])('says that a conflicting entry is committed (this entry may survive: %s)', (stays, text) =>
-    expect(diagnosisLines({ kind: 'superseded', index: 6, term: 2, other: 5, stays })).toEqual([text]),
+    expect(diagnosisLines({ kind: 'superseded', index: 6, term: 2, conflictIndex: 5, maySurvive: stays })).toEqual([
+      text,
+    ]),
   );
 
   test('says that an entry on every server can’t be lost', () => {
-    const all = { ...notCommitted, copies: 5, leader: 0, blocked: 'noLeader', missing: [], everywhere: true } as const;
+    const all = {
+      ...notCommitted,
+      copies: 5,
+      leader: 0,
+      blocked: 'noLeader',
+      missing: [],
+      isOnEveryServer: true,
+    } as const;
     expect(diagnosisLines(all)[0]).toMatch(
       /There is no leader to advance commitIndex\. However, every server has the entry, so it can’t be lost\.$/,
     );
   });
 
   const notKnown: DiagnosisOf<'commitUnknown'> = {
-    ...{ kind: 'commitUnknown', server: 3, index: 6, term: 2, leader: 1, leaderTerm: 4, blocked: '', own: 0 },
+    ...{ kind: 'commitUnknown', server: 3, index: 6, term: 2, leader: 1, leaderTerm: 4, blocked: '', ownTermIndex: 0 },
     missing: [{ server: 3, because: 'onItsWay', at: 5000 }],
   };
   const committed = 'Entry 6 is committed, so every future leader will have it.';
@@ -297,7 +306,7 @@ describe('the explanation of an uncommitted entry', () => {
       `${committed} S1 hasn’t yet received acknowledgments of the entry from a majority.`,
       'S4: the reply arrives in 5 ms',
     ]);
-    expect(diagnosisLines({ ...notKnown, blocked: 'olderTerm', own: 7, missing: [] })).toEqual([
+    expect(diagnosisLines({ ...notKnown, blocked: 'olderTerm', ownTermIndex: 7, missing: [] })).toEqual([
       `${committed} The entry is from term 2, but S1 is the leader of term 4. ` +
         'A leader advances commitIndex only to an entry from its own term (§5.4.2). S1 must therefore wait until a majority has acknowledged entry 7.',
     ]);
@@ -322,7 +331,7 @@ describe('the explanation of an uncommitted entry', () => {
 
 test('explains that an entry has been compacted into a snapshot', () => {
   const compacted: DiagnosisOf<'compacted'> = {
-    ...{ kind: 'compacted', server: 1, index: 3, last: 8, leads: true },
+    ...{ kind: 'compacted', server: 1, index: 3, last: 8, isLeader: true },
     missing: [{ server: 3, because: 'snapshotFirst', at: Infinity }],
   };
   expect(plainText(absenceText(compacted, 0).headline)).toBe('S1 can no longer send entry 3');
@@ -333,7 +342,7 @@ test('explains that an entry has been compacted into a snapshot', () => {
     ].join(' '),
     'S3: must install the snapshot first',
   ]);
-  const atFollower = { ...compacted, leads: false, missing: [] };
+  const atFollower = { ...compacted, isLeader: false, missing: [] };
   expect(plainText(absenceText(atFollower, 0).headline)).toBe('Entry 3 has been compacted into S1’s snapshot');
   expect(diagnosisLines(atFollower)).toEqual([
     'A snapshot has replaced the entries up to index 8, so S1’s log starts at index 9.',
@@ -364,7 +373,16 @@ test('explains that a leader accepts no commands during a leadership transfer', 
 
 describe('the explanation of why there is no leader', () => {
   const base: DiagnosisOf<'noLeader'> = {
-    ...{ kind: 'noLeader', needed: 3, leader: 0, leaderTerm: 0, up: 5, most: 5, candidates: [], slow: null },
+    ...{
+      kind: 'noLeader',
+      needed: 3,
+      leader: 0,
+      leaderTerm: 0,
+      upCount: 5,
+      maxConnected: 5,
+      candidates: [],
+      slowVoteRound: null,
+    },
     ...{ next: 0, at: Infinity, manual: false, stickyVoters: [], checksQuorum: 'off' as const },
   };
   test.each<[number, number, string]>([
@@ -373,11 +391,11 @@ describe('the explanation of why there is no leader', () => {
     [5, 2, 'No server can win an election, because 3 votes are needed and at most 2 voters can reach each other.'],
     [5, 1, 'No server can win an election, because 3 votes are needed and no two voters can reach each other.'],
   ])('says why no server can win with %i servers up, of which %i can reach each other', (up, most, text) =>
-    expect(diagnosisLines({ ...base, up, most })).toEqual([text]),
+    expect(diagnosisLines({ ...base, upCount: up, maxConnected: most })).toEqual([text]),
   );
 
   test('mentions a remaining leader that can’t commit new entries', () => {
-    const isolatedLeader = { ...base, leader: 1, leaderTerm: 2, most: 1 };
+    const isolatedLeader = { ...base, leader: 1, leaderTerm: 2, maxConnected: 1 };
     expect(plainText(absenceText(isolatedLeader, 0).headline)).toBe(
       'S1 is the leader of term 2 but can’t commit new entries',
     );
@@ -404,10 +422,10 @@ describe('the explanation of why there is no leader', () => {
 
   test('says that collecting votes takes longer than the election timeout', () => {
     const slow = { round: 420_000, shortest: 150_000, longest: 300_000 };
-    expect(diagnosisLines({ ...base, slow })[0]).toMatch(
+    expect(diagnosisLines({ ...base, slowVoteRound: slow })[0]).toMatch(
       /^Collecting votes takes up to 420 ms, but the election timeout is at most 300 ms\./,
     );
-    expect(diagnosisLines({ ...base, slow: { ...slow, round: 220_000 } })[0]).toMatch(
+    expect(diagnosisLines({ ...base, slowVoteRound: { ...slow, round: 220_000 } })[0]).toMatch(
       /^Collecting votes takes up to 220 ms, but the election timeout can be as short as 150 ms\./,
     );
   });

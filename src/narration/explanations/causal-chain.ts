@@ -56,8 +56,8 @@ export function causeSentence(
 ): CauseSentence {
   const sentence = next === undefined ? sentenceOf(link.row) : relevantSentence(link.row, next.row);
   const { headline, rule, mark } = sentence;
-  const { left } = link;
-  if (left !== undefined) return { text: say`${headline}. ${strings.behind(left.server, left.last)}`, rule, mark };
+  const { lag } = link;
+  if (lag !== undefined) return { text: say`${headline}. ${strings.behind(lag.server, lag.last)}`, rule, mark };
   const silence = link.by === 'silence' && next !== undefined ? explainTimeout(link.row, next.row, strings) : null;
   if (silence !== null) return { text: say`${headline}. ${silence}`, rule, mark };
   // The last step needs only a headline, because its rules are shown below it with their values. A client's event may

@@ -25,7 +25,7 @@ export function choiceText(
 ): ChoiceText {
   return {
     title: title(choice.what, message, strings),
-    then: describeResult(choice.then, strings),
+    then: describeResult(choice.preview, strings),
     verbs: choice.acts.map(({ name }) => strings.verb(name)),
   };
 }

@@ -52,9 +52,9 @@ const isQuiet = (world: World): boolean =>
   world.nodes.every(({ inbox, writes, held }) => inbox.length + writes.length + held.length === 0);
 
 function expectReach(view: PageView, world: World): void {
-  const up = world.nodes.filter(({ status }) => status === 'up').map(({ id }) => id);
+  const upCount = world.nodes.filter(({ status }) => status === 'up').map(({ id }) => id);
   for (const { id } of world.nodes) {
-    const reached = up.filter((other) => plainly.isLinkOpen(world, id, other));
+    const reached = upCount.filter((other) => plainly.isLinkOpen(world, id, other));
     expect(serverReachability(view, id)).toEqual({
       reached,
       responding: reached.filter((other) => plainly.isLinkOpen(world, other, id)),
@@ -143,7 +143,7 @@ function expectCommitDiagnosis(
   sent: readonly plainly.SentAppend[],
   known: ReadonlySet<string>,
 ): void {
-  const { index, term, leader: id, blocked, own, missing } = diagnosis;
+  const { index, term, leader: id, blocked, ownTermIndex: own, missing } = diagnosis;
   const entry = plainly.entryOf(world, index, term);
   expect([0, term]).toContain(plainly.committedAt(world, index));
   const leader = plainly.runningLeaders(world).find((node) => node.id === id);
@@ -154,9 +154,9 @@ function expectCommitDiagnosis(
     expect(diagnosis.copies).toBe(
       plainly.countIn(plainly.clusterConfiguration(world), plainly.serversStoring(world, entry)).agreed,
     );
-    // A message in flight could still overwrite the entry, so `everywhere` must be exact only when the cluster is idle.
-    const { everywhere } = diagnosis;
-    if (everywhere || isQuiet(world)) expect(everywhere).toBe(holders === world.nodes.length);
+    // A message in flight could still overwrite the entry, so the flag must be exact only when the cluster is idle.
+    const { isOnEveryServer } = diagnosis;
+    if (isOnEveryServer || isQuiet(world)) expect(isOnEveryServer).toBe(holders === world.nodes.length);
   }
   if (diagnosis.kind === 'commitUnknown') {
     const informedLeaders = plainly.leadersKnowingCommit(world, diagnosis.server, index);
@@ -187,13 +187,13 @@ function expectCommitDiagnosis(
 }
 
 function expectVotes(diagnosis: DiagnosisOf<'noLeader'>, view: PageView, world: World): void {
-  const { candidates, next, manual, most, up, slow } = diagnosis;
+  const { candidates, next, manual, maxConnected, upCount, slowVoteRound } = diagnosis;
   const { diskLatency, latency, jitter, electionTimeoutMin } = world.dials;
   // An election needs two disk writes and two message delays.
   const isSlow = !manual && 2 * (diskLatency + latency + jitter) > electionTimeoutMin;
-  expect(slow !== null).toBe(isSlow && candidates.length > 0);
-  expect(up).toBe(world.nodes.filter(({ status }) => status === 'up').length);
-  expect(most).toBe(
+  expect(slowVoteRound !== null).toBe(isSlow && candidates.length > 0);
+  expect(upCount).toBe(world.nodes.filter(({ status }) => status === 'up').length);
+  expect(maxConnected).toBe(
     Math.max(
       0,
       ...world.nodes
@@ -259,7 +259,7 @@ test(
           expectWinnableAgrees(view, leader.diagnosis);
           if (leader.diagnosis.leader !== 0) covered.add('leader without a quorum');
           if (leader.diagnosis.manual) covered.add('manual clock');
-          if (leader.diagnosis.slow !== null) covered.add('slow');
+          if (leader.diagnosis.slowVoteRound !== null) covered.add('slow');
           for (const { missing } of leader.diagnosis.candidates)
             for (const { because } of missing) covered.add(because);
         }

@@ -27,7 +27,7 @@ export function responseTally(scene: EventScene): QuorumTally | null {
   const { heard: respondingServers } = extrasIn(leaderRoleIn(before)!);
   const responsesById = leader.matchIndex.map((_, id) => (id === before.id || respondingServers.includes(id) ? 1 : 0));
   // A server counts if its slot is at least 1. `index` is 0, because no log entry is involved.
-  return { slots: responsesById, least: 1, index: 0 };
+  return { slots: responsesById, threshold: 1, index: 0 };
 }
 
 /** Notes that a leader that is no longer a voter does not count itself (MC-9). */

@@ -23,7 +23,7 @@ export interface QuorumTally {
   /** One value for each server id. */
   readonly slots: readonly number[];
   /** A slot counts if it holds at least this number. */
-  readonly least: number;
+  readonly threshold: number;
   /** The entry whose copies were counted; 0 for votes and responses. */
   readonly index: Index;
 }

@@ -90,7 +90,7 @@ export function findDecisiveElectionEvent(
 /** The votes or pre-votes that were counted in the event; null if none were. */
 export function voteTally(scene: EventScene): QuorumTally | null {
   const isVote = reportOf(scene, 'EL-3') !== undefined || reportOf(scene, 'PV-4') !== undefined;
-  return isVote ? { slots: ballotsIn(scene), least: 1, index: 0 } : null;
+  return isVote ? { slots: ballotsIn(scene), threshold: 1, index: 0 } : null;
 }
 
 /**

@@ -35,7 +35,7 @@ function recount(scene: EventScene, publishedRules: Partial<Rules>): Facts | und
   if (tally === null) return undefined;
   const members = configurationUsedFor(scene, tally.index);
   const count = (ruleSet: Rules): QuorumCount =>
-    countQuorum(tally.slots, tally.least, ruleSet.groups(members), scene.before.id, ruleSet);
+    countQuorum(tally.slots, tally.threshold, ruleSet.groups(members), scene.before.id, ruleSet);
   const publishedCount = count({ ...scene.options.rules, ...publishedRules });
   if (hasQuorum(count(scene.options.rules)) === hasQuorum(publishedCount)) return undefined;
   if (hasQuorum(publishedCount)) return { enough: 1 };

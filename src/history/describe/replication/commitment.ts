@@ -112,7 +112,7 @@ export function copyTally(scene: EventScene): QuorumTally | null {
   const countFacts = reportOf(scene, 'CM-1')?.facts;
   const index = countFacts?.['to'] ?? countFacts?.['index'];
   const leader = leaderRoleIn(scene.after) ?? leaderRoleIn(scene.before);
-  return leader === null || index === undefined ? null : { slots: matchIndexesIn(scene), least: index, index };
+  return leader === null || index === undefined ? null : { slots: matchIndexesIn(scene), threshold: index, index };
 }
 
 export const COMMITMENT_READERS: RuleReaders = {

@@ -14,7 +14,7 @@ import { findMissingResponseCauses, findTimeoutCause } from './silence.ts';
 import { snapshotTransferStart } from './snapshots.ts';
 import type { CausalLink, CausalLinkKind } from '../types.ts';
 
-export interface CausalStep extends Pick<CausalLink, 'by' | 'left'> {
+export interface CausalStep extends Pick<CausalLink, 'by' | 'lag'> {
   readonly event: SimEvent;
 }
 

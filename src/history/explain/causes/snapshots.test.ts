@@ -31,13 +31,13 @@ describe('explaining an unsent entry', () => {
     const { history, leader, follower } = laggingFollowerRun();
     issueCommand(history, 'compact', { server: leader, upTo: 8 });
     const explainUnsent = () => explain(history, { about: 'unsent', server: leader, index: 3 });
-    const compactedDiagnosis = { kind: 'compacted', server: leader, index: 3, last: 8, leads: true };
+    const compactedDiagnosis = { kind: 'compacted', server: leader, index: 3, last: 8, isLeader: true };
     expect(explainUnsent().diagnosis).toEqual({
       ...compactedDiagnosis,
       missing: [{ server: follower, because: 'cut', at: Infinity }],
     });
     expect(summarizeCauses(explainUnsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
-    expect(explainUnsent().causes[0]!.left).toEqual({ server: follower, last: 1 });
+    expect(explainUnsent().causes[0]!.lag).toEqual({ server: follower, last: 1 });
     issueCommand(history, 'healAll', {});
     expect(summarizeCauses(explainUnsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
     const sendEvent = stepUntil(history, 'sendsChunk');
@@ -61,7 +61,7 @@ describe('explaining an unsent entry', () => {
     const followerExplanation = explain(history, { about: 'entry', server: follower, index: 3, term: 1 });
     expect(followerExplanation).toMatchObject({
       event: { id },
-      diagnosis: { kind: 'compacted', leads: false, missing: [] },
+      diagnosis: { kind: 'compacted', isLeader: false, missing: [] },
     });
   });
 
@@ -104,7 +104,7 @@ test('reports where a lagging follower’s log really ended, regardless of a new
   issueCommand(history, 'healAll', {});
   stepUntil(history, 'installs');
   const { causes } = explain(history, { about: 'unsent', server: newLeader, index: 3 });
-  expect(causes.find(({ by }) => by === 'behind')!.left).toEqual({ server: follower, last: 1 });
+  expect(causes.find(({ by }) => by === 'behind')!.lag).toEqual({ server: follower, last: 1 });
 });
 
 test('reports that a follower needs the snapshot before it can store a newer entry', () => {

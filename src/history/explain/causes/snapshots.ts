@@ -116,7 +116,7 @@ export function findFaultCausingLag(
 const fallsBehindStep = (history: History, event: SimEvent, server: ServerId): CausalStep => ({
   event,
   by: 'behind',
-  left: { server, last: logEndOf(history, server, event.id) },
+  lag: { server, last: logEndOf(history, server, event.id) },
 });
 
 const setsCompaction = ({ name, args }: RunCommand): boolean => name === 'setDial' && args['dial'] === 'compactAfter';

@@ -37,7 +37,7 @@ describe('the diagnosis of a pending membership change', () => {
     issueCommand(history, 'addServer', { as: 'voter', leader: 0 });
     const wait = { leader: 1, rule: 'MC-7', index: 1, round: 1, servers: [4] };
     expect(diagnose(history, { about: 'change' })).toMatchObject({ kind: 'changePending', wait });
-    expect(diagnose(history, voterQuery(4))).toMatchObject({ kind: 'noVoter', as: 'newcomer', wait, disturbs: '' });
+    expect(diagnose(history, voterQuery(4))).toMatchObject({ kind: 'noVoter', as: 'newcomer', wait, disruption: '' });
     issueCommand(history, 'crash', { server: 4 });
     runFor(history, 400);
     const { diagnosis, event } = explain(history, { about: 'change' });
@@ -85,7 +85,7 @@ describe('the diagnosis of a non-voter', () => {
     runFor(history, 200);
     expect(diagnose(history, voterQuery(4))).toEqual({
       kind: 'noVoter',
-      ...{ server: 4, as: 'learner', wait: null, disturbs: '' },
+      ...{ server: 4, as: 'learner', wait: null, disruption: '' },
     });
     expect(diagnose(history, voterQuery(2))).toBeNull();
   });
@@ -99,7 +99,7 @@ describe('the diagnosis of a non-voter', () => {
     issueCommand(history, 'removeServer', { server: 3, leader: 0 });
     runFor(history, 50);
     issueCommand(history, 'healAll', {});
-    expect(diagnose(history, voterQuery(3))).toMatchObject({ as: 'removed', disturbs: disruption });
+    expect(diagnose(history, voterQuery(3))).toMatchObject({ as: 'removed', disruption });
     const { currentTerm } = history.world.nodes[0]!.server.persistent;
     runFor(history, 1500);
     // The removal is the root cause of the server's election timeouts.
@@ -116,9 +116,9 @@ test('reports that a follower uses an older configuration while the new entry is
   expect(messagesInFlight(history.world).some(({ to }) => to === 2)).toBe(true);
   expect(diagnose(history, { about: 'members', server: 2 })).toMatchObject({
     kind: 'configurationDiffers',
-    ...{ since: 0, leader: 1, leaderSince: 2, because: 'behind' },
-    own: { voters: [1, 2, 3] },
-    now: { voters: [1, 2] },
+    ...{ entryIndex: 0, leader: 1, leaderEntryIndex: 2, because: 'behind' },
+    ownConfiguration: { voters: [1, 2, 3] },
+    leaderConfiguration: { voters: [1, 2] },
     missing: { server: 2, because: 'onItsWay' },
   });
   runFor(history, 100);

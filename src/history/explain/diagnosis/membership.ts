@@ -87,7 +87,7 @@ export function diagnoseNonVoter(world: World, node: SimNode): Diagnosis | null 
     server: node.id,
     as: nonVoterKind,
     wait: isRequested ? membershipChangeWait(world) : null,
-    disturbs: nonVoterKind === 'removed' ? disruptionBy(world, node) : '',
+    disruption: nonVoterKind === 'removed' ? disruptionBy(world, node) : '',
   };
 }
 
@@ -132,11 +132,11 @@ export function diagnoseConfiguration(world: World, node: SimNode): Diagnosis | 
   const commonFields = {
     kind: 'configurationDiffers' as const,
     server: node.id,
-    own: ownMembers,
-    since: entryIndex,
+    ownConfiguration: ownMembers,
+    entryIndex,
     leader: leader.id,
-    now: leaderMembers,
-    leaderSince: leaderEntryIndex,
+    leaderConfiguration: leaderMembers,
+    leaderEntryIndex,
   };
   const ownEntry = entryAt(node.server.persistent.log, entryIndex);
   const leaderEntry = entryAt(leader.server.persistent.log, entryIndex);

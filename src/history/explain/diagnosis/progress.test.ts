@@ -60,11 +60,11 @@ describe('the diagnosis of an uncommitted entry', () => {
       term: 1,
       copies: 2,
       needed: 3,
-      everywhere: false,
+      isOnEveryServer: false,
       leader,
       leaderTerm: 1,
       blocked: 'unreached',
-      own: 0,
+      ownTermIndex: 0,
       missing: [
         { server: crashedServer, because: 'down', at: Infinity },
         ...followers.filter((id) => id >= farFollower).map((server) => ({ server, ...cutReason })),
@@ -230,7 +230,7 @@ describe('the diagnosis of an uncommitted entry', () => {
       needed: 3,
       leader,
       blocked: 'olderTerm',
-      own: 0,
+      ownTermIndex: 0,
       // The entry has enough replicas, so none is reported as missing.
       missing: [],
     });
@@ -269,7 +269,7 @@ describe('the diagnosis of an uncommitted entry', () => {
       leaderTerm: 2,
       term: 1,
       blocked: 'olderTerm',
-      own: 0,
+      ownTermIndex: 0,
       missing: [],
     };
     for (const server of ALL_SERVERS.filter((id) => id !== oldLeader))
@@ -337,8 +337,8 @@ describe('the diagnosis of an uncommitted entry', () => {
       kind: 'superseded',
       index: 1,
       term: 1,
-      other: 1,
-      stays: false,
+      conflictIndex: 1,
+      maySurvive: false,
     });
     write(history, leader);
     wait(history, 20 * MS);
@@ -346,8 +346,8 @@ describe('the diagnosis of an uncommitted entry', () => {
       kind: 'superseded',
       index: 2,
       term: 1,
-      other: 1,
-      stays: false,
+      conflictIndex: 1,
+      maySurvive: false,
     });
   });
 
@@ -360,7 +360,7 @@ describe('the diagnosis of an uncommitted entry', () => {
     }
     wait(history, 800 * MS);
     const { diagnosis } = explain(history, { about: 'entry', server: leader, index: 1, term: 2 });
-    expect(diagnosis).toEqual({ kind: 'superseded', index: 1, term: 2, other: 1, stays: true });
+    expect(diagnosis).toEqual({ kind: 'superseded', index: 1, term: 2, conflictIndex: 1, maySurvive: true });
   });
 
   test('reports that there is no leader', () => {
@@ -445,7 +445,7 @@ describe('the diagnosis of a missing leader', () => {
     for (const server of [leader, ...followers.slice(2)]) issueCommand(history, 'crash', { server });
     const { diagnosis, event } = explain(history, { about: 'leader' });
     expect(event).toBeNull();
-    expect(diagnosis).toMatchObject({ kind: 'noLeader', needed: 3, up: 2, most: 2, candidates: [] });
+    expect(diagnosis).toMatchObject({ kind: 'noLeader', needed: 3, upCount: 2, maxConnected: 2, candidates: [] });
     const { next: nextToTimeOut, at } = diagnosis as NoLeader;
     wait(history, at - history.world.now);
     const candidacy = explain(history, { about: 'role', server: nextToTimeOut }).diagnosis;
@@ -463,7 +463,14 @@ describe('the diagnosis of a missing leader', () => {
     });
     const { diagnosis, event } = explain(history, { about: 'leader' });
     expect(event?.server).toBe(leader);
-    expect(diagnosis).toMatchObject({ kind: 'noLeader', needed: 3, leader, leaderTerm: 1, up: 5, most: 2 });
+    expect(diagnosis).toMatchObject({
+      kind: 'noLeader',
+      needed: 3,
+      leader,
+      leaderTerm: 1,
+      upCount: 5,
+      maxConnected: 2,
+    });
     expect(explain(history, { about: 'role', server: leader }).diagnosis).toBeNull();
   });
 
@@ -568,7 +575,7 @@ describe('the diagnosis of a missing leader', () => {
     wait(history, 5000 * MS);
     expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({
       // A vote round takes two disk writes and a round trip. The other two times are the election timeout range.
-      slow: { round: 420 * MS, shortest: 150 * MS, longest: 300 * MS },
+      slowVoteRound: { round: 420 * MS, shortest: 150 * MS, longest: 300 * MS },
     });
   });
 

@@ -57,7 +57,7 @@ export function diagnoseCommit(history: History, server: ServerId, index: Index,
   if (isCommitted(world, entry)) return commitUnknown(history, node, entry);
   const conflictIndex = committedConflictIn(world, log, index);
   if (conflictIndex === index || willBeOverwritten(world, log, index))
-    return { kind: 'superseded', index, term, other: conflictIndex, stays: world.guaranteesVoid };
+    return { kind: 'superseded', index, term, conflictIndex, maySurvive: world.guaranteesVoid };
   const diagnosis = notCommitted(history, leaderOf(world), entry);
   if (!isFromStartingLogs(world, entry)) return diagnosis;
   // The entry may have been sent before the run began.
@@ -85,7 +85,7 @@ function diagnoseCompacted(world: World, node: SimNode, index: Index): Diagnosis
     server: node.id,
     index,
     last: log.base.index,
-    leads: isLeader,
+    isLeader,
     missing: isLeader
       ? world.nodes.filter(lacksEntry).map((other) => diagnoseMissingCopy(world, node, other, index))
       : [],
@@ -122,7 +122,7 @@ function commitUnknown(history: History, node: SimNode, entry: Entry): Diagnosis
     index,
     term,
     ...leaderFields(leader),
-    own: 0,
+    ownTermIndex: 0,
   };
   if (leader === null || !isInLog(world, leader.server.persistent.log, entry)) {
     const laggingVoters = clusterVoters(world).filter((other) => other !== node && !hasStored(world, other, entry));
@@ -140,7 +140,7 @@ function commitUnknown(history: History, node: SimNode, entry: Entry): Diagnosis
   return {
     ...commonFields,
     blocked: ownTermIndex === null ? 'answers' : 'olderTerm',
-    own: ownTermIndex ?? 0,
+    ownTermIndex: ownTermIndex ?? 0,
     missing: ownTermIndex === 0 ? [] : missingCopies(world, leader, ownTermIndex ?? index),
   };
 }
@@ -165,13 +165,13 @@ function notCommitted(
   const commonFields = {
     ...{ kind: 'notCommitted' as const, index, term, copies, needed, ...(group && { group }) },
     ...leaderFields(leader),
-    everywhere: isOnEveryServer(world, index, term),
+    isOnEveryServer: isOnEveryServer(world, index, term),
   };
   if (leader === null || !isInLog(world, leader.server.persistent.log, entry)) {
     const missing = clusterVoters(world)
       .filter((node) => !hasStored(world, node, entry))
       .map((node) => whyEntryNeverArrived(history, node, index, term));
-    return { ...commonFields, blocked: leader === null ? 'noLeader' : 'leaderLacksIt', own: 0, missing };
+    return { ...commonFields, blocked: leader === null ? 'noLeader' : 'leaderLacksIt', ownTermIndex: 0, missing };
   }
   const ownTermIndex = ownTermEntryIndex(world, leader, index);
   const stuckReason =
@@ -182,7 +182,7 @@ function notCommitted(
   return {
     ...commonFields,
     blocked: stuckReason !== '' ? stuckReason : isRuleOff ? 'ruleOff' : ownTermIndex === null ? '' : 'olderTerm',
-    own: ownTermIndex ?? 0,
+    ownTermIndex: ownTermIndex ?? 0,
     missing: countedIndex === 0 ? [] : missingCopies(world, leader, countedIndex),
   };
 }
@@ -262,12 +262,12 @@ export function diagnoseElection(world: World, onlyCandidate?: SimNode): Diagnos
     kind: 'noLeader',
     ...{ needed, ...(group && { group }), ...(deadlock && { deadlock }) },
     ...leaderFields(leader),
-    up: upCount,
-    most: Math.max(0, ...reachableQuorums.map(({ agreed }) => agreed)),
+    upCount,
+    maxConnected: Math.max(0, ...reachableQuorums.map(({ agreed }) => agreed)),
     candidates,
     stickyVoters: idsOf(upNodes.filter((node) => sticksToLeader(world, node, stuckLeader))),
     checksQuorum: stuckLeader !== null && isOvertaken(world, stuckLeader) ? 'newerTerm' : checksQuorum(world),
-    slow: candidates.length === 0 ? null : slowVoteRound(world),
+    slowVoteRound: candidates.length === 0 ? null : slowVoteRound(world),
     next: manual ? 0 : (nextNode?.id ?? 0),
     at: manual ? Infinity : (nextNode?.election.deadline ?? Infinity),
     manual,

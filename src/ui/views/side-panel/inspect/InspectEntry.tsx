@@ -64,7 +64,7 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
   const holders = holdersOf({ logs, servers, size }, position);
   const isFromInitialLogs = entry?.historyUnknown === true && !entry.doomed;
   const diagnosis = useNotCommitted(index, term, isFromInitialLogs || holders.length === size);
-  const replicationStatus = diagnosis?.everywhere ? 'everywhere' : 'majority';
+  const replicationStatus = diagnosis?.isOnEveryServer ? 'everywhere' : 'majority';
   if (entry === undefined) return <MissingSelection kind="entry" />;
   // A crashed server has lost its commitIndex. The state keeps the old value only so that it can be drawn.
   const serversPastCommit = holders.filter((id) => servers[id]!.status !== 'down' && servers[id]!.commitIndex >= index);

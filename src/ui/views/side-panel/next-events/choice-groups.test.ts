@@ -6,7 +6,7 @@ import { groupChoices, isChoiceSelected, choiceKey, selectionForChoice } from '.
 const choice = (what: NextEventChoice['what']): NextEventChoice => ({
   what,
   acts: [],
-  then: {} as NextEventChoice['then'],
+  preview: {} as NextEventChoice['preview'],
   dueAt: Infinity,
 });
 const timer = (

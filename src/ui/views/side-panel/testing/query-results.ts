@@ -84,11 +84,11 @@ export const notCommittedExplanation: Explanation = {
       term: 3,
       copies: 2,
       needed: 3,
-      everywhere: false,
+      isOnEveryServer: false,
       leader: 1,
       leaderTerm: 3,
       blocked: 'unreached',
-      own: 0,
+      ownTermIndex: 0,
     },
     missing: [
       { server: 3, because: 'cut', at: Infinity },
@@ -104,7 +104,15 @@ export const noLeaderExplanation: Explanation = {
   quorumConflicts: [],
   diagnosis: {
     ...{ kind: 'noLeader', needed: 3, next: 5, at: 1300 * MS, manual: false },
-    ...{ leader: 0, leaderTerm: 0, up: 5, most: 3, slow: null, stickyVoters: [], checksQuorum: 'off' },
+    ...{
+      leader: 0,
+      leaderTerm: 0,
+      upCount: 5,
+      maxConnected: 3,
+      slowVoteRound: null,
+      stickyVoters: [],
+      checksQuorum: 'off',
+    },
     candidates: [
       {
         ...{ server: 4, isPreVote: false, term: 4, votes: 1, needed: 2, mayWin: true },
@@ -135,7 +143,7 @@ const deliveryChoice = (message: number, outcome: Happening, server: number): Ne
     { name: 'deliver', args: { message } },
     { name: 'drop', args: { message } },
   ],
-  then: makeEventRow(141, 1289, server, outcome),
+  preview: makeEventRow(141, 1289, server, outcome),
   dueAt: Infinity,
 });
 const timerChoice = (
@@ -146,7 +154,7 @@ const timerChoice = (
 ): NextEventChoice => ({
   what: { kind: 'timer', server, timer, share: fractionLeft },
   acts: [{ name: timer === 'election' ? 'timeout' : 'heartbeat', args: { server } }],
-  then: makeEventRow(141, 1289, server, outcome),
+  preview: makeEventRow(141, 1289, server, outcome),
   dueAt: Infinity,
 });
 const startsElection = { what: 'startsElection', term: 5, waited: 0, again: false } as const;
@@ -160,7 +168,7 @@ export const sampleChoices: readonly NextEventChoice[] = [
       { name: 'completeWrite', args: { server: 2 } },
       { name: 'crash', args: { server: 2 } },
     ],
-    then: makeEventRow(141, 1289, 2, { what: 'writesDisk', last: 6 }),
+    preview: makeEventRow(141, 1289, 2, { what: 'writesDisk', last: 6 }),
     dueAt: Infinity,
   },
   timerChoice(1, 'heartbeat', 0.4, { what: 'sendsHeartbeats', term: 3, entries: 0 }),

@@ -72,7 +72,7 @@ export function SuggestedQuestions({ asked: currentQuestion, diagnosis }: Props)
     if (waitingClient !== 0) queries.push({ about: 'client', client: waitingClient });
     return queries;
   }, [isLeaderless, unsentEntry, isMembershipChanging, nonVoter, outOfSyncServer, waitingClient]);
-  const explainsUnsent = diagnosis?.kind === 'compacted' && diagnosis.leads;
+  const explainsUnsent = diagnosis?.kind === 'compacted' && diagnosis.isLeader;
   return questions
     .filter(({ about }) => about !== currentQuestion?.about && !(about === 'unsent' && explainsUnsent))
     .filter(({ about }) => !(about === 'client' && diagnosis?.kind === 'noAnswer'))
