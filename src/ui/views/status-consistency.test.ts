@@ -29,10 +29,10 @@ function expectCopies({ logs, ...view }: PageView, world: World): void {
   for (const { id, status, durable, server } of world.nodes) {
     const { entries, length } = (status === 'down' ? durable : server.persistent).log;
     for (const entry of entries.slice(0, length)) {
-      const place = logs.rows[id]![entry.index - logs.first]!;
+      const entryPosition = logs.rows[id]![entry.index - logs.first]!;
       const holders = plainly.serversStoring(world, entry);
-      expect(holdersOf({ ...view, logs }, place)).toEqual(holders);
-      expect(logs.entries[place]!.majority).toBe(plainly.isMajority(plainly.clusterConfiguration(world), holders));
+      expect(holdersOf({ ...view, logs }, entryPosition)).toEqual(holders);
+      expect(logs.entries[entryPosition]!.majority).toBe(plainly.isMajority(plainly.clusterConfiguration(world), holders));
     }
   }
 }
@@ -41,9 +41,9 @@ function expectLogs(view: PageView, world: World): void {
   expectCopies(view, world);
   const { logs } = view;
   for (const { id } of world.nodes) {
-    const own = Array.from(logs.rows[id]!, (place) => logs.entries[place]).filter((entry) => entry !== undefined);
-    const conflict = own.find(({ index, term }) => ![0, term].includes(plainly.committedAt(world, index)));
-    for (const entry of own) expect(entry.doomed).toBe(conflict !== undefined && entry.index >= conflict.index);
+    const ownEntries = Array.from(logs.rows[id]!, (entryPosition) => logs.entries[entryPosition]).filter((entry) => entry !== undefined);
+    const conflict = ownEntries.find(({ index, term }) => ![0, term].includes(plainly.committedAt(world, index)));
+    for (const entry of ownEntries) expect(entry.doomed).toBe(conflict !== undefined && entry.index >= conflict.index);
   }
 }
 
@@ -52,9 +52,9 @@ const isQuiet = (world: World): boolean =>
   world.nodes.every(({ inbox, writes, held }) => inbox.length + writes.length + held.length === 0);
 
 function expectReach(view: PageView, world: World): void {
-  const upCount = world.nodes.filter(({ status }) => status === 'up').map(({ id }) => id);
+  const runningIds = world.nodes.filter(({ status }) => status === 'up').map(({ id }) => id);
   for (const { id } of world.nodes) {
-    const reached = upCount.filter((other) => plainly.isLinkOpen(world, id, other));
+    const reached = runningIds.filter((other) => plainly.isLinkOpen(world, id, other));
     expect(serverReachability(view, id)).toEqual({
       reached,
       responding: reached.filter((other) => plainly.isLinkOpen(world, other, id)),
@@ -66,11 +66,11 @@ function expectSides(view: PageView, world: World): void {
   const { sides } = view.network;
   for (const side of sides.length > 1 ? sides : []) {
     const text = partitionSideLine(side, view);
-    const able = side.filter((id) => {
-      const talks = plainly.connectedServers(world, id).map((node) => node.id);
-      return plainly.isMajority(plainly.configurationAt(world, world.nodes[id - 1]!), talks);
+    const capableServers = side.filter((id) => {
+      const connectedIds = plainly.connectedServers(world, id).map((node) => node.id);
+      return plainly.isMajority(plainly.configurationAt(world, world.nodes[id - 1]!), connectedIds);
     });
-    if (/^can |and can commit$/.test(text)) expect(able, text).not.toEqual([]);
+    if (/^can |and can commit$/.test(text)) expect(capableServers, text).not.toEqual([]);
   }
 }
 
@@ -86,53 +86,53 @@ function statedNeed(text: string): string {
 function expectLeaders(view: PageView, history: History): void {
   const { world } = history;
   const leaders = plainly.runningLeaders(world);
-  const able = leaders.filter((leader) => plainly.canCommit(world, leader));
+  const capableServers = leaders.filter((leader) => plainly.canCommit(world, leader));
   const answer = explain(history, { about: 'leader' });
-  expect([hasWorkingLeader(view), answer.diagnosis === null]).toEqual([able.length > 0, able.length > 0]);
+  expect([hasWorkingLeader(view), answer.diagnosis === null]).toEqual([capableServers.length > 0, capableServers.length > 0]);
   const saysNoLeader = /(has|is) no leader/;
   if (answer.diagnosis !== null)
     expect(saysNoLeader.test(plainText(explanationTitle(answer)))).toBe(leaders.length === 0);
   if (leaders.length > 0) expect(speakState(view)).not.toMatch(saysNoLeader);
   for (const leader of leaders.filter(({ status }) => status === 'up')) {
     const [[label = '']] = serverStatusLines(view.servers[leader.id]!, view);
-    const { needs, own, copies, needed } = plainly.commitRequirement(world, leader);
-    expect(/no new commits/.test(label), label).toBe(!able.includes(leader));
-    if (!able.includes(leader)) continue;
+    const { needs, own: ownTermIndex, copies, needed } = plainly.commitRequirement(world, leader);
+    expect(/no new commits/.test(label), label).toBe(!capableServers.includes(leader));
+    if (!capableServers.includes(leader)) continue;
     expect(statedNeed(label), label).toBe(needs === 'nothing' ? '' : needs);
-    if (needs === 'copies') expect(label).toBe(`entry ${own}: ${copies} of ${needed} replicas`);
+    if (needs === 'copies') expect(label).toBe(`entry ${ownTermIndex}: ${copies} of ${needed} replicas`);
     // The manual clock changes the headline's wording, but must not change its meaning.
     for (const manual of [false, true]) expectHeadline({ ...view, manual }, world, leader, needs);
   }
 }
 
 function expectHeadline(view: PageView, world: World, leader: World['nodes'][number], needs: string): void {
-  const { text, support } = headlineOf(view);
-  const headline = `${text}. ${support}`;
+  const { text, support: subtitle } = headlineOf(view);
+  const headline = `${text}. ${subtitle}`;
   if (
     !headline.includes(`S${leader.id} is the leader of term ${plainly.termOf(leader)}`) ||
     statedNeed(headline) === ''
   )
     return;
   expect(statedNeed(headline), headline).toBe(needs);
-  for (const [, index, , on] of headline.matchAll(/Entry (\d+)( from term \d+)? is stored on (\d+) of/g)) {
+  for (const [, index, , holderCount] of headline.matchAll(/Entry (\d+)( from term \d+)? is stored on (\d+) of/g)) {
     const entry = plainly.allEntries(world, leader.server.persistent.log)[Number(index) - 1]!;
     const { agreed } = plainly.countIn(plainly.configurationAt(world, leader), plainly.serversStoring(world, entry));
-    expect(agreed, headline).toBe(Number(on));
+    expect(agreed, headline).toBe(Number(holderCount));
   }
 }
 
 /** Checks the headline's claims about which followers are up to date. */
 function expectFollowers(view: PageView, world: World, leader: World['nodes'][number]): void {
-  const { text, support } = headlineOf(view);
+  const { text, support: subtitle } = headlineOf(view);
   if (text !== `S${leader.id} is the leader of term ${plainly.termOf(leader)}`) return;
   const progress = world.nodes.map((node) => plainly.compareWithLeader(world, leader, node));
-  if (/Every server has stored/.test(support)) expect(new Set(progress)).toEqual(new Set(['stored']));
-  const match = /(S.*) (?:is (\d+) entr\w+ behind|(are behind)|(?:is|are) (still writing))/.exec(support);
+  if (/Every server has stored/.test(subtitle)) expect(new Set(progress)).toEqual(new Set(['stored']));
+  const match = /(S.*) (?:is (\d+) entr\w+ behind|(are behind)|(?:is|are) (still writing))/.exec(subtitle);
   if (match === null) return;
   for (const [, id] of match[1]!.matchAll(/S(\d+)/g)) {
     const followerProgress = progress[Number(id) - 1]!;
-    if (match[4] !== undefined) expect(followerProgress, support).toBe('writing');
-    else expect(followerProgress, support).toMatch(match[2] === undefined ? /behind/ : `${match[2]} behind`);
+    if (match[4] !== undefined) expect(followerProgress, subtitle).toBe('writing');
+    else expect(followerProgress, subtitle).toMatch(match[2] === undefined ? /behind/ : `${match[2]} behind`);
   }
 }
 
@@ -140,14 +140,14 @@ function expectFollowers(view: PageView, world: World, leader: World['nodes'][nu
 function expectCommitDiagnosis(
   diagnosis: DiagnosisOf<'notCommitted' | 'commitUnknown'>,
   world: World,
-  sent: readonly plainly.SentAppend[],
-  known: ReadonlySet<string>,
+  sentAppends: readonly plainly.SentAppend[],
+  knownCommits: ReadonlySet<string>,
 ): void {
-  const { index, term, leader: id, blocked, ownTermIndex: own, missing } = diagnosis;
+  const { index, term, leader: id, blocked, ownTermIndex, missing } = diagnosis;
   const entry = plainly.entryOf(world, index, term);
   expect([0, term]).toContain(plainly.committedAt(world, index));
   const leader = plainly.runningLeaders(world).find((node) => node.id === id);
-  const holds =
+  const leaderHasEntry =
     leader !== undefined && plainly.allEntries(world, leader.server.persistent.log)[index - 1]?.term === term;
   if (diagnosis.kind === 'notCommitted') {
     const holders = plainly.serversStoring(world, entry).length;
@@ -165,24 +165,24 @@ function expectCommitDiagnosis(
     if (blocked === '') expect(plainly.isLinkOpen(world, id, diagnosis.server)).toBe(true);
   }
   expect(blocked === 'noLeader').toBe(leader === undefined);
-  expect(blocked === 'leaderLacksIt').toBe(leader !== undefined && !holds);
-  const waits = leader !== undefined && holds && leader.server.volatile.commitIndex < index;
-  if (waits && plainly.canCommit(world, leader)) {
+  expect(blocked === 'leaderLacksIt').toBe(leader !== undefined && !leaderHasEntry);
+  const isAwaitingCommit = leader !== undefined && leaderHasEntry && leader.server.volatile.commitIndex < index;
+  if (isAwaitingCommit && plainly.canCommit(world, leader)) {
     expect(blocked === 'olderTerm', JSON.stringify(diagnosis)).toBe(term < plainly.termOf(leader));
-    if (blocked === 'olderTerm') expect(own).toBe(plainly.commitRequirement(world, leader).own);
+    if (blocked === 'olderTerm') expect(ownTermIndex).toBe(plainly.commitRequirement(world, leader).own);
   }
-  for (const { server, because } of missing) {
-    const coming = messagesInFlight(world).map((envelope) => ({ envelope, lost: false }));
-    const appends = [...sent, ...coming].filter(
+  for (const { server, because: reason } of missing) {
+    const pendingMessages = messagesInFlight(world).map((envelope) => ({ envelope, lost: false }));
+    const appends = [...sentAppends, ...pendingMessages].filter(
       (item) => item.envelope.to === server && plainly.carries(item, index, term),
     );
-    const context = `S${server} ${because} ${JSON.stringify(diagnosis)}`;
-    if (leader !== undefined && holds) expect(plainly.reasonHolds(world, because, server, id), context).toBe(true);
-    else if (because === 'notSent') expect(appends, context).toEqual([]);
-    else if (['lost', 'refused', 'gone'].includes(because)) expect(appends, context).not.toEqual([]);
-    if (!['untold', 'newsLost', 'forgotten'].includes(because)) continue;
+    const context = `S${server} ${reason} ${JSON.stringify(diagnosis)}`;
+    if (leader !== undefined && leaderHasEntry) expect(plainly.reasonHolds(world, reason, server, id), context).toBe(true);
+    else if (reason === 'notSent') expect(appends, context).toEqual([]);
+    else if (['lost', 'refused', 'gone'].includes(reason)) expect(appends, context).not.toEqual([]);
+    if (!['untold', 'newsLost', 'forgotten'].includes(reason)) continue;
     expect(plainly.serversStoring(world, entry), context).toContain(server);
-    expect(because === 'forgotten', context).toBe(known.has(`${server} ${index} ${term}`));
+    expect(reason === 'forgotten', context).toBe(knownCommits.has(`${server} ${index} ${term}`));
   }
 }
 
@@ -204,11 +204,11 @@ function expectVotes(diagnosis: DiagnosisOf<'noLeader'>, view: PageView, world: 
   if (manual) expect(next).toBe(0);
   if (next !== 0) expect(plainly.hearsLeader(world, next)).toBe(false);
   for (const { server: candidate, missing } of candidates)
-    for (const { server, because, votedFor } of missing) {
-      expect(plainly.reasonHolds(world, because, server, candidate), `S${server} ${because}, S${candidate} asks`).toBe(
+    for (const { server, because: reason, votedFor } of missing) {
+      expect(plainly.reasonHolds(world, reason, server, candidate), `S${server} ${reason}, S${candidate} asks`).toBe(
         true,
       );
-      if (because === 'votedFor') expect(votedFor).toBe(world.nodes[server - 1]!.server.persistent.votedFor);
+      if (reason === 'votedFor') expect(votedFor).toBe(world.nodes[server - 1]!.server.persistent.votedFor);
     }
 }
 
@@ -216,10 +216,10 @@ function expectVotes(diagnosis: DiagnosisOf<'noLeader'>, view: PageView, world: 
 function expectWinnableAgrees(view: PageView, diagnosis: DiagnosisOf<'noLeader'>): void {
   // A server that has just resumed may be about to process a vote, so the headline makes no such claim at time 0.
   if (view.clock === 0) return;
-  const { text, support } = headlineOf({ ...view, manual: false });
-  const why = absenceText(diagnosis, 0).sentences.map(plainText).join(' ');
-  const context = `${text}. ${support} ${why}`;
-  expect(text, context).not.toMatch(/No server can win/.test(why) ? /^Election: S. needs/ : /^No majority/);
+  const { text, support: subtitle } = headlineOf({ ...view, manual: false });
+  const whyText = absenceText(diagnosis, 0).sentences.map(plainText).join(' ');
+  const context = `${text}. ${subtitle} ${whyText}`;
+  expect(text, context).not.toMatch(/No server can win/.test(whyText) ? /^Election: S. needs/ : /^No majority/);
 }
 
 function expectWellFormedText(explanation: Explanation, world: World): void {
@@ -237,16 +237,16 @@ test(
   "labels, headlines and explanations match the simulator's state throughout random runs",
   { tags: ['slow'] },
   () => {
-    const covered = new Set<string>();
+    const coveredKinds = new Set<string>();
     for (let seed = 1; seed <= cases(12); seed++) {
-      let read = 0;
-      const sent: plainly.SentAppend[] = [];
-      const known = new Set<string>();
+      let nextEventId = 0;
+      const sentAppends: plainly.SentAppend[] = [];
+      const knownCommits = new Set<string>();
       simulateLeaderChurn(seed, (history) => {
         const { world } = history;
-        sent.push(...plainly.endedAppends(eventsFrom(history, read)));
-        for (const entry of plainly.knownCommits(eventsFrom(history, read))) known.add(entry);
-        read = world.events;
+        sentAppends.push(...plainly.endedAppends(eventsFrom(history, nextEventId)));
+        for (const entry of plainly.knownCommits(eventsFrom(history, nextEventId))) knownCommits.add(entry);
+        nextEventId = world.events;
         const view = pageViewOf(world);
         expectLogs(view, world);
         expectReach(view, world);
@@ -257,31 +257,31 @@ test(
         if (leader.diagnosis?.kind === 'noLeader') {
           expectVotes(leader.diagnosis, view, world);
           expectWinnableAgrees(view, leader.diagnosis);
-          if (leader.diagnosis.leader !== 0) covered.add('leader without a quorum');
-          if (leader.diagnosis.manual) covered.add('manual clock');
-          if (leader.diagnosis.slowVoteRound !== null) covered.add('slow');
+          if (leader.diagnosis.leader !== 0) coveredKinds.add('leader without a quorum');
+          if (leader.diagnosis.manual) coveredKinds.add('manual clock');
+          if (leader.diagnosis.slowVoteRound !== null) coveredKinds.add('slow');
           for (const { missing } of leader.diagnosis.candidates)
-            for (const { because } of missing) covered.add(because);
+            for (const { because: reason } of missing) coveredKinds.add(reason);
         }
         for (const { id, server } of world.nodes) {
           const { entries, length } = server.persistent.log;
-          const last = entries[length - 1];
-          if (last === undefined) continue;
-          const answer = explain(history, { about: 'entry', server: id, index: last.index, term: last.term });
+          const lastEntry = entries[length - 1];
+          if (lastEntry === undefined) continue;
+          const answer = explain(history, { about: 'entry', server: id, index: lastEntry.index, term: lastEntry.term });
           expectWellFormedText(answer, world);
           const isDoomed = view.logs.entries.some(
-            (item) => item.doomed && item.index === last.index && item.term === last.term,
+            (item) => item.doomed && item.index === lastEntry.index && item.term === lastEntry.term,
           );
           expect(answer.diagnosis?.kind === 'superseded').toBe(isDoomed);
           if (answer.diagnosis === null || !('blocked' in answer.diagnosis)) continue;
-          expectCommitDiagnosis(answer.diagnosis, world, sent, known);
-          covered.add(`${answer.diagnosis.kind} ${answer.diagnosis.blocked}`);
-          for (const { because } of answer.diagnosis.missing) covered.add(because);
+          expectCommitDiagnosis(answer.diagnosis, world, sentAppends, knownCommits);
+          coveredKinds.add(`${answer.diagnosis.kind} ${answer.diagnosis.blocked}`);
+          for (const { because: reason } of answer.diagnosis.missing) coveredKinds.add(reason);
         }
       });
     }
     // Make sure that the random runs covered every kind of diagnosis.
-    for (const what of [
+    for (const diagnosisKind of [
       'notCommitted olderTerm',
       'commitUnknown olderTerm',
       'commitUnknown noLeader',
@@ -298,7 +298,7 @@ test(
       'sticky',
       'unanswered',
     ])
-      expect(covered).toContain(what);
+      expect(coveredKinds).toContain(diagnosisKind);
   },
 );
 
@@ -330,7 +330,7 @@ test("the headline and the logs match the simulator's state in runs with many co
         expectLogs(view, world);
         for (const leader of plainly.runningLeaders(world).filter((item) => plainly.canCommit(world, item))) {
           expectHeadline(view, world, leader, plainly.commitRequirement(world, leader).needs);
-          for (const seen of [view, pageViewOf(world, 8)]) expectFollowers(seen, world, leader);
+          for (const pageView of [view, pageViewOf(world, 8)]) expectFollowers(pageView, world, leader);
         }
       },
     });

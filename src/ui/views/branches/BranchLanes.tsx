@@ -23,19 +23,19 @@ interface Props {
 }
 
 /** The lines are drawn for this many timeline widths, and redrawn when the view scrolls out of that range. */
-const WINDOWS = 4;
+const DRAWN_WIDTHS = 4;
 
 /**
  * Draws a line for each branch that scrolls with the timeline below. The current branch's line is thick, and ends at
  * the latest simulated time.
  */
 export const BranchLanes = memo(function BranchLanes({ branches, shown, time, gutter }: Props) {
-  const { known, knownStrip, strip, now, base } = useLaneMoves(time);
+  const { known, knownStrip, strip, now, base: baseTime } = useLaneMoves(time);
   const height = branches.length * BRANCH_HEIGHT;
   const lanes = useMemo(() => {
-    const drawnRange = { base, scale: time.scale, minX: -time.width, maxX: (WINDOWS + 1) * time.width };
+    const drawnRange = { base: baseTime, scale: time.scale, minX: -time.width, maxX: (DRAWN_WIDTHS + 1) * time.width };
     return layOutBranchLanes(branches.map(extendIfShown(shown)), BRANCH_HEIGHT, drawnRange);
-  }, [branches, shown, base, time]);
+  }, [branches, shown, baseTime, time]);
   const shownLane = lanes.find(({ id }) => id === shown);
   return (
     <div className={styles.plot} style={{ left: gutter, width: time.width, height }} aria-hidden="true">
@@ -91,20 +91,21 @@ const translateTo = ({ x, y }: { readonly x: number; readonly y: number }) => `t
 const MOVING_ELEMENTS = ['strip', 'known', 'knownStrip', 'now'] as const;
 
 /**
- * Moves the lines and the playhead with the timeline. `base` is the time at x = 0, and changes only every `WINDOWS`
- * timeline widths.
+ * Moves the lines and the playhead with the timeline. `base` is the time at x = 0, and changes only every
+ * `DRAWN_WIDTHS` timeline widths. The `known` element clips `knownStrip` to the time that has been simulated, and `now`
+ * is the playhead.
  */
 function useLaneMoves(time: TimelineScale) {
-  const drawnDuration = WINDOWS * (time.width / time.scale);
-  const [base, setBase] = useState(0);
+  const drawnDuration = DRAWN_WIDTHS * (time.width / time.scale);
+  const [baseTime, setBaseTime] = useState(0);
   const getOffsets = useCallback(() => {
     const origin = getTimelineOrigin(time);
-    const nextBase = Math.max(0, Math.floor(leftEdge(origin, time) / drawnDuration)) * drawnDuration;
-    if (nextBase !== base) setBase(nextBase);
+    const nextBaseTime = Math.max(0, Math.floor(leftEdge(origin, time) / drawnDuration)) * drawnDuration;
+    if (nextBaseTime !== baseTime) setBaseTime(nextBaseTime);
     const { now, end } = getTimelineRunExtent();
     const x = (at: Micros) => Math.round(xOfTime(at, origin, time));
-    const [known, knownStrip] = showLeftOf(Math.min(x(end), time.width), x(base), time.width);
-    return { strip: x(base), known, knownStrip, now: x(now) };
-  }, [time, base, drawnDuration]);
-  return { ...useTranslateX(MOVING_ELEMENTS, getOffsets), base };
+    const [known, knownStrip] = showLeftOf(Math.min(x(end), time.width), x(baseTime), time.width);
+    return { strip: x(baseTime), known, knownStrip, now: x(now) };
+  }, [time, baseTime, drawnDuration]);
+  return { ...useTranslateX(MOVING_ELEMENTS, getOffsets), base: baseTime };
 }

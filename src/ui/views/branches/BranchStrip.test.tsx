@@ -9,7 +9,7 @@ import { renderView } from '../../testing/render-view.ts';
 import { BranchStrip, branchStripText } from './BranchStrip.tsx';
 
 const moment = (now: number) => ({ events: now, now });
-const original: BranchInfo = {
+const originalBranch: BranchInfo = {
   id: 1,
   name: '',
   parent: 0,
@@ -18,7 +18,7 @@ const original: BranchInfo = {
   end: moment(1400 * MS),
   leader: { server: 4, term: 4, at: 1307 * MS },
 };
-const crash: BranchInfo = {
+const crashBranch: BranchInfo = {
   id: 2,
   name: 'My crash',
   parent: 1,
@@ -31,7 +31,7 @@ const crash: BranchInfo = {
 const renderStrip = (changes: Partial<State> = {}): HTMLElement =>
   renderView(<BranchStrip layout={rowLayout(5, 'desktop')} time={timelineScale(DEFAULT_WINDOW_STEP, 904)} />, {
     branch: 1,
-    branches: [original, crash],
+    branches: [originalBranch, crashBranch],
     ...changes,
   });
 

@@ -31,7 +31,7 @@ const COLUMNS = 3;
 /** Shows the run's branches as thin parallel lines above the timeline. */
 export const BranchStrip = memo(function BranchStrip({ layout, time }: { layout: RowLayout; time: TimelineScale }) {
   const branches = useStore((state) => state.branches);
-  const shown = useStore((state) => state.branch);
+  const currentBranchId = useStore((state) => state.branch);
   const comparedBranch = useStore((state) => state.comparedBranch);
   const { gridProps, cellProps } = useRovingGrid(branches.length, () => COLUMNS);
   const remove = useBranchRemoval(gridProps.ref);
@@ -39,13 +39,13 @@ export const BranchStrip = memo(function BranchStrip({ layout, time }: { layout:
   return (
     <section className={styles.strip} style={{ height }} aria-label={branchStripText.strip}>
       <div className={styles.scroll} style={{ height: branches.length * BRANCH_HEIGHT }}>
-        <BranchLanes branches={branches} shown={shown} time={time} gutter={layout.gutter} />
+        <BranchLanes branches={branches} shown={currentBranchId} time={time} gutter={layout.gutter} />
         <div {...gridProps} role="grid" aria-label={branchStripText.strip}>
           {branches.map((branch, i) => (
             <BranchRow
               key={branch.id}
               branch={branch}
-              shown={branch.id === shown}
+              shown={branch.id === currentBranchId}
               compared={branch.id === comparedBranch}
               removalBlocker={branchRemovalBlocker(branch, branches.length)}
               onRemove={() => remove(branch.id)}
@@ -70,7 +70,7 @@ interface Props {
 
 /** A branch's number, name and buttons, drawn over its line. */
 function BranchRow({ branch, shown, compared, removalBlocker, onRemove, cell }: Props) {
-  const [menu, setMenu] = useState<MenuProps['at'] | null>(null);
+  const [menuPosition, setMenuPosition] = useState<MenuProps['at'] | null>(null);
   const { id } = branch;
   const [name, summary] = [branchName(branch), branchSummary(branch)];
   const compare = () => actions.compareWith(compared ? 0 : id);
@@ -117,14 +117,14 @@ function BranchRow({ branch, shown, compared, removalBlocker, onRemove, cell }: 
           aria-haspopup="menu"
           onClick={({ currentTarget }) => {
             const { left, bottom } = currentTarget.getBoundingClientRect();
-            setMenu({ x: left, y: bottom });
+            setMenuPosition({ x: left, y: bottom });
           }}
           {...cell(2)}
         >
           <icons.Down />
         </button>
       </span>
-      {menu && <BranchMenu {...{ branch, name, removalBlocker, onRemove }} at={menu} onClose={() => setMenu(null)} />}
+      {menuPosition && <BranchMenu {...{ branch, name, removalBlocker, onRemove }} at={menuPosition} onClose={() => setMenuPosition(null)} />}
     </div>
   );
 }
@@ -161,8 +161,8 @@ function BranchMenu({ branch: { id }, name, at, removalBlocker, onRemove, onClos
         { id: 'remove', label: branchStripText.remove, unavailable: removalBlocker },
       ]}
       at={at}
-      onChoose={(chosen) => {
-        if (chosen === 'rename') return setRenaming(true);
+      onChoose={(itemId) => {
+        if (itemId === 'rename') return setRenaming(true);
         onClose();
         onRemove();
       }}

@@ -12,7 +12,7 @@ const labels = dialogText.branches;
 /** Lets the user view, compare, rename and delete branches on screens that are too small for the branch strip. */
 export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
   const branches = useStore((state) => state.branches);
-  const shown = useStore((state) => state.branch);
+  const currentBranchId = useStore((state) => state.branch);
   const comparedBranch = useStore((state) => state.comparedBranch);
   const [editedId, setEditedId] = useState(0);
   const list = useRef<HTMLUListElement>(null);
@@ -28,19 +28,19 @@ export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
           const { id } = branch;
           const removalBlocker = branchRemovalBlocker(branch, branches.length);
           return (
-            <li key={id} data-shown={id === shown || undefined}>
+            <li key={id} data-shown={id === currentBranchId || undefined}>
               <Button
                 className={styles.wideButton}
-                aria-current={id === shown || undefined}
+                aria-current={id === currentBranchId || undefined}
                 onClick={closeAnd(() => actions.showBranch(id))}
               >
-                <span className={styles.number} data-shown={id === shown || undefined}>
+                <span className={styles.number} data-shown={id === currentBranchId || undefined}>
                   {id}
                 </span>
                 {branchName(branch)}
                 <span className={styles.when}>{branchSummary(branch)}</span>
               </Button>
-              {id !== shown && (
+              {id !== currentBranchId && (
                 <Button
                   aria-pressed={id === comparedBranch}
                   onClick={closeAnd(() => actions.compareWith(id === comparedBranch ? 0 : id))}

@@ -11,7 +11,7 @@ const labels = dialogText.goTo;
 
 /** Seeks to a time that the user enters, or offers to run until that time if it has not been simulated yet. */
 export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
-  const end = useStore((state) => state.end.now);
+  const endTime = useStore((state) => state.end.now);
   const clock = useStore((state) => state.clock);
   const [text, setText] = useState(() => formatClock(clock));
   const [problem, setProblem] = useState('');
@@ -20,15 +20,15 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
   // Time doesn't advance by itself under the manual clock, so don't offer to run until a later time.
   const offeredTime = useStore((state) => state.manual) ? -1 : futureTime;
   const go = () => {
-    const at = parseTypedTime(text);
-    if (Number.isNaN(at)) return setProblem(labels.invalidTime);
+    const requestedTime = parseTypedTime(text);
+    if (Number.isNaN(requestedTime)) return setProblem(labels.invalidTime);
     // The end time is displayed in whole milliseconds, so accept a value that was rounded up.
-    if (at > end + 1000) {
-      setFutureTime(at);
-      return setProblem(labels.beyond(formatClock(end)));
+    if (requestedTime > endTime + 1000) {
+      setFutureTime(requestedTime);
+      return setProblem(labels.beyond(formatClock(endTime)));
     }
     onClose();
-    actions.seek(Math.min(at, end));
+    actions.seek(Math.min(requestedTime, endTime));
   };
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
@@ -40,13 +40,13 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
       >
         <DialogField
           label={labels.time}
-          note={labels.note(formatClock(end))}
+          note={labels.note(formatClock(endTime))}
           hasInitialFocus
           value={text}
           problem={problem}
           onFocus={(event) => event.currentTarget.select()}
-          onChange={(changed) => {
-            setText(changed);
+          onChange={(newText) => {
+            setText(newText);
             setProblem('');
             setFutureTime(-1);
           }}

@@ -32,20 +32,20 @@ const labels = {
   verdicts: { linearizable: 'linearizable.', notLinearizable: 'not linearizable.', undecided: 'undecided.' },
 } as const;
 
-const ENDS = ['from', 'to'] as const;
-type Texts = Readonly<Record<(typeof ENDS)[number], string>>;
-const DEFAULT_DURATION = 300_000;
+const RANGE_ENDS = ['from', 'to'] as const;
+type FieldTexts = Readonly<Record<(typeof RANGE_ENDS)[number], string>>;
+const DEFAULT_DURATION_MICROS = 300_000;
 /** The clock shows whole milliseconds, so the range includes all of its last millisecond. */
 const REST_OF_MILLISECOND = 999;
 
 /** Checks whether the responses within a time range are linearizable. */
 export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void }) {
-  const [texts, setTexts] = useState<Texts>(() => {
+  const [texts, setTexts] = useState<FieldTexts>(() => {
     const { clock } = useStore.getState();
-    return { from: formatClock(Math.max(0, clock - DEFAULT_DURATION)), to: formatClock(clock) };
+    return { from: formatClock(Math.max(0, clock - DEFAULT_DURATION_MICROS)), to: formatClock(clock) };
   });
-  const [problems, setProblems] = useState<Partial<Texts>>({});
-  const [checked, setChecked] = useState<{
+  const [problems, setProblems] = useState<Partial<FieldTexts>>({});
+  const [lastCheck, setLastCheck] = useState<{
     readonly times: CheckedTimeRange;
     readonly finding: LinearizabilityResult | null;
   } | null>(null);
@@ -54,19 +54,19 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
     const times = { from: parseTypedTime(texts.from), to: parseTypedTime(texts.to) };
     const errors = validateRange(times, useStore.getState().clock);
     setProblems(errors);
-    setChecked(null);
+    setLastCheck(null);
     if (errors.from || errors.to) return;
-    setChecked({
+    setLastCheck({
       times,
       finding: await actions.fetchLinearizabilityResult({ ...times, to: times.to + REST_OF_MILLISECOND }),
     });
   };
-  const finding = checked?.finding;
+  const finding = lastCheck?.finding;
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
       <p>{labels.intro}</p>
       <form className={styles.timeRange} onSubmit={(event) => void check(event)}>
-        {ENDS.map((end) => (
+        {RANGE_ENDS.map((end) => (
           <DialogField
             key={end}
             label={labels[end]}
@@ -84,14 +84,14 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
         </div>
       </form>
       <p role="status" className={styles.label}>
-        {checked && (finding ? `${labels.between(checked.times)} ${labels.verdicts[finding.kind]}` : labels.failed)}
+        {lastCheck && (finding ? `${labels.between(lastCheck.times)} ${labels.verdicts[finding.kind]}` : labels.failed)}
       </p>
       {finding?.kind === 'notLinearizable' && <Conflict conflict={finding.conflict} />}
     </Dialog>
   );
 }
 
-function validateRange({ from, to }: CheckedTimeRange, now: number): Partial<Texts> {
+function validateRange({ from, to }: CheckedTimeRange, now: number): Partial<FieldTexts> {
   const validateTime = (at: number): string =>
     Number.isNaN(at) ? dialogText.goTo.invalidTime : at > now ? labels.inFuture(now) : '';
   return { from: validateTime(from), to: validateTime(to) || (to < from ? labels.backwards : '') };

@@ -5,7 +5,7 @@ import styles from './dialogs.module.css';
 
 /** Lets the user choose the kinds of events at which "Next key event" stops. */
 export function KeyEventsDialog({ onClose }: { readonly onClose: () => void }) {
-  const chosen = useStore((state) => state.interests);
+  const selectedKinds = useStore((state) => state.interests);
   return (
     <Dialog title={dialogText.keyEvents.title} closeLabel={dialogText.close} onClose={onClose}>
       <fieldset className={styles.checks}>
@@ -14,10 +14,10 @@ export function KeyEventsDialog({ onClose }: { readonly onClose: () => void }) {
           <label key={kind}>
             <input
               type="checkbox"
-              checked={chosen.includes(kind)}
+              checked={selectedKinds.includes(kind)}
               onChange={({ currentTarget: { checked } }) =>
                 actions.setInterests(
-                  KEY_EVENT_KINDS.filter((other) => (other === kind ? checked : chosen.includes(other))),
+                  KEY_EVENT_KINDS.filter((other) => (other === kind ? checked : selectedKinds.includes(other))),
                 )
               }
             />
@@ -25,7 +25,7 @@ export function KeyEventsDialog({ onClose }: { readonly onClose: () => void }) {
           </label>
         ))}
       </fieldset>
-      {chosen.length === 0 && (
+      {selectedKinds.length === 0 && (
         <p role="status" className={styles.problem}>
           {dialogText.keyEvents.none}
         </p>

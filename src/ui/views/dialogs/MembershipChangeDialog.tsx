@@ -28,32 +28,32 @@ const focusFirstServer = (list: HTMLElement | null) => markInitialFocus(list?.qu
 /** Lets the user choose a new configuration, and explains the steps of the change before it is applied. */
 export function MembershipChangeDialog({ onClose }: { readonly onClose: () => void }) {
   const members = useStore((state) => state.members);
-  const size = useStore((state) => state.size);
-  const switchesDirectly = useStore((state) => state.unsafe.includes('switchesDirectly'));
+  const serverCount = useStore((state) => state.size);
+  const skipsJointConsensus = useStore((state) => state.unsafe.includes('switchesDirectly'));
   // The change starts from the configuration that will be in effect once all pending changes finish.
-  const before = plannedConfiguration(members);
-  const [wanted, setWanted] = useState({ voters: before.voters, learners: before.learners });
+  const startingMembers = plannedConfiguration(members);
+  const [targetMembers, setTargetMembers] = useState({ voters: startingMembers.voters, learners: startingMembers.learners });
   const [problem, setProblem] = useState('');
-  const verdict = assessMembershipChange(before, wanted, size, switchesDirectly);
-  const last = Math.min(MAX_SERVER_ID, Math.max(size, ...wanted.voters, ...wanted.learners) + EXTRA_SERVERS);
+  const verdict = assessMembershipChange(startingMembers, targetMembers, serverCount, skipsJointConsensus);
+  const lastServerId = Math.min(MAX_SERVER_ID, Math.max(serverCount, ...targetMembers.voters, ...targetMembers.learners) + EXTRA_SERVERS);
   const confirm = async () => {
-    const rejection = await actions.command('changeMembers', wanted);
+    const rejection = await actions.command('changeMembers', targetMembers);
     if (rejection === '') onClose();
     else setProblem(rejection);
   };
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
       <ul ref={focusFirstServer} className={styles.members}>
-        {range(1, last + 1).map((id) => (
+        {range(1, lastServerId + 1).map((id) => (
           <li key={id}>
             <b>S{id}</b>
-            <span>{id > size && labels.isNew}</span>
+            <span>{id > serverCount && labels.isNew}</span>
             <ToggleGroup
-              label={labels.server(id, id > size)}
+              label={labels.server(id, id > serverCount)}
               choices={MEMBER_KINDS}
-              value={memberKindOf(wanted, id)}
+              value={memberKindOf(targetMembers, id)}
               onChange={(kind) => {
-                setWanted(withMemberKind(wanted, id, kind));
+                setTargetMembers(withMemberKind(targetMembers, id, kind));
                 setProblem('');
               }}
             />

@@ -24,7 +24,7 @@ const labels = {
   after: ({ from, to }: OperationBar) => `after ${formatSpan(to - from)}`,
   completed: ({ answered, reads, stale }: ReadModeOutcome) =>
     `${formatCount(answered)} of ${formatCount(reads)} completed${stale > 0 ? `, ${formatCount(stale)} stale` : ''}`,
-  latency: (wait: number) => `median latency ${formatSpan(wait)}`,
+  latency: (medianLatency: number) => `median latency ${formatSpan(medianLatency)}`,
   replay: 'Replay',
   replayWith: (readMode: string) => `Replay with read mode: ${readMode}`,
   shown: 'This run',
@@ -67,14 +67,14 @@ function Table({
         </thead>
         <tbody>
           {outcomes.map((outcome) => {
-            const { way, verdict, isShown } = outcome;
-            const { label, description } = catalog.readModes.find(({ id }) => id === way)!;
+            const { way: readMode, verdict, isShown } = outcome;
+            const { label, description } = catalog.readModes.find(({ id }) => id === readMode)!;
             const replay = () => {
               onClose();
-              actions.replayWith(way);
+              actions.replayWith(readMode);
             };
             return (
-              <tr key={way}>
+              <tr key={readMode}>
                 <th scope="row">
                   {label} <small>{description}</small>
                 </th>

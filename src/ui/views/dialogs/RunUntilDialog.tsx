@@ -22,7 +22,7 @@ const questionOf = (condition: OfferedCondition, args?: CommandArgs) =>
 
 /** Lists the conditions to run until. Choosing a condition that has parameters opens a form for them. */
 export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
-  const [open, setOpen] = useState('');
+  const [expandedId, setExpandedId] = useState('');
   const [scope, setScope] = useState<'this' | 'all'>('this');
   const presenting = useStore((state) => state.presenting);
   const conditions = OFFERED_CONDITIONS.filter(
@@ -42,13 +42,13 @@ export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
             <button
               type="button"
               ref={i === 0 ? markInitialFocus : undefined}
-              aria-expanded={condition.params.length > 0 ? open === condition.id : undefined}
-              onClick={() => (condition.params.length > 0 ? setOpen(condition.id) : run(condition, {}))}
+              aria-expanded={condition.params.length > 0 ? expandedId === condition.id : undefined}
+              onClick={() => (condition.params.length > 0 ? setExpandedId(condition.id) : run(condition, {}))}
             >
               {condition.label}
               {condition.params.length > 0 && '…'}
             </button>
-            {open === condition.id && (
+            {expandedId === condition.id && (
               <Form
                 verb={scope === 'this' ? labels.run : labels.search}
                 params={condition.params}

@@ -27,10 +27,10 @@ export function ShortcutsDialog({
   const singleKeys = useStore((state) => state.singleKeys);
   const presenting = useStore((state) => state.presenting);
   const query = search.trim().toLowerCase();
-  const found = rows.filter((row) =>
+  const matchingRows = rows.filter((row) =>
     `${row.keys.join(' ')} ${row.description} ${row.when}`.toLowerCase().includes(query),
   );
-  const groups = [...new Set(found.map((row) => row.group))];
+  const groups = [...new Set(matchingRows.map((row) => row.group))];
   return (
     <Dialog title={dialogText.keys.title} closeLabel={dialogText.close} onClose={onClose}>
       {!singleKeys && (
@@ -55,7 +55,7 @@ export function ShortcutsDialog({
         <section key={group} className={styles.keys}>
           <h3>{group}</h3>
           <dl>
-            {found
+            {matchingRows
               .filter((row) => row.group === group)
               .map((row) => (
                 <div key={row.description}>
@@ -73,7 +73,7 @@ export function ShortcutsDialog({
           </dl>
         </section>
       ))}
-      {found.length === 0 && <p role="status">{dialogText.keys.none(search.trim())}</p>}
+      {matchingRows.length === 0 && <p role="status">{dialogText.keys.none(search.trim())}</p>}
     </Dialog>
   );
 }

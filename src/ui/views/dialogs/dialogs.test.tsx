@@ -26,16 +26,16 @@ const onlyBranch = {
 
 test('the "Run until" dialog offers every condition', () => {
   renderView(<RunUntilDialog onClose={noop} />);
-  const offered = screen.getAllByRole('button').map(({ textContent }) => textContent);
-  for (const { label } of OFFERED_CONDITIONS) expect(offered).toContainEqual(expect.stringContaining(label));
+  const buttonLabels = screen.getAllByRole('button').map(({ textContent }) => textContent);
+  for (const { label } of OFFERED_CONDITIONS) expect(buttonLabels).toContainEqual(expect.stringContaining(label));
 });
 
 test('every kind of key event has a checkbox, and the selected kinds are checked', () => {
   renderView(<KeyEventsDialog onClose={noop} />, { interests: ['commit', 'fault'] });
-  const checked = KEY_EVENT_KINDS.filter(
+  const checkedKinds = KEY_EVENT_KINDS.filter(
     (kind) => screen.getByRole<HTMLInputElement>('checkbox', { name: dialogText.keyEvents.interests[kind] }).checked,
   );
-  expect(checked.toSorted()).toEqual(['commit', 'fault']);
+  expect(checkedKinds.toSorted()).toEqual(['commit', 'fault']);
 });
 
 test('the "Go to time" dialog starts with the current time and shows where the run ends', () => {
@@ -45,10 +45,10 @@ test('the "Go to time" dialog starts with the current time and shows where the r
 });
 
 test('bookmarks are listed in chronological order, with their notes', () => {
-  const mark = (id: number, now: number, note: string) => ({ id, branch: 1, moment: { events: id, now }, note });
+  const bookmark = (id: number, now: number, note: string) => ({ id, branch: 1, moment: { events: id, now }, note });
   renderView(<BookmarksDialog onClose={noop} />, {
     branches: [onlyBranch],
-    bookmarks: [mark(1, 2_000_000, 'late'), mark(2, 1_000_000, 'early')],
+    bookmarks: [bookmark(1, 2_000_000, 'late'), bookmark(2, 1_000_000, 'early')],
   });
   const [first, second] = screen.getAllByRole('listitem');
   expect(first).toHaveTextContent('early');
@@ -68,15 +68,15 @@ describe('the membership dialog', () => {
       size: 3,
       members: { ...scene.members, now: { voters: [1, 2], outgoing: [], learners: [3] } },
     });
-    const chosen = { S1: 'Voter', S2: 'Voter', S3: 'Learner', 'S4 (new)': 'Not a member', 'S5 (new)': 'Not a member' };
+    const expectedKinds = { S1: 'Voter', S2: 'Voter', S3: 'Learner', 'S4 (new)': 'Not a member', 'S5 (new)': 'Not a member' };
     expect(screen.getAllByRole('radiogroup')).toHaveLength(5);
-    for (const [server, name] of Object.entries(chosen))
+    for (const [server, name] of Object.entries(expectedKinds))
       expect(within(screen.getByRole('radiogroup', { name: server })).getByRole('radio', { name })).toBeChecked();
     expect(screen.getByRole('status')).toHaveTextContent('This is already the current configuration.');
     expect(screen.getByRole('button', { name: 'Apply' })).toHaveAttribute('aria-disabled', 'true');
   });
 
-  const before = { voters: [1, 2, 3], learners: [] };
+  const currentMembers = { voters: [1, 2, 3], learners: [] };
   test.each([
     [
       'adding one voter',
@@ -98,13 +98,13 @@ describe('the membership dialog', () => {
     ['adding S5 without S4', [1, 2, 3, 5], [], false, /add S4 before or together with S5/],
     ['changing nothing', [1, 2, 3], [], false, /already/],
   ] as const)('%s: explains the change before it is confirmed', (_, voters, learners, isPossible, explanation) => {
-    const verdict = assessMembershipChange(before, { voters, learners }, 3, false);
+    const verdict = assessMembershipChange(currentMembers, { voters, learners }, 3, false);
     expect(verdict.isPossible).toBe(isPossible);
     expect(verdict.text).toMatch(explanation);
   });
 
-  test('warns about disjoint majorities when several servers change with rule MC-1 turned off', () => {
-    const { text } = assessMembershipChange(before, { voters: [1, 2, 3, 4, 5], learners: [] }, 3, true);
+  test('warns about disjoint majorities when several servers change without joint consensus (MC-1)', () => {
+    const { text } = assessMembershipChange(currentMembers, { voters: [1, 2, 3, 4, 5], learners: [] }, 3, true);
     expect(text).toMatch(
       /\(MC-1\) is turned off, so this change takes one step\. The old and new majorities may be disjoint\./,
     );

@@ -18,36 +18,36 @@ export function CodeEditor(props: {
   readonly onWrite: (text: string) => void;
 }) {
   const { text, problems, handle, describedBy, onWrite } = props;
-  const area = useRef<HTMLTextAreaElement>(null);
+  const textArea = useRef<HTMLTextAreaElement>(null);
   const backdrop = useRef<HTMLDivElement>(null);
   useImperativeHandle(handle, () => ({
     jumpTo(line, column) {
-      const element = area.current!;
+      const element = textArea.current!;
       const offset = offsetOfPosition(element.value, line, column);
       element.focus();
       element.setSelectionRange(offset, offset);
-      const height = Number.parseFloat(getComputedStyle(element).lineHeight);
-      element.scrollTop = Math.max(0, (line - 1) * height - element.clientHeight / 2);
+      const lineHeight = Number.parseFloat(getComputedStyle(element).lineHeight);
+      element.scrollTop = Math.max(0, (line - 1) * lineHeight - element.clientHeight / 2);
       element.scrollLeft = 0;
     },
   }));
   const syncScroll = () => {
-    backdrop.current!.style.transform = `translateY(${-area.current!.scrollTop}px)`;
+    backdrop.current!.style.transform = `translateY(${-textArea.current!.scrollTop}px)`;
   };
-  const lines = text.split('\n').length;
-  const marked = new Set(problems.map(({ line }) => line).filter((line) => line > 0 && line <= lines));
+  const lineCount = text.split('\n').length;
+  const problemLines = new Set(problems.map(({ line }) => line).filter((line) => line > 0 && line <= lineCount));
   return (
     <div className={styles.code}>
       <div className={styles.clip} aria-hidden="true">
         <div ref={backdrop} className={styles.backdrop}>
-          {[...marked].map((line) => (
+          {[...problemLines].map((line) => (
             <span key={line} className={styles.mark} style={{ top: `calc(var(--line-height) * ${line - 1})` }} />
           ))}
-          <pre className={styles.numbers}>{Array.from({ length: lines }, (_, i) => i + 1).join('\n')}</pre>
+          <pre className={styles.numbers}>{Array.from({ length: lineCount }, (_, i) => i + 1).join('\n')}</pre>
         </div>
       </div>
       <textarea
-        ref={area}
+        ref={textArea}
         className={styles.text}
         aria-label={editorText.text}
         aria-describedby={describedBy}

@@ -26,13 +26,13 @@ export function EditorActions({ text, isValid, onSave, onStatus, onJump }: Props
   const name = typedName ?? title;
 
   const open = async () => {
-    const [first] = await actions.openScenarioText(text).catch(() => [{ problem: editorText.failedToLoad }]);
-    if (first) onStatus('problem', first.problem);
+    const [firstProblem] = await actions.openScenarioText(text).catch(() => [{ problem: editorText.failedToLoad }]);
+    if (firstProblem) onStatus('problem', firstProblem.problem);
   };
   const download = () => {
-    const file = `${slugify(title) || 'scenario'}.json`;
-    saveFile(new Blob([text], { type: 'application/json' }), file);
-    onStatus('good', editorText.downloaded(file));
+    const fileName = `${slugify(title) || 'scenario'}.json`;
+    saveFile(new Blob([text], { type: 'application/json' }), fileName);
+    onStatus('good', editorText.downloaded(fileName));
   };
   const save = async (event: FormEvent) => {
     event.preventDefault();
@@ -76,8 +76,8 @@ function ScenarioTest({ text, isValid, onJump }: Pick<Props, 'text' | 'isValid' 
   const runCheck = async () => {
     setPlaying(true);
     setFailures(null);
-    const notLoaded = { line: 0, column: 0, path: '', problem: editorText.failedToLoad };
-    setFailures(await actions.testScenario(text).catch(() => [notLoaded]));
+    const loadFailure = { line: 0, column: 0, path: '', problem: editorText.failedToLoad };
+    setFailures(await actions.testScenario(text).catch(() => [loadFailure]));
     setPlaying(false);
   };
   return (

@@ -58,10 +58,10 @@ export async function readScenarioFile(file: File): Promise<ImportedFile> {
     if (!decoded.ok) return { kind: 'unreadable', sentence: editorText.notText(name, decoded.problem) };
     const { text } = decoded;
     if (text.length > MAX_FILE_SIZE) return { kind: 'unreadable', sentence: editorText.tooLarge(name) };
-    const [first] = await actions.checkScenario(text);
-    if (first === undefined) return { kind: 'scenario', name, text };
-    const line = (text.split('\n')[first.line - 1] ?? '').trim();
-    return { kind: 'wrong', name, text, first, line: line.length > 160 ? `${line.slice(0, 159)}…` : line };
+    const [firstProblem] = await actions.checkScenario(text);
+    if (firstProblem === undefined) return { kind: 'scenario', name, text };
+    const line = (text.split('\n')[firstProblem.line - 1] ?? '').trim();
+    return { kind: 'wrong', name, text, first: firstProblem, line: line.length > 160 ? `${line.slice(0, 159)}…` : line };
   } catch {
     return { kind: 'unreadable', sentence: editorText.notRead(name) };
   }

@@ -9,27 +9,27 @@ export function SavedScenarios(props: {
   readonly saved: readonly SavedScenario[];
   readonly onEdit: (scenario: SavedScenario) => void;
   /** Resolves with an error message, or '' on success. */
-  readonly onRename: (name: string, to: string) => Promise<string>;
+  readonly onRename: (name: string, newName: string) => Promise<string>;
   readonly onRemove: (scenario: SavedScenario) => void;
 }) {
   const { saved, onEdit, onRename, onRemove } = props;
-  const [renaming, setRenaming] = useState('');
+  const [nameBeingEdited, setNameBeingEdited] = useState('');
   return (
     <section className={styles.part} aria-labelledby="saved-here">
       <h2 id="saved-here">{editorText.saved}</h2>
       {saved.length === 0 && <p>{editorText.nothingSaved}</p>}
       <ul className={styles.saved}>
         {saved.map((scenario) =>
-          scenario.name === renaming ? (
+          scenario.name === nameBeingEdited ? (
             <li key={scenario.name}>
               <NameForm
                 name={scenario.name}
-                onName={async (to) => {
-                  const problem = await onRename(scenario.name, to);
-                  if (problem === '') setRenaming('');
+                onName={async (newName) => {
+                  const problem = await onRename(scenario.name, newName);
+                  if (problem === '') setNameBeingEdited('');
                   return problem;
                 }}
-                onCancel={() => setRenaming('')}
+                onCancel={() => setNameBeingEdited('')}
               />
             </li>
           ) : (
@@ -45,7 +45,7 @@ export function SavedScenarios(props: {
               <Button
                 look="quiet"
                 aria-label={editorText.rename(scenario.name)}
-                onClick={() => setRenaming(scenario.name)}
+                onClick={() => setNameBeingEdited(scenario.name)}
               >
                 {editorText.renameShort}
               </Button>
@@ -61,7 +61,7 @@ export function SavedScenarios(props: {
 }
 
 /** The form for renaming a scenario. Escape cancels it. */
-function NameForm(props: { name: string; onName: (to: string) => Promise<string>; onCancel: () => void }) {
+function NameForm(props: { name: string; onName: (newName: string) => Promise<string>; onCancel: () => void }) {
   const [problem, setProblem] = useState('');
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => input.current!.select(), []);

@@ -22,8 +22,8 @@ interface StatusMessage {
 
 /** The page for editing a scenario as JSON. It covers the current run without changing it. */
 export function ScenarioEditor() {
-  const code = useRef<CodeEditorHandle>(null);
-  const middle = useRef<HTMLDivElement>(null);
+  const codeEditor = useRef<CodeEditorHandle>(null);
+  const middleColumn = useRef<HTMLDivElement>(null);
   const problemsId = useId();
   const draft = useDraft();
   const problems = useProblems(draft.text);
@@ -36,21 +36,21 @@ export function ScenarioEditor() {
     draft.replace(text);
     setStatus({ tone: 'good', sentence, replacedDraft: true });
     // On a phone, the text may be scrolled out of view.
-    middle.current?.scrollIntoView({ block: 'start' });
+    middleColumn.current?.scrollIntoView({ block: 'start' });
   };
   const importFile = async (file: File) => {
     const imported = await readScenarioFile(file);
     if (imported.kind === 'scenario') replaceDraft(imported.text, editorText.opened(imported.name));
     else if (imported.kind === 'unreadable') showStatus('problem', imported.sentence);
     else {
-      const { name, first, line, text } = imported;
+      const { name, first: firstProblem, line, text } = imported;
       showStatus(
         'problem',
         editorText.notScenario(name),
         <>
           <p>
-            {first.line > 0 && <b>{editorText.place(first.line, first.column)}. </b>}
-            {first.problem}
+            {firstProblem.line > 0 && <b>{editorText.place(firstProblem.line, firstProblem.column)}. </b>}
+            {firstProblem.problem}
           </p>
           {line !== '' && <code className={styles.wrongLine}>{line}</code>}
           <Button onClick={() => replaceDraft(text, editorText.opened(name))}>{editorText.openAnyway}</Button>
@@ -72,7 +72,7 @@ export function ScenarioEditor() {
     setStatus({ tone: 'good', sentence: editorText.textRestored, replacedDraft: true });
   };
 
-  const jump: JumpToPosition = (line, column) => code.current?.jumpTo(line, column);
+  const jump: JumpToPosition = (line, column) => codeEditor.current?.jumpTo(line, column);
   const { text } = draft;
   return (
     <OverlayPage title={editorText.title} sentence={editorText.intro}>
@@ -86,7 +86,7 @@ export function ScenarioEditor() {
             onRemove={({ name, text }) => void remove(name, text)}
           />
         </div>
-        <div ref={middle} className={styles.middle}>
+        <div ref={middleColumn} className={styles.middle}>
           <div className={styles.status} role="status">
             {draft.problem !== '' && <p data-tone="problem">{draft.problem}</p>}
             {status && <p data-tone={status.tone}>{status.sentence}</p>}
@@ -101,7 +101,7 @@ export function ScenarioEditor() {
             <CodeEditor
               text={text}
               problems={problems ?? []}
-              handle={code}
+              handle={codeEditor}
               describedBy={problemsId}
               onWrite={draft.write}
             />

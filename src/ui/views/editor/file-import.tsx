@@ -11,20 +11,20 @@ let subscriber: ((file: File) => void) | null = null;
 
 /** Listens for dropped files. Returns a function that stops listening. */
 export function watchFileDrops(): () => void {
-  const over = (event: DragEvent) => {
+  const onDragOver = (event: DragEvent) => {
     if (event.dataTransfer?.types.includes('Files')) event.preventDefault();
   };
-  const drop = (event: DragEvent) => {
+  const onDrop = (event: DragEvent) => {
     const file = event.dataTransfer?.files[0];
     if (!file) return;
     event.preventDefault();
     void openFile(file);
   };
-  window.addEventListener('dragover', over);
-  window.addEventListener('drop', drop);
+  window.addEventListener('dragover', onDragOver);
+  window.addEventListener('drop', onDrop);
   return () => {
-    window.removeEventListener('dragover', over);
-    window.removeEventListener('drop', drop);
+    window.removeEventListener('dragover', onDragOver);
+    window.removeEventListener('drop', onDrop);
   };
 }
 

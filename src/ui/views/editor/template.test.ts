@@ -3,8 +3,8 @@ import { runScenario, readScenario } from '../../../formats/scenario/index.ts';
 import { offsetOfPosition, SCENARIO_TEMPLATE, titleInSource } from './template.ts';
 
 test('the template is a valid scenario whose expectations pass', () => {
-  const read = readScenario(SCENARIO_TEMPLATE);
-  expect(read.ok && runScenario(read.scenario).failures).toEqual([]);
+  const result = readScenario(SCENARIO_TEMPLATE);
+  expect(result.ok && runScenario(result.scenario).failures).toEqual([]);
 });
 
 test('finds the title in incomplete JSON', () => {

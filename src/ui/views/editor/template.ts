@@ -19,9 +19,9 @@ export const SCENARIO_TEMPLATE = `{
 
 /** Extracts the title from JSON that may be incomplete. Returns '' if there is no title. */
 export function titleInSource(text: string): string {
-  const [, quoted = '""'] = /"title"\s*:\s*("(?:[^"\\\n]|\\.)*")/.exec(toPlainText(text)) ?? [];
+  const [, quotedTitle = '""'] = /"title"\s*:\s*("(?:[^"\\\n]|\\.)*")/.exec(toPlainText(text)) ?? [];
   try {
-    return String(JSON.parse(quoted)).trim();
+    return String(JSON.parse(quotedTitle)).trim();
   } catch {
     return '';
   }
@@ -30,6 +30,6 @@ export function titleInSource(text: string): string {
 /** Converts a line and a column, both starting at 1, to an offset in the text. */
 export function offsetOfPosition(text: string, line: number, column: number): number {
   const lines = text.split('\n');
-  const before = lines.slice(0, line - 1).reduce((sum, { length }) => sum + length + 1, 0);
-  return Math.min(text.length, before + Math.min(column - 1, lines[line - 1]?.length ?? 0));
+  const lineOffset = lines.slice(0, line - 1).reduce((sum, { length }) => sum + length + 1, 0);
+  return Math.min(text.length, lineOffset + Math.min(column - 1, lines[line - 1]?.length ?? 0));
 }

@@ -1,6 +1,6 @@
 import type { TextProblem } from '../../store/index.ts';
 
-const UNCHANGED = 'Your scenario was not changed.';
+const UNCHANGED_NOTE = 'Your scenario was not changed.';
 
 export const editorText = {
   title: 'Editor',
@@ -41,11 +41,11 @@ export const editorText = {
   failed: (count: number) => (count === 1 ? '1 check failed.' : `${count} checks failed.`),
   notChecked: 'Not checked since the last change.',
 
-  notScenario: (name: string) => `${name} is not a valid scenario file. ${UNCHANGED}`,
-  notRead: (name: string) => `${name} could not be read. ${UNCHANGED}`,
+  notScenario: (name: string) => `${name} is not a valid scenario file. ${UNCHANGED_NOTE}`,
+  notRead: (name: string) => `${name} could not be read. ${UNCHANGED_NOTE}`,
   notText: (name: string, { line, column, problem }: TextProblem) =>
-    `${name} could not be read as text. Line ${line}, column ${column}: ${problem} ${UNCHANGED}`,
-  tooLarge: (name: string) => `${name} is larger than the 1 MB limit for scenario files. ${UNCHANGED}`,
+    `${name} could not be read as text. Line ${line}, column ${column}: ${problem} ${UNCHANGED_NOTE}`,
+  tooLarge: (name: string) => `${name} is larger than the 1 MB limit for scenario files. ${UNCHANGED_NOTE}`,
   openAnyway: 'Edit it anyway',
   opened: (name: string) => `Opened ${name}.`,
 

@@ -13,7 +13,7 @@ export interface EditorDraft {
   /** The reason that the draft could not be saved, or '' if it was saved. */
   readonly problem: string;
   write(text: string): void;
-  /** Replaces the text, and keeps the old text in `before` so that it can be restored. */
+  /** Replaces the text, and keeps the old text in `previousText` so that it can be restored. */
   replace(text: string): void;
 }
 
@@ -24,24 +24,24 @@ export function useDraft(): EditorDraft {
     previousText: null,
   });
   const [problem, setProblem] = useState('');
-  const unsaved = useRef<string | null>(null);
+  const unsavedText = useRef<string | null>(null);
   const flush = useCallback(() => {
-    if (unsaved.current === null) return;
-    const saving = actions.saveDraft(unsaved.current);
-    unsaved.current = null;
-    saving.then(setProblem, () => undefined);
+    if (unsavedText.current === null) return;
+    const saveResult = actions.saveDraft(unsavedText.current);
+    unsavedText.current = null;
+    saveResult.then(setProblem, () => undefined);
   }, []);
-  const write = (next: string) => {
-    unsaved.current = next;
-    setTexts(({ previousText }) => ({ text: next, previousText }));
+  const write = (newText: string) => {
+    unsavedText.current = newText;
+    setTexts(({ previousText }) => ({ text: newText, previousText }));
   };
-  const replace = (raw: string) => {
+  const replace = (rawText: string) => {
     // Normalize line endings the way a text area does.
-    const next = raw.replace(/\r\n?/g, '\n');
-    unsaved.current = next;
+    const newText = rawText.replace(/\r\n?/g, '\n');
+    unsavedText.current = newText;
     setTexts(({ text, previousText }) => ({
-      text: next,
-      previousText: text === null || text === next ? previousText : text === SCENARIO_TEMPLATE ? null : text,
+      text: newText,
+      previousText: text === null || text === newText ? previousText : text === SCENARIO_TEMPLATE ? null : text,
     }));
   };
 

@@ -20,15 +20,15 @@ test('the prediction form reveals no results', () => {
 });
 
 function showResults(): void {
-  const before = useExperiment.getState();
-  onTestFinished(() => useExperiment.setState(before));
-  const { lines } = before;
-  const times = [null, 1000, 300, 140, 150, 170];
+  const initialState = useExperiment.getState();
+  onTestFinished(() => useExperiment.setState(initialState));
+  const { lines } = initialState;
+  const baseTimesMs = [null, 1000, 300, 140, 150, 170];
   const linesWithTrials = lines.map((line, i) =>
     withTrials(
       line,
       Array.from({ length: 10 }, (_, n) => {
-        const time = times[i] ?? null;
+        const time = baseTimesMs[i] ?? null;
         return { setting: line.setting.id, seed: n + 1, elapsed: time === null ? null : (time + n) * 1000 };
       }),
     ),

@@ -19,7 +19,7 @@ const DEFAULT_SIZE = { width: 1020, height: 640 };
 /** The time axis, in microseconds. It starts where the paper's figure does and ends at the trials' time limit. */
 const MIN_TIME = 80_000;
 const MAX_TIME = 200_000_000;
-const SHARES = [0, 0.25, 0.5, 0.75, 1];
+const Y_AXIS_TICKS = [0, 0.25, 0.5, 0.75, 1];
 /** The widths of a full label ("150–300") and of the short form ("–300") for narrow plots, including spacing. */
 const [LABEL_WIDTH, SHORT_LABEL_WIDTH] = [64, 40];
 /** The space reserved to the left of the first label. */
@@ -30,17 +30,17 @@ export function ExperimentPlot() {
   const lines = useExperiment(selectSeries);
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(box, DEFAULT_SIZE);
-  const [hovered, setHovered] = useState<{ readonly curve: number; readonly rank: number } | null>(null);
+  const [hoveredPoint, setHoveredPoint] = useState<{ readonly curve: number; readonly rank: number } | null>(null);
   const plane = curvePlane(width, height, MIN_TIME, MAX_TIME);
   const curves = lines.map(timesOf);
-  const line = hovered && lines[hovered.curve];
-  const trial = hovered && line?.trials[hovered.rank];
-  const trialTime = line && trial && getTrialTime(trial, line.setting);
-  const [rank, total] = [(hovered?.rank ?? 0) + 1, line?.trials.length ?? 0];
+  const hoveredSeries = hoveredPoint && lines[hoveredPoint.curve];
+  const trial = hoveredPoint && hoveredSeries?.trials[hoveredPoint.rank];
+  const trialTime = hoveredSeries && trial && getTrialTime(trial, hoveredSeries.setting);
+  const [rank, total] = [(hoveredPoint?.rank ?? 0) + 1, hoveredSeries?.trials.length ?? 0];
 
   const hoverNearest = ({ currentTarget, clientX, clientY }: PointerEvent<SVGSVGElement>) => {
     const { left, top } = currentTarget.getBoundingClientRect();
-    setHovered(nearestTrial(curves, { x: clientX - left, y: clientY - top }, plane));
+    setHoveredPoint(nearestTrial(curves, { x: clientX - left, y: clientY - top }, plane));
   };
   return (
     <figure className={styles.figure}>
@@ -54,8 +54,8 @@ export function ExperimentPlot() {
           data-pointing={Boolean(trial)}
           onPointerMove={hoverNearest}
           onPointerDown={hoverNearest}
-          onPointerLeave={() => setHovered(null)}
-          onClick={() => line && trial && void openTrial(line.setting, trial.seed)}
+          onPointerLeave={() => setHoveredPoint(null)}
+          onClick={() => hoveredSeries && trial && void openTrial(hoveredSeries.setting, trial.seed)}
         >
           <Axes plane={plane} />
           <svg
@@ -85,8 +85,8 @@ export function ExperimentPlot() {
         </svg>
       </div>
       <figcaption className={styles.caption}>
-        {line && trialTime
-          ? experimentText.point(line.setting.label, rank, total, statisticText(trialTime))
+        {hoveredSeries && trialTime
+          ? experimentText.point(hoveredSeries.setting.label, rank, total, statisticText(trialTime))
           : experimentText.hover}
       </figcaption>
     </figure>
@@ -104,11 +104,11 @@ function Axes({ plane }: { readonly plane: Plane }) {
   const { left, right, top, bottom } = plane;
   return (
     <g className={styles.axes}>
-      {SHARES.map((share) => (
-        <g key={share}>
-          <line x1={left} x2={right} y1={plane.y(share)} y2={plane.y(share)} />
-          <text x={left - 8} y={plane.y(share) + 4} textAnchor="end">
-            {experimentText.percent(share)}
+      {Y_AXIS_TICKS.map((fraction) => (
+        <g key={fraction}>
+          <line x1={left} x2={right} y1={plane.y(fraction)} y2={plane.y(fraction)} />
+          <text x={left - 8} y={plane.y(fraction) + 4} textAnchor="end">
+            {experimentText.percent(fraction)}
           </text>
         </g>
       ))}
@@ -134,29 +134,29 @@ function Axes({ plane }: { readonly plane: Plane }) {
 
 /** Labels each curve with its timeout range, above the curve's end. */
 function Labels({ lines, plane }: { readonly lines: readonly TrialSeries[]; readonly plane: Plane }) {
-  const ends = lines
+  const curveEnds = lines
     .flatMap(({ setting, trials }) => {
-      const last = trials.findLast(({ elapsed }) => elapsed !== null);
-      if (last?.elapsed == null) return [];
-      const share = (trials.indexOf(last) + 1) / trials.length;
-      return [{ ...setting, x: plane.x(last.elapsed), y: plane.y(share) }];
+      const lastFinishedTrial = trials.findLast(({ elapsed }) => elapsed !== null);
+      if (lastFinishedTrial?.elapsed == null) return [];
+      const fraction = (trials.indexOf(lastFinishedTrial) + 1) / trials.length;
+      return [{ ...setting, x: plane.x(lastFinishedTrial.elapsed), y: plane.y(fraction) }];
     })
     .sort((a, b) => a.x - b.x);
-  const first = plane.left + AXIS_LABEL_WIDTH;
-  const short = plane.right - first < lines.length * LABEL_WIDTH;
+  const minLabelX = plane.left + AXIS_LABEL_WIDTH;
+  const usesShortLabels = plane.right - minLabelX < lines.length * LABEL_WIDTH;
   const labelXs = spreadLabels(
-    ends.map(({ x }) => x),
-    ends.map(() => (short ? SHORT_LABEL_WIDTH : LABEL_WIDTH)),
-    first,
+    curveEnds.map(({ x }) => x),
+    curveEnds.map(() => (usesShortLabels ? SHORT_LABEL_WIDTH : LABEL_WIDTH)),
+    minLabelX,
     plane.right,
   );
   return (
     <g className={styles.labels}>
-      {ends.map(({ id, label, x, y }, i) => (
+      {curveEnds.map(({ id, label, x, y }, i) => (
         <g key={id}>
           <line x1={x} y1={y} x2={labelXs[i]} y2={plane.top - 12} />
           <text x={labelXs[i]} y={plane.top - 17} textAnchor="middle">
-            {label.replace(short ? /^\d+| ms/g : ' ms', '')}
+            {label.replace(usesShortLabels ? /^\d+| ms/g : ' ms', '')}
           </text>
         </g>
       ))}

@@ -14,7 +14,7 @@ import { selectSeries } from './series.ts';
 import { statisticText, experimentText } from './text.ts';
 import styles from './Experiment.module.css';
 
-const selectExpected = ({ expected }: ExperimentState) => expected;
+const selectPrediction = ({ expected: prediction }: ExperimentState) => prediction;
 
 /** "Start over" removes the button that had the focus, so move the focus to the heading. */
 function focusAfterResults(heading: HTMLElement | null): void {
@@ -22,17 +22,17 @@ function focusAfterResults(heading: HTMLElement | null): void {
 }
 
 export function Prediction() {
-  const expected = useExperiment(selectExpected);
+  const prediction = useExperiment(selectPrediction);
   const choices = useExperiment(selectSeries).map(({ setting: { id, label } }) => ({
     ...{ value: id, label: label.replace(' ms', '') },
     name: experimentText.range(label.replace(' ms', '')),
   }));
-  const ready = expected.fastest !== '' && expected.longestTail !== '';
-  const ranges = (question: 'fastest' | 'longestTail') => (
+  const isComplete = prediction.fastest !== '' && prediction.longestTail !== '';
+  const rangePicker = (question: 'fastest' | 'longestTail') => (
     <ToggleGroup
       label={experimentText[question]}
       choices={choices}
-      value={expected[question]}
+      value={prediction[question]}
       onChange={(range) => experimentActions.setPrediction({ [question]: range })}
       className={styles.ranges}
     />
@@ -43,15 +43,15 @@ export function Prediction() {
         {experimentText.question}
       </h2>
       <p>{experimentText.fastest}</p>
-      {ranges('fastest')}
+      {rangePicker('fastest')}
       <p>
         {experimentText.longestTail} <span className={styles.hint}>{experimentText.tailHint}</span>
       </p>
-      {ranges('longestTail')}
+      {rangePicker('longestTail')}
       <div className={styles.controls}>
         <Button
           look="primary"
-          unavailable={!ready}
+          unavailable={!isComplete}
           aria-describedby="experiment-hint"
           onClick={experimentActions.start}
         >
@@ -59,7 +59,7 @@ export function Prediction() {
         </Button>
         <TrialCountField />
         <p id="experiment-hint" className={styles.hint}>
-          {ready ? experimentText.hidden : experimentText.chooseFirst}
+          {isComplete ? experimentText.hidden : experimentText.chooseFirst}
         </p>
       </div>
     </section>
@@ -68,14 +68,14 @@ export function Prediction() {
 
 /** Shows the prediction next to the measured result, once every timeout range has some trials. */
 export function PredictionOutcome() {
-  const lines = useExperiment(selectSeries);
-  const expected = useExperiment(selectExpected);
-  const measured = { fastest: findFastestSetting(lines), longestTail: findLongestTailSetting(lines) };
-  if (measured.fastest === '') return null;
-  const comparison = (question: 'fastest' | 'longestTail', share: number) => (
+  const allSeries = useExperiment(selectSeries);
+  const prediction = useExperiment(selectPrediction);
+  const measuredRanges = { fastest: findFastestSetting(allSeries), longestTail: findLongestTailSetting(allSeries) };
+  if (measuredRanges.fastest === '') return null;
+  const comparison = (question: 'fastest' | 'longestTail', quantile: number) => (
     <dd>
-      {experimentText.you} <b>{describeRange(lines, expected[question], share)}</b>. {experimentText.here}:{' '}
-      <b>{describeRange(lines, measured[question], share)}</b>.
+      {experimentText.you} <b>{describeRange(allSeries, prediction[question], quantile)}</b>. {experimentText.here}:{' '}
+      <b>{describeRange(allSeries, measuredRanges[question], quantile)}</b>.
     </dd>
   );
   return (
@@ -96,8 +96,8 @@ export function PredictionOutcome() {
   );
 }
 
-function describeRange(lines: readonly TrialSeries[], id: string, share: number): string {
-  const line = lines.find(({ setting }) => setting.id === id);
-  const time = line && getTimeAtQuantile(line, share);
-  return line && time ? experimentText.withFigure(line.setting.label, statisticText(time)) : '';
+function describeRange(allSeries: readonly TrialSeries[], id: string, quantile: number): string {
+  const series = allSeries.find(({ setting }) => setting.id === id);
+  const time = series && getTimeAtQuantile(series, quantile);
+  return series && time ? experimentText.withFigure(series.setting.label, statisticText(time)) : '';
 }

@@ -15,7 +15,7 @@ const QUANTILES = [0.5, 0.9, 0.99] as const;
 
 /** The statistics of each timeout range next to the paper's. This table is the text equivalent of the plot. */
 export function ResultTable() {
-  const lines = useExperiment(selectSeries);
+  const allSeries = useExperiment(selectSeries);
   return (
     <div className={styles.box}>
       <table className={styles.table}>
@@ -32,7 +32,7 @@ export function ResultTable() {
           </tr>
         </thead>
         <tbody>
-          {lines.map((line, i) => (
+          {allSeries.map((line, i) => (
             <LineRow key={line.setting.id} line={line} dash={SERIES_DASHES[i] ?? 'none'} />
           ))}
         </tbody>
@@ -43,7 +43,7 @@ export function ResultTable() {
 }
 
 function LineRow({ line, dash }: { readonly line: TrialSeries; readonly dash: string }) {
-  const { setting, trials, wanted, capped } = line;
+  const { setting, trials, wanted: targetCount, capped: timedOutCount } = line;
   const { publishedMean, meanIsLowerBound } = setting;
   return (
     <tr>
@@ -52,8 +52,8 @@ function LineRow({ line, dash }: { readonly line: TrialSeries; readonly dash: st
           <line x1="0" x2="34" y1="4" y2="4" strokeDasharray={dash} />
         </svg>
         {setting.label}
-        <span className={styles.count}>{experimentText.count(trials.length, wanted)}</span>
-        {capped > 0 && <span className={styles.cap}>{experimentText.cap(capped, setting.timeLimit)}</span>}
+        <span className={styles.count}>{experimentText.count(trials.length, targetCount)}</span>
+        {timedOutCount > 0 && <span className={styles.cap}>{experimentText.cap(timedOutCount, setting.timeLimit)}</span>}
       </th>
       {QUANTILES.map((share) => (
         <Quantile key={share} line={line} share={share} />
@@ -74,7 +74,7 @@ const textOf = (time: TrialTime | null): string => (time === null ? '–' : stat
 
 function Quantile({ line, share }: { readonly line: TrialSeries; readonly share: (typeof QUANTILES)[number] }) {
   const trial = getTrialAtQuantile(line, share);
-  const paper = getPublishedTime(line.setting.published, share);
+  const paperTime = getPublishedTime(line.setting.published, share);
   const text = textOf(trial && getTrialTime(trial, line.setting));
   return (
     <td>
@@ -90,7 +90,7 @@ function Quantile({ line, share }: { readonly line: TrialSeries; readonly share:
           {text}
         </button>
       )}
-      {paper !== null && <small>{experimentText.paper(electionTimeText(paper))}</small>}
+      {paperTime !== null && <small>{experimentText.paper(electionTimeText(paperTime))}</small>}
     </td>
   );
 }

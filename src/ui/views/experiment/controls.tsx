@@ -11,21 +11,21 @@ import { statisticText, experimentText } from './text.ts';
 import styles from './Experiment.module.css';
 
 const selectPhase = ({ phase }: ExperimentState) => phase;
-const selectDone = ({ lines }: ExperimentState) => sum(lines, ({ trials }) => trials.length);
-const selectTotal = ({ lines }: ExperimentState) => sum(lines, ({ wanted }) => wanted);
-const selectWanted = ({ wanted }: ExperimentState) => wanted;
+const selectFinishedCount = ({ lines: allSeries }: ExperimentState) => sum(allSeries, ({ trials }) => trials.length);
+const selectTotal = ({ lines: allSeries }: ExperimentState) => sum(allSeries, ({ wanted: targetCount }) => targetCount);
+const selectTargetCount = ({ wanted: targetCount }: ExperimentState) => targetCount;
 
 /** The button that starts or stops the experiment, and the progress bar. */
 export function ExperimentControls() {
   const phase = useExperiment(selectPhase);
-  const done = useExperiment(selectDone);
+  const finishedCount = useExperiment(selectFinishedCount);
   const total = useExperiment(selectTotal);
   const running = phase === 'running';
   const { start, stop, reset } = experimentActions;
   const { status, ...buttonProps } = {
     asking: { status: '' },
-    running: { status: experimentText.running(done, total), children: experimentText.stop, onClick: stop },
-    stopped: { status: experimentText.stopped(done, total), children: experimentText.resume, onClick: start },
+    running: { status: experimentText.running(finishedCount, total), children: experimentText.stop, onClick: stop },
+    stopped: { status: experimentText.stopped(finishedCount, total), children: experimentText.resume, onClick: start },
     done: { status: experimentText.done(total), children: experimentText.startOver, onClick: reset },
     failed: { status: experimentText.failed, children: experimentText.tryAgain, onClick: start },
   }[phase];
@@ -35,7 +35,7 @@ export function ExperimentControls() {
       <Button look={running || phase === 'done' ? 'plain' : 'primary'} autoFocus {...buttonProps} />
       {!running && <TrialCountField />}
       <p className={styles.count}>{status}</p>
-      <progress className={styles.progress} value={done} max={total} aria-label={experimentText.running(done, total)} />
+      <progress className={styles.progress} value={finishedCount} max={total} aria-label={experimentText.running(finishedCount, total)} />
     </div>
   );
 }
@@ -48,7 +48,7 @@ export function TrialCountField() {
     <ToggleGroup
       label={experimentText.howMany}
       choices={CHOICES}
-      value={String(useExperiment(selectWanted))}
+      value={String(useExperiment(selectTargetCount))}
       onChange={(n) => experimentActions.setTrialCount(Number(n))}
     />
   );
@@ -56,15 +56,15 @@ export function TrialCountField() {
 
 /** The announcement changes only when a timeout range or the whole experiment finishes, not after each trial. */
 const selectAnnouncement = (state: ExperimentState): string => {
-  const { phase, lines } = state;
+  const { phase, lines: allSeries } = state;
   if (phase === 'asking') return '';
   // The ranges run from last to first, so the first finished range in the list is the most recent.
-  const latest = lines.find(({ trials, wanted }) => trials.length >= wanted);
-  const median = latest && getTimeAtQuantile(latest, 0.5);
-  const announcement = !latest
+  const lastFinishedSeries = allSeries.find(({ trials, wanted: targetCount }) => trials.length >= targetCount);
+  const median = lastFinishedSeries && getTimeAtQuantile(lastFinishedSeries, 0.5);
+  const announcement = !lastFinishedSeries
     ? experimentText.announceStart
     : median
-      ? experimentText.announceSeries(latest.setting.label, statisticText(median))
+      ? experimentText.announceSeries(lastFinishedSeries.setting.label, statisticText(median))
       : '';
   if (phase === 'done') return `${announcement} ${experimentText.done(selectTotal(state))}`;
   return phase === 'failed' ? experimentText.failed : announcement;

@@ -54,7 +54,7 @@ export const experimentText = {
   plot: 'Percentage of trials that have a new leader, by time since the crash. The table summarizes the same data.',
   axisTime: 'Time without a leader',
   axisShare: 'Trials with a new leader',
-  percent: (share: number) => `${Math.round(share * 100)}%`,
+  percent: (fraction: number) => `${Math.round(fraction * 100)}%`,
   tick: tickText,
   hover: 'Hover over a curve to select a trial, and click to open it. The thin lines show the paper’s results.',
   point: (label: string, rank: number, total: number, time: string) =>
@@ -71,7 +71,7 @@ export const experimentText = {
     `Open the ${statistic} trial for ${label}, which took ${time}`,
   count: (done: number, total: number) =>
     done < total ? `${formatInteger(done)} of ${formatInteger(total)}` : formatInteger(done),
-  cap: (n: number, cap: number) => `${trials(n)} hit the ${tickText(cap)} limit`,
+  cap: (n: number, timeLimit: number) => `${trials(n)} hit the ${tickText(timeLimit)} limit`,
   tableHint: 'Click a result to open that trial, paused at the crash.',
 
   outcome: 'Results',

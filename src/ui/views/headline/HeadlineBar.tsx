@@ -20,12 +20,12 @@ const selectHeadlineEvent = ({ dock, selection, headline }: State) =>
 
 /** The bar at the top of the page: one sentence about the current state of the cluster, and the navigation. */
 export function HeadlineBar() {
-  const { term, text, support, broken } = useStore((state) => state.headline);
+  const { term, text, support: subtitle, broken: hasViolation } = useStore((state) => state.headline);
   const event = useStore(selectHeadlineEvent);
   const viewAs = useStore((state) => (state.headline.broken ? 0 : state.viewAs));
-  const clusterHeadline = <HeadlineText term={term} text={text || headlineBarText.loading} support={support} />;
+  const clusterHeadline = <HeadlineText term={term} text={text || headlineBarText.loading} support={subtitle} />;
   return (
-    <header className={styles.headline} data-broken={broken || undefined}>
+    <header className={styles.headline} data-broken={hasViolation || undefined}>
       <span className={styles.mark}>
         <Logo />
       </span>

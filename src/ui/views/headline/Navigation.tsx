@@ -9,7 +9,11 @@ import { SpaceTimeToolbar } from '../spacetime/SpaceTimeToolbar.tsx';
 
 const PANEL_ID = 'settings-panel';
 
-/** The navigation items, in menu order. `menuClass` limits an item to the window sizes at which the menu shows it. */
+/**
+ * The navigation items, in menu order. `menuClass` limits an item to the window sizes at which the menu shows it. In
+ * the style sheet, `beside` and `roomy` show a button in the bar when there is room, and `below` and `folded` show it
+ * in the menu otherwise.
+ */
 const navigationItems = {
   search: { onSelect: () => actions.openDialog('search'), menuClass: styles.below },
   scenarios: { onSelect: () => actions.setPage('library'), menuClass: '' },
@@ -29,7 +33,7 @@ type ItemName = keyof typeof navigationItems;
 export function Navigation() {
   const panel = useRef<HTMLDivElement>(null);
   const [hasOpened, setHasOpened] = useState(false);
-  const spaceTime = useStore((state) => state.dock === 'spaceTime');
+  const showsSpaceTime = useStore((state) => state.dock === 'spaceTime');
   const choose = (name: ItemName) => {
     panel.current?.hidePopover();
     navigationItems[name].onSelect();
@@ -45,7 +49,7 @@ export function Navigation() {
       >
         <icons.Search />
       </IconButton>
-      {!spaceTime && (
+      {!showsSpaceTime && (
         <>
           <NavigationButton name="scenarios" className={styles.roomy} />
           <NavigationButton name="lessons" className={styles.roomy} />
@@ -68,7 +72,7 @@ export function Navigation() {
       </Button>
       <NavigationButton name="share" className={styles.beside} />
       <NavigationButton name="present" className={styles.beside} />
-      {spaceTime ? (
+      {showsSpaceTime ? (
         <span className={styles.diagramTools}>
           <SpaceTimeToolbar headline />
         </span>

@@ -26,8 +26,8 @@ const MAX_GUTTER = 130;
 export function HistoryChart({
   operations,
   conflictSize,
-  selected,
-  revealed,
+  selected: selectedId,
+  revealed: revealedId,
   onSelect,
 }: HistoryOperationsProps): ReactNode {
   const scroller = useRef<HTMLDivElement>(null);
@@ -41,7 +41,7 @@ export function HistoryChart({
 
   useEffect(() => {
     const element = scroller.current;
-    const bar = revealed === null ? undefined : bars.get(revealed);
+    const bar = revealedId === null ? undefined : bars.get(revealedId);
     if (element === null || bar === undefined) return;
     const plotWidth = element.clientWidth - gutter;
     const { scrollLeft, scrollTop, clientHeight } = element;
@@ -52,7 +52,7 @@ export function HistoryChart({
     if (bar.y - bar.height < scrollTop || bar.y + bar.height / 2 > scrollTop + clientHeight) {
       element.scrollTop = bar.y - clientHeight / 2;
     }
-  }, [revealed, bars, gutter]);
+  }, [revealedId, bars, gutter]);
 
   const points = operations.flatMap(({ id, orderNumber }) => {
     const { point, y, height: barHeight } = bars.get(id)!;
@@ -79,7 +79,7 @@ export function HistoryChart({
             placed={bars.get(id)!}
             name={`${historyFileText.line(position)}${source}`}
             badgeText={conflictSign(conflictNumber, conflictSize)}
-            hasRing={id === selected}
+            hasRing={id === selectedId}
             onClick={() => onSelect(id)}
           />
         ))}

@@ -74,23 +74,23 @@ export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNo
 }
 
 function Excerpt({ summary: { verdict, conflictSize }, excerpt: { operations } }: Omit<Props, 'onQuery'>): ReactNode {
-  const [selected, setSelected] = useState<number | null>(null);
+  const [selectedId, setSelectedId] = useState<number | null>(null);
   const lastInConflict = operations.find(({ conflictNumber }) => conflictNumber > 0 && conflictNumber === conflictSize);
-  const shared = {
+  const sharedProps = {
     operations,
     conflictSize,
-    selected,
-    revealed: selected ?? lastInConflict?.id ?? null,
-    onSelect: setSelected,
+    selected: selectedId,
+    revealed: selectedId ?? lastInConflict?.id ?? null,
+    onSelect: setSelectedId,
   };
   return (
     <>
-      <HistoryChart {...shared} />
+      <HistoryChart {...sharedProps} />
       <div className={styles.legend}>
         <BarLegendItems hasPoints={verdict === 'linearizable'} hasConflict={conflictSize > 0} inRow />
         <span>{historyFileText.axis}</span>
       </div>
-      <HistoryTable {...shared} isOrdered={verdict === 'linearizable'} />
+      <HistoryTable {...sharedProps} isOrdered={verdict === 'linearizable'} />
     </>
   );
 }

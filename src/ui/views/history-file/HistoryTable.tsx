@@ -7,20 +7,20 @@ import styles from './History.module.css';
 
 /** The operations of the chart as text, with one tab stop. The arrow keys move the selection. */
 export function HistoryTable(props: HistoryOperationsProps & { readonly isOrdered: boolean }): ReactNode {
-  const { operations, conflictSize, selected, revealed, onSelect, isOrdered } = props;
+  const { operations, conflictSize, selected: selectedId, revealed: revealedId, onSelect, isOrdered } = props;
   const { gridProps, cellProps } = useRovingGrid(operations.length, () => 1);
   const { ref } = gridProps;
   const hasNumbers = isOrdered || conflictSize > 0;
 
   useEffect(() => {
     const scroller = ref.current;
-    const row = scroller?.querySelector<HTMLElement>(`[data-operation="${revealed}"]`);
+    const row = scroller?.querySelector<HTMLElement>(`[data-operation="${revealedId}"]`);
     if (!scroller || !row) return;
     // scrollIntoView would also scroll the dialog, and move the verdict out of view.
-    const lowest = row.offsetTop + row.offsetHeight - scroller.clientHeight;
-    const highest = row.offsetTop - scroller.querySelector('thead')!.offsetHeight;
-    scroller.scrollTop = Math.min(highest, Math.max(lowest, scroller.scrollTop));
-  }, [ref, revealed]);
+    const minScrollTop = row.offsetTop + row.offsetHeight - scroller.clientHeight;
+    const maxScrollTop = row.offsetTop - scroller.querySelector('thead')!.offsetHeight;
+    scroller.scrollTop = Math.min(maxScrollTop, Math.max(minScrollTop, scroller.scrollTop));
+  }, [ref, revealedId]);
 
   return (
     <div {...gridProps} className={styles.table}>
@@ -37,11 +37,11 @@ export function HistoryTable(props: HistoryOperationsProps & { readonly isOrdere
           </tr>
         </thead>
         <tbody>
-          {operations.map(({ id, orderNumber, conflictNumber, position, client, label, source, return: end }, i) => (
+          {operations.map(({ id, orderNumber, conflictNumber, position, client, label, source, return: responseTime }, i) => (
             <tr
               key={id}
               data-operation={id}
-              aria-selected={id === selected}
+              aria-selected={id === selectedId}
               onFocus={() => onSelect(id)}
               {...cellProps(i, 0)}
             >
@@ -55,7 +55,7 @@ export function HistoryTable(props: HistoryOperationsProps & { readonly isOrdere
               <td>{client}</td>
               <td>
                 <b>{label}</b>
-                {end === null && ` (${historyFileText.unknown})`}
+                {responseTime === null && ` (${historyFileText.unknown})`}
               </td>
               <td title={source}>
                 <code>{source}</code>

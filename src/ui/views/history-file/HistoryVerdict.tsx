@@ -15,7 +15,7 @@ interface VerdictProps {
 
 export function HistoryVerdict({ name, summary, isEmpty, initial, onInitial }: VerdictProps): ReactNode {
   const { verdict, size, explanation, conflictSize, suggestedInitial, warnings } = summary;
-  const lead = {
+  const firstSentence = {
     linearizable: isEmpty ? historyFileText.empty : historyFileText.linearizable,
     notLinearizable: historyFileText.conflict(conflictSize),
     undecided: historyFileText.undecided,
@@ -28,7 +28,7 @@ export function HistoryVerdict({ name, summary, isEmpty, initial, onInitial }: V
           <h3>{historyFileText.verdicts[verdict]}</h3>
           <span>{historyFileText.file(name, size)}</span>
         </div>
-        <p>{[lead, ...explanation, ...(initial === null ? [] : [historyFileText.initial(initial)])].join(' ')}</p>
+        <p>{[firstSentence, ...explanation, ...(initial === null ? [] : [historyFileText.initial(initial)])].join(' ')}</p>
         {suggestedInitial !== null && (
           <Button onClick={() => onInitial(suggestedInitial)}>{historyFileText.tryInitial(suggestedInitial)}</Button>
         )}

@@ -36,18 +36,18 @@ export function CatalogSidebar(props: Props) {
         <ul className={styles.packs}>
           {syllabus.parts.map(({ id, title }) => {
             const topicLessons = syllabus.lessons.filter(({ part }) => part === id);
-            const done = countCompletedLessons(topicLessons, progress);
-            const hits = topicLessons.filter((lesson) => lessonMatches(lesson, terms)).length;
+            const completedCount = countCompletedLessons(topicLessons, progress);
+            const matchCount = topicLessons.filter((lesson) => lessonMatches(lesson, terms)).length;
             return (
               topicLessons.length > 0 && (
                 <SidebarRow
                   key={id}
                   title={title}
-                  count={searching ? hits : lessonCatalogText.doneOf(done, topicLessons.length)}
+                  count={searching ? matchCount : lessonCatalogText.doneOf(completedCount, topicLessons.length)}
                   name={
                     searching
-                      ? lessonCatalogText.partHits(title, hits)
-                      : lessonCatalogText.partName(title, done, topicLessons.length)
+                      ? lessonCatalogText.partHits(title, matchCount)
+                      : lessonCatalogText.partName(title, completedCount, topicLessons.length)
                   }
                   isChosen={isChosen('part', id)}
                   onChoose={() => onChoose({ kind: 'part', id })}

@@ -24,7 +24,7 @@ interface Props {
 }
 
 /** The lessons of a topic or a lesson plan, in order. */
-export function LessonCards({ group, numberOf, progress, open, terms, onOpen }: Props) {
+export function LessonCards({ group, numberOf, progress, open: selectedLessonId, terms, onOpen }: Props) {
   const { id, title, goal, lessons, minutes } = group;
   return (
     <section className={cards.group} aria-labelledby={`lessons-${id}`}>
@@ -49,7 +49,7 @@ export function LessonCards({ group, numberOf, progress, open, terms, onOpen }: 
             lesson={lesson}
             number={numberOf(lesson.id)}
             progress={progress}
-            isOpen={lesson.id === open}
+            isOpen={lesson.id === selectedLessonId}
             terms={terms}
             onOpen={onOpen}
           />
@@ -62,21 +62,21 @@ export function LessonCards({ group, numberOf, progress, open, terms, onOpen }: 
 /** The buttons that start or present a lesson plan, beginning at its first unfinished lesson. */
 function PlanButtons({ group, numberOf, progress }: Pick<Props, 'group' | 'numberOf' | 'progress'>) {
   const { id: plan, lessons } = group;
-  const next = lessons.find(({ id }) => !progress.lessons[id]?.done);
-  const [first] = lessons;
-  if (!first) return null;
-  const label = !next
+  const nextLesson = lessons.find(({ id }) => !progress.lessons[id]?.done);
+  const [firstLesson] = lessons;
+  if (!firstLesson) return null;
+  const label = !nextLesson
     ? lessonCatalogText.planDone
-    : next === first
+    : nextLesson === firstLesson
       ? lessonCatalogText.startPlan
-      : lessonCatalogText.continuePlan(numberOf(next.id));
+      : lessonCatalogText.continuePlan(numberOf(nextLesson.id));
   return (
     <div className={styles.plan}>
-      <Button onClick={() => (next ? startOrResumeLesson(next.id, plan) : restartLesson(first, plan))}>
+      <Button onClick={() => (nextLesson ? startOrResumeLesson(nextLesson.id, plan) : restartLesson(firstLesson, plan))}>
         <icons.Play />
         {label}
       </Button>
-      <Button onClick={() => void presentLesson(next ?? first, plan)}>{lessonCatalogText.presentPlan}</Button>
+      <Button onClick={() => void presentLesson(nextLesson ?? firstLesson, plan)}>{lessonCatalogText.presentPlan}</Button>
     </div>
   );
 }

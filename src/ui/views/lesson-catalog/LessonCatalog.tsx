@@ -59,29 +59,29 @@ function OtherPages() {
 function Course({ syllabus }: { readonly syllabus: Syllabus }) {
   const { lessons } = syllabus;
   const progress = useStore((state) => state.progress);
-  const [open, setOpen] = useState(() => initialLessonId(syllabus));
-  const [chosen, setChosen] = useState<CatalogSelection>(() => partOf(syllabus, open));
-  const [text, setText] = useState('');
-  const [isPage, setIsPage] = useState(false);
-  const narrow = useNarrow();
-  const field = useRef<HTMLInputElement>(null);
+  const [selectedLessonId, setSelectedLessonId] = useState(() => initialLessonId(syllabus));
+  const [selection, setSelection] = useState<CatalogSelection>(() => partOf(syllabus, selectedLessonId));
+  const [searchText, setSearchText] = useState('');
+  const [isDetailsOpen, setDetailsOpen] = useState(false);
+  const isNarrow = useNarrow();
+  const searchField = useRef<HTMLInputElement>(null);
   const course = useRef<HTMLDivElement>(null);
 
-  const terms = searchTermsOf(text);
-  const groups = groupLessons(syllabus, chosen, terms);
-  const hits = groups.flatMap((group) => group.lessons);
-  const lesson = hits.find(({ id }) => id === open) ?? hits[0];
+  const terms = searchTermsOf(searchText);
+  const groups = groupLessons(syllabus, selection, terms);
+  const listedLessons = groups.flatMap((group) => group.lessons);
+  const lesson = listedLessons.find(({ id }) => id === selectedLessonId) ?? listedLessons[0];
   const numberOf = (id: string) => lessons.findIndex((candidate) => candidate.id === id) + 1;
 
-  const choose = (next: CatalogSelection) => {
-    setText('');
-    setChosen(next);
-    const [first] = groupLessons(syllabus, next, []).flatMap((group) => group.lessons);
-    if (first && !narrow) setOpen(first.id);
+  const choose = (newSelection: CatalogSelection) => {
+    setSearchText('');
+    setSelection(newSelection);
+    const [firstLesson] = groupLessons(syllabus, newSelection, []).flatMap((group) => group.lessons);
+    if (firstLesson && !isNarrow) setSelectedLessonId(firstLesson.id);
   };
   const openLesson = (id: string, byKey: boolean) => {
-    setOpen(id);
-    if (narrow && !byKey) setIsPage(true);
+    setSelectedLessonId(id);
+    if (isNarrow && !byKey) setDetailsOpen(true);
   };
   const focusCard = useCallback(
     () => course.current?.querySelector<HTMLElement>('[data-card][tabindex="0"]')?.focus(),
@@ -89,17 +89,17 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
   );
   useEffect(focusCard, [focusCard]);
   const toList = () => {
-    setIsPage(false);
+    setDetailsOpen(false);
     requestAnimationFrame(focusCard);
   };
 
   const onKeyDown = (event: KeyboardEvent) =>
     handleSearchKey(event, {
-      field,
-      escape: (inField) => (isPage ? toList : inField && text !== '' ? () => setText('') : null),
+      field: searchField,
+      escape: (inField) => (isDetailsOpen ? toList : inField && searchText !== '' ? () => setSearchText('') : null),
       focusFirstResult: focusCard,
     });
-  const shownAsPage = narrow && isPage;
+  const shownAsPage = isNarrow && isDetailsOpen;
   return (
     <div ref={course} className={page.columns} onKeyDown={onKeyDown}>
       {!shownAsPage && (
@@ -107,16 +107,16 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
           <CatalogSidebar
             syllabus={syllabus}
             progress={progress}
-            chosen={chosen}
-            text={text}
+            chosen={selection}
+            text={searchText}
             terms={terms}
-            field={field}
-            onSearch={setText}
+            field={searchField}
+            onSearch={setSearchText}
             onChoose={choose}
           />
           <div className={page.middle}>
             <p role="status" className="visually-hidden">
-              {terms.length > 0 && lessonCatalogText.hits(hits.length)}
+              {terms.length > 0 && lessonCatalogText.hits(listedLessons.length)}
             </p>
             {terms.length === 0 && <SuggestionButton lessons={lessons} progress={progress} />}
             <CardList onMove={(id) => openLesson(id, true)}>
@@ -134,14 +134,14 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
             </CardList>
             {groups.length === 0 && (
               <div className={page.empty}>
-                <p>{lessonCatalogText.nothing(text.trim())}</p>
-                <Button onClick={() => setText('')}>{lessonCatalogText.showAll}</Button>
+                <p>{lessonCatalogText.nothing(searchText.trim())}</p>
+                <Button onClick={() => setSearchText('')}>{lessonCatalogText.showAll}</Button>
               </div>
             )}
           </div>
         </>
       )}
-      {lesson && (!narrow || shownAsPage) && (
+      {lesson && (!isNarrow || shownAsPage) && (
         <LessonDetails
           lesson={lesson}
           progress={progress}
@@ -151,7 +151,7 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
           onBack={toList}
         />
       )}
-      {!lesson && !narrow && <aside className={styles.none} aria-label={lessonCatalogText.details} />}
+      {!lesson && !isNarrow && <aside className={styles.none} aria-label={lessonCatalogText.details} />}
     </div>
   );
 }
@@ -209,7 +209,7 @@ function initialLessonId({ lessons }: Syllabus): string {
   );
 }
 
-function partOf({ lessons, parts }: Syllabus, open: string): CatalogSelection {
-  const part = lessons.find(({ id }) => id === open)?.part ?? parts[0]?.id;
+function partOf({ lessons, parts }: Syllabus, selectedLessonId: string): CatalogSelection {
+  const part = lessons.find(({ id }) => id === selectedLessonId)?.part ?? parts[0]?.id;
   return { kind: 'part', id: part ?? '' };
 }

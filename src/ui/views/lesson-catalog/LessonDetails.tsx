@@ -28,9 +28,9 @@ interface Props {
 
 export function LessonDetails({ lesson, progress, number, part, isPage, onBack }: Props) {
   const { id, title, goal, misconception, minutes, sections, teacher, steps } = lesson;
-  const back = useRef<HTMLButtonElement>(null);
+  const backButton = useRef<HTMLButtonElement>(null);
   useEffect(() => {
-    if (isPage) back.current?.focus();
+    if (isPage) backButton.current?.focus();
   }, [isPage]);
   const completion = completionOf(lesson, progress);
   const predictions = steps.flatMap(({ question }) => question ?? []);
@@ -38,7 +38,7 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
   return (
     <aside className={open.open} aria-label={lessonCatalogText.details} data-page={isPage || undefined}>
       {isPage && (
-        <Button ref={back} className={open.back} onClick={onBack}>
+        <Button ref={backButton} className={open.back} onClick={onBack}>
           ← {lessonCatalogText.toList}
         </Button>
       )}

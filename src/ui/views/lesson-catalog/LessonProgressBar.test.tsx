@@ -17,15 +17,15 @@ const lesson = (id: string): Lesson => ({
   quiz: [],
 });
 const [one, two, three] = ['one', 'two', 'three'].map(lesson) as [Lesson, Lesson, Lesson];
-const all = [one, two, three];
+const allLessons = [one, two, three];
 const progress = (lessons: LessonProgress['lessons']): LessonProgress => ({ lessons, answers: [] });
 const suggestion = (lessons: LessonProgress['lessons']) => {
-  const found = suggestNextLesson(all, progress(lessons));
-  return found && [found.kind, found.lesson.id, found.step];
+  const result = suggestNextLesson(allLessons, progress(lessons));
+  return result && [result.kind, result.lesson.id, result.step];
 };
 
 describe('completionOf', () => {
-  const completion = (saved: LessonProgress['lessons'][string]) => completionOf(one, progress({ one: saved }));
+  const completion = (savedProgress: LessonProgress['lessons'][string]) => completionOf(one, progress({ one: savedProgress }));
 
   test('a lesson with no saved progress is not started', () => {
     expect(completionOf(one, progress({}))).toEqual({ isDone: false, step: 0, stepCount: 3 });
@@ -65,7 +65,7 @@ describe('suggestNextLesson', () => {
   test('reports when all lessons are completed', () => {
     const done = { step: 'a', done: true };
     expect(suggestion({ one: done, two: done, three: done })).toEqual(['allDone', 'one', 0]);
-    expect(countCompletedLessons(all, progress({ one: done, two: done }))).toBe(2);
+    expect(countCompletedLessons(allLessons, progress({ one: done, two: done }))).toBe(2);
   });
   test('ignores lessons outside the syllabus, such as the tour', () => {
     expect(suggestion({ tour: { step: 'x', done: false } })).toEqual(['begin', 'one', 0]);

@@ -14,14 +14,14 @@ export interface LessonCompletion {
 }
 
 export function completionOf({ id, steps }: Lesson, { lessons }: LessonProgress): LessonCompletion {
-  const saved = lessons[id];
-  const stepIndex = steps.findIndex((step) => step.id === saved?.step);
-  const isDone = saved?.done ?? false;
+  const savedProgress = lessons[id];
+  const stepIndex = steps.findIndex((step) => step.id === savedProgress?.step);
+  const isDone = savedProgress?.done ?? false;
   // Being on the first step counts as started, unless the lesson is done: completing a lesson resets it to its first
   // step.
   return {
     isDone,
-    step: saved === undefined || (isDone && stepIndex <= 0) ? 0 : Math.max(stepIndex, 0) + 1,
+    step: savedProgress === undefined || (isDone && stepIndex <= 0) ? 0 : Math.max(stepIndex, 0) + 1,
     stepCount: steps.length,
   };
 }
@@ -73,17 +73,17 @@ export interface SuggestedLesson {
  * one, and then any skipped lesson.
  */
 export function suggestNextLesson(lessons: readonly Lesson[], progress: LessonProgress): SuggestedLesson | null {
-  const first = lessons[0];
-  if (!first) return null;
+  const firstLesson = lessons[0];
+  if (!firstLesson) return null;
   const startedId = Object.keys(progress.lessons).findLast(
     (id) => !progress.lessons[id]!.done && lessons.some((lesson) => lesson.id === id),
   );
-  const inProgress = lessons.find(({ id }) => id === startedId);
-  if (inProgress) return { kind: 'continue', lesson: inProgress, step: completionOf(inProgress, progress).step };
+  const startedLesson = lessons.find(({ id }) => id === startedId);
+  if (startedLesson) return { kind: 'continue', lesson: startedLesson, step: completionOf(startedLesson, progress).step };
   const isDone = ({ id }: Lesson) => progress.lessons[id]?.done ?? false;
-  const furthest = lessons.findLastIndex(isDone);
-  const next =
-    lessons.find((lesson, i) => i > furthest && !isDone(lesson)) ?? lessons.find((lesson) => !isDone(lesson));
-  if (!next) return { kind: 'allDone', lesson: first, step: 0 };
-  return { kind: furthest < 0 ? 'begin' : 'next', lesson: next, step: 0 };
+  const lastDoneIndex = lessons.findLastIndex(isDone);
+  const nextLesson =
+    lessons.find((lesson, i) => i > lastDoneIndex && !isDone(lesson)) ?? lessons.find((lesson) => !isDone(lesson));
+  if (!nextLesson) return { kind: 'allDone', lesson: firstLesson, step: 0 };
+  return { kind: lastDoneIndex < 0 ? 'begin' : 'next', lesson: nextLesson, step: 0 };
 }

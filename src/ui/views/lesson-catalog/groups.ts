@@ -20,14 +20,14 @@ export const lessonMatches = ({ title, goal, misconception, sections }: Lesson, 
 
 export function groupLessons(
   { parts, lessons, playlists }: Syllabus,
-  chosen: CatalogSelection,
+  selection: CatalogSelection,
   terms: readonly string[],
 ): readonly LessonCardGroup[] {
-  const plan = playlists.find(({ id }) => chosen.kind === 'plan' && id === chosen.id);
+  const plan = playlists.find(({ id }) => selection.kind === 'plan' && id === selection.id);
   if (plan && terms.length === 0)
     return [{ ...plan, lessons: plan.lessons.flatMap((id) => lessons.filter((lesson) => lesson.id === id)) }];
   return parts
-    .filter(({ id }) => terms.length > 0 || id === chosen.id)
+    .filter(({ id }) => terms.length > 0 || id === selection.id)
     .map((part) => ({
       ...part,
       lessons: lessons.filter((lesson) => lesson.part === part.id && lessonMatches(lesson, terms)),

@@ -31,8 +31,8 @@ export function AnswerInput({ prompt, lettered }: { readonly prompt: AnswerPromp
   const draft = useStore(selectDraft);
   switch (prompt.kind) {
     case 'choice': {
-      const chosen = draft?.kind === 'choice' ? draft.option : -1;
-      return <OptionCards options={prompt.answers} chosen={chosen} lettered={lettered} onChoose={chooseOption} />;
+      const selectedOption = draft?.kind === 'choice' ? draft.option : -1;
+      return <OptionCards options={prompt.answers} chosen={selectedOption} lettered={lettered} onChoose={chooseOption} />;
     }
     case 'server':
       return <Servers several={allowsSeveralServers(prompt)} />;
@@ -47,7 +47,7 @@ export function AnswerInput({ prompt, lettered }: { readonly prompt: AnswerPromp
   }
 }
 
-const NONE: Selection = { kind: 'none' };
+const NO_SELECTION: Selection = { kind: 'none' };
 
 /**
  * Treats a server, message or entry that the user selects as the answer, if the question asks for that kind of object.
@@ -55,9 +55,9 @@ const NONE: Selection = { kind: 'none' };
  */
 function useSelectionAsAnswer(prompt: AnswerPrompt): void {
   useEffect(() => {
-    if (useStore.getState().selection.kind !== 'none') actions.select(NONE);
-    return useStore.subscribe(({ selection }, before) => {
-      if (selection !== before.selection && draftFromSelection(prompt, selection)) actions.select(NONE);
+    if (useStore.getState().selection.kind !== 'none') actions.select(NO_SELECTION);
+    return useStore.subscribe(({ selection }, previousState) => {
+      if (selection !== previousState.selection && draftFromSelection(prompt, selection)) actions.select(NO_SELECTION);
     });
   }, [prompt]);
 }
@@ -102,14 +102,14 @@ function AnswerButtons(props: {
 function Servers({ several }: { readonly several: boolean }) {
   const size = useStore(selectSize);
   const draft = useStore(selectDraft);
-  const chosen = draft?.kind === 'server' ? draft.servers : [];
+  const selectedServers = draft?.kind === 'server' ? draft.servers : [];
   return (
     <AnswerButtons instructions={lessonPlayerText.servers(several)} inRow>
       {range(1, size + 1).map((id) => (
         <Button
           key={id}
           className={styles.option}
-          aria-pressed={chosen.includes(id)}
+          aria-pressed={selectedServers.includes(id)}
           onClick={() => chooseServer(id, several)}
         >
           {lessonPlayerText.server(id)}
@@ -125,17 +125,17 @@ function Messages() {
   const draft = useStore(selectDraft);
   return (
     <AnswerButtons instructions={messages.length === 0 ? lessonPlayerText.noMessages : lessonPlayerText.messages}>
-      {messages.map((inFlight) => {
-        const message = messageRefOf(inFlight);
+      {messages.map((messageInFlight) => {
+        const message = messageRefOf(messageInFlight);
         return (
           <Button
-            key={inFlight.id}
+            key={messageInFlight.id}
             className={styles.option}
             aria-pressed={draft?.kind === 'message' && isSameMessageRef(draft.message, message)}
             onClick={() => actions.draftAnswer({ kind: 'message', message })}
           >
-            <MessageGlyph kind={inFlight.kind} term={inFlight.term} count={inFlight.count} size={24} />
-            {lessonPlayerText.flight(inFlightMessageLabel(inFlight), inFlight.from, inFlight.to)}
+            <MessageGlyph kind={messageInFlight.kind} term={messageInFlight.term} count={messageInFlight.count} size={24} />
+            {lessonPlayerText.flight(inFlightMessageLabel(messageInFlight), messageInFlight.from, messageInFlight.to)}
           </Button>
         );
       })}

@@ -16,19 +16,19 @@ import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
 
 /** Compares the user's answer with what happened, explains why, and offers to show the deciding event. */
-export function ExplanationPhase({ open, step: { question }, children }: LessonPhaseProps) {
+export function ExplanationPhase({ open: openLesson, step: { question }, children }: LessonPhaseProps) {
   const [proof, setProof] = useState<'right' | 'wrong' | null>(null);
   const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
-  const { grade } = open;
+  const { grade } = openLesson;
   if (!question) return null;
-  const show = (which: 'right' | 'wrong') => {
-    setProof(which);
-    actions.showProof(which);
+  const show = (answerKind: 'right' | 'wrong') => {
+    setProof(answerKind);
+    actions.showProof(answerKind);
   };
   return (
     <>
-      <Outcome open={open} question={question} />
-      <MissedObservation open={open} question={question} />
+      <Outcome open={openLesson} question={question} />
+      <MissedObservation open={openLesson} question={question} />
       {grade?.wrong && <MisconceptionNote wrong={grade.wrong} />}
       <p className={styles.text}>
         <Prose text={question.because} />
@@ -45,7 +45,7 @@ export function ExplanationPhase({ open, step: { question }, children }: LessonP
       </div>
       {proof !== null && event >= 0 && <Proof key={event} event={event} />}
       {children}
-      <ContinueButton open={open} />
+      <ContinueButton open={openLesson} />
     </>
   );
 }
@@ -71,24 +71,24 @@ function Outcome({ open: { position, grade }, question }: AnsweredProps) {
         {correctAnswer}
       </>
     );
-  const right = grade?.right ?? false;
+  const isCorrect = grade?.right ?? false;
   return (
     <>
-      <h3 className={styles.question}>{right ? questionText.right : questionText.wrong}</h3>
+      <h3 className={styles.question}>{isCorrect ? questionText.right : questionText.wrong}</h3>
       {/* The correct answer comes first, so that it is visible even when the answers are long. */}
-      {!right && correctAnswer}
-      <AnswerVerdict right={right} label={lessonPlayerText.yourAnswer} text={answerText(answer, question)} />
+      {!isCorrect && correctAnswer}
+      <AnswerVerdict right={isCorrect} label={lessonPlayerText.yourAnswer} text={answerText(answer, question)} />
     </>
   );
 }
 
 /** Says what happened, if the user answered the follow-up question incorrectly twice. */
-function MissedObservation({ open, question }: AnsweredProps) {
-  const { observed } = open.position;
+function MissedObservation({ open: openLesson, question }: AnsweredProps) {
+  const { observed: observationAttempts } = openLesson.position;
   const options = question.observation?.answers ?? [];
-  const right = options.find((option) => option.right);
-  if (right === undefined || observed.length < 2 || options[observed.at(-1)!] === right) return null;
-  return <AnswerVerdict right label={lessonPlayerText.happened} text={right.text} />;
+  const correctOption = options.find((option) => option.right);
+  if (correctOption === undefined || observationAttempts.length < 2 || options[observationAttempts.at(-1)!] === correctOption) return null;
+  return <AnswerVerdict right label={lessonPlayerText.happened} text={correctOption.text} />;
 }
 
 /** Describes the deciding event and the rules that fired. The run is paused at that event. */

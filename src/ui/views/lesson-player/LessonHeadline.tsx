@@ -11,17 +11,17 @@ import { lessonPlayerText } from './text.ts';
 import headline from '../../components/headline/Headline.module.css';
 import styles from './LessonHeadline.module.css';
 
-const MENU = 'lesson-menu';
+const MENU_ID = 'lesson-menu';
 const openLessons = () => actions.setPage('lessons');
 
 /** The headline during a lesson, with its title, its progress and the buttons to present or leave it. */
 export function LessonHeadline() {
-  const open = useStore(selectLesson);
-  return open && <OpenLessonHeadline open={open} />;
+  const openLesson = useStore(selectLesson);
+  return openLesson && <OpenLessonHeadline open={openLesson} />;
 }
 
-function OpenLessonHeadline({ open }: { readonly open: OpenLesson }) {
-  const { lesson, position, fromScenario } = open;
+function OpenLessonHeadline({ open: openLesson }: { readonly open: OpenLesson }) {
+  const { lesson, position, fromScenario } = openLesson;
   const syllabus = useSyllabus();
   const number = (syllabus?.lessons.findIndex(({ id }) => id === lesson.id) ?? -1) + 1;
   const menu = useRef<HTMLDivElement>(null);
@@ -52,16 +52,16 @@ function OpenLessonHeadline({ open }: { readonly open: OpenLesson }) {
         </h1>
         {lesson.steps.length > 1 && <p>{lessonPlayerText.count(position.step + 1, lesson.steps.length)}</p>}
       </div>
-      {lesson.steps.length > 1 && <StepBoxes open={open} />}
+      {lesson.steps.length > 1 && <StepBoxes open={openLesson} />}
       <nav className={styles.actions} aria-label={lessonPlayerText.menu}>
         {buttons}
       </nav>
-      <Button look="headline" className={styles.more} popoverTarget={MENU} aria-label={lessonPlayerText.menu}>
+      <Button look="headline" className={styles.more} popoverTarget={MENU_ID} aria-label={lessonPlayerText.menu}>
         <icons.More />
       </Button>
       <div
         ref={menu}
-        id={MENU}
+        id={MENU_ID}
         popover="auto"
         role="group"
         aria-label={lessonPlayerText.menu}
@@ -83,14 +83,14 @@ function StepBoxes({ open: { lesson, position } }: { readonly open: OpenLesson }
   const savedStep = progress?.done
     ? lesson.steps.length - 1
     : lesson.steps.findIndex(({ id }) => id === progress?.step);
-  const [reached, setReached] = useState({ lesson: lesson.id, step: 0 });
-  const isReached = Math.max(savedStep, position.step, reached.lesson === lesson.id ? reached.step : 0);
-  if (reached.lesson !== lesson.id || reached.step < isReached) setReached({ lesson: lesson.id, step: isReached });
+  const [furthestVisit, setFurthestVisit] = useState({ lesson: lesson.id, step: 0 });
+  const furthestStep = Math.max(savedStep, position.step, furthestVisit.lesson === lesson.id ? furthestVisit.step : 0);
+  if (furthestVisit.lesson !== lesson.id || furthestVisit.step < furthestStep) setFurthestVisit({ lesson: lesson.id, step: furthestStep });
   return (
     <ol className={styles.boxes} aria-label={lessonPlayerText.steps}>
       {lesson.steps.map(({ id }, i) => (
         <li key={id}>
-          <Box step={i} isCurrent={i === position.step} isReached={i <= isReached} />
+          <Box step={i} isCurrent={i === position.step} isReached={i <= furthestStep} />
         </li>
       ))}
     </ol>
@@ -135,16 +135,16 @@ function Box({
  */
 function LinkToStep({ lesson, step }: { readonly lesson: string; readonly step: string }) {
   const field = useRef<HTMLInputElement>(null);
-  const { copied, copy } = useCopy(field);
+  const { copied: copyStatus, copy } = useCopy(field);
   const link = `${actions.getShareBaseUrl()}#lesson/${lesson}/${step}`;
-  const copyFailed = copied === 'refused';
+  const copyFailed = copyStatus === 'refused';
   return (
     <span className={styles.link}>
       <Button look="headline" onClick={() => void copy(link)}>
-        {copied === 'yes' ? lessonPlayerText.copied : lessonPlayerText.link}
+        {copyStatus === 'yes' ? lessonPlayerText.copied : lessonPlayerText.link}
       </Button>
       <span role="status" className="visually-hidden">
-        {copied === 'yes' && lessonPlayerText.copied}
+        {copyStatus === 'yes' && lessonPlayerText.copied}
         {copyFailed && lessonPlayerText.copyByHand(isMac())}
       </span>
       <input

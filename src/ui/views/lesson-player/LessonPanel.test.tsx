@@ -60,7 +60,7 @@ function lessonInPhase(phase: LessonPhase, answer: LessonAnswer = { kind: 'choic
   return { lesson, fromScenario: false, position, draft: null, grade, handCounts: [0, 0] };
 }
 
-const renderPanel = (open: OpenLesson): HTMLElement => renderView(<LessonPanel />, { lesson: open });
+const renderPanel = (openLesson: OpenLesson): HTMLElement => renderView(<LessonPanel />, { lesson: openLesson });
 const submitButton = () => screen.getByRole('button', { name: /^Submit answer/ });
 
 describe('the lesson panel', () => {

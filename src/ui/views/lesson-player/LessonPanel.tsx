@@ -33,12 +33,12 @@ const PHASES = {
 
 /** The panel next to the cluster view in which the user reads a lesson and answers its questions. */
 export function LessonPanel() {
-  const open = useStore(selectLesson);
-  return open && <OpenLessonPanel open={open} />;
+  const openLesson = useStore(selectLesson);
+  return openLesson && <OpenLessonPanel open={openLesson} />;
 }
 
-function OpenLessonPanel({ open }: { readonly open: OpenLesson }) {
-  const { lesson, position } = open;
+function OpenLessonPanel({ open: openLesson }: { readonly open: OpenLesson }) {
+  const { lesson, position } = openLesson;
   const { phase } = position;
   const comparedBranch = useStore((state) => state.comparedBranch);
   const scroller = useRef<HTMLDivElement>(null);
@@ -49,7 +49,7 @@ function OpenLessonPanel({ open }: { readonly open: OpenLesson }) {
     if (useStore.getState().selectedRule !== '') actions.openRule('');
     if (takePanelFocusRequest()) heading.current?.focus({ preventScroll: true });
   }, [positionKey]);
-  const step = currentLessonStep(open);
+  const step = currentLessonStep(openLesson);
   // Claims appear only after the answer is revealed, because they would give it away.
   const showsClaims = phase === 'explaining' || (phase === 'reading' && !step.question);
   const Phase = phase === 'ended' && step.question?.ungraded ? AnsweredPhase : PHASES[phase];
@@ -58,24 +58,24 @@ function OpenLessonPanel({ open }: { readonly open: OpenLesson }) {
       <div ref={scroller} className={styles.scroller}>
         <div className={styles.body}>
           <h2 ref={heading} tabIndex={-1} className={styles.kicker}>
-            {headingText(open)}
+            {headingText(openLesson)}
           </h2>
-          <Phase key={positionKey} open={open} step={step}>
+          <Phase key={positionKey} open={openLesson} step={step}>
             <RuleCard />
             {step.compare && comparedBranch !== 0 && <BranchComparison other={comparedBranch} />}
             {showsClaims && step.claims?.[0] && <StepClaims ids={step.claims} />}
           </Phase>
         </div>
       </div>
-      <Announcement open={open} />
+      <Announcement open={openLesson} />
     </aside>
   );
 }
 
 /** Returns the panel's heading. An ungraded question from a shared link has its own headings. */
-function headingText(open: OpenLesson): string {
-  const { phase } = open.position;
-  const isShared = currentLessonStep(open).question?.ungraded;
+function headingText(openLesson: OpenLesson): string {
+  const { phase } = openLesson.position;
+  const isShared = currentLessonStep(openLesson).question?.ungraded;
   return isShared && phase === 'asking'
     ? lessonPlayerText.question
     : isShared && phase === 'ended'
@@ -114,10 +114,10 @@ function RuleCard() {
 }
 
 /** Announces the current step to screen readers. */
-function Announcement({ open }: { readonly open: OpenLesson }) {
+function Announcement({ open: openLesson }: { readonly open: OpenLesson }) {
   return (
     <p role="status" className="visually-hidden">
-      {proseToPlainText(lessonAnnouncement(open))}
+      {proseToPlainText(lessonAnnouncement(openLesson))}
     </p>
   );
 }
@@ -131,11 +131,11 @@ const numberedList = (options: readonly { readonly text: string; readonly detail
   options.map((option, i) => `${i + 1}: ${optionText(option)}`).join(' ');
 const withPeriod = (text: string): string => (text.endsWith('.') ? text : `${text}.`);
 
-export function lessonAnnouncement(open: OpenLesson): string {
-  const { lesson, position, grade, draft } = open;
-  const step = currentLessonStep(open);
+export function lessonAnnouncement(openLesson: OpenLesson): string {
+  const { lesson, position, grade, draft } = openLesson;
+  const step = currentLessonStep(openLesson);
   const { question, task } = step;
-  const heading = `${headingText(open)}.`;
+  const heading = `${headingText(openLesson)}.`;
   switch (position.phase) {
     case 'going':
       return '';
@@ -159,13 +159,13 @@ export function lessonAnnouncement(open: OpenLesson): string {
       return question?.observation ? `${question.observation.text} ${numberedList(question.observation.answers)}` : '';
     case 'explaining': {
       if (!question || position.answer === null) return question?.because ?? '';
-      const { wrong = null } = grade ?? {};
+      const { wrong: mistake = null } = grade ?? {};
       const yourAnswer = `${lessonPlayerText.yourAnswer}: ${withPeriod(answerText(position.answer, question))}`;
       const correctAnswer = `${lessonPlayerText.correctAnswer}: ${withPeriod(correctAnswerText(question.prompt))}`;
       if (grade === null) return `${correctAnswer} ${question.because}`;
-      return wrong === null
+      return mistake === null
         ? `${questionText.right}. ${question.because}`
-        : `${questionText.wrong}. ${yourAnswer} ${correctAnswer} ${feedbackText(wrong)} ${question.because}`;
+        : `${questionText.wrong}. ${yourAnswer} ${correctAnswer} ${feedbackText(mistake)} ${question.because}`;
     }
     case 'ended':
       if (question?.ungraded) return `${heading} ${lessonPlayerText.noCorrectAnswer} ${lessonPlayerText.tryIt}`;

@@ -23,14 +23,14 @@ export function LessonSummary({ open: { lesson, fromScenario }, children }: Less
   const syllabus = useSyllabus();
   const answers = useStore((state) => state.progress.answers);
   const planId = useStore((state) => state.progress.plan ?? '');
-  const { next = null, plan = null } = syllabus ? findNextLesson(syllabus, lesson.id, planId) : {};
+  const { next: nextLesson = null, plan = null } = syllabus ? findNextLesson(syllabus, lesson.id, planId) : {};
   // Only the latest answer to each of this lesson's questions counts.
-  const given = new Map(
+  const correctByQuestion = new Map(
     answers
       .filter(({ question }) => question.startsWith(`${lesson.id}/`))
       .map((answer) => [answer.question, answer.right]),
   );
-  const right = [...given.values()].filter(Boolean).length;
+  const correctCount = [...correctByQuestion.values()].filter(Boolean).length;
   return (
     <>
       {/* The review question comes first, so that all its options fit on a laptop screen. */}
@@ -40,13 +40,13 @@ export function LessonSummary({ open: { lesson, fromScenario }, children }: Less
           <b>{lessonPlayerText.goal}</b> <Prose text={lesson.goal} />
         </p>
       )}
-      {given.size > 0 && <p className={styles.note}>{lessonPlayerText.score(right, given.size)}</p>}
+      {correctByQuestion.size > 0 && <p className={styles.note}>{lessonPlayerText.score(correctCount, correctByQuestion.size)}</p>}
       {plan && <p className={styles.note}>{lessonPlayerText.inPlan(plan)}</p>}
       {children}
       <StepFooter first>
-        {next && (
-          <Button look="primary" onClick={() => void actions.openLesson(next.id)}>
-            <SubscriptText text={lessonPlayerText.nextLesson(next.title)} />
+        {nextLesson && (
+          <Button look="primary" onClick={() => void actions.openLesson(nextLesson.id)}>
+            <SubscriptText text={lessonPlayerText.nextLesson(nextLesson.title)} />
           </Button>
         )}
         <Button onClick={openLessons}>{lessonPlayerText.lessons}</Button>
@@ -61,14 +61,14 @@ export function LessonSummary({ open: { lesson, fromScenario }, children }: Less
  * is no longer due after it is answered.
  */
 function ReviewQuestions({ lessonQuizIds }: { readonly lessonQuizIds: readonly string[] }) {
-  const [due] = useLoaded(actions.fetchDueQuizItems);
+  const [dueItems] = useLoaded(actions.fetchDueQuizItems);
   const rank = ({ item }: DueQuizItem) => (lessonQuizIds.includes(item.id) ? 0 : 1);
   const [index, setIndex] = useState(0);
-  const questions = [...(due ?? [])].sort((a, b) => rank(a) - rank(b)).slice(0, MAX_REVIEW_QUESTIONS);
-  const current = questions[index];
+  const questions = [...(dueItems ?? [])].sort((a, b) => rank(a) - rank(b)).slice(0, MAX_REVIEW_QUESTIONS);
+  const currentQuestion = questions[index];
   // Show one question at a time, so that none is hidden below the panel's footer.
   const showNext = index < questions.length - 1 ? () => setIndex(index + 1) : null;
-  return current && <QuizQuestion key={current.item.id} due={current} takesFocus={index > 0} onNext={showNext} />;
+  return currentQuestion && <QuizQuestion key={currentQuestion.item.id} due={currentQuestion} takesFocus={index > 0} onNext={showNext} />;
 }
 
 interface QuestionProps {
@@ -81,16 +81,16 @@ interface QuestionProps {
 
 /** An inline quiz question that shows its explanation as soon as it is answered. */
 function QuizQuestion({ due, takesFocus, onNext }: QuestionProps) {
-  const [given, setGiven] = useState<number | null>(null);
+  const [chosenIndex, setChosenIndex] = useState<number | null>(null);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    if (takesFocus || given !== null) heading.current?.focus();
-  }, [takesFocus, given]);
+    if (takesFocus || chosenIndex !== null) heading.current?.focus();
+  }, [takesFocus, chosenIndex]);
   const { text, answers } = due.variant;
-  const chosen = given === null ? undefined : answers[given];
-  const wrong = chosen && gradeOption(chosen).wrong;
+  const chosenOption = chosenIndex === null ? undefined : answers[chosenIndex];
+  const mistake = chosenOption && gradeOption(chosenOption).wrong;
   const answer = (option: number) => {
-    setGiven(option);
+    setChosenIndex(option);
     actions.answerQuiz(due, option);
   };
   return (
@@ -99,19 +99,19 @@ function QuizQuestion({ due, takesFocus, onNext }: QuestionProps) {
       <h3 ref={heading} tabIndex={-1}>
         <Prose text={text} />
       </h3>
-      {!chosen && <OptionButtons options={answers} onChoose={answer} />}
+      {!chosenOption && <OptionButtons options={answers} onChoose={answer} />}
       <div role="status">
-        {chosen && (
+        {chosenOption && (
           <>
-            <AnswerVerdict right={!wrong} label={wrong ? questionText.wrong : questionText.right} text={chosen.text} />
-            {wrong && <MisconceptionNote wrong={wrong} />}
+            <AnswerVerdict right={!mistake} label={mistake ? questionText.wrong : questionText.right} text={chosenOption.text} />
+            {mistake && <MisconceptionNote wrong={mistake} />}
             <p>
               <Prose text={correctExplanation(due.variant)} />
             </p>
           </>
         )}
       </div>
-      {chosen && (
+      {chosenOption && (
         <div className={styles.proofs}>
           {onNext && <Button onClick={onNext}>{lessonPlayerText.nextQuestion}</Button>}
           <Button onClick={() => void actions.openQuizProof(due.item.id)}>{lessonPlayerText.quizProof}</Button>

@@ -14,7 +14,7 @@ import { lessonPlayerText } from './text.ts';
 import cards from '../../components/question/OptionCards.module.css';
 import styles from './ShowOfHands.module.css';
 
-const NONE: readonly number[] = [];
+const NO_VOTES: readonly number[] = [];
 
 interface PollOption {
   readonly name: string;
@@ -44,11 +44,11 @@ function usePollOptions(prompt: AnswerPrompt): readonly PollOption[] {
 
 /** Lets a teacher enter the number of votes for each answer, and then reveal the results. */
 export function ShowOfHands({ prompt }: { readonly prompt: AnswerPrompt }) {
-  const [open, setOpen] = useState(false);
-  const hands = useStore((state) => state.lesson?.handCounts ?? NONE);
+  const [isOpen, setOpen] = useState(false);
+  const hands = useStore((state) => state.lesson?.handCounts ?? NO_VOTES);
   const options = usePollOptions(prompt).map(({ name }) => name);
   const total = sum(hands);
-  if (!open && total === 0)
+  if (!isOpen && total === 0)
     return (
       <p>
         <Button look="quiet" onClick={() => setOpen(true)}>

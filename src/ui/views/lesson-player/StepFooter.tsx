@@ -32,11 +32,11 @@ export function StepFooter({ first = false, children }: { readonly first?: boole
 
 /** The footer after a reading or an explanation. */
 export function ContinueButton({ open: { lesson, position } }: Pick<LessonPhaseProps, 'open'>) {
-  const last = position.step === lesson.steps.length - 1;
+  const isLastStep = position.step === lesson.steps.length - 1;
   return (
     <StepFooter first={position.step === 0}>
       <Button look="primary" onClick={actions.continueLesson}>
-        {last ? lessonPlayerText.finish : lessonPlayerText.next}
+        {isLastStep ? lessonPlayerText.finish : lessonPlayerText.next}
       </Button>
     </StepFooter>
   );

@@ -36,11 +36,11 @@ const lesson: Lesson = {
  * Builds a state in which S1 leads a minority of two out of five servers, under the manual clock. The run is simulated
  * past the current time.
  */
-function stateAt(step: number, phase: LessonPhase | null, broken = false): State {
+function stateAt(step: number, phase: LessonPhase | null, hasViolation = false): State {
   const leader = { ...server(1), role: 'leader', currentTerm: 1, lastIndex: 1 } as const;
   const view = cluster([leader, server(2), server(3), server(4, { currentTerm: 2 }), server(5)], {
     network: sides([1, 2], [3, 4, 5]),
-    ...(broken && { violations: [{ check: 'electionSafety', term: 2, servers: [1, 4] } as never] }),
+    ...(hasViolation && { violations: [{ check: 'electionSafety', term: 2, servers: [1, 4] } as never] }),
   });
   const position = { ...startLesson(lesson, step), phase: phase ?? 'going' } as const;
   return {
@@ -55,9 +55,9 @@ function stateAt(step: number, phase: LessonPhase | null, broken = false): State
 
 test('the headline describes the cluster without mentioning the manual clock or the end of the recording', () => {
   for (const state of [stateAt(0, null), stateAt(0, 'reading'), stateAt(1, 'explaining')]) {
-    const { text, support } = spoilerFreeHeadline(state);
+    const { text, support: subtitle } = spoilerFreeHeadline(state);
     expect(text).toBe('S1 is the leader of term 1 but can’t commit new entries');
-    expect(support).not.toMatch(/recorded up to|clock is stopped/);
+    expect(subtitle).not.toMatch(/recorded up to|clock is stopped/);
   }
 });
 
@@ -68,8 +68,8 @@ test("the cluster's status is hidden while playing toward a question, but shown 
 
 test("while a question is open, the headline hides the cluster's status and any safety violation", () => {
   for (const phase of ['asking', 'watching', 'observing', 'replaying'] as const)
-    for (const broken of [false, true])
-      expect(spoilerFreeHeadline(stateAt(1, phase, broken))).toEqual({
+    for (const hasViolation of [false, true])
+      expect(spoilerFreeHeadline(stateAt(1, phase, hasViolation))).toEqual({
         term: 2,
         text: 'The smaller side',
         support: 'Step 2 of 2',

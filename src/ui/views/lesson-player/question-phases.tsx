@@ -95,9 +95,9 @@ function continueRun(): void {
  * safety violation that has not been explained yet.
  */
 const selectText = (state: State) => {
-  const { text, broken } = runStatusHeadline(state);
+  const { text, broken: hasViolation } = runStatusHeadline(state);
   if (selectShowsVerdicts(state)) return text;
-  return broken || state.lesson?.position.phase === 'going' ? '' : text;
+  return hasViolation || state.lesson?.position.phase === 'going' ? '' : text;
 };
 
 /** Shows the cluster's status during playback, because the lesson's title has replaced the usual headline. */

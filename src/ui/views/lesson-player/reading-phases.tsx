@@ -16,17 +16,17 @@ import styles from './LessonPanel.module.css';
 /** The hint appears automatically after this many milliseconds of real time. */
 const HINT_DELAY_MS = 20_000;
 
-export function ReadingPhase({ open, step: { text, task, why, page }, children }: LessonPhaseProps) {
+export function ReadingPhase({ open: openLesson, step: { text, task, why: showsExplanation, page }, children }: LessonPhaseProps) {
   // This is false if the user skipped the task.
-  const done = useStore((state) => state.conditionMet);
+  const isTaskDone = useStore((state) => state.conditionMet);
   return (
     <>
-      {task && done && <AnswerVerdict right label={lessonPlayerText.done} text={task.instruction} />}
+      {task && isTaskDone && <AnswerVerdict right label={lessonPlayerText.done} text={task.instruction} />}
       <p className={styles.text}>
         {/* The user already read the step's text during the task, so show the task's explanation instead. */}
-        <Prose text={(done && task?.because) || text} />
+        <Prose text={(isTaskDone && task?.because) || text} />
       </p>
-      {why && done && <LatestExplanation />}
+      {showsExplanation && isTaskDone && <LatestExplanation />}
       {page && (
         // The page opens on top of the lesson, which keeps its position.
         <p>
@@ -34,21 +34,21 @@ export function ReadingPhase({ open, step: { text, task, why, page }, children }
         </p>
       )}
       {children}
-      <ContinueButton open={open} />
+      <ContinueButton open={openLesson} />
     </>
   );
 }
 
 /** Explains the latest key event, as the Why? tab does outside of lessons. */
 function LatestExplanation() {
-  const story = useWorkerQuery(loadExplanation, LATEST_KEY_EVENT);
-  if (!story) return null;
+  const explanation = useWorkerQuery(loadExplanation, LATEST_KEY_EVENT);
+  if (!explanation) return null;
   return (
     <section className={styles.proof} aria-labelledby="why" data-story="">
       <h3 id="why">{lessonPlayerText.why}</h3>
       <p className={styles.note}>{lessonPlayerText.whyLater}</p>
       <ExplanationView
-        explanation={story}
+        explanation={explanation}
         currentEvent={-1}
         onJump={(event) => actions.select({ kind: 'event', event })}
       />

@@ -20,13 +20,13 @@ const MAX_TERM_BUTTONS = 9;
 export function LogAnswerField({ server, right }: { readonly server: number; readonly right: string }) {
   const id = useId();
   const latestTerm = useStore(selectLatestTerm);
-  const oneDigit = Math.max(latestTerm, ...termsOfLogAnswer(right)) < 10;
+  const hasSingleDigitTerms = Math.max(latestTerm, ...termsOfLogAnswer(right)) < 10;
   const [text, setText] = useState('');
-  const log = parseLogAnswer(text, oneDigit);
+  const log = parseLogAnswer(text, hasSingleDigitTerms);
 
-  const write = (next: string) => {
-    setText(next);
-    const terms = parseLogAnswer(next, oneDigit);
+  const write = (newText: string) => {
+    setText(newText);
+    const terms = parseLogAnswer(newText, hasSingleDigitTerms);
     actions.draftAnswer(terms.length === 0 ? null : { kind: 'log', log: terms.join(' ') });
   };
   return (
@@ -83,12 +83,12 @@ const readNumber = (text: string): number | null => (/^\d{1,9}$/.test(text) ? Nu
 export function NumberAnswerField({ unit }: { readonly unit: string }) {
   const id = useId();
   const [text, setText] = useState('');
-  const write = (next: string) => {
-    setText(next);
-    const number = readNumber(next);
+  const write = (newText: string) => {
+    setText(newText);
+    const number = readNumber(newText);
     actions.draftAnswer(number === null ? null : { kind: 'number', number });
   };
-  const step = (by: number) => write(String(Math.max(0, (readNumber(text) ?? (by > 0 ? -1 : 1)) + by)));
+  const step = (delta: number) => write(String(Math.max(0, (readNumber(text) ?? (delta > 0 ? -1 : 1)) + delta)));
   return (
     <>
       <label className={styles.instructions} htmlFor={id}>

@@ -26,9 +26,9 @@ export function ScenarioCards(props: {
   readonly onOpen: (name: string, byKey: boolean) => void;
   readonly onStart: (name: string) => void;
 }) {
-  const { groups, open, done, terms, onOpen, onStart } = props;
-  const all = groups.flatMap(({ cards }) => cards);
-  const tabStop = all.some(({ name }) => name === open) ? open : all[0]?.name;
+  const { groups, open: selectedName, done: completedNames, terms, onOpen, onStart } = props;
+  const allCards = groups.flatMap(({ cards }) => cards);
+  const tabStop = allCards.some(({ name }) => name === selectedName) ? selectedName : allCards[0]?.name;
   return (
     <CardList onMove={(name) => onOpen(name, true)}>
       {groups.map(({ id, title, cards }) => (
@@ -37,7 +37,7 @@ export function ScenarioCards(props: {
             <h2 id={`pack-${id}`}>{title}</h2>
             <span>{terms.length > 0 ? libraryText.hits(cards.length) : libraryText.inOrder(cards.length)}</span>
             <span className={styles.count}>
-              {pageText.done(cards.filter(({ name }) => done.includes(name)).length, cards.length)}
+              {pageText.done(cards.filter(({ name }) => completedNames.includes(name)).length, cards.length)}
             </span>
           </header>
           <ul className={styles.cards}>
@@ -45,8 +45,8 @@ export function ScenarioCards(props: {
               <Card
                 key={card.name}
                 card={card}
-                isOpen={card.name === open}
-                isDone={done.includes(card.name)}
+                isOpen={card.name === selectedName}
+                isDone={completedNames.includes(card.name)}
                 hasTabStop={card.name === tabStop}
                 terms={terms}
                 onOpen={onOpen}

@@ -21,17 +21,17 @@ export function ScenarioDetails(props: {
   readonly onBack: () => void;
 }) {
   const { card, position, isPage, onStart, onBack } = props;
-  const { name, title, goal, misconception, correction, tasks, teacher, minutes, sections, rules, servers } = card;
+  const { name, title, goal, misconception, correction, tasks, teacher: teacherNote, minutes, sections, rules, servers } = card;
   const picture = useRef<HTMLDivElement>(null);
-  const back = useRef<HTMLButtonElement>(null);
+  const backButton = useRef<HTMLButtonElement>(null);
   const preview = usePreview(name, picture);
   useEffect(() => {
-    if (isPage) back.current?.focus();
+    if (isPage) backButton.current?.focus();
   }, [isPage]);
   return (
     <aside className={styles.open} aria-label={libraryText.details} data-page={isPage || undefined}>
       {isPage && (
-        <Button ref={back} className={styles.back} onClick={onBack}>
+        <Button ref={backButton} className={styles.back} onClick={onBack}>
           ← {libraryText.toList}
         </Button>
       )}
@@ -71,7 +71,7 @@ export function ScenarioDetails(props: {
           <Button onClick={() => onStart(name, false)}>{libraryText.startPaused}</Button>
           <CopyLink key={name} to={name} name={libraryText.link} />
         </div>
-        {teacher !== '' && <TeacherNote text={teacher} />}
+        {teacherNote !== '' && <TeacherNote text={teacherNote} />}
       </div>
     </aside>
   );

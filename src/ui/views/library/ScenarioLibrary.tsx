@@ -29,13 +29,13 @@ const play = (name: string) => start(name, true);
 export function ScenarioLibrary() {
   const [library, retry] = useLoaded(actions.fetchLibrary);
   const sentence = library ? libraryText.sentence(library.cards.length, library.packs.length) : '';
-  const toLessons = (
+  const lessonsButton = (
     <Button look="headline" className={styles.roomy} onClick={() => actions.setPage('lessons')}>
       {libraryText.lessons}
     </Button>
   );
   return (
-    <OverlayPage title={libraryText.title} sentence={sentence} navigation={toLessons}>
+    <OverlayPage title={libraryText.title} sentence={sentence} navigation={lessonsButton}>
       {library ? (
         <LibraryContent library={library} />
       ) : (
@@ -52,16 +52,16 @@ export function ScenarioLibrary() {
 /** Lays out the packs on the left, their cards in the middle, and the selected scenario's details on the right. */
 function LibraryContent({ library }: { readonly library: LibraryData }) {
   const [filter, setFilter] = useState<LibraryFilter>(NO_FILTER);
-  const [open, setOpen] = useState(() => initialScenarioName(library));
-  const openPack = library.cards.find(({ name }) => name === open)?.pack ?? '';
-  const [pack, setPack] = useState(openPack);
+  const [selectedName, setSelectedName] = useState(() => initialScenarioName(library));
+  const packOfSelected = library.cards.find(({ name }) => name === selectedName)?.pack ?? '';
+  const [pack, setPack] = useState(packOfSelected);
   /** Whether the details show the first search result instead of the scenario that the user selected. */
   const [showsFirst, setShowsFirst] = useState(false);
-  const [isPage, setIsPage] = useState(false);
-  const done = useStore((state) => state.completedScenarios);
+  const [isDetailsOpen, setDetailsOpen] = useState(false);
+  const completedNames = useStore((state) => state.completedScenarios);
   const { saved } = useSavedScenarios();
-  const narrow = useNarrow();
-  const field = useRef<HTMLInputElement>(null);
+  const isNarrow = useNarrow();
+  const searchField = useRef<HTMLInputElement>(null);
   const container = useRef<HTMLDivElement>(null);
 
   const terms = useMemo(() => searchTermsOf(filter.text), [filter.text]);
@@ -70,9 +70,9 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
   /** If the selected pack has no matches, show the matches from all packs. */
   const shownPack = packs.some(({ id, cards }) => id === pack && cards.length === 0) ? '' : pack;
   const groups = packs.filter(({ id, cards }) => cards.length > 0 && (shownPack === '' || id === shownPack));
-  const hits = groups.flatMap(({ cards }) => cards);
-  const opened = (pack === SAVED_SCENARIOS_GROUP_ID ? library.cards : hits).find(({ name }) => name === open);
-  const card = (showsFirst ? undefined : opened) ?? hits[0];
+  const listedCards = groups.flatMap(({ cards }) => cards);
+  const selectedCard = (pack === SAVED_SCENARIOS_GROUP_ID ? library.cards : listedCards).find(({ name }) => name === selectedName);
+  const card = (showsFirst ? undefined : selectedCard) ?? listedCards[0];
 
   /**
    * Updates the filter. A search covers all packs, and clearing the search returns to the selected scenario's pack.
@@ -80,24 +80,24 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
   const updateFilter = (change: Partial<LibraryFilter>) => {
     if (change.text !== undefined) {
       const isSearch = change.text.trim() !== '';
-      setPack(isSearch ? '' : openPack);
+      setPack(isSearch ? '' : packOfSelected);
       setShowsFirst(isSearch);
     }
     setFilter({ ...filter, ...change });
   };
   const choosePack = (id: string) => {
-    const first = packs.find((candidate) => candidate.id === id)?.cards[0];
+    const firstCard = packs.find((candidate) => candidate.id === id)?.cards[0];
     setPack(id);
     setShowsFirst(false);
-    if (first && !narrow) setOpen(first.name);
+    if (firstCard && !isNarrow) setSelectedName(firstCard.name);
   };
   const openCard = useCallback(
     (name: string, byKey: boolean) => {
-      setOpen(name);
+      setSelectedName(name);
       setShowsFirst(false);
-      if (narrow && !byKey) setIsPage(true);
+      if (isNarrow && !byKey) setDetailsOpen(true);
     },
-    [narrow],
+    [isNarrow],
   );
   const focusCard = useCallback(
     () => container.current?.querySelector<HTMLElement>('[data-card][tabindex="0"]')?.focus(),
@@ -109,17 +109,17 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
   };
   useEffect(focusCard, [focusCard]);
   const toList = () => {
-    setIsPage(false);
+    setDetailsOpen(false);
     requestAnimationFrame(focusCard);
   };
 
   const onKeyDown = (event: KeyboardEvent) =>
     handleSearchKey(event, {
-      field,
-      escape: (inField) => (isPage ? toList : inField && filter.text !== '' ? () => updateFilter({ text: '' }) : null),
+      field: searchField,
+      escape: (inField) => (isDetailsOpen ? toList : inField && filter.text !== '' ? () => updateFilter({ text: '' }) : null),
       focusFirstResult: searching ? focusFirst : focusCard,
     });
-  const shownAsPage = narrow && isPage;
+  const shownAsPage = isNarrow && isDetailsOpen;
   return (
     <div ref={container} className={styles.columns} onKeyDown={onKeyDown}>
       {!shownAsPage && (
@@ -130,7 +130,7 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
             packs={packs}
             pack={shownPack}
             saved={saved}
-            field={field}
+            field={searchField}
             onFilterChange={updateFilter}
             onPack={choosePack}
           />
@@ -144,7 +144,7 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
               <ScenarioCards
                 groups={groups}
                 open={card?.name ?? ''}
-                done={done}
+                done={completedNames}
                 terms={terms}
                 onOpen={openCard}
                 onStart={play}
@@ -162,7 +162,7 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
           </div>
         </>
       )}
-      {card && (!narrow || shownAsPage) && (
+      {card && (!isNarrow || shownAsPage) && (
         <ScenarioDetails
           card={card}
           position={positionText(library, card)}
@@ -179,8 +179,8 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
 function SavedList({ saved }: { readonly saved: readonly SavedScenario[] }) {
   const [problem, setProblem] = useState({ name: '', text: '' });
   const start = async ({ name, text }: SavedScenario) => {
-    const [first] = await actions.openScenarioText(text);
-    setProblem({ name, text: first ? libraryText.notAScenario(first.line, first.problem) : '' });
+    const [firstProblem] = await actions.openScenarioText(text);
+    setProblem({ name, text: firstProblem ? libraryText.notAScenario(firstProblem.line, firstProblem.problem) : '' });
   };
   return (
     <section aria-labelledby="pack-saved">
@@ -225,8 +225,8 @@ const hasTextMatch = ({ cards }: LibraryData, text: string): boolean =>
 
 /** Returns the name of the scenario that is running behind this page, or otherwise of the first scenario. */
 function initialScenarioName({ cards }: LibraryData): string {
-  const running = useStore.getState().scenario?.name;
-  return (cards.find(({ name }) => name === running) ?? cards[0])?.name ?? '';
+  const runningName = useStore.getState().scenario?.name;
+  return (cards.find(({ name }) => name === runningName) ?? cards[0])?.name ?? '';
 }
 
 /** Describes a scenario's position: its topic and its number within that topic. */

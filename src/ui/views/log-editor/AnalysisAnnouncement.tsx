@@ -8,14 +8,14 @@ const ANNOUNCE_DELAY_MS = 1000;
 /** Returns the whole analysis as one paragraph, for screen readers. */
 export function analysisSummary({ answer, problems }: DraftAnalysis): string {
   if (answer === null) return problems.map(({ text }) => text).join(' ');
-  const { electable, ranges } = answer;
+  const { electable: electability, ranges } = answer;
   const safetyLines = analysisLines(ranges).map(
     (range) => `${logEditorText.fate[range.fate]}: ${logEditorText.describeRange(range)}`,
   );
   return [
-    `${logEditorText.winners(electable)}.`,
-    logEditorText.when(electable),
-    logEditorText.votes(electable),
+    `${logEditorText.winners(electability)}.`,
+    logEditorText.when(electability),
+    logEditorText.votes(electability),
     ...safetyLines,
   ]
     .filter(Boolean)
@@ -24,16 +24,16 @@ export function analysisSummary({ answer, problems }: DraftAnalysis): string {
 
 /** Announces each new analysis once the user stops typing. The initial analysis is not announced. */
 export function AnalysisAnnouncement({ text }: { readonly text: string }) {
-  const [announced, setAnnounced] = useState('');
+  const [announcedText, setAnnouncedText] = useState('');
   const [initialText] = useState(text);
   useEffect(() => {
-    if (text === initialText && announced === '') return;
-    const timer = setTimeout(() => setAnnounced(text), ANNOUNCE_DELAY_MS);
+    if (text === initialText && announcedText === '') return;
+    const timer = setTimeout(() => setAnnouncedText(text), ANNOUNCE_DELAY_MS);
     return () => clearTimeout(timer);
-  }, [text, initialText, announced]);
+  }, [text, initialText, announcedText]);
   return (
     <p role="status" className="visually-hidden">
-      {announced}
+      {announcedText}
     </p>
   );
 }

@@ -46,14 +46,14 @@ export function LogAnalysis(props: {
 
 /** Explains why there is no analysis. Each violated rule is listed only once. */
 function InvalidLogs({ problems }: { readonly problems: readonly DraftProblem[] }) {
-  const unreadable = problems.filter(({ kind }) => kind === 'text').map(({ server }) => server);
-  const violated = [...new Set(problems.map(({ kind }) => kind))].filter((kind) => kind !== 'text');
+  const unreadableServers = problems.filter(({ kind }) => kind === 'text').map(({ server }) => server);
+  const violatedRules = [...new Set(problems.map(({ kind }) => kind))].filter((kind) => kind !== 'text');
   return (
     <>
       <h2>{logEditorText.noAnswer}</h2>
-      {unreadable.length > 0 && <p className={styles.support}>{logEditorText.unreadable(unreadable)}</p>}
-      {violated.length > 0 && <p className={styles.support}>{logEditorText.impossible}</p>}
-      {violated.map((kind) => (
+      {unreadableServers.length > 0 && <p className={styles.support}>{logEditorText.unreadable(unreadableServers)}</p>}
+      {violatedRules.length > 0 && <p className={styles.support}>{logEditorText.impossible}</p>}
+      {violatedRules.map((kind) => (
         <p key={kind} className={styles.rule}>
           <b>{logEditorText.rules[kind][0]}</b>
           {logEditorText.rules[kind][1]}
@@ -68,7 +68,7 @@ function InvalidLogs({ problems }: { readonly problems: readonly DraftProblem[] 
  * votes.
  */
 function Votes({ electable, logs }: { readonly electable: Electability; readonly logs: readonly ServerLog[] }) {
-  const { candidates, needed } = electable;
+  const { candidates, needed: votesNeeded } = electable;
   const isUp = (id: number) => candidates.some((candidate) => candidate.id === id);
   const vote = (voters: readonly number[], id: number) => (!isUp(id) ? 'isDown' : voters.includes(id) ? 'yes' : 'no');
   const denyingVoters = (voters: readonly number[]) => logs.filter(({ id }) => vote(voters, id) === 'no');
@@ -100,10 +100,10 @@ function Votes({ electable, logs }: { readonly electable: Electability; readonly
                     <Vote is={vote(voters, voter.id)} />
                   </td>
                 ))}
-                <td data-wins={voters.length >= needed || undefined}>
-                  {voters.length >= needed
+                <td data-wins={voters.length >= votesNeeded || undefined}>
+                  {voters.length >= votesNeeded
                     ? logEditorText.wins(voters.length)
-                    : logEditorText.fails(voters.length, needed)}
+                    : logEditorText.fails(voters.length, votesNeeded)}
                 </td>
               </tr>
               {denyingVoters(voters).length > 0 && (
@@ -133,12 +133,12 @@ function openRule(): void {
   actions.setPage('run');
 }
 
-const STROKES = { yes: 'M-4.5,0.5 -1.5,3.5 4.5,-3.5', no: 'M-3.5,-3.5 3.5,3.5M3.5,-3.5 -3.5,3.5', isDown: 'M-4,0 4,0' };
+const VOTE_ICON_PATHS = { yes: 'M-4.5,0.5 -1.5,3.5 4.5,-3.5', no: 'M-3.5,-3.5 3.5,3.5M3.5,-3.5 -3.5,3.5', isDown: 'M-4,0 4,0' };
 
-const Vote = ({ is }: { readonly is: keyof typeof STROKES }) => (
+const Vote = ({ is }: { readonly is: keyof typeof VOTE_ICON_PATHS }) => (
   <svg className={styles.vote} data-vote={is} viewBox="-11 -11 22 22" role="img" aria-label={logEditorText[is]}>
     <rect x="-10" y="-10" width="20" height="20" rx="3" />
-    <path d={STROKES[is]} />
+    <path d={VOTE_ICON_PATHS[is]} />
   </svg>
 );
 

@@ -25,7 +25,7 @@ import { logEditorText } from './text.ts';
 import styles from './LogEditor.module.css';
 
 const EXAMPLES = Object.keys(exampleDrafts) as (keyof typeof exampleDrafts)[];
-const CHOICES = Array.from({ length: DRAFT_SIZES.max - DRAFT_SIZES.min + 1 }, (_, i) =>
+const SIZE_CHOICES = Array.from({ length: DRAFT_SIZES.max - DRAFT_SIZES.min + 1 }, (_, i) =>
   String(DRAFT_SIZES.min + i),
 ).map((size) => ({
   value: size,
@@ -46,13 +46,13 @@ export function LogEditor() {
   const analysisElement = useRef<HTMLElement>(null);
   /** The number of servers up to the last non-empty log. Later servers also vote, so a notice points them out. */
   const typedCount = draft.findLastIndex(({ text }) => text.trim() !== '') + 1;
-  const change = (next: LogEditorForm, paste: PastedLogs | null = null) => {
-    setForm(saveEditorForm(next));
-    actions.setLogEditorSize(next.draft.length);
+  const change = (newForm: LogEditorForm, paste: PastedLogs | null = null) => {
+    setForm(saveEditorForm(newForm));
+    actions.setLogEditorSize(newForm.draft.length);
     setLastPaste(paste);
   };
-  const pasteAt = (at: number, text: string, replacesField: boolean): boolean => {
-    const paste = pasteLogs(form, at, text, replacesField);
+  const pasteAt = (rowIndex: number, text: string, replacesField: boolean): boolean => {
+    const paste = pasteLogs(form, rowIndex, text, replacesField);
     if (paste !== null) change(paste.form, paste);
     return paste !== null;
   };
@@ -97,7 +97,7 @@ export function LogEditor() {
               <span aria-hidden="true">{logEditorText.servers}</span>
               <ToggleGroup
                 label={logEditorText.servers}
-                choices={CHOICES}
+                choices={SIZE_CHOICES}
                 value={String(draft.length)}
                 onChange={(size) => change(resizeForm(form, Number(size)))}
               />
@@ -203,8 +203,8 @@ function LogTable(props: {
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const offset = { ArrowUp: -1, ArrowDown: 1, Enter: 1 }[event.key];
   const logs = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-log]')];
-  const current = logs.indexOf(event.target as HTMLElement);
-  if (offset === undefined || current < 0) return;
+  const focusedIndex = logs.indexOf(event.target as HTMLElement);
+  if (offset === undefined || focusedIndex < 0) return;
   event.preventDefault();
-  logs[current + offset]?.focus();
+  logs[focusedIndex + offset]?.focus();
 }

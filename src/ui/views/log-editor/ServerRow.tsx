@@ -103,9 +103,9 @@ function TermField(props: {
 }) {
   const { id, term, onChange } = props;
   /** The field's text during typing, or null to show `term`. */
-  const [typed, setTyped] = useState<string | null>(null);
+  const [typedText, setTypedText] = useState<string | null>(null);
   const stepBy = (delta: number) => {
-    setTyped(null);
+    setTypedText(null);
     onChange(Math.min(MAX_TYPED_TERM, Math.max(0, term + delta)));
   };
   const onKeyDown = (event: KeyboardEvent) => {
@@ -129,14 +129,14 @@ function TermField(props: {
         aria-valuemax={MAX_TYPED_TERM}
         inputMode="numeric"
         autoComplete="off"
-        value={typed ?? String(term)}
+        value={typedText ?? String(term)}
         onFocus={(event) => event.currentTarget.select()}
-        onBlur={() => setTyped(null)}
+        onBlur={() => setTypedText(null)}
         onKeyDown={onKeyDown}
         onChange={(event) => {
           const text = event.currentTarget.value;
           if (!/^\d{0,2}$/.test(text)) return;
-          setTyped(text);
+          setTypedText(text);
           onChange(text === '' ? null : Number(text));
         }}
       />

@@ -35,12 +35,12 @@ test('Figure 7: entries 1 to 9 of its leader are safe, and conflicting entries w
 });
 
 test('a server that is down is neither a candidate nor a voter', () => {
-  const down = (...ids: readonly number[]) =>
+  const summaryWithDown = (...ids: readonly number[]) =>
     analysisSummary(analyzeDraft(exampleDrafts.figure8.map((row, i) => ({ ...row, down: ids.includes(i + 1) }))));
-  expect(down(1, 4)).toMatch(
+  expect(summaryWithDown(1, 4)).toMatch(
     /^Only S5 can win an election now\. The election would be in term 5, .* S5 can get votes from S2, S3 and S5\. Safe/,
   );
-  expect(down(1, 2, 3)).toContain(
+  expect(summaryWithDown(1, 2, 3)).toContain(
     'No server can win an election now. 2 servers are up, and a candidate needs 3 votes.',
   );
 });
@@ -48,8 +48,8 @@ test('a server that is down is neither a candidate nor a voter', () => {
 test('derives each current term from the logs unless the user sets it', () => {
   const draft = withLogs('1 3', '1', '1');
   expect(analyzeDraft(draft).logs.map(({ currentTerm }) => currentTerm)).toEqual([3, 3, 3]);
-  const [first, ...others] = draft;
-  expect(analyzeDraft([{ ...first!, term: 2 }, ...others]).problems).toEqual([
+  const [firstRow, ...otherRows] = draft;
+  expect(analyzeDraft([{ ...firstRow!, term: 2 }, ...otherRows]).problems).toEqual([
     { kind: 'ahead', server: 1, index: 2, text: 'S1 has not reached term 3, so its entry 2 can’t be from that term.' },
   ]);
 });
@@ -89,7 +89,7 @@ test('an entry is called safe, with no claim about whether it is committed', () 
 const texts = ({ draft }: LogEditorForm) => draft.map(({ text }) => text);
 
 test("restores a server's log when the cluster shrinks and grows again", () => {
-  const fewer = resizeForm(createEditorForm(withLogs('1', '2', '3', '4')), 3);
-  expect(texts(fewer)).toEqual(['1', '2', '3']);
-  expect(texts(resizeForm(fewer, 5))).toEqual(['1', '2', '3', '4', '']);
+  const smallerForm = resizeForm(createEditorForm(withLogs('1', '2', '3', '4')), 3);
+  expect(texts(smallerForm)).toEqual(['1', '2', '3']);
+  expect(texts(resizeForm(smallerForm, 5))).toEqual(['1', '2', '3', '4', '']);
 });

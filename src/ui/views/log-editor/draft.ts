@@ -67,10 +67,10 @@ export const createEmptyForm = (size: number): LogEditorForm => resizeForm(creat
 
 /** Adds or removes servers at the end of the list. */
 export function resizeForm({ draft, spare, firstIndex }: LogEditorForm, size: number): LogEditorForm {
-  const all = [...draft, ...spare];
+  const allRows = [...draft, ...spare];
   return {
-    draft: Array.from({ length: size }, (_, i) => all[i] ?? createDraftRow('')),
-    spare: all.slice(size),
+    draft: Array.from({ length: size }, (_, i) => allRows[i] ?? createDraftRow('')),
+    spare: allRows.slice(size),
     firstIndex,
   };
 }
@@ -96,24 +96,24 @@ export interface DraftProblem {
 
 export function analyzeDraft(draft: LogsDraft, firstIndex: Index = 1): DraftAnalysis {
   const currentTerms = draft.map(({ term }) => term);
-  const parsed = parseLogs(
+  const parsedLogs = parseLogs(
     draft.map(({ text }) => text),
     { maxEntries: MAX_DRAFT_ENTRIES, firstIndex, currentTerms },
   );
   const logs = withCurrentTerms(
-    parsed.map(({ log }) => log),
+    parsedLogs.map(({ log }) => log),
     currentTerms,
   );
-  const notes = parsed.map(({ note }) => note);
+  const notes = parsedLogs.map(({ note }) => note);
   // Partly parsed logs are enough to find conflicts, but checking whether a term could have been won needs the complete
   // logs.
-  const isReadable = parsed.every(({ problem }) => problem === '');
-  const impossible = findLogProblems(logs)
+  const isReadable = parsedLogs.every(({ problem }) => problem === '');
+  const logProblems = findLogProblems(logs)
     .filter(({ kind }) => isReadable || kind !== 'unwon')
     .map(toLogProblem);
-  const problems = parsed.flatMap(({ problem: text }, i): readonly DraftProblem[] =>
+  const problems = parsedLogs.flatMap(({ problem: text }, i): readonly DraftProblem[] =>
     text === ''
-      ? impossible.filter(({ server }) => server === i + 1)
+      ? logProblems.filter(({ server }) => server === i + 1)
       : [{ kind: 'text', text, server: i + 1, index: 0 }],
   );
   if (problems.length > 0) return { logs, answer: null, problems, notes };
@@ -123,10 +123,10 @@ export function analyzeDraft(draft: LogsDraft, firstIndex: Index = 1): DraftAnal
 
 /** A conflict between two logs is reported on the second server's row. */
 function toLogProblem(problem: StartingLogProblem): DraftProblem {
-  const common = { kind: problem.kind, text: impossibleLogsText(problem) };
-  if (problem.kind === 'mismatch') return { ...common, server: problem.servers[1], index: problem.differs };
-  if (problem.kind === 'twoLeaders') return { ...common, server: problem.servers[1], index: problem.begins[1] };
-  return { ...common, server: problem.server, index: problem.index };
+  const commonFields = { kind: problem.kind, text: impossibleLogsText(problem) };
+  if (problem.kind === 'mismatch') return { ...commonFields, server: problem.servers[1], index: problem.differs };
+  if (problem.kind === 'twoLeaders') return { ...commonFields, server: problem.servers[1], index: problem.begins[1] };
+  return { ...commonFields, server: problem.server, index: problem.index };
 }
 
 /** The form is kept in memory, so that reopening the editor restores it. */

@@ -15,21 +15,21 @@ export interface PastedLogs {
 }
 
 /**
- * Applies pasted text to the form, or returns null if the text field should insert the text itself. `at` is the
+ * Applies pasted text to the form, or returns null if the text field should insert the text itself. `rowIndex` is the
  * zero-based index of the focused row, and `replacesField` is true if all of that row's text is selected.
  */
-export function pasteLogs(form: LogEditorForm, at: number, text: string, replacesField: boolean): PastedLogs | null {
-  const firstServer = at + 1;
+export function pasteLogs(form: LogEditorForm, rowIndex: number, text: string, replacesField: boolean): PastedLogs | null {
+  const firstServer = rowIndex + 1;
   const parsed = parseLogTable(text, { firstServer });
   if (!parsed.ok) return rejected(form, parsed.problem);
   const { table } = parsed;
   const paste = applyTable(form, table);
   if (table.ambiguity === 'indexRow') {
-    const withHeader = parseLogTable(text, { firstServer, hasIndexRow: true });
-    const other = withHeader.ok ? applyTable(form, withHeader.table) : rejected(form, withHeader.problem);
+    const parsedWithHeader = parseLogTable(text, { firstServer, hasIndexRow: true });
+    const headerPaste = parsedWithHeader.ok ? applyTable(form, parsedWithHeader.table) : rejected(form, parsedWithHeader.problem);
     // A table with one row too many was rejected, but it may fit if its first row is a header.
     const notes = paste.problem === '' ? [...paste.notes, logEditorText.maybeIndexRow(firstServer)] : [];
-    return { ...paste, notes, alternative: { label: logEditorText.useAsIndexRow, paste: other } };
+    return { ...paste, notes, alternative: { label: logEditorText.useAsIndexRow, paste: headerPaste } };
   }
   if (table.ambiguity === 'singleLog') {
     // A field holds one log, so prefer that interpretation.
@@ -61,11 +61,11 @@ function applyTable(form: LogEditorForm, table: ParsedLogTable): PastedLogs {
   if (lastServer > DRAFT_SIZES.max) return rejected(form, logEditorText.tooManyRows(lastServer, DRAFT_SIZES.max));
   const firstIndex = table.firstIndex ?? (firstServer === 1 && rows.length > 1 ? 1 : form.firstIndex);
   const { draft, spare } = resizeForm(form, Math.max(form.draft.length, lastServer));
-  const pasted = draft.map((row, i) => {
+  const pastedRows = draft.map((row, i) => {
     const text = rows[i + 1 - firstServer];
     return text === undefined ? row : { ...row, text: tidy(text), isExample: false };
   });
-  return { form: { draft: pasted, spare, firstIndex }, problem: '', notes, alternative: null };
+  return { form: { draft: pastedRows, spare, firstIndex }, problem: '', notes, alternative: null };
 }
 
 /**

@@ -3,10 +3,10 @@ import type { Electability, EntrySafetyStatus, EntrySafetyRange } from '../../..
 import { pluralize, formatList, plural } from '../../../narration/index.ts';
 import type { DraftProblem } from './draft.ts';
 
-export const serverNames = (ids: readonly number[], word: 'and' | 'or' = 'and'): string =>
+export const serverNames = (ids: readonly number[], conjunction: 'and' | 'or' = 'and'): string =>
   formatList(
     ids.map((id) => `S${id}`),
-    word,
+    conjunction,
   );
 
 const entries = ({ first, last, term }: Pick<EntrySafetyRange, 'first' | 'last' | 'term'>): string => {
@@ -95,9 +95,9 @@ export const logEditorText = {
     return `${winners.length === 1 ? 'Only ' : ''}${serverNames(winners, 'or')} can win`;
   },
   why: 'Why?',
-  when: ({ winners, candidates, needed, term }: Electability) =>
+  when: ({ winners, candidates, needed: votesNeeded, term }: Electability) =>
     winners.length === 0
-      ? `${pluralize(candidates.length, 'server is', 'servers are')} up, and a candidate needs ${pluralize(needed, 'vote', 'votes')}.`
+      ? `${pluralize(candidates.length, 'server is', 'servers are')} up, and a candidate needs ${pluralize(votesNeeded, 'vote', 'votes')}.`
       : `The election would be in term ${term}, in which no server has voted yet.`,
   /** The table of votes as text, for screen readers. */
   votes: ({ winners, candidates }: Electability) =>
@@ -111,7 +111,7 @@ export const logEditorText = {
   no: 'no',
   isDown: 'down',
   wins: (votes: number) => `Wins with ${pluralize(votes, 'vote', 'votes')}`,
-  fails: (votes: number, needed: number) => `Has ${votes}, needs ${needed}`,
+  fails: (votes: number, votesNeeded: number) => `Has ${votes}, needs ${votesNeeded}`,
 
   rule: 'RV-3',
   openRule: 'Show the election restriction (RV-3)',
@@ -146,6 +146,6 @@ export const logEditorText = {
  */
 export function analysisLines(ranges: readonly EntrySafetyRange[]): readonly EntrySafetyRange[] {
   const withStatus = (fate: EntrySafetyStatus) => ranges.filter((range) => range.fate === fate);
-  const [safe, last] = [withStatus('safe')[0], withStatus('safe').at(-1)];
-  return [...(safe && last ? [{ ...last, first: safe.first }] : []), ...withStatus('open'), ...withStatus('removed')];
+  const [firstSafeRange, lastSafeRange] = [withStatus('safe')[0], withStatus('safe').at(-1)];
+  return [...(firstSafeRange && lastSafeRange ? [{ ...lastSafeRange, first: firstSafeRange.first }] : []), ...withStatus('open'), ...withStatus('removed')];
 }

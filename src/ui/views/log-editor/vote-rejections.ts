@@ -10,13 +10,13 @@ import { serverNames } from './text.ts';
 export function voteRejectionText({ id, log }: ServerLog, voters: readonly ServerLog[]): string {
   const term = log.at(-1);
   if (term === undefined) return `${wontVoteFor(voters)} S${id}, whose log is empty.`;
-  const later = voters.filter((voter) => voter.log.at(-1) !== term);
-  const longer = voters.filter((voter) => voter.log.at(-1) === term);
-  if (later.length === 0) return `${wontVoteFor(longer)} S${id}, because ${longerLogs(longer)}.`;
-  const [first, ...others] = new Set(later.map((voter) => voter.log.at(-1)));
-  const end = others.length === 0 ? `term ${first}` : 'later terms';
-  const why = `${wontVoteFor(later)} S${id}, because ${ownLogs(later)} in ${end} and S${id}’s log ends in term ${term}.`;
-  return longer.length === 0 ? why : `${why} ${wontVoteFor(longer)} S${id} either, because ${longerLogs(longer)}.`;
+  const laterTermVoters = voters.filter((voter) => voter.log.at(-1) !== term);
+  const longerLogVoters = voters.filter((voter) => voter.log.at(-1) === term);
+  if (laterTermVoters.length === 0) return `${wontVoteFor(longerLogVoters)} S${id}, because ${longerLogs(longerLogVoters)}.`;
+  const [firstTerm, ...otherTerms] = new Set(laterTermVoters.map((voter) => voter.log.at(-1)));
+  const termText = otherTerms.length === 0 ? `term ${firstTerm}` : 'later terms';
+  const sentence = `${wontVoteFor(laterTermVoters)} S${id}, because ${ownLogs(laterTermVoters)} in ${termText} and S${id}’s log ends in term ${term}.`;
+  return longerLogVoters.length === 0 ? sentence : `${sentence} ${wontVoteFor(longerLogVoters)} S${id} either, because ${longerLogs(longerLogVoters)}.`;
 }
 
 const wontVoteFor = (servers: readonly ServerLog[]) => `${serverNames(servers.map(({ id }) => id))} won’t vote for`;

@@ -19,18 +19,18 @@ export interface LogSideColumnProps {
  * Shows the configuration that each server uses, which is normally the latest in its log, committed or not (MC-2).
  * Screen readers get the same information from the grid's row headers.
  */
-export const ConfigurationColumn = memo(function ConfigurationColumn({ ids, header, row }: LogSideColumnProps) {
+export const ConfigurationColumn = memo(function ConfigurationColumn({ ids, header: headerHeight, row: rowHeight }: LogSideColumnProps) {
   const members = useStore((state) => state.members);
-  const newest = Math.max(...members.known.map(({ index }) => index));
+  const newestIndex = Math.max(...members.known.map(({ index }) => index));
   const isNewest = (id: number) => {
-    const known = members.known[members.configurationByServer[id] ?? -1];
-    return known?.index === newest && known.configuration.voters.length > 0;
+    const serverConfig = members.known[members.configurationByServer[id] ?? -1];
+    return serverConfig?.index === newestIndex && serverConfig.configuration.voters.length > 0;
   };
   return (
     <div className={styles.sideColumn} style={{ width: CONFIGURATION_COLUMN_WIDTH }} aria-hidden="true">
-      <span style={{ height: header }}>{logsText.configurationColumn}</span>
+      <span style={{ height: headerHeight }}>{logsText.configurationColumn}</span>
       {ids.map((id) => (
-        <span key={id} style={{ height: row }} data-newest={isNewest(id) || undefined}>
+        <span key={id} style={{ height: rowHeight }} data-newest={isNewest(id) || undefined}>
           <SubscriptText text={shortConfiguration(configurationName(members, id))} />
         </span>
       ))}

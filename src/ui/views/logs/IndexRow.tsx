@@ -18,40 +18,40 @@ interface IndexRowProps extends Pick<RovingGrid, 'cellProps'> {
 const DIGIT_WIDTH = 9;
 
 /** The log indexes above the columns. If the numbers are wider than the columns, only every nth one is visible. */
-export function IndexRow({ visible, drawnFirst, base, cell, height, cellProps }: IndexRowProps) {
-  const { first, last, folded, pitch } = visible;
-  const labelInterval = Math.ceil((String(last).length * DIGIT_WIDTH + CELL_GAP) / pitch);
-  const left = (index: number) => (index - base) * pitch;
-  const firstColumn = folded > 0 ? 2 : 1;
+export function IndexRow({ visible, drawnFirst, base: originIndex, cell: cellWidth, height, cellProps }: IndexRowProps) {
+  const { first: firstIndex, last: lastIndex, folded: foldedColumns, pitch: columnPitch } = visible;
+  const labelInterval = Math.ceil((String(lastIndex).length * DIGIT_WIDTH + CELL_GAP) / columnPitch);
+  const xOfIndex = (index: number) => (index - originIndex) * columnPitch;
+  const firstColumn = foldedColumns > 0 ? 2 : 1;
   return (
     <div role="row" className={styles.row} style={{ height }}>
       <span
         role="columnheader"
         className={styles.hiddenHead}
-        style={{ left: left(first - folded) }}
+        style={{ left: xOfIndex(firstIndex - foldedColumns) }}
         {...cellProps(0, 0)}
       >
         <span className="visually-hidden">{logsText.index}</span>
       </span>
-      {folded > 0 && (
+      {foldedColumns > 0 && (
         <span
           role="columnheader"
           className={styles.index}
-          style={{ left: left(first - folded), width: folded * pitch - CELL_GAP, height }}
-          aria-label={formatUpTo(first - 1)}
+          style={{ left: xOfIndex(firstIndex - foldedColumns), width: foldedColumns * columnPitch - CELL_GAP, height }}
+          aria-label={formatUpTo(firstIndex - 1)}
           {...cellProps(0, 1)}
         >
           {logsText.folded}
         </span>
       )}
-      {columnIndexes({ first: drawnFirst, last }).map((index) => (
+      {columnIndexes({ first: drawnFirst, last: lastIndex }).map((index) => (
         <span
           key={index}
           role="columnheader"
           className={styles.index}
-          data-last={index === last || undefined}
-          style={{ left: left(index), width: cell, height }}
-          {...(index < first ? { 'aria-hidden': true } : cellProps(0, index - first + firstColumn))}
+          data-last={index === lastIndex || undefined}
+          style={{ left: xOfIndex(index), width: cellWidth, height }}
+          {...(index < firstIndex ? { 'aria-hidden': true } : cellProps(0, index - firstIndex + firstColumn))}
         >
           {index % labelInterval === 0 ? index : <span className="visually-hidden">{index}</span>}
         </span>

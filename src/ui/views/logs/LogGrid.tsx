@@ -36,19 +36,19 @@ const MARGIN = CELL_GAP;
 
 /** The grid of log entries. It has one tab stop, and slides left when the logs outgrow the available width. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
-  const { visible, ids, layout, row, header, left, availableWidth, leader = 0 } = props;
-  const { window, first, last, folded, snapshots } = visible;
-  const { columns, pitch, cell } = layout;
+  const { visible, ids, layout, row: rowHeight, header: headerHeight, left, availableWidth, leader = 0 } = props;
+  const { window, first, last, folded: foldedColumns, snapshots } = visible;
+  const { columns, pitch, cell: cellWidth } = layout;
   /** All folded entries together count as one cell at the start of the row. */
-  const prefixCells = folded > 0 ? 1 : 0;
-  const cells = Math.max(0, last - first + 1) + prefixCells;
+  const prefixCells = foldedColumns > 0 ? 1 : 0;
+  const cellCount = Math.max(0, last - first + 1) + prefixCells;
   const view = useRef<HTMLDivElement>(null);
-  const scrolling = useLogScroll(view, pitch, columns);
-  const fast = useStore((state) => state.playing && state.speed > 1);
+  const scrollHandlers = useLogScroll(view, pitch, columns);
+  const isFastPlayback = useStore((state) => state.playing && state.speed > 1);
   // A snapshot block stays fixed at the left, so the entries after it jump instead of sliding.
-  const slides = !fast && snapshots.every((upTo) => upTo === 0);
-  const disk =
-    useStore(selectShowsDiskStatus) && availableWidth - (last - first + 1 + folded) * pitch > DISK_STATUS_WIDTH;
+  const shouldSlide = !isFastPlayback && snapshots.every((snapshotIndex) => snapshotIndex === 0);
+  const showsDiskStatus =
+    useStore(selectShowsDiskStatus) && availableWidth - (last - first + 1 + foldedColumns) * pitch > DISK_STATUS_WIDTH;
 
   const selectCell = (at: RovingCell) => {
     const server = ids[at.row - 1];
@@ -59,48 +59,48 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   };
   const { at, gridProps, cellProps } = useRovingGrid(
     ids.length + 1,
-    () => cells + 1,
+    () => cellCount + 1,
     ({ key }, current) => {
       if (key === 'Enter' || key === ' ') {
         selectCell(current);
         return true;
       }
-      const end = lastIndexAfterKey(key, current, cells, visible, columns);
-      if (end === null) return false;
-      scrollLogsTo(end, columns);
-      return key === 'Home' ? { ...current, column: 1 } : key === 'End' ? { ...current, column: cells } : true;
+      const newLastIndex = lastIndexAfterKey(key, current, cellCount, visible, columns);
+      if (newLastIndex === null) return false;
+      scrollLogsTo(newLastIndex, columns);
+      return key === 'Home' ? { ...current, column: 1 } : key === 'End' ? { ...current, column: cellCount } : true;
     },
   );
 
-  const base = Math.floor(first / REBASE_INTERVAL) * REBASE_INTERVAL + 1;
+  const originIndex = Math.floor(first / REBASE_INTERVAL) * REBASE_INTERVAL + 1;
   // Keep drawing the column that is sliding out of view, unless it would slide under the folded entries.
-  const drawnFirst = folded > 0 ? first : Math.max(window.first, first - 1);
-  const slide = { transform: `translateX(${MARGIN - (first - folded - base) * pitch}px)` };
-  const shared = { visible, drawnFirst, base, layout, leader, disk, height: row, cell: props.cell ?? cellHeight(row) };
-  const size = { '--cell-height': `${shared.cell}px` };
+  const drawnFirst = foldedColumns > 0 ? first : Math.max(window.first, first - 1);
+  const slideStyle = { transform: `translateX(${MARGIN - (first - foldedColumns - originIndex) * pitch}px)` };
+  const rowProps = { visible, drawnFirst, base: originIndex, layout, leader, disk: showsDiskStatus, height: rowHeight, cell: props.cell ?? cellHeight(rowHeight) };
+  const sizeStyle = { '--cell-height': `${rowProps.cell}px` };
   return (
     <div
       ref={view}
       className={styles.view}
       style={{ left: left - MARGIN, width: availableWidth + 2 * MARGIN } satisfies CSSProperties}
-      {...scrolling}
+      {...scrollHandlers}
     >
       <div
         {...gridProps}
-        key={base}
+        key={originIndex}
         role="grid"
         aria-label={logsText.grid}
         className={styles.strip}
-        data-slide={slides || undefined}
-        style={{ ...slide, ...size } as CSSProperties}
+        data-slide={shouldSlide || undefined}
+        style={{ ...slideStyle, ...sizeStyle } as CSSProperties}
         onClick={(event: MouseEvent) => {
-          const clicked = rovingCellOf(event.target);
-          if (clicked) selectCell(clicked);
+          const clickedCell = rovingCellOf(event.target);
+          if (clickedCell) selectCell(clickedCell);
         }}
       >
-        <IndexRow {...{ visible, drawnFirst, base, cell, height: header, cellProps }} />
+        <IndexRow {...{ visible, drawnFirst, base: originIndex, cell: cellWidth, height: headerHeight, cellProps }} />
         {ids.map((id, i) => (
-          <LogRow key={id} id={id} place={i + 1} tabColumn={at.row === i + 1 ? at.column : -1} {...shared} />
+          <LogRow key={id} id={id} place={i + 1} tabColumn={at.row === i + 1 ? at.column : -1} {...rowProps} />
         ))}
       </div>
     </div>
@@ -113,20 +113,20 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
 function lastIndexAfterKey(
   key: string,
   at: RovingCell,
-  cells: number,
-  { last, folded }: VisibleLogs,
+  cellCount: number,
+  { last, folded: foldedColumns }: VisibleLogs,
   columns: number,
 ): number | null {
-  const ends: Readonly<Record<string, number | null>> = {
+  const lastIndexByKey: Readonly<Record<string, number | null>> = {
     ArrowLeft: at.column === 1 && last > columns ? last - 1 : null,
-    ArrowRight: at.column === cells ? last + 1 : null,
-    PageUp: last - columns + folded,
-    PageDown: last + columns - folded,
+    ArrowRight: at.column === cellCount ? last + 1 : null,
+    PageUp: last - columns + foldedColumns,
+    PageDown: last + columns - foldedColumns,
     Home: 0,
     End: Infinity,
   };
-  return ends[key] ?? null;
+  return lastIndexByKey[key] ?? null;
 }
 
 /** Leaves room for the applied marker below the cell and a small gap above it. */
-const cellHeight = (row: number): number => Math.min(30, Math.round(row * (row < 30 ? 0.62 : 0.667)));
+const cellHeight = (rowHeight: number): number => Math.min(30, Math.round(rowHeight * (rowHeight < 30 ? 0.62 : 0.667)));

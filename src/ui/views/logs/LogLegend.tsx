@@ -64,11 +64,11 @@ export const LogLegend = memo(function LogLegend(props: LegendProps) {
   const { ids, leader, width, height, metrics = DESKTOP_LEGEND } = props;
   const showsVerdicts = useStore(selectShowsVerdicts);
   const hasCommitIndex = useStore(selectReachesVisible(props, 'commitIndex'));
-  const applied = useStore(selectReachesVisible(props, 'lastApplied'));
-  const arriving = useStore((state) => ids.some((id) => findIncomingSnapshot(state, id) !== null));
+  const hasApplied = useStore(selectReachesVisible(props, 'lastApplied'));
+  const hasIncomingSnapshot = useStore((state) => ids.some((id) => findIncomingSnapshot(state, id) !== null));
   const termByItem = findLegendItems(props, showsVerdicts);
-  const markers: Partial<Record<Item, boolean>> = { known: hasCommitIndex, applied, arriving };
-  const drawn = ORDER.filter((item) => markers[item] ?? termByItem.has(item));
+  const markers: Partial<Record<Item, boolean>> = { known: hasCommitIndex, applied: hasApplied, arriving: hasIncomingSnapshot };
+  const drawnItems = ITEM_ORDER.filter((item) => markers[item] ?? termByItem.has(item));
   return (
     <p className={styles.legend} style={{ height }}>
       {leader > 0
@@ -78,7 +78,7 @@ export const LogLegend = memo(function LogLegend(props: LegendProps) {
               {logsText.legend[pointer](leader)}
             </span>
           ))
-        : legendItemsThatFit(drawn, width, metrics).map((item) => (
+        : legendItemsThatFit(drawnItems, width, metrics).map((item) => (
             <span key={item}>
               {SWATCH_WIDTHS[item] !== 0 && (
                 <i data-item={item} data-term={termColorSlot(termByItem.get(item) ?? 0)}>
@@ -102,16 +102,16 @@ const ConfigurationSwatch = () => (
 );
 
 /** Most important first, because items that don't fit are dropped. */
-const ORDER: readonly Item[] = [
+const ITEM_ORDER: readonly Item[] = [
   ...(['copy', 'register', 'members', 'arriving', 'majority', 'removed', 'committed', 'open', 'known'] as const),
   ...(['snapshot', 'applied', 'noop', 'missing'] as const),
 ];
 
 /** Selects whether any server's commitIndex or lastApplied reaches the visible entries. */
 const selectReachesVisible =
-  ({ ids, visible }: LegendProps, upTo: 'commitIndex' | 'lastApplied') =>
+  ({ ids, visible }: LegendProps, field: 'commitIndex' | 'lastApplied') =>
   ({ servers }: State): boolean =>
-    ids.some((id) => (servers[id]?.[upTo] ?? 0) >= visible.first);
+    ids.some((id) => (servers[id]?.[field] ?? 0) >= visible.first);
 
 /**
  * Returns the legend items that appear in the visible cells, each with the highest term that is drawn in that style.
@@ -143,10 +143,10 @@ export function legendItemsThatFit(
 ): readonly Item[] {
   let [widthLeft, linesLeft] = [width + gap, lines - 1];
   return items.filter((item) => {
-    const needed = headerTextWidth(logsText.legend[item], size) + (SWATCH_WIDTHS[item] ?? DEFAULT_SWATCH_WIDTH) + gap;
-    if (needed > widthLeft && linesLeft > 0) [widthLeft, linesLeft] = [width + gap, linesLeft - 1];
-    if (needed > widthLeft) return false;
-    widthLeft -= needed;
+    const itemWidth = headerTextWidth(logsText.legend[item], size) + (SWATCH_WIDTHS[item] ?? DEFAULT_SWATCH_WIDTH) + gap;
+    if (itemWidth > widthLeft && linesLeft > 0) [widthLeft, linesLeft] = [width + gap, linesLeft - 1];
+    if (itemWidth > widthLeft) return false;
+    widthLeft -= itemWidth;
     return true;
   });
 }

@@ -57,22 +57,22 @@ const selectIsUnknown = (id: number) => (state: State) => state.viewAs > 0 && st
 
 /** One server's log: its entries, its commitIndex and the entries that it has applied. */
 export const LogRow = memo(function LogRow(props: LogRowProps) {
-  const { visible, id, place, tabColumn, drawnFirst, base, layout, height, leader } = props;
-  const { window, first, last, folded, snapshots } = visible;
+  const { visible, id, place: rowNumber, tabColumn, drawnFirst, base: originIndex, layout, height, leader } = props;
+  const { window, first, last, folded: foldedColumns, snapshots } = visible;
   const progress = useLogProgress(id, window);
-  const { commitIndex, lastApplied, status, danger } = progress;
+  const { commitIndex, lastApplied, status, danger: isCommitUnsafe } = progress;
   const [matchIndex, nextIndex] = useStore(useShallow(selectReplication(leader, id)));
-  const durable = useStore(selectDurability(id));
+  const diskStatus = useStore(selectDurability(id));
   const marks = useStore(markedEntries(id)).split(',');
   const selectedEntry = useStore((state) => (state.selection.kind === 'entry' ? state.selection : null));
   const showsVerdicts = useStore(selectShowsVerdicts);
-  const disk = props.disk && durable !== '';
-  const { pitch, cell } = layout;
+  const showsDiskStatus = props.disk && diskStatus !== '';
+  const { pitch, cell: cellWidth } = layout;
   const isDown = status === 'down';
-  const left = (index: number) => (index - base) * pitch;
+  const xOfIndex = (index: number) => (index - originIndex) * pitch;
   const snapshot = snapshots[id] ?? 0;
   const cells = logRowCells(logOfServer(window, id, snapshot), { first: drawnFirst, last }, showsVerdicts);
-  const tab = (column: number) => (tabColumn === column ? 0 : -1);
+  const tabIndexFor = (column: number) => (tabColumn === column ? 0 : -1);
 
   return (
     <div
@@ -85,23 +85,23 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
       <span
         role="rowheader"
         className={styles.hiddenHead}
-        data-cell={`${place}:0`}
-        tabIndex={tab(0)}
-        style={{ left: left(first - folded) }}
+        data-cell={`${rowNumber}:0`}
+        tabIndex={tabIndexFor(0)}
+        style={{ left: xOfIndex(first - foldedColumns) }}
       >
-        <RowName id={id} progress={progress} snapshot={snapshot} durable={disk ? durable : ''} />
+        <RowName id={id} progress={progress} snapshot={snapshot} durable={showsDiskStatus ? diskStatus : ''} />
       </span>
-      <LogPrefix {...{ id, visible, base, progress, snapshot }} place={`${place}:1`} tabIndex={tab(1)} />
+      <LogPrefix {...{ id, visible, base: originIndex, progress, snapshot }} place={`${rowNumber}:1`} tabIndex={tabIndexFor(1)} />
       {cells.map(({ index, state, entry }) => {
-        const column = index - first + (folded > 0 ? 2 : 1);
-        const common = {
-          left: left(index),
-          width: cell,
-          place: index < first ? '' : `${place}:${column}`,
-          tabIndex: tab(column),
+        const column = index - first + (foldedColumns > 0 ? 2 : 1);
+        const cellProps = {
+          left: xOfIndex(index),
+          width: cellWidth,
+          place: index < first ? '' : `${rowNumber}:${column}`,
+          tabIndex: tabIndexFor(column),
         };
         const applied = index > lastApplied ? 'no' : isDown ? 'hollow' : 'yes';
-        const look = {
+        const styleProps = {
           ...({ applied, lit: marks.includes(`hi ${index}`) } as const),
           selected:
             marks.includes(`pick ${index}`) ||
@@ -110,14 +110,14 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
               entryAt(window, id, index)?.term === selectedEntry.term),
         };
         if (state === 'covered')
-          return <CoveredCell key={index} {...common} {...look} name={logsText.compactedEntry(index, id, snapshot)} />;
+          return <CoveredCell key={index} {...cellProps} {...styleProps} name={logsText.compactedEntry(index, id, snapshot)} />;
         if (!entry)
-          return <MissingCell key={index} {...common} height={props.cell} name={logsText.missing(index, id)} />;
+          return <MissingCell key={index} {...cellProps} height={props.cell} name={logsText.missing(index, id)} />;
         return (
           <EntryCell
             key={index}
-            {...common}
-            {...look}
+            {...cellProps}
+            {...styleProps}
             name={logsText.entry(
               index,
               id,
@@ -134,25 +134,25 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
           />
         );
       })}
-      <IncomingSnapshotBar id={id} visible={visible} base={base} />
+      <IncomingSnapshotBar id={id} visible={visible} base={originIndex} />
       {commitIndex >= first - 1 && commitIndex <= last && commitIndex > 0 && (
         <i
           className={styles.bar}
           data-hollow={isDown || undefined}
-          data-danger={danger || undefined}
-          style={{ left: left(commitIndex + 1) - CELL_GAP / 2 }}
+          data-danger={isCommitUnsafe || undefined}
+          style={{ left: xOfIndex(commitIndex + 1) - CELL_GAP / 2 }}
         />
       )}
       {matchIndex >= first && matchIndex <= last && (
-        <i className={styles.match} style={{ left: left(matchIndex) + cell - 10 }} />
+        <i className={styles.match} style={{ left: xOfIndex(matchIndex) + cellWidth - 10 }} />
       )}
-      {disk && (
-        <span className={styles.disk} style={{ left: left(last + 1) + 10 }} aria-hidden="true">
-          {durable}
+      {showsDiskStatus && (
+        <span className={styles.disk} style={{ left: xOfIndex(last + 1) + 10 }} aria-hidden="true">
+          {diskStatus}
         </span>
       )}
       {nextIndex >= first && nextIndex <= last + 1 && (
-        <i className={styles.next} style={{ left: left(nextIndex) + 10 }} />
+        <i className={styles.next} style={{ left: xOfIndex(nextIndex) + 10 }} />
       )}
     </div>
   );
@@ -166,19 +166,19 @@ interface RowNameProps {
 }
 
 /** The row header for screen readers, which summarizes the server's log. */
-function RowName({ id, progress, snapshot, durable }: RowNameProps) {
-  const arriving = useIncomingSnapshot(id);
+function RowName({ id, progress, snapshot, durable: diskStatus }: RowNameProps) {
+  const incomingSnapshot = useIncomingSnapshot(id);
   const members = useStore((state) =>
     selectHasMembershipChanged(state) ? configurationText(configurationKnownTo(state, id).configuration) : '',
   );
-  const stored = useStore((state) => (selectShowsStateMachines(state) ? storedValueText(state, id) : ''));
+  const storedValue = useStore((state) => (selectShowsStateMachines(state) ? storedValueText(state, id) : ''));
   const sentences = [
     logsText.server(id, progress.commitIndex, progress.lastApplied, progress.status),
     members && logsText.usesConfiguration(members),
-    stored && logsText.stateMachineValue(stored),
+    storedValue && logsText.stateMachineValue(storedValue),
     snapshot > 0 && logsText.inSnapshot(snapshot),
-    arriving && logsText.arriving(arriving),
-    durable && `${durable}.`,
+    incomingSnapshot && logsText.arriving(incomingSnapshot),
+    diskStatus && `${diskStatus}.`,
   ];
   return <span className="visually-hidden">{sentences.filter(Boolean).join(' ')}</span>;
 }
@@ -191,7 +191,7 @@ const spokenContent = ({ kind, command, repeats, jointPhase }: LogEntryData): st
       : logsText.repeats(repeats);
 
 /** Returns the longest form of the entry's command that fits in a column. */
-function commandText(entry: LogEntryData, { termsOnly, whole }: LogColumns): string {
+function commandText(entry: LogEntryData, { termsOnly, whole: fitsFullCommand }: LogColumns): string {
   if (termsOnly) return '';
-  return whole && entry.command !== '' ? fullEntryText(entry) : shortEntryText(entry);
+  return fitsFullCommand && entry.command !== '' ? fullEntryText(entry) : shortEntryText(entry);
 }

@@ -34,22 +34,22 @@ interface LogTableProps extends LogGridProps {
 
 /** The logs of the current run: row labels, the grid of entries and a side column. The caller chooses the sizes. */
 export function LogTable({ className, style, backdrop, renderHead, sideColumn, children, ...grid }: LogTableProps) {
-  const { ids, header, row } = grid;
+  const { ids, header: headerHeight, row: rowHeight } = grid;
   const Column = sideColumn && SIDE_COLUMNS[sideColumn].Column;
   return (
     <div className={className} style={style}>
       {backdrop}
       {renderHead && (
-        <div className={styles.heads} style={{ top: header }} aria-hidden="true">
+        <div className={styles.heads} style={{ top: headerHeight }} aria-hidden="true">
           {ids.map((id) => (
-            <div key={id} style={{ height: row }}>
+            <div key={id} style={{ height: rowHeight }}>
               {renderHead(id)}
             </div>
           ))}
         </div>
       )}
       <LogGrid {...grid} />
-      {Column && <Column ids={ids} header={header} row={row} />}
+      {Column && <Column ids={ids} header={headerHeight} row={rowHeight} />}
       {children}
     </div>
   );

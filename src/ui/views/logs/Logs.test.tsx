@@ -202,13 +202,13 @@ describe('a log with a snapshot', () => {
 
   test('shows how many chunks a lagging follower has received', () => {
     const sending = [{ to: 5, last: 4, part: 3, of: 4, size: 20 }];
-    const lagging = { commitIndex: 0, lastApplied: 0, lastIndex: 0 };
-    showWithServers(leader(sending), makeServer(5, { ...lagging, receiving: { last: 4, size: 40 } }));
+    const laggingState = { commitIndex: 0, lastApplied: 0, lastIndex: 0 };
+    showWithServers(leader(sending), makeServer(5, { ...laggingState, receiving: { last: 4, size: 40 } }));
     expect(shownText()).toContain('A snapshot of entries 1 to 4 is arriving: 2 of 4 chunks received.');
     expect(count('[style*="width: 50%"]')).toBe(1);
     expect(screen.getByText('snapshot arriving')).toBeVisible();
     // The follower loses its chunks and starts over. Then it installs the snapshot before the leader learns of that.
-    showWithServers(leader(sending), makeServer(5, lagging));
+    showWithServers(leader(sending), makeServer(5, laggingState));
     expect(shownText()).toContain('0 of 4 chunks received');
     showWithServers(leader(sending), makeServer(5, { commitIndex: 4 }));
     expect(document.body.innerHTML).not.toContain('is arriving');
@@ -258,17 +258,17 @@ describe('the logs with branches, the manual clock or one server’s perspective
 
   test('show whether each log is on disk when disk writes wait for the user', () => {
     const logs = { ...scene.logs, last: 2, longest: 2 };
-    const slow = { ...scene.network, dials: { ...scene.network.dials, diskLatency: 2000 } };
-    const writing = makeServer(2, { lastIndex: 2, durable: { currentTerm: 3, votedFor: 1, lastIndex: 1, sameTo: 1 } });
+    const slowDiskNetwork = { ...scene.network, dials: { ...scene.network.dials, diskLatency: 2000 } };
+    const writingServer = makeServer(2, { lastIndex: 2, durable: { currentTerm: 3, votedFor: 1, lastIndex: 1, sameTo: 1 } });
     show({
       logs,
-      network: slow,
+      network: slowDiskNetwork,
       manual: true,
-      servers: sceneServers.map((server, id) => (id === 2 ? writing : server)),
+      servers: sceneServers.map((server, id) => (id === 2 ? writingServer : server)),
     });
     expect(screen.getAllByText('in memory, not on disk')).toHaveLength(1);
     expect(screen.getAllByText('on disk')).toHaveLength(4);
-    show({ logs, network: slow, manual: false });
+    show({ logs, network: slowDiskNetwork, manual: false });
     expect(document.body.innerHTML).not.toContain('on disk');
   });
 

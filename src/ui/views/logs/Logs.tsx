@@ -32,8 +32,8 @@ const selectInspectedLeader = (state: State): number => {
   if (viewAs !== 0) return servers[viewAs]?.role === 'leader' ? viewAs : 0;
   const selectedServer = selection.kind === 'server' ? servers[selection.server] : undefined;
   if (selectedServer?.role === 'leader' && selectedServer.status !== 'down') return selectedServer.id;
-  const inspecting = state.panelTab === 'inspect' && state.panelOpen && selection.kind === 'none';
-  return inspecting ? (leaderOf(state)?.id ?? 0) : 0;
+  const isInspecting = state.panelTab === 'inspect' && state.panelOpen && selection.kind === 'none';
+  return isInspecting ? (leaderOf(state)?.id ?? 0) : 0;
 };
 
 const BarLegend = lazyComponent(
@@ -43,7 +43,7 @@ const BarLegend = lazyComponent(
 
 /** The width in pixels to assume until the element has been measured. */
 const DEFAULT_WIDTH = 420;
-const TERMS_ONLY_BELOW = 370;
+const MIN_WIDTH_FOR_COMMANDS = 370;
 /** Width of the commitIndex and lastApplied columns. */
 const INDEX_COLUMNS_WIDTH = 176;
 /** Row sizes for layouts without a timeline next to the logs. On their own page, the rows are tall enough to tap. */
@@ -58,41 +58,41 @@ const STANDALONE_ROWS = {
  */
 export const Logs = memo(function Logs() {
   const screen = useScreen();
-  const standalone = useLogsPlacement();
-  const shared = useServerRows(screen);
+  const placement = useLogsPlacement();
+  const dockRows = useServerRows(screen);
   const { size, logs: window } = useStoreFields('size', 'logs');
-  const all = useMemo(() => range(1, size + 1), [size]);
-  const ids = standalone ? all : shared.ids;
-  const { row, header, axis } = standalone ? STANDALONE_ROWS[standalone] : shared.layout;
+  const allIds = useMemo(() => range(1, size + 1), [size]);
+  const ids = placement ? allIds : dockRows.ids;
+  const { row: rowHeight, header: headerHeight, axis: legendHeight } = placement ? STANDALONE_ROWS[placement] : dockRows.layout;
 
   const element = useRef<HTMLElement>(null);
   const width = useWidth(element, DEFAULT_WIDTH);
-  const hasViolation = useStore((state) => state.violations.length > 0) && !standalone;
-  const isNarrow = !standalone && width < TERMS_ONLY_BELOW;
-  const left = standalone ? 88 : isNarrow ? 14 : 24;
+  const hasViolation = useStore((state) => state.violations.length > 0) && !placement;
+  const isNarrow = !placement && width < MIN_WIDTH_FOR_COMMANDS;
+  const left = placement ? 88 : isNarrow ? 14 : 24;
   const sideColumn = useStore(selectSideColumn);
-  const column = sideColumnWidth(sideColumn);
-  const rightMargin = column > 0 ? column + 12 : hasViolation ? INDEX_COLUMNS_WIDTH : standalone ? 12 : 24;
+  const sideWidth = sideColumnWidth(sideColumn);
+  const rightMargin = sideWidth > 0 ? sideWidth + 12 : hasViolation ? INDEX_COLUMNS_WIDTH : placement ? 12 : 24;
   const availableWidth = Math.max(60, width - left - rightMargin);
-  const beside = useStore(selectShowsDiskStatus) ? DISK_STATUS_WIDTH + CELL_GAP + 1 : 0;
+  const diskStatusWidth = useStore(selectShowsDiskStatus) ? DISK_STATUS_WIDTH + CELL_GAP + 1 : 0;
   const hasSnapshot = useStore(selectHasSnapshot);
   const layout = useMemo(
-    () => logColumns(availableWidth, window, isNarrow, { beside, hasSnapshot }),
-    [availableWidth, window, isNarrow, beside, hasSnapshot],
+    () => logColumns(availableWidth, window, isNarrow, { beside: diskStatusWidth, hasSnapshot }),
+    [availableWidth, window, isNarrow, diskStatusWidth, hasSnapshot],
   );
   const visible = useVisibleLogs(window, layout);
 
   const leader = useStore(selectInspectedLeader);
-  const rowsHeight = (standalone ? ids.length : shared.layout.visible) * row;
-  const height = header + rowsHeight + axis;
-  const lines = range(1, Math.round(rowsHeight / row)).map((i) => header + i * row);
+  const rowsHeight = (placement ? ids.length : dockRows.layout.visible) * rowHeight;
+  const height = headerHeight + rowsHeight + legendHeight;
+  const separatorYs = range(1, Math.round(rowsHeight / rowHeight)).map((i) => headerHeight + i * rowHeight);
 
   return (
     <section
       ref={element}
       className={styles.logs}
       aria-label={logsText.logs}
-      data-alone={standalone ?? undefined}
+      data-alone={placement ?? undefined}
       data-picture="logs"
     >
       <LogsHeader
@@ -103,30 +103,30 @@ export const Logs = memo(function Logs() {
         longest={window.longest}
       />
       <LogTable
-        {...{ visible, ids, layout, row, header, left, availableWidth, leader, sideColumn }}
+        {...{ visible, ids, layout, row: rowHeight, header: headerHeight, left, availableWidth, leader, sideColumn }}
         className={styles.body}
         style={{ height }}
         backdrop={
           <svg className={styles.rules} width="100%" height={height} aria-hidden="true">
-            {lines.map((y) => (
-              <line key={y} x1={standalone ? 12 : 0} x2={Math.max(0, width - 20)} y1={y} y2={y} />
+            {separatorYs.map((y) => (
+              <line key={y} x1={placement ? 12 : 0} x2={Math.max(0, width - 20)} y1={y} y2={y} />
             ))}
           </svg>
         }
         renderHead={
-          standalone ? (id) => <RowHeader id={id} small={standalone === 'foot'} letters={false} /> : undefined
+          placement ? (id) => <RowHeader id={id} small={placement === 'foot'} letters={false} /> : undefined
         }
       >
-        {hasViolation && sideColumn === null && <IndexColumns ids={ids} header={header} row={row} window={window} />}
+        {hasViolation && sideColumn === null && <IndexColumns ids={ids} header={headerHeight} row={rowHeight} window={window} />}
         {window.longest === 0 && size > 0 ? (
-          <p className={styles.empty} style={{ top: header + rowsHeight / 2 - 15 }}>
+          <p className={styles.empty} style={{ top: headerHeight + rowsHeight / 2 - 15 }}>
             {logsText.empty}
           </p>
         ) : (
-          axis >= 20 && <LogLegend visible={visible} ids={ids} leader={leader} width={width - 18} height={axis} />
+          legendHeight >= 20 && <LogLegend visible={visible} ids={ids} leader={leader} width={width - 18} height={legendHeight} />
         )}
       </LogTable>
-      {!standalone && shared.layout.clients > 0 && (
+      {!placement && dockRows.layout.clients > 0 && (
         <div className={styles.bars}>
           <BarLegend />
         </div>
@@ -158,7 +158,7 @@ const selectNote =
 /** The header: the current time, and either a note or the buttons that scroll through long logs. */
 const LogsHeader = memo(function LogsHeader({ termsOnly, columns, folded, last, longest }: LogsHeaderProps) {
   const note = useStore(selectNote(termsOnly));
-  const page = Math.max(1, columns - folded - 1);
+  const pageSize = Math.max(1, columns - folded - 1);
   return (
     <div className={styles.head}>
       <Title />
@@ -170,7 +170,7 @@ const LogsHeader = memo(function LogsHeader({ termsOnly, columns, folded, last, 
             look="quiet"
             label={logsText.earlier}
             unavailable={last <= columns}
-            onClick={() => scrollLogsTo(last - page, columns)}
+            onClick={() => scrollLogsTo(last - pageSize, columns)}
           >
             <icons.Left />
           </IconButton>
@@ -178,7 +178,7 @@ const LogsHeader = memo(function LogsHeader({ termsOnly, columns, folded, last, 
             look="quiet"
             label={logsText.later}
             unavailable={last >= longest}
-            onClick={() => scrollLogsTo(last + page, columns)}
+            onClick={() => scrollLogsTo(last + pageSize, columns)}
           >
             <icons.Right />
           </IconButton>
@@ -198,32 +198,32 @@ function Title() {
 /** The commitIndex and lastApplied of each server as numbers. Shown after a safety violation. */
 const IndexColumns = memo(function IndexColumns({
   ids,
-  header,
-  row,
+  header: headerHeight,
+  row: rowHeight,
   window,
 }: LogSideColumnProps & { readonly window: LogWindow }) {
   return (
     <div className={styles.indexColumns} aria-hidden="true">
-      <div className={styles.indexColumnsRow} data-head="" style={{ height: header }}>
+      <div className={styles.indexColumnsRow} data-head="" style={{ height: headerHeight }}>
         <span>{logsText.commitIndex}</span>
         <span>{logsText.lastApplied}</span>
       </div>
       {ids.map((id) => (
-        <IndexColumnsRow key={id} id={id} height={row} window={window} />
+        <IndexColumnsRow key={id} id={id} height={rowHeight} window={window} />
       ))}
     </div>
   );
 });
 
 function IndexColumnsRow({ id, height, window }: { id: number; height: number; window: LogWindow }) {
-  const { commitIndex, lastApplied, status, danger } = useLogProgress(id, window);
-  const down = status === 'down';
+  const { commitIndex, lastApplied, status, danger: isCommitUnsafe } = useLogProgress(id, window);
+  const isDown = status === 'down';
   return (
     <div
       className={styles.indexColumnsRow}
       style={{ height }}
-      data-hollow={down || undefined}
-      data-danger={(danger && !down) || undefined}
+      data-hollow={isDown || undefined}
+      data-danger={(isCommitUnsafe && !isDown) || undefined}
     >
       <span>{commitIndex}</span>
       <span>{lastApplied}</span>

@@ -12,7 +12,7 @@ import { LogTable, selectSideColumn, sideColumnWidth } from './LogTable.tsx';
 import { ServerHead } from './ServerHead.tsx';
 
 /** The size to assume until the element has been measured. */
-const UNMEASURED = { width: 500, height: 314 };
+const DEFAULT_SIZE = { width: 500, height: 314 };
 const HEADER_HEIGHT = 26;
 /** Uses two lines in a narrow view, so that the legend can explain every visible symbol. */
 const legendSize = (width: number) => (width >= 560 ? { lines: 1, height: 28 } : { lines: 2, height: 46 });
@@ -26,7 +26,7 @@ const renderHead = (id: number) => <ServerHead id={id} glyphSize={24} className=
 /** The logs in the projector view, sized to be readable from the back of a classroom. */
 export const ProjectorLogs = memo(function ProjectorLogs() {
   const element = useRef<HTMLElement>(null);
-  const { width, height } = useSize(element, UNMEASURED);
+  const { width, height } = useSize(element, DEFAULT_SIZE);
   const { size, logs: window } = useStoreFields('size', 'logs');
   const ids = useMemo(() => range(1, size + 1), [size]);
   const legend = legendSize(width);

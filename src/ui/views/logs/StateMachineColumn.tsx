@@ -40,13 +40,13 @@ export function storedValueText(state: State, id: number): string {
 /**
  * Shows the value in each server's state machine. Screen readers get the same information from the grid's row headers.
  */
-export const StateMachineColumn = memo(function StateMachineColumn({ ids, header, row }: LogSideColumnProps) {
+export const StateMachineColumn = memo(function StateMachineColumn({ ids, header: headerHeight, row: rowHeight }: LogSideColumnProps) {
   const texts = useStore(useShallow((state) => ids.map((id) => storedValueText(state, id))));
   return (
     <div className={styles.sideColumn} style={{ width: STATE_MACHINE_COLUMN_WIDTH }} aria-hidden="true">
-      <span style={{ height: header }}>{logsText.store}</span>
+      <span style={{ height: headerHeight }}>{logsText.store}</span>
       {ids.map((id, i) => (
-        <span key={id} style={{ height: row }}>
+        <span key={id} style={{ height: rowHeight }}>
           <b className={styles.stored} style={{ maxWidth: STATE_MACHINE_COLUMN_WIDTH }}>
             {texts[i]}
           </b>

@@ -14,9 +14,9 @@ import { logsText } from './text.ts';
 const LABEL_PADDING = 1.7;
 
 /** Returns the label for a snapshot block of the given width. `whole` is true if the word "snapshot" fits too. */
-export function snapshotBlockText(last: number, width: number, size: number) {
-  const whole = textWidth(logsText.snapshot(last), size, true) <= width - LABEL_PADDING * size;
-  return { text: whole ? logsText.snapshot(last) : formatUpTo(last), whole };
+export function snapshotBlockText(lastIndex: number, width: number, fontSize: number) {
+  const whole = textWidth(logsText.snapshot(lastIndex), fontSize, true) <= width - LABEL_PADDING * fontSize;
+  return { text: whole ? logsText.snapshot(lastIndex) : formatUpTo(lastIndex), whole };
 }
 
 /** Fills its positioned parent with diagonal lines. */
@@ -40,14 +40,14 @@ interface LogPrefixProps extends RowPosition, Pick<GridCellProps, 'place' | 'tab
 }
 
 /** Draws the start of a log as one block, if it is in a snapshot or has scrolled out of view. */
-export function LogPrefix({ id, visible, base, progress, snapshot, ...cell }: LogPrefixProps) {
-  const { first, folded } = visible;
+export function LogPrefix({ id, visible, base: originIndex, progress, snapshot, ...cell }: LogPrefixProps) {
+  const { first, folded: foldedColumns } = visible;
   const { lastIndex, lastApplied, status } = progress;
-  const block = snapshot > 0 ? placeLogPrefix(visible, snapshot, base) : null;
-  if (folded === 0)
+  const block = snapshot > 0 ? placeLogPrefix(visible, snapshot, originIndex) : null;
+  if (foldedColumns === 0)
     return block && <Block text={snapshotBlockText(snapshot, block.width, visible.size).text} {...block} />;
   const lastHidden = Math.min(first - 1, lastIndex);
-  const place = placeLogPrefix(visible, first - 1, base)!;
+  const bounds = placeLogPrefix(visible, first - 1, originIndex)!;
   const isApplied = lastHidden > 0 && lastApplied >= lastHidden;
   const name = lastHidden > 0 ? logsText.earlierEntries(lastHidden, id) : logsText.noEarlier(id);
   return (
@@ -55,13 +55,13 @@ export function LogPrefix({ id, visible, base, progress, snapshot, ...cell }: Lo
       {block ? (
         <Block text={snapshotBlockText(snapshot, block.width, visible.size).text} {...block} />
       ) : (
-        <span className={styles.entries} style={place} aria-hidden="true">
+        <span className={styles.entries} style={bounds} aria-hidden="true">
           {lastHidden > 0 && formatUpTo(lastHidden)}
         </span>
       )}
       <CoveredCell
         {...cell}
-        {...place}
+        {...bounds}
         name={block ? logsText.inSnapshot(snapshot) : name}
         applied={isApplied ? (status === 'down' ? 'hollow' : 'yes') : 'no'}
       />
@@ -89,13 +89,13 @@ export const useIncomingSnapshot = (id: number) =>
   useStore(useShallow((state: State) => findIncomingSnapshot(state, id)));
 
 /** A progress bar for an incoming snapshot, drawn below the entries that the snapshot covers. */
-export function IncomingSnapshotBar({ id, visible, base }: RowPosition) {
-  const arriving = useIncomingSnapshot(id);
-  const place = arriving && placeLogPrefix(visible, arriving.last, base);
+export function IncomingSnapshotBar({ id, visible, base: originIndex }: RowPosition) {
+  const incomingSnapshot = useIncomingSnapshot(id);
+  const bounds = incomingSnapshot && placeLogPrefix(visible, incomingSnapshot.last, originIndex);
   return (
-    place && (
-      <span className={styles.arriving} style={place} aria-hidden="true">
-        <i style={{ width: `${(100 * arriving.receivedChunks) / arriving.totalChunks}%` }} />
+    bounds && (
+      <span className={styles.arriving} style={bounds} aria-hidden="true">
+        <i style={{ width: `${(100 * incomingSnapshot.receivedChunks) / incomingSnapshot.totalChunks}%` }} />
       </span>
     )
   );

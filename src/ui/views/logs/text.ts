@@ -2,7 +2,7 @@
 import type { IncomingSnapshot } from '../../components/incoming-snapshot.ts';
 import { formatCount, formatUpTo, pluralize } from '../../../narration/index.ts';
 
-const SPOKEN = [
+const SPOKEN_FORMS = [
   { form: /^get (\S+)$/, spoken: 'read $1' },
   { form: /^register$/, spoken: 'open a session' },
   { form: /^del (.+)$/s, spoken: 'delete $1' },
@@ -13,8 +13,8 @@ const SPOKEN = [
 /** A command for screen readers: 'set x to 4'. */
 export function spokenCommand(command: string): string {
   if (command === '') return 'no-op';
-  const found = SPOKEN.find(({ form }) => form.test(command));
-  return found ? command.replace(found.form, found.spoken) : command;
+  const match = SPOKEN_FORMS.find(({ form }) => form.test(command));
+  return match ? command.replace(match.form, match.spoken) : command;
 }
 
 const states = {
@@ -25,7 +25,7 @@ const states = {
   starting: 'from the initial logs',
 } as const;
 
-const upTo = (last: number): string => (last === 1 ? 'Entry 1' : `Entries 1 to ${formatCount(last)}`);
+const entriesUpTo = (lastIndex: number): string => (lastIndex === 1 ? 'Entry 1' : `Entries 1 to ${formatCount(lastIndex)}`);
 
 export const logsText = {
   logs: 'Logs',
@@ -61,15 +61,15 @@ export const logsText = {
   entry: (index: number, id: number, term: number, command: string, state: keyof typeof states, applied: boolean) =>
     `Entry ${index} on S${id}, term ${term}, ${spokenCommand(command)}, ${states[state]}${applied ? ', applied' : ''}${state === 'removed' ? ', will be overwritten' : ''}.`,
   missing: (index: number, id: number) => `S${id} has no entry ${index}.`,
-  snapshot: (last: number) => `snapshot ${formatUpTo(last)}`,
-  inSnapshot: (last: number) => `${upTo(last)}, in a snapshot.`,
-  compactedEntry: (index: number, id: number, last: number) =>
-    `Entry ${index} on S${id}, in a snapshot of ${upTo(last).toLowerCase()}.`,
+  snapshot: (lastIndex: number) => `snapshot ${formatUpTo(lastIndex)}`,
+  inSnapshot: (lastIndex: number) => `${entriesUpTo(lastIndex)}, in a snapshot.`,
+  compactedEntry: (index: number, id: number, lastIndex: number) =>
+    `Entry ${index} on S${id}, in a snapshot of ${entriesUpTo(lastIndex).toLowerCase()}.`,
   folded: '…',
-  earlierEntries: (last: number, id: number) => `${upTo(last)} on S${id}, scrolled out of view.`,
+  earlierEntries: (lastIndex: number, id: number) => `${entriesUpTo(lastIndex)} on S${id}, scrolled out of view.`,
   noEarlier: (id: number) => `S${id} has no earlier entries.`,
-  arriving: ({ last, receivedChunks, totalChunks }: IncomingSnapshot) =>
-    `A snapshot of ${upTo(last).toLowerCase()} is arriving: ${receivedChunks} of ${pluralize(totalChunks, 'chunk', 'chunks')} received.`,
+  arriving: ({ last: lastIndex, receivedChunks, totalChunks }: IncomingSnapshot) =>
+    `A snapshot of ${entriesUpTo(lastIndex).toLowerCase()} is arriving: ${receivedChunks} of ${pluralize(totalChunks, 'chunk', 'chunks')} received.`,
   legend: {
     committed: 'committed',
     majority: 'on a majority',

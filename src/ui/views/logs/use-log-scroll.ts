@@ -6,12 +6,12 @@ import { actions, useStore } from '../../store/index.ts';
  */
 export function scrollLogsTo(end: number, columns: number): void {
   const { longest } = useStore.getState().logs;
-  const wanted = Math.max(Math.min(columns, longest), end);
-  actions.setLogEnd(wanted >= longest ? 0 : wanted);
+  const clampedEnd = Math.max(Math.min(columns, longest), end);
+  actions.setLogEnd(clampedEnd >= longest ? 0 : clampedEnd);
 }
 
 /** Scrolls the logs horizontally with the wheel or by dragging. Returns the pointer handlers for the view. */
-export function useLogScroll(view: RefObject<HTMLElement | null>, pitch: number, columns: number) {
+export function useLogScroll(view: RefObject<HTMLElement | null>, columnPitch: number, columns: number) {
   const drag = useRef({ startX: 0, end: 0, active: false, moved: false });
 
   useEffect(() => {
@@ -25,14 +25,14 @@ export function useLogScroll(view: RefObject<HTMLElement | null>, pitch: number,
       if (delta === 0 || longest <= columns) return;
       event.preventDefault();
       remainder += delta;
-      const columnCount = Math.trunc(remainder / pitch);
+      const columnCount = Math.trunc(remainder / columnPitch);
       if (columnCount === 0) return;
-      remainder -= columnCount * pitch;
+      remainder -= columnCount * columnPitch;
       scrollLogsTo(last + columnCount, columns);
     };
     element.addEventListener('wheel', onWheel, { passive: false });
     return () => element.removeEventListener('wheel', onWheel);
-  }, [view, pitch, columns]);
+  }, [view, columnPitch, columns]);
 
   const release = () => {
     drag.current.active = false;
@@ -45,7 +45,7 @@ export function useLogScroll(view: RefObject<HTMLElement | null>, pitch: number,
     onPointerMove(event: PointerEvent) {
       const { startX, end, active, moved } = drag.current;
       if (!active) return;
-      const columnCount = Math.round((event.clientX - startX) / pitch);
+      const columnCount = Math.round((event.clientX - startX) / columnPitch);
       if (columnCount === 0 && !moved) return;
       if (!moved) event.currentTarget.setPointerCapture(event.pointerId);
       drag.current.moved = true;

@@ -13,12 +13,12 @@ const MAX_BARS = 40;
 export function DepthProgress({ search }: { readonly search: ModelCheckState }) {
   const { depth, depthFraction, result } = search.progress;
   const { steps } = search.query.bounds;
-  const bars = result?.kind === 'none' ? depth : steps <= MAX_BARS ? steps : depth + 1;
+  const barCount = result?.kind === 'none' ? depth : steps <= MAX_BARS ? steps : depth + 1;
   return (
     <div className={styles.depth}>
       {result?.kind !== 'found' && (
         <div aria-hidden="true">
-          {range(bars).map((i) => (
+          {range(barCount).map((i) => (
             <progress key={i} value={i < depth ? 1 : i === depth ? depthFraction : 0} />
           ))}
         </div>
@@ -29,11 +29,11 @@ export function DepthProgress({ search }: { readonly search: ModelCheckState }) 
 }
 
 /** Lists what a search covers and what it doesn't, so that a "no" isn't mistaken for a proof about all runs. */
-export function Coverage({ search: { query, assumes } }: { readonly search: ModelCheckState }) {
+export function Coverage({ search: { query, assumes: assumptions } }: { readonly search: ModelCheckState }) {
   const lists = {
     [modelCheckerText.covered]: [
       `Runs that start from ${startText(query.start)}, within these bounds: ${boundsText(query.bounds)}.`,
-      ...assumes,
+      ...assumptions,
     ],
     [modelCheckerText.notCovered]: [modelCheckerText.delivery(query.bounds), modelCheckerText.beyond],
   };

@@ -24,14 +24,14 @@ export function ModelCheckerPage() {
     void queryFormActions.ask(preset);
     return () => void queryFormActions.leave();
   }, [preset]);
-  const { form, shown } = useQueryForm();
-  const id = shown.kind === 'answer' ? shown.id : 0;
+  const { form, shown: output } = useQueryForm();
+  const id = output.kind === 'answer' ? output.id : 0;
   const page = useRef<HTMLDivElement>(null);
-  const answer = useRef<HTMLElement>(null);
+  const resultSection = useRef<HTMLElement>(null);
   useEffect(() => {
-    if (shown.kind === 'nothing') page.current!.querySelector<HTMLElement>('input:checked')?.focus();
-    else if (shown.kind !== 'waiting') revealResult(answer.current!, page.current!);
-  }, [shown.kind, id]);
+    if (output.kind === 'nothing') page.current!.querySelector<HTMLElement>('input:checked')?.focus();
+    else if (output.kind !== 'waiting') revealResult(resultSection.current!, page.current!);
+  }, [output.kind, id]);
   return (
     <OverlayPage
       title={modelCheckerText.title}
@@ -40,8 +40,8 @@ export function ModelCheckerPage() {
     >
       <div ref={page} className={styles.page}>
         <div className={styles.side}>{form && <QueryForm form={form} hasSearched={id !== 0} />}</div>
-        <section ref={answer} className={styles.main} aria-label={modelCheckerText.answer} tabIndex={-1}>
-          <Content shown={shown} />
+        <section ref={resultSection} className={styles.main} aria-label={modelCheckerText.answer} tabIndex={-1}>
+          <Content shown={output} />
           <PreviousSearches except={id} />
           {form && <SuggestedQueries />}
         </section>
@@ -55,10 +55,10 @@ export function ModelCheckerPage() {
  * Scrolls to the result and focuses it. A user who is in the form keeps the focus, unless the page had to scroll, as on
  * a phone.
  */
-function revealResult(answer: HTMLElement, page: HTMLElement): void {
-  answer.scrollTop = 0;
-  page.scrollTop = answer.offsetTop;
-  if (!document.activeElement?.closest('form') || page.scrollTop > 0) answer.focus({ preventScroll: true });
+function revealResult(resultSection: HTMLElement, page: HTMLElement): void {
+  resultSection.scrollTop = 0;
+  page.scrollTop = resultSection.offsetTop;
+  if (!document.activeElement?.closest('form') || page.scrollTop > 0) resultSection.focus({ preventScroll: true });
 }
 
 function Content({ shown }: { readonly shown: ModelCheckOutput }) {
@@ -78,12 +78,12 @@ function Content({ shown }: { readonly shown: ModelCheckOutput }) {
     case 'next':
       return <NextSteps {...shown} />;
     case 'need': {
-      const { kind, why, scenario } = shown.need;
+      const { kind, why: reason, scenario } = shown.need;
       return (
         <ResultHeading
           kicker={modelCheckerText.needed(shown.rule)}
           title={modelCheckerText.need[kind]}
-          detail={modelCheckerText.withoutIt(why)}
+          detail={modelCheckerText.withoutIt(reason)}
         >
           {scenario !== null && (
             <Button look="primary" onClick={() => void actions.openScenario(scenario, { playing: true })}>

@@ -8,21 +8,21 @@ import { modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
 /** Lists the changes that can happen within the next two steps, and shows the shortest run to the selected change. */
-export function NextSteps({ start, prospects, chosen }: Extract<ModelCheckOutput, { kind: 'next' }>) {
+export function NextSteps({ start, prospects, chosen: selection }: Extract<ModelCheckOutput, { kind: 'next' }>) {
   return (
     <>
       <ResultHeading kicker={modelCheckerText.next} title={modelCheckerText.changeCount(prospects.length)}>
-        {chosen && <RunActions start={start} run={chosen.run} title={chosen.prospect.change} />}
+        {selection && <RunActions start={start} run={selection.run} title={selection.prospect.change} />}
       </ResultHeading>
-      {chosen && <RunPicture run={chosen.run} isOpen />}
+      {selection && <RunPicture run={selection.run} isOpen />}
       <div className={styles.groups}>
-        {groups(prospects, ({ about }) => about).map(([about, group]) => (
-          <div key={about} role="group" aria-label={modelCheckerText.about[about]}>
-            <h3>{modelCheckerText.about[about]}</h3>
+        {groups(prospects, ({ about: topic }) => topic).map(([topic, group]) => (
+          <div key={topic} role="group" aria-label={modelCheckerText.about[topic]}>
+            <h3>{modelCheckerText.about[topic]}</h3>
             {group.map((prospect) => (
               <Button
                 key={prospect.change}
-                aria-pressed={prospect === chosen?.prospect}
+                aria-pressed={prospect === selection?.prospect}
                 onClick={() => void queryFormActions.choose(prospect)}
               >
                 {prospect.change}

@@ -7,7 +7,7 @@ import { followUpsFor } from './follow-ups.ts';
 import { describeOutcome, requestText, startText, modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
-const MARKS = {
+const ICON_PATHS = {
   searching: 'M-6,0h2.5m2.25,0h2.5m2.25,0h2.5',
   found: 'M-5,0 -1.5,4 5,-4',
   none: 'M-5,0h10',
@@ -16,13 +16,13 @@ const MARKS = {
 
 /** A card for each of the other searches since the page loaded. Unfinished searches keep running in the background. */
 export function PreviousSearches({ except }: { readonly except: number }) {
-  const others = useModelCheckResults((state) => state.answers).filter(({ id }) => id !== except);
-  if (others.length === 0) return null;
+  const otherSearches = useModelCheckResults((state) => state.answers).filter(({ id }) => id !== except);
+  if (otherSearches.length === 0) return null;
   return (
     <div className={styles.part}>
       <h3>{modelCheckerText.previousSearches}</h3>
       <ul className={styles.cards} aria-label={modelCheckerText.previousSearches}>
-        {others.map((answer) => (
+        {otherSearches.map((answer) => (
           <Card key={answer.id} answer={answer} />
         ))}
       </ul>
@@ -42,7 +42,7 @@ function Card({ answer }: { readonly answer: ModelCheckEntry }) {
       <b>
         <svg width="20" height="20" viewBox="-10 -10 20 20" aria-hidden="true">
           <rect x="-9" y="-9" width="18" height="18" rx="4" />
-          <path d={MARKS[kind]} />
+          <path d={ICON_PATHS[kind]} />
         </svg>
         {title}
       </b>

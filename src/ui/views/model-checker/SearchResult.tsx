@@ -24,14 +24,14 @@ export function SearchResult({ id }: { readonly id: number }) {
   const answer = useAnswer(id);
   const form = useQueryForm((state) => state.form);
   if (answer === undefined) return null;
-  const { query, found, phase } = answer;
+  const { query, found: foundRun, phase } = answer;
   const { start } = query;
   const { title, detail } = describeOutcome(answer);
   return (
     <>
       <ResultHeading kicker={requestText(query)} title={title} detail={detail}>
-        {found && found.steps.length > 0 ? (
-          <RunActions start={start} run={found} title={requestText(query)} />
+        {foundRun && foundRun.steps.length > 0 ? (
+          <RunActions start={start} run={foundRun} title={requestText(query)} />
         ) : (
           <div className={styles.actions}>
             {/* The buttons are keyed by position, so that the focus stays when Stop changes to Continue. */}
@@ -46,9 +46,9 @@ export function SearchResult({ id }: { readonly id: number }) {
       {form && !deepEqual(toModelCheckQuery(form), query) && (
         <p className={styles.outdated}>{modelCheckerText.outdated}</p>
       )}
-      {found && (
+      {foundRun && (
         <>
-          <RunPicture run={found} />
+          <RunPicture run={foundRun} />
           <div className={styles.counts}>
             <p>
               {countsText(answer)}. Bounds: {boundsText(query.bounds)}. {answer.assumes.join(' ')}
@@ -61,7 +61,7 @@ export function SearchResult({ id }: { readonly id: number }) {
           </div>
         </>
       )}
-      {!found && phase !== 'failed' && (
+      {!foundRun && phase !== 'failed' && (
         <>
           <DepthProgress search={answer} />
           <Coverage search={answer} />

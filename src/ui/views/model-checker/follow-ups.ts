@@ -20,15 +20,15 @@ export function followUpsFor(answer: ModelCheckEntry): readonly SearchFollowUp[]
     label,
     run: () => void queryFormActions.recall(answer, { ...bounds, ...changes }),
   });
-  const raised = (name: keyof ModelCheckBounds, by: number) =>
-    Math.max(bounds[name], Math.min(bounds[name] + by, BOUNDS.find((bound) => bound.id === name)!.max));
-  const lower = progress.depth > 0 ? [searchAgainWith(modelCheckerText.lower, { steps: progress.depth })] : [];
+  const raisedBound = (name: keyof ModelCheckBounds, increment: number) =>
+    Math.max(bounds[name], Math.min(bounds[name] + increment, BOUNDS.find((bound) => bound.id === name)!.max));
+  const lowerBoundsActions = progress.depth > 0 ? [searchAgainWith(modelCheckerText.lower, { steps: progress.depth })] : [];
   if (phase === 'searching') return [{ label: modelCheckerText.stop, run: () => modelCheckResults.stop(id) }];
   if (phase === 'stopped')
-    return [{ label: modelCheckerText.resume, run: () => modelCheckResults.resume(id) }, ...lower];
-  if (phase === 'released') return [searchAgainWith(modelCheckerText.startOver, {}), ...lower];
+    return [{ label: modelCheckerText.resume, run: () => modelCheckResults.resume(id) }, ...lowerBoundsActions];
+  if (phase === 'released') return [searchAgainWith(modelCheckerText.startOver, {}), ...lowerBoundsActions];
   if (progress.result?.kind === 'found') return [];
-  if (progress.result?.kind !== 'none') return lower;
-  const raise = searchAgainWith(modelCheckerText.raise, { steps: raised('steps', 2), term: raised('term', 1) });
-  return bounds.flights === 0 ? [raise, searchAgainWith(modelCheckerText.overlap, { flights: 1 })] : [raise];
+  if (progress.result?.kind !== 'none') return lowerBoundsActions;
+  const raiseBoundsAction = searchAgainWith(modelCheckerText.raise, { steps: raisedBound('steps', 2), term: raisedBound('term', 1) });
+  return bounds.flights === 0 ? [raiseBoundsAction, searchAgainWith(modelCheckerText.overlap, { flights: 1 })] : [raiseBoundsAction];
 }

@@ -38,16 +38,16 @@ export const modelCheckerText = {
   covered: 'Covered by this search',
   notCovered: 'Not covered',
   beyond: 'Runs that exceed these bounds, and failures that require a slow disk or a faulty clock.',
-  delivery: ({ flights }: ModelCheckBounds) =>
-    flights === 0
+  delivery: ({ flights: maxDelayedMessages }: ModelCheckBounds) =>
+    maxDelayedMessages === 0
       ? 'Delayed messages, such as a reply that arrives in a later term.'
-      : `Runs in which more than ${pluralize(flights, 'message is', 'messages are')} delayed at the same time.`,
+      : `Runs in which more than ${pluralize(maxDelayedMessages, 'message is', 'messages are')} delayed at the same time.`,
   needed: (rule: MutantId) => `Is the ${ruleName(rule)} needed?`,
   need: {
     progress: 'Yes. The five safety properties hold without this rule, but turning it off causes other problems.',
     beyond: 'Yes. The rule is needed for safety, but only in runs that the model checker does not cover.',
   },
-  withoutIt: (why: string) => `Without this rule: ${why}`,
+  withoutIt: (reason: string) => `Without this rule: ${reason}`,
   scenario: 'Play an example scenario',
   next: 'What could happen next?',
   changeCount: (count: number) =>
@@ -73,8 +73,8 @@ export function startText(start: ModelCheckStart): string {
 }
 
 export function requestText({ start, question }: ModelCheckRequest): string {
-  const off = start.kind === 'rule' && !start.on ? start.rule : start.off;
-  return off ? `Without the ${ruleName(off)}: ${queryText(question)}` : queryText(question);
+  const disabledRule = start.kind === 'rule' && !start.on ? start.rule : start.off;
+  return disabledRule ? `Without the ${ruleName(disabledRule)}: ${queryText(question)}` : queryText(question);
 }
 
 export interface SearchOutcomeText {
@@ -83,29 +83,29 @@ export interface SearchOutcomeText {
   readonly detail: string;
 }
 
-export function describeOutcome({ phase, progress, query, problem, found }: ModelCheckState): SearchOutcomeText {
+export function describeOutcome({ phase, progress, query, problem, found: foundRun }: ModelCheckState): SearchOutcomeText {
   const { result, depth } = progress;
   const maxSteps = query.bounds.steps;
   const step = maxSteps === Infinity ? `step ${depth + 1}` : `step ${depth + 1} of ${maxSteps}`;
-  const checked =
+  const coverageText =
     depth === 0
       ? 'The model checker had not finished checking the first step.'
       : `The model checker explored all runs of up to ${stepCountText(depth)}, but not longer ones.`;
-  const unfinished = (why: string): SearchOutcomeText => ({
+  const inconclusiveOutcome = (reason: string): SearchOutcomeText => ({
     kind: 'unfinished',
     title: 'Inconclusive.',
-    detail: `${why} ${checked}`,
+    detail: `${reason} ${coverageText}`,
   });
   if (phase === 'failed')
     return progress.states > 0
-      ? unfinished(problem)
+      ? inconclusiveOutcome(problem)
       : { kind: 'unfinished', title: modelCheckerText.noSearch, detail: problem };
   if (phase === 'searching')
     return { kind: 'searching', title: `Searching: ${step}`, detail: 'No matching run has been found yet.' };
-  if (result === null) return unfinished(`The search was stopped at ${step}.`);
+  if (result === null) return inconclusiveOutcome(`The search was stopped at ${step}.`);
   switch (result.kind) {
     case 'unfinished':
-      return unfinished(`The search ran out of memory at ${step}.`);
+      return inconclusiveOutcome(`The search ran out of memory at ${step}.`);
     case 'none': {
       const detail = result.exhausted
         ? 'The model checker explored every state that is reachable within the bounds. The answer could be different with larger bounds.'
@@ -121,7 +121,7 @@ export function describeOutcome({ phase, progress, query, problem, found }: Mode
           length === 0
             ? 'Yes. This is already true in the starting state.'
             : `Yes. ${run} takes ${stepCountText(length)}.`,
-        detail: found?.broken || (result.shortest ? definitionFor(query.question) : 'There may be a shorter run.'),
+        detail: foundRun?.broken || (result.shortest ? definitionFor(query.question) : 'There may be a shorter run.'),
       };
     }
   }
@@ -131,8 +131,8 @@ export function describeOutcome({ phase, progress, query, problem, found }: Mode
  * Returns text such as "40,671 states in 0.9 s, 45,000 per second". The rate is omitted for searches under a quarter of
  * a second.
  */
-export function countsText({ progress, took }: ModelCheckState): string {
-  const summary = `${statesText(progress.states)} in ${took < 100 ? 'less than 0.1' : (took / 1000).toFixed(1)} s`;
-  const rate = Number(((progress.states / took) * 1000).toPrecision(2));
-  return took < 250 ? summary : `${summary}, ${formatCount(Math.round(rate))} per second`;
+export function countsText({ progress, took: elapsedMs }: ModelCheckState): string {
+  const summary = `${statesText(progress.states)} in ${elapsedMs < 100 ? 'less than 0.1' : (elapsedMs / 1000).toFixed(1)} s`;
+  const rate = Number(((progress.states / elapsedMs) * 1000).toPrecision(2));
+  return elapsedMs < 250 ? summary : `${summary}, ${formatCount(Math.round(rate))} per second`;
 }

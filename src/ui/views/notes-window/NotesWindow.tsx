@@ -69,7 +69,7 @@ interface Props {
   readonly open: boolean;
 }
 
-function Notes({ note, connection, open }: Props) {
+function Notes({ note, connection, open: isConnected }: Props) {
   const {
     title,
     step,
@@ -77,13 +77,13 @@ function Notes({ note, connection, open }: Props) {
     text,
     phase,
     own: stepNotes,
-    teacher,
-    next,
+    teacher: teacherNotes,
+    next: nextStepText,
     nextAsks: nextQuestion,
     question,
     seen: observation,
   } = note;
-  const { headline, support, clock, blank } = note;
+  const { headline, support: subtitle, clock, blank: isBlank } = note;
   return (
     <>
       <header className={styles.head}>
@@ -91,7 +91,7 @@ function Notes({ note, connection, open }: Props) {
           <SubscriptText text={title || notesWindowText.title} />
         </h1>
         <p>{notesWindowText.step(step, stepCount)}</p>
-        <Clocks note={note} connection={connection} open={open} />
+        <Clocks note={note} connection={connection} open={isConnected} />
       </header>
       <div className={styles.columns}>
         <div>
@@ -110,12 +110,12 @@ function Notes({ note, connection, open }: Props) {
               </p>
             </section>
           )}
-          {(next !== '' || nextQuestion !== '') && (
+          {(nextStepText !== '' || nextQuestion !== '') && (
             <section className={styles.next} aria-label={notesWindowText.next}>
               <h2>{notesWindowText.next}</h2>
-              {next !== '' && next !== nextQuestion && (
+              {nextStepText !== '' && nextStepText !== nextQuestion && (
                 <p>
-                  <SubscriptText text={next} />
+                  <SubscriptText text={nextStepText} />
                 </p>
               )}
               {nextQuestion !== '' && (
@@ -125,44 +125,44 @@ function Notes({ note, connection, open }: Props) {
               )}
             </section>
           )}
-          {teacher !== '' && (
+          {teacherNotes !== '' && (
             <section className={styles.next} aria-label={notesWindowText.teacher}>
               <h2>{notesWindowText.teacher}</h2>
               <p>
-                <SubscriptText text={teacher} />
+                <SubscriptText text={teacherNotes} />
               </p>
             </section>
           )}
         </div>
         <div>
-          {question && <QuestionNotes {...{ question, seen: observation, phase, connection, open }} />}
+          {question && <QuestionNotes {...{ question, seen: observation, phase, connection, open: isConnected }} />}
           <section className={styles.card} aria-label={notesWindowText.presentation}>
             <h2>{notesWindowText.presentation}</h2>
             <p>
               <b>
                 <SubscriptText text={headline} />
               </b>{' '}
-              <SubscriptText text={support} />
+              <SubscriptText text={subtitle} />
             </p>
-            <p>{blank ? notesWindowText.blank : clock}</p>
+            <p>{isBlank ? notesWindowText.blank : clock}</p>
           </section>
         </div>
       </div>
       <nav className={styles.remote} aria-label={notesWindowText.remote}>
-        <Button unavailable={!open} onClick={() => connection.sendCommand('previous')}>
+        <Button unavailable={!isConnected} onClick={() => connection.sendCommand('previous')}>
           {phase === 'free' ? notesWindowText.previousKey : notesWindowText.previous}
         </Button>
-        <Button look="primary" unavailable={!open} onClick={() => connection.sendCommand('next')}>
+        <Button look="primary" unavailable={!isConnected} onClick={() => connection.sendCommand('next')}>
           {phase === 'free'
             ? notesWindowText.nextKey
             : phase === 'ended'
               ? notesWindowText.nextLesson
               : notesWindowText.forward}
         </Button>
-        <Button aria-pressed={blank} unavailable={!open} onClick={() => connection.sendCommand('blank')}>
-          {blank ? notesWindowText.show : notesWindowText.hide}
+        <Button aria-pressed={isBlank} unavailable={!isConnected} onClick={() => connection.sendCommand('blank')}>
+          {isBlank ? notesWindowText.show : notesWindowText.hide}
         </Button>
-        <Button unavailable={!open} onClick={() => connection.sendCommand('code')}>
+        <Button unavailable={!isConnected} onClick={() => connection.sendCommand('code')}>
           {notesWindowText.code}
         </Button>
       </nav>
@@ -174,26 +174,26 @@ function Notes({ note, connection, open }: Props) {
  * The time of day and the talk's elapsed time. The presentation owns the timer, so it keeps running if this window
  * closes.
  */
-function Clocks({ note: { talk }, connection, open }: Props) {
+function Clocks({ note: { talk: talkTimer }, connection, open: isConnected }: Props) {
   const now = useNow();
-  const { since, before } = talk;
-  const next = since === null ? 'start' : 'stop';
+  const { since: startedAt, before: earlierElapsedMs } = talkTimer;
+  const timerCommand = startedAt === null ? 'start' : 'stop';
   return (
     <section className={styles.clocks} aria-label={notesWindowText.clocks}>
       <p>
         {notesWindowText.time} <b>{notesWindowText.hour(new Date(now))}</b>
       </p>
       <p>
-        {notesWindowText.talk} <b>{notesWindowText.elapsed(before + (since === null ? 0 : now - since))}</b>
+        {notesWindowText.talk} <b>{notesWindowText.elapsed(earlierElapsedMs + (startedAt === null ? 0 : now - startedAt))}</b>
       </p>
       <Button
-        look={next === 'start' ? 'primary' : 'plain'}
-        unavailable={!open}
-        onClick={() => connection.sendCommand(next)}
+        look={timerCommand === 'start' ? 'primary' : 'plain'}
+        unavailable={!isConnected}
+        onClick={() => connection.sendCommand(timerCommand)}
       >
-        {notesWindowText[next]}
+        {notesWindowText[timerCommand]}
       </Button>
-      <Button unavailable={!open} onClick={() => connection.sendCommand('reset')}>
+      <Button unavailable={!isConnected} onClick={() => connection.sendCommand('reset')}>
         {notesWindowText.reset}
       </Button>
     </section>

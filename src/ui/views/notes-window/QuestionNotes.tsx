@@ -18,41 +18,41 @@ type Options = Props['question']['options'];
 
 /** Names the options as the presentation does: short answers such as "S1" by their text, and others by letters. */
 const namesOf = (options: Options): readonly string[] => {
-  const short = options.every(({ text }) => text.length < 4);
-  return options.map(({ text }, i) => (short ? text : notesWindowText.letter(i)));
+  const areAllShort = options.every(({ text }) => text.length < 4);
+  return options.map(({ text }, i) => (areAllShort ? text : notesWindowText.letter(i)));
 };
 
 /**
  * Shows the question with its correct answer, which the class can't see yet, the votes for each option, and the
  * follow-up question.
  */
-export function QuestionNotes({ question: { ask, options, hands }, seen, phase, connection, open }: Props) {
+export function QuestionNotes({ question: { ask: questionText, options, hands: voteCounts }, seen: followUp, phase, connection, open: isConnected }: Props) {
   const names = namesOf(options);
-  const isCounting = phase === 'asking' && open;
+  const isCounting = phase === 'asking' && isConnected;
   return (
     <section className={styles.card} aria-label={notesWindowText.question}>
       <h2>
-        <SubscriptText text={ask} />
+        <SubscriptText text={questionText} />
       </h2>
-      <OptionList options={options} names={names} hands={isCounting || sum(hands) === 0 ? null : hands} />
+      <OptionList options={options} names={names} hands={isCounting || sum(voteCounts) === 0 ? null : voteCounts} />
       {isCounting && (
         <>
-          <VoteSteppers options={names} hands={hands} onSet={connection.setHandCount} />
+          <VoteSteppers options={names} hands={voteCounts} onSet={connection.setHandCount} />
           <p className={styles.row}>
             <Button look="primary" onClick={() => connection.sendCommand('reveal')}>
               {notesWindowText.reveal}
             </Button>
-            {options.length > 0 && <span role="status">{notesWindowText.total(sum(hands))}</span>}
+            {options.length > 0 && <span role="status">{notesWindowText.total(sum(voteCounts))}</span>}
           </p>
         </>
       )}
-      {seen && (
+      {followUp && (
         <>
           <h2>{notesWindowText.followUp}</h2>
           <p>
-            <SubscriptText text={seen.ask} />
+            <SubscriptText text={followUp.ask} />
           </p>
-          <OptionList options={seen.options} names={null} hands={null} />
+          <OptionList options={followUp.options} names={null} hands={null} />
         </>
       )}
     </section>
@@ -65,14 +65,14 @@ interface ListProps {
   readonly hands: readonly number[] | null;
 }
 
-function OptionList({ options, names, hands }: ListProps) {
+function OptionList({ options, names, hands: voteCounts }: ListProps) {
   return (
     <ol className={styles.options}>
-      {options.map(({ text, right }, i) => (
+      {options.map(({ text, right: isCorrect }, i) => (
         <li key={i}>
           {names && <b>{names[i]}</b>} {names?.[i] !== text && <SubscriptText text={text} />}
-          {hands && `: ${notesWindowText.hands(hands[i] ?? 0)}`}
-          {right && <b className={styles.right}> ✓ {notesWindowText.right}</b>}
+          {voteCounts && `: ${notesWindowText.hands(voteCounts[i] ?? 0)}`}
+          {isCorrect && <b className={styles.right}> ✓ {notesWindowText.right}</b>}
         </li>
       ))}
     </ol>

@@ -21,12 +21,12 @@ const openWhy = () => actions.openPanel('why');
 export function SelectionSheet() {
   const isSelectionEmpty = useStore((state) => state.selection.kind === 'none');
   const hasViolation = useStore(selectHasViolation);
-  const scenario = useStore((state) => state.scenario !== null);
+  const hasScenario = useStore((state) => state.scenario !== null);
   return (
     <section aria-label={phoneText.sheet} className={styles.sheet} tabIndex={0}>
       {isSelectionEmpty ? (
         <>
-          {scenario && <ScenarioSheet />}
+          {hasScenario && <ScenarioSheet />}
           {hasViolation && (
             <Button look="primary" className={styles.showMe} onClick={showFirstViolation}>
               {phoneText.showMe}
@@ -34,7 +34,7 @@ export function SelectionSheet() {
           )}
           <LatestEventAndActions>
             {/* `ScenarioSheet` already includes these chips. */}
-            {!scenario && (
+            {!hasScenario && (
               <>
                 <DisabledRuleChip />
                 <OptionsChip />

@@ -12,7 +12,7 @@ export function TabBar() {
   return (
     <nav className={styles.tabs} aria-label={phoneText.views}>
       {VIEWS.map((id) => (
-        <button key={id} type="button" aria-current={id === phoneView ? 'page' : undefined} onClick={() => open(id)}>
+        <button key={id} type="button" aria-current={id === phoneView ? 'page' : undefined} onClick={() => openView(id)}>
           {phoneText.tabs[id]}
         </button>
       ))}
@@ -21,7 +21,7 @@ export function TabBar() {
 }
 
 /** The Events and More views both show the side panel, so they also select one of its tabs. */
-function open(view: View): void {
+function openView(view: View): void {
   actions.setPhoneView(view);
   if (view === 'events') actions.setPanelTab('events');
   if (view === 'more') actions.setPanelTab('inspect');

@@ -11,14 +11,14 @@ import { handoutText } from './text.ts';
  * The answer key, with every step and the explanation of each answer. A blank page before it keeps it on a separate
  * sheet in double-sided printing.
  */
-export function AnswerSheet({ title, about, steps, link, opens }: HandoutProps) {
-  const { goal, misconception, correction, teacher } = about;
+export function AnswerSheet({ title, about: subject, steps, link, opens: linkTarget }: HandoutProps) {
+  const { goal, misconception, correction, teacher: teacherNotes } = subject;
   const questionSteps = steps.filter(({ question }) => question !== null);
   const lines = [
     [handoutText.goal, goal],
     [handoutText.misconception, misconception],
     [handoutText.correction, correction],
-    [handoutText.teacher, teacher],
+    [handoutText.teacher, teacherNotes],
   ] as const;
   return (
     <>
@@ -54,11 +54,11 @@ export function AnswerSheet({ title, about, steps, link, opens }: HandoutProps) 
                       </b>
                     </p>
                     <ul className={styles.answers}>
-                      {step.question.answers.map(({ text, right, because }, i) => (
+                      {step.question.answers.map(({ text, right: isCorrect, because: explanation }, i) => (
                         <li key={i}>
-                          <TickOrCross right={right} label={right ? questionText.right : questionText.wrong} />
+                          <TickOrCross right={isCorrect} label={isCorrect ? questionText.right : questionText.wrong} />
                           <p>
-                            {right ? (
+                            {isCorrect ? (
                               <b>
                                 <SubscriptText text={text} />
                               </b>
@@ -66,7 +66,7 @@ export function AnswerSheet({ title, about, steps, link, opens }: HandoutProps) 
                               <SubscriptText text={text} />
                             )}{' '}
                             <i>
-                              <SubscriptText text={because} />
+                              <SubscriptText text={explanation} />
                             </i>
                           </p>
                         </li>
@@ -78,7 +78,7 @@ export function AnswerSheet({ title, about, steps, link, opens }: HandoutProps) 
             </li>
           ))}
         </ol>
-        <HandoutFooter link={link} opens={opens} />
+        <HandoutFooter link={link} opens={linkTarget} />
       </section>
     </>
   );

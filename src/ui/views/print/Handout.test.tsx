@@ -23,11 +23,11 @@ const emptySubject: HandoutSubject = {
 };
 
 /** Renders a handout and returns its text, split into the students' sheets and the answer key. */
-function sheets(steps: readonly HandoutStep[], about: HandoutSubject = emptySubject) {
+function sheets(steps: readonly HandoutStep[], subject: HandoutSubject = emptySubject) {
   const markup = renderToStaticMarkup(
     <Handout
       title="A run"
-      about={about}
+      about={subject}
       steps={steps}
       headline="S4 is about to win"
       cluster={scene}
@@ -37,8 +37,8 @@ function sheets(steps: readonly HandoutStep[], about: HandoutSubject = emptySubj
       opens="start"
     />,
   );
-  const [students = '', teacher = ''] = markup.split(handoutText.blankPage);
-  return { students: textOf(students), teacher: textOf(teacher), marks: students.includes('<svg') };
+  const [studentText = '', answerKeyText = ''] = markup.split(handoutText.blankPage);
+  return { students: textOf(studentText), teacher: textOf(answerKeyText), marks: studentText.includes('<svg') };
 }
 
 const ENTITIES: Readonly<Record<string, string>> = { '#x27': "'", quot: '"', lt: '<', gt: '>', amp: '&' };
@@ -48,31 +48,31 @@ const textOf = (markup: string): string =>
     .replaceAll(/<[^>]*>/g, ' ')
     .replaceAll(/&([^;]+);/g, (_, name: string) => ENTITIES[name] ?? '');
 
-function expectAnswersOnlyInKey(steps: readonly HandoutStep[], about: HandoutSubject): void {
-  const { students, teacher, marks } = sheets(steps, about);
-  const first = steps.findIndex(({ question }) => question !== null);
-  expect(teacher).toContain(handoutText.answers);
-  expect(students).not.toContain(handoutText.answers);
+function expectAnswersOnlyInKey(steps: readonly HandoutStep[], subject: HandoutSubject): void {
+  const { students: studentText, teacher: answerKeyText, marks: hasGraphics } = sheets(steps, subject);
+  const firstQuestionIndex = steps.findIndex(({ question }) => question !== null);
+  expect(answerKeyText).toContain(handoutText.answers);
+  expect(studentText).not.toContain(handoutText.answers);
   for (const { question } of steps) {
     if (question === null) continue;
-    for (const text of [question.text, ...question.options]) expect(students).toContain(text);
-    for (const { because } of question.answers) {
-      expect(teacher).toContain(because);
-      expect(students).not.toContain(because);
+    for (const text of [question.text, ...question.options]) expect(studentText).toContain(text);
+    for (const { because: explanation } of question.answers) {
+      expect(answerKeyText).toContain(explanation);
+      expect(studentText).not.toContain(explanation);
     }
   }
-  const earlyNotes = steps.slice(0, first + 1).map(({ note }) => note);
-  for (const note of earlyNotes) expect(students).toContain(note);
-  for (const { note } of steps.slice(first + 1)) {
-    expect(teacher).toContain(note);
-    if (!earlyNotes.join(' ').includes(note)) expect(students).not.toContain(note);
+  const earlyNotes = steps.slice(0, firstQuestionIndex + 1).map(({ note }) => note);
+  for (const note of earlyNotes) expect(studentText).toContain(note);
+  for (const { note } of steps.slice(firstQuestionIndex + 1)) {
+    expect(answerKeyText).toContain(note);
+    if (!earlyNotes.join(' ').includes(note)) expect(studentText).not.toContain(note);
   }
-  for (const text of [about.goal, asSentence(about.misconception)]) {
-    expect(teacher).toContain(text);
-    expect(students).not.toContain(text);
+  for (const text of [subject.goal, asSentence(subject.misconception)]) {
+    expect(answerKeyText).toContain(text);
+    expect(studentText).not.toContain(text);
   }
-  expect(students).not.toContain('S4 is about to win');
-  expect(marks, 'no tick, no cross, no picture, and no code that leads to what comes').toBe(false);
+  expect(studentText).not.toContain('S4 is about to win');
+  expect(hasGraphics, 'no tick, no cross, no picture, and no code that leads to what comes').toBe(false);
 }
 
 describe('students get the questions, and only the answer key has the answers', () => {
@@ -91,10 +91,10 @@ describe('students get the questions, and only the answer key has the answers', 
 
 test('a handout without questions has no answer key and prints every step', () => {
   const steps = handoutStepsOfLesson(tour);
-  const { students, teacher } = sheets(steps, { ...emptySubject, goal: 'See it.' });
-  expect(teacher).toBe('');
+  const { students: studentText, teacher: answerKeyText } = sheets(steps, { ...emptySubject, goal: 'See it.' });
+  expect(answerKeyText).toBe('');
   for (const text of ['See it.', 'S4 is about to win', ...steps.map(({ note }) => note)])
-    expect(students).toContain(text);
+    expect(studentText).toContain(text);
 });
 
 test('printed questions have no click instructions or markup', () => {
@@ -109,7 +109,7 @@ test('a compacted log shows its snapshot and stays aligned with the other logs',
       .split('<tr>')
       .slice(2)
       .map((row) =>
-        [...row.matchAll(/<td([^>]*)>(.*?)<\/td>/g)].map(([, marks = '', text = '']) => [marks, textOf(text)]),
+        [...row.matchAll(/<td([^>]*)>(.*?)<\/td>/g)].map(([, attributes = '', text = '']) => [attributes, textOf(text)]),
       );
   const [firstRow, secondRow] = cells(scene.logs);
   expect(firstRow![0]).toEqual([' data-snapshot="" colSpan="3"', 'snapshot 1–3']);

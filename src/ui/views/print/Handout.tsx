@@ -35,8 +35,8 @@ export interface HandoutProps extends HandoutLink {
 
 /** A printable sheet for students. If it has questions, an answer key follows on a separate sheet. */
 export function Handout(props: HandoutProps) {
-  const { title, about, steps } = props;
-  const { minutes, sections } = about;
+  const { title, about: subject, steps } = props;
+  const { minutes, sections } = subject;
   const sheet = studentSheetOf(steps);
   const hasQuestions = sheet.questions.length > 0;
   return (
@@ -91,16 +91,16 @@ function QuestionSheet({ notes, questions, logs }: StudentSheet & Pick<HandoutPr
 }
 
 function ExplanationSheet({
-  about,
+  about: subject,
   headline,
   cluster,
   diagram,
   logs,
   notes,
   link,
-  opens,
+  opens: linkTarget,
 }: HandoutProps & Pick<StudentSheet, 'notes'>) {
-  const { goal, misconception, correction } = about;
+  const { goal, misconception, correction } = subject;
   return (
     <>
       {goal !== '' && (
@@ -126,7 +126,7 @@ function ExplanationSheet({
       </figure>
       {logs && <PrintedLogs {...logs} />}
       <StepList notes={notes} />
-      <HandoutFooter link={link} opens={opens} />
+      <HandoutFooter link={link} opens={linkTarget} />
       <WritingLines title={handoutText.notes} lines={6} />
     </>
   );

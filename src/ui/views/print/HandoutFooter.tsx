@@ -9,7 +9,7 @@ export interface HandoutLink {
 }
 
 /** Prints the link to the run, with a QR code. */
-export function HandoutFooter({ link, opens }: HandoutLink) {
+export function HandoutFooter({ link, opens: linkTarget }: HandoutLink) {
   if (link === '') return null;
   const code = encodeQrCode(link);
   return (
@@ -25,7 +25,7 @@ export function HandoutFooter({ link, opens }: HandoutLink) {
         </svg>
       )}
       <p>
-        {handoutText.opens[opens]}
+        {handoutText.opens[linkTarget]}
         <br />
         <span>{link}</span>
       </p>

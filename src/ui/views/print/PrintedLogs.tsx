@@ -25,14 +25,14 @@ const MAX_COMMAND_LENGTH = 5;
  * Prints the logs like the paper's figures, with terms and commands. It doesn't mark committed entries, which could
  * reveal an answer.
  */
-export function PrintedLogs({ logs, servers, clock, ...others }: PrintedLogsState) {
+export function PrintedLogs({ logs, servers, clock, ...membershipState }: PrintedLogsState) {
   if (logs.longest === 0) return null;
   const columns = lastColumns(logs, MAX_COLUMNS);
-  const { first } = columns;
+  const { first: firstIndex } = columns;
   const indexes = columnIndexes(columns);
-  const showsConfiguration = selectHasMembershipChanged(others);
+  const showsConfiguration = selectHasMembershipChanged(membershipState);
   // A snapshot may end before the first printed index, so it needs an extra column.
-  const hasLeadingColumn = first > 1 && servers.some((server) => server && server.snapshotIndex > 0);
+  const hasLeadingColumn = firstIndex > 1 && servers.some((server) => server && server.snapshotIndex > 0);
   const hidesCommands =
     indexes.length > MAX_COLUMNS_WITH_COMMANDS ||
     logs.entries.some((entry) => fullEntryText(entry).length > MAX_COMMAND_LENGTH);
@@ -56,12 +56,12 @@ export function PrintedLogs({ logs, servers, clock, ...others }: PrintedLogsStat
           {servers.slice(1).map(({ id, status, snapshotIndex, lastIndex }) => (
             <tr key={id}>
               <th scope="row">{handoutText.server(id, status)}</th>
-              {snapshotIndex > 0 && (hasLeadingColumn || snapshotIndex >= first) ? (
+              {snapshotIndex > 0 && (hasLeadingColumn || snapshotIndex >= firstIndex) ? (
                 <td data-snapshot="" colSpan={countCoveredColumns(columns, snapshotIndex) + (hasLeadingColumn ? 1 : 0)}>
                   {handoutText.snapshot(snapshotIndex)}
                 </td>
               ) : (
-                hasLeadingColumn && <td>{lastIndex > 0 && formatUpTo(Math.min(lastIndex, first - 1))}</td>
+                hasLeadingColumn && <td>{lastIndex > 0 && formatUpTo(Math.min(lastIndex, firstIndex - 1))}</td>
               )}
               {logRowCells(logOfServer(logs, id, snapshotIndex), columns).map(
                 ({ index, state, entry }) =>
@@ -76,7 +76,7 @@ export function PrintedLogs({ logs, servers, clock, ...others }: PrintedLogsStat
               )}
               {showsConfiguration && (
                 <td>
-                  <SubscriptText text={configurationName(others.members, id)} />
+                  <SubscriptText text={configurationName(membershipState.members, id)} />
                 </td>
               )}
             </tr>

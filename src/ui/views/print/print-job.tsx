@@ -17,12 +17,12 @@ import { handoutText } from './text.ts';
 /** Gathers the handout's data, and then opens the browser's print dialog. */
 export async function printHandout(): Promise<void> {
   const { scenario, lesson } = useStore.getState();
-  const [about, link] = await Promise.all([
+  const [subject, link] = await Promise.all([
     lesson ? subjectOfLesson(lesson) : scenario ? subjectOfScenario(scenario) : subjectFromScenarioText(''),
     linkToStart().catch(() => NO_LINK),
   ]);
   const questionMoment = firstQuestionMoment(useStore.getState());
-  renderHandout(about, link, questionMoment && (await fetchLogsAt(questionMoment)));
+  renderHandout(subject, link, questionMoment && (await fetchLogsAt(questionMoment)));
   window.print();
 }
 
@@ -38,8 +38,8 @@ export function prepareBrowserPrint(): () => void {
     const { scenario, lesson, run } = state;
     if (!run) return;
     const questionMoment = firstQuestionMoment(state);
-    const about = lesson ? subjectOfLesson(lesson) : subjectFromScenarioText(scenario?.text ?? '');
-    renderHandout(about, linkFromState(state), questionMoment && isAtMoment(state, questionMoment) ? state : null);
+    const subject = lesson ? subjectOfLesson(lesson) : subjectFromScenarioText(scenario?.text ?? '');
+    renderHandout(subject, linkFromState(state), questionMoment && isAtMoment(state, questionMoment) ? state : null);
   };
   window.addEventListener('beforeprint', onBeforePrint);
   return () => window.removeEventListener('beforeprint', onBeforePrint);
@@ -50,9 +50,9 @@ const NO_LINK: HandoutLink = { link: '', opens: 'start' };
 async function linkToStart(): Promise<HandoutLink> {
   const { scenario, lesson } = useStore.getState();
   if (lesson && !lesson.fromScenario) return linkToLesson(lesson);
-  const opens = scenario ? 'start' : 'moment';
-  const link = await actions.fetchLink(opens);
-  return link && !link.local ? { link: link.link, opens } : NO_LINK;
+  const linkTarget = scenario ? 'start' : 'moment';
+  const link = await actions.fetchLink(linkTarget);
+  return link && !link.local ? { link: link.link, opens: linkTarget } : NO_LINK;
 }
 
 /**
@@ -68,15 +68,15 @@ function linkFromState({ scenario, lesson }: State): HandoutLink {
 const linkToLesson = ({ lesson }: OpenLesson): HandoutLink =>
   shareableLink(`#lesson/${lesson.id}/${lesson.steps[0]!.id}`, 'lesson');
 
-function shareableLink(hash: string, opens: HandoutLink['opens']): HandoutLink {
+function shareableLink(hash: string, linkTarget: HandoutLink['opens']): HandoutLink {
   const link = actions.getShareBaseUrl() + hash;
-  return isLocalUrl(link) ? NO_LINK : { link, opens };
+  return isLocalUrl(link) ? NO_LINK : { link, opens: linkTarget };
 }
 
 let removeHandout: (() => void) | null = null;
 
 /** Renders the handout into the page until printing ends. `questionLogs` holds the logs at the first question. */
-function renderHandout(about: HandoutSubject, link: HandoutLink, questionLogs: PrintedLogsState | null): void {
+function renderHandout(subject: HandoutSubject, link: HandoutLink, questionLogs: PrintedLogsState | null): void {
   removeHandout?.();
   const state = useStore.getState();
   const { scenario, lesson, size, clock, headline } = state;
@@ -90,7 +90,7 @@ function renderHandout(about: HandoutSubject, link: HandoutLink, questionLogs: P
     root.render(
       <Handout
         {...link}
-        about={about}
+        about={subject}
         title={(lesson?.lesson ?? scenario)?.title || handoutText.cluster(size)}
         steps={steps}
         headline={handoutText.picture(formatClock(clock), headline.text)}

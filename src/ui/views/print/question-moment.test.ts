@@ -5,7 +5,7 @@ import { LESSONS } from '../../../content/lessons/index.ts';
 import { scene } from '../../testing/scene.ts';
 import { firstQuestionMoment } from './question-moment.ts';
 
-const asked = { events: 90, now: 1_150_000 };
+const questionMoment = { events: 90, now: 1_150_000 };
 const scenario: OpenScenario = {
   name: '',
   title: 'Cut',
@@ -13,13 +13,13 @@ const scenario: OpenScenario = {
   acts: scene.run!.commands,
   story: [
     { index: 0, moment: { events: 40, now: 900_000 }, note: 'S1 leads.', question: null },
-    { index: 1, moment: asked, note: '', question: { text: 'Who wins?', answers: [], until: '' } },
+    { index: 1, moment: questionMoment, note: '', question: { text: 'Who wins?', answers: [], until: '' } },
   ],
 };
 
 test("finds the time of a scenario's first question, regardless of the current time", () => {
-  expect(firstQuestionMoment({ ...scene, scenario })).toEqual(asked);
-  expect(firstQuestionMoment({ ...scene, scenario, events: 3, clock: 0 })).toEqual(asked);
+  expect(firstQuestionMoment({ ...scene, scenario })).toEqual(questionMoment);
+  expect(firstQuestionMoment({ ...scene, scenario, events: 3, clock: 0 })).toEqual(questionMoment);
   expect(firstQuestionMoment(scene)).toBeNull();
 });
 
@@ -31,9 +31,9 @@ test('returns null if the run has branched off or ends before the question', () 
 
 test("finds a lesson's first question only until it is answered", () => {
   const lesson = LESSONS.find(({ id }) => id === 'losing-a-leader')!;
-  const at = (step: number, phase: OpenLesson['position']['phase']): State => ({
+  const stateAt = (step: number, phase: OpenLesson['position']['phase']): State => ({
     ...scene,
-    hold: asked,
+    hold: questionMoment,
     lesson: {
       lesson,
       fromScenario: false,
@@ -43,8 +43,8 @@ test("finds a lesson's first question only until it is answered", () => {
       handCounts: [],
     },
   });
-  expect(firstQuestionMoment(at(0, 'reading'))).toEqual(asked);
-  expect(firstQuestionMoment(at(1, 'asking'))).toEqual(asked);
-  expect(firstQuestionMoment(at(1, 'explaining'))).toBeNull();
-  expect(firstQuestionMoment(at(2, 'reading'))).toBeNull();
+  expect(firstQuestionMoment(stateAt(0, 'reading'))).toEqual(questionMoment);
+  expect(firstQuestionMoment(stateAt(1, 'asking'))).toEqual(questionMoment);
+  expect(firstQuestionMoment(stateAt(1, 'explaining'))).toBeNull();
+  expect(firstQuestionMoment(stateAt(2, 'reading'))).toBeNull();
 });

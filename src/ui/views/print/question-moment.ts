@@ -15,8 +15,8 @@ import type { PrintedLogsState } from './PrintedLogs.tsx';
  * Returns the point at which the first question is asked, or null if that point is unreachable or on another branch.
  */
 export function firstQuestionMoment(state: State): Moment | null {
-  const { lesson, scenario, end, hold } = state;
-  if (lesson) return isFirstQuestionAhead(lesson) ? hold : null;
+  const { lesson, scenario, end, hold: holdMoment } = state;
+  if (lesson) return isFirstQuestionAhead(lesson) ? holdMoment : null;
   const step = scenario?.story.find(({ question }) => question !== null);
   const sharedEvents = Math.min(end.events, countEventsSharedWithScenario(state));
   return step && step.moment.events <= sharedEvents && isStepOnBranch(state, step) ? step.moment : null;
@@ -24,11 +24,11 @@ export function firstQuestionMoment(state: State): Moment | null {
 
 /** Whether the lesson's first question is still ahead, so that the run is held at that question. */
 function isFirstQuestionAhead({ lesson, position: { step, phase } }: OpenLesson): boolean {
-  const first = lesson.steps.findIndex(({ question }) => question !== undefined);
+  const firstQuestionIndex = lesson.steps.findIndex(({ question }) => question !== undefined);
   return (
-    step <= first &&
+    step <= firstQuestionIndex &&
     (phase === 'reading' || phase === 'asking') &&
-    runNameOfStep(lesson, step) === runNameOfStep(lesson, first)
+    runNameOfStep(lesson, step) === runNameOfStep(lesson, firstQuestionIndex)
   );
 }
 
@@ -37,21 +37,21 @@ export const isAtMoment = ({ events, clock }: Pick<State, 'events' | 'clock'>, m
 
 /** Seeks to `moment`, captures the state, and seeks back. Returns null if the seek fails. */
 export async function fetchLogsAt(moment: Moment): Promise<PrintedLogsState | null> {
-  const before = useStore.getState();
-  if (isAtMoment(before, moment)) return before;
+  const originalState = useStore.getState();
+  if (isAtMoment(originalState, moment)) return originalState;
   await goTo(moment);
   const stateAtMoment = useStore.getState();
-  await goTo({ events: before.events, now: before.clock });
-  if (before.playing) actions.play();
+  await goTo({ events: originalState.events, now: originalState.clock });
+  if (originalState.playing) actions.play();
   return isAtMoment(stateAtMoment, moment) ? stateAtMoment : null;
 }
 
 /** Seeks to `moment`. Resolves when the seek finishes or the worker stops responding. */
 function goTo(moment: Moment): Promise<void> {
-  const { jumps } = useStore.getState();
+  const { jumps: jumpCount } = useStore.getState();
   return new Promise((resolve) => {
     const unsubscribe = useStore.subscribe((state) => {
-      if (state.jumps === jumps && state.phase === 'ready') return;
+      if (state.jumps === jumpCount && state.phase === 'ready') return;
       unsubscribe();
       resolve();
     });

@@ -31,8 +31,8 @@ export interface StudentSheet {
 }
 
 export function studentSheetOf(steps: readonly HandoutStep[]): StudentSheet {
-  const first = steps.findIndex(({ question }) => question !== null);
-  const visibleSteps = first === -1 ? steps : steps.slice(0, first + 1);
+  const firstQuestionIndex = steps.findIndex(({ question }) => question !== null);
+  const visibleSteps = firstQuestionIndex === -1 ? steps : steps.slice(0, firstQuestionIndex + 1);
   return {
     notes: visibleSteps.filter(({ note }) => note !== '').map(({ time, note }) => ({ time, note })),
     questions: steps.flatMap(({ question }) => (question ? [{ text: question.text, options: question.options }] : [])),
@@ -75,18 +75,18 @@ function toHandoutQuestion({ text, prompt, because }: LessonQuestion): HandoutQu
 function answersOf(prompt: AnswerPrompt, because: string): readonly ScenarioAnswer[] {
   if (prompt.kind === 'choice')
     return prompt.answers.map((option) => {
-      const { wrong } = gradeOption(option);
-      return { text: optionText(option), ...(wrong === null ? { right: true, because } : wrongAnswer(wrong)) };
+      const { wrong: feedback } = gradeOption(option);
+      return { text: optionText(option), ...(feedback === null ? { right: true, because } : wrongAnswer(feedback)) };
     });
   const expectedMistakes = 'wrong' in prompt ? (prompt.wrong ?? []) : [];
   return [
     { text: correctAnswerText(prompt), right: true, because },
-    ...expectedMistakes.map(({ answer, ...wrong }) => ({ text: textOf(prompt, answer), ...wrongAnswer(wrong) })),
+    ...expectedMistakes.map(({ answer, ...feedback }) => ({ text: textOf(prompt, answer), ...wrongAnswer(feedback) })),
     { text: handoutText.otherwise, ...wrongAnswer(prompt.otherwise) },
   ];
 }
 
-const wrongAnswer = (wrong: WrongAnswerFeedback) => ({ right: false, because: feedbackText(wrong) });
+const wrongAnswer = (feedback: WrongAnswerFeedback) => ({ right: false, because: feedbackText(feedback) });
 
 function textOf(prompt: AnswerPrompt, answer: string | number | readonly number[]): string {
   if (prompt.kind === 'server') return questionText.servers([answer].flat().map(Number));

@@ -9,13 +9,13 @@ import { projectorText } from './text.ts';
 
 /** Back and next buttons, for presenting without a clicker. */
 export function ClickerButtons() {
-  const open = useStore(selectLesson);
+  const openLesson = useStore(selectLesson);
   return (
     <span className={styles.steps}>
       <Button look="headline" aria-label={projectorText.back} onMouseDown={keepFocus} onClick={actions.presentPrevious}>
         <icons.Left />
       </Button>
-      {open?.position.phase === 'ended' ? <NextLesson open={open} /> : <NextStep open={open} />}
+      {openLesson?.position.phase === 'ended' ? <NextLesson open={openLesson} /> : <NextStep open={openLesson} />}
     </span>
   );
 }
@@ -38,20 +38,20 @@ function Next({ unavailable = false, children }: { readonly unavailable?: boolea
   );
 }
 
-function NextStep({ open }: { readonly open: OpenLesson | null }) {
+function NextStep({ open: openLesson }: { readonly open: OpenLesson | null }) {
   const stopped = useStopped();
-  const justAsked = useStore((state) => state.questionJustOpened);
-  const { label, isPlaying, isDisabled } = nextProjectorAction(open, stopped);
+  const questionJustOpened = useStore((state) => state.questionJustOpened);
+  const { label, isPlaying, isDisabled } = nextProjectorAction(openLesson, stopped);
   return (
-    <Next unavailable={isDisabled || justAsked}>
+    <Next unavailable={isDisabled || questionJustOpened}>
       {isPlaying && <small>{stopped ? projectorText.next.stopped : projectorText.next.plays}</small>}
       {label}
     </Next>
   );
 }
 
-function NextLesson({ open }: { readonly open: OpenLesson }) {
-  const isLast = useNextLesson(open.lesson.id)?.next === null;
+function NextLesson({ open: openLesson }: { readonly open: OpenLesson }) {
+  const isLast = useNextLesson(openLesson.lesson.id)?.next === null;
   return <Next unavailable={isLast}>{isLast ? projectorText.next.end : projectorText.next.lesson}</Next>;
 }
 

@@ -34,14 +34,14 @@ function selectCaption({ lesson }: State): string {
  * The headline during a presentation: the cluster's status and a caption, with the presenter's buttons on the right.
  */
 export function ProjectorHeadline({ onNotes }: { readonly onNotes: () => void }) {
-  const { term, text, support, broken } = useStore(useShallow(spoilerFreeHeadline));
-  const unsafe = useStore((state) => state.unsafe);
+  const { term, text, support: subtitle, broken: hasViolation } = useStore(useShallow(spoilerFreeHeadline));
+  const disabledRuleIds = useStore((state) => state.unsafe);
   const caption = useStore(selectCaption);
   const hasEntries = useStore((state) => state.logs.longest > 0);
-  const disabledRules = unsafe.length > 0 && !broken ? brokenRulesSummary(unsafe) : '';
-  const secondLine = caption !== '' && !isLong(caption) ? caption : disabledRules || support;
+  const disabledRules = disabledRuleIds.length > 0 && !hasViolation ? brokenRulesSummary(disabledRuleIds) : '';
+  const secondLine = caption !== '' && !isLong(caption) ? caption : disabledRules || subtitle;
   return (
-    <header className={cx(headline.headline, styles.headline)} data-broken={broken || undefined}>
+    <header className={cx(headline.headline, styles.headline)} data-broken={hasViolation || undefined}>
       <HeadlineText term={term} text={text} support={secondLine} />
       <nav className={styles.nav} aria-label={projectorText.presentation}>
         {/* These buttons are for the presenter, and fade out when the pointer is idle. */}

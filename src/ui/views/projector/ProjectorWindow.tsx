@@ -15,13 +15,13 @@ const getScale = (): string =>
   String(Math.max(1, Math.min(window.innerHeight / HEIGHT, window.innerWidth / MIN_WIDTH)));
 
 /** The presentation's container. It scales up its content, and overlays the pointer ring and the blank screen. */
-export function ProjectorWindow({ className, style, children, ...others }: HTMLAttributes<HTMLDivElement>) {
+export function ProjectorWindow({ className, style, children, ...divProps }: HTMLAttributes<HTMLDivElement>) {
   const scale = useWindowValue(getScale, '1');
   return (
     <div
       className={cx(styles.window, className)}
       style={{ ...style, '--enlarged': scale } as CSSProperties}
-      {...others}
+      {...divProps}
     >
       {/* Animated layers are rasterized at one scale, so remount the content when the scale changes. */}
       <div key={scale} className={styles.enlarged}>
@@ -41,12 +41,12 @@ window.addEventListener('pointermove', ({ clientX: x, clientY: y }) => (lastPoin
 function LaserRing() {
   const pointer = useStore((state) => state.pointer);
   const ring = useRef<HTMLDivElement>(null);
-  const shown = pointer !== null;
+  const isVisible = pointer !== null;
   useEffect(() => {
     const moveRingTo = ({ x, y }: { readonly x: number; readonly y: number }) => {
       if (ring.current) ring.current.style.transform = `translate(${x}px, ${y}px)`;
     };
-    if (shown) moveRingTo(lastPointer);
+    if (isVisible) moveRingTo(lastPointer);
     if (pointer !== 'follows') return undefined;
     const move = ({ clientX: x, clientY: y }: PointerEvent) => moveRingTo({ x, y });
     // The click only fixes the ring in place, so keep it from reaching the element underneath.
@@ -62,8 +62,8 @@ function LaserRing() {
       window.removeEventListener('pointermove', move);
       for (const type of consumedEvents) window.removeEventListener(type, consume, { capture: true });
     };
-  }, [pointer, shown]);
-  if (!shown) return null;
+  }, [pointer, isVisible]);
+  if (!isVisible) return null;
   return (
     <div ref={ring} className={styles.ring} data-ring={pointer} aria-hidden="true">
       <i />
@@ -78,16 +78,16 @@ function Blank() {
   const blank = useStore((state) => state.blank);
   useEffect(() => {
     if (!blank) return undefined;
-    const show = (event: Event) => {
+    const dismissBlank = (event: Event) => {
       if (event instanceof KeyboardEvent && MODIFIERS.includes(event.key)) return;
       event.preventDefault();
       event.stopImmediatePropagation();
       if (event.type === 'keydown' || event.type === 'click') actions.setBlank(false);
     };
     const eventTypes = ['keydown', 'pointerdown', 'click'];
-    for (const eventType of eventTypes) window.addEventListener(eventType, show, { capture: true });
+    for (const eventType of eventTypes) window.addEventListener(eventType, dismissBlank, { capture: true });
     return () => {
-      for (const eventType of eventTypes) window.removeEventListener(eventType, show, { capture: true });
+      for (const eventType of eventTypes) window.removeEventListener(eventType, dismissBlank, { capture: true });
     };
   }, [blank]);
   return (

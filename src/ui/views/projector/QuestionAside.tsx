@@ -30,9 +30,9 @@ export function QuestionAside() {
 }
 
 /** Makes Enter reveal the answer even when a click has moved the focus to a server in the cluster view. */
-function useEnterToReveal(asking: boolean): void {
+function useEnterToReveal(isAsking: boolean): void {
   useEffect(() => {
-    if (!asking) return undefined;
+    if (!isAsking) return undefined;
     const onKeyDown = (event: KeyboardEvent) => {
       const isPlain = event.key === 'Enter' && !event.shiftKey && !event.ctrlKey && !event.altKey && !event.metaKey;
       if (!isPlain || !(event.target instanceof Element && event.target.closest('[data-thing]'))) return;
@@ -42,7 +42,7 @@ function useEnterToReveal(asking: boolean): void {
     };
     window.addEventListener('keydown', onKeyDown, { capture: true });
     return () => window.removeEventListener('keydown', onKeyDown, { capture: true });
-  }, [asking]);
+  }, [isAsking]);
 }
 
 function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; readonly question: LessonQuestion }) {
@@ -51,7 +51,7 @@ function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; reado
   const { text } = currentLessonStep(lesson);
   const choices = pollChoicesFor(question.prompt, size);
   // A question from a shared link has no correct answer to reveal.
-  const revealed = !question.ungraded && (position.phase === 'explaining' || position.phase === 'ended');
+  const isRevealed = !question.ungraded && (position.phase === 'explaining' || position.phase === 'ended');
   // Until the answer is revealed, the class sees only the total of these counts.
   const votes: readonly number[] = position.answer?.kind === 'hands' ? position.answer.hands : handCounts;
   const commonMistake = mostPopularWrongChoice(choices, votes);
@@ -80,7 +80,7 @@ function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; reado
       )}
       {position.phase === 'observing' ? (
         <Observation question={question} />
-      ) : revealed ? (
+      ) : isRevealed ? (
         <>
           {choices.length > 0 && <PollResults choices={choices} hands={votes} />}
           {choices.length === 0 && (
@@ -147,24 +147,24 @@ interface VoteButtonsProps {
  * Shows the options as large buttons that each add one vote. The count for each option stays hidden until the answer is
  * revealed.
  */
-function VoteButtons({ choices, open, total }: VoteButtonsProps) {
-  const short = areShortChoices(choices);
-  const typing = useStore((state) => state.typingHands);
+function VoteButtons({ choices, open: isCounting, total }: VoteButtonsProps) {
+  const hasShortChoices = areShortChoices(choices);
+  const isTyping = useStore((state) => state.typingHands);
   return (
     <>
-      {open && typing && choices.length > 0 && <HandCountInput choices={choices} />}
-      <ol className={styles.options} aria-label={projectorText.options} data-short={short || undefined}>
+      {isCounting && isTyping && choices.length > 0 && <HandCountInput choices={choices} />}
+      <ol className={styles.options} aria-label={projectorText.options} data-short={hasShortChoices || undefined}>
         {choices.map(({ text, detail = '' }, i) => (
           <li key={i}>
             <button
               type="button"
-              aria-label={projectorText.name(open, short ? '' : projectorText.letter(i), optionText({ text, detail }))}
-              aria-disabled={!open || undefined}
+              aria-label={projectorText.name(isCounting, hasShortChoices ? '' : projectorText.letter(i), optionText({ text, detail }))}
+              aria-disabled={!isCounting || undefined}
               // Keep a click from moving the focus, so that Enter still reveals the answer.
               onMouseDown={(event) => event.preventDefault()}
-              onClick={() => open && actions.countHand(i)}
+              onClick={() => isCounting && actions.countHand(i)}
             >
-              {!short && <span className={styles.letter}>{projectorText.letter(i)}</span>}
+              {!hasShortChoices && <span className={styles.letter}>{projectorText.letter(i)}</span>}
               <span>
                 <b>
                   <Prose text={text} plain />
@@ -180,12 +180,12 @@ function VoteButtons({ choices, open, total }: VoteButtonsProps) {
         ))}
       </ol>
       <p className={styles.foot}>
-        {open ? (
+        {isCounting ? (
           <>
             <Button look="primary" onClick={actions.revealAnswer}>
               {projectorText.reveal}
             </Button>
-            {choices.length > 0 && !typing && (
+            {choices.length > 0 && !isTyping && (
               <Button onClick={() => actions.setTypingHands(true)}>{projectorText.type}</Button>
             )}
             {total > 0 && (
@@ -194,7 +194,7 @@ function VoteButtons({ choices, open, total }: VoteButtonsProps) {
               </Button>
             )}
             {/* Hide the total during typing, because it would reveal the first option's count. */}
-            {choices.length > 0 && !typing && (
+            {choices.length > 0 && !isTyping && (
               <span role="status">{total === 0 ? projectorText.howToCount : projectorText.total(total)}</span>
             )}
           </>
@@ -217,21 +217,21 @@ function revealedText(choices: readonly AnswerOption[], index: number): string {
  */
 function PollResults({
   choices,
-  hands,
+  hands: voteCounts,
 }: {
   readonly choices: readonly AnswerOption[];
   readonly hands: readonly number[];
 }) {
-  const maxCount = max(hands) ?? 0;
-  const short = areShortChoices(choices);
+  const maxCount = max(voteCounts) ?? 0;
+  const hasShortChoices = areShortChoices(choices);
   return (
     <ul className={styles.histogram} aria-label={projectorText.chart}>
       {choices.map(({ text, detail = '', right = false }, i) => (
         <li key={i} data-right={right || undefined}>
           <span className="visually-hidden">
-            {projectorText.bar(optionText({ text, detail }), hands[i] ?? 0, right)}
+            {projectorText.bar(optionText({ text, detail }), voteCounts[i] ?? 0, right)}
           </span>
-          {!short && (
+          {!hasShortChoices && (
             <span className={styles.letter} aria-hidden="true">
               {projectorText.letter(i)}
             </span>
@@ -241,10 +241,10 @@ function PollResults({
               <Prose text={revealedText(choices, i)} plain />
               {right && <b> ✓ {projectorText.right}</b>}
             </span>
-            {maxCount > 0 && <i style={{ width: `${(100 * (hands[i] ?? 0)) / maxCount}%` }} />}
+            {maxCount > 0 && <i style={{ width: `${(100 * (voteCounts[i] ?? 0)) / maxCount}%` }} />}
           </span>
           <b className={styles.amount} aria-hidden="true">
-            {maxCount === 0 ? '' : (hands[i] ?? 0)}
+            {maxCount === 0 ? '' : (voteCounts[i] ?? 0)}
           </b>
         </li>
       ))}

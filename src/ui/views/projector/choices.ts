@@ -17,11 +17,11 @@ export function choiceOfDigit(choices: readonly AnswerOption[], digit: string): 
 /** Returns the wrong option with the most votes, or null if no wrong option has any. */
 export function mostPopularWrongChoice(
   choices: readonly AnswerOption[],
-  hands: readonly number[],
+  voteCounts: readonly number[],
 ): AnswerOption | null {
-  const missed = choices
-    .map((choice, i) => ({ choice, count: hands[i] ?? 0 }))
+  const wrongChoices = choices
+    .map((choice, i) => ({ choice, count: voteCounts[i] ?? 0 }))
     .filter(({ choice, count }) => !choice.right && count > 0)
     .sort((a, b) => b.count - a.count);
-  return missed[0]?.choice ?? null;
+  return wrongChoices[0]?.choice ?? null;
 }

@@ -17,7 +17,7 @@ export const selectProjectorShowsLogs = (state: State): boolean =>
   state.dock === 'timeline' && (state.projectorLogs ?? showsLogsByDefault(state));
 
 export function toggleProjectorLogs(): void {
-  const logs = !selectProjectorShowsLogs(useStore.getState());
-  actions.setProjectorLogs(logs);
-  if (logs) actions.setDock('timeline');
+  const showsLogs = !selectProjectorShowsLogs(useStore.getState());
+  actions.setProjectorLogs(showsLogs);
+  if (showsLogs) actions.setDock('timeline');
 }

@@ -11,22 +11,22 @@ interface NextAction {
 }
 
 /** `stopped` is true if the presenter has stopped playback. */
-export function nextProjectorAction(open: OpenLesson | null, stopped: boolean): NextAction {
-  const whilePaused = (label: string): NextAction => ({ label, isPlaying: false, isDisabled: false });
-  if (open === null) return whilePaused(projectorText.next.event);
-  const { lesson, position } = open;
+export function nextProjectorAction(openLesson: OpenLesson | null, stopped: boolean): NextAction {
+  const pausedAction = (label: string): NextAction => ({ label, isPlaying: false, isDisabled: false });
+  if (openLesson === null) return pausedAction(projectorText.next.event);
+  const { lesson, position } = openLesson;
   switch (position.phase) {
     case 'reading':
     case 'explaining':
-      return whilePaused(
+      return pausedAction(
         position.step === lesson.steps.length - 1 ? projectorText.next.finish : projectorText.next.step,
       );
     case 'doing':
-      return whilePaused(projectorText.next.skipTask);
+      return pausedAction(projectorText.next.skipTask);
     case 'asking':
-      return whilePaused(projectorText.reveal);
+      return pausedAction(projectorText.reveal);
     case 'observing':
-      return whilePaused(projectorText.continue);
+      return pausedAction(projectorText.continue);
     case 'going':
       return { label: projectorText.next.skipAhead, isPlaying: true, isDisabled: false };
     case 'watching':
@@ -37,6 +37,6 @@ export function nextProjectorAction(open: OpenLesson | null, stopped: boolean): 
         isDisabled: !stopped,
       };
     case 'ended':
-      return whilePaused(projectorText.next.lesson);
+      return pausedAction(projectorText.next.lesson);
   }
 }

@@ -33,25 +33,25 @@ export function ProjectorExplanationPanel() {
 
 /** The card at the end of a lesson, which introduces the next lesson. */
 export function ProjectorEnding() {
-  const open = useStore(selectLesson);
-  return open?.position.phase === 'ended' ? <EndingCard id={open.lesson.id} title={open.lesson.title} /> : null;
+  const openLesson = useStore(selectLesson);
+  return openLesson?.position.phase === 'ended' ? <EndingCard id={openLesson.lesson.id} title={openLesson.lesson.title} /> : null;
 }
 
 function EndingCard({ id, title }: { readonly id: string; readonly title: string }) {
-  const { next, plan } = useNextLesson(id) ?? {};
+  const { next: nextLesson, plan } = useNextLesson(id) ?? {};
   return (
     <section className={styles.ending} aria-label={projectorText.ending.end} role="status">
       <p>
         {projectorText.ending.end}: <SubscriptText text={title} />
         {plan && ` (${projectorText.ending.inPlan(plan.position, plan.total)})`}
       </p>
-      {next && (
+      {nextLesson && (
         <>
           <h2>
-            <SubscriptText text={projectorText.ending.next(next.title)} />
+            <SubscriptText text={projectorText.ending.next(nextLesson.title)} />
           </h2>
           <p>
-            <SubscriptText text={next.goal} />
+            <SubscriptText text={nextLesson.goal} />
           </p>
           <p className={question.foot}>
             <Button look="primary" onClick={actions.presentNext}>
@@ -61,7 +61,7 @@ function EndingCard({ id, title }: { readonly id: string; readonly title: string
           </p>
         </>
       )}
-      {next === null && <h2>{projectorText.ending.last}</h2>}
+      {nextLesson === null && <h2>{projectorText.ending.last}</h2>}
     </section>
   );
 }

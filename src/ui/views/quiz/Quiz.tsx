@@ -34,7 +34,7 @@ async function fetchContent(): Promise<Content> {
 const toLessons = () => actions.setPage('lessons');
 
 /** The sidebar id for the overview of all questions. */
-const ALL = 'all';
+const OVERVIEW_ID = 'all';
 
 /** The quiz page, with review questions and the user's results. */
 export function Quiz() {
@@ -66,11 +66,11 @@ export function Quiz() {
  * or otherwise the overview.
  */
 function initialView({ syllabus, due }: Content, preset: State['quizPreset']): QuizViewState {
-  const saved = takeSavedQuizView();
-  if (saved) return saved;
-  const requested = preset ? positionOfQuestion(quizSections(syllabus, due), preset.item, preset.form) : null;
-  const first = requested ?? (due.length > 0 ? { section: DUE_SECTION_ID, at: 0 } : null);
-  return { due, visits: first ? [{ ...first, given: -1 }] : [] };
+  const savedView = takeSavedQuizView();
+  if (savedView) return savedView;
+  const requestedPosition = preset ? positionOfQuestion(quizSections(syllabus, due), preset.item, preset.form) : null;
+  const firstPosition = requestedPosition ?? (due.length > 0 ? { section: DUE_SECTION_ID, at: 0 } : null);
+  return { due, visits: firstPosition ? [{ ...firstPosition, given: -1 }] : [] };
 }
 
 /**
@@ -85,18 +85,18 @@ function Questions({ preset, ...content }: Content & { readonly preset: State['q
   const visit = visits.at(-1);
   const section = sections.find(({ id }) => id === visit?.section);
   const question = visit && section?.questions[visit.at];
-  const next = nextQuestionAfter(sections, visit ?? { section: ALL, at: -1 }, progress);
+  const nextQuestion = nextQuestionAfter(sections, visit ?? { section: OVERVIEW_ID, at: -1 }, progress);
 
-  const go = ({ section: to, at }: QuizPosition) =>
-    setView({ due, visits: [...visits, { section: to, at, given: -1 }] });
+  const goToQuestion = ({ section: sectionId, at: questionIndex }: QuizPosition) =>
+    setView({ due, visits: [...visits, { section: sectionId, at: questionIndex, given: -1 }] });
   const choose = (id: string) => {
-    const chosen = sections.find((candidate) => candidate.id === id);
-    if (chosen) go(firstQuestionOf(chosen, progress));
+    const chosenSection = sections.find((candidate) => candidate.id === id);
+    if (chosenSection) goToQuestion(firstQuestionOf(chosenSection, progress));
     else setView({ due, visits: [] });
   };
   return (
     <div className={cx(page.columns, styles.quiz)}>
-      <QuizSidebar sections={sections} chosen={section?.id ?? ALL} onChoose={choose} />
+      <QuizSidebar sections={sections} chosen={section?.id ?? OVERVIEW_ID} onChoose={choose} />
       <div className={page.middle}>
         {section && visit && question ? (
           <QuizQuestionCard
@@ -109,12 +109,12 @@ function Questions({ preset, ...content }: Content & { readonly preset: State['q
                 ? quizText.dueDone
                 : ''
             }
-            next={quizText.next[next.kind](sections.find(({ id }) => id === next.section)!.title)}
-            onAnswer={(given) => {
-              setView({ due, visits: [...visits.slice(0, -1), { ...visit, given }] });
-              actions.answerQuiz(question, given);
+            next={quizText.next[nextQuestion.kind](sections.find(({ id }) => id === nextQuestion.section)!.title)}
+            onAnswer={(chosenOption) => {
+              setView({ due, visits: [...visits.slice(0, -1), { ...visit, given: chosenOption }] });
+              actions.answerQuiz(question, chosenOption);
             }}
-            onNext={() => go(next)}
+            onNext={() => goToQuestion(nextQuestion)}
             onPrevious={visits.length > 1 ? () => setView({ due, visits: visits.slice(0, -1) }) : null}
             onProof={() => void openProofRun(question, view)}
           />
@@ -126,7 +126,7 @@ function Questions({ preset, ...content }: Content & { readonly preset: State['q
                 title={title}
                 questions={questions}
                 progress={progress}
-                onGo={(at) => go({ section: id, at })}
+                onGo={(questionIndex) => goToQuestion({ section: id, at: questionIndex })}
               />
             ))}
           </div>
@@ -139,7 +139,7 @@ function Questions({ preset, ...content }: Content & { readonly preset: State['q
             questions={section.questions}
             currentIndex={visit?.at}
             progress={progress}
-            onGo={(at) => go({ section: section.id, at })}
+            onGo={(questionIndex) => goToQuestion({ section: section.id, at: questionIndex })}
           />
         )}
         <QuizResults items={syllabus.quiz.map(({ id }) => id)} progress={progress} />
@@ -180,7 +180,7 @@ function QuizSidebar({ sections, chosen, onChoose }: SidebarProps) {
         <h2>{quizText.topics}</h2>
         <ul className={sidebar.packs}>
           {row(
-            ALL,
+            OVERVIEW_ID,
             quizText.all,
             sum(topics, ({ questions }) => questions.length),
           )}

@@ -40,29 +40,29 @@ interface Props {
 export function QuizQuestionCard({
   question,
   position,
-  given,
+  given: submittedOption,
   note,
-  next,
+  next: nextLabel,
   onAnswer,
   onNext,
   onPrevious,
   onProof,
 }: Props) {
-  const [chosen, setChosen] = useState(-1);
-  const isSubmitted = given >= 0;
+  const [chosenIndex, setChosenIndex] = useState(-1);
+  const isSubmitted = submittedOption >= 0;
   const heading = useRef<HTMLHeadingElement>(null);
   const { text, answers } = question.variant;
   useEffect(() => heading.current?.focus(), []);
 
   const submit = () => {
-    if (chosen >= 0) onAnswer(chosen);
+    if (chosenIndex >= 0) onAnswer(chosenIndex);
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.repeat) return;
     const digit = Number(event.key);
-    const onButton = event.target instanceof HTMLButtonElement;
-    if (!isSubmitted && digit >= 1 && digit <= answers.length) setChosen(digit - 1);
-    else if (event.key === 'Enter' && !onButton) (isSubmitted ? onNext : submit)();
+    const isButtonFocused = event.target instanceof HTMLButtonElement;
+    if (!isSubmitted && digit >= 1 && digit <= answers.length) setChosenIndex(digit - 1);
+    else if (event.key === 'Enter' && !isButtonFocused) (isSubmitted ? onNext : submit)();
     else return;
     event.preventDefault();
   };
@@ -73,15 +73,15 @@ export function QuizQuestionCard({
         <Prose text={text} plain />
       </h2>
       {isSubmitted ? (
-        <Answered asked={question.variant} chosen={given} />
+        <Answered asked={question.variant} chosen={submittedOption} />
       ) : (
-        <OptionCards options={answers} chosen={chosen} onChoose={setChosen} />
+        <OptionCards options={answers} chosen={chosenIndex} onChoose={setChosenIndex} />
       )}
       <div className={styles.actions}>
         {isSubmitted ? (
           <>
             <Button look="primary" onClick={onNext}>
-              {next}
+              {nextLabel}
             </Button>
             <Button onClick={onProof}>
               <icons.Play />
@@ -90,10 +90,10 @@ export function QuizQuestionCard({
           </>
         ) : (
           <>
-            <Button look="primary" unavailable={chosen < 0} aria-describedby="to-do" onClick={submit}>
+            <Button look="primary" unavailable={chosenIndex < 0} aria-describedby="to-do" onClick={submit}>
               {quizText.submit}
             </Button>
-            <Button onClick={onNext}>{next}</Button>
+            <Button onClick={onNext}>{nextLabel}</Button>
           </>
         )}
         {onPrevious && <Button onClick={onPrevious}>{quizText.previous}</Button>}
@@ -101,7 +101,7 @@ export function QuizQuestionCard({
       {/* This hint is below the buttons and present until submission, so that nothing moves when an option is chosen. */}
       {!isSubmitted && (
         <p id="to-do" className={styles.small}>
-          {chosen < 0 ? quizText.chooseFirst : quizText.thenSubmit}
+          {chosenIndex < 0 ? quizText.chooseFirst : quizText.thenSubmit}
         </p>
       )}
       {note !== '' && <p className={styles.small}>{note}</p>}
@@ -112,27 +112,27 @@ export function QuizQuestionCard({
 /**
  * Shows the user's answer, the misconception behind it if it is wrong, and the correct answer with its explanation.
  */
-function Answered({ asked, chosen }: { readonly asked: MultipleChoiceQuestion; readonly chosen: number }) {
+function Answered({ asked: variant, chosen: chosenIndex }: { readonly asked: MultipleChoiceQuestion; readonly chosen: number }) {
   const verdict = useRef<HTMLDivElement>(null);
-  const given = asked.answers[chosen]!;
-  const { wrong } = gradeOption(given);
-  const right = correctOptions(asked).map(optionText);
+  const chosenAnswer = variant.answers[chosenIndex]!;
+  const { wrong: mistake } = gradeOption(chosenAnswer);
+  const correctTexts = correctOptions(variant).map(optionText);
   // The option that had the focus is gone, so move the focus to the explanation.
   useEffect(() => verdict.current?.focus(), []);
   return (
     <div ref={verdict} className={styles.verdict} tabIndex={-1}>
       <AnswerVerdict
-        right={!wrong}
-        label={wrong ? questionText.wrong : questionText.right}
+        right={!mistake}
+        label={mistake ? questionText.wrong : questionText.right}
         strong
-        text={optionText(given)}
+        text={optionText(chosenAnswer)}
       />
-      {wrong && <MisconceptionNote wrong={wrong} />}
-      {wrong &&
-        right.map((option) => <AnswerVerdict key={option} right label={quizText.correctAnswer} strong text={option} />)}
+      {mistake && <MisconceptionNote wrong={mistake} />}
+      {mistake &&
+        correctTexts.map((option) => <AnswerVerdict key={option} right label={quizText.correctAnswer} strong text={option} />)}
       <div>
         <p>
-          <Prose text={correctExplanation(asked)} />
+          <Prose text={correctExplanation(variant)} />
         </p>
         <QuizRuleCard />
       </div>

@@ -18,13 +18,13 @@ interface ListProps {
 
 /** Lists questions with the user's record on each. The list has one tab stop, and the arrow keys move within it. */
 export function QuestionList({ title, questions, currentIndex, progress, onGo }: ListProps) {
-  const heading = useId();
+  const headingId = useId();
   return (
-    <section aria-labelledby={heading}>
-      <h2 id={heading}>{title}</h2>
+    <section aria-labelledby={headingId}>
+      <h2 id={headingId}>{title}</h2>
       <ol className={styles.list} onKeyDown={(event) => void moveRovingFocus(event, 'button', 'vertical')}>
         {questions.map((question, i) => {
-          const { right, total } = tallyForQuestion(question, progress);
+          const { right: correctCount, total } = tallyForQuestion(question, progress);
           return (
             <li key={`${question.item.id}/${question.variantIndex}`}>
               <button
@@ -38,7 +38,7 @@ export function QuestionList({ title, questions, currentIndex, progress, onGo }:
                 </span>
                 {/* The overview omits "Not answered yet", because repeating it for every question would be noise. */}
                 {total > 0 ? (
-                  <small>{quizText.times(right, total)}</small>
+                  <small>{quizText.times(correctCount, total)}</small>
                 ) : (
                   currentIndex !== undefined && <small>{quizText.notYet}</small>
                 )}

@@ -32,7 +32,7 @@ const syllabus: Syllabus = {
   quiz: [item('q01'), item('q02'), item('q05'), item('q18')],
 };
 const answer = (question: string, right: boolean) => ({ question, right, given: '', misconception: '', when: '' });
-const answered = (...answers: LessonProgress['answers']): LessonProgress => ({ lessons: {}, answers });
+const progressWith = (...answers: LessonProgress['answers']): LessonProgress => ({ lessons: {}, answers });
 const due = (id: string, variantIndex: number): DueQuizItem => ({
   item: item(id),
   variantIndex,
@@ -61,43 +61,43 @@ describe('quiz sections', () => {
 });
 
 describe('the next question', () => {
-  const first = [answer('q01/1', false), answer('q02/1', true)];
-  const elections = [...first, answer('q01/2', true), answer('q02/2', false)];
-  const after = (at: number, progress: LessonProgress, section = 'elections') => {
+  const firstAnswers = [answer('q01/1', false), answer('q02/1', true)];
+  const electionAnswers = [...firstAnswers, answer('q01/2', true), answer('q02/2', false)];
+  const nextAfter = (at: number, progress: LessonProgress, section = 'elections') => {
     const { kind, ...position } = nextQuestionAfter(sections, { section, at }, progress);
     return `${kind}: ${position.section} ${position.at}`;
   };
   test('is an unanswered question of the same topic, wrapping around at its end', () => {
-    expect(after(1, answered(...first))).toBe('new: elections 2');
-    expect(after(3, answered(...first))).toBe('new: elections 2');
+    expect(nextAfter(1, progressWith(...firstAnswers))).toBe('new: elections 2');
+    expect(nextAfter(3, progressWith(...firstAnswers))).toBe('new: elections 2');
   });
-  test('is a missed question once the topic has no new ones, but never the one just questions', () => {
-    expect(after(3, answered(...elections))).toBe('wrong: elections 0');
-    expect(after(0, answered(...elections))).toBe('wrong: elections 3');
+  test('is a missed question once the topic has no new ones, but never the question that was just answered', () => {
+    expect(nextAfter(3, progressWith(...electionAnswers))).toBe('wrong: elections 0');
+    expect(nextAfter(0, progressWith(...electionAnswers))).toBe('wrong: elections 3');
   });
   test('is in the next topic once the topic is finished, and earlier missed questions come back later', () => {
-    const corrected = [...elections, answer('q01/1', true)];
-    expect(after(3, answered(...corrected))).toBe('topic: safety 0');
-    const further = [...corrected, answer('q05/1', true), answer('q05/2', true)];
-    expect(after(1, answered(...further), 'safety')).toBe('wrong: elections 3');
+    const correctedAnswers = [...electionAnswers, answer('q01/1', true)];
+    expect(nextAfter(3, progressWith(...correctedAnswers))).toBe('topic: safety 0');
+    const laterAnswers = [...correctedAnswers, answer('q05/1', true), answer('q05/2', true)];
+    expect(nextAfter(1, progressWith(...laterAnswers), 'safety')).toBe('wrong: elections 3');
   });
   test('always exists, because the quiz cycles through all questions', () => {
-    let position: QuizPosition = firstQuestionOf(sections[0]!, answered());
-    let progress = answered();
-    const seen: string[] = [];
+    let position: QuizPosition = firstQuestionOf(sections[0]!, progressWith());
+    let progress = progressWith();
+    const askedKeys: string[] = [];
     for (let i = 0; i < 24; i++) {
       const { item, variantIndex } = sections.find(({ id }) => id === position.section)!.questions[position.at]!;
-      seen.push(`${item.id}/${variantIndex + 1}`);
-      progress = answered(...progress.answers, answer(seen.at(-1)!, true));
+      askedKeys.push(`${item.id}/${variantIndex + 1}`);
+      progress = progressWith(...progress.answers, answer(askedKeys.at(-1)!, true));
       position = nextQuestionAfter(sections, position, progress);
     }
-    expect(new Set(seen.slice(0, 8)).size).toBe(8);
-    expect(seen.slice(8, 16)).toEqual(seen.slice(0, 8));
+    expect(new Set(askedKeys.slice(0, 8)).size).toBe(8);
+    expect(askedKeys.slice(8, 16)).toEqual(askedKeys.slice(0, 8));
   });
   test("is the next due question, and after the last of those, the first topic's question", () => {
-    const withDue = quizSections(syllabus, [due('q05', 1), due('q01', 0)]);
-    expect(nextQuestionAfter(withDue, { section: 'due', at: 0 }, answered())).toMatchObject({ section: 'due', at: 1 });
-    expect(nextQuestionAfter(withDue, { section: 'due', at: 1 }, answered())).toMatchObject({
+    const sectionsWithDue = quizSections(syllabus, [due('q05', 1), due('q01', 0)]);
+    expect(nextQuestionAfter(sectionsWithDue, { section: 'due', at: 0 }, progressWith())).toMatchObject({ section: 'due', at: 1 });
+    expect(nextQuestionAfter(sectionsWithDue, { section: 'due', at: 1 }, progressWith())).toMatchObject({
       section: 'elections',
       at: 0,
     });
@@ -105,12 +105,12 @@ describe('the next question', () => {
 });
 
 test('a topic starts at its first unanswered question, even if another topic has missed questions', () => {
-  const progress = answered(answer('q05/1', false), answer('q01/1', true));
+  const progress = progressWith(answer('q05/1', false), answer('q01/1', true));
   expect(firstQuestionOf(sections[0]!, progress)).toMatchObject({ section: 'elections', at: 1 });
 });
 
 test('answers are counted for each variant, and lesson predictions are counted separately', () => {
-  const progress = answered(
+  const progress = progressWith(
     answer('votes/a', true),
     answer('q01/1', false),
     answer('q010/1', true),

@@ -17,12 +17,12 @@ export interface QuizPosition {
 }
 
 export const DUE_SECTION_ID = 'due';
-const OTHER = 'other';
+const OTHER_TOPIC_ID = 'other';
 
 /** Returns the due questions, if any, followed by all questions by topic. No question needs to be unlocked first. */
 export function quizSections({ parts, lessons, quiz }: Syllabus, due: readonly DueQuizItem[]): readonly QuizSection[] {
-  const partOf = ({ id }: QuizItem): string => lessons.find((lesson) => lesson.quiz.includes(id))?.part ?? OTHER;
-  const topics = [...parts, { id: OTHER, title: quizText.other }].map(({ id, title }) => ({
+  const partOf = ({ id }: QuizItem): string => lessons.find((lesson) => lesson.quiz.includes(id))?.part ?? OTHER_TOPIC_ID;
+  const topics = [...parts, { id: OTHER_TOPIC_ID, title: quizText.other }].map(({ id, title }) => ({
     id,
     title,
     questions: variantsOf(quiz.filter((item) => partOf(item) === id)),
@@ -34,10 +34,10 @@ export function quizSections({ parts, lessons, quiz }: Syllabus, due: readonly D
 
 /** Lists each variant as a separate question, ordered so that the variants of one item are far apart. */
 function variantsOf(items: readonly QuizItem[]): readonly DueQuizItem[] {
-  const all = items.flatMap((item) =>
+  const variants = items.flatMap((item) =>
     item.variants.map((variant, variantIndex): DueQuizItem => ({ item, variantIndex, variant })),
   );
-  return all.sort((a, b) => a.variantIndex - b.variantIndex);
+  return variants.sort((a, b) => a.variantIndex - b.variantIndex);
 }
 
 /** Finds a variant of a quiz item in the topic sections. `variantIndex` is the variant's zero-based index. */
@@ -72,23 +72,23 @@ export function nextQuestionAfter(
   if (section === DUE_SECTION_ID && due && at + 1 < due.questions.length) return { section, at: at + 1, kind: 'new' };
   const topics = sections.filter(({ id }) => id !== DUE_SECTION_ID);
   const topicIndex = topics.findIndex(({ id }) => id === section);
-  const others = [...topics.slice(topicIndex + 1), ...topics.slice(0, Math.max(0, topicIndex))];
+  const otherTopics = [...topics.slice(topicIndex + 1), ...topics.slice(0, Math.max(0, topicIndex))];
   const candidatesIn = (topic: QuizSection) =>
     topic.questions.map((question, i) => {
-      const last = answers.findLastIndex(isAnswerTo(question));
-      const unseen = topic.id === section ? 'new' : 'topic';
-      const kind: NextQuizQuestion['kind'] = last < 0 ? unseen : answers[last]!.right ? 'again' : 'wrong';
-      return { section: topic.id, at: i, kind, last };
+      const lastAnswerIndex = answers.findLastIndex(isAnswerTo(question));
+      const unansweredKind = topic.id === section ? 'new' : 'topic';
+      const kind: NextQuizQuestion['kind'] = lastAnswerIndex < 0 ? unansweredKind : answers[lastAnswerIndex]!.right ? 'again' : 'wrong';
+      return { section: topic.id, at: i, kind, last: lastAnswerIndex };
     });
   const currentTopic = topicIndex < 0 ? [] : candidatesIn(topics[topicIndex]!);
-  const all = [
+  const candidates = [
     ...currentTopic.slice(at + 1),
     ...currentTopic.slice(0, Math.max(0, at)),
-    ...others.flatMap(candidatesIn),
+    ...otherTopics.flatMap(candidatesIn),
   ];
   // Among answered questions, prefer the one that was answered longest ago.
-  all.sort((a, b) => PRIORITIES.indexOf(a.kind) - PRIORITIES.indexOf(b.kind) || a.last - b.last);
-  return all[0]!;
+  candidates.sort((a, b) => PRIORITIES.indexOf(a.kind) - PRIORITIES.indexOf(b.kind) || a.last - b.last);
+  return candidates[0]!;
 }
 
 /** Returns the question that a section starts with: an unanswered one if possible, and then a missed one. */
@@ -109,13 +109,13 @@ const isAnswerTo =
   ({ question }: GivenAnswer): boolean =>
     question === quizVariantKey(item.id, variantIndex);
 
-const count = (answers: readonly GivenAnswer[]): AnswerTally => ({
+const tally = (answers: readonly GivenAnswer[]): AnswerTally => ({
   right: answers.filter(({ right }) => right).length,
   total: answers.length,
 });
 
 export const tallyForQuestion = (question: DueQuizItem, { answers }: LessonProgress): AnswerTally =>
-  count(answers.filter(isAnswerTo(question)));
+  tally(answers.filter(isAnswerTo(question)));
 
 export function tallyAnswers(
   items: readonly string[],
@@ -123,7 +123,7 @@ export function tallyAnswers(
 ): { readonly quiz: AnswerTally; readonly lessons: AnswerTally } {
   const isQuiz = ({ question }: GivenAnswer) => items.includes(question.split('/')[0]!);
   return {
-    quiz: count(answers.filter(isQuiz)),
-    lessons: count(answers.filter((answer) => !isQuiz(answer))),
+    quiz: tally(answers.filter(isQuiz)),
+    lessons: tally(answers.filter((answer) => !isQuiz(answer))),
   };
 }

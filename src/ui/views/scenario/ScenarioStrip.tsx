@@ -121,8 +121,8 @@ function StoryText({ step, steps, isOffScenario, isWhatIfReplay }: ScenarioStory
 
 /** The step counter, and the buttons for the previous and next steps. */
 function StoryButtons({ steps, stepIndex }: ScenarioStoryPosition) {
-  const before = steps[stepIndex - 1];
-  const after = steps[stepIndex + 1];
+  const previousStep = steps[stepIndex - 1];
+  const nextStep = steps[stepIndex + 1];
   return (
     <div className={styles.buttons}>
       <span className={styles.count}>
@@ -131,12 +131,12 @@ function StoryButtons({ steps, stepIndex }: ScenarioStoryPosition) {
       </span>
       <IconButton
         label={scenarioStripText.previous}
-        unavailable={!before}
-        onClick={() => before && goToStoryStep(before)}
+        unavailable={!previousStep}
+        onClick={() => previousStep && goToStoryStep(previousStep)}
       >
         <icons.Left />
       </IconButton>
-      <IconButton label={scenarioStripText.next} unavailable={!after} onClick={() => after && goToStoryStep(after)}>
+      <IconButton label={scenarioStripText.next} unavailable={!nextStep} onClick={() => nextStep && goToStoryStep(nextStep)}>
         <icons.Right />
       </IconButton>
     </div>
@@ -165,56 +165,56 @@ function useAnswerToggle({ step, isOffScenario }: ScenarioStoryPosition) {
   const id = useId();
   const [revealedStep, setRevealedStep] = useState<number | null>(null);
   const question = isOffScenario ? null : (step?.question ?? null);
-  const shown = question !== null && step?.index === revealedStep;
+  const isAnswerShown = question !== null && step?.index === revealedStep;
   return {
     id,
     question,
-    shown,
-    onToggle: () => setRevealedStep(shown || !step ? null : step.index),
+    shown: isAnswerShown,
+    onToggle: () => setRevealedStep(isAnswerShown || !step ? null : step.index),
     /** Escape hides the answer, and takes priority over the global shortcut. */
     onKeyDown: (event: KeyboardEvent) => {
-      if (event.key !== 'Escape' || !shown) return;
+      if (event.key !== 'Escape' || !isAnswerShown) return;
       event.stopPropagation();
       setRevealedStep(null);
     },
   };
 }
 
-function AnswerButton({ id, question, shown, onToggle }: AnswerToggle) {
+function AnswerButton({ id, question, shown: isAnswerShown, onToggle }: AnswerToggle) {
   if (!question) return null;
   return (
-    <Button className={styles.answering} aria-expanded={shown} aria-controls={id} onClick={onToggle}>
-      {shown ? scenarioStripText.hide : scenarioStripText.show}
+    <Button className={styles.answering} aria-expanded={isAnswerShown} aria-controls={id} onClick={onToggle}>
+      {isAnswerShown ? scenarioStripText.hide : scenarioStripText.show}
     </Button>
   );
 }
 
 /** Lists the question's options for a show of hands. Once the answer is shown, it marks and explains each option. */
-function Answers({ id, question, shown }: AnswerToggle) {
+function Answers({ id, question, shown: isAnswerShown }: AnswerToggle) {
   if (!question) return null;
   return (
     <ol
       id={id}
       className={styles.answers}
-      aria-label={shown ? scenarioStripText.answers : scenarioStripText.options}
-      data-shown={shown}
+      aria-label={isAnswerShown ? scenarioStripText.answers : scenarioStripText.options}
+      data-shown={isAnswerShown}
     >
-      {question.answers.map(({ text, right, because }, i) => (
-        <li key={i} data-right={right}>
-          {shown ? (
-            <TickOrCross right={right} label={right ? scenarioStripText.right : scenarioStripText.wrong} />
+      {question.answers.map(({ text, right: isCorrect, because: explanation }, i) => (
+        <li key={i} data-right={isCorrect}>
+          {isAnswerShown ? (
+            <TickOrCross right={isCorrect} label={isCorrect ? scenarioStripText.right : scenarioStripText.wrong} />
           ) : (
             <b aria-hidden="true">{scenarioStripText.letter(i)}</b>
           )}
           <span>
-            {shown ? (
+            {isAnswerShown ? (
               <b>
                 <SubscriptText text={text} />
               </b>
             ) : (
               <SubscriptText text={text} />
             )}{' '}
-            {shown && <SubscriptText text={because} />}
+            {isAnswerShown && <SubscriptText text={explanation} />}
           </span>
         </li>
       ))}

@@ -35,31 +35,31 @@ export function SearchDialog({
   const [expandedKind, setExpandedKind] = useState<SearchEntryKind | null>(null);
   const [activeIndex, setActiveIndex] = useState(-1);
   const field = useRef<HTMLInputElement>(null);
-  const list = useId();
+  const listId = useId();
 
-  const find = useMemo(() => {
+  const runSearch = useMemo(() => {
     const { lesson } = useStore.getState();
     return content ? createSearch(buildSearchEntries({ ...content, searchableActions, lesson }), GLOSSARY) : null;
   }, [content, searchableActions]);
-  const typed = text.trim();
-  const results = useMemo(() => (find && typed !== '' ? find(typed) : null), [find, typed]);
-  const { row, around } = SIZES[useNarrow() ? 'narrow' : 'wide'];
-  const maxRows = Math.max(MIN_ROWS, Math.floor((window.innerHeight - around) / row));
+  const query = text.trim();
+  const results = useMemo(() => (runSearch && query !== '' ? runSearch(query) : null), [runSearch, query]);
+  const { row: rowHeight, around: chromeHeight } = SIZES[useNarrow() ? 'narrow' : 'wide'];
+  const maxRows = Math.max(MIN_ROWS, Math.floor((window.innerHeight - chromeHeight) / rowHeight));
   const groups = results ? optionsForResults(results, maxRows, expandedKind) : topicOptions(GLOSSARY);
   const choices = groups.flatMap((group) => group.choices);
-  const idOf = (choice: SearchOption) => `${list}-${choices.indexOf(choice)}`;
-  const active = choices[activeIndex];
+  const idOf = (choice: SearchOption) => `${listId}-${choices.indexOf(choice)}`;
+  const activeOption = choices[activeIndex];
 
   useEffect(() => field.current?.focus(), []);
-  const activeId = active && idOf(active);
+  const activeId = activeOption && idOf(activeOption);
   useEffect(() => {
     if (activeId) document.getElementById(activeId)?.scrollIntoView({ block: 'nearest' });
   }, [activeId]);
 
-  const search = (next: string) => {
-    setText(next);
+  const search = (newText: string) => {
+    setText(newText);
     setExpandedKind(null);
-    setActiveIndex(next.trim() === '' ? -1 : 0);
+    setActiveIndex(newText.trim() === '' ? -1 : 0);
   };
   const choose = (choice: SearchOption) => {
     if (choice.kind === 'word') search(choice.word);
@@ -77,10 +77,10 @@ export function SearchDialog({
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing) return;
-    const last = choices.length - 1;
-    if (event.key === 'ArrowDown') setActiveIndex(activeIndex >= last ? 0 : activeIndex + 1);
-    else if (event.key === 'ArrowUp') setActiveIndex(activeIndex <= 0 ? last : activeIndex - 1);
-    else if (event.key === 'Enter' && active) choose(active);
+    const lastIndex = choices.length - 1;
+    if (event.key === 'ArrowDown') setActiveIndex(activeIndex >= lastIndex ? 0 : activeIndex + 1);
+    else if (event.key === 'ArrowUp') setActiveIndex(activeIndex <= 0 ? lastIndex : activeIndex - 1);
+    else if (event.key === 'Enter' && activeOption) choose(activeOption);
     else if (event.key === 'Escape' && expandedKind) {
       setExpandedKind(null);
       setActiveIndex(0);
@@ -97,7 +97,7 @@ export function SearchDialog({
         type="text"
         role="combobox"
         aria-expanded={choices.length > 0}
-        aria-controls={list}
+        aria-controls={listId}
         aria-autocomplete="list"
         aria-activedescendant={activeId}
         placeholder={searchText.field}
@@ -105,12 +105,12 @@ export function SearchDialog({
       />
       {content ? (
         <>
-          <SearchSummary typed={typed} results={results} />
+          <SearchSummary typed={query} results={results} />
           <SearchOptions
-            id={list}
+            id={listId}
             groups={groups}
             terms={results?.terms ?? []}
-            active={active}
+            active={activeOption}
             idOf={idOf}
             onChoose={choose}
           />

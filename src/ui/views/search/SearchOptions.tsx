@@ -20,34 +20,36 @@ export interface SearchOptionGroup {
   readonly choices: readonly SearchOption[];
 }
 
-const word = (term: string): SearchOption => ({ kind: 'word', word: term });
+const wordOption = (term: string): SearchOption => ({ kind: 'word', word: term });
 
 /** The glossary topics, which are shown before the user types anything. */
 export const topicOptions = (concepts: readonly GlossarySection[]): readonly SearchOptionGroup[] =>
-  concepts.map(({ title, entries }) => ({ title, choices: entries.map(({ name }) => word(name)) }));
+  concepts.map(({ title, entries }) => ({ title, choices: entries.map(({ name }) => wordOption(name)) }));
 
-/** Builds the list from at most `maxRows` results. If `only` is set, it lists all results of that kind instead. */
+/**
+ * Builds the list from at most `maxRows` results. If `expandedKind` is set, it lists all results of that kind instead.
+ */
 export function optionsForResults(
   { groups, topic, suggestions }: SearchResults,
   maxRows: number,
-  only: SearchEntryKind | null,
+  expandedKind: SearchEntryKind | null,
 ): readonly SearchOptionGroup[] {
   if (groups.length === 0 && !topic)
     return [
       {
         title: searchText.suggestions,
-        choices: (suggestions.length > 0 ? suggestions : searchText.examples).map(word),
+        choices: (suggestions.length > 0 ? suggestions : searchText.examples).map(wordOption),
       },
     ];
   const rowCounts = rowsPerGroup(groups, maxRows);
   return groups.flatMap(({ kind, hits }, i) => {
-    if (only !== null && only !== kind) return [];
-    const shown = only ? hits : hits.slice(0, rowCounts[i]);
-    const label = only ? searchText.everything : searchText.all(hits.length);
-    const more: SearchOption = { kind: 'more', only: only ? null : kind, label };
-    const choices = shown.map((hit): SearchOption => ({ kind: 'hit', hit }));
+    if (expandedKind !== null && expandedKind !== kind) return [];
+    const shownHits = expandedKind ? hits : hits.slice(0, rowCounts[i]);
+    const label = expandedKind ? searchText.everything : searchText.all(hits.length);
+    const moreOption: SearchOption = { kind: 'more', only: expandedKind ? null : kind, label };
+    const choices = shownHits.map((hit): SearchOption => ({ kind: 'hit', hit }));
     return [
-      { title: searchText.kinds[kind], choices: only || shown.length < hits.length ? [...choices, more] : choices },
+      { title: searchText.kinds[kind], choices: expandedKind || shownHits.length < hits.length ? [...choices, moreOption] : choices },
     ];
   });
 }
@@ -78,7 +80,7 @@ export function SearchOptions({ id, groups, ...groupProps }: Props) {
 function Group({
   group,
   terms,
-  active,
+  active: activeOption,
   idOf,
   onChoose,
 }: Omit<Props, 'id' | 'groups'> & { readonly group: SearchOptionGroup }) {
@@ -88,7 +90,7 @@ function Group({
       key={idOf(choice)}
       id={idOf(choice)}
       role="option"
-      aria-selected={choice === active}
+      aria-selected={choice === activeOption}
       className={cx(styles.choice, styles[choice.kind])}
       onPointerDown={(event) => event.preventDefault()}
       onClick={() => onChoose(choice)}
@@ -102,7 +104,7 @@ function Group({
       )}
     </div>
   );
-  const more = group.choices.filter(({ kind }) => kind === 'more');
+  const moreOptions = group.choices.filter(({ kind }) => kind === 'more');
   return (
     <div role="group" aria-labelledby={title} className={styles.group}>
       <div id={title} role="presentation" className={styles.title}>
@@ -111,7 +113,7 @@ function Group({
       <div role="presentation" className={styles.choices}>
         {group.choices.filter(({ kind }) => kind !== 'more').map(option)}
       </div>
-      {more.map(option)}
+      {moreOptions.map(option)}
     </div>
   );
 }

@@ -7,13 +7,13 @@ import styles from './SearchDialog.module.css';
  * The text above the results: any spelling correction, the glossary definition with its citation, and the number of
  * results.
  */
-export function SearchSummary({ typed, results }: { readonly typed: string; readonly results: SearchResults | null }) {
+export function SearchSummary({ typed: query, results }: { readonly typed: string; readonly results: SearchResults | null }) {
   if (results === null) return <div role="status" />;
   const { topic, correctedQuery, isPartialMatch, groups } = results;
-  const found = groups.reduce((sum, { hits }) => sum + hits.length, 0);
+  const hitCount = groups.reduce((sum, { hits }) => sum + hits.length, 0);
   return (
     <div role="status">
-      {correctedQuery !== '' && <p className={styles.instead}>{searchText.corrected(typed, correctedQuery)}</p>}
+      {correctedQuery !== '' && <p className={styles.instead}>{searchText.corrected(query, correctedQuery)}</p>}
       {isPartialMatch && <p className={styles.instead}>{searchText.partialMatch}</p>}
       {topic && (
         <div className={styles.topic}>
@@ -24,8 +24,8 @@ export function SearchSummary({ typed, results }: { readonly typed: string; read
           <p className={styles.section}>{searchText.citation(topic.section)}</p>
         </div>
       )}
-      {found > 0 && <p className="visually-hidden">{searchText.found(found)}</p>}
-      {found === 0 && !topic && <p className={styles.instead}>{searchText.nothing(typed)}</p>}
+      {hitCount > 0 && <p className="visually-hidden">{searchText.found(hitCount)}</p>}
+      {hitCount === 0 && !topic && <p className={styles.instead}>{searchText.nothing(query)}</p>}
     </div>
   );
 }

@@ -92,8 +92,8 @@ export const buildSearchEntries = ({
  * of results.
  */
 
-/** Returns entries for the lesson and for its steps up to index `upTo`. */
-function lessonEntries({ id, title, goal, minutes, sections, steps }: Lesson, upTo: number): readonly SearchEntry[] {
+/** Returns entries for the lesson and for its steps up to `lastStepIndex`. */
+function lessonEntries({ id, title, goal, minutes, sections, steps }: Lesson, lastStepIndex: number): readonly SearchEntry[] {
   const lesson: SearchEntry = {
     kind: 'lesson',
     id: `lesson/${id}`,
@@ -103,7 +103,7 @@ function lessonEntries({ id, title, goal, minutes, sections, steps }: Lesson, up
     parentId: id,
     open: () => void actions.openLesson(id),
   };
-  const stepEntries = steps.slice(0, upTo + 1).map((step, i): SearchEntry => ({
+  const stepEntries = steps.slice(0, lastStepIndex + 1).map((step, i): SearchEntry => ({
     kind: 'lesson',
     id: `lesson/${id}/${step.id}`,
     title,
@@ -127,14 +127,14 @@ const scenarioEntry = ({ name, title, goal, minutes, correction, sections, rules
 
 /** Returns an entry for each variant of a quiz question. */
 const questionEntries = ({ id, variants }: QuizItem): readonly SearchEntry[] =>
-  variants.map(({ text }, form) => ({
+  variants.map(({ text }, variantIndex) => ({
     kind: 'question',
-    id: form === 0 ? `question/${id}` : `question/${id}/${form + 1}`,
+    id: variantIndex === 0 ? `question/${id}` : `question/${id}/${variantIndex + 1}`,
     title: text,
     aside: '',
     texts: [],
     parentId: id,
-    open: () => actions.openQuizItem(id, form),
+    open: () => actions.openQuizItem(id, variantIndex),
   }));
 
 const sentencesOf = (text: string): readonly string[] => text.split(/(?<=[.?!]) (?=[\p{Lu}(])/u);

@@ -5,7 +5,7 @@
 import { containsAllTerms } from '../../components/page/text-search.ts';
 
 /** Matches the terms of a log, such as "1 1 2" or "1, 1, 2". */
-const LOG = /\b\d{1,2}(?:[\s,|]+\d{1,2}){2}/;
+const LOG_PATTERN = /\b\d{1,2}(?:[\s,|]+\d{1,2}){2}/;
 
 /** A query with fewer words is treated as a topic, not as a question. */
 const MIN_WORDS = 5;
@@ -15,7 +15,7 @@ const QUESTION_PHRASES = [
   ...['log win', 'log elected', 'log leader', 'log committed', 'log safe', 'log lost', 'log overwritten'],
 ];
 
-export const isQuestionAboutLogs = (typed: string): boolean =>
-  LOG.test(typed) ||
-  (typed.split(/\s+/).length >= MIN_WORDS &&
-    QUESTION_PHRASES.some((words) => containsAllTerms([typed], words.split(' '))));
+export const isQuestionAboutLogs = (query: string): boolean =>
+  LOG_PATTERN.test(query) ||
+  (query.split(/\s+/).length >= MIN_WORDS &&
+    QUESTION_PHRASES.some((words) => containsAllTerms([query], words.split(' '))));

@@ -27,12 +27,12 @@ export function rankByKeywords(
 ): readonly { readonly entry: SearchEntry; readonly rank: number }[] {
   const scores = new Map(entries.map((entry) => [entry, 0]));
   for (const word of words) {
-    const matching = entries.filter(({ title, texts }) => containsAllTerms([title, ...texts], [word]));
-    for (const entry of matching)
-      scores.set(entry, scores.get(entry)! + Math.log(1 + entries.length / matching.length));
+    const matchingEntries = entries.filter(({ title, texts }) => containsAllTerms([title, ...texts], [word]));
+    for (const entry of matchingEntries)
+      scores.set(entry, scores.get(entry)! + Math.log(1 + entries.length / matchingEntries.length));
   }
-  const best = Math.max(...scores.values());
+  const bestScore = Math.max(...scores.values());
   return [...scores]
-    .filter(([, score]) => score > 0 && score >= MIN_SCORE_RATIO * best)
-    .map(([entry, score]) => ({ entry, rank: 5 - score / best }));
+    .filter(([, score]) => score > 0 && score >= MIN_SCORE_RATIO * bestScore)
+    .map(([entry, score]) => ({ entry, rank: 5 - score / bestScore }));
 }

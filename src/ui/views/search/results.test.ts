@@ -25,8 +25,8 @@ beforeAll(async () => {
 });
 
 /** Returns the ids of the results in the order in which the dialog lists them. */
-const shownFor = (typed: string): readonly string[] =>
-  optionsForResults(find(typed), 12, null).flatMap(({ choices }) =>
+const resultIdsFor = (query: string): readonly string[] =>
+  optionsForResults(find(query), 12, null).flatMap(({ choices }) =>
     choices.flatMap((choice) => (choice.kind === 'hit' ? choice.hit.entry.id : [])),
   );
 
@@ -37,20 +37,20 @@ describe('an exam question', () => {
     'who can win the next election',
     'Which of these servers could become leader?',
     'Which entries of these logs are guaranteed to be committed?',
-  ])('about logs finds the log editor: %s', (typed) => expect(shownFor(typed).slice(0, 3)).toContain('act/setLogs'));
+  ])('about logs finds the log editor: %s', (query) => expect(resultIdsFor(query).slice(0, 3)).toContain('act/setLogs'));
 
   test.each([
     ['How many servers can fail in a cluster of seven?', 'lesson/sizes'],
     ['Explain why a leader may not commit entries from previous terms by counting replicas.', 'lesson/figure-8-rule'],
-  ])('finds the entries that match most of its keywords: %s', (typed, id) => {
-    expect(find(typed).isPartialMatch).toBe(true);
-    expect(shownFor(typed)).toContain(id);
-    expect(shownFor(typed)).not.toContain('act/setLogs');
+  ])('finds the entries that match most of its keywords: %s', (query, id) => {
+    expect(find(query).isPartialMatch).toBe(true);
+    expect(resultIdsFor(query)).toContain(id);
+    expect(resultIdsFor(query)).not.toContain('act/setLogs');
   });
 });
 
 test('ignores quotes and punctuation around words', () =>
-  expect(shownFor('“Buying a sixth”?')).toEqual(shownFor('buying a sixth')));
+  expect(resultIdsFor('“Buying a sixth”?')).toEqual(resultIdsFor('buying a sixth')));
 
 test('does not match on stop words', () => {
   expect(find('pizza with the cheese')).toMatchObject({ groups: [], suggestions: [], isPartialMatch: false });

@@ -45,8 +45,8 @@ export interface SearchResults {
 export type SearchFunction = (typed: string) => SearchResults;
 
 const KINDS: readonly SearchEntryKind[] = ['lesson', 'scenario', 'question', 'rule', 'act'];
-const SERVER = /^s([1-9]|[1-4]\d|5[01])$/;
-const SET_LOGS = 'act/setLogs';
+const SERVER_PATTERN = /^s([1-9]|[1-4]\d|5[01])$/;
+const LOG_EDITOR_ACTION_ID = 'act/setLogs';
 /** Longer queries are treated as questions, and their spelling is not corrected. */
 const MAX_CORRECTED_TERMS = 4;
 
@@ -56,56 +56,56 @@ export function createSearch(entries: readonly SearchEntry[], concepts: readonly
   const names = topics.flatMap(namesOf);
   const spelling = createSpeller(names, [...names, ...entries.flatMap(({ title, texts }) => [title, ...texts])]);
 
-  return (typed) => {
-    const asTyped = searchTermsOf(typed).map(stripPunctuation);
+  return (query) => {
+    const typedTerms = searchTermsOf(query).map(stripPunctuation);
     // In a whole question, an unknown word is ignored instead of corrected.
-    const terms = asTyped.length > MAX_CORRECTED_TERMS ? asTyped : asTyped.map(spelling.correct);
-    const correctedQuery = terms.join(' ') === asTyped.join(' ') ? '' : terms.join(' ');
+    const terms = typedTerms.length > MAX_CORRECTED_TERMS ? typedTerms : typedTerms.map(spelling.correct);
+    const correctedQuery = terms.join(' ') === typedTerms.join(' ') ? '' : terms.join(' ');
     const topic = topicOf(topics, terms);
     // Also search for the topic's standard name, because the query may be a synonym.
     const phrasings = topic ? [terms, searchTermsOf(topic.name)] : [terms];
-    const isNamed = topic !== null && namesOf(topic).some((name) => startsWithTerms(name, terms));
+    const queryNamesTopic = topic !== null && namesOf(topic).some((name) => startsWithTerms(name, terms));
     // If only part of the query names the topic, its links rank below titles that match the whole query.
-    const linkRanks = new Map<string, number>((topic?.links ?? []).map((id) => [id, isNamed ? 0 : 2]));
-    if (isQuestionAboutLogs(typed)) linkRanks.set(SET_LOGS, -1);
-    const linked = [...linkRanks].flatMap(([id, rank]) => {
+    const linkRanks = new Map<string, number>((topic?.links ?? []).map((id) => [id, queryNamesTopic ? 0 : 2]));
+    if (isQuestionAboutLogs(query)) linkRanks.set(LOG_EDITOR_ACTION_ID, -1);
+    const linkedEntries = [...linkRanks].flatMap(([id, rank]) => {
       const entry = byId.get(id);
       // A query that is exactly an action's title, such as "Add a server", puts that action first.
       const isExactAction = entry?.kind === 'act' && terms.length > 1 && isSamePhrase(entry.title, terms);
       return entry ? [{ entry, rank: isExactAction ? -1 : rank }] : [];
     });
-    const others = entries.filter((entry) => !linked.some((link) => link.entry === entry));
-    const server = Number(terms.find((term) => SERVER.test(term))?.slice(1) ?? 0);
-    const actionTerms = terms.filter((term) => !SERVER.test(term));
-    const fullMatches = others
+    const unlinkedEntries = entries.filter((entry) => !linkedEntries.some((link) => link.entry === entry));
+    const server = Number(terms.find((term) => SERVER_PATTERN.test(term))?.slice(1) ?? 0);
+    const actionTerms = terms.filter((term) => !SERVER_PATTERN.test(term));
+    const fullMatches = unlinkedEntries
       .map((entry) => ({
         entry,
         rank: rankOf(entry, entry.kind === 'act' ? [actionTerms, ...phrasings.slice(1)] : phrasings),
       }))
       .filter(({ rank }) => rank > 0);
-    const isPartly = !isNamed && !fullMatches.some(({ rank }) => rank <= 3);
-    const keywords = isPartly ? keywordsOf(terms) : [];
-    const highlighted = isPartly ? keywords : [...new Set(phrasings.flat())];
-    const ranked = [...linked, ...(isPartly ? rankByKeywords(others, keywords) : fullMatches)].sort(
+    const usesKeywords = !queryNamesTopic && !fullMatches.some(({ rank }) => rank <= 3);
+    const keywords = usesKeywords ? keywordsOf(terms) : [];
+    const highlightedTerms = usesKeywords ? keywords : [...new Set(phrasings.flat())];
+    const rankedEntries = [...linkedEntries, ...(usesKeywords ? rankByKeywords(unlinkedEntries, keywords) : fullMatches)].sort(
       (a, b) => a.rank - b.rank,
     );
     const groups = KINDS.map((kind) => {
-      const ofKind = ranked.filter(({ entry }) => entry.kind === kind);
-      const hits = ofKind.map(({ entry }): SearchHit => {
-        const excerpt = excerptOf(entry, isPartly ? [keywords] : phrasings);
-        const showsTerm = highlighted.some((term) => containsAllTerms([entry.title, excerpt], [term]));
+      const entriesOfKind = rankedEntries.filter(({ entry }) => entry.kind === kind);
+      const hits = entriesOfKind.map(({ entry }): SearchHit => {
+        const excerpt = excerptOf(entry, usesKeywords ? [keywords] : phrasings);
+        const showsTerm = highlightedTerms.some((term) => containsAllTerms([entry.title, excerpt], [term]));
         return { entry, excerpt, topic: showsTerm || !topic ? '' : topic.name };
       });
-      return { kind, hits: repeatsLast(hits), rank: ofKind[0]?.rank ?? Infinity };
+      return { kind, hits: repeatsLast(hits), rank: entriesOfKind[0]?.rank ?? Infinity };
     });
-    const found = groups.filter(({ hits }) => hits.length > 0).sort((a, b) => a.rank - b.rank);
-    const suggestions = found.length === 0 && !topic ? spelling.suggest(terms.join(' ')) : [];
+    const nonEmptyGroups = groups.filter(({ hits }) => hits.length > 0).sort((a, b) => a.rank - b.rank);
+    const suggestions = nonEmptyGroups.length === 0 && !topic ? spelling.suggest(terms.join(' ')) : [];
     return {
       correctedQuery,
-      isPartialMatch: isPartly && found.length > 0,
-      terms: highlighted,
+      isPartialMatch: usesKeywords && nonEmptyGroups.length > 0,
+      terms: highlightedTerms,
       topic,
-      groups: found,
+      groups: nonEmptyGroups,
       suggestions,
       server,
     };
@@ -138,9 +138,9 @@ const MAX_TOPIC_TERMS = 8;
 
 /** Returns every run of consecutive terms that is shorter than the whole query, longest first. */
 function subphrasesOf(terms: readonly string[]): readonly (readonly string[])[] {
-  return terms.slice(1).flatMap((_, less) => {
-    const length = terms.length - less - 1;
-    return terms.slice(0, less + 2).map((_word, from) => terms.slice(from, from + length));
+  return terms.slice(1).flatMap((_, droppedCount) => {
+    const length = terms.length - droppedCount - 1;
+    return terms.slice(0, droppedCount + 2).map((_word, from) => terms.slice(from, from + length));
   });
 }
 
@@ -164,11 +164,11 @@ function rankOf({ title, texts }: SearchEntry, phrasings: Phrasings): number {
  * Returns the sentence to show for a result: one with all the terms if possible, or otherwise the one with the most.
  */
 function excerptOf({ title, texts }: SearchEntry, phrasings: Phrasings): string {
-  const [first = ''] = texts;
-  const withAll = texts.find((text) => phrasings.some((terms) => containsAllTerms([text], terms)));
-  if (withAll !== undefined || phrasings.some((terms) => containsAllTerms([title], terms))) return withAll ?? first;
+  const [description = ''] = texts;
+  const fullMatch = texts.find((text) => phrasings.some((terms) => containsAllTerms([text], terms)));
+  if (fullMatch !== undefined || phrasings.some((terms) => containsAllTerms([title], terms))) return fullMatch ?? description;
   const count = (text: string) => phrasings.flat().filter((term) => containsAllTerms([text], [term])).length;
-  return texts.reduce((best, text) => (count(text) > count(best) ? text : best), first);
+  return texts.reduce((best, text) => (count(text) > count(best) ? text : best), description);
 }
 
 /** Lists the first hit of each lesson or question before any further hits of the same one. */
@@ -181,12 +181,12 @@ function repeatsLast(hits: readonly SearchHit[]): readonly SearchHit[] {
 /** Distributes `maxRows` rows among the groups, one row per group in turn. Returns each group's row count. */
 export function rowsPerGroup(groups: readonly SearchResultGroup[], maxRows: number): readonly number[] {
   const rowCounts = groups.map(() => 0);
-  for (let left = maxRows, before = -1; left > 0 && left !== before;) {
-    before = left;
+  for (let rowsLeft = maxRows, previousRowsLeft = -1; rowsLeft > 0 && rowsLeft !== previousRowsLeft;) {
+    previousRowsLeft = rowsLeft;
     groups.forEach(({ hits }, i) => {
-      if (left === 0 || rowCounts[i]! >= hits.length) return;
+      if (rowsLeft === 0 || rowCounts[i]! >= hits.length) return;
       rowCounts[i]! += 1;
-      left -= 1;
+      rowsLeft -= 1;
     });
   }
   return rowCounts;

@@ -17,10 +17,10 @@ export const searchText = {
   all: (n: number) => `Show all ${n}`,
   everything: 'Back to all results',
   found: (n: number) => pluralize(n, 'result', 'results'),
-  corrected: (typed: string, corrected: string) =>
-    `No results for “${typed}”. Showing results for “${corrected}” instead.`,
+  corrected: (query: string, corrected: string) =>
+    `No results for “${query}”. Showing results for “${corrected}” instead.`,
   partialMatch: 'No result contains all of your search terms. Showing the closest matches.',
-  nothing: (typed: string) => `No results for “${typed}”.`,
+  nothing: (query: string) => `No results for “${query}”.`,
   suggestions: 'Suggestions',
   /** Suggested when no known term is close to the query. */
   examples: ['Quorum', 'Partition', 'Heartbeat'],

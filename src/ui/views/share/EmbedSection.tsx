@@ -15,10 +15,10 @@ type Kind = keyof typeof kinds;
 export function EmbedSection({ link, title }: { readonly link: string; readonly title: string }) {
   const id = useId();
   const box = useRef<HTMLTextAreaElement>(null);
-  const [shown, setShown] = useState<Kind>('embed');
+  const [shownKind, setShownKind] = useState<Kind>('embed');
   const { copied: outcome, copiedText, copy } = useCopy(box);
   const text = (kind: Kind) => (link === '' ? '' : kinds[kind].text(link, title));
-  const copied = copiedText === text(shown) ? outcome : 'no';
+  const copyStatus = copiedText === text(shownKind) ? outcome : 'no';
   return (
     <div className={styles.part}>
       <label htmlFor={id}>{shareText.embed}</label>
@@ -26,11 +26,11 @@ export function EmbedSection({ link, title }: { readonly link: string; readonly 
         ref={box}
         id={id}
         className={styles.code}
-        aria-label={kinds[shown].name}
+        aria-label={kinds[shownKind].name}
         readOnly
         rows={3}
         wrap="off"
-        value={text(shown)}
+        value={text(shownKind)}
         onFocus={(event) => event.currentTarget.select()}
       />
       <div className={styles.line}>
@@ -39,15 +39,15 @@ export function EmbedSection({ link, title }: { readonly link: string; readonly 
             key={kind}
             unavailable={link === ''}
             onClick={() => {
-              setShown(kind);
+              setShownKind(kind);
               void copy(text(kind));
             }}
           >
-            {copied === 'yes' && shown === kind ? shareText.copied : kinds[kind].button}
+            {copyStatus === 'yes' && shownKind === kind ? shareText.copied : kinds[kind].button}
           </Button>
         ))}
       </div>
-      <CopyFeedback copied={copied} />
+      <CopyFeedback copied={copyStatus} />
     </div>
   );
 }
@@ -60,8 +60,8 @@ const HEIGHT = 420;
 
 /** Returns the URL that shows the same run in the compact embed layout. */
 export function embedUrl(link: string): string {
-  const at = link.indexOf('#');
-  const [page, hash] = at < 0 ? [link, ''] : [link.slice(0, at), link.slice(at)];
+  const hashIndex = link.indexOf('#');
+  const [page, hash] = hashIndex < 0 ? [link, ''] : [link.slice(0, hashIndex), link.slice(hashIndex)];
   return `${page}${page.includes('?') ? '&' : '?'}embed${hash}`;
 }
 

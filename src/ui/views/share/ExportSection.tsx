@@ -12,24 +12,24 @@ import styles from './share.module.css';
 
 /** Buttons that save the run as an image, a scenario, an event table, a trace, a client history or a handout. */
 export function ExportSection() {
-  const [offered] = useState(availableSubjects);
-  const [subject, setSubject] = useState<ExportSubject>(offered.at(-1) ?? 'all');
+  const [exportSubjects] = useState(availableSubjects);
+  const [subject, setSubject] = useState<ExportSubject>(exportSubjects.at(-1) ?? 'all');
   const { status, busy, startSave } = useSaving();
   const hasHistory = useStore((state) => state.clients.length > 0);
   return (
     <div className={styles.part}>
       <h3>{shareText.export}</h3>
-      {offered.length > 1 && (
+      {exportSubjects.length > 1 && (
         <ToggleGroup
           label={shareText.picture}
           className={styles.subjects}
-          choices={offered.map((value) => ({ value, label: shareText.exportSubjects[value] }))}
+          choices={exportSubjects.map((value) => ({ value, label: shareText.exportSubjects[value] }))}
           value={subject}
           onChange={setSubject}
         />
       )}
       <div className={styles.files} aria-busy={busy}>
-        {offered.length > 0 && (
+        {exportSubjects.length > 0 && (
           <>
             <Button onClick={startSave(() => saveImage(subject, 'png'))}>{shareText.png}</Button>
             <Button onClick={startSave(() => saveImage(subject, 'svg'))}>{shareText.svg}</Button>
@@ -88,10 +88,10 @@ function saveImage(subject: ExportSubject, kind: 'png' | 'svg'): Promise<string>
   const draw = async () => {
     const { headline, clock, scenario } = useStore.getState();
     const link = await actions.fetchLink('moment');
-    const { term, text, support } = headline;
+    const { term, text, support: subtitle } = headline;
     const url = link && !link.local ? link.link : '';
     const time = shareText.pictureTime(scenario?.title ?? '', formatClock(clock));
-    const picture = drawPicture(subject, { caption: { term, text, support, link: url, time } });
+    const picture = drawPicture(subject, { caption: { term, text, support: subtitle, link: url, time } });
     return picture && [await (kind === 'svg' ? svgFile(picture) : pngFile(picture))];
   };
   return save(kind, draw, subject);
@@ -126,7 +126,7 @@ const saveHistory = (): Promise<string> =>
     return text ? [text] : null;
   });
 
-const TYPES = {
+const MIME_TYPES = {
   png: 'image/png',
   svg: 'image/svg+xml',
   json: 'application/json',
@@ -136,16 +136,16 @@ const TYPES = {
 } as const;
 
 async function save(
-  extension: keyof typeof TYPES,
-  make: () => Promise<BlobPart[] | null>,
+  extension: keyof typeof MIME_TYPES,
+  createContent: () => Promise<BlobPart[] | null>,
   subject?: ExportSubject,
 ): Promise<string> {
   const name = exportFileName(useStore.getState(), extension, subject);
-  const content = await make().catch((error: unknown) => {
+  const content = await createContent().catch((error: unknown) => {
     throw new Error(shareText.notSaved(name, error instanceof Error ? error.message : ''));
   });
   if (!content) throw new Error(shareText.notSaved(name, shareText.nothing));
-  saveFile(new Blob(content, { type: TYPES[extension] }), name);
+  saveFile(new Blob(content, { type: MIME_TYPES[extension] }), name);
   return name;
 }
 

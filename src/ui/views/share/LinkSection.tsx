@@ -17,8 +17,8 @@ export function LinkSection(props: {
   readonly linked: ShareLinkState;
   readonly title: string;
 }) {
-  const { opensAt, onOpensAt, linked, title } = props;
-  const { link, isLoading: waits } = linked;
+  const { opensAt, onOpensAt, linked: linkState, title } = props;
+  const { link, isLoading } = linkState;
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
   const { copied: outcome, copiedText, copy } = useCopy(field);
@@ -40,7 +40,7 @@ export function LinkSection(props: {
             className={styles.field}
             readOnly
             value={text}
-            aria-busy={waits}
+            aria-busy={isLoading}
             aria-describedby={`${id}-note`}
             onFocus={(event) => event.currentTarget.select()}
           />
@@ -54,7 +54,7 @@ export function LinkSection(props: {
           )}
         </div>
         <p id={`${id}-note`} className={styles.note} data-problem={link?.tooLong || undefined}>
-          {link ? shareText.describeLink(link, opensAt) : waits ? shareText.creating : shareText.noLink}
+          {link ? shareText.describeLink(link, opensAt) : isLoading ? shareText.creating : shareText.noLink}
         </p>
         {link?.tooLong && <DownloadFallback />}
         <CopyFeedback copied={copied} />
@@ -109,8 +109,8 @@ export function BaseUrlSection({
     onChanged();
   };
   const page = link ? link.link.slice(0, link.link.indexOf('#')) : actions.getShareBaseUrl();
-  const onDisk = link?.link.startsWith('file:');
-  const warning = link?.local && !isEditing ? (onDisk ? shareText.file : shareText.local(link.link)) : '';
+  const isFileUrl = link?.link.startsWith('file:');
+  const warning = link?.local && !isEditing ? (isFileUrl ? shareText.file : shareText.local(link.link)) : '';
   return (
     <form
       className={styles.part}

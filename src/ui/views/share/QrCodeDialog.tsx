@@ -58,12 +58,12 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   const hasQuestionTarget = useStore((state) =>
     linkTargetsIn(state).some((target) => target === 'step' || target === 'question'),
   );
-  const { link, isLoading: waits, rebuild: renew } = useShareLink(opensAt);
+  const { link, isLoading, rebuild: rebuildLink } = useShareLink(opensAt);
   const title = useStore((state) => state.scenario?.title ?? '');
   const clock = formatClock(useStore((state) => state.clock));
   const text = link?.link ?? '';
-  const onDisk = text.startsWith('file:');
-  const code = useMemo(() => (text === '' || onDisk ? null : encodeQrCode(text)), [text, onDisk]);
+  const isFileUrl = text.startsWith('file:');
+  const code = useMemo(() => (text === '' || isFileUrl ? null : encodeQrCode(text)), [text, isFileUrl]);
   const close = useCallback(() => {
     // Reset the target, so that opening this dialog with its shortcut shows the default link.
     setProjectedTarget(null);
@@ -77,15 +77,15 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
       onClose={close}
       className={styles.codeDialog}
     >
-      <div className={styles.large} aria-busy={waits}>
+      <div className={styles.large} aria-busy={isLoading}>
         {code && <QrPicture code={code} />}
         {!code && text !== '' && (
           <>
-            <p>{onDisk ? shareText.file : shareText.noCode}</p>
+            <p>{isFileUrl ? shareText.file : shareText.noCode}</p>
             <DownloadFallback />
           </>
         )}
-        {!waits && !link && <p>{shareText.noLink}</p>}
+        {!isLoading && !link && <p>{shareText.noLink}</p>}
       </div>
       <div className={styles.opens}>
         <p>{shareText.codeOpens[opensAt](clock)}</p>
@@ -95,7 +95,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
       <p className={styles.readable} data-length={text.length > 60 ? 'long' : 'short'}>
         {text}
       </p>
-      {link?.local && !onDisk && !editsBaseUrl && (
+      {link?.local && !isFileUrl && !editsBaseUrl && (
         <div className={styles.opens}>
           <p className={styles.note} data-problem>
             {shareText.local(text)}
@@ -103,7 +103,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
           <Button onClick={() => setEditsBaseUrl(true)}>{shareText.setBaseUrl}</Button>
         </div>
       )}
-      {editsBaseUrl && <BaseUrlSection link={link} onChanged={renew} />}
+      {editsBaseUrl && <BaseUrlSection link={link} onChanged={rebuildLink} />}
       {code && code.version > QR_MAX_READABLE_VERSION && <p className={styles.note}>{shareText.dense}</p>}
     </Dialog>
   );

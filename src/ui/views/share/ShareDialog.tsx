@@ -14,11 +14,11 @@ import styles from './share.module.css';
 /** Shares the run as a link, a QR code, an embed or a file. */
 export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const [opensAt, setOpensAt] = useState<LinkStart>(() => linkTargetsIn(useStore.getState())[0]!);
-  const linked = useShareLink(opensAt);
+  const linkState = useShareLink(opensAt);
   const digest = useDigest();
   const title = useStore(runTitle);
   const size = useStore((state) => state.size);
-  const text = linked.link?.link ?? '';
+  const text = linkState.link?.link ?? '';
   const name = opensAt === 'blank' ? clusterTitle(size) : title;
   // QR codes and embeds are useless for a file: URL, because other devices can't open it.
   const isShareable = !actions.getShareBaseUrl().startsWith('file:');
@@ -26,8 +26,8 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
     <Dialog title={shareText.title} closeLabel={shareText.close} onClose={onClose} className={styles.dialog}>
       <div className={styles.columns}>
         <div>
-          <LinkSection opensAt={opensAt} onOpensAt={setOpensAt} linked={linked} title={name} />
-          <BaseUrlSection link={linked.link} onChanged={linked.rebuild} />
+          <LinkSection opensAt={opensAt} onOpensAt={setOpensAt} linked={linkState} title={name} />
+          <BaseUrlSection link={linkState.link} onChanged={linkState.rebuild} />
           {isShareable && <EmbedSection link={text} title={name} />}
         </div>
         <div>

@@ -23,9 +23,9 @@ const shareLink = (link: string, changes: Partial<ShareLink> = {}): ShareLink =>
   local: false,
   ...changes,
 });
-const renderLinkSection = (link: ShareLink | null, waits = false) =>
+const renderLinkSection = (link: ShareLink | null, isLoading = false) =>
   renderView(
-    <LinkSection opensAt="moment" onOpensAt={noop} linked={{ link, isLoading: waits, rebuild: noop }} title="" />,
+    <LinkSection opensAt="moment" onOpensAt={noop} linked={{ link, isLoading, rebuild: noop }} title="" />,
   );
 
 test('describes what the link contains', () => {
@@ -43,11 +43,11 @@ test('describes what the link contains', () => {
 
 test('in a lesson, the link opens the step by default and can also open the current time', () => {
   const position = { phase: 'reading', step: 0 };
-  const open = { fromScenario: false, position, lesson: { steps: [{ text: '' }] } } as unknown as OpenLesson;
+  const openLesson = { fromScenario: false, position, lesson: { steps: [{ text: '' }] } } as unknown as OpenLesson;
   const stateWith = (lesson: OpenLesson | null) => ({ ...scene, lesson });
-  expect(linkTargetsIn(stateWith(open))).toEqual(['step', 'moment']);
-  expect(linkTargetsIn(stateWith({ ...open, fromScenario: true }))).not.toContain('step');
-  expect(projectedTarget(stateWith(open))).toBe('step');
+  expect(linkTargetsIn(stateWith(openLesson))).toEqual(['step', 'moment']);
+  expect(linkTargetsIn(stateWith({ ...openLesson, fromScenario: true }))).not.toContain('step');
+  expect(projectedTarget(stateWith(openLesson))).toBe('step');
   expect(projectedTarget(stateWith(null))).toBe('moment');
 });
 
@@ -75,11 +75,11 @@ test('disables copying while there is no link', () => {
 });
 
 test('warns about a dense QR code, and suggests a file if the link is too long for a code', () => {
-  const part = (length: number) => renderView(<QrCodeSection link={linkOf(length)} opensAt="moment" />);
-  expect(part(300)).not.toHaveTextContent(shareText.dense);
-  expect(part(900)).toHaveTextContent(shareText.dense);
-  expect(part(3000)).toHaveTextContent(shareText.noCode);
-  expect(part(3000).querySelector('path')).toBeNull();
+  const renderQrSection = (length: number) => renderView(<QrCodeSection link={linkOf(length)} opensAt="moment" />);
+  expect(renderQrSection(300)).not.toHaveTextContent(shareText.dense);
+  expect(renderQrSection(900)).toHaveTextContent(shareText.dense);
+  expect(renderQrSection(3000)).toHaveTextContent(shareText.noCode);
+  expect(renderQrSection(3000).querySelector('path')).toBeNull();
 });
 
 test('escapes markup in the title of the embed code', () => {

@@ -37,17 +37,18 @@ export const shareText = {
     if (opensAt === 'question')
       return `Students’ answers stay on their own devices. The link (${length}) does not contain the correct answer or the rest of the run.`;
     if (opensAt === 'step') return `The link opens a lesson step (${length}). ${NO_UPLOAD}`;
-    const named = !hash.startsWith('#1');
+    // A hash that starts with the format version, 1, encodes a whole run. Any other hash names a scenario or a cluster.
+    const isNamedLink = !hash.startsWith('#1');
     const contents = [
       countText(servers, 'server', 'servers'),
-      ...(named ? [] : [countText(commands, 'action', 'actions')]),
+      ...(isNamedLink ? [] : [countText(commands, 'action', 'actions')]),
       ...(branches > 0 ? [countText(branches, 'other branch', 'other branches')] : []),
       length,
     ].join(', ');
     const summary =
       opensAt === 'blank' || /^#cluster(\?|$)/.test(hash)
         ? 'The link opens a new cluster'
-        : named
+        : isNamedLink
           ? 'The link opens a built-in scenario'
           : 'The link contains the entire run';
     return `${summary} (${contents}). ${NO_UPLOAD}`;

@@ -41,15 +41,15 @@ const MAX_GLYPHS = 40;
 /** Draws the glyphs on messages, the labels of messages and events, and the ring around the selected event. */
 export const Annotations = memo(function Annotations(props: AnnotationsProps) {
   const { chain, ids, layout, compact } = props;
-  const size = compact ? 13 : 15;
-  const { glyphs, ignored, texts, taken } = useMemo(() => arrange(props, size), [props, size]);
+  const fontSize = compact ? 13 : 15;
+  const { glyphs, ignored: ignoredPoints, texts, taken: occupiedBoxes } = useMemo(() => arrange(props, fontSize), [props, fontSize]);
   const event = chain?.event;
   const ring =
     event && (ids.includes(event.server) || isClientEvent(event)) ? diagramPointOf(props, dotOf(props, event)) : null;
   return (
     <g>
-      <LifelineCommitFlags {...props} taken={taken} />
-      <IgnoredRequestMarks at={ignored} radius={layout.bullet * 0.45} />
+      <LifelineCommitFlags {...props} taken={occupiedBoxes} />
+      <IgnoredRequestMarks at={ignoredPoints} radius={layout.bullet * 0.45} />
       {glyphs.map(({ placed, at, angle }) => (
         <g key={placed.stroke.id} transform={`translate(${at.x} ${at.y})`}>
           <MessageShape
@@ -62,15 +62,15 @@ export const Annotations = memo(function Annotations(props: AnnotationsProps) {
         </g>
       ))}
       {ring && <circle className={styles.ring} cx={ring.x} cy={ring.y} r={layout.bullet * 1.65} />}
-      {texts.map(({ key, text, spot, strong }) => (
+      {texts.map(({ key, text, spot: position, strong }) => (
         <text
           key={key}
           className={styles.label}
           data-strong={strong || undefined}
-          x={spot.x}
-          y={spot.y}
-          fontSize={size}
-          textAnchor={spot.anchor}
+          x={position.x}
+          y={position.y}
+          fontSize={fontSize}
+          textAnchor={position.anchor}
         >
           <SubscriptText text={text} inSvg />
         </text>
@@ -90,76 +90,76 @@ interface Text {
  * Places glyphs and labels without overlaps. The selected event's causal chain has priority, then other events, then
  * other messages by importance.
  */
-function arrange(props: AnnotationsProps, size: number) {
+function arrange(props: AnnotationsProps, fontSize: number) {
   const {
     chainStrokes,
-    others,
+    others: otherStrokes,
     chain,
     ids,
     layout,
-    base,
+    base: baseTime,
     scale,
-    seenFrom,
-    seenTo,
+    seenFrom: visibleFrom,
+    seenTo: visibleTo,
     at,
     viewAs,
     compact,
-    bare,
+    bare: hidesLabels,
     firstWrite,
   } = props;
-  const { unit, bullet, row } = layout;
-  const now = (at - base) * scale;
+  const { unit: glyphSize, bullet: bulletRadius, row: rowHeight } = layout;
+  const nowX = (at - baseTime) * scale;
   const frame: Box = {
-    left: (seenFrom - base) * scale + 4,
-    right: (seenTo - base) * scale - 4,
+    left: (visibleFrom - baseTime) * scale + 4,
+    right: (visibleTo - baseTime) * scale - 4,
     top: -26,
-    bottom: row * ids.length + 20,
+    bottom: rowHeight * ids.length + 20,
   };
   const clientY = clientLineY(layout, ids.length);
   const inView = ({ a, b }: PlacedStroke) => b.x > frame.left && a.x < frame.right;
   const pointAt = (server: number, time: Micros): Point => ({
-    x: (time - base) * scale,
-    y: ids.includes(server) ? diagramRowY(ids.indexOf(server), row) : -14,
+    x: (time - baseTime) * scale,
+    y: ids.includes(server) ? diagramRowY(ids.indexOf(server), rowHeight) : -14,
   });
-  const taken: Box[] = bulletsOf(props).map((point) => boxAround(point, bullet));
-  const ignoredRequests = [...chainStrokes, ...others].filter(
-    (item) => item.stroke.ignored && inView(item) && item.b.x <= now,
+  const occupiedBoxes: Box[] = bulletsOf(props).map((point) => boxAround(point, bulletRadius));
+  const ignoredRequests = [...chainStrokes, ...otherStrokes].filter(
+    (item) => item.stroke.ignored && inView(item) && item.b.x <= nowX,
   );
-  const ignored = ignoredRequests.map(({ b }) => b);
-  taken.push(...ignored.map((point) => boxAround(point, bullet * 0.45)));
+  const ignoredPoints = ignoredRequests.map(({ b }) => b);
+  occupiedBoxes.push(...ignoredPoints.map((point) => boxAround(point, bulletRadius * 0.45)));
 
-  const walls: Box[] = ids.map((_, i) => ({
-    ...boxAround({ x: 0, y: diagramRowY(i, row) }, 4),
+  const obstacles: Box[] = ids.map((_, i) => ({
+    ...boxAround({ x: 0, y: diagramRowY(i, rowHeight) }, 4),
     left: -Infinity,
-    right: now,
+    right: nowX,
   }));
-  if (firstWrite !== null) walls.push({ ...frame, top: clientY - 4, bottom: clientY + 22 });
-  if (layout.clients.length > 0) walls.push({ ...frame, top: row * ids.length, bottom: layout.height });
+  if (firstWrite !== null) obstacles.push({ ...frame, top: clientY - 4, bottom: clientY + 22 });
+  if (layout.clients.length > 0) obstacles.push({ ...frame, top: rowHeight * ids.length, bottom: layout.height });
   // Reserve space for the term bullets at the left edge, the partition labels, and the note next to the playhead.
-  for (let i = 0; i < ids.length; i++) taken.push(boxAround({ x: frame.left + 17, y: diagramRowY(i, row) }, bullet));
+  for (let i = 0; i < ids.length; i++) occupiedBoxes.push(boxAround({ x: frame.left + 17, y: diagramRowY(i, rowHeight) }, bulletRadius));
   for (const { y } of props.bands)
-    taken.push({ left: frame.left, right: frame.left + 190, top: y - 24, bottom: y - 4 });
+    occupiedBoxes.push({ left: frame.left, right: frame.left + 190, top: y - 24, bottom: y - 4 });
 
-  if (!compact) taken.push({ left: now + 10, right: now + 210, top: -6, bottom: 36 });
+  if (!compact) occupiedBoxes.push({ left: nowX + 10, right: nowX + 210, top: -6, bottom: 36 });
 
-  const horizontal = { rise: layout.leader / 2, slope: 0 as const };
+  const horizontalPlacement = { rise: layout.leader / 2, slope: 0 as const };
   const rows = chain
     ? [...chain.events.values()].sort((a, b) => Number(b === chain.event) - Number(a === chain.event))
     : [];
   const events = rows
-    .filter((item) => item.at >= seenFrom && item.at <= seenTo)
+    .filter((item) => item.at >= visibleFrom && item.at <= visibleTo)
     .map((item) => ({
       key: `event ${item.id}`,
       strong: item.id === chain?.event?.id,
       text: plainText(sentenceOf(item).headline),
       at: isClientEvent(item) ? diagramPointOf(props, dotOf(props, item)) : pointAt(item.server, item.at),
-      reach: item.id === chain?.event?.id ? bullet * 1.8 : bullet,
-      ...horizontal,
+      reach: item.id === chain?.event?.id ? bulletRadius * 1.8 : bulletRadius,
+      ...horizontalPlacement,
     }));
   const gaps = transferGaps(props.diagram.marks, (server) => props.diagram.lifelines.get(server) ?? []);
   const labeledEvents = new Set(rows.map(({ id }) => id));
   const markLabels = props.diagram.marks
-    .filter((mark) => mark.at >= seenFrom && mark.at <= Math.min(seenTo, at) && !labeledEvents.has(mark.event))
+    .filter((mark) => mark.at >= visibleFrom && mark.at <= Math.min(visibleTo, at) && !labeledEvents.has(mark.event))
     // Client writes are labeled on the client's own row.
     .filter((mark) => mark.kind !== 'client' && !isManualStep(mark) && (viewAs === 0 || rowOf(mark) === viewAs))
     .map((mark) => ({
@@ -167,29 +167,29 @@ function arrange(props: AnnotationsProps, size: number) {
       strong: false,
       text: markLabel(mark, gaps.get(mark.event)),
       at: pointAt(rowOf(mark), mark.at),
-      reach: bullet,
-      ...horizontal,
+      reach: bulletRadius,
+      ...horizontalPlacement,
     }));
   if (chain?.event && !isClientEvent(chain.event))
-    taken.push(boxAround(pointAt(chain.event.server, chain.event.at), bullet * 1.7));
+    occupiedBoxes.push(boxAround(pointAt(chain.event.server, chain.event.at), bulletRadius * 1.7));
 
   const texts: Text[] = [];
   const placeLabels = (requests: readonly (LabelRequest & { readonly key: string; readonly strong: boolean })[]) =>
-    placeDiagramLabels(requests, { size, taken, lifelines: walls, frame }).forEach((spot, i) => {
+    placeDiagramLabels(requests, { size: fontSize, taken: occupiedBoxes, lifelines: obstacles, frame }).forEach((position, i) => {
       const { key, text, strong } = requests[i]!;
-      if (spot && text !== '') texts.push({ key, text, spot, strong });
+      if (position && text !== '') texts.push({ key, text, spot: position, strong });
     });
   const byPriority = (a: PlacedStroke, b: PlacedStroke) =>
-    labelPriorityOf(a.stroke) - labelPriorityOf(b.stroke) || Math.abs(a.b.x - now) - Math.abs(b.b.x - now);
-  const rest = others.filter(
+    labelPriorityOf(a.stroke) - labelPriorityOf(b.stroke) || Math.abs(a.b.x - nowX) - Math.abs(b.b.x - nowX);
+  const visibleStrokes = otherStrokes.filter(
     (item) => item.look !== 'lost' && inView(item) && !(chain && isHeartbeatTraffic(item.stroke.kind)),
   );
-  const candidates = rest.length <= MAX_GLYPHS ? rest : rest.filter(({ stroke }) => !isHeartbeatTraffic(stroke.kind));
+  const candidates = visibleStrokes.length <= MAX_GLYPHS ? visibleStrokes : visibleStrokes.filter(({ stroke }) => !isHeartbeatTraffic(stroke.kind));
 
-  const chainGlyphs = placeGlyphs([...chainStrokes].filter(inView).sort(byPriority), now, unit, taken);
+  const chainGlyphs = placeGlyphs([...chainStrokes].filter(inView).sort(byPriority), nowX, glyphSize, occupiedBoxes);
   placeLabels(events);
-  placeLabels(labelsOf(chainGlyphs, unit));
-  if (!bare) {
+  placeLabels(labelsOf(chainGlyphs, glyphSize));
+  if (!hidesLabels) {
     placeLabels(markLabels);
     placeLabels(
       ignoredRequests.map(({ stroke, b }) => ({
@@ -198,17 +198,17 @@ function arrange(props: AnnotationsProps, size: number) {
         at: b,
         reach: 6,
         strong: false,
-        ...horizontal,
+        ...horizontalPlacement,
       })),
     );
   }
-  const otherGlyphs = placeGlyphs([...candidates].sort(byPriority).slice(0, MAX_GLYPHS), now, unit, taken);
-  if (!bare) placeLabels(labelsOf(otherGlyphs, unit));
-  return { glyphs: [...otherGlyphs, ...chainGlyphs], ignored, texts, taken };
+  const otherGlyphs = placeGlyphs([...candidates].sort(byPriority).slice(0, MAX_GLYPHS), nowX, glyphSize, occupiedBoxes);
+  if (!hidesLabels) placeLabels(labelsOf(otherGlyphs, glyphSize));
+  return { glyphs: [...otherGlyphs, ...chainGlyphs], ignored: ignoredPoints, texts, taken: occupiedBoxes };
 }
 
 /** Returns label requests for the glyphs. A round of heartbeats gets only one label. */
-function labelsOf(glyphs: readonly PlacedGlyph[], unit: number) {
+function labelsOf(glyphs: readonly PlacedGlyph[], glyphSize: number) {
   const labeledRounds = new Set<string>();
   return glyphs.flatMap(({ placed: { stroke, a, b }, at, isNow }) => {
     const round = `${stroke.kind} ${stroke.from} ${stroke.sentAt}`;
@@ -220,7 +220,7 @@ function labelsOf(glyphs: readonly PlacedGlyph[], unit: number) {
         key: `stroke ${stroke.id}`,
         text: messageLabel(stroke.kind, stroke.count),
         at,
-        reach: unit * 1.4,
+        reach: glyphSize * 1.4,
         slope,
         ahead: isNow,
         strong: false,
@@ -245,14 +245,14 @@ const rowOf = ({ server, args }: TimelineMark): number => {
 };
 
 /** Returns the positions of the bullets that mark a new term or a pre-vote. */
-function bulletsOf({ diagram, ids, layout, base, scale }: AnnotationsProps): readonly Point[] {
+function bulletsOf({ diagram, ids, layout, base: baseTime, scale }: AnnotationsProps): readonly Point[] {
   const rowY = (server: number) => (ids.includes(server) ? diagramRowY(ids.indexOf(server), layout.row) : undefined);
-  const preVotes = preVoteSigns(diagram.strokes, (at) => (at - base) * scale, rowY);
+  const preVotes = preVoteSigns(diagram.strokes, (at) => (at - baseTime) * scale, rowY);
   const terms = ids.flatMap((id, i) => {
     const pieces = diagram.lifelines.get(id) ?? [];
     return pieces.flatMap((piece, j) =>
       j > 0 && pieces[j - 1]!.term !== piece.term && piece.status !== 'down'
-        ? [{ x: (piece.at - base) * scale, y: diagramRowY(i, layout.row) }]
+        ? [{ x: (piece.at - baseTime) * scale, y: diagramRowY(i, layout.row) }]
         : [],
     );
   });

@@ -29,9 +29,9 @@ interface ClientRowProps extends DiagramLayerProps {
  * confirms the write.
  */
 export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
-  const { diagram, ids, layout, base, scale, viewAs, bare } = props;
+  const { diagram, ids, layout, base: baseTime, scale, viewAs, bare: hidesLabels } = props;
   const clientEvents = diagram.dots.flatMap(({ event, at, client }) =>
-    client ? [{ event, x: (at - base) * scale, client }] : [],
+    client ? [{ event, x: (at - baseTime) * scale, client }] : [],
   );
   return (
     <g
@@ -42,7 +42,7 @@ export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
       {clientEvents.map(({ event, x, client }, i) => (
         <g key={event} transform={`translate(${x} 0)`}>
           <circle r="5" data-state={client.state} />
-          {!bare && viewAs === 0 && (
+          {!hidesLabels && viewAs === 0 && (
             <text x="9" y="18" fontSize={FONT_SIZE} data-spoiler="">
               {firstThatFits(clientStatusLine(client), (clientEvents[i + 1]?.x ?? Infinity) - x - GAP, FONT_SIZE)}
             </text>
@@ -57,14 +57,14 @@ export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
 export function ClientRowLabel({ layout }: { readonly layout: DiagramLayout }) {
   const name = useStore(selectClientName);
   const selected = useStore((state) => state.selection.kind === 'client');
-  const { gutter, clientRow, row } = layout;
-  const y = clientLineY({ row, clientRow }, 0);
+  const { gutter, clientRow: clientRowHeight, row: rowHeight } = layout;
+  const y = clientLineY({ row: rowHeight, clientRow: clientRowHeight }, 0);
   return (
     <>
       <span className="visually-hidden">{name}</span>
-      <svg className={styles.clientHead} width={gutter} height={clientRow} aria-hidden="true">
+      <svg className={styles.clientHead} width={gutter} height={clientRowHeight} aria-hidden="true">
         <g transform={`translate(${gutter / 2} ${y})`} textAnchor="middle" data-selected={selected || undefined}>
-          <rect x="-25" y={-0.28 * clientRow} width="50" height={0.56 * clientRow} rx="4" />
+          <rect x="-25" y={-0.28 * clientRowHeight} width="50" height={0.56 * clientRowHeight} rx="4" />
           <text y="4.8">{spaceTimeText.client}</text>
         </g>
       </svg>

@@ -47,12 +47,12 @@ const byEvent = bisector((dot: TimelineEvent) => dot.event);
  * for each visible event. Left and right move by event. Up and down move to the adjacent row's event that is nearest in
  * time.
  */
-export const EventGrid = memo(function EventGrid({ diagram, ids, layout, letters, onRing }: Props) {
+export const EventGrid = memo(function EventGrid({ diagram, ids, layout, letters: showsSideLetters, onRing }: Props) {
   const selected = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   const maxCells = useStore((state) => state.playing) ? MAX_CELLS_WHILE_PLAYING : MAX_CELLS;
   const rows = useMemo(() => cellsOf(diagram.dots, ids, maxCells), [diagram, ids, maxCells]);
   const { focused, gridProps, cellProps, ...roving } = useSparseRovingGrid(
-    (wanted) => nearestCell(wanted, rows, ids),
+    (wantedCell) => nearestCell(wantedCell, rows, ids),
     ({ key }, from) => handleKey(key, from, rows, ids),
   );
   const focusedCell = roving.at;
@@ -100,7 +100,7 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, letters
             {id === CLIENT_ROW_ID ? (
               <ClientRowLabel layout={layout} />
             ) : (
-              <ServerHeader id={id} layout={layout} letters={letters} />
+              <ServerHeader id={id} layout={layout} letters={showsSideLetters} />
             )}
           </span>
           {(rows.get(id) ?? []).map((dot) => (
@@ -147,19 +147,19 @@ function nearestCell({ row: server, column }: RovingCell, rows: Rows, ids: reado
 function handleKey(key: string, { row, column }: RovingCell, rows: Rows, ids: readonly number[]): boolean | RovingCell {
   const cells = rows.get(row) ?? [];
   const index = column === HEADER_COLUMN ? -1 : byEvent.left(cells, column);
-  const to = (dot: TimelineEvent): RovingCell => {
+  const moveTo = (dot: TimelineEvent): RovingCell => {
     bringIntoView(dot.at);
     return { row: dot.server, column: dot.event };
   };
   switch (key) {
     case 'ArrowRight':
     case 'ArrowLeft': {
-      const by = key === 'ArrowRight' ? 1 : -1;
-      const next = cells[index + by];
-      if (next) return to(next);
-      if (index === 0 && by < 0 && windowRange(visibleWindow()).from <= 0) return { row, column: HEADER_COLUMN };
+      const direction = key === 'ArrowRight' ? 1 : -1;
+      const nextEvent = cells[index + direction];
+      if (nextEvent) return moveTo(nextEvent);
+      if (index === 0 && direction < 0 && windowRange(visibleWindow()).from <= 0) return { row, column: HEADER_COLUMN };
       // At the edge of the viewport, pan to load more events. The next key press moves to them.
-      if (index >= 0) panBy(0.5 * by * visibleWindow().span);
+      if (index >= 0) panBy(0.5 * direction * visibleWindow().span);
       return true;
     }
     case 'ArrowUp':
@@ -167,13 +167,13 @@ function handleKey(key: string, { row, column }: RovingCell, rows: Rows, ids: re
       const server = ids[ids.indexOf(row) + (key === 'ArrowDown' ? 1 : -1)];
       if (server === undefined) return true;
       const at = cells[index]?.at;
-      const nearest = at === undefined ? undefined : least(rows.get(server) ?? [], (dot) => Math.abs(dot.at - at));
-      return nearest ? to(nearest) : { row: server, column: HEADER_COLUMN };
+      const nearestEvent = at === undefined ? undefined : least(rows.get(server) ?? [], (dot) => Math.abs(dot.at - at));
+      return nearestEvent ? moveTo(nearestEvent) : { row: server, column: HEADER_COLUMN };
     }
     case 'Home':
       return { row, column: HEADER_COLUMN };
     case 'End':
-      return cells.length === 0 || to(cells.at(-1)!);
+      return cells.length === 0 || moveTo(cells.at(-1)!);
     case ' ':
     case 'Enter':
       if (column === HEADER_COLUMN) actions.select(selectionOf(row));
@@ -189,37 +189,37 @@ function handleKey(key: string, { row, column }: RovingCell, rows: Rows, ids: re
 
 /** A row's header: the server's id inside the shape of its current role, preceded by its side of a partition. */
 const ServerHeader = memo(function ServerHeader(props: { id: number; layout: DiagramLayout; letters: boolean }) {
-  const { id, layout, letters } = props;
-  const { role, standing, status, term, letter, selected, isUnknown: unknown } = useRowHeader(id);
-  const { token, gutter, row } = layout;
+  const { id, layout, letters: showsSideLetters } = props;
+  const { role, standing, status, term, letter, selected, isUnknown } = useRowHeader(id);
+  const { token: tokenRadius, gutter, row } = layout;
   return (
     <>
       <span className="visually-hidden">{timelineText.server(id, role, status, term, '')}</span>
       <svg width={gutter} height={row} aria-hidden="true">
-        {letters && letter !== '' && gutter > 80 && (
+        {showsSideLetters && letter !== '' && gutter > 80 && (
           <text className={styles.side} x="10" y={row / 2 + 5}>
             {letter}
           </text>
         )}
         <g transform={`translate(${gutter / 2} ${row / 2})`} data-term={termColorSlot(term)}>
-          {selected && <circle className={styles.focus} r={token * 1.45} />}
-          <g data-unknown={unknown || undefined}>
-            <RoleShape role={role} standing={standing} status={status} term={term} radius={token} />
+          {selected && <circle className={styles.focus} r={tokenRadius * 1.45} />}
+          <g data-unknown={isUnknown || undefined}>
+            <RoleShape role={role} standing={standing} status={status} term={term} radius={tokenRadius} />
           </g>
           {status !== 'up' && (
             <rect
               className={styles.plate}
-              x={-0.7 * token}
-              y={-0.42 * token}
-              width={1.4 * token}
-              height={0.84 * token}
+              x={-0.7 * tokenRadius}
+              y={-0.42 * tokenRadius}
+              width={1.4 * tokenRadius}
+              height={0.84 * tokenRadius}
             />
           )}
           <text
             className={styles.id}
-            data-filled={(status === 'up' && (role === 'leader' || role === 'candidate') && !unknown) || undefined}
-            y={token * (role === 'leader' && status !== 'down' ? 0.45 : 0.32)}
-            fontSize={Math.max(12, token * 0.82)}
+            data-filled={(status === 'up' && (role === 'leader' || role === 'candidate') && !isUnknown) || undefined}
+            y={tokenRadius * (role === 'leader' && status !== 'down' ? 0.45 : 0.32)}
+            fontSize={Math.max(12, tokenRadius * 0.82)}
           >
             S{id}
           </text>

@@ -31,15 +31,15 @@ const MIN_FRAME_WIDTH = 10;
 
 /** A thumbnail of the whole run, with the viewport as a draggable frame. Screen readers see it as a time slider. */
 export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props) {
-  const end = useStore((state) => Math.max(state.end.now, state.clock, 1));
+  const endTime = useStore((state) => Math.max(state.end.now, state.clock, 1));
   const clock = useStore((state) => state.clock);
-  const place = spaceTimeText.place(formatClock(clock), formatClock(end));
+  const positionText = spaceTimeText.place(formatClock(clock), formatClock(endTime));
   // Leave some space to the right of the run's end.
-  const scale = (width * 0.86) / end;
-  const row = Math.min(MAX_ROW_HEIGHT, MAX_HEIGHT / Math.max(1, ids.length));
+  const scale = (width * 0.86) / endTime;
+  const rowHeight = Math.min(MAX_ROW_HEIGHT, MAX_HEIGHT / Math.max(1, ids.length));
   const frameWidth = Math.max(MIN_FRAME_WIDTH, Math.min(width, span * scale));
   const maxFrameX = width - frameWidth;
-  const places = useCallback(
+  const getOffsets = useCallback(
     () => ({
       frame: roundToTenth(Math.max(-4, Math.min(maxFrameX, windowRange(visibleWindow()).from * scale))),
       now: roundToTenth(live.playhead * scale),
@@ -55,22 +55,22 @@ export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props
     else if (at < from || at > to) panBy(at - (from + to) / 2);
   };
   return (
-    <div className={styles.miniMap} style={{ height: row * ids.length + 14 }}>
+    <div className={styles.miniMap} style={{ height: rowHeight * ids.length + 14 }}>
       <span className={styles.label} style={{ width: gutter }}>
         {gutter > 80 && (
           <>
             {spaceTimeText.wholeRun}
             <br />
-            <span className="mono">{spaceTimeText.length(end)}</span>
+            <span className="mono">{spaceTimeText.length(endTime)}</span>
           </>
         )}
       </span>
       <OverviewSlider
         label={spaceTimeText.wholeRun}
         frameWidth={frameWidth}
-        {...{ clock, end, place, width, places, onDrag }}
+        {...{ clock, end: endTime, place: positionText, width, places: getOffsets, onDrag }}
       >
-        <RunThumbnail ids={ids} width={width} row={row} top={7} until={end} scale={scale} />
+        <RunThumbnail ids={ids} width={width} row={rowHeight} top={7} until={endTime} scale={scale} />
       </OverviewSlider>
     </div>
   );
@@ -94,25 +94,25 @@ interface RunThumbnailProps {
 const MAX_STROKES = 400;
 
 /** Draws the whole run in rows a few pixels high, with roles, messages and partitions. */
-export const RunThumbnail = memo(function SmallRun({ ids, width, row, top, until, scale }: RunThumbnailProps) {
+export const RunThumbnail = memo(function SmallRun({ ids, width, row: rowHeight, top, until, scale }: RunThumbnailProps) {
   const timeline = useWholeRunTimeline(MAX_STROKES);
   const diagram = useMemo(() => diagramOf(timeline ? [{ ...timeline, to: until }] : []), [timeline, until]);
-  const placement = { diagram, ids, row, base: 0, scale };
-  const { bands, placed } = useStrokePlacement({ ...placement, fold: false, tick: row * 0.3, next: null });
+  const placement = { diagram, ids, row: rowHeight, base: 0, scale };
+  const { bands, placed } = useStrokePlacement({ ...placement, fold: false, tick: rowHeight * 0.3, next: null });
   return (
-    <svg width={width} height={row * ids.length + 2 * top} aria-hidden="true">
+    <svg width={width} height={rowHeight * ids.length + 2 * top} aria-hidden="true">
       <g transform={`translate(0 ${top})`}>
         {ids.map((id) => (
-          <path key={id} className={lines.dotted} d={`M${until * scale},${(id - 0.5) * row}H${width}`} />
+          <path key={id} className={lines.dotted} d={`M${until * scale},${(id - 0.5) * rowHeight}H${width}`} />
         ))}
-        <PartitionBands bands={bands} from={0} to={width / scale} scale={scale} row={row} />
+        <PartitionBands bands={bands} from={0} to={width / scale} scale={scale} row={rowHeight} />
         <g className={styles.strokes}>
           <MessageStrokes strokes={placed.strokes} look="plain" ahead={false} />
         </g>
         <Lifelines
           diagram={diagram}
           ids={ids}
-          layout={thumbnailLayout(row)}
+          layout={thumbnailLayout(rowHeight)}
           base={0}
           scale={scale}
           until={until}
@@ -123,9 +123,9 @@ export const RunThumbnail = memo(function SmallRun({ ids, width, row, top, until
   );
 });
 
-const thumbnailLayout = (row: number): LifelineLayout => ({
-  row,
-  leader: row * 0.4,
-  candidate: row * 0.32,
-  follower: Math.min(2.6, row * 0.22),
+const thumbnailLayout = (rowHeight: number): LifelineLayout => ({
+  row: rowHeight,
+  leader: rowHeight * 0.4,
+  candidate: rowHeight * 0.32,
+  follower: Math.min(2.6, rowHeight * 0.22),
 });

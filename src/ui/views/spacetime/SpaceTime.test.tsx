@@ -102,11 +102,11 @@ const tile = (from: number, to: number): TimelineData => ({
 });
 const diagram = diagramOf([tile(1250, 1270), tile(1270, 1290)]);
 const layout = diagramLayout(5, 640, false);
-const [votes, timeout] = scene.eventList.rows;
+const [voteEvent, timeoutEvent] = scene.eventList.rows;
 const explanation: Explanation = {
   query: { about: 'event', event: 140 },
-  event: votes!,
-  causes: [{ row: timeout!, by: 'message' }],
+  event: voteEvent!,
+  causes: [{ row: timeoutEvent!, by: 'message' }],
   effects: [],
   inFlight: [{ message: 9, kind: 'voteGranted', to: 4, deliverAt: 1298 * MS }],
   diagnosis: null,
@@ -117,10 +117,10 @@ const explanation: Explanation = {
 const chain = highlightedChainOf(explanation, { kind: 'event', event: 140 })!;
 
 function plot(changes: Partial<SpaceTimePlotProps> = {}): string {
-  const [base, scale] = [1250 * MS, 0.012];
-  const placed = placeStrokes({
+  const [baseTime, scale] = [1250 * MS, 0.012];
+  const placedStrokes = placeStrokes({
     strokes: diagram.strokes,
-    base,
+    base: baseTime,
     scale,
     rowY: (server) => (server - 0.5) * layout.row,
     stopY: (a, b) => (a + b) / 2,
@@ -130,12 +130,12 @@ function plot(changes: Partial<SpaceTimePlotProps> = {}): string {
   });
   const props: SpaceTimePlotProps = {
     diagram,
-    placed,
+    placed: placedStrokes,
     bands: [{ at: 1104 * MS, until: Infinity, y: 2 * layout.row }],
     chain: null,
     ids: IDS,
     layout,
-    base,
+    base: baseTime,
     scale,
     axis: { scale, nowX: 528, width: 880 },
     fixedOrigin: 1294 * MS,
@@ -148,7 +148,7 @@ function plot(changes: Partial<SpaceTimePlotProps> = {}): string {
   };
   return renderToStaticMarkup(<SpaceTimePlot {...props} {...changes} />);
 }
-const count = (text: string, part: RegExp) => text.match(part)?.length ?? 0;
+const count = (text: string, pattern: RegExp) => text.match(pattern)?.length ?? 0;
 
 beforeEach(() => showScene());
 
@@ -233,20 +233,20 @@ describe("the client's row", () => {
     marks: 512,
     client: { state, target: 2, command: 'x=8' },
   });
-  const written = diagramOf([
+  const diagramWithWrite = diagramOf([
     { ...tile(1250, 1290), events: [at(1252, 'asks', 141), at(1262, 'sentOn', 142), at(1280, 'unknown', 143)] },
   ]);
 
   test('labels each event with what the client knows, and shortens labels that do not fit', () => {
-    const html = plot({ diagram: written, firstWrite: 1252 * MS });
+    const html = plot({ diagram: diagramWithWrite, firstWrite: 1252 * MS });
     for (const text of ['sent x=8 to S2', 'redirected to S2', 'unknown: x=8']) expect(html).toContain(`>${text}<`);
-    expect(plot({ diagram: written, firstWrite: 1252 * MS, scale: 0.007 })).toContain('>to S2<');
+    expect(plot({ diagram: diagramWithWrite, firstWrite: 1252 * MS, scale: 0.007 })).toContain('>to S2<');
     expect(plot()).not.toContain('data-state');
   });
 
   test("appears in the grid with the client's status and events", () => {
     const html = renderToStaticMarkup(
-      <EventGrid diagram={written} ids={[...IDS, CLIENT_ROW_ID]} layout={layout} letters={false} onRing={() => {}} />,
+      <EventGrid diagram={diagramWithWrite} ids={[...IDS, CLIENT_ROW_ID]} layout={layout} letters={false} onRing={() => {}} />,
     );
     expect(html).toContain('Client, sent q=1 to S1, no response yet.');
     expect(html).toContain('Event 143 at the client, 1.280 s.');

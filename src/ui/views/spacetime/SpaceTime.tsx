@@ -64,52 +64,52 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
   const layout = useMemo(() => diagramLayout(size, height - 8, compact, clients), [size, height, compact, clients]);
   const width = Math.max(120, totalWidth - layout.gutter - (compact ? 8 : MARGIN));
 
-  const automatic = Math.max(MIN_DEFAULT_SPAN, WINDOW_STEPS[useAutomaticStep()]! / ZOOM_OVER_TIMELINE);
-  useEffect(() => setAutomaticSpan(automatic), [automatic]);
-  const { window: fixed, span, collapsed } = useDiagramViewport();
+  const defaultSpan = Math.max(MIN_DEFAULT_SPAN, WINDOW_STEPS[useAutomaticStep()]! / ZOOM_OVER_TIMELINE);
+  useEffect(() => setAutomaticSpan(defaultSpan), [defaultSpan]);
+  const { window: fixedWindow, span, collapsed: areHeartbeatsCollapsed } = useDiagramViewport();
   useFollowPlayhead();
-  const { diagram, tile, at } = useDiagram();
-  const visibleSpan = fixed?.span ?? span ?? automatic;
+  const { diagram, tile: tileDuration, at: currentTime } = useDiagram();
+  const visibleSpan = fixedWindow?.span ?? span ?? defaultSpan;
   const axis = useMemo(() => diagramScale(visibleSpan, width), [visibleSpan, width]);
   const { scale } = axis;
   /** Null while the axis follows the playhead, which moves between renders. */
-  const fixedOrigin = fixed?.origin ?? null;
+  const fixedOrigin = fixedWindow?.origin ?? null;
   const getLeftEdge = useCallback(() => leftEdge(fixedOrigin ?? live.playhead, axis), [fixedOrigin, axis]);
-  const base = stripOrigin(diagram.from, tile);
+  const baseTime = stripOrigin(diagram.from, tileDuration);
 
   const chain = useCausalChain();
-  const fold = collapsed || diagram.strokes.length > MAX_UNCOLLAPSED_MESSAGES;
-  const [row, next] = [layout.row, manual ? at + MANUAL_STEP : null];
+  const foldsHeartbeats = areHeartbeatsCollapsed || diagram.strokes.length > MAX_UNCOLLAPSED_MESSAGES;
+  const [rowHeight, nextStepTime] = [layout.row, manual ? currentTime + MANUAL_STEP : null];
   const clientY = useCallback(
     (client: number) => (hasClient || layout.clients.length > 0 ? clientMessageY(layout, size, client) : undefined),
     [hasClient, layout, size],
   );
-  const { bands, placed } = useStrokePlacement({
+  const { bands, placed: placedStrokes } = useStrokePlacement({
     diagram,
     ids,
-    row,
+    row: rowHeight,
     clientY,
-    base,
+    base: baseTime,
     scale,
-    fold,
-    tick: row * 0.2,
-    next,
+    fold: foldsHeartbeats,
+    tick: rowHeight * 0.2,
+    next: nextStepTime,
   });
   const sides = useStore((state) => state.network.sides);
-  const letters = sides.length > 0 && !bands.some(({ until }) => until === Infinity);
+  const showsSideLetters = sides.length > 0 && !bands.some(({ until }) => until === Infinity);
   const [focusRing, setFocusRing] = useState<DiagramEvent | null>(null);
 
   /** Finds what is under the pointer: an event, otherwise a message, otherwise a lifeline. */
   const hitTest = ({ x, y }: Point) => {
-    const left = leftEdge(fixedOrigin ?? at, axis) - base;
-    const point = { x: x + left * scale, y: y - layout.header };
+    const leftOffset = leftEdge(fixedOrigin ?? currentTime, axis) - baseTime;
+    const point = { x: x + leftOffset * scale, y: y - layout.header };
     const server = rows[Math.min(size, Math.floor(point.y / layout.row))] ?? -1;
-    const time = base + point.x / scale;
-    const { y: middle } = diagramPointOf({ ids, layout, base, scale }, { server, at: time });
-    const onRow = Math.abs(point.y - middle) < Math.max(HIT_RADIUS, layout.row * 0.2);
-    const near = diagram.dots.filter((dot) => dot.server === server && Math.abs(dot.at - time) * scale < HIT_RADIUS);
-    const event = onRow ? near.sort((a, b) => Math.abs(a.at - time) - Math.abs(b.at - time))[0]?.event : undefined;
-    const message = event === undefined ? placedStrokeAt(placed.strokes, point, HIT_RADIUS)?.stroke : undefined;
+    const time = baseTime + point.x / scale;
+    const { y: rowCenterY } = diagramPointOf({ ids, layout, base: baseTime, scale }, { server, at: time });
+    const onRow = Math.abs(point.y - rowCenterY) < Math.max(HIT_RADIUS, layout.row * 0.2);
+    const nearbyEvents = diagram.dots.filter((dot) => dot.server === server && Math.abs(dot.at - time) * scale < HIT_RADIUS);
+    const event = onRow ? nearbyEvents.sort((a, b) => Math.abs(a.at - time) - Math.abs(b.at - time))[0]?.event : undefined;
+    const message = event === undefined ? placedStrokeAt(placedStrokes.strokes, point, HIT_RADIUS)?.stroke : undefined;
     const arrival = message && message.end !== 'flying' ? message.endedBy : undefined;
     return { event: event ?? arrival, message, server, onRow, time };
   };
@@ -144,18 +144,18 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
       <div ref={scroller} className={styles.scroller} {...pointer}>
         <div className={styles.canvas} style={{ height: layout.height }} data-story={chain !== null || undefined}>
           <SpaceTimePlot
-            {...{ diagram, ids, layout, base, scale, viewAs, bands, chain, at, compact, bare, firstWrite }}
-            placed={placed}
+            {...{ diagram, ids, layout, base: baseTime, scale, viewAs, bands, chain, at: currentTime, compact, bare, firstWrite }}
+            placed={placedStrokes}
             axis={axis}
             fixedOrigin={fixedOrigin}
             focusRing={focusRing}
           />
-          <EventGrid diagram={diagram} ids={rows} layout={layout} letters={letters} onRing={setFocusRing} />
+          <EventGrid diagram={diagram} ids={rows} layout={layout} letters={showsSideLetters} onRing={setFocusRing} />
           {clients.length > 0 && (
             <ClientRows
               rows={clients.length}
               row={layout.clientRow}
-              top={layout.header + size * row}
+              top={layout.header + size * rowHeight}
               gutter={layout.gutter}
               width={width}
               scale={scale}
@@ -170,7 +170,7 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
           ? spaceTimeText.tooManyMessages
           : diagram.eventsOmitted
             ? spaceTimeText.tooManyEvents
-            : !collapsed && placed.rounds.ticks.length + placed.rounds.brackets.length > 0
+            : !areHeartbeatsCollapsed && placedStrokes.rounds.ticks.length + placedStrokes.rounds.brackets.length > 0
               ? spaceTimeText.folded
               : ''}
       </p>

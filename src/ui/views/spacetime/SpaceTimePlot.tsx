@@ -38,84 +38,84 @@ const NOTE_WIDTH = 220;
 export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotProps) {
   const { placed, axis, fixedOrigin, focusRing } = props;
   const { width } = axis;
-  const { diagram, bands, chain, ids, layout, base, scale, at, viewAs, compact, bare, firstWrite } = props;
-  const { header, row } = layout;
+  const { diagram, bands, chain, ids, layout, base: baseTime, scale, at, viewAs, compact, bare, firstWrite } = props;
+  const { header: headerHeight, row: rowHeight } = layout;
   const { ground, past, pastStrip, future, futureStrip, whole, line } = useStrips(props);
   const end = useStore((state) => state.end.now);
-  const behind = useStore((state) => !state.playing && state.events < state.end.events);
-  const { chainStrokes, others, faint } = useMemo(
+  const hasRecordedFuture = useStore((state) => !state.playing && state.events < state.end.events);
+  const { chainStrokes, others: otherStrokes, faint } = useMemo(
     () => groupStrokes(placed.strokes, chain, viewAs, at),
     [placed, chain, viewAs, at],
   );
 
-  const coordinates = { ids, layout, base, scale };
-  const drawing = { ...coordinates, diagram, viewAs };
-  const annotationProps = { ...drawing, bands, chain, at, compact, bare, firstWrite };
+  const coordinates = { ids, layout, base: baseTime, scale };
+  const layerProps = { ...coordinates, diagram, viewAs };
+  const annotationProps = { ...layerProps, bands, chain, at, compact, bare, firstWrite };
   const clientY = firstWrite === null ? null : clientLineY(layout, ids.length);
   const focus = focusRing && diagramPointOf(coordinates, focusRing);
-  const [seenFrom, seenTo] = [leftEdge(fixedOrigin ?? at, axis), rightEdge(fixedOrigin ?? at, axis)];
+  const [visibleFrom, visibleTo] = [leftEdge(fixedOrigin ?? at, axis), rightEdge(fixedOrigin ?? at, axis)];
   // Dim the other messages only if the causal chain is in view.
-  const isChainVisible = chain !== null && isInView(chain, chainStrokes, seenFrom, seenTo);
+  const isChainVisible = chain !== null && isInView(chain, chainStrokes, visibleFrom, visibleTo);
   const labeledBands = viewAs === 0 && !bare ? bands : NO_BANDS;
   // Draw past the end of the data, to cover the area that scrolls into view before the next refresh.
-  const drawnTo = Math.max(diagram.to, seenTo + (seenTo - seenFrom));
+  const drawnTo = Math.max(diagram.to, visibleTo + (visibleTo - visibleFrom));
   const bandLayer = (
-    <g transform={`translate(${(diagram.from - base) * scale} 0)`} data-unknown={viewAs > 0 || undefined}>
-      <PartitionBands bands={bands} from={diagram.from} to={drawnTo} scale={scale} row={row} />
+    <g transform={`translate(${(diagram.from - baseTime) * scale} 0)`} data-unknown={viewAs > 0 || undefined}>
+      <PartitionBands bands={bands} from={diagram.from} to={drawnTo} scale={scale} row={rowHeight} />
     </g>
   );
-  const strokeLayers = (ahead: boolean) => (
+  const strokeLayers = (isAhead: boolean) => (
     <>
-      <MessageStrokes strokes={faint} look="unknown" ahead={ahead} />
-      <MessageStrokes strokes={others} look={isChainVisible ? 'faint' : 'plain'} ahead={ahead} />
-      <MessageStrokes strokes={chainStrokes} look="chain" ahead={ahead} />
+      <MessageStrokes strokes={faint} look="unknown" ahead={isAhead} />
+      <MessageStrokes strokes={otherStrokes} look={isChainVisible ? 'faint' : 'plain'} ahead={isAhead} />
+      <MessageStrokes strokes={chainStrokes} look="chain" ahead={isAhead} />
     </>
   );
   return (
     <div className={styles.plot} style={{ left: layout.gutter, width, height: layout.height }} aria-hidden="true">
-      <SlidingStrip moving={ground} top={header}>
-        <TimeTicks base={base} from={diagram.from} to={drawnTo} scale={scale} rows={row * ids.length} />
+      <SlidingStrip moving={ground} top={headerHeight}>
+        <TimeTicks base={baseTime} from={diagram.from} to={drawnTo} scale={scale} rows={rowHeight * ids.length} />
       </SlidingStrip>
       <div className={styles.clip} ref={past}>
-        <SlidingStrip moving={pastStrip} top={header}>
+        <SlidingStrip moving={pastStrip} top={headerHeight}>
           {bandLayer}
           {strokeLayers(false)}
-          <Lifelines {...drawing} until={drawnTo} />
+          <Lifelines {...layerProps} until={drawnTo} />
           {firstWrite !== null && (
             <path
               className={styles.clientLifeline}
-              d={`M${(firstWrite - base) * scale},${clientY}H${(drawnTo - base) * scale}`}
+              d={`M${(firstWrite - baseTime) * scale},${clientY}H${(drawnTo - baseTime) * scale}`}
             />
           )}
           <HeartbeatRounds rounds={placed.rounds} rise={layout.leader / 2 + 2} />
         </SlidingStrip>
       </div>
       <div className={styles.clip} ref={future} data-beyond="">
-        <SlidingStrip moving={futureStrip} top={header}>
+        <SlidingStrip moving={futureStrip} top={headerHeight}>
           {bandLayer}
-          {behind && (
+          {hasRecordedFuture && (
             <g className={styles.known}>
-              <Lifelines {...drawing} until={Math.min(end, drawnTo)} />
+              <Lifelines {...layerProps} until={Math.min(end, drawnTo)} />
             </g>
           )}
           {strokeLayers(true)}
         </SlidingStrip>
       </div>
-      <SlidingStrip moving={whole} top={header}>
+      <SlidingStrip moving={whole} top={headerHeight}>
         <CausalChainHalo {...coordinates} chainStrokes={chainStrokes} chain={chain} />
         <ElectionTimerLines {...coordinates} chain={chain} at={at} />
-        <LifelineMarks {...drawing} />
-        {clientY !== null && <ClientRow {...drawing} bare={bare} />}
+        <LifelineMarks {...layerProps} />
+        {clientY !== null && <ClientRow {...layerProps} bare={bare} />}
         <PartitionLabels
-          bands={labeledBands.filter((band) => band.at > seenFrom)}
-          x={(band) => (band.at - base) * scale}
+          bands={labeledBands.filter((band) => band.at > visibleFrom)}
+          x={(band) => (band.at - baseTime) * scale}
         />
         <Annotations
           {...annotationProps}
           chainStrokes={chainStrokes}
-          others={others}
-          seenFrom={seenFrom}
-          seenTo={seenTo}
+          others={otherStrokes}
+          seenFrom={visibleFrom}
+          seenTo={visibleTo}
         />
         {focus && <circle className={styles.focus} cx={focus.x} cy={focus.y} r={layout.bullet * 1.3} />}
       </SlidingStrip>
@@ -125,37 +125,40 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           ids={ids}
           clientY={clientY}
           width={width}
-          behind={behind}
+          behind={hasRecordedFuture}
           compact={compact}
-          hasRoomForNote={(seenTo - at) * scale > NOTE_WIDTH}
+          hasRoomForNote={(visibleTo - at) * scale > NOTE_WIDTH}
         />
       </div>
       <svg className={lines.still} width={1} height={layout.height}>
-        <g transform={`translate(0 ${header})`}>
+        <g transform={`translate(0 ${headerHeight})`}>
           <PartitionLabels
-            bands={labeledBands.filter(({ at: cut, until }) => cut <= seenFrom && until > seenFrom)}
+            bands={labeledBands.filter(({ at: cutAt, until }) => cutAt <= visibleFrom && until > visibleFrom)}
             x={() => 0}
           />
         </g>
       </svg>
-      <EdgeTerms diagram={diagram} ids={ids} layout={layout} left={seenFrom} scale={scale} viewAs={viewAs} />
+      <EdgeTerms diagram={diagram} ids={ids} layout={layout} left={visibleFrom} scale={scale} viewAs={viewAs} />
     </div>
   );
 });
 
 const STRIPS = ['ground', 'past', 'pastStrip', 'future', 'futureStrip', 'whole', 'line'] as const;
 
-/** Moves the strips, and clips the past and the future at the playhead. */
-function useStrips({ base, axis, fixedOrigin }: SpaceTimePlotProps) {
+/**
+ * Moves the strips, and clips the `past` and the `future` at the playhead (`line`). `ground` holds the time ticks, and
+ * `whole` holds the layers that are not clipped.
+ */
+function useStrips({ base: baseTime, axis, fixedOrigin }: SpaceTimePlotProps) {
   const getOffsets = useCallback(() => {
     const now = live.playhead;
-    const shift = Math.round(xOfTime(base, fixedOrigin ?? now, axis));
-    const line = Math.round((now - base) * axis.scale) + shift;
-    const edge = Math.max(0, Math.min(axis.width, line));
-    const [past, pastStrip] = showLeftOf(edge, shift, axis.width);
-    const [future, futureStrip] = showRightOf(edge, shift);
-    return { ground: shift, past, pastStrip, future, futureStrip, whole: shift, line };
-  }, [base, axis, fixedOrigin]);
+    const baseX = Math.round(xOfTime(baseTime, fixedOrigin ?? now, axis));
+    const line = Math.round((now - baseTime) * axis.scale) + baseX;
+    const clipX = Math.max(0, Math.min(axis.width, line));
+    const [past, pastStrip] = showLeftOf(clipX, baseX, axis.width);
+    const [future, futureStrip] = showRightOf(clipX, baseX);
+    return { ground: baseX, past, pastStrip, future, futureStrip, whole: baseX, line };
+  }, [baseTime, axis, fixedOrigin]);
   return useTranslateX(STRIPS, getOffsets);
 }
 
@@ -186,25 +189,25 @@ interface NowLineProps extends Pick<SpaceTimePlotProps, 'layout' | 'ids' | 'comp
 }
 
 /** Draws the playhead, the dotted rows after it, and a note that explains them. */
-function NowLine({ layout, ids, clientY, width, behind, compact, hasRoomForNote }: NowLineProps) {
-  const { header, row, height } = layout;
+function NowLine({ layout, ids, clientY, width, behind: hasRecordedFuture, compact, hasRoomForNote }: NowLineProps) {
+  const { header: headerHeight, row: rowHeight, height } = layout;
   const clock = useStore((state) => formatClock(state.clock));
   const manual = useStore((state) => state.manual);
   const flagWidth = compact ? 44 : Math.max(120, 9 * clock.length + 62);
   return (
     <svg width="1" height={height}>
       {ids.map((id, i) => (
-        <path key={id} className={lines.dotted} d={`M0,${header + diagramRowY(i, row)}H${width}`} />
+        <path key={id} className={lines.dotted} d={`M0,${headerHeight + diagramRowY(i, rowHeight)}H${width}`} />
       ))}
-      {clientY !== null && <path className={lines.dotted} d={`M0,${header + clientY}H${width}`} />}
+      {clientY !== null && <path className={lines.dotted} d={`M0,${headerHeight + clientY}H${width}`} />}
       <path className={styles.now} d={`M0,${compact ? 4 : 20}V${height + 6}`} />
       <rect className={styles.flag} x="-2" y={compact ? 0 : 6} width={flagWidth} height={compact ? 20 : 26} rx="3" />
       <text className={styles.flagText} x={flagWidth / 2 - 2} y={compact ? 14 : 24} fontSize={compact ? 13 : 15}>
         {compact ? spaceTimeText.now('').replace(/ +s$/, '') : spaceTimeText.now(clock)}
       </text>
       {!compact && hasRoomForNote && (
-        <text className={styles.note} x="18" y={header + 12}>
-          {(behind ? spaceTimeText.known : manual ? spaceTimeText.chosen : spaceTimeText.ahead).map((text, i) => (
+        <text className={styles.note} x="18" y={headerHeight + 12}>
+          {(hasRecordedFuture ? spaceTimeText.known : manual ? spaceTimeText.chosen : spaceTimeText.ahead).map((text, i) => (
             <tspan key={text} x="18" dy={i * 18}>
               {text}
             </tspan>
@@ -235,14 +238,14 @@ function isInView(
  */
 function groupStrokes(strokes: readonly PlacedStroke[], chain: HighlightedChain | null, viewAs: number, at: Micros) {
   const chainStrokes: PlacedStroke[] = [];
-  const others: PlacedStroke[] = [];
+  const otherStrokes: PlacedStroke[] = [];
   const faint: PlacedStroke[] = [];
   for (const placed of strokes) {
     const { from, to, end, endAt } = placed.stroke;
-    const known = viewAs === 0 || from === viewAs || (to === viewAs && end === 'arrived' && endAt <= at);
-    if (!known) faint.push(placed);
+    const isKnown = viewAs === 0 || from === viewAs || (to === viewAs && end === 'arrived' && endAt <= at);
+    if (!isKnown) faint.push(placed);
     else if (chain && isInChain(chain, placed.stroke)) chainStrokes.push(placed);
-    else others.push(placed);
+    else otherStrokes.push(placed);
   }
-  return { chainStrokes, others, faint };
+  return { chainStrokes, others: otherStrokes, faint };
 }

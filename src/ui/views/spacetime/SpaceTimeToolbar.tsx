@@ -8,10 +8,10 @@ const selectPanned = (viewport: { readonly window: unknown }) => viewport.window
 const selectCollapsed = (viewport: { readonly collapsed: boolean }) => viewport.collapsed;
 
 /** The diagram's view controls. They are in the headline if it has room, and above the diagram otherwise. */
-export function SpaceTimeToolbar({ headline }: { readonly headline: boolean }) {
+export function SpaceTimeToolbar({ headline: isInHeadline }: { readonly headline: boolean }) {
   const selection = useStore((state) => state.selection);
   const collapsed = useDiagramViewport(selectCollapsed);
-  const look = headline ? 'headline' : 'plain';
+  const look = isInHeadline ? 'headline' : 'plain';
   const query = chainQueryFor(selection);
   return (
     <>
@@ -27,7 +27,7 @@ export function SpaceTimeToolbar({ headline }: { readonly headline: boolean }) {
       >
         {spaceTimeText.fit}
       </Button>
-      <Button look={headline ? 'headline' : 'primary'} data-strong="" onClick={() => actions.setDock('timeline')}>
+      <Button look={isInHeadline ? 'headline' : 'primary'} data-strong="" onClick={() => actions.setDock('timeline')}>
         {spaceTimeText.back}
       </Button>
     </>

@@ -51,10 +51,10 @@ export interface DiagramCoordinates {
 }
 /** Returns the position of an event on its server's or its client's row. */
 export const diagramPointOf = (
-  { ids, layout, base, scale }: DiagramCoordinates,
+  { ids, layout, base: baseTime, scale }: DiagramCoordinates,
   { server, at, atClient = 0 }: DiagramEvent,
 ): Point => ({
-  x: (at - base) * scale,
+  x: (at - baseTime) * scale,
   y:
     server === CLIENT_ROW_ID
       ? (clientMessageY(layout, ids.length, atClient) ?? ids.length * layout.row)
@@ -90,18 +90,18 @@ export function diagramOf(timelines: readonly TimelineData[]): SpaceTimeData {
   const cuts = new Map<Micros, LinkCutInterval>();
   const marks = new Map<string, TimelineMark>();
   const dots = new Map<number, TimelineEvent>();
-  const parts = new Map<number, (readonly RolePiece[])[]>();
+  const piecesByServer = new Map<number, (readonly RolePiece[])[]>();
   for (const timeline of timelines) {
     for (const stroke of timeline.messages) strokes.set(stroke.id, stroke);
     for (const cut of timeline.partitions) cuts.set(cut.at, cut);
     for (const mark of timeline.marks) marks.set(`${mark.event} ${mark.kind}`, mark);
     for (const dot of timeline.events) dots.set(dot.event, dot);
-    for (const { server, pieces } of timeline.tracks) parts.set(server, [...(parts.get(server) ?? []), pieces]);
+    for (const { server, pieces } of timeline.tracks) piecesByServer.set(server, [...(piecesByServer.get(server) ?? []), pieces]);
   }
   return {
     from: timelines[0]?.from ?? 0,
     to: timelines.at(-1)?.to ?? 0,
-    lifelines: new Map([...parts].map(([server, pieces]) => [server, joinPieces(pieces)])),
+    lifelines: new Map([...piecesByServer].map(([server, pieces]) => [server, joinPieces(pieces)])),
     strokes: [...strokes.values()],
     marks: [...marks.values()],
     cuts: [...cuts.values()],
@@ -132,34 +132,34 @@ const fetchTile = (from: Micros, to: Micros) => actions.fetchTimeline(from, to, 
  */
 export function useDiagram(): { readonly diagram: SpaceTimeData; readonly tile: Micros; readonly at: Micros } {
   const epoch = useStore((state) => state.epoch);
-  const [{ tiles, at }, setShown] = useState(NO_TILES);
-  const last = useRef(NO_TILES);
+  const [{ tiles, at }, setFetchedTiles] = useState(NO_TILES);
+  const latestTiles = useRef(NO_TILES);
 
   useEffect(() => {
     const cache = new TileCache(fetchTile, true);
-    const refresh = async (stopped: () => boolean) => {
+    const refresh = async (isStopped: () => boolean) => {
       const { clock, end } = useStore.getState();
-      await cache.refresh(diagramTiling(visibleWindow()), Math.max(clock, end.now), stopped);
-      if (stopped()) return;
-      const next = { tiles: cache.tiles(diagramTiling(visibleWindow()), false), at: useStore.getState().clock };
-      const before = last.current;
-      const equal = areSameTiles(next.tiles, before.tiles);
+      await cache.refresh(diagramTiling(visibleWindow()), Math.max(clock, end.now), isStopped);
+      if (isStopped()) return;
+      const fetchedTiles = { tiles: cache.tiles(diagramTiling(visibleWindow()), false), at: useStore.getState().clock };
+      const previousTiles = latestTiles.current;
+      const areTilesEqual = areSameTiles(fetchedTiles.tiles, previousTiles.tiles);
       // After a zoom, keep the old tiles until the new ones arrive.
-      if ((equal && next.at === before.at) || (next.tiles.length === 0 && before.tiles.length > 0)) return;
-      last.current = equal ? { ...next, tiles: before.tiles } : next;
-      setShown(last.current);
+      if ((areTilesEqual && fetchedTiles.at === previousTiles.at) || (fetchedTiles.tiles.length === 0 && previousTiles.tiles.length > 0)) return;
+      latestTiles.current = areTilesEqual ? { ...fetchedTiles, tiles: previousTiles.tiles } : fetchedTiles;
+      setFetchedTiles(latestTiles.current);
     };
     const getInterval = () => {
       const { playing, speed } = useStore.getState();
       return playing ? refreshIntervalAt(speed) : 0;
     };
     const stop = keepRefreshing(refresh, getInterval, (onChange) => [
-      useStore.subscribe((state, before) => !isSameMoment(state, before) && onChange()),
+      useStore.subscribe((state, previousState) => !isSameMoment(state, previousState) && onChange()),
       useDiagramViewport.subscribe(onChange),
     ]);
     return () => {
       stop();
-      last.current = NO_TILES;
+      latestTiles.current = NO_TILES;
     };
   }, [epoch]);
 
@@ -176,21 +176,21 @@ interface PlacingInput extends Omit<StrokePlacementInput, 'strokes' | 'rowY' | '
 }
 
 /** Computes the positions of partitions, messages and collapsed heartbeats. */
-export function useStrokePlacement({ diagram, ids, row, clientY, base, scale, fold, tick, next }: PlacingInput) {
-  const bands = useMemo(() => partitionBandsOf(diagram.cuts, ids, row), [diagram, ids, row]);
+export function useStrokePlacement({ diagram, ids, row: rowHeight, clientY, base: baseTime, scale, fold: foldsHeartbeats, tick: tickHeight, next: nextStepTime }: PlacingInput) {
+  const bands = useMemo(() => partitionBandsOf(diagram.cuts, ids, rowHeight), [diagram, ids, rowHeight]);
   const placed = useMemo(() => {
     const rowY = (server: number, client = 0) =>
-      server === CLIENT_ROW_ID ? clientY?.(client) : ids.includes(server) ? (server - 0.5) * row : undefined;
+      server === CLIENT_ROW_ID ? clientY?.(client) : ids.includes(server) ? (server - 0.5) * rowHeight : undefined;
     return placeStrokes({
       strokes: diagram.strokes,
-      base,
+      base: baseTime,
       scale,
       rowY,
-      stopY: stopAtBands(bands, row),
-      fold,
-      tick,
-      next,
+      stopY: stopAtBands(bands, rowHeight),
+      fold: foldsHeartbeats,
+      tick: tickHeight,
+      next: nextStepTime,
     });
-  }, [diagram, ids, row, clientY, bands, base, scale, fold, tick, next]);
+  }, [diagram, ids, rowHeight, clientY, bands, baseTime, scale, foldsHeartbeats, tickHeight, nextStepTime]);
   return { bands, placed };
 }

@@ -28,11 +28,11 @@ interface LifelinesProps extends Omit<DiagramLayerProps, 'layout'> {
 
 /** Draws each server's roles over time. */
 export const Lifelines = memo(function Lifelines(props: LifelinesProps) {
-  const { diagram, ids, layout, base, scale, until, viewAs } = props;
+  const { diagram, ids, layout, base: baseTime, scale, until, viewAs } = props;
   const { from, lifelines } = diagram;
   const heights = { ...layout, paused: layout.candidate / 2 };
   return (
-    <g className={styles.lifelines} transform={`translate(${(from - base) * scale} 0)`}>
+    <g className={styles.lifelines} transform={`translate(${(from - baseTime) * scale} 0)`}>
       {ids.map((id, i) => (
         <g key={id} {...dimIfUnknown(id, viewAs)}>
           {layOutRow(lifelines.get(id) ?? [], { from, to: until, scale }).bars.map((bar, j) => (
@@ -49,37 +49,37 @@ export const LifelineMarks = memo(function LifelineMarks({
   diagram,
   ids,
   layout,
-  base,
+  base: baseTime,
   scale,
   viewAs,
 }: DiagramLayerProps) {
   const { from, to, lifelines, marks, strokes } = diagram;
-  const { bullet, row } = layout;
-  const x = (at: Micros) => (at - base) * scale;
+  const { bullet: bulletRadius, row: rowHeight } = layout;
+  const x = (at: Micros) => (at - baseTime) * scale;
   const snapshots = marks.filter(isSnapshot);
   return ids.map((id, i) => (
     <g key={id} {...dimIfUnknown(id, viewAs)}>
       <PreVoteMarks
-        preVotes={preVoteSigns(strokes, x, (server) => (server === id ? diagramRowY(i, row) : undefined))}
-        radius={bullet}
+        preVotes={preVoteSigns(strokes, x, (server) => (server === id ? diagramRowY(i, rowHeight) : undefined))}
+        radius={bulletRadius}
       />
       <CompactionMarks
         snapshots={snapshots
           .filter(({ server }) => server === id)
           .map(({ at }) => ({
             x: x(at),
-            y: diagramRowY(i, row),
+            y: diagramRowY(i, rowHeight),
             term: pieceAt(lifelines.get(id) ?? [], at)?.term ?? 0,
           }))}
-        unit={bullet * 0.8}
+        unit={bulletRadius * 0.8}
       />
       <RowMarks
         row={layOutRow(lifelines.get(id) ?? [], { from, to, scale })}
-        x={(from - base) * scale}
-        y={diagramRowY(i, row)}
-        radius={bullet}
-        candidate={bullet * 1.1}
-        unit={bullet * 0.75}
+        x={(from - baseTime) * scale}
+        y={diagramRowY(i, rowHeight)}
+        radius={bulletRadius}
+        candidate={bulletRadius * 1.1}
+        unit={bulletRadius * 0.75}
       />
     </g>
   ));
@@ -99,25 +99,25 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
   diagram,
   ids,
   layout,
-  base,
+  base: baseTime,
   scale,
   viewAs,
-  taken,
+  taken: occupiedBoxes,
 }: CommitsProps) {
   const commits = diagram.dots.filter((dot) => isCommitEvent(dot) && ids.includes(dot.server));
-  const labeled = commits.length <= MAX_LABELED_FLAGS ? commits : [];
-  const rows = useEventRows(labeled.map(({ event }) => event));
+  const labeledCommits = commits.length <= MAX_LABELED_FLAGS ? commits : [];
+  const rows = useEventRows(labeledCommits.map(({ event }) => event));
   // The flag starts at the edge of a leader's bar, so that it stays visible for every role.
   const top = layout.leader / 2 - 4;
   const baseline = top + 16;
-  const placed = commits.map(({ event, server, at }) => {
+  const flags = commits.map(({ event, server, at }) => {
     const row = rows.get(event);
     const index = row ? committedTo(row) : 0;
     const y = diagramRowY(ids.indexOf(server), layout.row) + baseline;
-    return { event, server, x: (at - base) * scale, y, text: index > 0 ? spaceTimeText.commit(index) : '' };
+    return { event, server, x: (at - baseTime) * scale, y, text: index > 0 ? spaceTimeText.commit(index) : '' };
   });
-  const clear = chooseUnobstructedFlags(placed, FLAG_SIZE, taken);
-  return placed.map(({ event, server, x, text }, i) => {
+  const hasRoomForLabel = chooseUnobstructedFlags(flags, FLAG_SIZE, occupiedBoxes);
+  return flags.map(({ event, server, x, text }, i) => {
     return (
       <g
         key={event}
@@ -126,7 +126,7 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
         {...dimIfUnknown(server, viewAs)}
       >
         <path d={`M0,${top}v${layout.row * 0.14}`} />
-        {clear[i] && layout.row >= 40 && (viewAs === 0 || viewAs === server) && (
+        {hasRoomForLabel[i] && layout.row >= 40 && (viewAs === 0 || viewAs === server) && (
           <text x={FLAG_GAP} y={baseline}>
             {text}
           </text>
@@ -148,24 +148,24 @@ const EDGE_INSET = 21;
 /** Shows each row's term at the left edge, which is at time `left`, unless another bullet is nearby. */
 export const EdgeTerms = memo(function EdgeTerms(props: Omit<DiagramLayerProps, 'base'> & { readonly left: Micros }) {
   const { diagram, ids, layout, left, scale, viewAs } = props;
-  const { bullet, header, height, row } = layout;
-  const edge = left + EDGE_INSET / scale;
+  const { bullet: bulletRadius, header: headerHeight, height, row: rowHeight } = layout;
+  const edgeTime = left + EDGE_INSET / scale;
   return (
     <svg className={lines.still} width={EDGE_INSET * 4} height={height}>
       {ids.map((id, i) => {
         const pieces = diagram.lifelines.get(id) ?? [];
-        const piece = pieceAt(pieces, edge);
-        const next = pieceAfter(pieces, edge);
-        const crowded = next && (next.at - edge) * scale < 2.2 * bullet;
-        const startsNearby = piece && (edge - piece.at) * scale < 2.2 * bullet;
-        if (!piece || piece.status === 'down' || crowded || startsNearby) return null;
+        const piece = pieceAt(pieces, edgeTime);
+        const nextPiece = pieceAfter(pieces, edgeTime);
+        const changesNearby = nextPiece && (nextPiece.at - edgeTime) * scale < 2.2 * bulletRadius;
+        const startsNearby = piece && (edgeTime - piece.at) * scale < 2.2 * bulletRadius;
+        if (!piece || piece.status === 'down' || changesNearby || startsNearby) return null;
         return (
           <g key={id} {...dimIfUnknown(id, viewAs)}>
             <TermBulletShape
               term={piece.term}
-              radius={bullet}
-              x={Math.max(EDGE_INSET, termBulletHalfWidth(piece.term, bullet))}
-              y={header + diagramRowY(i, row)}
+              radius={bulletRadius}
+              x={Math.max(EDGE_INSET, termBulletHalfWidth(piece.term, bulletRadius))}
+              y={headerHeight + diagramRowY(i, rowHeight)}
             />
           </g>
         );

@@ -23,11 +23,11 @@ interface StrokesProps {
 }
 
 /** Draws messages, with a cross where a message was lost. */
-export const MessageStrokes = memo(function MessageStrokes({ strokes, look, ahead }: StrokesProps) {
+export const MessageStrokes = memo(function MessageStrokes({ strokes, look, ahead: isAhead }: StrokesProps) {
   const paths = useMemo(() => strokePaths(strokes), [strokes]);
   const crosses = useMemo(() => strokeCrosses(strokes), [strokes]);
   return (
-    <g className={styles.strokes} data-emphasis={look} data-ahead={ahead || undefined}>
+    <g className={styles.strokes} data-emphasis={look} data-ahead={isAhead || undefined}>
       <StrokePaths paths={paths} classes={styles} />
       <LostMessageMarks path={crosses} />
     </g>
@@ -39,9 +39,9 @@ export const CausalChainHalo = memo(function CausalChainHalo(
   props: DiagramCoordinates & { chainStrokes: readonly PlacedStroke[]; chain: HighlightedChain | null },
 ) {
   const { chainStrokes, chain, ids, layout } = props;
-  const touched = new Set(chainStrokes.flatMap(({ stroke }) => [stroke.sentBy, stroke.endedBy]));
+  const connectedEventIds = new Set(chainStrokes.flatMap(({ stroke }) => [stroke.sentBy, stroke.endedBy]));
   const isolatedEvents = [...(chain?.events.values() ?? [])].filter(
-    ({ id, server }) => !touched.has(id) && ids.includes(server),
+    ({ id, server }) => !connectedEventIds.has(id) && ids.includes(server),
   );
   return (
     <>
@@ -70,22 +70,22 @@ const selectServer = (state: State) => (state.selection.kind === 'server' ? stat
 export const ElectionTimerLines = memo(function ElectionTimerLines(
   props: DiagramCoordinates & { readonly chain: HighlightedChain | null; readonly at: Micros },
 ) {
-  const { ids, layout, base, scale, chain, at } = props;
-  const chosen = useStore(selectServer) || (chain?.event?.server ?? 0);
-  const running = useRunningTimer(chosen, at);
+  const { ids, layout, base: baseTime, scale, chain, at } = props;
+  const selectedServer = useStore(selectServer) || (chain?.event?.server ?? 0);
+  const runningTimer = useRunningTimer(selectedServer, at);
   const timers = useMemo(
-    () => [...(chain ? [...chain.events.values()].flatMap(expiredTimers) : []), ...(running ? [running] : [])],
-    [chain, running],
+    () => [...(chain ? [...chain.events.values()].flatMap(expiredTimers) : []), ...(runningTimer ? [runningTimer] : [])],
+    [chain, runningTimer],
   );
   return timers
     .filter(({ server }) => ids.includes(server))
     .map(({ server, setAt, endsAt, expired }) => {
       const y = diagramRowY(ids.indexOf(server), layout.row) + layout.row * 0.3;
-      const [x0, x1] = [(setAt - base) * scale, (endsAt - base) * scale];
+      const [x0, x1] = [(setAt - baseTime) * scale, (endsAt - baseTime) * scale];
       return (
         <g key={`${server} ${setAt}`} className={styles.timer}>
-          <path d={`M${x0},${y - 5}v5H${Math.max(x0, Math.min(x1, (at - base) * scale))}`} />
-          {!expired && <path className={styles.timerAhead} d={`M${Math.max(x0, (at - base) * scale)},${y}H${x1}`} />}
+          <path d={`M${x0},${y - 5}v5H${Math.max(x0, Math.min(x1, (at - baseTime) * scale))}`} />
+          {!expired && <path className={styles.timerAhead} d={`M${Math.max(x0, (at - baseTime) * scale)},${y}H${x1}`} />}
           <path d={`M${x1},${y}v-7m-3,4l3,-4l3,4`} />
           {layout.row >= 60 && chain === null && (
             <>
@@ -116,6 +116,7 @@ function useRunningTimer(server: number, at: Micros): Timer | null {
   const [timer, setTimer] = useState<Timer | null>(null);
   useEffect(() => {
     const frame = requestAnimationFrame(() => {
+      // `live.timers` is a flat array with two times for each server, starting with S1: when its timer was set and when it ends.
       const [setAt, endsAt] = [live.timers[2 * (server - 1)], live.timers[2 * (server - 1) + 1]];
       const isRunning =
         setAt !== undefined && endsAt !== undefined && Number.isFinite(setAt) && Number.isFinite(endsAt);

@@ -36,8 +36,8 @@ export function highlightedChainOf(explanation: Explanation, selection: Selectio
   const { event, causes, effects, inFlight } = explanation;
   if (event === null) return null;
   const rows = [...causes.map(({ row }) => row), event, ...effects];
-  const flying = selection.kind === 'message' ? [selection.message] : inFlight.map(({ message }) => message);
-  return { event, events: new Map(rows.map((row) => [row.id, row])), inFlight: new Set(flying) };
+  const inFlightIds = selection.kind === 'message' ? [selection.message] : inFlight.map(({ message }) => message);
+  return { event, events: new Map(rows.map((row) => [row.id, row])), inFlight: new Set(inFlightIds) };
 }
 
 /** Whether a message is in the chain: it connects two of the chain's events, or is one of its messages in flight. */
@@ -53,25 +53,25 @@ export function useEventRows(events: readonly number[]): ReadonlyMap<number, Eve
   const epoch = useStore((state) => state.epoch);
   const [cache, setCache] = useState({ epoch, rows: NO_ROWS });
   const rows = cache.epoch === epoch ? cache.rows : NO_ROWS;
-  const missing = events
+  const missingIds = events
     .filter((event) => !rows.has(event))
     .slice(0, MAX_BATCH)
     .join(' ');
   useEffect(() => {
-    if (missing === '') return undefined;
+    if (missingIds === '') return undefined;
     let isCurrent = true;
-    void Promise.all(missing.split(' ').map((event) => actions.fetchEvent(Number(event)))).then((replies) => {
-      const found = replies.filter((row) => row !== null);
-      if (isCurrent && found.length > 0)
-        setCache((before) => {
-          const old = before.epoch === epoch ? [...before.rows].slice(-MAX_CACHED) : [];
-          return { epoch, rows: new Map([...old, ...found.map((row) => [row.id, row] as const)]) };
+    void Promise.all(missingIds.split(' ').map((event) => actions.fetchEvent(Number(event)))).then((replies) => {
+      const loadedRows = replies.filter((row) => row !== null);
+      if (isCurrent && loadedRows.length > 0)
+        setCache((previousCache) => {
+          const keptRows = previousCache.epoch === epoch ? [...previousCache.rows].slice(-MAX_CACHED) : [];
+          return { epoch, rows: new Map([...keptRows, ...loadedRows.map((row) => [row.id, row] as const)]) };
         });
     });
     return () => {
       isCurrent = false;
     };
-  }, [missing, epoch]);
+  }, [missingIds, epoch]);
   return rows;
 }
 

@@ -39,10 +39,10 @@ export function useDiagramPointer(scroller: RefObject<HTMLElement | null>, optio
   });
   const { handlers, positionOf, hasMoved } = useAxisPointer({
     gutter,
-    startsDrag: (across) => across >= DRAG_THRESHOLD,
+    startsDrag: (distanceX) => distanceX >= DRAG_THRESHOLD,
     onDrag: (x, previousX) => pan(previousX - x),
-    onPinch({ before, after, middle }) {
-      if (before > MIN_PINCH && after > MIN_PINCH) zoom(before / after, middle);
+    onPinch({ before: oldDistance, after: newDistance, middle: centerX }) {
+      if (oldDistance > MIN_PINCH && newDistance > MIN_PINCH) zoom(oldDistance / newDistance, centerX);
     },
   });
 

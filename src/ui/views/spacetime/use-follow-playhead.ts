@@ -8,10 +8,10 @@ import { followNow, useDiagramViewport } from '../../store/viewports/space-time.
 export function useFollowPlayhead(): void {
   useEffect(
     () =>
-      useStore.subscribe((state, before) => {
-        if (state.playing && !before.playing) followNow();
+      useStore.subscribe((state, previousState) => {
+        if (state.playing && !previousState.playing) followNow();
         const { window } = useDiagramViewport.getState();
-        if (window === null || state.playing || state.clock === before.clock) return;
+        if (window === null || state.playing || state.clock === previousState.clock) return;
         const { clock } = state;
         const { from, to } = windowRange(window);
         if (clock < from || clock > to) useDiagramViewport.setState({ window: { ...window, origin: clock } });

@@ -43,7 +43,7 @@ export const RunOverview = memo(function RunOverview({ layout, time }: Props) {
   const span = useStore(selectSpan);
   const scale = width / span;
   const frameWidth = Math.max(6, Math.min(width, (width / time.scale) * scale));
-  const places = useCallback(
+  const getOffsets = useCallback(
     () => ({
       frame: Math.round(leftEdge(getTimelineOrigin(time), time) * scale),
       now: Math.round(live.playhead * scale) - 1,
@@ -57,7 +57,7 @@ export const RunOverview = memo(function RunOverview({ layout, time }: Props) {
       <span aria-hidden="true" className={styles.label} style={{ width: layout.gutter }}>
         {layout.screen !== 'phone' && timelineText.wholeRun}
       </span>
-      <OverviewSlider {...slider} {...{ width, frameWidth, places, onDrag }} coverable>
+      <OverviewSlider {...slider} {...{ width, frameWidth, places: getOffsets, onDrag }} coverable>
         <OverviewPlot timeline={timeline} scale={scale} width={width} height={height} />
       </OverviewSlider>
     </section>
@@ -70,8 +70,8 @@ function useSlider(timeline: TimelineData | null) {
   const end = useStore((state) => state.end.now);
   const leaders = useMemo(() => (timeline ? leaderPieces(timeline.tracks) : []), [timeline]);
   const piece = pieceAt(leaders, clock) as (typeof leaders)[number] | undefined;
-  const place = timelineText.place(clock, end, piece?.server ?? 0, piece?.term ?? 0);
-  return { label: timelineText.time, clock, end, place };
+  const positionText = timelineText.place(clock, end, piece?.server ?? 0, piece?.term ?? 0);
+  return { label: timelineText.time, clock, end, place: positionText };
 }
 
 /**
@@ -98,24 +98,24 @@ const OverviewPlot = memo(function OverviewPlot(props: {
   const { timeline, scale, width, height } = props;
   const bookmarks = useBranchBookmarks();
   const { bands, marks } = useMemo(() => layOutOverview(timeline, scale), [timeline, scale]);
-  const middle = height / 2;
-  const half = Math.min(5, height / 4);
+  const centerY = height / 2;
+  const barHalfHeight = Math.min(5, height / 4);
   return (
     <svg width={width} height={height} aria-hidden="true">
-      <path className={lines.dotted} d={`M0,${middle}H${width}`} />
-      {bands.map(({ x, width, term, leads }) => (
+      <path className={lines.dotted} d={`M0,${centerY}H${width}`} />
+      {bands.map(({ x, width, term, leads: hasLeader }) => (
         <rect
           key={x}
           data-term={termColorSlot(term)}
-          className={leads ? styles.led : styles.term}
+          className={hasLeader ? styles.led : styles.term}
           x={x}
           width={width}
-          y={middle - (leads ? half : 1.5)}
-          height={leads ? 2 * half : 3}
+          y={centerY - (hasLeader ? barHalfHeight : 1.5)}
+          height={hasLeader ? 2 * barHalfHeight : 3}
         />
       ))}
       {marks.map(({ x, kind }) => (
-        <path key={`${kind} ${x}`} className={styles[kind]} d={shapes[kind](x, middle, height)} />
+        <path key={`${kind} ${x}`} className={styles[kind]} d={shapes[kind](x, centerY, height)} />
       ))}
       {bookmarks.map(({ id, moment: { now } }) => (
         <path key={id} className={styles.bookmark} d={`M${now * scale - 3.5},1h7v10l-3.5,-3.2l-3.5,3.2z`} />
@@ -148,9 +148,9 @@ function kindOf({ kind, name, args }: TimelineMark): OverviewMarkKind | null {
 
 const shapes = {
   act: (x: number) => `M${x},2l2.5,2.5l-2.5,2.5l-2.5,-2.5z`,
-  election: (x: number, middle: number) => `M${x},${middle - 4}l4,4l-4,4l-4,-4z`,
+  election: (x: number, centerY: number) => `M${x},${centerY - 4}l4,4l-4,4l-4,-4z`,
   fault: (x: number) => `M${x - 3},2l6,6m0,-6l-6,6`,
-  commit: (x: number, middle: number, height: number) => `M${x},${middle + Math.min(5, height / 4)}v3`,
+  commit: (x: number, centerY: number, height: number) => `M${x},${centerY + Math.min(5, height / 4)}v3`,
   write: (x: number, _: number, height: number) => `M${x},${height - 1}v-4`,
-  violation: (x: number, middle: number) => `M${x},${middle - 6}l6,6l-6,6l-6,-6z`,
+  violation: (x: number, centerY: number) => `M${x},${centerY - 6}l6,6l-6,6l-6,-6z`,
 } as const;

@@ -15,7 +15,7 @@ import { TilePendingArrivals, TileLines, TileMarks } from '../../components/time
 import type { TimelineTile } from '../../components/timeline/tiles.ts';
 import { timelineText } from '../../components/timeline/text.ts';
 
-const events = { sentBy: 1, endedBy: 2 };
+const eventIds = { sentBy: 1, endedBy: 2 };
 const IDS = [1, 2, 3, 4, 5];
 const follower = { at: 0, role: 'follower', term: 3, status: 'up' } as const;
 const timeline: TimelineData = {
@@ -43,7 +43,7 @@ const timeline: TimelineData = {
       term: 3,
       count: 0,
       end: 'arrived',
-      ...events,
+      ...eventIds,
     },
     {
       id: 2,
@@ -55,7 +55,7 @@ const timeline: TimelineData = {
       term: 3,
       count: 0,
       end: 'cut',
-      ...events,
+      ...eventIds,
     },
     {
       id: 3,
@@ -67,7 +67,7 @@ const timeline: TimelineData = {
       term: 4,
       count: 0,
       end: 'flying',
-      ...events,
+      ...eventIds,
     },
   ],
   messagesOmitted: false,
@@ -119,11 +119,11 @@ describe('a tile', () => {
 });
 
 test('the header labels faults and key events, except on a phone', () => {
-  const header = { tiles: [tile], bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195 };
-  const html = renderToStaticMarkup(<TimelineHeader {...header} flag={null} hidesLabels={false} />);
+  const headerProps = { tiles: [tile], bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195 };
+  const html = renderToStaticMarkup(<TimelineHeader {...headerProps} flag={null} hidesLabels={false} />);
   expect(html).toContain('Partition');
   expect(html).toContain('S4 times out');
-  expect(renderToStaticMarkup(<TimelineHeader {...header} flag={null} hidesLabels />)).not.toContain('Partition');
+  expect(renderToStaticMarkup(<TimelineHeader {...headerProps} flag={null} hidesLabels />)).not.toContain('Partition');
 });
 
 test("an action's label names its target or its range", () => {
@@ -137,16 +137,16 @@ test("an action's label names its target or its range", () => {
 });
 
 test('only faults are drawn in the danger color', () => {
-  const header = { bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195, flag: null };
-  const drawn = (name: CommandName) => {
+  const headerProps = { bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195, flag: null };
+  const renderCommand = (name: CommandName) => {
     const marks = [{ at: 1104 * MS, event: 50, server: 0, kind: 'command', name, args: { sides: [[1, 2]] } } as const];
     return renderToStaticMarkup(
-      <TimelineHeader {...header} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} hidesLabels />,
+      <TimelineHeader {...headerProps} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} hidesLabels />,
     );
   };
-  for (const name of ['crash', 'partition', 'drop'] as const) expect(drawn(name)).not.toContain('_userCommand_');
+  for (const name of ['crash', 'partition', 'drop'] as const) expect(renderCommand(name)).not.toContain('_userCommand_');
   for (const name of ['deliver', 'restart', 'healAll', 'setClock'] as const)
-    expect(drawn(name)).toContain('_userCommand_');
+    expect(renderCommand(name)).toContain('_userCommand_');
 });
 
 test('among many closely spaced actions, a crash keeps its label and its guide line', () => {
@@ -158,9 +158,9 @@ test('among many closely spaced actions, a crash keeps its label and its guide l
   const marks = deliveries.map((mark) =>
     mark.event === 7 ? ({ ...mark, name: 'crash', args: { server: 2 } } as const) : { ...mark, args: {} },
   );
-  const header = { bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195, flag: null };
+  const headerProps = { bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195, flag: null };
   const text = renderToStaticMarkup(
-    <TimelineHeader {...header} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} hidesLabels={false} />,
+    <TimelineHeader {...headerProps} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} hidesLabels={false} />,
   );
   expect(text.match(/_guide_/g)).toHaveLength(1);
   expect(text.match(/<text/g)).toHaveLength(1);
@@ -168,11 +168,11 @@ test('among many closely spaced actions, a crash keeps its label and its guide l
 });
 
 test('commits are drawn as flags below the leader, with the index if there is room', () => {
-  const drawn = { tiles: [tile], base: timeline.from, scale: props.scale, ids: IDS };
-  const html = renderToStaticMarkup(<TimelineCommitFlags {...drawn} row={39} />);
+  const flagProps = { tiles: [tile], base: timeline.from, scale: props.scale, ids: IDS };
+  const html = renderToStaticMarkup(<TimelineCommitFlags {...flagProps} row={39} />);
   expect(html.match(/M[\d.]+,/g)).toHaveLength(3);
   expect(html.match(/<text[^>]*>\d+/g)!.map((text) => text.slice(-1))).toEqual(['5', '7']);
-  expect(renderToStaticMarkup(<TimelineCommitFlags {...drawn} row={27} />)).not.toContain('<text');
+  expect(renderToStaticMarkup(<TimelineCommitFlags {...flagProps} row={27} />)).not.toContain('<text');
 });
 
 describe('the grid', () => {

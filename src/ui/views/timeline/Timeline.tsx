@@ -73,48 +73,48 @@ function FullTimeline() {
   const zoom = useTimelineViewport(selectZoom);
   const margin = screen === 'phone' ? 12 : MARGIN;
   const plotWidth = Math.max(120, width - layout.gutter - margin);
-  const automatic = useAutomaticStep() - (plotWidth < NARROW_WIDTH ? 1 : 0);
-  const step = clampStep(automatic + zoom);
-  const ahead = screen === 'presentation' ? FLAG_WIDTH : 0;
-  const time = useMemo(() => timelineScale(step, plotWidth, ahead), [step, plotWidth, ahead]);
-  const zoomBy = (by: number, x: number) => {
-    const next = clampStep(step + by);
-    zoomTimeline(next - automatic, x, time, timelineScale(next, plotWidth, ahead));
+  const automaticStep = useAutomaticStep() - (plotWidth < NARROW_WIDTH ? 1 : 0);
+  const step = clampStep(automaticStep + zoom);
+  const reservedWidth = screen === 'presentation' ? FLAG_WIDTH : 0;
+  const time = useMemo(() => timelineScale(step, plotWidth, reservedWidth), [step, plotWidth, reservedWidth]);
+  const zoomBy = (steps: number, x: number) => {
+    const newStep = clampStep(step + steps);
+    zoomTimeline(newStep - automaticStep, x, time, timelineScale(newStep, plotWidth, reservedWidth));
   };
   const latestZoomBy = useRef(zoomBy);
   useEffect(() => {
     latestZoomBy.current = zoomBy;
   });
-  const onZoom = useCallback((by: number, x: number) => latestZoomBy.current(by, x), []);
+  const onZoom = useCallback((steps: number, x: number) => latestZoomBy.current(steps, x), []);
   // A double click zooms in to one heartbeat round, and a second double click zooms back out.
   const onRound = useCallback(
     (x: number) => {
-      const round = heartbeatWindowStep(useStore.getState().network.dials.heartbeatInterval);
-      latestZoomBy.current(step > round ? round - step : automatic - step, x);
+      const roundStep = heartbeatWindowStep(useStore.getState().network.dials.heartbeatInterval);
+      latestZoomBy.current(step > roundStep ? roundStep - step : automaticStep - step, x);
     },
-    [step, automatic],
+    [step, automaticStep],
   );
   useTimelineWheel(element, {
     gutter: layout.gutter,
     onZoom: zoomBy,
     onPan: (pixels) => panTimeline(pixels, time),
-    onScrollRows: (by) => scrollRows(by, rows),
+    onScrollRows: (steps) => scrollRows(steps, rows),
   });
-  const dragging = useRowDrag(layout.row, (by) => scrollRows(by, rows));
+  const dragHandlers = useRowDrag(layout.row, (steps) => scrollRows(steps, rows));
   const tiles = useTiles(time);
   const chain = useSelectedEventChain();
-  const foldable = useCanFoldTimeline();
+  const canFold = useCanFoldTimeline();
 
-  const away = useTimelineViewport(selectIsScrolledAway);
+  const isScrolledAway = useTimelineViewport(selectIsScrolledAway);
   const showsBranches = useStore((state) => state.branches.length > 1) && branchesHeight(2, screen) > 0;
   const [focusRing, setFocusRing] = useState<TimelineRing | null>(null);
-  const selected = useSelectedRing(tiles, ids, chain);
-  const rings = useMemo(() => [selected, focusRing].filter((ring) => ring !== null), [selected, focusRing]);
+  const selectedRing = useSelectedRing(tiles, ids, chain);
+  const rings = useMemo(() => [selectedRing, focusRing].filter((ring) => ring !== null), [selectedRing, focusRing]);
 
   // A hatched band can show a partition only if each side's rows are adjacent. Otherwise, each row shows the letter of
   // its side.
   const sides = useStore((state) => state.network.sides);
-  const letters =
+  const showsSideLetters =
     sides.length > 0 && partitionBandsOf([{ at: 0, until: Infinity, sides }], ids, layout.row).length === 0;
 
   return (
@@ -126,7 +126,7 @@ function FullTimeline() {
         style={{ height: layout.height }}
         data-screen={screen}
         aria-label={timelineText.timeline}
-        {...dragging}
+        {...dragHandlers}
       >
         <svg className={lines.still} aria-hidden="true" width="100%" height={layout.height}>
           {range(1, layout.visible).map((rowIndex) => {
@@ -143,12 +143,12 @@ function FullTimeline() {
           onZoom={onZoom}
           onRound={onRound}
         />
-        {away && (
+        {isScrolledAway && (
           <Button className={styles.back} onClick={followPlayhead}>
             {timelineText.backToNow}
           </Button>
         )}
-        <TimelineGrid rows={rows} tiles={tiles} letters={letters} onRing={setFocusRing} />
+        <TimelineGrid rows={rows} tiles={tiles} letters={showsSideLetters} onRing={setFocusRing} />
         <Clients layout={layout} time={time} />
         {layout.axis >= 20 && (
           <div className={styles.zoom}>
@@ -164,7 +164,7 @@ function FullTimeline() {
               off={step <= 0}
               onClick={() => onZoom(-1, time.nowX)}
             />
-            {foldable && (
+            {canFold && (
               <ZoomButton
                 label={timelineText.fold}
                 sign="M4,6l4,4l4,-4"
@@ -192,21 +192,21 @@ const ClientRows = lazyComponent(
 );
 
 function Clients({ layout, time }: { readonly layout: RowLayout; readonly time: TimelineScale }) {
-  const { clients, clientRow, header, visible, row, gutter } = layout;
-  const left = useCallback(() => leftEdge(getTimelineOrigin(time), time), [time]);
+  const { clients, clientRow, header: headerHeight, visible: visibleRows, row: rowHeight, gutter } = layout;
+  const getLeftEdge = useCallback(() => leftEdge(getTimelineOrigin(time), time), [time]);
   if (clients === 0) return null;
-  const placement = { top: header + visible * row, gutter, width: time.width };
-  return <ClientRows rows={clients} row={clientRow} {...placement} scale={time.scale} left={left} />;
+  const placement = { top: headerHeight + visibleRows * rowHeight, gutter, width: time.width };
+  return <ClientRows rows={clients} row={clientRow} {...placement} scale={time.scale} left={getLeftEdge} />;
 }
 
 function ZoomButton(props: { label: string; sign: string; off: boolean; onClick: () => void }) {
-  const { label, sign, off, onClick } = props;
+  const { label, sign: iconPath, off: isDisabled, onClick } = props;
   const { handlers, tip } = useTooltip(label);
   return (
     <>
-      <button type="button" aria-label={label} {...handlers} {...(off ? { 'aria-disabled': true } : { onClick })}>
+      <button type="button" aria-label={label} {...handlers} {...(isDisabled ? { 'aria-disabled': true } : { onClick })}>
         <svg width="16" height="16" fill="none" aria-hidden="true">
-          <path d={sign} stroke="currentColor" strokeWidth="2" />
+          <path d={iconPath} stroke="currentColor" strokeWidth="2" />
         </svg>
       </button>
       {tip}
@@ -221,17 +221,17 @@ function useSelectedRing(
   chain: ReturnType<typeof useSelectedEventChain>,
 ) {
   const selection = useStore((state) => state.selection);
-  const feed = useStore((state) => state.eventList.rows);
+  const eventRows = useStore((state) => state.eventList.rows);
   const hasBars = useStore((state) => state.verdict.clients > 0);
   return useMemo((): TimelineRing | null => {
     if (selection.kind !== 'event') return null;
-    const row = feed.find(({ id }) => id === selection.event);
+    const row = eventRows.find(({ id }) => id === selection.event);
     const mark = [...marksOf(tiles), ...commitsOf(tiles)].find(({ event }) => event === selection.event);
-    const found = row ?? mark ?? chain?.find(({ id }) => id === selection.event);
+    const selectedEvent = row ?? mark ?? chain?.find(({ id }) => id === selection.event);
     // A client's event has no mark in the header, so its operation bar gets the ring instead.
-    if (hasBars && !mark && found?.server === 0) return null;
-    return found ? { key: 'selected', row: ids.indexOf(found.server), at: found.at } : null;
-  }, [selection, feed, tiles, ids, chain, hasBars]);
+    if (hasBars && !mark && selectedEvent?.server === 0) return null;
+    return selectedEvent ? { key: 'selected', row: ids.indexOf(selectedEvent.server), at: selectedEvent.at } : null;
+  }, [selection, eventRows, tiles, ids, chain, hasBars]);
 }
 
 const selectLeader = (state: State) => leaderOf(state)?.id ?? 0;
@@ -249,7 +249,7 @@ export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { rea
   const step = useAutomaticStep() - (layout.clients > 0 && width < NARROW_WIDTH ? 1 : 0);
   const time = useMemo(() => timelineScale(step, Math.max(120, width - layout.gutter - 12)), [step, width, layout]);
   const tiles = useTiles(time);
-  const merged = useMemo(() => tiles.map(onlyLeaders), [tiles]);
+  const leaderTiles = useMemo(() => tiles.map(onlyLeaders), [tiles]);
   const leader = useStore(selectLeader);
   const term = useStore(selectTerm);
   const rows = useMemo(() => ({ layout, ids: [LEADERS_ROW_ID], hidden: 0, above: 0, pinned: 0 }), [layout]);
@@ -265,7 +265,7 @@ export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { rea
         <TermBullet term={term} size={20} />
         {leader === 0 ? timelineText.noLeader : timelineText.leader(leader)}
       </div>
-      <TimelinePlot rows={rows} time={time} tiles={merged} rings={NO_RINGS} chain={null} onZoom={noop} onRound={noop} />
+      <TimelinePlot rows={rows} time={time} tiles={leaderTiles} rings={NO_RINGS} chain={null} onZoom={noop} onRound={noop} />
       <Clients layout={layout} time={time} />
     </section>
   );

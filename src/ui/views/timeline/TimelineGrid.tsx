@@ -31,7 +31,7 @@ interface Props {
  * period and each commit in view, are invisible, because the plot draws them and their focus ring. The first row
  * contains the header's marks.
  */
-export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, letters, onRing }: Props) {
+export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, letters: showsSideLetters, onRing }: Props) {
   const { layout, ids } = rows;
   const bookmarks = useBranchBookmarks();
   const maxCommits = useStore((state) => state.playing) ? MAX_COMMITS_WHILE_PLAYING : MAX_COMMITS;
@@ -100,7 +100,7 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, letters, o
             onClick={() => actions.select({ kind: 'server', server: id })}
             {...cellProps(i + 1, 0)}
           >
-            <RowHeader id={id} small={layout.row < 30 || ids.length > 5} letters={letters} />
+            <RowHeader id={id} small={layout.row < 30 || ids.length > 5} letters={showsSideLetters} />
           </span>
           {renderCells(i + 1)}
         </div>

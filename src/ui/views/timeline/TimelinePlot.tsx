@@ -78,42 +78,42 @@ export const TimelinePlot = memo(function TimelinePlot({
   onRound,
 }: Props) {
   const [, edgePassed] = useReducer((count: number) => count + 1, 0);
-  const { scale, width, tile: length } = time;
-  const { row, header, axis } = layout;
-  const rowsHeight = layout.visible * row;
-  const bottom = header + allRowsHeight(layout);
+  const { scale, width, tile: tileDuration } = time;
+  const { row: rowHeight, header: headerHeight, axis: axisHeight } = layout;
+  const rowsHeight = layout.visible * rowHeight;
+  const bottom = headerHeight + allRowsHeight(layout);
 
   const from = tiles[0]?.from ?? 0;
-  const to = (tiles.at(-1)?.to ?? 0) + length;
-  const base = stripOrigin(from, length);
-  const bands = useMemo(() => partitionBandsOf(cutsOf(tiles), ids, row), [tiles, ids, row]);
+  const to = (tiles.at(-1)?.to ?? 0) + tileDuration;
+  const baseTime = stripOrigin(from, tileDuration);
+  const bands = useMemo(() => partitionBandsOf(cutsOf(tiles), ids, rowHeight), [tiles, ids, rowHeight]);
   const pieces = useMemo(() => ids.map((id) => rowPieces(tiles, id)), [tiles, ids]);
   const bookmarks = useBranchBookmarks();
 
   // This deliberately reads a value that isn't React state. `edgePassed` triggers a render when a term at the edge
   // changes.
-  const edge = getLeftEdgeTime(time) + EDGE_INSET / scale;
-  const edgePieces = pieces.map((serverPieces) => pieceAt(serverPieces, edge));
+  const edgeTime = getLeftEdgeTime(time) + EDGE_INSET / scale;
+  const edgePieces = pieces.map((serverPieces) => pieceAt(serverPieces, edgeTime));
   const edgeTerms = edgePieces.map((piece) => (piece && piece.status !== 'down' ? piece.term : -1));
   const changedAt = max(edgePieces, (piece) => piece?.at) ?? -Infinity;
-  const nextChange = min(pieces, (serverPieces) => pieceAfter(serverPieces, edge)?.at) ?? Infinity;
+  const nextChange = min(pieces, (serverPieces) => pieceAfter(serverPieces, edgeTime)?.at) ?? Infinity;
   // Dim the other messages only if the causal chain is in view.
-  const [seenFrom, seenTo] = [edge - EDGE_INSET / scale, edge + (width - EDGE_INSET) / scale];
-  const isChainVisible = chain?.some(({ at }) => at >= seenFrom && at <= seenTo) ?? false;
+  const [visibleFrom, visibleTo] = [edgeTime - EDGE_INSET / scale, edgeTime + (width - EDGE_INSET) / scale];
+  const isChainVisible = chain?.some(({ at }) => at >= visibleFrom && at <= visibleTo) ?? false;
   const getOffsets = useMemo(
-    () => createOffsetGetter(base, time, { from: changedAt, until: nextChange, passed: edgePassed }),
-    [base, time, changedAt, nextChange],
+    () => createOffsetGetter(baseTime, time, { from: changedAt, until: nextChange, passed: edgePassed }),
+    [baseTime, time, changedAt, nextChange],
   );
   const strips = useTranslateX(STRIPS, getOffsets);
   const pointer = useTimelinePointer(
     time,
-    ({ x, y }) => seekToClicked({ at: getTimeAtX(x, time), y: y - header, tiles, ids, row, scale, bookmarks }),
+    ({ x, y }) => seekToClicked({ at: getTimeAtX(x, time), y: y - headerHeight, tiles, ids, row: rowHeight, scale, bookmarks }),
     onZoom,
   );
 
-  const x = (at: Micros) => (at - base) * scale;
-  const strip = { tiles, base, scale, ids, row };
-  const placed = (tile: TimelineTile) => ({ tile, scale, x: x(tile.from), ids, row });
+  const x = (at: Micros) => (at - baseTime) * scale;
+  const layerProps = { tiles, base: baseTime, scale, ids, row: rowHeight };
+  const tileProps = (tile: TimelineTile) => ({ tile, scale, x: x(tile.from), ids, row: rowHeight });
   const pausedTime = useStore(selectPausedTime);
   // From one server's perspective, the other rows are dimmed, so don't draw marks on top of them.
   const overlayTiles = useStore((state) => state.viewAs !== 0) ? [] : tiles;
@@ -126,18 +126,18 @@ export const TimelinePlot = memo(function TimelinePlot({
     [tiles, pausedTime, scale],
   );
   const flag = useMemo(() => {
-    const nowX = (pausedTime - base) * scale;
+    const nowX = (pausedTime - baseTime) * scale;
     return Number.isNaN(pausedTime)
       ? null
       : { from: nowX - 2, to: nowX + nowFlagOffset(flagMovesAside) + nowFlagWidth(layout) };
-  }, [pausedTime, base, scale, layout, flagMovesAside]);
-  const ruler = axis >= 20 && <TimeTicks base={base} from={from} to={to} scale={scale} y={bottom} />;
+  }, [pausedTime, baseTime, scale, layout, flagMovesAside]);
+  const ruler = axisHeight >= 20 && <TimeTicks base={baseTime} from={from} to={to} scale={scale} y={bottom} />;
   const hatching = (
     <g transform={`translate(${x(from)} 0)`}>
-      <PartitionBands bands={bands} from={from} to={to} scale={scale} row={row} />
+      <PartitionBands bands={bands} from={from} to={to} scale={scale} row={rowHeight} />
     </g>
   );
-  const layer = { left: 0, width };
+  const layerStyle = { left: 0, width };
   return (
     <div
       className={styles.plot}
@@ -146,33 +146,33 @@ export const TimelinePlot = memo(function TimelinePlot({
       onDoubleClick={(event) => onRound(pointerPositionIn(event).x)}
       aria-hidden="true"
     >
-      <div className={styles.part} ref={strips.known} style={layer}>
+      <div className={styles.part} ref={strips.known} style={layerStyle}>
         <SlidingStrip moving={strips.knownStrip} dim={isChainVisible}>
           {ruler}
-          <ForkLine base={base} scale={scale} height={bottom} />
-          {header > 0 && (
+          <ForkLine base={baseTime} scale={scale} height={bottom} />
+          {headerHeight > 0 && (
             <TimelineHeader
               tiles={tiles}
               bookmarks={bookmarks}
               scale={scale}
-              base={base}
-              height={header}
+              base={baseTime}
+              height={headerHeight}
               rowsHeight={rowsHeight}
               hidesLabels={layout.screen === 'phone'}
               flag={flag}
             />
           )}
-          <g transform={`translate(0 ${header})`}>
+          <g transform={`translate(0 ${headerHeight})`}>
             {hatching}
             {tiles.map((tile) => (
-              <TileLines key={tile.index} {...placed(tile)} />
+              <TileLines key={tile.index} {...tileProps(tile)} />
             ))}
-            {chain && <CausalChainOverlay {...strip} chain={chain} />}
+            {chain && <CausalChainOverlay {...layerProps} chain={chain} />}
             {tiles.map((tile) => (
-              <TileMarks key={tile.index} {...placed(tile)} />
+              <TileMarks key={tile.index} {...tileProps(tile)} />
             ))}
-            <TimelineCommitFlags {...strip} />
-            <TimelineRings rings={rings} base={base} scale={scale} row={row} />
+            <TimelineCommitFlags {...layerProps} />
+            <TimelineRings rings={rings} base={baseTime} scale={scale} row={rowHeight} />
           </g>
         </SlidingStrip>
       </div>
@@ -180,26 +180,26 @@ export const TimelinePlot = memo(function TimelinePlot({
         className={styles.ahead}
         ref={strips.ahead}
         data-veil=""
-        style={{ ...layer, top: header, height: rowsHeight }}
+        style={{ ...layerStyle, top: headerHeight, height: rowsHeight }}
       />
-      <div className={styles.part} ref={strips.beyond} style={layer} data-beyond="">
+      <div className={styles.part} ref={strips.beyond} style={layerStyle} data-beyond="">
         <FutureRows layout={layout} width={width} />
         <SlidingStrip moving={strips.beyondStrip}>
           {ruler}
-          <g transform={`translate(0 ${header})`}>
+          <g transform={`translate(0 ${headerHeight})`}>
             {hatching}
             {tiles.map((tile) => (
-              <TilePendingArrivals key={tile.index} {...placed(tile)} />
+              <TilePendingArrivals key={tile.index} {...tileProps(tile)} />
             ))}
           </g>
         </SlidingStrip>
       </div>
       {/* Fade out labels at the edges, because a clipped number would read as a different number. */}
-      {header > 0 && <i className={styles.fadeLeft} style={{ top: 0, height: header }} />}
-      {axis >= 20 && (
+      {headerHeight > 0 && <i className={styles.fadeLeft} style={{ top: 0, height: headerHeight }} />}
+      {axisHeight >= 20 && (
         <>
-          <i className={styles.fadeLeft} style={{ top: bottom + 1, height: axis }} />
-          <i className={styles.fadeRight} style={{ top: bottom + 1, height: axis }} />
+          <i className={styles.fadeLeft} style={{ top: bottom + 1, height: axisHeight }} />
+          <i className={styles.fadeRight} style={{ top: bottom + 1, height: axisHeight }} />
         </>
       )}
       <EdgeTermBullets layout={layout} edgeTerms={edgeTerms} />
@@ -212,12 +212,12 @@ export const TimelinePlot = memo(function TimelinePlot({
         style={{ left: 0, width: OVERLAY_RANGE.before + OVERLAY_RANGE.after }}
       >
         <SlidingStrip moving={strips.justStrip}>
-          {header > 0 && <HeaderMarks tiles={tiles} base={base} scale={scale} height={header} until={until} />}
-          <g transform={`translate(0 ${header})`}>
+          {headerHeight > 0 && <HeaderMarks tiles={tiles} base={baseTime} scale={scale} height={headerHeight} until={until} />}
+          <g transform={`translate(0 ${headerHeight})`}>
             {overlayTiles.map((tile) => (
-              <TileMarks key={tile.index} {...placed(tile)} until={(until - tile.from) * scale + 0.5} />
+              <TileMarks key={tile.index} {...tileProps(tile)} until={(until - tile.from) * scale + 0.5} />
             ))}
-            <TimelineRings rings={rings} base={base} scale={scale} row={row} />
+            <TimelineRings rings={rings} base={baseTime} scale={scale} row={rowHeight} />
           </g>
         </SlidingStrip>
       </div>
@@ -240,21 +240,21 @@ const OVERLAY_RANGE = { before: 32, after: 18 };
  * leaves the range from `edge.from` to `edge.until`.
  */
 function createOffsetGetter(
-  base: Micros,
+  baseTime: Micros,
   time: TimelineScale,
   edge: { readonly from: Micros; readonly until: Micros; readonly passed: () => void },
 ): () => Readonly<Record<(typeof STRIPS)[number], number>> {
   const { width, scale } = time;
-  let notified = false;
+  let hasNotified = false;
   return () => {
     const origin = getTimelineOrigin(time);
     const left = leftEdge(origin, time) + EDGE_INSET / scale;
-    if (!notified && (left >= edge.until || left < edge.from)) {
-      notified = true;
+    if (!hasNotified && (left >= edge.until || left < edge.from)) {
+      hasNotified = true;
       edge.passed();
     }
     const { now, end } = getTimelineRunExtent();
-    const baseX = Math.round(xOfTime(base, origin, time));
+    const baseX = Math.round(xOfTime(baseTime, origin, time));
     const nowX = Math.round(xOfTime(now, origin, time));
     // Clip the recorded history at its end, or just outside the plot.
     const endX = Math.min(width + 1, end === now ? nowX : Math.round(xOfTime(end, origin, time)));

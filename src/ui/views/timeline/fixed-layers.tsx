@@ -15,8 +15,8 @@ export const EdgeTermBullets = memo(function EdgeTermBullets({
   layout: RowLayout;
   edgeTerms: readonly number[];
 }) {
-  const { row, header } = layout;
-  const radius = bulletRadius(row);
+  const { row: rowHeight, header: headerHeight } = layout;
+  const radius = bulletRadius(rowHeight);
   return (
     <svg className={lines.still} width="60" height={layout.height}>
       {edgeTerms.map(
@@ -27,7 +27,7 @@ export const EdgeTermBullets = memo(function EdgeTermBullets({
               term={term}
               radius={radius}
               x={Math.max(16, termBulletHalfWidth(term, radius))}
-              y={header + (i + 0.5) * row}
+              y={headerHeight + (i + 0.5) * rowHeight}
             />
           ),
       )}
@@ -42,14 +42,14 @@ export const DimmedRows = memo(function DimmedRows(props: {
   width: number;
 }) {
   const { layout, ids, width } = props;
-  const { row, header, height } = layout;
+  const { row: rowHeight, header: headerHeight, height } = layout;
   const viewAs = useStore((state) => state.viewAs);
   if (viewAs === 0) return null;
   return (
     <svg className={lines.still} width={width} height={height}>
       {ids.map(
         (id, i) =>
-          id !== viewAs && <rect key={id} className={styles.unseen} y={header + i * row} width={width} height={row} />,
+          id !== viewAs && <rect key={id} className={styles.unseen} y={headerHeight + i * rowHeight} width={width} height={rowHeight} />,
       )}
     </svg>
   );
@@ -57,11 +57,11 @@ export const DimmedRows = memo(function DimmedRows(props: {
 
 /** Draws dotted rows for the time that has not been simulated yet. */
 export const FutureRows = memo(function FutureRows({ layout, width }: { layout: RowLayout; width: number }) {
-  const { row, header, visible, height } = layout;
+  const { row: rowHeight, header: headerHeight, visible: visibleRows, height } = layout;
   return (
     <svg className={lines.still} width={width} height={height}>
-      {Array.from({ length: visible }, (_, i) => (
-        <path key={i} className={lines.dotted} d={`M0,${header + (i + 0.5) * row}H${width}`} />
+      {Array.from({ length: visibleRows }, (_, i) => (
+        <path key={i} className={lines.dotted} d={`M0,${headerHeight + (i + 0.5) * rowHeight}H${width}`} />
       ))}
     </svg>
   );
@@ -82,8 +82,8 @@ export const nowFlagWidth = ({ screen }: RowLayout): number => (screen === 'phon
 
 /** Draws the playhead at x = 0, as a vertical line with a flag. */
 export function NowLine({ layout, box, flagMovesAside }: Props) {
-  const { header, screen, axis, height } = layout;
-  const bottom = header + allRowsHeight(layout) + (axis > 0 ? 6 : 0);
+  const { header: headerHeight, screen, axis: axisHeight, height } = layout;
+  const bottom = headerHeight + allRowsHeight(layout) + (axisHeight > 0 ? 6 : 0);
   const gap = flagMovesAside ? FLAG_GAP : 0;
   const [x, width] = [nowFlagOffset(flagMovesAside), nowFlagWidth(layout)];
   const [y, flagHeight] = screen === 'phone' ? [0, 19] : [1, 22];
@@ -91,7 +91,7 @@ export function NowLine({ layout, box, flagMovesAside }: Props) {
     <div ref={box} className={styles.nowLine}>
       <svg width="1" height={height}>
         <path className={styles.now} d={gap > 0 ? `M${gap},2H0V${bottom}` : `M0,4V${bottom}`} />
-        {header > 0 && (
+        {headerHeight > 0 && (
           <>
             <rect className={styles.flag} x={x} y={y} width={width} height={flagHeight} rx="3" />
             <text className={styles.flagText} x={x + width / 2} y={y + flagHeight / 2 + 4.5} textAnchor="middle">

@@ -32,23 +32,23 @@ const MIN_LABELED_ROW = 36;
 /** Draws a flag below the leader's bar wherever it advanced commitIndex, labeled with the index if there is room. */
 export const TimelineCommitFlags = memo(function TimelineCommitFlags({
   tiles,
-  base,
+  base: baseTime,
   scale,
   ids,
-  row,
+  row: rowHeight,
 }: TimelineLayerProps) {
   const { lines, labels } = useMemo(() => {
     const flags = commitsOf(tiles).flatMap(({ event, server, at, index }) => {
-      const y = timelineRowY(ids, row, server);
-      return y === undefined ? [] : [{ event, server, index, x: (at - base) * scale, y: y + leaderBarHalfHeight(row) }];
+      const y = timelineRowY(ids, rowHeight, server);
+      return y === undefined ? [] : [{ event, server, index, x: (at - baseTime) * scale, y: y + leaderBarHalfHeight(rowHeight) }];
     });
-    const widest = Math.max(0, ...flags.map(({ index }) => textWidth(`${index}`, FONT_SIZE)));
-    const labeled = row < MIN_LABELED_ROW ? new Set<number>() : chooseLabeledFlags(flags, widest + 12);
+    const maxLabelWidth = Math.max(0, ...flags.map(({ index }) => textWidth(`${index}`, FONT_SIZE)));
+    const labeledIndexes = rowHeight < MIN_LABELED_ROW ? new Set<number>() : chooseLabeledFlags(flags, maxLabelWidth + 12);
     return {
       lines: segmentsPath(flags.map(({ x, y }) => ({ a: { x, y }, b: { x, y: y + FLAG_HEIGHT } }))),
-      labels: flags.filter((_, i) => labeled.has(i)),
+      labels: flags.filter((_, i) => labeledIndexes.has(i)),
     };
-  }, [tiles, base, scale, ids, row]);
+  }, [tiles, baseTime, scale, ids, rowHeight]);
   return (
     <g className={styles.commits}>
       <path d={lines} />
@@ -74,9 +74,9 @@ interface RingsProps extends Pick<TimelineLayerProps, 'base' | 'scale' | 'row'> 
 }
 
 /** Draws the focus and selection rings. */
-export const TimelineRings = memo(function TimelineRings({ rings, base, scale, row }: RingsProps) {
+export const TimelineRings = memo(function TimelineRings({ rings, base: baseTime, scale, row }: RingsProps) {
   return rings.map((ring) => {
-    const x = (ring.at - base) * scale;
+    const x = (ring.at - baseTime) * scale;
     const y = ring.row < 0 ? -13 : (ring.row + 0.5) * row;
     if (ring.until === undefined)
       return <circle key={ring.key} className={styles.ring} cx={x} cy={y} r={ring.row < 0 ? 11 : 13} />;
@@ -100,24 +100,24 @@ export const TimelineRings = memo(function TimelineRings({ rings, base, scale, r
  */
 const selectFork = ({ branch, branches, comparedBranch }: State): Micros => {
   if (comparedBranch === 0) return -1;
-  const [shown, other] = [branch, comparedBranch].map((id) => branches.find((item) => item.id === id));
-  if (shown?.parent === comparedBranch) return shown.fork.now;
-  return other?.parent === branch ? other.fork.now : -1;
+  const [currentBranch, otherBranch] = [branch, comparedBranch].map((id) => branches.find((item) => item.id === id));
+  if (currentBranch?.parent === comparedBranch) return currentBranch.fork.now;
+  return otherBranch?.parent === branch ? otherBranch.fork.now : -1;
 };
 
 /** Draws a vertical line where the compared branches diverge. `base` is the time at x = 0. */
 export const ForkLine = memo(function ForkLine(props: { base: Micros; scale: number; height: number }) {
-  const { base, scale, height } = props;
+  const { base: baseTime, scale, height } = props;
   const fork = useStore(selectFork);
   if (fork < 0) return null;
-  return <path className={styles.forkLine} d={`M${(fork - base) * scale},0V${height}`} />;
+  return <path className={styles.forkLine} d={`M${(fork - baseTime) * scale},0V${height}`} />;
 });
 
 /** Highlights the selected event's causes and effects, and the messages that connect them. */
 export const CausalChainOverlay = memo(function CausalChainOverlay(
   props: TimelineLayerProps & { readonly chain: readonly EventRow[] },
 ) {
-  const { chain, tiles, base, scale, ids, row } = props;
+  const { chain, tiles, base: baseTime, scale, ids, row: rowHeight } = props;
   const paths = useMemo(() => {
     const events = new Set(chain.map(({ id }) => id));
     const strokes = tiles.flatMap((tile) =>
@@ -127,9 +127,9 @@ export const CausalChainOverlay = memo(function CausalChainOverlay(
       ),
     );
     // Positions are relative to `base`, like everything else in the strip.
-    const range = { from: base, to: tiles.at(-1)?.to ?? 0, scale };
-    return layOutTileStrokes(strokes, range, (server) => timelineRowY(ids, row, server)).paths;
-  }, [chain, tiles, base, scale, ids, row]);
+    const range = { from: baseTime, to: tiles.at(-1)?.to ?? 0, scale };
+    return layOutTileStrokes(strokes, range, (server) => timelineRowY(ids, rowHeight, server)).paths;
+  }, [chain, tiles, baseTime, scale, ids, rowHeight]);
   return (
     <>
       {paths.map(({ key, look, term, lines }) => (
@@ -139,9 +139,9 @@ export const CausalChainOverlay = memo(function CausalChainOverlay(
         </g>
       ))}
       {chain.map(({ id, server, at }) => {
-        const y = timelineRowY(ids, row, server);
+        const y = timelineRowY(ids, rowHeight, server);
         return y === undefined ? null : (
-          <circle key={id} className={styles.haloPoint} cx={(at - base) * scale} cy={y} r="12" />
+          <circle key={id} className={styles.haloPoint} cx={(at - baseTime) * scale} cy={y} r="12" />
         );
       })}
     </>
@@ -154,14 +154,14 @@ export function useSelectedEventChain(): readonly EventRow[] | null {
   const query = useMemo((): ExplanationQuery | null => (event < 0 ? null : { about: 'event', event }), [event]);
   const explanation = useWorkerQuery(actions.fetchExplanation, query);
   return useMemo(
-    () => (explanation ? [...explanation.causes.map(({ row }) => row), ...explanation.effects] : null),
+    () => (explanation ? [...explanation.causes.map(({ row: rowHeight }) => rowHeight), ...explanation.effects] : null),
     [explanation],
   );
 }
 
 /** Returns the user's bookmarks on the current branch. */
 export function useBranchBookmarks(): readonly Bookmark[] {
-  const all = useStore((state) => state.bookmarks);
+  const bookmarks = useStore((state) => state.bookmarks);
   const branch = useStore((state) => state.branch);
-  return useMemo(() => all.filter((item) => item.branch === branch), [all, branch]);
+  return useMemo(() => bookmarks.filter((item) => item.branch === branch), [bookmarks, branch]);
 }

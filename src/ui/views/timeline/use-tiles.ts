@@ -17,33 +17,33 @@ const isSameMoment = (a: State, b: State) => a.events === b.events && a.clock ==
 export function useTiles(time: TimelineScale): readonly TimelineTile[] {
   const epoch = useStore((state) => state.epoch);
   const [tiles, setTiles] = useState<readonly TimelineTile[]>([]);
-  const shown = useRef<readonly TimelineTile[]>([]);
+  const shownTiles = useRef<readonly TimelineTile[]>([]);
 
   useEffect(() => {
     const cache = new TileCache(fetchTile);
     const show = () => {
-      const next = cache.tiles(timelineTiling(getTimelineOrigin(time), time));
-      if (areSameTiles(next, shown.current)) return;
-      shown.current = next;
-      setTiles(next);
+      const newTiles = cache.tiles(timelineTiling(getTimelineOrigin(time), time));
+      if (areSameTiles(newTiles, shownTiles.current)) return;
+      shownTiles.current = newTiles;
+      setTiles(newTiles);
     };
-    const refresh = async (stopped: () => boolean) => {
+    const refresh = async (isStopped: () => boolean) => {
       const { clock, end } = useStore.getState();
       const origin = getTimelineOrigin(time);
       // The store's clock may be ahead of the animation, so fetch the tile before the playhead reaches it.
       const target = useTimelineViewport.getState().isScrolledAway ? origin : Math.max(origin, clock);
-      await cache.refresh(timelineTiling(target, time), end.now, stopped);
-      if (!stopped()) show();
+      await cache.refresh(timelineTiling(target, time), end.now, isStopped);
+      if (!isStopped()) show();
     };
     const getInterval = () => refreshIntervalAt(useStore.getState().speed);
     return keepRefreshing(refresh, getInterval, (onChange) => {
-      const changed = () => {
+      const handleChange = () => {
         show();
         onChange();
       };
       return [
-        useStore.subscribe((state, before) => !isSameMoment(state, before) && changed()),
-        useTimelineViewport.subscribe(changed),
+        useStore.subscribe((state, previousState) => !isSameMoment(state, previousState) && handleChange()),
+        useTimelineViewport.subscribe(handleChange),
       ];
     });
   }, [time, epoch]);

@@ -19,7 +19,7 @@ const DRAG_THRESHOLD = 4;
 /** A pinch zooms by one step when the distance between the fingers has changed by this factor. */
 const PINCH_RATIO = 1.5;
 
-type ZoomByStep = (by: 1 | -1, x: number) => void;
+type ZoomByStep = (steps: 1 | -1, x: number) => void;
 
 /** A drag scrubs through the recorded history. A drag that starts outside the history pans, and a pinch zooms. */
 export function useTimelinePointer(time: TimelineScale, onTap: (point: Point) => void, onZoom: ZoomByStep) {
@@ -27,7 +27,7 @@ export function useTimelinePointer(time: TimelineScale, onTap: (point: Point) =>
   /** The distance between the fingers at the start of the pinch, or at its latest zoom step. */
   const pinchStart = useRef<number | null>(null);
   return useAxisPointer({
-    startsDrag: (across, down) => across >= DRAG_THRESHOLD && across >= down,
+    startsDrag: (distanceX, distanceY) => distanceX >= DRAG_THRESHOLD && distanceX >= distanceY,
     onPress() {
       drag.current = null;
       pinchStart.current = null;
@@ -40,11 +40,11 @@ export function useTimelinePointer(time: TimelineScale, onTap: (point: Point) =>
       if (drag.current === 'pan') panTimeline(previousX - x, time);
       else if (drag.current === 'scrub') actions.seek(getTimeAtX(x, time));
     },
-    onPinch({ before, after, x }) {
-      pinchStart.current ??= before;
-      const ratio = after / Math.max(1, pinchStart.current);
+    onPinch({ before: oldDistance, after: newDistance, x }) {
+      pinchStart.current ??= oldDistance;
+      const ratio = newDistance / Math.max(1, pinchStart.current);
       if (ratio < PINCH_RATIO && ratio > 1 / PINCH_RATIO) return;
-      pinchStart.current = after;
+      pinchStart.current = newDistance;
       onZoom(ratio > 1 ? -1 : 1, x);
     },
     onTap,
@@ -54,7 +54,7 @@ export function useTimelinePointer(time: TimelineScale, onTap: (point: Point) =>
 /** A click within this many pixels of a mark counts as a click on the mark. */
 const HIT_RADIUS = 12;
 
-interface Clicked extends Omit<TimelineLayerProps, 'base'> {
+interface TimelineClick extends Omit<TimelineLayerProps, 'base'> {
   readonly at: Micros;
   /** The distance from the top of the first row. It is negative in the header. */
   readonly y: number;
@@ -62,24 +62,24 @@ interface Clicked extends Omit<TimelineLayerProps, 'base'> {
 }
 
 /** Seeks to the bookmark, mark, commit or message that was clicked, or otherwise to the clicked time. */
-export function seekToClicked({ at, y, tiles, ids, row, scale, bookmarks }: Clicked): void {
+export function seekToClicked({ at, y, tiles, ids, row: rowHeight, scale, bookmarks }: TimelineClick): void {
   const distanceTo = (time: Micros) => Math.abs(time - at) * scale;
   const nearest = <T>(items: readonly T[], timeOf: (item: T) => Micros): T | undefined =>
     least(
       items.filter((item) => distanceTo(timeOf(item)) < HIT_RADIUS),
       (item) => distanceTo(timeOf(item)),
     );
-  const server = ids[Math.floor(y / row)];
-  const onRow = [...marksOf(tiles), ...tiles.flatMap(snapshotsOf)].filter((entry) => entry.server === server);
-  const marks = y < 0 ? marksOf(tiles) : onRow;
+  const server = ids[Math.floor(y / rowHeight)];
+  const rowMarks = [...marksOf(tiles), ...tiles.flatMap(snapshotsOf)].filter((entry) => entry.server === server);
+  const marks = y < 0 ? marksOf(tiles) : rowMarks;
   const mark = nearest(marks, (entry) => entry.at);
   const bookmark = y < 0 ? nearest(bookmarks, ({ moment }) => moment.now) : undefined;
   if (bookmark && (!mark || distanceTo(bookmark.moment.now) < distanceTo(mark.at)))
     return actions.goToBookmark(bookmark.id);
   if (mark) return actions.seekEvent(mark.event);
   // Commit flags are in the lower half of a row. A click in the upper half seeks to the time instead.
-  const below = server !== undefined && y > timelineRowY(ids, row, server)!;
-  const commits = below ? commitsOf(tiles).filter((entry) => entry.server === server) : [];
+  const isInLowerHalf = server !== undefined && y > timelineRowY(ids, rowHeight, server)!;
+  const commits = isInLowerHalf ? commitsOf(tiles).filter((entry) => entry.server === server) : [];
   const commit = nearest(commits, (entry) => entry.at);
   if (commit) return actions.seekEvent(commit.event);
   const strokes = tiles.flatMap((tile) => tile.timeline.messages);
@@ -87,7 +87,7 @@ export function seekToClicked({ at, y, tiles, ids, row, scale, bookmarks }: Clic
     strokes,
     { x: at * scale, y },
     (time) => time * scale,
-    (id) => timelineRowY(ids, row, id),
+    (id) => timelineRowY(ids, rowHeight, id),
     scale,
   );
   if (!hit) return actions.seek(Math.min(at, getTimelineRunExtent().end));
@@ -103,44 +103,44 @@ const WHEEL_STEP = 40;
 
 interface TimelineWheelActions extends Pick<AxisWheelActions, 'gutter' | 'onPan'> {
   readonly onZoom: ZoomByStep;
-  readonly onScrollRows: (by: 1 | -1) => void;
+  readonly onScrollRows: (steps: 1 | -1) => void;
 }
 
 /** The wheel zooms in steps, and over the row headers it scrolls one row at a time. */
 export function useTimelineWheel(element: RefObject<HTMLElement | null>, wheel: TimelineWheelActions): void {
-  const accumulated = useRef(0);
-  const inSteps = (delta: number, onStep: (by: 1 | -1) => void) => {
-    accumulated.current += delta;
-    if (Math.abs(accumulated.current) < WHEEL_STEP) return;
-    onStep(accumulated.current > 0 ? 1 : -1);
-    accumulated.current = 0;
+  const accumulatedDelta = useRef(0);
+  const inSteps = (delta: number, onStep: (steps: 1 | -1) => void) => {
+    accumulatedDelta.current += delta;
+    if (Math.abs(accumulatedDelta.current) < WHEEL_STEP) return;
+    onStep(accumulatedDelta.current > 0 ? 1 : -1);
+    accumulatedDelta.current = 0;
   };
   useAxisWheel(element, {
     ...wheel,
-    onZoom: (delta, x) => inSteps(delta, (by) => wheel.onZoom(by, x)),
+    onZoom: (delta, x) => inSteps(delta, (steps) => wheel.onZoom(steps, x)),
     scrollsRows: (_, x) => x < 0,
     onScrollRows: (delta) => inSteps(delta, wheel.onScrollRows),
   });
 }
 
 /** A finger that moves up or down over the rows scrolls them, one row for each row's height. */
-export function useRowDrag(row: number, onStep: (by: number) => void) {
-  const from = useRef<number | null>(null);
-  const end = () => {
-    from.current = null;
+export function useRowDrag(rowHeight: number, onStep: (steps: number) => void) {
+  const anchorY = useRef<number | null>(null);
+  const endDrag = () => {
+    anchorY.current = null;
   };
   return {
     onPointerDown(event: PointerEvent) {
-      from.current = event.pointerType === 'touch' ? event.clientY : null;
+      anchorY.current = event.pointerType === 'touch' ? event.clientY : null;
     },
     onPointerMove(event: PointerEvent) {
-      if (from.current === null) return;
-      const by = Math.trunc((from.current - event.clientY) / row);
-      if (by === 0) return;
-      from.current -= by * row;
-      onStep(by);
+      if (anchorY.current === null) return;
+      const steps = Math.trunc((anchorY.current - event.clientY) / rowHeight);
+      if (steps === 0) return;
+      anchorY.current -= steps * rowHeight;
+      onStep(steps);
     },
-    onPointerUp: end,
-    onPointerCancel: end,
+    onPointerUp: endDrag,
+    onPointerCancel: endDrag,
   };
 }

@@ -8,7 +8,7 @@ import { Transport } from './Transport.tsx';
 import { transportText } from './text.ts';
 
 const button = (name: string) => screen.getByRole('button', { name });
-const ids = (narrow: boolean) => moreMenuItems(useStore.getState(), narrow).map(({ id }) => id);
+const menuItemIds = (narrow: boolean) => moreMenuItems(useStore.getState(), narrow).map(({ id }) => id);
 
 describe('the playback controls', () => {
   test('have buttons for playing, stepping and jumping to key events', () => {
@@ -51,21 +51,21 @@ describe('the More menu', () => {
 
   test('includes every action that has no button on a phone', () => {
     const hiddenIds = [...timeMenuItems().map(({ id }) => id), 'redo', 'spaceTime'];
-    expect(hiddenIds.filter((id) => !ids(true).includes(id))).toEqual([]);
+    expect(hiddenIds.filter((id) => !menuItemIds(true).includes(id))).toEqual([]);
   });
 
   test('offers to switch to the clock that is not in use', () => {
-    expect(ids(false)).toContain('manual');
+    expect(menuItemIds(false)).toContain('manual');
     showScene({ manual: true });
-    expect(ids(false)).toContain('auto');
-    expect(ids(false)).not.toContain('manual');
+    expect(menuItemIds(false)).toContain('auto');
+    expect(menuItemIds(false)).not.toContain('manual');
   });
 
   test('explains why the bookmark and branch lists are unavailable', () => {
-    const why = (id: string) => moreMenuItems(useStore.getState(), false).find((item) => item.id === id)?.unavailable;
-    expect(why('bookmarks')).toBe(transportText.noBookmarks);
-    expect(why('branches')).toBe(transportText.noBranches);
+    const unavailableReason = (id: string) => moreMenuItems(useStore.getState(), false).find((item) => item.id === id)?.unavailable;
+    expect(unavailableReason('bookmarks')).toBe(transportText.noBookmarks);
+    expect(unavailableReason('branches')).toBe(transportText.noBranches);
     showScene({ bookmarks: [{ id: 1, branch: 1, moment: { events: 1, now: 1 }, note: '' }] });
-    expect(why('bookmarks')).toBe('');
+    expect(unavailableReason('bookmarks')).toBe('');
   });
 });

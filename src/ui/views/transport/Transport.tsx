@@ -14,7 +14,7 @@ const selectIsReplaying = (state: State) => state.events < state.end.events;
 export function Transport() {
   const manual = useStore((state) => state.manual);
   const isReplaying = useStore(selectIsReplaying);
-  const search = useStore((state) => state.search?.label ?? '');
+  const searchLabel = useStore((state) => state.search?.label ?? '');
   return (
     <section
       id="transport"
@@ -30,8 +30,8 @@ export function Transport() {
       <ClockDisplay />
       {(!manual || isReplaying) && <SpeedControl />}
       <span className={styles.actions}>
-        {search !== '' ? (
-          <Searching label={search} />
+        {searchLabel !== '' ? (
+          <Searching label={searchLabel} />
         ) : manual ? (
           <ClockSwitch />
         ) : (
@@ -96,14 +96,14 @@ function SpaceTimeButton() {
   );
 }
 
-const selectSearched = (state: State) => (state.search ? Math.max(0, state.clock - state.search.from) : 0);
+const selectSearchedDuration = (state: State) => (state.search ? Math.max(0, state.clock - state.search.from) : 0);
 
 /** Shows the progress of a running search for an event, with a button to cancel it. */
 function Searching({ label }: { readonly label: string }) {
   return (
     <>
       <span className={styles.searching} role="status">
-        <b>{label}</b> <span aria-hidden="true">{transportText.searched(useStore(selectSearched))}</span>
+        <b>{label}</b> <span aria-hidden="true">{transportText.searched(useStore(selectSearchedDuration))}</span>
       </span>
       <Button look="primary" onClick={actions.cancelSearch}>
         {transportText.cancel}

@@ -9,7 +9,7 @@ const QUERY_KEY = 'all';
 
 /** The controls for the manual clock. While `isReplaying`, recorded events follow, so Play is the primary button. */
 export function ManualClockControls({ isReplaying }: { readonly isReplaying: boolean }) {
-  const undo = useStore((state) => state.undoLabel);
+  const undoLabel = useStore((state) => state.undoLabel);
   const choice = useSelectedChoice();
   const command = choice?.acts[0];
   const label = catalog.commands.find(({ id }) => id === command?.name)?.label;
@@ -30,9 +30,9 @@ export function ManualClockControls({ isReplaying }: { readonly isReplaying: boo
         </Button>
       )}
       <Button
-        unavailable={undo === ''}
-        aria-label={undo || transportText.nothingToUndo}
-        tip={undo || transportText.nothingToUndo}
+        unavailable={undoLabel === ''}
+        aria-label={undoLabel || transportText.nothingToUndo}
+        tip={undoLabel || transportText.nothingToUndo}
         onClick={actions.undo}
       >
         <icons.Undo />
@@ -70,9 +70,9 @@ const showChoices = () => actions.openPanel('events');
 function useSelectedChoice(): NextEventChoice | undefined {
   const choices = useWorkerQuery(actions.fetchNextEventChoices, QUERY_KEY);
   const selection = useStore((state) => state.selection);
-  return choices?.find(({ what }) =>
-    what.kind === 'message'
-      ? selection.kind === 'message' && selection.message === what.message
-      : selection.kind === 'server' && selection.server === what.server,
+  return choices?.find(({ what: subject }) =>
+    subject.kind === 'message'
+      ? selection.kind === 'message' && selection.message === subject.message
+      : selection.kind === 'server' && selection.server === subject.server,
   );
 }

@@ -19,8 +19,8 @@ function MenuButton(props: {
   readonly children: ReactNode;
 }) {
   const { label, className, getItems, children } = props;
-  const [open, setOpen] = useState<{ readonly items: readonly ActionItem[]; readonly x: number; readonly y: number }>();
-  const close = () => setOpen(undefined);
+  const [openMenu, setOpenMenu] = useState<{ readonly items: readonly ActionItem[]; readonly x: number; readonly y: number }>();
+  const close = () => setOpenMenu(undefined);
   return (
     <>
       <Button
@@ -28,22 +28,22 @@ function MenuButton(props: {
         aria-label={label}
         tip={label}
         aria-haspopup="menu"
-        aria-expanded={open !== undefined}
+        aria-expanded={openMenu !== undefined}
         onClick={({ currentTarget }) => {
           const { left, bottom } = currentTarget.getBoundingClientRect();
-          setOpen({ items: getItems(), x: left, y: bottom + 4 });
+          setOpenMenu({ items: getItems(), x: left, y: bottom + 4 });
         }}
       >
         {children}
       </Button>
-      {open && (
+      {openMenu && (
         <LazyMenu
           label={label}
-          items={open.items}
-          at={open}
+          items={openMenu.items}
+          at={openMenu}
           onChoose={(id) => {
             close();
-            open.items.find((item) => item.id === id)?.onSelect();
+            openMenu.items.find((item) => item.id === id)?.onSelect();
           }}
           onClose={close}
         />
@@ -66,11 +66,11 @@ export const NextKeyEventButton = () => (
 );
 
 /** Below this width in pixels, the style sheet hides some buttons, so the More menu lists their actions. */
-const NARROW = 620;
+const NARROW_WIDTH = 620;
 
 function currentMoreItems() {
   const width = document.getElementById('transport')?.clientWidth ?? 0;
-  return moreMenuItems(useStore.getState(), width < NARROW);
+  return moreMenuItems(useStore.getState(), width < NARROW_WIDTH);
 }
 
 export const MoreButton = () => (

@@ -13,8 +13,8 @@ export const transportText = {
   auto: 'Auto',
   times: (speed: number) => `${speed}×`,
   /** The actual speed, and the requested speed if the simulation can't keep up with it. */
-  now: (speed: number, wanted: number | null) =>
-    wanted === null ? `${round(speed)}×` : `${round(speed)}× of ${wanted}×`,
+  now: (speed: number, requestedSpeed: number | null) =>
+    requestedSpeed === null ? `${round(speed)}×` : `${round(speed)}× of ${requestedSpeed}×`,
   undo: 'Undo',
   nothingToUndo: 'Nothing to undo',
   nothingToRedo: 'Nothing to redo',

@@ -5,19 +5,22 @@ import { IntegerField } from './fields.tsx';
 import { queryFormText } from './text.ts';
 import styles from './Form.module.css';
 
-type Id = keyof ModelCheckBounds;
+type BoundId = keyof ModelCheckBounds;
 
-const COMMON_BOUNDS: readonly Id[] = ['steps', 'crashes', 'term', 'writes'];
+const COMMON_BOUNDS: readonly BoundId[] = ['steps', 'crashes', 'term', 'writes'];
 const ADVANCED_BOUNDS = BOUNDS.map(({ id }) => id).filter((id) => id !== 'flights' && !COMMON_BOUNDS.includes(id));
 const DELIVERY_MODES = (['single', 'overlap'] as const).map((value) => ({
   value,
   label: queryFormText.deliveryModes[value],
 }));
 
-/** The fields for the search bounds and the message delivery mode. */
+/**
+ * The fields for the search bounds and the message delivery mode. The `flights` bound limits how far message exchanges
+ * may overlap, and 0 means that they happen one at a time.
+ */
 export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) {
   const deliveryMode = bounds.flights === 0 ? 'single' : 'overlap';
-  const field = (id: Id) => {
+  const field = (id: BoundId) => {
     const { label, min, max, allowsInfinity = false } = BOUNDS.find((bound) => bound.id === id)!;
     return (
       <label key={id} className={styles.bound}>
@@ -42,7 +45,7 @@ export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) 
         label={queryFormText.delivery}
         choices={DELIVERY_MODES}
         value={deliveryMode}
-        onChange={(to) => queryFormActions.setBounds({ flights: to === 'single' ? 0 : 1 })}
+        onChange={(mode) => queryFormActions.setBounds({ flights: mode === 'single' ? 0 : 1 })}
       />
       {deliveryMode === 'overlap' && field('flights')}
       <p className={styles.note}>{queryFormText.deliveryNotes[deliveryMode]}</p>

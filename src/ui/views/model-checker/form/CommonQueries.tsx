@@ -50,14 +50,14 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
       value={index}
       min={1}
       max={cluster.longest}
-      onChange={(to) => void queryFormActions.setQuestion(queryFor(to))}
+      onChange={(value) => void queryFormActions.setQuestion(queryFor(value))}
     />
   );
   const serverField = (queryFor: (server: number) => ModelCheckQuery) => (
     <SelectField
       label={queryFormText.server}
       value={String(server)}
-      onChange={(to) => void queryFormActions.setQuestion(queryFor(Number(to)))}
+      onChange={(value) => void queryFormActions.setQuestion(queryFor(Number(value)))}
     >
       <SelectOptions options={cluster.servers.map(({ id }) => [String(id), `S${id}`])} />
     </SelectField>
@@ -68,24 +68,24 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
    * Returns the term that identifies the entry at an index, keeping the selected term if possible. Returns undefined if
    * all logs agree there.
    */
-  const termFor = (at: number): number | undefined => {
-    const terms = termsAt(cluster, at);
-    return terms.length > 1 ? (terms.find((option) => at === index && option === term) ?? terms[0]) : undefined;
+  const termFor = (entryIndex: number): number | undefined => {
+    const terms = termsAt(cluster, entryIndex);
+    return terms.length > 1 ? (terms.find((option) => entryIndex === index && option === term) ?? terms[0]) : undefined;
   };
-  const entry = (index: number, kind = outcome): ModelCheckQuery => {
+  const entryQuery = (index: number, kind = outcome): ModelCheckQuery => {
     const term = termFor(index);
     return { kind, index, ...(term && { term }) };
   };
-  const wins = (server: number): ModelCheckQuery => ({ kind: 'wins', server });
-  const lacks = (server: number, lacking = index): ModelCheckQuery => {
-    const lackingTerm = termFor(lacking);
-    return { kind: 'wins', server, lacking, ...(lackingTerm && { lackingTerm }) };
+  const winQuery = (server: number): ModelCheckQuery => ({ kind: 'wins', server });
+  const winWithoutEntryQuery = (server: number, missingIndex = index): ModelCheckQuery => {
+    const lackingTerm = termFor(missingIndex);
+    return { kind: 'wins', server, lacking: missingIndex, ...(lackingTerm && { lackingTerm }) };
   };
   const outcomeField = (
     <SelectField
       label={queryFormText.outcome}
       value={outcome}
-      onChange={(to) => void queryFormActions.setQuestion(entry(index, to as EntryQuery['kind']))}
+      onChange={(value) => void queryFormActions.setQuestion(entryQuery(index, value as EntryQuery['kind']))}
     >
       <SelectOptions options={Object.entries(queryFormText.outcomes)} />
     </SelectField>
@@ -96,7 +96,7 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
         <SelectField
           label={queryFormText.whichEntry}
           value={String(term)}
-          onChange={(to) => void queryFormActions.setQuestion(withTerm(Number(to)))}
+          onChange={(value) => void queryFormActions.setQuestion(withTerm(Number(value)))}
         >
           <SelectOptions
             options={termsAt(cluster, index).map((option) => [String(option), queryFormText.ofTerm(option)])}
@@ -123,18 +123,18 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
       {row({ kind: 'committedLost' })}
       {cluster.longest > 0 &&
         row(
-          entry(index),
+          entryQuery(index),
           <>
-            Can entry {entryField(queryFormText.entry, entry)} be {outcomeField}?
+            Can entry {entryField(queryFormText.entry, entryQuery)} be {outcomeField}?
           </>,
         )}
       {isAboutEntry(question) && termField((term) => ({ ...question, term }))}
-      {row(wins(server), <>Can {serverField(wins)} still win an election?</>)}
+      {row(winQuery(server), <>Can {serverField(winQuery)} still win an election?</>)}
       {cluster.longest > 0 &&
         row(
-          lacks(server),
+          winWithoutEntryQuery(server),
           <>
-            Can {serverField(lacks)} win without entry {entryField(queryFormText.lacking, (to) => lacks(server, to))}?
+            Can {serverField(winWithoutEntryQuery)} win without entry {entryField(queryFormText.lacking, (value) => winWithoutEntryQuery(server, value))}?
           </>,
         )}
       {question.kind === 'wins' &&
@@ -146,13 +146,13 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
           <SelectField
             label={queryFormText.readMode}
             value={question.way ?? ''}
-            onChange={(to) => {
-              const readMode = READ_MODES.find(({ id }) => id === to)?.id;
+            onChange={(value) => {
+              const readMode = READ_MODES.find(({ id }) => id === value)?.id;
               void queryFormActions.setQuestion({ kind: 'staleRead', ...(readMode && { way: readMode }) });
             }}
           >
             <option value="">{queryFormText.defaultReadMode}</option>
-            <SelectOptions options={READ_MODES.map(({ id, how }) => [id, how])} />
+            <SelectOptions options={READ_MODES.map(({ id, how: description }) => [id, description])} />
           </SelectField>
         </div>
       )}

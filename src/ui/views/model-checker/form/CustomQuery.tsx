@@ -10,7 +10,7 @@ import { SelectOptions, SelectField, ParsedField, IntegerField } from './fields.
 import { queryFormText } from './text.ts';
 import styles from './Form.module.css';
 
-const EXAMPLE = { leader: 'S2' };
+const EXAMPLE_EXPECTATION = { leader: 'S2' };
 const CONDITIONS = OFFERED_CONDITIONS.map((option) => ({
   label: option.label,
   goal: { kind: 'condition', condition: buildCondition(option) } as const,
@@ -25,8 +25,8 @@ const GROUPS: Readonly<Record<string, readonly { readonly label: string; readonl
   ],
   [queryFormText.conditions]: CONDITIONS,
   [queryFormText.expectation]: [
-    { label: queryFormText.holds, goal: { kind: 'expect', expect: EXAMPLE } },
-    { label: queryFormText.fails, goal: { kind: 'expect', expect: EXAMPLE, not: true } },
+    { label: queryFormText.holds, goal: { kind: 'expect', expect: EXAMPLE_EXPECTATION } },
+    { label: queryFormText.fails, goal: { kind: 'expect', expect: EXAMPLE_EXPECTATION, not: true } },
   ],
 };
 
@@ -45,23 +45,23 @@ const goalByKey = (key: string): QueryGoal =>
  * optional condition that excludes runs.
  */
 export function CustomQuery({ question, size }: { readonly question: ModelCheckQuery; readonly size: number }) {
-  const { without, ...goal } = question;
-  const set = (to: QueryGoal, excluded: NamedCondition | undefined) =>
-    void queryFormActions.setQuestion({ ...to, ...(excluded && { without: excluded }) });
+  const { without: exclusion, ...goal } = question;
+  const set = (newGoal: QueryGoal, newExclusion: NamedCondition | undefined) =>
+    void queryFormActions.setQuestion({ ...newGoal, ...(newExclusion && { without: newExclusion }) });
   return (
     <div className={styles.other}>
       <label>
         {queryFormText.goal}
-        <SelectField label={queryFormText.goal} value={keyOf(goal)} onChange={(key) => set(goalByKey(key), without)}>
-          {Object.entries(GROUPS).map(([group, all]) => (
+        <SelectField label={queryFormText.goal} value={keyOf(goal)} onChange={(key) => set(goalByKey(key), exclusion)}>
+          {Object.entries(GROUPS).map(([group, options]) => (
             <optgroup key={group} label={group}>
-              <SelectOptions options={all.map((option) => [keyOf(option.goal), option.label])} />
+              <SelectOptions options={options.map((option) => [keyOf(option.goal), option.label])} />
             </optgroup>
           ))}
         </SelectField>
       </label>
       {goal.kind === 'condition' && (
-        <Params condition={goal.condition} size={size} onChange={(condition) => set({ ...goal, condition }, without)} />
+        <Params condition={goal.condition} size={size} onChange={(condition) => set({ ...goal, condition }, exclusion)} />
       )}
       {goal.kind === 'expect' && (
         <ParsedField
@@ -72,7 +72,7 @@ export function CustomQuery({ question, size }: { readonly question: ModelCheckQ
             const parsed = parseJson(text);
             if (!parsed.ok || typeof parsed.value !== 'object' || Array.isArray(parsed.value))
               return queryFormText.notJson;
-            set({ ...goal, expect: { ...parsed.value } }, without);
+            set({ ...goal, expect: { ...parsed.value } }, exclusion);
             return '';
           }}
         />
@@ -81,14 +81,14 @@ export function CustomQuery({ question, size }: { readonly question: ModelCheckQ
         {queryFormText.without}
         <SelectField
           label={queryFormText.without}
-          value={without?.name ?? ''}
+          value={exclusion?.name ?? ''}
           onChange={(key) => set(goal, CONDITIONS.find((option) => keyOf(option.goal) === key)?.goal.condition)}
         >
           <option value="">{queryFormText.noExclusions}</option>
           <SelectOptions options={CONDITIONS.map((option) => [keyOf(option.goal), option.label])} />
         </SelectField>
       </label>
-      {without && <Params condition={without} size={size} onChange={(condition) => set(goal, condition)} />}
+      {exclusion && <Params condition={exclusion} size={size} onChange={(condition) => set(goal, condition)} />}
     </div>
   );
 }

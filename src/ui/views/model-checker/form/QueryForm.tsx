@@ -17,12 +17,12 @@ const RULES = rulesByBox().flatMap(({ rules }) =>
   rules.flatMap(({ id }) => mutantsOfRule(id).map((mutant) => mutant.id)),
 );
 const LOGS_WIDTH = 245;
-const SMALL = { kind: 'small' } as const;
+const SMALL_CLUSTER_START = { kind: 'small' } as const;
 
 /** The form for the starting state, the question and the bounds. Enter starts the search. */
 export function QueryForm({ form, hasSearched }: { readonly form: ModelCheckForm; readonly hasSearched: boolean }) {
-  const { start, cluster, unsafe } = form;
-  const starts = { moment: queryFormText.thisMoment, small: startText(SMALL), [start.kind]: startText(start) };
+  const { start, cluster, unsafe: disabledRules } = form;
+  const startLabels = { moment: queryFormText.thisMoment, small: startText(SMALL_CLUSTER_START), [start.kind]: startText(start) };
   return (
     <form className={styles.form} aria-label={queryFormText.form} onSubmit={submit}>
       <div className={styles.fields}>
@@ -32,9 +32,9 @@ export function QueryForm({ form, hasSearched }: { readonly form: ModelCheckForm
             <SelectField
               label={queryFormText.from}
               value={start.kind}
-              onChange={(kind) => void queryFormActions.setStart(kind === 'small' ? SMALL : undefined)}
+              onChange={(kind) => void queryFormActions.setStart(kind === 'small' ? SMALL_CLUSTER_START : undefined)}
             >
-              <SelectOptions options={Object.entries(starts)} />
+              <SelectOptions options={Object.entries(startLabels)} />
             </SelectField>
           </label>
           <div className={styles.cluster}>
@@ -45,9 +45,9 @@ export function QueryForm({ form, hasSearched }: { readonly form: ModelCheckForm
               <ClusterLogs cluster={cluster} columns={runLogColumns(cluster.longest, LOGS_WIDTH)} />
             )}
           </div>
-          {unsafe.length > 0 && (
+          {disabledRules.length > 0 && (
             <p className={styles.problem}>
-              <SubscriptText text={brokenRulesSummary(unsafe)} />
+              <SubscriptText text={brokenRulesSummary(disabledRules)} />
             </p>
           )}
         </div>
@@ -62,7 +62,7 @@ export function QueryForm({ form, hasSearched }: { readonly form: ModelCheckForm
           <SelectField
             label={queryFormText.ruleOff}
             value={start.off ?? ''}
-            onChange={(off) => void queryFormActions.setRuleOff(RULES.find((id) => id === off))}
+            onChange={(ruleId) => void queryFormActions.setRuleOff(RULES.find((id) => id === ruleId))}
           >
             <option value="">{start.off ? queryFormText.ruleOn : queryFormText.noRuleOff}</option>
             <SelectOptions options={RULES.map((id) => [id, ruleName(id)])} />

@@ -23,7 +23,7 @@ import styles from './Game.module.css';
 /** Shows the level's goal, the run so far, and the steps to choose from. */
 export function GameRoundView({ round }: { readonly round: GameRound }) {
   const { levels, search } = useGame();
-  const { level, on, run, isBroken } = round;
+  const { level, on: areAllRulesOn, run, isBroken } = round;
   const number = levels.findIndex(({ rule }) => rule === level.rule) + 1;
   const nextLevel = levels[number];
   const canContinue = !isBroken && getStepsLeft(round) > 0 && round.next.length > 0;
@@ -56,23 +56,23 @@ export function GameRoundView({ round }: { readonly round: GameRound }) {
             {gameText.allOn}
           </Button>
         )}
-        {(isBroken || on) && nextLevel && (
+        {(isBroken || areAllRulesOn) && nextLevel && (
           <Button onClick={() => void game.begin(nextLevel)}>{gameText.nextLevel}</Button>
         )}
-        {canContinue && !on && <Button onClick={game.hint}>{gameText.hint}</Button>}
+        {canContinue && !areAllRulesOn && <Button onClick={game.hint}>{gameText.hint}</Button>}
         <Button unavailable={run.steps.length === 0} onClick={() => void game.undo()}>
           <icons.Undo />
           {gameText.undo}
         </Button>
-        <Button unavailable={run.steps.length === 0} onClick={() => void game.begin(level, on)}>
+        <Button unavailable={run.steps.length === 0} onClick={() => void game.begin(level, areAllRulesOn)}>
           {gameText.startOver}
         </Button>
-        <p role="status">{search && !on ? hintText(search) : !isBroken && gameText.within(round)}</p>
+        <p role="status">{search && !areAllRulesOn ? hintText(search) : !isBroken && gameText.within(round)}</p>
       </div>
       {canContinue && (
-        <Choices key={run.steps.length} round={round} hint={on ? undefined : search?.found?.steps[run.steps.length]} />
+        <Choices key={run.steps.length} round={round} hint={areAllRulesOn ? undefined : search?.found?.steps[run.steps.length]} />
       )}
-      {on && search && <CheckerResult search={search} />}
+      {areAllRulesOn && search && <CheckerResult search={search} />}
     </section>
   );
 }
@@ -82,7 +82,7 @@ const serverOf = ({ choice }: DescribedStep): number =>
   'server' in choice ? choice.server : choice.do === 'send' ? choice.flight.from : choice.flight.to;
 
 function Choices({
-  round: { run, next },
+  round: { run, next: nextSteps },
   hint,
 }: {
   readonly round: GameRound;
@@ -94,8 +94,8 @@ function Choices({
       {servers.map(({ id }) => (
         <div key={id} role="group" aria-label={gameText.at(id)}>
           <h4>{gameText.at(id)}</h4>
-          {next.every((step) => serverOf(step) !== id) && <p className={styles.idle}>{gameText.idle}</p>}
-          {next
+          {nextSteps.every((step) => serverOf(step) !== id) && <p className={styles.idle}>{gameText.idle}</p>}
+          {nextSteps
             .filter((step) => serverOf(step) === id)
             .map(({ choice, description }, i) => (
               <Button

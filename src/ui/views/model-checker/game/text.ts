@@ -28,8 +28,8 @@ export const gameText = {
   par: ({ par }: GameLevel) => `Par ${par}`,
   score: (score: GameScore) => `Solved in ${stepCountText(score.steps)}${hintCountSuffix(score.hints)}`,
   round: 'Current level',
-  kicker: (number: number, { level, on }: GameRound) =>
-    `Level ${number} · ${on ? 'All rules are on' : `The ${ruleName(level.rule)} is turned off`}`,
+  kicker: (number: number, { level, on: areAllRulesOn }: GameRound) =>
+    `Level ${number} · ${areAllRulesOn ? 'All rules are on' : `The ${ruleName(level.rule)} is turned off`}`,
   solution: ({ level, run }: GameRound) =>
     `Break it: ${level.property} violated in ${stepCountText(run.steps.length)} without the ${brokenRuleText(level.rule).short}`,
   choose: (round: GameRound) => `Choose step ${round.run.steps.length + 1} of at most ${getStepLimit(round.level)}`,
@@ -45,24 +45,24 @@ export const gameText = {
 } as const;
 
 export function describeRound(round: GameRound): { readonly title: string; readonly detail: string } {
-  const { level, on, run, isBroken, hints, next } = round;
+  const { level, on: areAllRulesOn, run, isBroken, hints, next: nextSteps } = round;
   const { label, help } = brokenRuleText(level.rule);
   if (isBroken) {
-    const over = run.steps.length - level.par;
-    const score = over === 0 ? 'on par' : `${over} over par`;
+    const stepsOverPar = run.steps.length - level.par;
+    const score = stepsOverPar === 0 ? 'on par' : `${stepsOverPar} over par`;
     return {
       title: `You broke ${targetOf(level)} in ${stepCountText(run.steps.length)} (${score}${hintCountSuffix(hints)}).`,
       detail: `${run.broken} How Raft prevents this: ${help}`,
     };
   }
-  if (getStepsLeft(round) === 0 || next.length === 0)
+  if (getStepsLeft(round) === 0 || nextSteps.length === 0)
     return {
       title: `You did not break ${targetOf(level)}.`,
       detail: 'No steps are left within the bounds of this level. Undo some steps, or start over.',
     };
   const statement = catalog.checks.find((check) => check.label === level.property)?.statement;
   const guarantee = statement === undefined ? '' : `Raft’s guarantee: ${statement} `;
-  return on
+  return areAllRulesOn
     ? {
         title: `Now try to break ${targetOf(level)} with all rules on.`,
         detail: `${guarantee}Try repeating your solution. Any step that the rule forbids is no longer available.`,

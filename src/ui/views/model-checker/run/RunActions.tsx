@@ -7,36 +7,36 @@ import { runPictureText } from './text.ts';
 import styles from '../model-checker.module.css';
 
 /** The buttons to play, present or share a run that was found, with a status line below them. */
-export function RunActions(found: TitledFoundRun) {
+export function RunActions(foundRun: TitledFoundRun) {
   const [problem, setProblem] = useState('');
   const field = useRef<HTMLInputElement>(null);
-  const { copied, copiedText: link, copy } = useCopy(field);
-  const leavesLesson = useStore(({ lesson }) => lesson !== null) && found.start.kind !== 'moment';
-  const copyFailed = copied === 'refused';
+  const { copied: copyStatus, copiedText: link, copy } = useCopy(field);
+  const leavesLesson = useStore(({ lesson }) => lesson !== null) && foundRun.start.kind !== 'moment';
+  const copyFailed = copyStatus === 'refused';
   const note = copyFailed ? manualCopyHint(isMac()) : link !== '' && isLocalUrl(link) ? runPictureText.local : '';
   return (
     <>
       <div className={styles.actions}>
         <Button
           look="primary"
-          onClick={({ detail }) => detail < 2 && void foundRunActions.play(found).then(setProblem)}
+          onClick={({ detail: clickCount }) => clickCount < 2 && void foundRunActions.play(foundRun).then(setProblem)}
         >
           <icons.Play />
           {runPictureText.play}
         </Button>
-        <Button onClick={({ detail }) => detail < 2 && void foundRunActions.present(found).then(setProblem)}>
+        <Button onClick={({ detail: clickCount }) => clickCount < 2 && void foundRunActions.present(foundRun).then(setProblem)}>
           {runPictureText.present}
         </Button>
         <Button
           aria-live="polite"
           onClick={async () => {
-            const text = await foundRunActions.fetchLink(found);
+            const text = await foundRunActions.fetchLink(foundRun);
             if (field.current === null) return;
             field.current.value = text;
             await copy(text);
           }}
         >
-          {copied === 'yes' ? runPictureText.copied : runPictureText.copy}
+          {copyStatus === 'yes' ? runPictureText.copied : runPictureText.copy}
         </Button>
       </div>
       <p className={styles.note}>

@@ -24,25 +24,25 @@ interface RunPictureProps {
  * after the selected step.
  */
 export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
-  const { before, steps } = run;
+  const { before: initialCluster, steps } = run;
   const [selection, setSelection] = useState<{ readonly run: RunDiagram; readonly step: number } | null>(null);
   const selectedStep = selection?.run === run ? selection.step : null;
   const selectStep = (step: number) => setSelection({ run, step });
-  const decisive = isOpen ? null : run.decisive;
-  const explainedStep = selectedStep ?? decisive?.step ?? (isOpen || steps.length === 0 ? steps.length - 1 : 0);
-  const clusters = [before, ...steps.map(({ after }) => after)];
-  const rows = clusters.at(-1)!.servers.length;
+  const keyStep = isOpen ? null : run.decisive;
+  const explainedStep = selectedStep ?? keyStep?.step ?? (isOpen || steps.length === 0 ? steps.length - 1 : 0);
+  const clusters = [initialCluster, ...steps.map(({ after }) => after)];
+  const serverCount = clusters.at(-1)!.servers.length;
 
-  const name = useId();
+  const radioGroupName = useId();
   const box = useRef<HTMLDivElement>(null);
   const { width } = useSize(box, { width: 1000, height: 0 });
   const isList = useNarrow();
   const columns = runLogColumns(
-    Math.max(board ? 2 : 1, ...clusters.map(({ longest }) => longest)),
+    Math.max(board ? 2 : 1, ...clusters.map(({ longest: longestLogLength }) => longestLogLength)),
     isList ? width - 110 : width / 3,
   );
   const slotCount = board?.places ?? Math.max(1, steps.length);
-  const perLine = isList || board ? slotCount : stepsPerLine(slotCount, width, columns);
+  const slotsPerLine = isList || board ? slotCount : stepsPerLine(slotCount, width, columns);
   useEffect(() => {
     if (selectedStep !== null) box.current!.querySelector(':checked')?.scrollIntoView({ block: 'nearest' });
   }, [selectedStep]);
@@ -59,14 +59,14 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
       );
     return (
       <label key={i} className={styles.step}>
-        <input type="radio" name={name} checked={i === explainedStep} readOnly onClick={() => selectStep(i)} />
+        <input type="radio" name={radioGroupName} checked={i === explainedStep} readOnly onClick={() => selectStep(i)} />
         <b>
-          {i + 1} {i === decisive?.step && !board && <small>{runPictureText.keyStep}</small>}
+          {i + 1} {i === keyStep?.step && !board && <small>{runPictureText.keyStep}</small>}
         </b>{' '}
         <span className={board && !isList ? 'visually-hidden' : undefined}>
           {runPictureText.caption(step.description)}
         </span>
-        <StepDiagram before={clusters[i]!} step={step} rows={rows} />
+        <StepDiagram before={clusters[i]!} step={step} rows={serverCount} />
       </label>
     );
   };
@@ -74,21 +74,21 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
     <div
       ref={box}
       className={styles.run}
-      style={{ '--rows': rows, '--places': perLine } as CSSProperties}
-      data-roomy={(perLine === slotCount && !board && !isOpen) || undefined}
+      style={{ '--rows': serverCount, '--places': slotsPerLine } as CSSProperties}
+      data-roomy={(slotsPerLine === slotCount && !board && !isOpen) || undefined}
       role="group"
       aria-label={runPictureText.steps}
     >
-      {range(0, slotCount, perLine).map((first) => {
-        const line = range(first, first + perLine);
+      {range(0, slotCount, slotsPerLine).map((firstSlot) => {
+        const line = range(firstSlot, firstSlot + slotsPerLine);
         const stepsTaken =
           selectedStep !== null && line.includes(selectedStep)
             ? selectedStep + 1
-            : Math.min(first + perLine, steps.length);
+            : Math.min(firstSlot + slotsPerLine, steps.length);
         return (
-          <div key={first} className={styles.line}>
+          <div key={firstSlot} className={styles.line}>
             <div className={styles.start}>
-              <ClusterServers cluster={clusters[first]!} />
+              <ClusterServers cluster={clusters[firstSlot]!} />
             </div>
             <div className={styles.steps}>{line.map(renderSlot)}</div>
             <div className={styles.end}>
@@ -107,7 +107,7 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
             <StepReason
               step={steps[explainedStep]!}
               number={explainedStep + 1}
-              decisive={decisive?.step === explainedStep ? decisive : null}
+              decisive={keyStep?.step === explainedStep ? keyStep : null}
             />
           )}
           <IconButton

@@ -13,10 +13,10 @@ import styles from './StepDiagram.module.css';
  * The x positions, as percentages of the step's width, at which a request is sent, the request arrives, and the reply
  * arrives.
  */
-const [LEAVES, ARRIVES, RETURNS] = [20, 50, 80];
+const [REQUEST_SENT_X, REQUEST_ARRIVES_X, REPLY_ARRIVES_X] = [20, 50, 80];
 
 /** Marks a delayed message, which is drawn between two rows until a later step delivers it. */
-const IN_FLIGHT = <circle className={styles.late} r={4.5} />;
+const IN_FLIGHT_MARK = <circle className={styles.late} r={4.5} />;
 const halfRowToward = (from: number, to: number): number => from + Math.sign(to - from) / 2;
 
 /**
@@ -32,8 +32,8 @@ export function StepDiagram(props: {
   const { choice, messages, after } = props.step;
   const y = (row: number) => `${((row - 0.5) / rows) * 100}%`;
   const [request, reply] = messages;
-  const isLate = choice.do === 'arrive' || choice.do === 'duplicate';
-  const changesAt = (id: number) => (id === reply?.to ? RETURNS : ARRIVES);
+  const wasDelayed = choice.do === 'arrive' || choice.do === 'duplicate';
+  const xOfStateChange = (id: number) => (id === reply?.to ? REPLY_ARRIVES_X : REQUEST_ARRIVES_X);
   const hasNewTerm = (id: number) => before.servers[id - 1]?.term !== after.servers[id - 1]!.term;
   const mark = (x: number, row: number, shape: ReactNode) => (
     <svg key={`${x} ${row}`} x={`${x}%`} y={y(row)}>
@@ -51,12 +51,12 @@ export function StepDiagram(props: {
     />
   );
   /** Draws a message that is lost or delayed in this step. */
-  const stub = (x: number, from: number, to: number, isLost: boolean) => {
-    const end = halfRowToward(from, to);
+  const partialMessage = (x: number, from: number, to: number, isLost: boolean) => {
+    const endRow = halfRowToward(from, to);
     return (
       <>
-        {stroke(x, from, x + 24, end, after.servers[from - 1]!.term)}
-        {mark(x + 24, end, isLost ? <FaultShape kind="lost" unit={6} /> : IN_FLIGHT)}
+        {stroke(x, from, x + 24, endRow, after.servers[from - 1]!.term)}
+        {mark(x + 24, endRow, isLost ? <FaultShape kind="lost" unit={6} /> : IN_FLIGHT_MARK)}
       </>
     );
   };
@@ -64,34 +64,34 @@ export function StepDiagram(props: {
     <svg className={styles.lanes} aria-hidden="true">
       {request &&
         stroke(
-          LEAVES,
-          isLate ? halfRowToward(request.from, request.to) : request.from,
-          ARRIVES,
+          REQUEST_SENT_X,
+          wasDelayed ? halfRowToward(request.from, request.to) : request.from,
+          REQUEST_ARRIVES_X,
           request.to,
           request.term,
         )}
-      {request && isLate && mark(LEAVES, halfRowToward(request.from, request.to), IN_FLIGHT)}
-      {reply && <g strokeDasharray="4 3">{stroke(ARRIVES, reply.from, RETURNS, reply.to, reply.term)}</g>}
-      {'answer' in choice && choice.answer === 'late' && stub(ARRIVES, choice.flight.to, choice.flight.from, false)}
+      {request && wasDelayed && mark(REQUEST_SENT_X, halfRowToward(request.from, request.to), IN_FLIGHT_MARK)}
+      {reply && <g strokeDasharray="4 3">{stroke(REQUEST_ARRIVES_X, reply.from, REPLY_ARRIVES_X, reply.to, reply.term)}</g>}
+      {'answer' in choice && choice.answer === 'late' && partialMessage(REQUEST_ARRIVES_X, choice.flight.to, choice.flight.from, false)}
       {(choice.do === 'send' || choice.do === 'lose') &&
-        stub(LEAVES, choice.flight.from, choice.flight.to, choice.do === 'lose')}
+        partialMessage(REQUEST_SENT_X, choice.flight.from, choice.flight.to, choice.do === 'lose')}
       {after.servers.map((server, i) => (
         <svg key={server.id} y={y(server.id)}>
-          <StepLifeline server={before.servers[i]} from={0} to={changesAt(server.id)} />
-          <StepLifeline server={server} from={changesAt(server.id)} to={100} />
+          <StepLifeline server={before.servers[i]} from={0} to={xOfStateChange(server.id)} />
+          <StepLifeline server={server} from={xOfStateChange(server.id)} to={100} />
         </svg>
       ))}
       {request &&
         !hasNewTerm(request.to) &&
         mark(
-          ARRIVES,
+          REQUEST_ARRIVES_X,
           request.to,
           <MessageShape kind={(reply ?? request).kind} term={(reply ?? request).term} unit={9} />,
         )}
       {after.servers.map(
-        ({ id, term }) => hasNewTerm(id) && mark(changesAt(id), id, <TermBulletShape term={term} radius={10.5} />),
+        ({ id, term }) => hasNewTerm(id) && mark(xOfStateChange(id), id, <TermBulletShape term={term} radius={10.5} />),
       )}
-      {'server' in choice && mark(ARRIVES, choice.server, <StepAction action={choice.do} />)}
+      {'server' in choice && mark(REQUEST_ARRIVES_X, choice.server, <StepAction action={choice.do} />)}
     </svg>
   );
 }
@@ -110,15 +110,15 @@ function StepLifeline({
   readonly to: number;
 }) {
   if (server === undefined) return null;
-  const ends = { x1: `${from}%`, x2: `${to}%` };
+  const xRange = { x1: `${from}%`, x2: `${to}%` };
   return (
     <g
       className={styles.lifeline}
       data-term={termColorSlot(server.term)}
       data-role={server.status === 'down' ? 'down' : server.role}
     >
-      <line {...ends} />
-      <line {...ends} />
+      <line {...xRange} />
+      <line {...xRange} />
     </g>
   );
 }

@@ -12,22 +12,22 @@ interface ReasonProps {
 
 /** Explains the rule behind a step, with the values that the rule used. */
 export function StepReason({ step, number, decisive }: ReasonProps) {
-  const firings = step.rows.flatMap((row) => row.fired.map((fired) => ({ row, fired })));
+  const firings = step.rows.flatMap((row) => row.fired.map((firing) => ({ row, fired: firing })));
   // The leader may have to resend a message for this step, so prefer the rules that fired at the receiver.
   const server = 'flight' in step.choice ? step.choice.flight.to : step.choice.server;
-  const atReceiver = firings.filter(({ row }) => row.server === server);
-  const explained =
-    firings.find(({ row, fired }) => row.id === decisive?.event && fired.rule === decisive.rule) ??
-    firings.find(({ fired }) => fired.off) ??
-    atReceiver.findLast(({ row, fired }) => fired.rule === sentenceOf(row).rule) ??
-    atReceiver[0];
+  const receiverFirings = firings.filter(({ row }) => row.server === server);
+  const mainFiring =
+    firings.find(({ row, fired: firing }) => row.id === decisive?.event && firing.rule === decisive.rule) ??
+    firings.find(({ fired: firing }) => firing.off) ??
+    receiverFirings.findLast(({ row, fired: firing }) => firing.rule === sentenceOf(row).rule) ??
+    receiverFirings[0];
   return (
     <p aria-live="polite" aria-atomic="true">
       <b>
         {runPictureText.step(number, decisive !== null)}: {step.description}
-        {explained && ` · ${ruleText(explained.fired.rule)!.name} (${ruleText(explained.fired.rule)!.section})`}
+        {mainFiring && ` · ${ruleText(mainFiring.fired.rule)!.name} (${ruleText(mainFiring.fired.rule)!.section})`}
       </b>{' '}
-      {explained && <NarrationText parts={ruleSentence(explained.fired, explained.row)} bullets />}
+      {mainFiring && <NarrationText parts={ruleSentence(mainFiring.fired, mainFiring.row)} bullets />}
     </p>
   );
 }

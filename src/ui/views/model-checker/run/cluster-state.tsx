@@ -27,12 +27,12 @@ export function ClusterServers({ cluster }: { readonly cluster: RunDiagramCluste
 
 /** Shows the last entries of each server's log, in rows that line up with `ClusterServers`. */
 export function ClusterLogs(props: { readonly cluster: RunDiagramCluster; readonly columns: RunLogColumns }) {
-  const { servers, longest } = props.cluster;
-  const { count, pitch, hasCommands } = props.columns;
-  const first = Math.max(1, longest - count + 1);
-  const columns = { first, last: first + count - 1 };
+  const { servers, longest: longestLogLength } = props.cluster;
+  const { count, pitch: columnPitch, hasCommands } = props.columns;
+  const firstIndex = Math.max(1, longestLogLength - count + 1);
+  const columns = { first: firstIndex, last: firstIndex + count - 1 };
   return (
-    <div style={{ '--pitch': `${pitch}px` } as CSSProperties}>
+    <div style={{ '--pitch': `${columnPitch}px` } as CSSProperties}>
       <div className={styles.indices} aria-hidden="true">
         {columnIndexes(columns).map((index) => (
           <span key={index}>{index}</span>

@@ -15,12 +15,12 @@ const MIN_STEP_WIDTH = 92;
 const NAMES_WIDTH = 196;
 
 /** Fits the logs into `width`, first by hiding commands, and then by showing only the last entries. */
-export function runLogColumns(longest: number, width: number): RunLogColumns {
-  const hasCommands = longest * WIDE_PITCH <= width;
+export function runLogColumns(longestLogLength: number, width: number): RunLogColumns {
+  const hasCommands = longestLogLength * WIDE_PITCH <= width;
   // A three-digit index needs the wide column.
-  const pitch = hasCommands || longest > 99 ? WIDE_PITCH : NARROW_PITCH;
+  const pitch = hasCommands || longestLogLength > 99 ? WIDE_PITCH : NARROW_PITCH;
   return {
-    count: Math.min(longest, MAX_DIAGRAM_ENTRIES, Math.max(1, Math.floor(width / pitch))),
+    count: Math.min(longestLogLength, MAX_DIAGRAM_ENTRIES, Math.max(1, Math.floor(width / pitch))),
     pitch,
     hasCommands: pitch === WIDE_PITCH,
   };
