@@ -32,7 +32,9 @@ function expectCopies({ logs, ...view }: PageView, world: World): void {
       const entryPosition = logs.rows[id]![entry.index - logs.first]!;
       const holders = plainly.serversStoring(world, entry);
       expect(holdersOf({ ...view, logs }, entryPosition)).toEqual(holders);
-      expect(logs.entries[entryPosition]!.majority).toBe(plainly.isMajority(plainly.clusterConfiguration(world), holders));
+      expect(logs.entries[entryPosition]!.majority).toBe(
+        plainly.isMajority(plainly.clusterConfiguration(world), holders),
+      );
     }
   }
 }
@@ -41,7 +43,9 @@ function expectLogs(view: PageView, world: World): void {
   expectCopies(view, world);
   const { logs } = view;
   for (const { id } of world.nodes) {
-    const ownEntries = Array.from(logs.rows[id]!, (entryPosition) => logs.entries[entryPosition]).filter((entry) => entry !== undefined);
+    const ownEntries = Array.from(logs.rows[id]!, (entryPosition) => logs.entries[entryPosition]).filter(
+      (entry) => entry !== undefined,
+    );
     const conflict = ownEntries.find(({ index, term }) => ![0, term].includes(plainly.committedAt(world, index)));
     for (const entry of ownEntries) expect(entry.doomed).toBe(conflict !== undefined && entry.index >= conflict.index);
   }
@@ -88,7 +92,10 @@ function expectLeaders(view: PageView, history: History): void {
   const leaders = plainly.runningLeaders(world);
   const capableServers = leaders.filter((leader) => plainly.canCommit(world, leader));
   const answer = explain(history, { about: 'leader' });
-  expect([hasWorkingLeader(view), answer.diagnosis === null]).toEqual([capableServers.length > 0, capableServers.length > 0]);
+  expect([hasWorkingLeader(view), answer.diagnosis === null]).toEqual([
+    capableServers.length > 0,
+    capableServers.length > 0,
+  ]);
   const saysNoLeader = /(has|is) no leader/;
   if (answer.diagnosis !== null)
     expect(saysNoLeader.test(plainText(explanationTitle(answer)))).toBe(leaders.length === 0);
@@ -177,7 +184,8 @@ function expectCommitDiagnosis(
       (item) => item.envelope.to === server && plainly.carries(item, index, term),
     );
     const context = `S${server} ${reason} ${JSON.stringify(diagnosis)}`;
-    if (leader !== undefined && leaderHasEntry) expect(plainly.reasonHolds(world, reason, server, id), context).toBe(true);
+    if (leader !== undefined && leaderHasEntry)
+      expect(plainly.reasonHolds(world, reason, server, id), context).toBe(true);
     else if (reason === 'notSent') expect(appends, context).toEqual([]);
     else if (['lost', 'refused', 'gone'].includes(reason)) expect(appends, context).not.toEqual([]);
     if (!['untold', 'newsLost', 'forgotten'].includes(reason)) continue;

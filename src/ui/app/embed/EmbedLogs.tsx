@@ -50,10 +50,10 @@ export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
   return (
     <section ref={element} className={styles.logs} aria-label={embedText.logs}>
       <LogTable
-        {...{ visible: visibleLogs, ids, layout, row: rowHeight, availableWidth, renderHead }}
+        {...{ visible: visibleLogs, ids, layout, rowHeight, availableWidth, renderHead }}
         className={styles.rows}
         style={{ height: HEADER_HEIGHT + serverCount * rowHeight }}
-        header={HEADER_HEIGHT}
+        headerHeight={HEADER_HEIGHT}
         left={ROW_HEAD_WIDTH}
       />
     </section>

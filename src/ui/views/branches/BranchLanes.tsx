@@ -30,7 +30,7 @@ const DRAWN_WIDTHS = 4;
  * the latest simulated time.
  */
 export const BranchLanes = memo(function BranchLanes({ branches, shown, time, gutter }: Props) {
-  const { known, knownStrip, strip, now, base: baseTime } = useLaneMoves(time);
+  const { known, knownStrip, strip, now, baseTime } = useLaneMoves(time);
   const height = branches.length * BRANCH_HEIGHT;
   const lanes = useMemo(() => {
     const drawnRange = { base: baseTime, scale: time.scale, minX: -time.width, maxX: (DRAWN_WIDTHS + 1) * time.width };
@@ -91,7 +91,7 @@ const translateTo = ({ x, y }: { readonly x: number; readonly y: number }) => `t
 const MOVING_ELEMENTS = ['strip', 'known', 'knownStrip', 'now'] as const;
 
 /**
- * Moves the lines and the playhead with the timeline. `base` is the time at x = 0, and changes only every
+ * Moves the lines and the playhead with the timeline. `baseTime` is the time at x = 0, and changes only every
  * `DRAWN_WIDTHS` timeline widths. The `known` element clips `knownStrip` to the time that has been simulated, and `now`
  * is the playhead.
  */
@@ -107,5 +107,5 @@ function useLaneMoves(time: TimelineScale) {
     const [known, knownStrip] = showLeftOf(Math.min(x(end), time.width), x(baseTime), time.width);
     return { strip: x(baseTime), known, knownStrip, now: x(now) };
   }, [time, baseTime, drawnDuration]);
-  return { ...useTranslateX(MOVING_ELEMENTS, getOffsets), base: baseTime };
+  return { ...useTranslateX(MOVING_ELEMENTS, getOffsets), baseTime };
 }

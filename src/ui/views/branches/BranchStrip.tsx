@@ -124,7 +124,13 @@ function BranchRow({ branch, shown, compared, removalBlocker, onRemove, cell }: 
           <icons.Down />
         </button>
       </span>
-      {menuPosition && <BranchMenu {...{ branch, name, removalBlocker, onRemove }} at={menuPosition} onClose={() => setMenuPosition(null)} />}
+      {menuPosition && (
+        <BranchMenu
+          {...{ branch, name, removalBlocker, onRemove }}
+          at={menuPosition}
+          onClose={() => setMenuPosition(null)}
+        />
+      )}
     </div>
   );
 }

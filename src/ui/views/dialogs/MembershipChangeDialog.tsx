@@ -32,10 +32,16 @@ export function MembershipChangeDialog({ onClose }: { readonly onClose: () => vo
   const skipsJointConsensus = useStore((state) => state.unsafe.includes('switchesDirectly'));
   // The change starts from the configuration that will be in effect once all pending changes finish.
   const startingMembers = plannedConfiguration(members);
-  const [targetMembers, setTargetMembers] = useState({ voters: startingMembers.voters, learners: startingMembers.learners });
+  const [targetMembers, setTargetMembers] = useState({
+    voters: startingMembers.voters,
+    learners: startingMembers.learners,
+  });
   const [problem, setProblem] = useState('');
   const verdict = assessMembershipChange(startingMembers, targetMembers, serverCount, skipsJointConsensus);
-  const lastServerId = Math.min(MAX_SERVER_ID, Math.max(serverCount, ...targetMembers.voters, ...targetMembers.learners) + EXTRA_SERVERS);
+  const lastServerId = Math.min(
+    MAX_SERVER_ID,
+    Math.max(serverCount, ...targetMembers.voters, ...targetMembers.learners) + EXTRA_SERVERS,
+  );
   const confirm = async () => {
     const rejection = await actions.command('changeMembers', targetMembers);
     if (rejection === '') onClose();

@@ -68,7 +68,13 @@ describe('the membership dialog', () => {
       size: 3,
       members: { ...scene.members, now: { voters: [1, 2], outgoing: [], learners: [3] } },
     });
-    const expectedKinds = { S1: 'Voter', S2: 'Voter', S3: 'Learner', 'S4 (new)': 'Not a member', 'S5 (new)': 'Not a member' };
+    const expectedKinds = {
+      S1: 'Voter',
+      S2: 'Voter',
+      S3: 'Learner',
+      'S4 (new)': 'Not a member',
+      'S5 (new)': 'Not a member',
+    };
     expect(screen.getAllByRole('radiogroup')).toHaveLength(5);
     for (const [server, name] of Object.entries(expectedKinds))
       expect(within(screen.getByRole('radiogroup', { name: server })).getByRole('radio', { name })).toBeChecked();

@@ -44,7 +44,7 @@ type ImportedFile =
       readonly kind: 'wrong';
       readonly name: string;
       readonly text: string;
-      readonly first: TextProblem;
+      readonly firstProblem: TextProblem;
       readonly line: string;
     }
   | { readonly kind: 'unreadable'; readonly sentence: string };
@@ -61,7 +61,7 @@ export async function readScenarioFile(file: File): Promise<ImportedFile> {
     const [firstProblem] = await actions.checkScenario(text);
     if (firstProblem === undefined) return { kind: 'scenario', name, text };
     const line = (text.split('\n')[firstProblem.line - 1] ?? '').trim();
-    return { kind: 'wrong', name, text, first: firstProblem, line: line.length > 160 ? `${line.slice(0, 159)}…` : line };
+    return { kind: 'wrong', name, text, firstProblem, line: line.length > 160 ? `${line.slice(0, 159)}…` : line };
   } catch {
     return { kind: 'unreadable', sentence: editorText.notRead(name) };
   }

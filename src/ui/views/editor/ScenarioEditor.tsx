@@ -43,7 +43,7 @@ export function ScenarioEditor() {
     if (imported.kind === 'scenario') replaceDraft(imported.text, editorText.opened(imported.name));
     else if (imported.kind === 'unreadable') showStatus('problem', imported.sentence);
     else {
-      const { name, first: firstProblem, line, text } = imported;
+      const { name, firstProblem, line, text } = imported;
       showStatus(
         'problem',
         editorText.notScenario(name),

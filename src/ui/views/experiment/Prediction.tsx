@@ -74,8 +74,8 @@ export function PredictionOutcome() {
   if (measuredRanges.fastest === '') return null;
   const comparison = (question: 'fastest' | 'longestTail', quantile: number) => (
     <dd>
-      {experimentText.you} <b>{describeRange(allSeries, prediction[question], quantile)}</b>. {experimentText.here}:{' '}
-      <b>{describeRange(allSeries, measuredRanges[question], quantile)}</b>.
+      {experimentText.predictedLabel} <b>{describeRange(allSeries, prediction[question], quantile)}</b>.{' '}
+      {experimentText.measuredLabel}: <b>{describeRange(allSeries, measuredRanges[question], quantile)}</b>.
     </dd>
   );
   return (

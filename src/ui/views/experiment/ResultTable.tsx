@@ -53,7 +53,9 @@ function LineRow({ line, dash }: { readonly line: TrialSeries; readonly dash: st
         </svg>
         {setting.label}
         <span className={styles.count}>{experimentText.count(trials.length, targetCount)}</span>
-        {timedOutCount > 0 && <span className={styles.cap}>{experimentText.cap(timedOutCount, setting.timeLimit)}</span>}
+        {timedOutCount > 0 && (
+          <span className={styles.cap}>{experimentText.cap(timedOutCount, setting.timeLimit)}</span>
+        )}
       </th>
       {QUANTILES.map((share) => (
         <Quantile key={share} line={line} share={share} />

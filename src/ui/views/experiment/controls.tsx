@@ -35,7 +35,12 @@ export function ExperimentControls() {
       <Button look={running || phase === 'done' ? 'plain' : 'primary'} autoFocus {...buttonProps} />
       {!running && <TrialCountField />}
       <p className={styles.count}>{status}</p>
-      <progress className={styles.progress} value={finishedCount} max={total} aria-label={experimentText.running(finishedCount, total)} />
+      <progress
+        className={styles.progress}
+        value={finishedCount}
+        max={total}
+        aria-label={experimentText.running(finishedCount, total)}
+      />
     </div>
   );
 }

@@ -75,8 +75,8 @@ export const experimentText = {
   tableHint: 'Click a result to open that trial, paused at the crash.',
 
   outcome: 'Results',
-  you: 'You predicted',
-  here: 'Measured',
+  predictedLabel: 'You predicted',
+  measuredLabel: 'Measured',
   outcomeFastest: 'Shortest median',
   outcomeTail: 'Longest tail',
   withFigure: (label: string, time: string) => `${label} (${time})`,

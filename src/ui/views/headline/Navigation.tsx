@@ -74,7 +74,7 @@ export function Navigation() {
       <NavigationButton name="present" className={styles.beside} />
       {showsSpaceTime ? (
         <span className={styles.diagramTools}>
-          <SpaceTimeToolbar headline />
+          <SpaceTimeToolbar isInHeadline />
         </span>
       ) : (
         <NavigationButton name="newRun" className={cx(styles.wide, styles.strong)} />

@@ -12,9 +12,9 @@ import styles from './History.module.css';
 export interface HistoryOperationsProps {
   readonly operations: readonly ExcerptOperation[];
   readonly conflictSize: number;
-  /** `selected` is the id of the selected operation, and `revealed` is the id of the operation to keep in view. */
-  readonly selected: number | null;
-  readonly revealed: number | null;
+  /** `selectedId` is the id of the selected operation, and `revealedId` is the operation to keep in view. */
+  readonly selectedId: number | null;
+  readonly revealedId: number | null;
   readonly onSelect: (id: number) => void;
 }
 
@@ -26,8 +26,8 @@ const MAX_GUTTER = 130;
 export function HistoryChart({
   operations,
   conflictSize,
-  selected: selectedId,
-  revealed: revealedId,
+  selectedId,
+  revealedId,
   onSelect,
 }: HistoryOperationsProps): ReactNode {
   const scroller = useRef<HTMLDivElement>(null);

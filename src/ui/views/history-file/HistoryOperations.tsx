@@ -79,8 +79,8 @@ function Excerpt({ summary: { verdict, conflictSize }, excerpt: { operations } }
   const sharedProps = {
     operations,
     conflictSize,
-    selected: selectedId,
-    revealed: selectedId ?? lastInConflict?.id ?? null,
+    selectedId,
+    revealedId: selectedId ?? lastInConflict?.id ?? null,
     onSelect: setSelectedId,
   };
   return (

@@ -7,7 +7,7 @@ import styles from './History.module.css';
 
 /** The operations of the chart as text, with one tab stop. The arrow keys move the selection. */
 export function HistoryTable(props: HistoryOperationsProps & { readonly isOrdered: boolean }): ReactNode {
-  const { operations, conflictSize, selected: selectedId, revealed: revealedId, onSelect, isOrdered } = props;
+  const { operations, conflictSize, selectedId, revealedId, onSelect, isOrdered } = props;
   const { gridProps, cellProps } = useRovingGrid(operations.length, () => 1);
   const { ref } = gridProps;
   const hasNumbers = isOrdered || conflictSize > 0;
@@ -37,31 +37,33 @@ export function HistoryTable(props: HistoryOperationsProps & { readonly isOrdere
           </tr>
         </thead>
         <tbody>
-          {operations.map(({ id, orderNumber, conflictNumber, position, client, label, source, return: responseTime }, i) => (
-            <tr
-              key={id}
-              data-operation={id}
-              aria-selected={id === selectedId}
-              onFocus={() => onSelect(id)}
-              {...cellProps(i, 0)}
-            >
-              {hasNumbers && (
+          {operations.map(
+            ({ id, orderNumber, conflictNumber, position, client, label, source, return: responseTime }, i) => (
+              <tr
+                key={id}
+                data-operation={id}
+                aria-selected={id === selectedId}
+                onFocus={() => onSelect(id)}
+                {...cellProps(i, 0)}
+              >
+                {hasNumbers && (
+                  <td>
+                    {orderNumber > 0 && orderNumber}
+                    {conflictNumber > 0 && <b className={styles.badge}>{conflictSign(conflictNumber, conflictSize)}</b>}
+                  </td>
+                )}
+                <td>{position}</td>
+                <td>{client}</td>
                 <td>
-                  {orderNumber > 0 && orderNumber}
-                  {conflictNumber > 0 && <b className={styles.badge}>{conflictSign(conflictNumber, conflictSize)}</b>}
+                  <b>{label}</b>
+                  {responseTime === null && ` (${historyFileText.unknown})`}
                 </td>
-              )}
-              <td>{position}</td>
-              <td>{client}</td>
-              <td>
-                <b>{label}</b>
-                {responseTime === null && ` (${historyFileText.unknown})`}
-              </td>
-              <td title={source}>
-                <code>{source}</code>
-              </td>
-            </tr>
-          ))}
+                <td title={source}>
+                  <code>{source}</code>
+                </td>
+              </tr>
+            ),
+          )}
         </tbody>
       </table>
     </div>

@@ -28,7 +28,9 @@ export function HistoryVerdict({ name, summary, isEmpty, initial, onInitial }: V
           <h3>{historyFileText.verdicts[verdict]}</h3>
           <span>{historyFileText.file(name, size)}</span>
         </div>
-        <p>{[firstSentence, ...explanation, ...(initial === null ? [] : [historyFileText.initial(initial)])].join(' ')}</p>
+        <p>
+          {[firstSentence, ...explanation, ...(initial === null ? [] : [historyFileText.initial(initial)])].join(' ')}
+        </p>
         {suggestedInitial !== null && (
           <Button onClick={() => onInitial(suggestedInitial)}>{historyFileText.tryInitial(suggestedInitial)}</Button>
         )}

@@ -18,13 +18,13 @@ interface Props {
   readonly group: LessonCardGroup;
   readonly numberOf: (lesson: string) => number;
   readonly progress: LessonProgress;
-  readonly open: string;
+  readonly selectedLessonId: string;
   readonly terms: readonly string[];
   readonly onOpen: (lesson: string, byKey: boolean) => void;
 }
 
 /** The lessons of a topic or a lesson plan, in order. */
-export function LessonCards({ group, numberOf, progress, open: selectedLessonId, terms, onOpen }: Props) {
+export function LessonCards({ group, numberOf, progress, selectedLessonId, terms, onOpen }: Props) {
   const { id, title, goal, lessons, minutes } = group;
   return (
     <section className={cards.group} aria-labelledby={`lessons-${id}`}>
@@ -72,11 +72,15 @@ function PlanButtons({ group, numberOf, progress }: Pick<Props, 'group' | 'numbe
       : lessonCatalogText.continuePlan(numberOf(nextLesson.id));
   return (
     <div className={styles.plan}>
-      <Button onClick={() => (nextLesson ? startOrResumeLesson(nextLesson.id, plan) : restartLesson(firstLesson, plan))}>
+      <Button
+        onClick={() => (nextLesson ? startOrResumeLesson(nextLesson.id, plan) : restartLesson(firstLesson, plan))}
+      >
         <icons.Play />
         {label}
       </Button>
-      <Button onClick={() => void presentLesson(nextLesson ?? firstLesson, plan)}>{lessonCatalogText.presentPlan}</Button>
+      <Button onClick={() => void presentLesson(nextLesson ?? firstLesson, plan)}>
+        {lessonCatalogText.presentPlan}
+      </Button>
     </div>
   );
 }

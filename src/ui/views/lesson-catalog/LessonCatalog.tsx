@@ -126,7 +126,7 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
                   group={group}
                   numberOf={numberOf}
                   progress={progress}
-                  open={lesson?.id ?? ''}
+                  selectedLessonId={lesson?.id ?? ''}
                   terms={terms}
                   onOpen={openLesson}
                 />

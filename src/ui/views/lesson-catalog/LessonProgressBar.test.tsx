@@ -25,7 +25,8 @@ const suggestion = (lessons: LessonProgress['lessons']) => {
 };
 
 describe('completionOf', () => {
-  const completion = (savedProgress: LessonProgress['lessons'][string]) => completionOf(one, progress({ one: savedProgress }));
+  const completion = (savedProgress: LessonProgress['lessons'][string]) =>
+    completionOf(one, progress({ one: savedProgress }));
 
   test('a lesson with no saved progress is not started', () => {
     expect(completionOf(one, progress({}))).toEqual({ isDone: false, step: 0, stepCount: 3 });

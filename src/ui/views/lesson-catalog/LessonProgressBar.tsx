@@ -79,7 +79,8 @@ export function suggestNextLesson(lessons: readonly Lesson[], progress: LessonPr
     (id) => !progress.lessons[id]!.done && lessons.some((lesson) => lesson.id === id),
   );
   const startedLesson = lessons.find(({ id }) => id === startedId);
-  if (startedLesson) return { kind: 'continue', lesson: startedLesson, step: completionOf(startedLesson, progress).step };
+  if (startedLesson)
+    return { kind: 'continue', lesson: startedLesson, step: completionOf(startedLesson, progress).step };
   const isDone = ({ id }: Lesson) => progress.lessons[id]?.done ?? false;
   const lastDoneIndex = lessons.findLastIndex(isDone);
   const nextLesson =

@@ -32,7 +32,9 @@ export function AnswerInput({ prompt, lettered }: { readonly prompt: AnswerPromp
   switch (prompt.kind) {
     case 'choice': {
       const selectedOption = draft?.kind === 'choice' ? draft.option : -1;
-      return <OptionCards options={prompt.answers} chosen={selectedOption} lettered={lettered} onChoose={chooseOption} />;
+      return (
+        <OptionCards options={prompt.answers} chosen={selectedOption} lettered={lettered} onChoose={chooseOption} />
+      );
     }
     case 'server':
       return <Servers several={allowsSeveralServers(prompt)} />;
@@ -134,7 +136,12 @@ function Messages() {
             aria-pressed={draft?.kind === 'message' && isSameMessageRef(draft.message, message)}
             onClick={() => actions.draftAnswer({ kind: 'message', message })}
           >
-            <MessageGlyph kind={messageInFlight.kind} term={messageInFlight.term} count={messageInFlight.count} size={24} />
+            <MessageGlyph
+              kind={messageInFlight.kind}
+              term={messageInFlight.term}
+              count={messageInFlight.count}
+              size={24}
+            />
             {lessonPlayerText.flight(inFlightMessageLabel(messageInFlight), messageInFlight.from, messageInFlight.to)}
           </Button>
         );

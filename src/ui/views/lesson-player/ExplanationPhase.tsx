@@ -16,7 +16,7 @@ import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
 
 /** Compares the user's answer with what happened, explains why, and offers to show the deciding event. */
-export function ExplanationPhase({ open: openLesson, step: { question }, children }: LessonPhaseProps) {
+export function ExplanationPhase({ openLesson, step: { question }, children }: LessonPhaseProps) {
   const [proof, setProof] = useState<'right' | 'wrong' | null>(null);
   const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   const { grade } = openLesson;
@@ -27,8 +27,8 @@ export function ExplanationPhase({ open: openLesson, step: { question }, childre
   };
   return (
     <>
-      <Outcome open={openLesson} question={question} />
-      <MissedObservation open={openLesson} question={question} />
+      <Outcome openLesson={openLesson} question={question} />
+      <MissedObservation openLesson={openLesson} question={question} />
       {grade?.wrong && <MisconceptionNote wrong={grade.wrong} />}
       <p className={styles.text}>
         <Prose text={question.because} />
@@ -45,18 +45,18 @@ export function ExplanationPhase({ open: openLesson, step: { question }, childre
       </div>
       {proof !== null && event >= 0 && <Proof key={event} event={event} />}
       {children}
-      <ContinueButton open={openLesson} />
+      <ContinueButton openLesson={openLesson} />
     </>
   );
 }
 
 interface AnsweredProps {
-  readonly open: OpenLesson;
+  readonly openLesson: OpenLesson;
   readonly question: LessonQuestion;
 }
 
 /** The user's answer and the correct answer, or the results of a class poll. */
-function Outcome({ open: { position, grade }, question }: AnsweredProps) {
+function Outcome({ openLesson: { position, grade }, question }: AnsweredProps) {
   const { answer } = position;
   const { prompt } = question;
   if (answer === null) return null;
@@ -83,11 +83,16 @@ function Outcome({ open: { position, grade }, question }: AnsweredProps) {
 }
 
 /** Says what happened, if the user answered the follow-up question incorrectly twice. */
-function MissedObservation({ open: openLesson, question }: AnsweredProps) {
+function MissedObservation({ openLesson, question }: AnsweredProps) {
   const { observed: observationAttempts } = openLesson.position;
   const options = question.observation?.answers ?? [];
   const correctOption = options.find((option) => option.right);
-  if (correctOption === undefined || observationAttempts.length < 2 || options[observationAttempts.at(-1)!] === correctOption) return null;
+  if (
+    correctOption === undefined ||
+    observationAttempts.length < 2 ||
+    options[observationAttempts.at(-1)!] === correctOption
+  )
+    return null;
   return <AnswerVerdict right label={lessonPlayerText.happened} text={correctOption.text} />;
 }
 

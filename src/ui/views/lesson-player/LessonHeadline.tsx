@@ -17,10 +17,10 @@ const openLessons = () => actions.setPage('lessons');
 /** The headline during a lesson, with its title, its progress and the buttons to present or leave it. */
 export function LessonHeadline() {
   const openLesson = useStore(selectLesson);
-  return openLesson && <OpenLessonHeadline open={openLesson} />;
+  return openLesson && <OpenLessonHeadline openLesson={openLesson} />;
 }
 
-function OpenLessonHeadline({ open: openLesson }: { readonly open: OpenLesson }) {
+function OpenLessonHeadline({ openLesson }: { readonly openLesson: OpenLesson }) {
   const { lesson, position, fromScenario } = openLesson;
   const syllabus = useSyllabus();
   const number = (syllabus?.lessons.findIndex(({ id }) => id === lesson.id) ?? -1) + 1;
@@ -52,7 +52,7 @@ function OpenLessonHeadline({ open: openLesson }: { readonly open: OpenLesson })
         </h1>
         {lesson.steps.length > 1 && <p>{lessonPlayerText.count(position.step + 1, lesson.steps.length)}</p>}
       </div>
-      {lesson.steps.length > 1 && <StepBoxes open={openLesson} />}
+      {lesson.steps.length > 1 && <StepBoxes openLesson={openLesson} />}
       <nav className={styles.actions} aria-label={lessonPlayerText.menu}>
         {buttons}
       </nav>
@@ -78,14 +78,15 @@ function OpenLessonHeadline({ open: openLesson }: { readonly open: OpenLesson })
  * A box for each step. Only steps that the user has reached are clickable, so that skipping ahead cannot reveal an
  * answer.
  */
-function StepBoxes({ open: { lesson, position } }: { readonly open: OpenLesson }) {
+function StepBoxes({ openLesson: { lesson, position } }: { readonly openLesson: OpenLesson }) {
   const progress = useStore((state) => state.progress.lessons)[lesson.id];
   const savedStep = progress?.done
     ? lesson.steps.length - 1
     : lesson.steps.findIndex(({ id }) => id === progress?.step);
   const [furthestVisit, setFurthestVisit] = useState({ lesson: lesson.id, step: 0 });
   const furthestStep = Math.max(savedStep, position.step, furthestVisit.lesson === lesson.id ? furthestVisit.step : 0);
-  if (furthestVisit.lesson !== lesson.id || furthestVisit.step < furthestStep) setFurthestVisit({ lesson: lesson.id, step: furthestStep });
+  if (furthestVisit.lesson !== lesson.id || furthestVisit.step < furthestStep)
+    setFurthestVisit({ lesson: lesson.id, step: furthestStep });
   return (
     <ol className={styles.boxes} aria-label={lessonPlayerText.steps}>
       {lesson.steps.map(({ id }, i) => (

@@ -34,10 +34,10 @@ const PHASES = {
 /** The panel next to the cluster view in which the user reads a lesson and answers its questions. */
 export function LessonPanel() {
   const openLesson = useStore(selectLesson);
-  return openLesson && <OpenLessonPanel open={openLesson} />;
+  return openLesson && <OpenLessonPanel openLesson={openLesson} />;
 }
 
-function OpenLessonPanel({ open: openLesson }: { readonly open: OpenLesson }) {
+function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
   const { lesson, position } = openLesson;
   const { phase } = position;
   const comparedBranch = useStore((state) => state.comparedBranch);
@@ -60,14 +60,14 @@ function OpenLessonPanel({ open: openLesson }: { readonly open: OpenLesson }) {
           <h2 ref={heading} tabIndex={-1} className={styles.kicker}>
             {headingText(openLesson)}
           </h2>
-          <Phase key={positionKey} open={openLesson} step={step}>
+          <Phase key={positionKey} openLesson={openLesson} step={step}>
             <RuleCard />
             {step.compare && comparedBranch !== 0 && <BranchComparison other={comparedBranch} />}
             {showsClaims && step.claims?.[0] && <StepClaims ids={step.claims} />}
           </Phase>
         </div>
       </div>
-      <Announcement open={openLesson} />
+      <Announcement openLesson={openLesson} />
     </aside>
   );
 }
@@ -114,7 +114,7 @@ function RuleCard() {
 }
 
 /** Announces the current step to screen readers. */
-function Announcement({ open: openLesson }: { readonly open: OpenLesson }) {
+function Announcement({ openLesson }: { readonly openLesson: OpenLesson }) {
   return (
     <p role="status" className="visually-hidden">
       {proseToPlainText(lessonAnnouncement(openLesson))}

@@ -19,7 +19,7 @@ const MAX_REVIEW_QUESTIONS = 2;
 const openLessons = () => actions.setPage('lessons');
 
 /** The end of a lesson: review questions, the lesson's goal, and a link to the next lesson. */
-export function LessonSummary({ open: { lesson, fromScenario }, children }: LessonPhaseProps) {
+export function LessonSummary({ openLesson: { lesson, fromScenario }, children }: LessonPhaseProps) {
   const syllabus = useSyllabus();
   const answers = useStore((state) => state.progress.answers);
   const planId = useStore((state) => state.progress.plan ?? '');
@@ -40,7 +40,9 @@ export function LessonSummary({ open: { lesson, fromScenario }, children }: Less
           <b>{lessonPlayerText.goal}</b> <Prose text={lesson.goal} />
         </p>
       )}
-      {correctByQuestion.size > 0 && <p className={styles.note}>{lessonPlayerText.score(correctCount, correctByQuestion.size)}</p>}
+      {correctByQuestion.size > 0 && (
+        <p className={styles.note}>{lessonPlayerText.score(correctCount, correctByQuestion.size)}</p>
+      )}
       {plan && <p className={styles.note}>{lessonPlayerText.inPlan(plan)}</p>}
       {children}
       <StepFooter first>
@@ -68,7 +70,11 @@ function ReviewQuestions({ lessonQuizIds }: { readonly lessonQuizIds: readonly s
   const currentQuestion = questions[index];
   // Show one question at a time, so that none is hidden below the panel's footer.
   const showNext = index < questions.length - 1 ? () => setIndex(index + 1) : null;
-  return currentQuestion && <QuizQuestion key={currentQuestion.item.id} due={currentQuestion} takesFocus={index > 0} onNext={showNext} />;
+  return (
+    currentQuestion && (
+      <QuizQuestion key={currentQuestion.item.id} due={currentQuestion} takesFocus={index > 0} onNext={showNext} />
+    )
+  );
 }
 
 interface QuestionProps {
@@ -103,7 +109,11 @@ function QuizQuestion({ due, takesFocus, onNext }: QuestionProps) {
       <div role="status">
         {chosenOption && (
           <>
-            <AnswerVerdict right={!mistake} label={mistake ? questionText.wrong : questionText.right} text={chosenOption.text} />
+            <AnswerVerdict
+              right={!mistake}
+              label={mistake ? questionText.wrong : questionText.right}
+              text={chosenOption.text}
+            />
             {mistake && <MisconceptionNote wrong={mistake} />}
             <p>
               <Prose text={correctExplanation(due.variant)} />

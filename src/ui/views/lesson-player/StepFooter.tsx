@@ -7,7 +7,7 @@ import styles from './LessonPanel.module.css';
 
 /** The props that the component for each phase receives. */
 export interface LessonPhaseProps {
-  readonly open: OpenLesson;
+  readonly openLesson: OpenLesson;
   readonly step: LessonStep;
   /** Extra content to show above the footer, such as a rule card or a branch comparison. */
   readonly children: ReactNode;
@@ -31,7 +31,7 @@ export function StepFooter({ first = false, children }: { readonly first?: boole
 }
 
 /** The footer after a reading or an explanation. */
-export function ContinueButton({ open: { lesson, position } }: Pick<LessonPhaseProps, 'open'>) {
+export function ContinueButton({ openLesson: { lesson, position } }: Pick<LessonPhaseProps, 'openLesson'>) {
   const isLastStep = position.step === lesson.steps.length - 1;
   return (
     <StepFooter first={position.step === 0}>

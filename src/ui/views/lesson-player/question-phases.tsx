@@ -17,7 +17,11 @@ import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
 
 /** Asks the question. The run stays paused before the deciding event until the user answers. */
-export function QuestionPhase({ open: { position, draft }, step: { text, question }, children }: LessonPhaseProps) {
+export function QuestionPhase({
+  openLesson: { position, draft },
+  step: { text, question },
+  children,
+}: LessonPhaseProps) {
   const [showsHint, setShowsHint] = useState(false);
   if (!question) return null;
   const { text: questionText, prompt, hint, ungraded = false } = question;
@@ -59,7 +63,7 @@ export function QuestionPhase({ open: { position, draft }, step: { text, questio
  * Follows the answer to a shared question. The link doesn't include the correct answer, so this phase offers to
  * continue the run.
  */
-export function AnsweredPhase({ open: { position }, step: { question } }: LessonPhaseProps) {
+export function AnsweredPhase({ openLesson: { position }, step: { question } }: LessonPhaseProps) {
   if (!question || position.answer === null) return null;
   return (
     <>
@@ -101,7 +105,7 @@ const selectText = (state: State) => {
 };
 
 /** Shows the cluster's status during playback, because the lesson's title has replaced the usual headline. */
-export function PlayingPhase({ open: { position }, step: { question }, children }: LessonPhaseProps) {
+export function PlayingPhase({ openLesson: { position }, step: { question }, children }: LessonPhaseProps) {
   const { phase, answer } = position;
   const text = useStore(selectText);
   const playing = useStore((state) => state.playing);
@@ -148,7 +152,7 @@ const choose = (option: number) => {
 };
 
 /** Asks the user what happened, before showing the explanation. */
-export function ObservationPhase({ open: { position }, step: { question }, children }: LessonPhaseProps) {
+export function ObservationPhase({ openLesson: { position }, step: { question }, children }: LessonPhaseProps) {
   if (!question?.observation) return null;
   const { text, answers } = question.observation;
   return (

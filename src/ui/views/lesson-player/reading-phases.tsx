@@ -16,7 +16,11 @@ import styles from './LessonPanel.module.css';
 /** The hint appears automatically after this many milliseconds of real time. */
 const HINT_DELAY_MS = 20_000;
 
-export function ReadingPhase({ open: openLesson, step: { text, task, why: showsExplanation, page }, children }: LessonPhaseProps) {
+export function ReadingPhase({
+  openLesson,
+  step: { text, task, why: showsExplanation, page },
+  children,
+}: LessonPhaseProps) {
   // This is false if the user skipped the task.
   const isTaskDone = useStore((state) => state.conditionMet);
   return (
@@ -34,7 +38,7 @@ export function ReadingPhase({ open: openLesson, step: { text, task, why: showsE
         </p>
       )}
       {children}
-      <ContinueButton open={openLesson} />
+      <ContinueButton openLesson={openLesson} />
     </>
   );
 }
@@ -57,7 +61,7 @@ function LatestExplanation() {
 }
 
 /** Lets the user control the run to complete a task. The lesson continues automatically when the task is done. */
-export function TaskPhase({ open: { position }, step: { text, task }, children }: LessonPhaseProps) {
+export function TaskPhase({ openLesson: { position }, step: { text, task }, children }: LessonPhaseProps) {
   const [showsHint, setShowsHint] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setShowsHint(true), HINT_DELAY_MS);

@@ -19,14 +19,14 @@ export interface ScenarioCardGroup {
 /** The scenario cards, grouped by pack. They share one tab stop, and the arrow keys move between them. */
 export function ScenarioCards(props: {
   readonly groups: readonly ScenarioCardGroup[];
-  readonly open: string;
-  readonly done: readonly string[];
+  readonly selectedName: string;
+  readonly completedNames: readonly string[];
   readonly terms: readonly string[];
   /** `byKey` is true if an arrow key moved the focus to the card, and false if the card was clicked. */
   readonly onOpen: (name: string, byKey: boolean) => void;
   readonly onStart: (name: string) => void;
 }) {
-  const { groups, open: selectedName, done: completedNames, terms, onOpen, onStart } = props;
+  const { groups, selectedName, completedNames, terms, onOpen, onStart } = props;
   const allCards = groups.flatMap(({ cards }) => cards);
   const tabStop = allCards.some(({ name }) => name === selectedName) ? selectedName : allCards[0]?.name;
   return (

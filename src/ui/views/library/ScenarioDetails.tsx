@@ -21,7 +21,19 @@ export function ScenarioDetails(props: {
   readonly onBack: () => void;
 }) {
   const { card, position, isPage, onStart, onBack } = props;
-  const { name, title, goal, misconception, correction, tasks, teacher: teacherNote, minutes, sections, rules, servers } = card;
+  const {
+    name,
+    title,
+    goal,
+    misconception,
+    correction,
+    tasks,
+    teacher: teacherNote,
+    minutes,
+    sections,
+    rules,
+    servers,
+  } = card;
   const picture = useRef<HTMLDivElement>(null);
   const backButton = useRef<HTMLButtonElement>(null);
   const preview = usePreview(name, picture);

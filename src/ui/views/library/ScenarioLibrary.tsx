@@ -71,7 +71,9 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
   const shownPack = packs.some(({ id, cards }) => id === pack && cards.length === 0) ? '' : pack;
   const groups = packs.filter(({ id, cards }) => cards.length > 0 && (shownPack === '' || id === shownPack));
   const listedCards = groups.flatMap(({ cards }) => cards);
-  const selectedCard = (pack === SAVED_SCENARIOS_GROUP_ID ? library.cards : listedCards).find(({ name }) => name === selectedName);
+  const selectedCard = (pack === SAVED_SCENARIOS_GROUP_ID ? library.cards : listedCards).find(
+    ({ name }) => name === selectedName,
+  );
   const card = (showsFirst ? undefined : selectedCard) ?? listedCards[0];
 
   /**
@@ -116,7 +118,8 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
   const onKeyDown = (event: KeyboardEvent) =>
     handleSearchKey(event, {
       field: searchField,
-      escape: (inField) => (isDetailsOpen ? toList : inField && filter.text !== '' ? () => updateFilter({ text: '' }) : null),
+      escape: (inField) =>
+        isDetailsOpen ? toList : inField && filter.text !== '' ? () => updateFilter({ text: '' }) : null,
       focusFirstResult: searching ? focusFirst : focusCard,
     });
   const shownAsPage = isNarrow && isDetailsOpen;
@@ -143,8 +146,8 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
             ) : groups.length > 0 ? (
               <ScenarioCards
                 groups={groups}
-                open={card?.name ?? ''}
-                done={completedNames}
+                selectedName={card?.name ?? ''}
+                completedNames={completedNames}
                 terms={terms}
                 onOpen={openCard}
                 onStart={play}

@@ -133,7 +133,11 @@ function openRule(): void {
   actions.setPage('run');
 }
 
-const VOTE_ICON_PATHS = { yes: 'M-4.5,0.5 -1.5,3.5 4.5,-3.5', no: 'M-3.5,-3.5 3.5,3.5M3.5,-3.5 -3.5,3.5', isDown: 'M-4,0 4,0' };
+const VOTE_ICON_PATHS = {
+  yes: 'M-4.5,0.5 -1.5,3.5 4.5,-3.5',
+  no: 'M-3.5,-3.5 3.5,3.5M3.5,-3.5 -3.5,3.5',
+  isDown: 'M-4,0 4,0',
+};
 
 const Vote = ({ is }: { readonly is: keyof typeof VOTE_ICON_PATHS }) => (
   <svg className={styles.vote} data-vote={is} viewBox="-11 -11 22 22" role="img" aria-label={logEditorText[is]}>

@@ -18,7 +18,12 @@ export interface PastedLogs {
  * Applies pasted text to the form, or returns null if the text field should insert the text itself. `rowIndex` is the
  * zero-based index of the focused row, and `replacesField` is true if all of that row's text is selected.
  */
-export function pasteLogs(form: LogEditorForm, rowIndex: number, text: string, replacesField: boolean): PastedLogs | null {
+export function pasteLogs(
+  form: LogEditorForm,
+  rowIndex: number,
+  text: string,
+  replacesField: boolean,
+): PastedLogs | null {
   const firstServer = rowIndex + 1;
   const parsed = parseLogTable(text, { firstServer });
   if (!parsed.ok) return rejected(form, parsed.problem);
@@ -26,7 +31,9 @@ export function pasteLogs(form: LogEditorForm, rowIndex: number, text: string, r
   const paste = applyTable(form, table);
   if (table.ambiguity === 'indexRow') {
     const parsedWithHeader = parseLogTable(text, { firstServer, hasIndexRow: true });
-    const headerPaste = parsedWithHeader.ok ? applyTable(form, parsedWithHeader.table) : rejected(form, parsedWithHeader.problem);
+    const headerPaste = parsedWithHeader.ok
+      ? applyTable(form, parsedWithHeader.table)
+      : rejected(form, parsedWithHeader.problem);
     // A table with one row too many was rejected, but it may fit if its first row is a header.
     const notes = paste.problem === '' ? [...paste.notes, logEditorText.maybeIndexRow(firstServer)] : [];
     return { ...paste, notes, alternative: { label: logEditorText.useAsIndexRow, paste: headerPaste } };

@@ -147,5 +147,9 @@ export const logEditorText = {
 export function analysisLines(ranges: readonly EntrySafetyRange[]): readonly EntrySafetyRange[] {
   const withStatus = (fate: EntrySafetyStatus) => ranges.filter((range) => range.fate === fate);
   const [firstSafeRange, lastSafeRange] = [withStatus('safe')[0], withStatus('safe').at(-1)];
-  return [...(firstSafeRange && lastSafeRange ? [{ ...lastSafeRange, first: firstSafeRange.first }] : []), ...withStatus('open'), ...withStatus('removed')];
+  return [
+    ...(firstSafeRange && lastSafeRange ? [{ ...lastSafeRange, first: firstSafeRange.first }] : []),
+    ...withStatus('open'),
+    ...withStatus('removed'),
+  ];
 }

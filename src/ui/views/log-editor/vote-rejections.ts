@@ -12,11 +12,14 @@ export function voteRejectionText({ id, log }: ServerLog, voters: readonly Serve
   if (term === undefined) return `${wontVoteFor(voters)} S${id}, whose log is empty.`;
   const laterTermVoters = voters.filter((voter) => voter.log.at(-1) !== term);
   const longerLogVoters = voters.filter((voter) => voter.log.at(-1) === term);
-  if (laterTermVoters.length === 0) return `${wontVoteFor(longerLogVoters)} S${id}, because ${longerLogs(longerLogVoters)}.`;
+  if (laterTermVoters.length === 0)
+    return `${wontVoteFor(longerLogVoters)} S${id}, because ${longerLogs(longerLogVoters)}.`;
   const [firstTerm, ...otherTerms] = new Set(laterTermVoters.map((voter) => voter.log.at(-1)));
   const termText = otherTerms.length === 0 ? `term ${firstTerm}` : 'later terms';
   const sentence = `${wontVoteFor(laterTermVoters)} S${id}, because ${ownLogs(laterTermVoters)} in ${termText} and S${id}’s log ends in term ${term}.`;
-  return longerLogVoters.length === 0 ? sentence : `${sentence} ${wontVoteFor(longerLogVoters)} S${id} either, because ${longerLogs(longerLogVoters)}.`;
+  return longerLogVoters.length === 0
+    ? sentence
+    : `${sentence} ${wontVoteFor(longerLogVoters)} S${id} either, because ${longerLogs(longerLogVoters)}.`;
 }
 
 const wontVoteFor = (servers: readonly ServerLog[]) => `${serverNames(servers.map(({ id }) => id))} won’t vote for`;

@@ -11,15 +11,19 @@ export const CONFIGURATION_COLUMN_WIDTH = 74;
 
 export interface LogSideColumnProps {
   readonly ids: readonly number[];
-  readonly header: number;
-  readonly row: number;
+  readonly headerHeight: number;
+  readonly rowHeight: number;
 }
 
 /**
  * Shows the configuration that each server uses, which is normally the latest in its log, committed or not (MC-2).
  * Screen readers get the same information from the grid's row headers.
  */
-export const ConfigurationColumn = memo(function ConfigurationColumn({ ids, header: headerHeight, row: rowHeight }: LogSideColumnProps) {
+export const ConfigurationColumn = memo(function ConfigurationColumn({
+  ids,
+  headerHeight,
+  rowHeight,
+}: LogSideColumnProps) {
   const members = useStore((state) => state.members);
   const newestIndex = Math.max(...members.known.map(({ index }) => index));
   const isNewest = (id: number) => {

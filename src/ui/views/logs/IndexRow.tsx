@@ -9,8 +9,8 @@ import { logsText } from './text.ts';
 interface IndexRowProps extends Pick<RovingGrid, 'cellProps'> {
   readonly visible: VisibleLogs;
   readonly drawnFirst: number;
-  readonly base: number;
-  readonly cell: number;
+  readonly originIndex: number;
+  readonly cellWidth: number;
   readonly height: number;
 }
 
@@ -18,7 +18,7 @@ interface IndexRowProps extends Pick<RovingGrid, 'cellProps'> {
 const DIGIT_WIDTH = 9;
 
 /** The log indexes above the columns. If the numbers are wider than the columns, only every nth one is visible. */
-export function IndexRow({ visible, drawnFirst, base: originIndex, cell: cellWidth, height, cellProps }: IndexRowProps) {
+export function IndexRow({ visible, drawnFirst, originIndex, cellWidth, height, cellProps }: IndexRowProps) {
   const { first: firstIndex, last: lastIndex, folded: foldedColumns, pitch: columnPitch } = visible;
   const labelInterval = Math.ceil((String(lastIndex).length * DIGIT_WIDTH + CELL_GAP) / columnPitch);
   const xOfIndex = (index: number) => (index - originIndex) * columnPitch;

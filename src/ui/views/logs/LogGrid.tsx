@@ -14,10 +14,10 @@ export interface LogGridProps {
   readonly visible: VisibleLogs;
   readonly ids: readonly number[];
   readonly layout: LogColumns;
-  readonly row: number;
+  readonly rowHeight: number;
   /** The height of a cell in pixels. By default, it is derived from the row height. */
   readonly cell?: number;
-  readonly header: number;
+  readonly headerHeight: number;
   readonly left: number;
   readonly availableWidth: number;
   /** The leader whose nextIndex and matchIndex are shown, or 0 for none. */
@@ -36,7 +36,7 @@ const MARGIN = CELL_GAP;
 
 /** The grid of log entries. It has one tab stop, and slides left when the logs outgrow the available width. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
-  const { visible, ids, layout, row: rowHeight, header: headerHeight, left, availableWidth, leader = 0 } = props;
+  const { visible, ids, layout, rowHeight, headerHeight, left, availableWidth, leader = 0 } = props;
   const { window, first, last, folded: foldedColumns, snapshots } = visible;
   const { columns, pitch, cell: cellWidth } = layout;
   /** All folded entries together count as one cell at the start of the row. */
@@ -76,7 +76,16 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   // Keep drawing the column that is sliding out of view, unless it would slide under the folded entries.
   const drawnFirst = foldedColumns > 0 ? first : Math.max(window.first, first - 1);
   const slideStyle = { transform: `translateX(${MARGIN - (first - foldedColumns - originIndex) * pitch}px)` };
-  const rowProps = { visible, drawnFirst, base: originIndex, layout, leader, disk: showsDiskStatus, height: rowHeight, cell: props.cell ?? cellHeight(rowHeight) };
+  const rowProps = {
+    visible,
+    drawnFirst,
+    originIndex,
+    layout,
+    leader,
+    disk: showsDiskStatus,
+    height: rowHeight,
+    cell: props.cell ?? cellHeight(rowHeight),
+  };
   const sizeStyle = { '--cell-height': `${rowProps.cell}px` };
   return (
     <div
@@ -98,9 +107,9 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
           if (clickedCell) selectCell(clickedCell);
         }}
       >
-        <IndexRow {...{ visible, drawnFirst, base: originIndex, cell: cellWidth, height: headerHeight, cellProps }} />
+        <IndexRow {...{ visible, drawnFirst, originIndex, cellWidth, height: headerHeight, cellProps }} />
         {ids.map((id, i) => (
-          <LogRow key={id} id={id} place={i + 1} tabColumn={at.row === i + 1 ? at.column : -1} {...rowProps} />
+          <LogRow key={id} id={id} rowNumber={i + 1} tabColumn={at.row === i + 1 ? at.column : -1} {...rowProps} />
         ))}
       </div>
     </div>

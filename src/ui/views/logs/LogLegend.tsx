@@ -67,7 +67,11 @@ export const LogLegend = memo(function LogLegend(props: LegendProps) {
   const hasApplied = useStore(selectReachesVisible(props, 'lastApplied'));
   const hasIncomingSnapshot = useStore((state) => ids.some((id) => findIncomingSnapshot(state, id) !== null));
   const termByItem = findLegendItems(props, showsVerdicts);
-  const markers: Partial<Record<Item, boolean>> = { known: hasCommitIndex, applied: hasApplied, arriving: hasIncomingSnapshot };
+  const markers: Partial<Record<Item, boolean>> = {
+    known: hasCommitIndex,
+    applied: hasApplied,
+    arriving: hasIncomingSnapshot,
+  };
   const drawnItems = ITEM_ORDER.filter((item) => markers[item] ?? termByItem.has(item));
   return (
     <p className={styles.legend} style={{ height }}>
@@ -143,7 +147,8 @@ export function legendItemsThatFit(
 ): readonly Item[] {
   let [widthLeft, linesLeft] = [width + gap, lines - 1];
   return items.filter((item) => {
-    const itemWidth = headerTextWidth(logsText.legend[item], size) + (SWATCH_WIDTHS[item] ?? DEFAULT_SWATCH_WIDTH) + gap;
+    const itemWidth =
+      headerTextWidth(logsText.legend[item], size) + (SWATCH_WIDTHS[item] ?? DEFAULT_SWATCH_WIDTH) + gap;
     if (itemWidth > widthLeft && linesLeft > 0) [widthLeft, linesLeft] = [width + gap, linesLeft - 1];
     if (itemWidth > widthLeft) return false;
     widthLeft -= itemWidth;

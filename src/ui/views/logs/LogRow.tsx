@@ -27,12 +27,12 @@ interface LogRowProps {
   readonly visible: VisibleLogs;
   readonly id: number;
   /** The row's position in the grid. `tabColumn` is the column with the tab stop, or -1 if another row has it. */
-  readonly place: number;
+  readonly rowNumber: number;
   readonly tabColumn: number;
   /** The first index to draw. It is one less than `visible.first` while a column slides out of view. */
   readonly drawnFirst: number;
   /** The log index of the cell at x = 0 of the strip. */
-  readonly base: number;
+  readonly originIndex: number;
   readonly layout: LogColumns;
   readonly height: number;
   /** The height of a cell, in pixels. */
@@ -57,7 +57,7 @@ const selectIsUnknown = (id: number) => (state: State) => state.viewAs > 0 && st
 
 /** One server's log: its entries, its commitIndex and the entries that it has applied. */
 export const LogRow = memo(function LogRow(props: LogRowProps) {
-  const { visible, id, place: rowNumber, tabColumn, drawnFirst, base: originIndex, layout, height, leader } = props;
+  const { visible, id, rowNumber, tabColumn, drawnFirst, originIndex, layout, height, leader } = props;
   const { window, first, last, folded: foldedColumns, snapshots } = visible;
   const progress = useLogProgress(id, window);
   const { commitIndex, lastApplied, status, danger: isCommitUnsafe } = progress;
@@ -89,9 +89,13 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         tabIndex={tabIndexFor(0)}
         style={{ left: xOfIndex(first - foldedColumns) }}
       >
-        <RowName id={id} progress={progress} snapshot={snapshot} durable={showsDiskStatus ? diskStatus : ''} />
+        <RowName id={id} progress={progress} snapshot={snapshot} diskStatus={showsDiskStatus ? diskStatus : ''} />
       </span>
-      <LogPrefix {...{ id, visible, base: originIndex, progress, snapshot }} place={`${rowNumber}:1`} tabIndex={tabIndexFor(1)} />
+      <LogPrefix
+        {...{ id, visible, originIndex, progress, snapshot }}
+        place={`${rowNumber}:1`}
+        tabIndex={tabIndexFor(1)}
+      />
       {cells.map(({ index, state, entry }) => {
         const column = index - first + (foldedColumns > 0 ? 2 : 1);
         const cellProps = {
@@ -110,7 +114,14 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
               entryAt(window, id, index)?.term === selectedEntry.term),
         };
         if (state === 'covered')
-          return <CoveredCell key={index} {...cellProps} {...styleProps} name={logsText.compactedEntry(index, id, snapshot)} />;
+          return (
+            <CoveredCell
+              key={index}
+              {...cellProps}
+              {...styleProps}
+              name={logsText.compactedEntry(index, id, snapshot)}
+            />
+          );
         if (!entry)
           return <MissingCell key={index} {...cellProps} height={props.cell} name={logsText.missing(index, id)} />;
         return (
@@ -134,7 +145,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
           />
         );
       })}
-      <IncomingSnapshotBar id={id} visible={visible} base={originIndex} />
+      <IncomingSnapshotBar id={id} visible={visible} originIndex={originIndex} />
       {commitIndex >= first - 1 && commitIndex <= last && commitIndex > 0 && (
         <i
           className={styles.bar}
@@ -162,11 +173,11 @@ interface RowNameProps {
   readonly id: number;
   readonly progress: LogProgress;
   readonly snapshot: number;
-  readonly durable: string;
+  readonly diskStatus: string;
 }
 
 /** The row header for screen readers, which summarizes the server's log. */
-function RowName({ id, progress, snapshot, durable: diskStatus }: RowNameProps) {
+function RowName({ id, progress, snapshot, diskStatus }: RowNameProps) {
   const incomingSnapshot = useIncomingSnapshot(id);
   const members = useStore((state) =>
     selectHasMembershipChanged(state) ? configurationText(configurationKnownTo(state, id).configuration) : '',

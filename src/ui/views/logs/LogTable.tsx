@@ -34,7 +34,7 @@ interface LogTableProps extends LogGridProps {
 
 /** The logs of the current run: row labels, the grid of entries and a side column. The caller chooses the sizes. */
 export function LogTable({ className, style, backdrop, renderHead, sideColumn, children, ...grid }: LogTableProps) {
-  const { ids, header: headerHeight, row: rowHeight } = grid;
+  const { ids, headerHeight, rowHeight } = grid;
   const Column = sideColumn && SIDE_COLUMNS[sideColumn].Column;
   return (
     <div className={className} style={style}>
@@ -49,7 +49,7 @@ export function LogTable({ className, style, backdrop, renderHead, sideColumn, c
         </div>
       )}
       <LogGrid {...grid} />
-      {Column && <Column ids={ids} header={headerHeight} row={rowHeight} />}
+      {Column && <Column ids={ids} headerHeight={headerHeight} rowHeight={rowHeight} />}
       {children}
     </div>
   );

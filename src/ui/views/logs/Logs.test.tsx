@@ -259,7 +259,10 @@ describe('the logs with branches, the manual clock or one server’s perspective
   test('show whether each log is on disk when disk writes wait for the user', () => {
     const logs = { ...scene.logs, last: 2, longest: 2 };
     const slowDiskNetwork = { ...scene.network, dials: { ...scene.network.dials, diskLatency: 2000 } };
-    const writingServer = makeServer(2, { lastIndex: 2, durable: { currentTerm: 3, votedFor: 1, lastIndex: 1, sameTo: 1 } });
+    const writingServer = makeServer(2, {
+      lastIndex: 2,
+      durable: { currentTerm: 3, votedFor: 1, lastIndex: 1, sameTo: 1 },
+    });
     show({
       logs,
       network: slowDiskNetwork,

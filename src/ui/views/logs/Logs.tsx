@@ -63,7 +63,11 @@ export const Logs = memo(function Logs() {
   const { size, logs: window } = useStoreFields('size', 'logs');
   const allIds = useMemo(() => range(1, size + 1), [size]);
   const ids = placement ? allIds : dockRows.ids;
-  const { row: rowHeight, header: headerHeight, axis: legendHeight } = placement ? STANDALONE_ROWS[placement] : dockRows.layout;
+  const {
+    row: rowHeight,
+    header: headerHeight,
+    axis: legendHeight,
+  } = placement ? STANDALONE_ROWS[placement] : dockRows.layout;
 
   const element = useRef<HTMLElement>(null);
   const width = useWidth(element, DEFAULT_WIDTH);
@@ -103,7 +107,7 @@ export const Logs = memo(function Logs() {
         longest={window.longest}
       />
       <LogTable
-        {...{ visible, ids, layout, row: rowHeight, header: headerHeight, left, availableWidth, leader, sideColumn }}
+        {...{ visible, ids, layout, rowHeight, headerHeight, left, availableWidth, leader, sideColumn }}
         className={styles.body}
         style={{ height }}
         backdrop={
@@ -113,17 +117,19 @@ export const Logs = memo(function Logs() {
             ))}
           </svg>
         }
-        renderHead={
-          placement ? (id) => <RowHeader id={id} small={placement === 'foot'} letters={false} /> : undefined
-        }
+        renderHead={placement ? (id) => <RowHeader id={id} small={placement === 'foot'} letters={false} /> : undefined}
       >
-        {hasViolation && sideColumn === null && <IndexColumns ids={ids} header={headerHeight} row={rowHeight} window={window} />}
+        {hasViolation && sideColumn === null && (
+          <IndexColumns ids={ids} headerHeight={headerHeight} rowHeight={rowHeight} window={window} />
+        )}
         {window.longest === 0 && size > 0 ? (
           <p className={styles.empty} style={{ top: headerHeight + rowsHeight / 2 - 15 }}>
             {logsText.empty}
           </p>
         ) : (
-          legendHeight >= 20 && <LogLegend visible={visible} ids={ids} leader={leader} width={width - 18} height={legendHeight} />
+          legendHeight >= 20 && (
+            <LogLegend visible={visible} ids={ids} leader={leader} width={width - 18} height={legendHeight} />
+          )
         )}
       </LogTable>
       {!placement && dockRows.layout.clients > 0 && (
@@ -198,8 +204,8 @@ function Title() {
 /** The commitIndex and lastApplied of each server as numbers. Shown after a safety violation. */
 const IndexColumns = memo(function IndexColumns({
   ids,
-  header: headerHeight,
-  row: rowHeight,
+  headerHeight,
+  rowHeight,
   window,
 }: LogSideColumnProps & { readonly window: LogWindow }) {
   return (

@@ -52,9 +52,9 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
         {...{ visible, ids, layout, availableWidth, sideColumn, renderHead }}
         className={styles.rows}
         style={{ height: HEADER_HEIGHT + size * rows.row + legend.height, ...fontSizes } as CSSProperties}
-        row={rows.row}
+        rowHeight={rows.row}
         cell={rows.cell}
-        header={HEADER_HEIGHT}
+        headerHeight={HEADER_HEIGHT}
         left={ROW_LABEL_WIDTH}
       >
         {window.longest === 0 ? (

@@ -40,7 +40,11 @@ export function storedValueText(state: State, id: number): string {
 /**
  * Shows the value in each server's state machine. Screen readers get the same information from the grid's row headers.
  */
-export const StateMachineColumn = memo(function StateMachineColumn({ ids, header: headerHeight, row: rowHeight }: LogSideColumnProps) {
+export const StateMachineColumn = memo(function StateMachineColumn({
+  ids,
+  headerHeight,
+  rowHeight,
+}: LogSideColumnProps) {
   const texts = useStore(useShallow((state) => ids.map((id) => storedValueText(state, id))));
   return (
     <div className={styles.sideColumn} style={{ width: STATE_MACHINE_COLUMN_WIDTH }} aria-hidden="true">

@@ -26,11 +26,11 @@ export const Hatching = () => (
   </svg>
 );
 
-/** Identifies a log row. `base` is the log index at x = 0. */
+/** Identifies a log row. `originIndex` is the log index at x = 0. */
 interface RowPosition {
   readonly id: number;
   readonly visible: VisibleLogs;
-  readonly base: number;
+  readonly originIndex: number;
 }
 
 interface LogPrefixProps extends RowPosition, Pick<GridCellProps, 'place' | 'tabIndex'> {
@@ -40,7 +40,7 @@ interface LogPrefixProps extends RowPosition, Pick<GridCellProps, 'place' | 'tab
 }
 
 /** Draws the start of a log as one block, if it is in a snapshot or has scrolled out of view. */
-export function LogPrefix({ id, visible, base: originIndex, progress, snapshot, ...cell }: LogPrefixProps) {
+export function LogPrefix({ id, visible, originIndex, progress, snapshot, ...cell }: LogPrefixProps) {
   const { first, folded: foldedColumns } = visible;
   const { lastIndex, lastApplied, status } = progress;
   const block = snapshot > 0 ? placeLogPrefix(visible, snapshot, originIndex) : null;
@@ -89,7 +89,7 @@ export const useIncomingSnapshot = (id: number) =>
   useStore(useShallow((state: State) => findIncomingSnapshot(state, id)));
 
 /** A progress bar for an incoming snapshot, drawn below the entries that the snapshot covers. */
-export function IncomingSnapshotBar({ id, visible, base: originIndex }: RowPosition) {
+export function IncomingSnapshotBar({ id, visible, originIndex }: RowPosition) {
   const incomingSnapshot = useIncomingSnapshot(id);
   const bounds = incomingSnapshot && placeLogPrefix(visible, incomingSnapshot.last, originIndex);
   return (

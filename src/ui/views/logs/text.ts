@@ -25,7 +25,8 @@ const states = {
   starting: 'from the initial logs',
 } as const;
 
-const entriesUpTo = (lastIndex: number): string => (lastIndex === 1 ? 'Entry 1' : `Entries 1 to ${formatCount(lastIndex)}`);
+const entriesUpTo = (lastIndex: number): string =>
+  lastIndex === 1 ? 'Entry 1' : `Entries 1 to ${formatCount(lastIndex)}`;
 
 export const logsText = {
   logs: 'Logs',

@@ -22,13 +22,19 @@ export function followUpsFor(answer: ModelCheckEntry): readonly SearchFollowUp[]
   });
   const raisedBound = (name: keyof ModelCheckBounds, increment: number) =>
     Math.max(bounds[name], Math.min(bounds[name] + increment, BOUNDS.find((bound) => bound.id === name)!.max));
-  const lowerBoundsActions = progress.depth > 0 ? [searchAgainWith(modelCheckerText.lower, { steps: progress.depth })] : [];
+  const lowerBoundsActions =
+    progress.depth > 0 ? [searchAgainWith(modelCheckerText.lower, { steps: progress.depth })] : [];
   if (phase === 'searching') return [{ label: modelCheckerText.stop, run: () => modelCheckResults.stop(id) }];
   if (phase === 'stopped')
     return [{ label: modelCheckerText.resume, run: () => modelCheckResults.resume(id) }, ...lowerBoundsActions];
   if (phase === 'released') return [searchAgainWith(modelCheckerText.startOver, {}), ...lowerBoundsActions];
   if (progress.result?.kind === 'found') return [];
   if (progress.result?.kind !== 'none') return lowerBoundsActions;
-  const raiseBoundsAction = searchAgainWith(modelCheckerText.raise, { steps: raisedBound('steps', 2), term: raisedBound('term', 1) });
-  return bounds.flights === 0 ? [raiseBoundsAction, searchAgainWith(modelCheckerText.overlap, { flights: 1 })] : [raiseBoundsAction];
+  const raiseBoundsAction = searchAgainWith(modelCheckerText.raise, {
+    steps: raisedBound('steps', 2),
+    term: raisedBound('term', 1),
+  });
+  return bounds.flights === 0
+    ? [raiseBoundsAction, searchAgainWith(modelCheckerText.overlap, { flights: 1 })]
+    : [raiseBoundsAction];
 }

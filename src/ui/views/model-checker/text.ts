@@ -83,7 +83,13 @@ export interface SearchOutcomeText {
   readonly detail: string;
 }
 
-export function describeOutcome({ phase, progress, query, problem, found: foundRun }: ModelCheckState): SearchOutcomeText {
+export function describeOutcome({
+  phase,
+  progress,
+  query,
+  problem,
+  found: foundRun,
+}: ModelCheckState): SearchOutcomeText {
   const { result, depth } = progress;
   const maxSteps = query.bounds.steps;
   const step = maxSteps === Infinity ? `step ${depth + 1}` : `step ${depth + 1} of ${maxSteps}`;

@@ -54,7 +54,7 @@ function NotesWindow({ connection }: { readonly connection: NotesConnection }) {
         </p>
       )}
       {note ? (
-        <Notes note={note} connection={connection} open={presentation === 'open'} />
+        <Notes note={note} connection={connection} isConnected={presentation === 'open'} />
       ) : (
         <h1>{notesWindowText.title}</h1>
       )}
@@ -66,10 +66,10 @@ interface Props {
   readonly note: SpeakerNotes;
   readonly connection: NotesConnection;
   /** Whether the presentation is open and accepts commands. */
-  readonly open: boolean;
+  readonly isConnected: boolean;
 }
 
-function Notes({ note, connection, open: isConnected }: Props) {
+function Notes({ note, connection, isConnected }: Props) {
   const {
     title,
     step,
@@ -91,7 +91,7 @@ function Notes({ note, connection, open: isConnected }: Props) {
           <SubscriptText text={title || notesWindowText.title} />
         </h1>
         <p>{notesWindowText.step(step, stepCount)}</p>
-        <Clocks note={note} connection={connection} open={isConnected} />
+        <Clocks note={note} connection={connection} isConnected={isConnected} />
       </header>
       <div className={styles.columns}>
         <div>
@@ -135,7 +135,7 @@ function Notes({ note, connection, open: isConnected }: Props) {
           )}
         </div>
         <div>
-          {question && <QuestionNotes {...{ question, seen: observation, phase, connection, open: isConnected }} />}
+          {question && <QuestionNotes {...{ question, seen: observation, phase, connection, isConnected }} />}
           <section className={styles.card} aria-label={notesWindowText.presentation}>
             <h2>{notesWindowText.presentation}</h2>
             <p>
@@ -174,7 +174,7 @@ function Notes({ note, connection, open: isConnected }: Props) {
  * The time of day and the talk's elapsed time. The presentation owns the timer, so it keeps running if this window
  * closes.
  */
-function Clocks({ note: { talk: talkTimer }, connection, open: isConnected }: Props) {
+function Clocks({ note: { talk: talkTimer }, connection, isConnected }: Props) {
   const now = useNow();
   const { since: startedAt, before: earlierElapsedMs } = talkTimer;
   const timerCommand = startedAt === null ? 'start' : 'stop';
@@ -184,7 +184,8 @@ function Clocks({ note: { talk: talkTimer }, connection, open: isConnected }: Pr
         {notesWindowText.time} <b>{notesWindowText.hour(new Date(now))}</b>
       </p>
       <p>
-        {notesWindowText.talk} <b>{notesWindowText.elapsed(earlierElapsedMs + (startedAt === null ? 0 : now - startedAt))}</b>
+        {notesWindowText.talk}{' '}
+        <b>{notesWindowText.elapsed(earlierElapsedMs + (startedAt === null ? 0 : now - startedAt))}</b>
       </p>
       <Button
         look={timerCommand === 'start' ? 'primary' : 'plain'}

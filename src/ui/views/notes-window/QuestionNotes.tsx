@@ -11,7 +11,7 @@ interface Props extends Pick<SpeakerNotes, 'phase' | 'seen'> {
   readonly question: NonNullable<SpeakerNotes['question']>;
   readonly connection: NotesConnection;
   /** Whether the presentation is open and accepts commands. */
-  readonly open: boolean;
+  readonly isConnected: boolean;
 }
 
 type Options = Props['question']['options'];
@@ -26,7 +26,13 @@ const namesOf = (options: Options): readonly string[] => {
  * Shows the question with its correct answer, which the class can't see yet, the votes for each option, and the
  * follow-up question.
  */
-export function QuestionNotes({ question: { ask: questionText, options, hands: voteCounts }, seen: followUp, phase, connection, open: isConnected }: Props) {
+export function QuestionNotes({
+  question: { ask: questionText, options, hands: voteCounts },
+  seen: followUp,
+  phase,
+  connection,
+  isConnected,
+}: Props) {
   const names = namesOf(options);
   const isCounting = phase === 'asking' && isConnected;
   return (
@@ -34,7 +40,11 @@ export function QuestionNotes({ question: { ask: questionText, options, hands: v
       <h2>
         <SubscriptText text={questionText} />
       </h2>
-      <OptionList options={options} names={names} hands={isCounting || sum(voteCounts) === 0 ? null : voteCounts} />
+      <OptionList
+        options={options}
+        names={names}
+        voteCounts={isCounting || sum(voteCounts) === 0 ? null : voteCounts}
+      />
       {isCounting && (
         <>
           <VoteSteppers options={names} hands={voteCounts} onSet={connection.setHandCount} />
@@ -52,7 +62,7 @@ export function QuestionNotes({ question: { ask: questionText, options, hands: v
           <p>
             <SubscriptText text={followUp.ask} />
           </p>
-          <OptionList options={followUp.options} names={null} hands={null} />
+          <OptionList options={followUp.options} names={null} voteCounts={null} />
         </>
       )}
     </section>
@@ -62,10 +72,10 @@ export function QuestionNotes({ question: { ask: questionText, options, hands: v
 interface ListProps {
   readonly options: Options;
   readonly names: readonly string[] | null;
-  readonly hands: readonly number[] | null;
+  readonly voteCounts: readonly number[] | null;
 }
 
-function OptionList({ options, names, hands: voteCounts }: ListProps) {
+function OptionList({ options, names, voteCounts }: ListProps) {
   return (
     <ol className={styles.options}>
       {options.map(({ text, right: isCorrect }, i) => (

@@ -12,7 +12,12 @@ export function TabBar() {
   return (
     <nav className={styles.tabs} aria-label={phoneText.views}>
       {VIEWS.map((id) => (
-        <button key={id} type="button" aria-current={id === phoneView ? 'page' : undefined} onClick={() => openView(id)}>
+        <button
+          key={id}
+          type="button"
+          aria-current={id === phoneView ? 'page' : undefined}
+          onClick={() => openView(id)}
+        >
           {phoneText.tabs[id]}
         </button>
       ))}

@@ -11,7 +11,7 @@ import { handoutText } from './text.ts';
  * The answer key, with every step and the explanation of each answer. A blank page before it keeps it on a separate
  * sheet in double-sided printing.
  */
-export function AnswerSheet({ title, about: subject, steps, link, opens: linkTarget }: HandoutProps) {
+export function AnswerSheet({ title, subject, steps, link, linkTarget }: HandoutProps) {
   const { goal, misconception, correction, teacher: teacherNotes } = subject;
   const questionSteps = steps.filter(({ question }) => question !== null);
   const lines = [
@@ -78,7 +78,7 @@ export function AnswerSheet({ title, about: subject, steps, link, opens: linkTar
             </li>
           ))}
         </ol>
-        <HandoutFooter link={link} opens={linkTarget} />
+        <HandoutFooter link={link} linkTarget={linkTarget} />
       </section>
     </>
   );

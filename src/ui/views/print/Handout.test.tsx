@@ -27,18 +27,22 @@ function sheets(steps: readonly HandoutStep[], subject: HandoutSubject = emptySu
   const markup = renderToStaticMarkup(
     <Handout
       title="A run"
-      about={subject}
+      subject={subject}
       steps={steps}
       headline="S4 is about to win"
       cluster={scene}
       diagram={null}
       logs={scene}
       link="https://example.org/raft/#run"
-      opens="start"
+      linkTarget="start"
     />,
   );
   const [studentText = '', answerKeyText = ''] = markup.split(handoutText.blankPage);
-  return { students: textOf(studentText), teacher: textOf(answerKeyText), marks: studentText.includes('<svg') };
+  return {
+    studentText: textOf(studentText),
+    answerKeyText: textOf(answerKeyText),
+    hasGraphics: studentText.includes('<svg'),
+  };
 }
 
 const ENTITIES: Readonly<Record<string, string>> = { '#x27': "'", quot: '"', lt: '<', gt: '>', amp: '&' };
@@ -49,7 +53,7 @@ const textOf = (markup: string): string =>
     .replaceAll(/&([^;]+);/g, (_, name: string) => ENTITIES[name] ?? '');
 
 function expectAnswersOnlyInKey(steps: readonly HandoutStep[], subject: HandoutSubject): void {
-  const { students: studentText, teacher: answerKeyText, marks: hasGraphics } = sheets(steps, subject);
+  const { studentText, answerKeyText, hasGraphics } = sheets(steps, subject);
   const firstQuestionIndex = steps.findIndex(({ question }) => question !== null);
   expect(answerKeyText).toContain(handoutText.answers);
   expect(studentText).not.toContain(handoutText.answers);
@@ -72,7 +76,7 @@ function expectAnswersOnlyInKey(steps: readonly HandoutStep[], subject: HandoutS
     expect(studentText).not.toContain(text);
   }
   expect(studentText).not.toContain('S4 is about to win');
-  expect(hasGraphics, 'no tick, no cross, no picture, and no code that leads to what comes').toBe(false);
+  expect(hasGraphics, 'the student sheet must have no check marks, pictures or QR codes').toBe(false);
 }
 
 describe('students get the questions, and only the answer key has the answers', () => {
@@ -91,7 +95,7 @@ describe('students get the questions, and only the answer key has the answers', 
 
 test('a handout without questions has no answer key and prints every step', () => {
   const steps = handoutStepsOfLesson(tour);
-  const { students: studentText, teacher: answerKeyText } = sheets(steps, { ...emptySubject, goal: 'See it.' });
+  const { studentText, answerKeyText } = sheets(steps, { ...emptySubject, goal: 'See it.' });
   expect(answerKeyText).toBe('');
   for (const text of ['See it.', 'S4 is about to win', ...steps.map(({ note }) => note)])
     expect(studentText).toContain(text);
@@ -109,7 +113,10 @@ test('a compacted log shows its snapshot and stays aligned with the other logs',
       .split('<tr>')
       .slice(2)
       .map((row) =>
-        [...row.matchAll(/<td([^>]*)>(.*?)<\/td>/g)].map(([, attributes = '', text = '']) => [attributes, textOf(text)]),
+        [...row.matchAll(/<td([^>]*)>(.*?)<\/td>/g)].map(([, attributes = '', text = '']) => [
+          attributes,
+          textOf(text),
+        ]),
       );
   const [firstRow, secondRow] = cells(scene.logs);
   expect(firstRow![0]).toEqual([' data-snapshot="" colSpan="3"', 'snapshot 1–3']);

@@ -18,7 +18,7 @@ export type HandoutSubject = Pick<
 
 export interface HandoutProps extends HandoutLink {
   readonly title: string;
-  readonly about: HandoutSubject;
+  readonly subject: HandoutSubject;
   readonly steps: readonly HandoutStep[];
   /** The headline at the current time. It is omitted from handouts with questions. */
   readonly headline: string;
@@ -35,7 +35,7 @@ export interface HandoutProps extends HandoutLink {
 
 /** A printable sheet for students. If it has questions, an answer key follows on a separate sheet. */
 export function Handout(props: HandoutProps) {
-  const { title, about: subject, steps } = props;
+  const { title, subject, steps } = props;
   const { minutes, sections } = subject;
   const sheet = studentSheetOf(steps);
   const hasQuestions = sheet.questions.length > 0;
@@ -91,14 +91,14 @@ function QuestionSheet({ notes, questions, logs }: StudentSheet & Pick<HandoutPr
 }
 
 function ExplanationSheet({
-  about: subject,
+  subject,
   headline,
   cluster,
   diagram,
   logs,
   notes,
   link,
-  opens: linkTarget,
+  linkTarget,
 }: HandoutProps & Pick<StudentSheet, 'notes'>) {
   const { goal, misconception, correction } = subject;
   return (
@@ -126,7 +126,7 @@ function ExplanationSheet({
       </figure>
       {logs && <PrintedLogs {...logs} />}
       <StepList notes={notes} />
-      <HandoutFooter link={link} opens={linkTarget} />
+      <HandoutFooter link={link} linkTarget={linkTarget} />
       <WritingLines title={handoutText.notes} lines={6} />
     </>
   );

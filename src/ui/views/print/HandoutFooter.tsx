@@ -5,11 +5,11 @@ import { handoutText } from './text.ts';
 export interface HandoutLink {
   /** The URL, or '' if it would work only on this device. */
   readonly link: string;
-  readonly opens: keyof typeof handoutText.opens;
+  readonly linkTarget: keyof typeof handoutText.opens;
 }
 
 /** Prints the link to the run, with a QR code. */
-export function HandoutFooter({ link, opens: linkTarget }: HandoutLink) {
+export function HandoutFooter({ link, linkTarget }: HandoutLink) {
   if (link === '') return null;
   const code = encodeQrCode(link);
   return (

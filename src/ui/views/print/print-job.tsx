@@ -45,14 +45,14 @@ export function prepareBrowserPrint(): () => void {
   return () => window.removeEventListener('beforeprint', onBeforePrint);
 }
 
-const NO_LINK: HandoutLink = { link: '', opens: 'start' };
+const NO_LINK: HandoutLink = { link: '', linkTarget: 'start' };
 
 async function linkToStart(): Promise<HandoutLink> {
   const { scenario, lesson } = useStore.getState();
   if (lesson && !lesson.fromScenario) return linkToLesson(lesson);
   const linkTarget = scenario ? 'start' : 'moment';
   const link = await actions.fetchLink(linkTarget);
-  return link && !link.local ? { link: link.link, opens: linkTarget } : NO_LINK;
+  return link && !link.local ? { link: link.link, linkTarget } : NO_LINK;
 }
 
 /**
@@ -68,9 +68,9 @@ function linkFromState({ scenario, lesson }: State): HandoutLink {
 const linkToLesson = ({ lesson }: OpenLesson): HandoutLink =>
   shareableLink(`#lesson/${lesson.id}/${lesson.steps[0]!.id}`, 'lesson');
 
-function shareableLink(hash: string, linkTarget: HandoutLink['opens']): HandoutLink {
+function shareableLink(hash: string, linkTarget: HandoutLink['linkTarget']): HandoutLink {
   const link = actions.getShareBaseUrl() + hash;
-  return isLocalUrl(link) ? NO_LINK : { link, opens: linkTarget };
+  return isLocalUrl(link) ? NO_LINK : { link, linkTarget };
 }
 
 let removeHandout: (() => void) | null = null;
@@ -90,7 +90,7 @@ function renderHandout(subject: HandoutSubject, link: HandoutLink, questionLogs:
     root.render(
       <Handout
         {...link}
-        about={subject}
+        subject={subject}
         title={(lesson?.lesson ?? scenario)?.title || handoutText.cluster(size)}
         steps={steps}
         headline={handoutText.picture(formatClock(clock), headline.text)}

@@ -15,7 +15,11 @@ export function ClickerButtons() {
       <Button look="headline" aria-label={projectorText.back} onMouseDown={keepFocus} onClick={actions.presentPrevious}>
         <icons.Left />
       </Button>
-      {openLesson?.position.phase === 'ended' ? <NextLesson open={openLesson} /> : <NextStep open={openLesson} />}
+      {openLesson?.position.phase === 'ended' ? (
+        <NextLesson openLesson={openLesson} />
+      ) : (
+        <NextStep openLesson={openLesson} />
+      )}
     </span>
   );
 }
@@ -38,7 +42,7 @@ function Next({ unavailable = false, children }: { readonly unavailable?: boolea
   );
 }
 
-function NextStep({ open: openLesson }: { readonly open: OpenLesson | null }) {
+function NextStep({ openLesson }: { readonly openLesson: OpenLesson | null }) {
   const stopped = useStopped();
   const questionJustOpened = useStore((state) => state.questionJustOpened);
   const { label, isPlaying, isDisabled } = nextProjectorAction(openLesson, stopped);
@@ -50,7 +54,7 @@ function NextStep({ open: openLesson }: { readonly open: OpenLesson | null }) {
   );
 }
 
-function NextLesson({ open: openLesson }: { readonly open: OpenLesson }) {
+function NextLesson({ openLesson }: { readonly openLesson: OpenLesson }) {
   const isLast = useNextLesson(openLesson.lesson.id)?.next === null;
   return <Next unavailable={isLast}>{isLast ? projectorText.next.end : projectorText.next.lesson}</Next>;
 }

@@ -82,7 +82,7 @@ function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; reado
         <Observation question={question} />
       ) : isRevealed ? (
         <>
-          {choices.length > 0 && <PollResults choices={choices} hands={votes} />}
+          {choices.length > 0 && <PollResults choices={choices} voteCounts={votes} />}
           {choices.length === 0 && (
             <p className={styles.answer}>
               {projectorText.answer}:{' '}
@@ -107,7 +107,7 @@ function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; reado
         // Hide the options until playback reaches the question.
         <VoteButtons
           choices={position.phase === 'going' ? [] : choices}
-          open={position.phase === 'asking'}
+          isCounting={position.phase === 'asking'}
           total={sum(votes)}
         />
       )}
@@ -139,7 +139,7 @@ function Observation({ question }: { readonly question: LessonQuestion }) {
 interface VoteButtonsProps {
   readonly choices: readonly AnswerOption[];
   /** Whether votes are still being counted. It is false during playback. */
-  readonly open: boolean;
+  readonly isCounting: boolean;
   readonly total: number;
 }
 
@@ -147,7 +147,7 @@ interface VoteButtonsProps {
  * Shows the options as large buttons that each add one vote. The count for each option stays hidden until the answer is
  * revealed.
  */
-function VoteButtons({ choices, open: isCounting, total }: VoteButtonsProps) {
+function VoteButtons({ choices, isCounting, total }: VoteButtonsProps) {
   const hasShortChoices = areShortChoices(choices);
   const isTyping = useStore((state) => state.typingHands);
   return (
@@ -158,7 +158,11 @@ function VoteButtons({ choices, open: isCounting, total }: VoteButtonsProps) {
           <li key={i}>
             <button
               type="button"
-              aria-label={projectorText.name(isCounting, hasShortChoices ? '' : projectorText.letter(i), optionText({ text, detail }))}
+              aria-label={projectorText.name(
+                isCounting,
+                hasShortChoices ? '' : projectorText.letter(i),
+                optionText({ text, detail }),
+              )}
               aria-disabled={!isCounting || undefined}
               // Keep a click from moving the focus, so that Enter still reveals the answer.
               onMouseDown={(event) => event.preventDefault()}
@@ -217,10 +221,10 @@ function revealedText(choices: readonly AnswerOption[], index: number): string {
  */
 function PollResults({
   choices,
-  hands: voteCounts,
+  voteCounts,
 }: {
   readonly choices: readonly AnswerOption[];
-  readonly hands: readonly number[];
+  readonly voteCounts: readonly number[];
 }) {
   const maxCount = max(voteCounts) ?? 0;
   const hasShortChoices = areShortChoices(choices);

@@ -34,7 +34,9 @@ export function ProjectorExplanationPanel() {
 /** The card at the end of a lesson, which introduces the next lesson. */
 export function ProjectorEnding() {
   const openLesson = useStore(selectLesson);
-  return openLesson?.position.phase === 'ended' ? <EndingCard id={openLesson.lesson.id} title={openLesson.lesson.title} /> : null;
+  return openLesson?.position.phase === 'ended' ? (
+    <EndingCard id={openLesson.lesson.id} title={openLesson.lesson.title} />
+  ) : null;
 }
 
 function EndingCard({ id, title }: { readonly id: string; readonly title: string }) {

@@ -103,13 +103,13 @@ function Questions({ preset, ...content }: Content & { readonly preset: State['q
             key={visits.length}
             question={question}
             position={quizText.position(visit.at + 1, section.questions.length)}
-            given={visit.given}
+            submittedOption={visit.given}
             note={
               visit.given >= 0 && section.id === DUE_SECTION_ID && visit.at === section.questions.length - 1
                 ? quizText.dueDone
                 : ''
             }
-            next={quizText.next[nextQuestion.kind](sections.find(({ id }) => id === nextQuestion.section)!.title)}
+            nextLabel={quizText.next[nextQuestion.kind](sections.find(({ id }) => id === nextQuestion.section)!.title)}
             onAnswer={(chosenOption) => {
               setView({ due, visits: [...visits.slice(0, -1), { ...visit, given: chosenOption }] });
               actions.answerQuiz(question, chosenOption);

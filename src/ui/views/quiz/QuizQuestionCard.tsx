@@ -21,11 +21,11 @@ interface Props {
   /** The question's position, such as "Question 2 of 6". */
   readonly position: string;
   /** The index of the submitted option, or -1 before submission. */
-  readonly given: number;
+  readonly submittedOption: number;
   /** A note to show below the buttons, or ''. */
   readonly note: string;
   /** The label of the button that goes to the next question. */
-  readonly next: string;
+  readonly nextLabel: string;
   readonly onAnswer: (option: number) => void;
   readonly onNext: () => void;
   /** Null for the first question. */
@@ -40,9 +40,9 @@ interface Props {
 export function QuizQuestionCard({
   question,
   position,
-  given: submittedOption,
+  submittedOption,
   note,
-  next: nextLabel,
+  nextLabel,
   onAnswer,
   onNext,
   onPrevious,
@@ -73,7 +73,7 @@ export function QuizQuestionCard({
         <Prose text={text} plain />
       </h2>
       {isSubmitted ? (
-        <Answered asked={question.variant} chosen={submittedOption} />
+        <Answered variant={question.variant} chosenIndex={submittedOption} />
       ) : (
         <OptionCards options={answers} chosen={chosenIndex} onChoose={setChosenIndex} />
       )}
@@ -112,7 +112,13 @@ export function QuizQuestionCard({
 /**
  * Shows the user's answer, the misconception behind it if it is wrong, and the correct answer with its explanation.
  */
-function Answered({ asked: variant, chosen: chosenIndex }: { readonly asked: MultipleChoiceQuestion; readonly chosen: number }) {
+function Answered({
+  variant,
+  chosenIndex,
+}: {
+  readonly variant: MultipleChoiceQuestion;
+  readonly chosenIndex: number;
+}) {
   const verdict = useRef<HTMLDivElement>(null);
   const chosenAnswer = variant.answers[chosenIndex]!;
   const { wrong: mistake } = gradeOption(chosenAnswer);
@@ -129,7 +135,9 @@ function Answered({ asked: variant, chosen: chosenIndex }: { readonly asked: Mul
       />
       {mistake && <MisconceptionNote wrong={mistake} />}
       {mistake &&
-        correctTexts.map((option) => <AnswerVerdict key={option} right label={quizText.correctAnswer} strong text={option} />)}
+        correctTexts.map((option) => (
+          <AnswerVerdict key={option} right label={quizText.correctAnswer} strong text={option} />
+        ))}
       <div>
         <p>
           <Prose text={correctExplanation(variant)} />

@@ -40,7 +40,7 @@ export function QuestionList({ title, questions, currentIndex, progress, onGo }:
                 {total > 0 ? (
                   <small>{quizText.times(correctCount, total)}</small>
                 ) : (
-                  currentIndex !== undefined && <small>{quizText.notYet}</small>
+                  currentIndex !== undefined && <small>{quizText.unanswered}</small>
                 )}
               </button>
             </li>

@@ -96,7 +96,10 @@ describe('the next question', () => {
   });
   test("is the next due question, and after the last of those, the first topic's question", () => {
     const sectionsWithDue = quizSections(syllabus, [due('q05', 1), due('q01', 0)]);
-    expect(nextQuestionAfter(sectionsWithDue, { section: 'due', at: 0 }, progressWith())).toMatchObject({ section: 'due', at: 1 });
+    expect(nextQuestionAfter(sectionsWithDue, { section: 'due', at: 0 }, progressWith())).toMatchObject({
+      section: 'due',
+      at: 1,
+    });
     expect(nextQuestionAfter(sectionsWithDue, { section: 'due', at: 1 }, progressWith())).toMatchObject({
       section: 'elections',
       at: 0,

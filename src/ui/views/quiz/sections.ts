@@ -21,7 +21,8 @@ const OTHER_TOPIC_ID = 'other';
 
 /** Returns the due questions, if any, followed by all questions by topic. No question needs to be unlocked first. */
 export function quizSections({ parts, lessons, quiz }: Syllabus, due: readonly DueQuizItem[]): readonly QuizSection[] {
-  const partOf = ({ id }: QuizItem): string => lessons.find((lesson) => lesson.quiz.includes(id))?.part ?? OTHER_TOPIC_ID;
+  const partOf = ({ id }: QuizItem): string =>
+    lessons.find((lesson) => lesson.quiz.includes(id))?.part ?? OTHER_TOPIC_ID;
   const topics = [...parts, { id: OTHER_TOPIC_ID, title: quizText.other }].map(({ id, title }) => ({
     id,
     title,
@@ -77,7 +78,8 @@ export function nextQuestionAfter(
     topic.questions.map((question, i) => {
       const lastAnswerIndex = answers.findLastIndex(isAnswerTo(question));
       const unansweredKind = topic.id === section ? 'new' : 'topic';
-      const kind: NextQuizQuestion['kind'] = lastAnswerIndex < 0 ? unansweredKind : answers[lastAnswerIndex]!.right ? 'again' : 'wrong';
+      const kind: NextQuizQuestion['kind'] =
+        lastAnswerIndex < 0 ? unansweredKind : answers[lastAnswerIndex]!.right ? 'again' : 'wrong';
       return { section: topic.id, at: i, kind, last: lastAnswerIndex };
     });
   const currentTopic = topicIndex < 0 ? [] : candidatesIn(topics[topicIndex]!);

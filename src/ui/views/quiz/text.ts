@@ -38,7 +38,7 @@ export const quizText = {
 
   results: 'Your results',
   list: 'Questions in this section',
-  notYet: 'Not answered yet',
+  unanswered: 'Not answered yet',
   times: (right: number, total: number) =>
     total === 1
       ? right === 1

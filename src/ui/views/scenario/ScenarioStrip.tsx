@@ -101,11 +101,11 @@ function StoryText({ step, steps, isOffScenario, isWhatIfReplay }: ScenarioStory
   if (isOffScenario)
     return (
       <div className={styles.left}>
-        <p>{scenarioStripText.left}</p>
+        <p>{scenarioStripText.branchedOff}</p>
         <Button onClick={() => returnToStory(step ?? steps[0]!)}>{scenarioStripText.back}</Button>
       </div>
     );
-  if (!step) return <p className={styles.quiet}>{scenarioStripText.notYet(steps.length)}</p>;
+  if (!step) return <p className={styles.quiet}>{scenarioStripText.beforeFirstStep(steps.length)}</p>;
   return (
     <p>
       {isWhatIfReplay && <span className={styles.quiet}>{scenarioStripText.replayed} </span>}
@@ -136,7 +136,11 @@ function StoryButtons({ steps, stepIndex }: ScenarioStoryPosition) {
       >
         <icons.Left />
       </IconButton>
-      <IconButton label={scenarioStripText.next} unavailable={!nextStep} onClick={() => nextStep && goToStoryStep(nextStep)}>
+      <IconButton
+        label={scenarioStripText.next}
+        unavailable={!nextStep}
+        onClick={() => nextStep && goToStoryStep(nextStep)}
+      >
         <icons.Right />
       </IconButton>
     </div>

@@ -7,11 +7,12 @@ export const scenarioStripText = {
     [number > 0 ? `Scenario ${number}` : '', pluralize(servers, 'server', 'servers')].filter(Boolean).join(' · '),
   /** The position among the steps that have a note or a question, such as "3 of 9". */
   count: (stepNumber: number, total: number) => `${Math.max(0, stepNumber)} of ${total}`,
-  countName: (stepNumber: number, total: number) => (stepNumber === 0 ? `Before step 1 of ${total}` : `Step ${stepNumber} of ${total}`),
-  notYet: (total: number) => `This scenario has ${pluralize(total, 'step', 'steps')}.`,
+  countName: (stepNumber: number, total: number) =>
+    stepNumber === 0 ? `Before step 1 of ${total}` : `Step ${stepNumber} of ${total}`,
+  beforeFirstStep: (total: number) => `This scenario has ${pluralize(total, 'step', 'steps')}.`,
   /** Precedes a note when the run is replayed with different rules than the note was written for. */
   replayed: 'You are replaying this scenario with different rules. Original note:',
-  left: 'You have branched off from the scenario.',
+  branchedOff: 'You have branched off from the scenario.',
   previous: 'Previous step',
   next: 'Next step',
   back: 'Back to the scenario',

@@ -18,7 +18,7 @@ const fetchContent = async () => {
 };
 
 /** The height of one result, and of the rest of the dialog, in pixels. On a phone, results wrap onto more lines. */
-const SIZES = { wide: { row: 52, around: 270 }, narrow: { row: 84, around: 420 } };
+const SIZES = { wide: { rowHeight: 52, chromeHeight: 270 }, narrow: { rowHeight: 84, chromeHeight: 420 } };
 const MIN_ROWS = 5;
 
 /** Searches the lessons, scenarios, quiz questions, rules and actions, using the glossary for synonyms. */
@@ -43,7 +43,7 @@ export function SearchDialog({
   }, [content, searchableActions]);
   const query = text.trim();
   const results = useMemo(() => (runSearch && query !== '' ? runSearch(query) : null), [runSearch, query]);
-  const { row: rowHeight, around: chromeHeight } = SIZES[useNarrow() ? 'narrow' : 'wide'];
+  const { rowHeight, chromeHeight } = SIZES[useNarrow() ? 'narrow' : 'wide'];
   const maxRows = Math.max(MIN_ROWS, Math.floor((window.innerHeight - chromeHeight) / rowHeight));
   const groups = results ? optionsForResults(results, maxRows, expandedKind) : topicOptions(GLOSSARY);
   const choices = groups.flatMap((group) => group.choices);
@@ -105,12 +105,12 @@ export function SearchDialog({
       />
       {content ? (
         <>
-          <SearchSummary typed={query} results={results} />
+          <SearchSummary query={query} results={results} />
           <SearchOptions
             id={listId}
             groups={groups}
             terms={results?.terms ?? []}
-            active={activeOption}
+            activeOption={activeOption}
             idOf={idOf}
             onChoose={choose}
           />

@@ -49,7 +49,10 @@ export function optionsForResults(
     const moreOption: SearchOption = { kind: 'more', only: expandedKind ? null : kind, label };
     const choices = shownHits.map((hit): SearchOption => ({ kind: 'hit', hit }));
     return [
-      { title: searchText.kinds[kind], choices: expandedKind || shownHits.length < hits.length ? [...choices, moreOption] : choices },
+      {
+        title: searchText.kinds[kind],
+        choices: expandedKind || shownHits.length < hits.length ? [...choices, moreOption] : choices,
+      },
     ];
   });
 }
@@ -58,7 +61,7 @@ interface Props {
   readonly id: string;
   readonly groups: readonly SearchOptionGroup[];
   readonly terms: readonly string[];
-  readonly active: SearchOption | undefined;
+  readonly activeOption: SearchOption | undefined;
   readonly idOf: (choice: SearchOption) => string;
   readonly onChoose: (choice: SearchOption) => void;
 }
@@ -80,7 +83,7 @@ export function SearchOptions({ id, groups, ...groupProps }: Props) {
 function Group({
   group,
   terms,
-  active: activeOption,
+  activeOption,
   idOf,
   onChoose,
 }: Omit<Props, 'id' | 'groups'> & { readonly group: SearchOptionGroup }) {

@@ -7,7 +7,7 @@ import styles from './SearchDialog.module.css';
  * The text above the results: any spelling correction, the glossary definition with its citation, and the number of
  * results.
  */
-export function SearchSummary({ typed: query, results }: { readonly typed: string; readonly results: SearchResults | null }) {
+export function SearchSummary({ query, results }: { readonly query: string; readonly results: SearchResults | null }) {
   if (results === null) return <div role="status" />;
   const { topic, correctedQuery, isPartialMatch, groups } = results;
   const hitCount = groups.reduce((sum, { hits }) => sum + hits.length, 0);

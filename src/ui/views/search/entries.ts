@@ -93,7 +93,10 @@ export const buildSearchEntries = ({
  */
 
 /** Returns entries for the lesson and for its steps up to `lastStepIndex`. */
-function lessonEntries({ id, title, goal, minutes, sections, steps }: Lesson, lastStepIndex: number): readonly SearchEntry[] {
+function lessonEntries(
+  { id, title, goal, minutes, sections, steps }: Lesson,
+  lastStepIndex: number,
+): readonly SearchEntry[] {
   const lesson: SearchEntry = {
     kind: 'lesson',
     id: `lesson/${id}`,

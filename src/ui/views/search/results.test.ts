@@ -37,7 +37,9 @@ describe('an exam question', () => {
     'who can win the next election',
     'Which of these servers could become leader?',
     'Which entries of these logs are guaranteed to be committed?',
-  ])('about logs finds the log editor: %s', (query) => expect(resultIdsFor(query).slice(0, 3)).toContain('act/setLogs'));
+  ])('about logs finds the log editor: %s', (query) =>
+    expect(resultIdsFor(query).slice(0, 3)).toContain('act/setLogs'),
+  );
 
   test.each([
     ['How many servers can fail in a cluster of seven?', 'lesson/sizes'],

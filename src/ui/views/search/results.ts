@@ -86,9 +86,10 @@ export function createSearch(entries: readonly SearchEntry[], concepts: readonly
     const usesKeywords = !queryNamesTopic && !fullMatches.some(({ rank }) => rank <= 3);
     const keywords = usesKeywords ? keywordsOf(terms) : [];
     const highlightedTerms = usesKeywords ? keywords : [...new Set(phrasings.flat())];
-    const rankedEntries = [...linkedEntries, ...(usesKeywords ? rankByKeywords(unlinkedEntries, keywords) : fullMatches)].sort(
-      (a, b) => a.rank - b.rank,
-    );
+    const rankedEntries = [
+      ...linkedEntries,
+      ...(usesKeywords ? rankByKeywords(unlinkedEntries, keywords) : fullMatches),
+    ].sort((a, b) => a.rank - b.rank);
     const groups = KINDS.map((kind) => {
       const entriesOfKind = rankedEntries.filter(({ entry }) => entry.kind === kind);
       const hits = entriesOfKind.map(({ entry }): SearchHit => {
@@ -166,7 +167,8 @@ function rankOf({ title, texts }: SearchEntry, phrasings: Phrasings): number {
 function excerptOf({ title, texts }: SearchEntry, phrasings: Phrasings): string {
   const [description = ''] = texts;
   const fullMatch = texts.find((text) => phrasings.some((terms) => containsAllTerms([text], terms)));
-  if (fullMatch !== undefined || phrasings.some((terms) => containsAllTerms([title], terms))) return fullMatch ?? description;
+  if (fullMatch !== undefined || phrasings.some((terms) => containsAllTerms([title], terms)))
+    return fullMatch ?? description;
   const count = (text: string) => phrasings.flat().filter((term) => containsAllTerms([text], [term])).length;
   return texts.reduce((best, text) => (count(text) > count(best) ? text : best), description);
 }

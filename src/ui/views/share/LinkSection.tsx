@@ -14,10 +14,10 @@ import styles from './share.module.css';
 export function LinkSection(props: {
   readonly opensAt: LinkStart;
   readonly onOpensAt: (opensAt: LinkStart) => void;
-  readonly linked: ShareLinkState;
+  readonly linkState: ShareLinkState;
   readonly title: string;
 }) {
-  const { opensAt, onOpensAt, linked: linkState, title } = props;
+  const { opensAt, onOpensAt, linkState, title } = props;
   const { link, isLoading } = linkState;
   const id = useId();
   const field = useRef<HTMLInputElement>(null);

@@ -26,7 +26,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
     <Dialog title={shareText.title} closeLabel={shareText.close} onClose={onClose} className={styles.dialog}>
       <div className={styles.columns}>
         <div>
-          <LinkSection opensAt={opensAt} onOpensAt={setOpensAt} linked={linkState} title={name} />
+          <LinkSection opensAt={opensAt} onOpensAt={setOpensAt} linkState={linkState} title={name} />
           <BaseUrlSection link={linkState.link} onChanged={linkState.rebuild} />
           {isShareable && <EmbedSection link={text} title={name} />}
         </div>

@@ -29,10 +29,10 @@ import { spaceTimeText } from './text.ts';
 
 interface AnnotationsProps extends AnnotatedLayerProps {
   readonly chainStrokes: readonly PlacedStroke[];
-  readonly others: readonly PlacedStroke[];
+  readonly otherStrokes: readonly PlacedStroke[];
   /** The times at the left and right edges of the viewport. */
-  readonly seenFrom: Micros;
-  readonly seenTo: Micros;
+  readonly visibleFrom: Micros;
+  readonly visibleTo: Micros;
 }
 
 /** More message glyphs than this would clutter the diagram. */
@@ -42,13 +42,13 @@ const MAX_GLYPHS = 40;
 export const Annotations = memo(function Annotations(props: AnnotationsProps) {
   const { chain, ids, layout, compact } = props;
   const fontSize = compact ? 13 : 15;
-  const { glyphs, ignored: ignoredPoints, texts, taken: occupiedBoxes } = useMemo(() => arrange(props, fontSize), [props, fontSize]);
+  const { glyphs, ignoredPoints, texts, occupiedBoxes } = useMemo(() => arrange(props, fontSize), [props, fontSize]);
   const event = chain?.event;
   const ring =
     event && (ids.includes(event.server) || isClientEvent(event)) ? diagramPointOf(props, dotOf(props, event)) : null;
   return (
     <g>
-      <LifelineCommitFlags {...props} taken={occupiedBoxes} />
+      <LifelineCommitFlags {...props} occupiedBoxes={occupiedBoxes} />
       <IgnoredRequestMarks at={ignoredPoints} radius={layout.bullet * 0.45} />
       {glyphs.map(({ placed, at, angle }) => (
         <g key={placed.stroke.id} transform={`translate(${at.x} ${at.y})`}>
@@ -62,7 +62,7 @@ export const Annotations = memo(function Annotations(props: AnnotationsProps) {
         </g>
       ))}
       {ring && <circle className={styles.ring} cx={ring.x} cy={ring.y} r={layout.bullet * 1.65} />}
-      {texts.map(({ key, text, spot: position, strong }) => (
+      {texts.map(({ key, text, position, strong }) => (
         <text
           key={key}
           className={styles.label}
@@ -82,7 +82,7 @@ export const Annotations = memo(function Annotations(props: AnnotationsProps) {
 interface Text {
   readonly key: string;
   readonly text: string;
-  readonly spot: LabelPosition;
+  readonly position: LabelPosition;
   readonly strong: boolean;
 }
 
@@ -93,14 +93,14 @@ interface Text {
 function arrange(props: AnnotationsProps, fontSize: number) {
   const {
     chainStrokes,
-    others: otherStrokes,
+    otherStrokes,
     chain,
     ids,
     layout,
     base: baseTime,
     scale,
-    seenFrom: visibleFrom,
-    seenTo: visibleTo,
+    visibleFrom,
+    visibleTo,
     at,
     viewAs,
     compact,
@@ -136,7 +136,8 @@ function arrange(props: AnnotationsProps, fontSize: number) {
   if (firstWrite !== null) obstacles.push({ ...frame, top: clientY - 4, bottom: clientY + 22 });
   if (layout.clients.length > 0) obstacles.push({ ...frame, top: rowHeight * ids.length, bottom: layout.height });
   // Reserve space for the term bullets at the left edge, the partition labels, and the note next to the playhead.
-  for (let i = 0; i < ids.length; i++) occupiedBoxes.push(boxAround({ x: frame.left + 17, y: diagramRowY(i, rowHeight) }, bulletRadius));
+  for (let i = 0; i < ids.length; i++)
+    occupiedBoxes.push(boxAround({ x: frame.left + 17, y: diagramRowY(i, rowHeight) }, bulletRadius));
   for (const { y } of props.bands)
     occupiedBoxes.push({ left: frame.left, right: frame.left + 190, top: y - 24, bottom: y - 4 });
 
@@ -175,16 +176,21 @@ function arrange(props: AnnotationsProps, fontSize: number) {
 
   const texts: Text[] = [];
   const placeLabels = (requests: readonly (LabelRequest & { readonly key: string; readonly strong: boolean })[]) =>
-    placeDiagramLabels(requests, { size: fontSize, taken: occupiedBoxes, lifelines: obstacles, frame }).forEach((position, i) => {
-      const { key, text, strong } = requests[i]!;
-      if (position && text !== '') texts.push({ key, text, spot: position, strong });
-    });
+    placeDiagramLabels(requests, { size: fontSize, taken: occupiedBoxes, lifelines: obstacles, frame }).forEach(
+      (position, i) => {
+        const { key, text, strong } = requests[i]!;
+        if (position && text !== '') texts.push({ key, text, position, strong });
+      },
+    );
   const byPriority = (a: PlacedStroke, b: PlacedStroke) =>
     labelPriorityOf(a.stroke) - labelPriorityOf(b.stroke) || Math.abs(a.b.x - nowX) - Math.abs(b.b.x - nowX);
   const visibleStrokes = otherStrokes.filter(
     (item) => item.look !== 'lost' && inView(item) && !(chain && isHeartbeatTraffic(item.stroke.kind)),
   );
-  const candidates = visibleStrokes.length <= MAX_GLYPHS ? visibleStrokes : visibleStrokes.filter(({ stroke }) => !isHeartbeatTraffic(stroke.kind));
+  const candidates =
+    visibleStrokes.length <= MAX_GLYPHS
+      ? visibleStrokes
+      : visibleStrokes.filter(({ stroke }) => !isHeartbeatTraffic(stroke.kind));
 
   const chainGlyphs = placeGlyphs([...chainStrokes].filter(inView).sort(byPriority), nowX, glyphSize, occupiedBoxes);
   placeLabels(events);
@@ -202,9 +208,14 @@ function arrange(props: AnnotationsProps, fontSize: number) {
       })),
     );
   }
-  const otherGlyphs = placeGlyphs([...candidates].sort(byPriority).slice(0, MAX_GLYPHS), nowX, glyphSize, occupiedBoxes);
+  const otherGlyphs = placeGlyphs(
+    [...candidates].sort(byPriority).slice(0, MAX_GLYPHS),
+    nowX,
+    glyphSize,
+    occupiedBoxes,
+  );
   if (!hidesLabels) placeLabels(labelsOf(otherGlyphs, glyphSize));
-  return { glyphs: [...otherGlyphs, ...chainGlyphs], ignored: ignoredPoints, texts, taken: occupiedBoxes };
+  return { glyphs: [...otherGlyphs, ...chainGlyphs], ignoredPoints, texts, occupiedBoxes };
 }
 
 /** Returns label requests for the glyphs. A round of heartbeats gets only one label. */

@@ -26,7 +26,7 @@ interface Props {
   /**
    * Whether to label each row with its side of a partition, because the sides can't be separated by a hatched band.
    */
-  readonly letters: boolean;
+  readonly showsSideLetters: boolean;
   /** Reports the focused event, so that the plot can draw a focus ring. */
   readonly onRing: (ring: DiagramEvent | null) => void;
 }
@@ -47,7 +47,7 @@ const byEvent = bisector((dot: TimelineEvent) => dot.event);
  * for each visible event. Left and right move by event. Up and down move to the adjacent row's event that is nearest in
  * time.
  */
-export const EventGrid = memo(function EventGrid({ diagram, ids, layout, letters: showsSideLetters, onRing }: Props) {
+export const EventGrid = memo(function EventGrid({ diagram, ids, layout, showsSideLetters, onRing }: Props) {
   const selected = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   const maxCells = useStore((state) => state.playing) ? MAX_CELLS_WHILE_PLAYING : MAX_CELLS;
   const rows = useMemo(() => cellsOf(diagram.dots, ids, maxCells), [diagram, ids, maxCells]);
@@ -100,7 +100,7 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, letters
             {id === CLIENT_ROW_ID ? (
               <ClientRowLabel layout={layout} />
             ) : (
-              <ServerHeader id={id} layout={layout} letters={showsSideLetters} />
+              <ServerHeader id={id} layout={layout} showsSideLetters={showsSideLetters} />
             )}
           </span>
           {(rows.get(id) ?? []).map((dot) => (
@@ -188,8 +188,12 @@ function handleKey(key: string, { row, column }: RovingCell, rows: Rows, ids: re
 }
 
 /** A row's header: the server's id inside the shape of its current role, preceded by its side of a partition. */
-const ServerHeader = memo(function ServerHeader(props: { id: number; layout: DiagramLayout; letters: boolean }) {
-  const { id, layout, letters: showsSideLetters } = props;
+const ServerHeader = memo(function ServerHeader(props: {
+  id: number;
+  layout: DiagramLayout;
+  showsSideLetters: boolean;
+}) {
+  const { id, layout, showsSideLetters } = props;
   const { role, standing, status, term, letter, selected, isUnknown } = useRowHeader(id);
   const { token: tokenRadius, gutter, row } = layout;
   return (

@@ -94,7 +94,14 @@ interface RunThumbnailProps {
 const MAX_STROKES = 400;
 
 /** Draws the whole run in rows a few pixels high, with roles, messages and partitions. */
-export const RunThumbnail = memo(function SmallRun({ ids, width, row: rowHeight, top, until, scale }: RunThumbnailProps) {
+export const RunThumbnail = memo(function SmallRun({
+  ids,
+  width,
+  row: rowHeight,
+  top,
+  until,
+  scale,
+}: RunThumbnailProps) {
   const timeline = useWholeRunTimeline(MAX_STROKES);
   const diagram = useMemo(() => diagramOf(timeline ? [{ ...timeline, to: until }] : []), [timeline, until]);
   const placement = { diagram, ids, row: rowHeight, base: 0, scale };
@@ -107,7 +114,7 @@ export const RunThumbnail = memo(function SmallRun({ ids, width, row: rowHeight,
         ))}
         <PartitionBands bands={bands} from={0} to={width / scale} scale={scale} row={rowHeight} />
         <g className={styles.strokes}>
-          <MessageStrokes strokes={placed.strokes} look="plain" ahead={false} />
+          <MessageStrokes strokes={placed.strokes} look="plain" isAhead={false} />
         </g>
         <Lifelines
           diagram={diagram}

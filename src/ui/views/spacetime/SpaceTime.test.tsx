@@ -221,7 +221,7 @@ describe('the plot', () => {
 
   test('explains the faded part when the run is already recorded past the current time', () => {
     showScene({ end: { events: 900, now: 3000 * MS } });
-    expect(plot()).toContain(spaceTimeText.known[0]);
+    expect(plot()).toContain(spaceTimeText.recordedNote[0]);
   });
 });
 
@@ -246,7 +246,13 @@ describe("the client's row", () => {
 
   test("appears in the grid with the client's status and events", () => {
     const html = renderToStaticMarkup(
-      <EventGrid diagram={diagramWithWrite} ids={[...IDS, CLIENT_ROW_ID]} layout={layout} letters={false} onRing={() => {}} />,
+      <EventGrid
+        diagram={diagramWithWrite}
+        ids={[...IDS, CLIENT_ROW_ID]}
+        layout={layout}
+        showsSideLetters={false}
+        onRing={() => {}}
+      />,
     );
     expect(html).toContain('Client, sent q=1 to S1, no response yet.');
     expect(html).toContain('Event 143 at the client, 1.280 s.');
@@ -257,7 +263,9 @@ describe("the client's row", () => {
 
 describe('the grid', () => {
   const html = () =>
-    renderToStaticMarkup(<EventGrid diagram={diagram} ids={IDS} layout={layout} letters={false} onRing={() => {}} />);
+    renderToStaticMarkup(
+      <EventGrid diagram={diagram} ids={IDS} layout={layout} showsSideLetters={false} onRing={() => {}} />,
+    );
 
   test('has one tab stop, a row for each server and a cell for each event', () => {
     expect(count(html(), /tabindex="0"/g)).toBe(1);
@@ -277,7 +285,7 @@ describe('the grid', () => {
 });
 
 test('"Zoom to causes" is enabled only when an event is selected', () => {
-  const html = () => renderToStaticMarkup(<SpaceTimeToolbar headline={false} />);
+  const html = () => renderToStaticMarkup(<SpaceTimeToolbar isInHeadline={false} />);
   expect(html()).toContain('aria-disabled="true"');
   showScene({ selection: { kind: 'event', event: 140 } });
   expect(html()).not.toContain('aria-disabled="true"');

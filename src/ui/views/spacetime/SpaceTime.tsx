@@ -107,8 +107,12 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
     const time = baseTime + point.x / scale;
     const { y: rowCenterY } = diagramPointOf({ ids, layout, base: baseTime, scale }, { server, at: time });
     const onRow = Math.abs(point.y - rowCenterY) < Math.max(HIT_RADIUS, layout.row * 0.2);
-    const nearbyEvents = diagram.dots.filter((dot) => dot.server === server && Math.abs(dot.at - time) * scale < HIT_RADIUS);
-    const event = onRow ? nearbyEvents.sort((a, b) => Math.abs(a.at - time) - Math.abs(b.at - time))[0]?.event : undefined;
+    const nearbyEvents = diagram.dots.filter(
+      (dot) => dot.server === server && Math.abs(dot.at - time) * scale < HIT_RADIUS,
+    );
+    const event = onRow
+      ? nearbyEvents.sort((a, b) => Math.abs(a.at - time) - Math.abs(b.at - time))[0]?.event
+      : undefined;
     const message = event === undefined ? placedStrokeAt(placedStrokes.strokes, point, HIT_RADIUS)?.stroke : undefined;
     const arrival = message && message.end !== 'flying' ? message.endedBy : undefined;
     return { event: event ?? arrival, message, server, onRow, time };
@@ -140,17 +144,38 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
       data-bare={bare || undefined}
       data-picture="spaceTime"
     >
-      <div className={styles.toolbar}>{bare ? <BackToNow look="plain" /> : <SpaceTimeToolbar headline={false} />}</div>
+      <div className={styles.toolbar}>
+        {bare ? <BackToNow look="plain" /> : <SpaceTimeToolbar isInHeadline={false} />}
+      </div>
       <div ref={scroller} className={styles.scroller} {...pointer}>
         <div className={styles.canvas} style={{ height: layout.height }} data-story={chain !== null || undefined}>
           <SpaceTimePlot
-            {...{ diagram, ids, layout, base: baseTime, scale, viewAs, bands, chain, at: currentTime, compact, bare, firstWrite }}
+            {...{
+              diagram,
+              ids,
+              layout,
+              base: baseTime,
+              scale,
+              viewAs,
+              bands,
+              chain,
+              at: currentTime,
+              compact,
+              bare,
+              firstWrite,
+            }}
             placed={placedStrokes}
             axis={axis}
             fixedOrigin={fixedOrigin}
             focusRing={focusRing}
           />
-          <EventGrid diagram={diagram} ids={rows} layout={layout} letters={showsSideLetters} onRing={setFocusRing} />
+          <EventGrid
+            diagram={diagram}
+            ids={rows}
+            layout={layout}
+            showsSideLetters={showsSideLetters}
+            onRing={setFocusRing}
+          />
           {clients.length > 0 && (
             <ClientRows
               rows={clients.length}

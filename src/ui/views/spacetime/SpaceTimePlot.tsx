@@ -43,7 +43,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
   const { ground, past, pastStrip, future, futureStrip, whole, line } = useStrips(props);
   const end = useStore((state) => state.end.now);
   const hasRecordedFuture = useStore((state) => !state.playing && state.events < state.end.events);
-  const { chainStrokes, others: otherStrokes, faint } = useMemo(
+  const { chainStrokes, otherStrokes, faint } = useMemo(
     () => groupStrokes(placed.strokes, chain, viewAs, at),
     [placed, chain, viewAs, at],
   );
@@ -66,9 +66,9 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
   );
   const strokeLayers = (isAhead: boolean) => (
     <>
-      <MessageStrokes strokes={faint} look="unknown" ahead={isAhead} />
-      <MessageStrokes strokes={otherStrokes} look={isChainVisible ? 'faint' : 'plain'} ahead={isAhead} />
-      <MessageStrokes strokes={chainStrokes} look="chain" ahead={isAhead} />
+      <MessageStrokes strokes={faint} look="unknown" isAhead={isAhead} />
+      <MessageStrokes strokes={otherStrokes} look={isChainVisible ? 'faint' : 'plain'} isAhead={isAhead} />
+      <MessageStrokes strokes={chainStrokes} look="chain" isAhead={isAhead} />
     </>
   );
   return (
@@ -113,9 +113,9 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
         <Annotations
           {...annotationProps}
           chainStrokes={chainStrokes}
-          others={otherStrokes}
-          seenFrom={visibleFrom}
-          seenTo={visibleTo}
+          otherStrokes={otherStrokes}
+          visibleFrom={visibleFrom}
+          visibleTo={visibleTo}
         />
         {focus && <circle className={styles.focus} cx={focus.x} cy={focus.y} r={layout.bullet * 1.3} />}
       </SlidingStrip>
@@ -125,7 +125,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           ids={ids}
           clientY={clientY}
           width={width}
-          behind={hasRecordedFuture}
+          hasRecordedFuture={hasRecordedFuture}
           compact={compact}
           hasRoomForNote={(visibleTo - at) * scale > NOTE_WIDTH}
         />
@@ -183,13 +183,13 @@ function PartitionLabels({
 interface NowLineProps extends Pick<SpaceTimePlotProps, 'layout' | 'ids' | 'compact'> {
   readonly width: number;
   readonly clientY: number | null;
-  readonly behind: boolean;
+  readonly hasRecordedFuture: boolean;
   /** Whether the note fits to the right of the playhead. */
   readonly hasRoomForNote: boolean;
 }
 
 /** Draws the playhead, the dotted rows after it, and a note that explains them. */
-function NowLine({ layout, ids, clientY, width, behind: hasRecordedFuture, compact, hasRoomForNote }: NowLineProps) {
+function NowLine({ layout, ids, clientY, width, hasRecordedFuture, compact, hasRoomForNote }: NowLineProps) {
   const { header: headerHeight, row: rowHeight, height } = layout;
   const clock = useStore((state) => formatClock(state.clock));
   const manual = useStore((state) => state.manual);
@@ -207,7 +207,12 @@ function NowLine({ layout, ids, clientY, width, behind: hasRecordedFuture, compa
       </text>
       {!compact && hasRoomForNote && (
         <text className={styles.note} x="18" y={headerHeight + 12}>
-          {(hasRecordedFuture ? spaceTimeText.known : manual ? spaceTimeText.chosen : spaceTimeText.ahead).map((text, i) => (
+          {(hasRecordedFuture
+            ? spaceTimeText.recordedNote
+            : manual
+              ? spaceTimeText.manualClockNote
+              : spaceTimeText.futureNote
+          ).map((text, i) => (
             <tspan key={text} x="18" dy={i * 18}>
               {text}
             </tspan>
@@ -247,5 +252,5 @@ function groupStrokes(strokes: readonly PlacedStroke[], chain: HighlightedChain 
     else if (chain && isInChain(chain, placed.stroke)) chainStrokes.push(placed);
     else otherStrokes.push(placed);
   }
-  return { chainStrokes, others: otherStrokes, faint };
+  return { chainStrokes, otherStrokes, faint };
 }

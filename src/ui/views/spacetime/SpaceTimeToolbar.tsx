@@ -8,7 +8,7 @@ const selectPanned = (viewport: { readonly window: unknown }) => viewport.window
 const selectCollapsed = (viewport: { readonly collapsed: boolean }) => viewport.collapsed;
 
 /** The diagram's view controls. They are in the headline if it has room, and above the diagram otherwise. */
-export function SpaceTimeToolbar({ headline: isInHeadline }: { readonly headline: boolean }) {
+export function SpaceTimeToolbar({ isInHeadline }: { readonly isInHeadline: boolean }) {
   const selection = useStore((state) => state.selection);
   const collapsed = useDiagramViewport(selectCollapsed);
   const look = isInHeadline ? 'headline' : 'plain';

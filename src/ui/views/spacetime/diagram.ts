@@ -96,7 +96,8 @@ export function diagramOf(timelines: readonly TimelineData[]): SpaceTimeData {
     for (const cut of timeline.partitions) cuts.set(cut.at, cut);
     for (const mark of timeline.marks) marks.set(`${mark.event} ${mark.kind}`, mark);
     for (const dot of timeline.events) dots.set(dot.event, dot);
-    for (const { server, pieces } of timeline.tracks) piecesByServer.set(server, [...(piecesByServer.get(server) ?? []), pieces]);
+    for (const { server, pieces } of timeline.tracks)
+      piecesByServer.set(server, [...(piecesByServer.get(server) ?? []), pieces]);
   }
   return {
     from: timelines[0]?.from ?? 0,
@@ -145,7 +146,11 @@ export function useDiagram(): { readonly diagram: SpaceTimeData; readonly tile: 
       const previousTiles = latestTiles.current;
       const areTilesEqual = areSameTiles(fetchedTiles.tiles, previousTiles.tiles);
       // After a zoom, keep the old tiles until the new ones arrive.
-      if ((areTilesEqual && fetchedTiles.at === previousTiles.at) || (fetchedTiles.tiles.length === 0 && previousTiles.tiles.length > 0)) return;
+      if (
+        (areTilesEqual && fetchedTiles.at === previousTiles.at) ||
+        (fetchedTiles.tiles.length === 0 && previousTiles.tiles.length > 0)
+      )
+        return;
       latestTiles.current = areTilesEqual ? { ...fetchedTiles, tiles: previousTiles.tiles } : fetchedTiles;
       setFetchedTiles(latestTiles.current);
     };
@@ -176,7 +181,17 @@ interface PlacingInput extends Omit<StrokePlacementInput, 'strokes' | 'rowY' | '
 }
 
 /** Computes the positions of partitions, messages and collapsed heartbeats. */
-export function useStrokePlacement({ diagram, ids, row: rowHeight, clientY, base: baseTime, scale, fold: foldsHeartbeats, tick: tickHeight, next: nextStepTime }: PlacingInput) {
+export function useStrokePlacement({
+  diagram,
+  ids,
+  row: rowHeight,
+  clientY,
+  base: baseTime,
+  scale,
+  fold: foldsHeartbeats,
+  tick: tickHeight,
+  next: nextStepTime,
+}: PlacingInput) {
   const bands = useMemo(() => partitionBandsOf(diagram.cuts, ids, rowHeight), [diagram, ids, rowHeight]);
   const placed = useMemo(() => {
     const rowY = (server: number, client = 0) =>

@@ -91,7 +91,7 @@ const FLAG_SIZE = 13;
 
 interface CommitsProps extends DiagramLayerProps {
   /** The areas occupied by glyphs and labels that have priority. */
-  readonly taken: readonly Box[];
+  readonly occupiedBoxes: readonly Box[];
 }
 
 /** Draws a flag wherever a server advanced its commitIndex, labeled with the index if there is room. */
@@ -102,7 +102,7 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
   base: baseTime,
   scale,
   viewAs,
-  taken: occupiedBoxes,
+  occupiedBoxes,
 }: CommitsProps) {
   const commits = diagram.dots.filter((dot) => isCommitEvent(dot) && ids.includes(dot.server));
   const labeledCommits = commits.length <= MAX_LABELED_FLAGS ? commits : [];

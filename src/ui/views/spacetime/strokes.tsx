@@ -19,11 +19,11 @@ interface StrokesProps {
    */
   readonly look: 'plain' | 'faint' | 'unknown' | 'chain';
   /** Whether this layer is to the right of the playhead, where all messages are dotted. */
-  readonly ahead: boolean;
+  readonly isAhead: boolean;
 }
 
 /** Draws messages, with a cross where a message was lost. */
-export const MessageStrokes = memo(function MessageStrokes({ strokes, look, ahead: isAhead }: StrokesProps) {
+export const MessageStrokes = memo(function MessageStrokes({ strokes, look, isAhead }: StrokesProps) {
   const paths = useMemo(() => strokePaths(strokes), [strokes]);
   const crosses = useMemo(() => strokeCrosses(strokes), [strokes]);
   return (
@@ -74,7 +74,10 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
   const selectedServer = useStore(selectServer) || (chain?.event?.server ?? 0);
   const runningTimer = useRunningTimer(selectedServer, at);
   const timers = useMemo(
-    () => [...(chain ? [...chain.events.values()].flatMap(expiredTimers) : []), ...(runningTimer ? [runningTimer] : [])],
+    () => [
+      ...(chain ? [...chain.events.values()].flatMap(expiredTimers) : []),
+      ...(runningTimer ? [runningTimer] : []),
+    ],
     [chain, runningTimer],
   );
   return timers
@@ -85,7 +88,9 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
       return (
         <g key={`${server} ${setAt}`} className={styles.timer}>
           <path d={`M${x0},${y - 5}v5H${Math.max(x0, Math.min(x1, (at - baseTime) * scale))}`} />
-          {!expired && <path className={styles.timerAhead} d={`M${Math.max(x0, (at - baseTime) * scale)},${y}H${x1}`} />}
+          {!expired && (
+            <path className={styles.timerAhead} d={`M${Math.max(x0, (at - baseTime) * scale)},${y}H${x1}`} />
+          )}
           <path d={`M${x1},${y}v-7m-3,4l3,-4l3,4`} />
           {layout.row >= 60 && chain === null && (
             <>

@@ -119,7 +119,14 @@ describe('a tile', () => {
 });
 
 test('the header labels faults and key events, except on a phone', () => {
-  const headerProps = { tiles: [tile], bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195 };
+  const headerProps = {
+    tiles: [tile],
+    bookmarks: [],
+    scale: props.scale,
+    base: timeline.from,
+    height: 26,
+    rowsHeight: 195,
+  };
   const html = renderToStaticMarkup(<TimelineHeader {...headerProps} flag={null} hidesLabels={false} />);
   expect(html).toContain('Partition');
   expect(html).toContain('S4 times out');
@@ -137,14 +144,22 @@ test("an action's label names its target or its range", () => {
 });
 
 test('only faults are drawn in the danger color', () => {
-  const headerProps = { bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195, flag: null };
+  const headerProps = {
+    bookmarks: [],
+    scale: props.scale,
+    base: timeline.from,
+    height: 26,
+    rowsHeight: 195,
+    flag: null,
+  };
   const renderCommand = (name: CommandName) => {
     const marks = [{ at: 1104 * MS, event: 50, server: 0, kind: 'command', name, args: { sides: [[1, 2]] } } as const];
     return renderToStaticMarkup(
       <TimelineHeader {...headerProps} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} hidesLabels />,
     );
   };
-  for (const name of ['crash', 'partition', 'drop'] as const) expect(renderCommand(name)).not.toContain('_userCommand_');
+  for (const name of ['crash', 'partition', 'drop'] as const)
+    expect(renderCommand(name)).not.toContain('_userCommand_');
   for (const name of ['deliver', 'restart', 'healAll', 'setClock'] as const)
     expect(renderCommand(name)).toContain('_userCommand_');
 });
@@ -158,7 +173,14 @@ test('among many closely spaced actions, a crash keeps its label and its guide l
   const marks = deliveries.map((mark) =>
     mark.event === 7 ? ({ ...mark, name: 'crash', args: { server: 2 } } as const) : { ...mark, args: {} },
   );
-  const headerProps = { bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195, flag: null };
+  const headerProps = {
+    bookmarks: [],
+    scale: props.scale,
+    base: timeline.from,
+    height: 26,
+    rowsHeight: 195,
+    flag: null,
+  };
   const text = renderToStaticMarkup(
     <TimelineHeader {...headerProps} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} hidesLabels={false} />,
   );
@@ -177,7 +199,7 @@ test('commits are drawn as flags below the leader, with the index if there is ro
 
 describe('the grid', () => {
   const html = () =>
-    renderToStaticMarkup(<TimelineGrid rows={rows} tiles={[tile]} letters={false} onRing={() => {}} />);
+    renderToStaticMarkup(<TimelineGrid rows={rows} tiles={[tile]} showsSideLetters={false} onRing={() => {}} />);
 
   test('describes each role, mark and commit in a sentence', () => {
     expect(html()).toContain('S4, candidate in term 4, starting at 1.270 s.');

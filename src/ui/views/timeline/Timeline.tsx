@@ -148,27 +148,27 @@ function FullTimeline() {
             {timelineText.backToNow}
           </Button>
         )}
-        <TimelineGrid rows={rows} tiles={tiles} letters={showsSideLetters} onRing={setFocusRing} />
+        <TimelineGrid rows={rows} tiles={tiles} showsSideLetters={showsSideLetters} onRing={setFocusRing} />
         <Clients layout={layout} time={time} />
         {layout.axis >= 20 && (
           <div className={styles.zoom}>
             <ZoomButton
               label={timelineText.widen}
-              sign="M4,8h8"
-              off={step >= WINDOW_STEPS.length - 1}
+              iconPath="M4,8h8"
+              isDisabled={step >= WINDOW_STEPS.length - 1}
               onClick={() => onZoom(1, time.nowX)}
             />
             <ZoomButton
               label={timelineText.narrow}
-              sign="M4,8h8M8,4v8"
-              off={step <= 0}
+              iconPath="M4,8h8M8,4v8"
+              isDisabled={step <= 0}
               onClick={() => onZoom(-1, time.nowX)}
             />
             {canFold && (
               <ZoomButton
                 label={timelineText.fold}
-                sign="M4,6l4,4l4,-4"
-                off={false}
+                iconPath="M4,6l4,4l4,-4"
+                isDisabled={false}
                 onClick={() => actions.setTimelineUnfolded(false)}
               />
             )}
@@ -199,12 +199,17 @@ function Clients({ layout, time }: { readonly layout: RowLayout; readonly time: 
   return <ClientRows rows={clients} row={clientRow} {...placement} scale={time.scale} left={getLeftEdge} />;
 }
 
-function ZoomButton(props: { label: string; sign: string; off: boolean; onClick: () => void }) {
-  const { label, sign: iconPath, off: isDisabled, onClick } = props;
+function ZoomButton(props: { label: string; iconPath: string; isDisabled: boolean; onClick: () => void }) {
+  const { label, iconPath, isDisabled, onClick } = props;
   const { handlers, tip } = useTooltip(label);
   return (
     <>
-      <button type="button" aria-label={label} {...handlers} {...(isDisabled ? { 'aria-disabled': true } : { onClick })}>
+      <button
+        type="button"
+        aria-label={label}
+        {...handlers}
+        {...(isDisabled ? { 'aria-disabled': true } : { onClick })}
+      >
         <svg width="16" height="16" fill="none" aria-hidden="true">
           <path d={iconPath} stroke="currentColor" strokeWidth="2" />
         </svg>
@@ -265,7 +270,15 @@ export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { rea
         <TermBullet term={term} size={20} />
         {leader === 0 ? timelineText.noLeader : timelineText.leader(leader)}
       </div>
-      <TimelinePlot rows={rows} time={time} tiles={leaderTiles} rings={NO_RINGS} chain={null} onZoom={noop} onRound={noop} />
+      <TimelinePlot
+        rows={rows}
+        time={time}
+        tiles={leaderTiles}
+        rings={NO_RINGS}
+        chain={null}
+        onZoom={noop}
+        onRound={noop}
+      />
       <Clients layout={layout} time={time} />
     </section>
   );

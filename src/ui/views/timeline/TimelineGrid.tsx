@@ -21,7 +21,7 @@ const MAX_COMMITS_WHILE_PLAYING = 12;
 interface Props {
   readonly rows: ServerRows;
   readonly tiles: readonly TimelineTile[];
-  readonly letters: boolean;
+  readonly showsSideLetters: boolean;
   /** Reports the focused cell, so that the plot can draw a focus ring. */
   readonly onRing: (ring: TimelineRing | null) => void;
 }
@@ -31,7 +31,7 @@ interface Props {
  * period and each commit in view, are invisible, because the plot draws them and their focus ring. The first row
  * contains the header's marks.
  */
-export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, letters: showsSideLetters, onRing }: Props) {
+export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideLetters, onRing }: Props) {
   const { layout, ids } = rows;
   const bookmarks = useBranchBookmarks();
   const maxCommits = useStore((state) => state.playing) ? MAX_COMMITS_WHILE_PLAYING : MAX_COMMITS;

@@ -107,7 +107,8 @@ export const TimelinePlot = memo(function TimelinePlot({
   const strips = useTranslateX(STRIPS, getOffsets);
   const pointer = useTimelinePointer(
     time,
-    ({ x, y }) => seekToClicked({ at: getTimeAtX(x, time), y: y - headerHeight, tiles, ids, row: rowHeight, scale, bookmarks }),
+    ({ x, y }) =>
+      seekToClicked({ at: getTimeAtX(x, time), y: y - headerHeight, tiles, ids, row: rowHeight, scale, bookmarks }),
     onZoom,
   );
 
@@ -212,7 +213,9 @@ export const TimelinePlot = memo(function TimelinePlot({
         style={{ left: 0, width: OVERLAY_RANGE.before + OVERLAY_RANGE.after }}
       >
         <SlidingStrip moving={strips.justStrip}>
-          {headerHeight > 0 && <HeaderMarks tiles={tiles} base={baseTime} scale={scale} height={headerHeight} until={until} />}
+          {headerHeight > 0 && (
+            <HeaderMarks tiles={tiles} base={baseTime} scale={scale} height={headerHeight} until={until} />
+          )}
           <g transform={`translate(0 ${headerHeight})`}>
             {overlayTiles.map((tile) => (
               <TileMarks key={tile.index} {...tileProps(tile)} until={(until - tile.from) * scale + 0.5} />

@@ -49,7 +49,15 @@ export const DimmedRows = memo(function DimmedRows(props: {
     <svg className={lines.still} width={width} height={height}>
       {ids.map(
         (id, i) =>
-          id !== viewAs && <rect key={id} className={styles.unseen} y={headerHeight + i * rowHeight} width={width} height={rowHeight} />,
+          id !== viewAs && (
+            <rect
+              key={id}
+              className={styles.unseen}
+              y={headerHeight + i * rowHeight}
+              width={width}
+              height={rowHeight}
+            />
+          ),
       )}
     </svg>
   );

@@ -40,10 +40,13 @@ export const TimelineCommitFlags = memo(function TimelineCommitFlags({
   const { lines, labels } = useMemo(() => {
     const flags = commitsOf(tiles).flatMap(({ event, server, at, index }) => {
       const y = timelineRowY(ids, rowHeight, server);
-      return y === undefined ? [] : [{ event, server, index, x: (at - baseTime) * scale, y: y + leaderBarHalfHeight(rowHeight) }];
+      return y === undefined
+        ? []
+        : [{ event, server, index, x: (at - baseTime) * scale, y: y + leaderBarHalfHeight(rowHeight) }];
     });
     const maxLabelWidth = Math.max(0, ...flags.map(({ index }) => textWidth(`${index}`, FONT_SIZE)));
-    const labeledIndexes = rowHeight < MIN_LABELED_ROW ? new Set<number>() : chooseLabeledFlags(flags, maxLabelWidth + 12);
+    const labeledIndexes =
+      rowHeight < MIN_LABELED_ROW ? new Set<number>() : chooseLabeledFlags(flags, maxLabelWidth + 12);
     return {
       lines: segmentsPath(flags.map(({ x, y }) => ({ a: { x, y }, b: { x, y: y + FLAG_HEIGHT } }))),
       labels: flags.filter((_, i) => labeledIndexes.has(i)),
@@ -74,10 +77,10 @@ interface RingsProps extends Pick<TimelineLayerProps, 'base' | 'scale' | 'row'> 
 }
 
 /** Draws the focus and selection rings. */
-export const TimelineRings = memo(function TimelineRings({ rings, base: baseTime, scale, row }: RingsProps) {
+export const TimelineRings = memo(function TimelineRings({ rings, base: baseTime, scale, row: rowHeight }: RingsProps) {
   return rings.map((ring) => {
     const x = (ring.at - baseTime) * scale;
-    const y = ring.row < 0 ? -13 : (ring.row + 0.5) * row;
+    const y = ring.row < 0 ? -13 : (ring.row + 0.5) * rowHeight;
     if (ring.until === undefined)
       return <circle key={ring.key} className={styles.ring} cx={x} cy={y} r={ring.row < 0 ? 11 : 13} />;
     return (
@@ -85,9 +88,9 @@ export const TimelineRings = memo(function TimelineRings({ rings, base: baseTime
         key={ring.key}
         className={styles.ring}
         x={x}
-        y={y - row / 2 + 3}
+        y={y - rowHeight / 2 + 3}
         width={Math.max(8, (ring.until - ring.at) * scale)}
-        height={row - 6}
+        height={rowHeight - 6}
         rx="5"
       />
     );
@@ -105,7 +108,7 @@ const selectFork = ({ branch, branches, comparedBranch }: State): Micros => {
   return otherBranch?.parent === branch ? otherBranch.fork.now : -1;
 };
 
-/** Draws a vertical line where the compared branches diverge. `base` is the time at x = 0. */
+/** Draws a vertical line where the compared branches diverge. The `base` prop is the time at x = 0. */
 export const ForkLine = memo(function ForkLine(props: { base: Micros; scale: number; height: number }) {
   const { base: baseTime, scale, height } = props;
   const fork = useStore(selectFork);
@@ -126,7 +129,7 @@ export const CausalChainOverlay = memo(function CausalChainOverlay(
           sentAt >= tile.from && sentAt < tile.to && events.has(sentBy) && (endedBy < 0 || events.has(endedBy)),
       ),
     );
-    // Positions are relative to `base`, like everything else in the strip.
+    // Positions are relative to `baseTime`, like everything else in the strip.
     const range = { from: baseTime, to: tiles.at(-1)?.to ?? 0, scale };
     return layOutTileStrokes(strokes, range, (server) => timelineRowY(ids, rowHeight, server)).paths;
   }, [chain, tiles, baseTime, scale, ids, rowHeight]);
@@ -154,7 +157,7 @@ export function useSelectedEventChain(): readonly EventRow[] | null {
   const query = useMemo((): ExplanationQuery | null => (event < 0 ? null : { about: 'event', event }), [event]);
   const explanation = useWorkerQuery(actions.fetchExplanation, query);
   return useMemo(
-    () => (explanation ? [...explanation.causes.map(({ row: rowHeight }) => rowHeight), ...explanation.effects] : null),
+    () => (explanation ? [...explanation.causes.map(({ row }) => row), ...explanation.effects] : null),
     [explanation],
   );
 }

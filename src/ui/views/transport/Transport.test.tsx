@@ -62,7 +62,8 @@ describe('the More menu', () => {
   });
 
   test('explains why the bookmark and branch lists are unavailable', () => {
-    const unavailableReason = (id: string) => moreMenuItems(useStore.getState(), false).find((item) => item.id === id)?.unavailable;
+    const unavailableReason = (id: string) =>
+      moreMenuItems(useStore.getState(), false).find((item) => item.id === id)?.unavailable;
     expect(unavailableReason('bookmarks')).toBe(transportText.noBookmarks);
     expect(unavailableReason('branches')).toBe(transportText.noBranches);
     showScene({ bookmarks: [{ id: 1, branch: 1, moment: { events: 1, now: 1 }, note: '' }] });

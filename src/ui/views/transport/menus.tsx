@@ -19,7 +19,11 @@ function MenuButton(props: {
   readonly children: ReactNode;
 }) {
   const { label, className, getItems, children } = props;
-  const [openMenu, setOpenMenu] = useState<{ readonly items: readonly ActionItem[]; readonly x: number; readonly y: number }>();
+  const [openMenu, setOpenMenu] = useState<{
+    readonly items: readonly ActionItem[];
+    readonly x: number;
+    readonly y: number;
+  }>();
   const close = () => setOpenMenu(undefined);
   return (
     <>

@@ -15,8 +15,8 @@ const DELIVERY_MODES = (['single', 'overlap'] as const).map((value) => ({
 }));
 
 /**
- * The fields for the search bounds and the message delivery mode. The `flights` bound limits how far message exchanges
- * may overlap, and 0 means that they happen one at a time.
+ * The fields for the search bounds and the message delivery mode. The `flights` bound is the number of messages that
+ * may stay in flight between steps, so 0 means that no message is delayed.
  */
 export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) {
   const deliveryMode = bounds.flights === 0 ? 'single' : 'overlap';

@@ -134,7 +134,8 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
         row(
           winWithoutEntryQuery(server),
           <>
-            Can {serverField(winWithoutEntryQuery)} win without entry {entryField(queryFormText.lacking, (value) => winWithoutEntryQuery(server, value))}?
+            Can {serverField(winWithoutEntryQuery)} win without entry{' '}
+            {entryField(queryFormText.lacking, (value) => winWithoutEntryQuery(server, value))}?
           </>,
         )}
       {question.kind === 'wins' &&

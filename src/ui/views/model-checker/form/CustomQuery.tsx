@@ -61,7 +61,11 @@ export function CustomQuery({ question, size }: { readonly question: ModelCheckQ
         </SelectField>
       </label>
       {goal.kind === 'condition' && (
-        <Params condition={goal.condition} size={size} onChange={(condition) => set({ ...goal, condition }, exclusion)} />
+        <Params
+          condition={goal.condition}
+          size={size}
+          onChange={(condition) => set({ ...goal, condition }, exclusion)}
+        />
       )}
       {goal.kind === 'expect' && (
         <ParsedField

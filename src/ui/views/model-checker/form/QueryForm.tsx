@@ -22,7 +22,11 @@ const SMALL_CLUSTER_START = { kind: 'small' } as const;
 /** The form for the starting state, the question and the bounds. Enter starts the search. */
 export function QueryForm({ form, hasSearched }: { readonly form: ModelCheckForm; readonly hasSearched: boolean }) {
   const { start, cluster, unsafe: disabledRules } = form;
-  const startLabels = { moment: queryFormText.thisMoment, small: startText(SMALL_CLUSTER_START), [start.kind]: startText(start) };
+  const startLabels = {
+    moment: queryFormText.thisMoment,
+    small: startText(SMALL_CLUSTER_START),
+    [start.kind]: startText(start),
+  };
   return (
     <form className={styles.form} aria-label={queryFormText.form} onSubmit={submit}>
       <div className={styles.fields}>

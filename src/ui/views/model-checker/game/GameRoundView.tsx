@@ -70,7 +70,11 @@ export function GameRoundView({ round }: { readonly round: GameRound }) {
         <p role="status">{search && !areAllRulesOn ? hintText(search) : !isBroken && gameText.within(round)}</p>
       </div>
       {canContinue && (
-        <Choices key={run.steps.length} round={round} hint={areAllRulesOn ? undefined : search?.found?.steps[run.steps.length]} />
+        <Choices
+          key={run.steps.length}
+          round={round}
+          hint={areAllRulesOn ? undefined : search?.found?.steps[run.steps.length]}
+        />
       )}
       {areAllRulesOn && search && <CheckerResult search={search} />}
     </section>

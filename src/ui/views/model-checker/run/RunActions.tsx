@@ -24,7 +24,11 @@ export function RunActions(foundRun: TitledFoundRun) {
           <icons.Play />
           {runPictureText.play}
         </Button>
-        <Button onClick={({ detail: clickCount }) => clickCount < 2 && void foundRunActions.present(foundRun).then(setProblem)}>
+        <Button
+          onClick={({ detail: clickCount }) =>
+            clickCount < 2 && void foundRunActions.present(foundRun).then(setProblem)
+          }
+        >
           {runPictureText.present}
         </Button>
         <Button

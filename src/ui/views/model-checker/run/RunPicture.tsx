@@ -59,7 +59,13 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
       );
     return (
       <label key={i} className={styles.step}>
-        <input type="radio" name={radioGroupName} checked={i === explainedStep} readOnly onClick={() => selectStep(i)} />
+        <input
+          type="radio"
+          name={radioGroupName}
+          checked={i === explainedStep}
+          readOnly
+          onClick={() => selectStep(i)}
+        />
         <b>
           {i + 1} {i === keyStep?.step && !board && <small>{runPictureText.keyStep}</small>}
         </b>{' '}

@@ -71,8 +71,12 @@ export function StepDiagram(props: {
           request.term,
         )}
       {request && wasDelayed && mark(REQUEST_SENT_X, halfRowToward(request.from, request.to), IN_FLIGHT_MARK)}
-      {reply && <g strokeDasharray="4 3">{stroke(REQUEST_ARRIVES_X, reply.from, REPLY_ARRIVES_X, reply.to, reply.term)}</g>}
-      {'answer' in choice && choice.answer === 'late' && partialMessage(REQUEST_ARRIVES_X, choice.flight.to, choice.flight.from, false)}
+      {reply && (
+        <g strokeDasharray="4 3">{stroke(REQUEST_ARRIVES_X, reply.from, REPLY_ARRIVES_X, reply.to, reply.term)}</g>
+      )}
+      {'answer' in choice &&
+        choice.answer === 'late' &&
+        partialMessage(REQUEST_ARRIVES_X, choice.flight.to, choice.flight.from, false)}
       {(choice.do === 'send' || choice.do === 'lose') &&
         partialMessage(REQUEST_SENT_X, choice.flight.from, choice.flight.to, choice.do === 'lose')}
       {after.servers.map((server, i) => (
