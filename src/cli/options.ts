@@ -25,7 +25,7 @@ export class UsageError extends Error {
 export const DEFAULT_PAGE_URL = 'http://localhost:5173/';
 
 export interface ParsedArguments {
-  readonly names: readonly string[];
+  readonly positionals: readonly string[];
   /** The value of each option by name. Undefined if the option was not given. */
   readonly values: Readonly<Partial<Record<string, string>>>;
   /** The names of the given options that take no value. */
@@ -54,7 +54,7 @@ export function readOptions(
     .filter(([name]) => knownOptions.includes(name))
     .map(([name, optionValues]) => [name, mergeValues(name, optionValues as string[], terminal)]);
   return {
-    names: positionals,
+    positionals,
     values: Object.fromEntries(mergedEntries),
     flags: new Set(knownFlags.filter((name) => name in values)),
   };

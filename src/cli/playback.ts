@@ -28,7 +28,7 @@ export interface PlayedInput {
 export interface PlayOverrides {
   readonly seed?: number | undefined;
   /** Replaces the initial protocol options: these are turned on, and all others are turned off. */
-  readonly on?: readonly OptionId[] | undefined;
+  readonly enabledOptions?: readonly OptionId[] | undefined;
   /** Extends the run to this time, if it would otherwise end earlier. */
   readonly until?: Micros | undefined;
   /** A homework task, whose expected violations replace those of the input. */
@@ -42,7 +42,7 @@ const DEFAULT_EXTRA_TIME: Micros = 5_000_000;
 
 export function playInput(
   source: CliInput,
-  { seed, on: enabledOptions, until, task, onProgress }: PlayOverrides = {},
+  { seed, enabledOptions, until, task, onProgress }: PlayOverrides = {},
 ): PlayedInput {
   const start = source.kind === 'scenario' ? source.scenario.start : source.run;
   const switches = enabledOptions && Object.fromEntries(OPTIONS.map(({ id }) => [id, enabledOptions.includes(id)]));

@@ -23,13 +23,15 @@ export function anomalyOf(register: Register, conflict: readonly OperationInterv
 
   /** Whether the modified history is linearizable up to and including the first wrong result. */
   const isExplainedBy = (modifiedHistory: readonly HistoryOperation[]): boolean => {
-    if (budget.left <= 0) return false;
+    if (budget.stepsLeft <= 0) return false;
     budget.spend(STEPS_PER_OPERATION * modifiedHistory.length);
     const modifiedRegister = createRegister(modifiedHistory, [...modifiedHistory.keys()], register.initial);
-    const trustedIntervals = modifiedRegister.answered.filter(
+    const trustedIntervals = modifiedRegister.answeredIntervals.filter(
       ({ index }) => index < pastIntervals.length && byReturn(pastIntervals[index]!, failingInterval) <= 0,
     );
-    return decideRegister(modifiedRegister, trustedIntervals, budget.part(budget.left / 2)).outcome === 'possible';
+    return (
+      decideRegister(modifiedRegister, trustedIntervals, budget.subBudget(budget.stepsLeft / 2)).outcome === 'possible'
+    );
   };
 
   const missedInterval = conflict.findLast(
@@ -84,7 +86,7 @@ function wrote({ precondition }: Register, write: OperationInterval, read: Opera
   const observedValue = precondition(read.answer, ANYTHING);
   const { answer } = write;
   if (observedValue.rule !== null || precedes(read, write)) return false;
-  if (answer.op === 'append') return observedValue.listed.some((value) => value?.endsWith(answer.value));
+  if (answer.op === 'append') return observedValue.listedValues.some((value) => value?.endsWith(answer.value));
   const value = valueWritten(answer);
   return value !== undefined && holdsForValue(observedValue, value);
 }
@@ -98,7 +100,7 @@ export function findObservedWrites(
   const { all: allWrites } = register.writes.all;
   const observedWrites = new Set<number>();
   for (const read of conflict) {
-    if (read.answer === read.request || budget.left <= 0) continue;
+    if (read.answer === read.request || budget.stepsLeft <= 0) continue;
     budget.spend(allWrites.length);
     const source = allWrites.find((write) => wrote(register, write, read));
     if (source !== undefined && !conflict.includes(source)) observedWrites.add(source.index);

@@ -1,21 +1,21 @@
 /** Limits work in steps rather than time, so that a history gets the same verdict on every machine. */
 export class StepBudget {
-  left: number;
+  stepsLeft: number;
   readonly #whole: StepBudget | undefined;
 
   constructor(steps: number, parent?: StepBudget) {
-    this.left = steps;
+    this.stepsLeft = steps;
     this.#whole = parent;
   }
 
   spend(steps: number): void {
-    this.left -= steps;
+    this.stepsLeft -= steps;
     this.#whole?.spend(steps);
   }
 
   /** Returns a sub-budget of at most `steps` steps. Steps spent from it are also deducted from this budget. */
-  part(steps: number): StepBudget {
-    return new StepBudget(Math.min(steps, this.left), this);
+  subBudget(steps: number): StepBudget {
+    return new StepBudget(Math.min(steps, this.stepsLeft), this);
   }
 }
 

@@ -140,9 +140,9 @@ describe('long histories', { timeout: 60_000 }, () => {
     ['store', 10, 5],
   ] as const)(
     'decides the %s workload with %i clients on one key and %i percent unanswered in 1,000 steps per operation',
-    (name, clients, lostPercent) => {
+    (name, clients, unansweredPercent) => {
       const history = generateHistory(
-        { mix: OPERATION_MIXES[name], operations: 3000, clients, keys: 1, lost: lostPercent },
+        { mix: OPERATION_MIXES[name], operations: 3000, clients, keys: 1, unansweredPercent },
         seededRandomInt(1),
       ).reverse();
       expect(findVerdictError(history, null, checkHistory(history, { budget: 1000 * history.length }))).toBeNull();
@@ -153,7 +153,7 @@ describe('long histories', { timeout: 60_000 }, () => {
     'finds the first of two stale reads in the %s workload',
     (name) => {
       const correctHistory = generateHistory(
-        { mix: OPERATION_MIXES[name], operations: 3000, clients: 20, keys: 3, lost: 2 },
+        { mix: OPERATION_MIXES[name], operations: 3000, clients: 20, keys: 3, unansweredPercent: 2 },
         seededRandomInt(1),
       );
       const staleHistory = withStaleRead(withStaleRead(correctHistory, 2000, 200), 1000, 200);
@@ -168,7 +168,7 @@ describe('long histories', { timeout: 60_000 }, () => {
 
   test('finds an order when an unanswered delete fits late in the history but is needed at its start', () => {
     const history = generateHistory(
-      { mix: OPERATION_MIXES.store, operations: 5000, clients: 10, keys: 1, lost: 2 },
+      { mix: OPERATION_MIXES.store, operations: 5000, clients: 10, keys: 1, unansweredPercent: 2 },
       seededRandomInt(3),
     );
     expect(findVerdictError(history, null, checkHistory(history))).toBeNull();
@@ -186,7 +186,7 @@ describe('long histories', { timeout: 60_000 }, () => {
 
 describe('an insufficient budget', () => {
   const history = generateHistory(
-    { mix: OPERATION_MIXES.store, operations: 200, clients: 50, keys: 1, lost: 5 },
+    { mix: OPERATION_MIXES.store, operations: 200, clients: 50, keys: 1, unansweredPercent: 5 },
     seededRandomInt(1),
   );
 

@@ -44,7 +44,7 @@ export function checkHistory(
   const points = pointsOf(history, orders);
   for (const [{ intervals }, decision] of decisions) {
     if (decision.outcome !== 'unknown') continue;
-    const { operation, index, closes: callPosition } = decision.at;
+    const { operation, index, closePosition: callPosition } = decision.at;
     const openOperationCount = new IntervalIndex(intervals).openBetween(callPosition, callPosition, () => true).length;
     return { kind: 'undecided', key: operation.key, at: index, open: openOperationCount, points };
   }
@@ -72,15 +72,16 @@ function decideAll(registers: readonly Register[], budget: StepBudget): Map<Regi
   let intervals = registers.reduce((sum, register) => sum + register.intervals.length, 0);
   const shares = registersBySize.map((register, i) => {
     // Split the budget half by size and half evenly, because a short history can also be hard.
-    const budgetShare = (budget.left * (register.intervals.length / intervals + 1 / (registersBySize.length - i))) / 2;
-    decisions.set(register, decideRegister(register, register.answered, budget.part(budgetShare)));
+    const budgetShare =
+      (budget.stepsLeft * (register.intervals.length / intervals + 1 / (registersBySize.length - i))) / 2;
+    decisions.set(register, decideRegister(register, register.answeredIntervals, budget.subBudget(budgetShare)));
     intervals -= register.intervals.length;
     return budgetShare;
   });
   if ([...decisions.values()].some(({ outcome }) => outcome === 'impossible')) return decisions;
   for (const [i, register] of registersBySize.entries()) {
-    if (decisions.get(register)!.outcome !== 'unknown' || budget.left <= shares[i]!) continue;
-    decisions.set(register, decideRegister(register, register.answered, budget));
+    if (decisions.get(register)!.outcome !== 'unknown' || budget.stepsLeft <= shares[i]!) continue;
+    decisions.set(register, decideRegister(register, register.answeredIntervals, budget));
   }
   return decisions;
 }
@@ -88,11 +89,11 @@ function decideAll(registers: readonly Register[], budget: StepBudget): Map<Regi
 const timeOf = ({ suspects }: RegisterFailure): number => suspects.at(-1)!.operation.return!;
 
 function conflictOf(failure: RegisterFailure, budget: StepBudget): HistoryConflict {
-  const { intervals, minimal } = shrinkConflict(failure, budget.part(budget.left / 2));
+  const { intervals, minimal } = shrinkConflict(failure, budget.subBudget(budget.stepsLeft / 2));
   return {
     key: intervals[0]!.operation.key,
     operations: intervals.map(({ index }) => index),
-    background: findObservedWrites(failure.register, intervals, budget.part(budget.left / 8)),
+    background: findObservedWrites(failure.register, intervals, budget.subBudget(budget.stepsLeft / 8)),
     minimal,
     ...anomalyOf(failure.register, intervals, budget),
   };

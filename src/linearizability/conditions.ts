@@ -6,13 +6,13 @@ import { incremented, MAX_DIGITS, NOT_A_NUMBER, matchesRecordedResult, valueAfte
 import type { RegisterAction, RegisterValue } from './types.ts';
 
 /**
- * A set of values. If `rule` is null, the set is `listed`. Otherwise, `listed` contains the exceptions to the rule.
- * Conditions are interned, so equal descriptions are the same object.
+ * A set of values. If `rule` is null, the set is `listedValues`. Otherwise, `listedValues` contains the exceptions to
+ * the rule. Conditions are interned, so equal descriptions are the same object.
  */
 export interface ValueCondition {
   readonly id: number;
   readonly rule: Rule | null;
-  readonly listed: readonly RegisterValue[];
+  readonly listedValues: readonly RegisterValue[];
 }
 
 /**
@@ -21,25 +21,25 @@ export interface ValueCondition {
  */
 type Rule = readonly (readonly RegisterAction[])[];
 
-export const IMPOSSIBLE: ValueCondition = { id: 0, rule: null, listed: [] };
-export const ANYTHING: ValueCondition = { id: 1, rule: [], listed: [] };
+export const IMPOSSIBLE: ValueCondition = { id: 0, rule: null, listedValues: [] };
+export const ANYTHING: ValueCondition = { id: 1, rule: [], listedValues: [] };
 
 const admits = (rule: Rule | null, value: RegisterValue): boolean =>
   rule !== null && rule.every((actions) => incremented(actions.reduce((v, a) => valueAfter(a, v), value)) === null);
 
-export const holdsForValue = ({ rule, listed }: ValueCondition, value: RegisterValue): boolean =>
-  admits(rule, value) !== listed.includes(value);
+export const holdsForValue = ({ rule, listedValues }: ValueCondition, value: RegisterValue): boolean =>
+  admits(rule, value) !== listedValues.includes(value);
 
 /** Returns true only if every value in `a` is also in `b`. May return false when that is hard to determine. */
 export const implies = (a: ValueCondition, b: ValueCondition): boolean =>
-  a === b || b === ANYTHING || (a.rule === null && a.listed.every((value) => holdsForValue(b, value)));
+  a === b || b === ANYTHING || (a.rule === null && a.listedValues.every((value) => holdsForValue(b, value)));
 
 const CHARACTERS_PER_STEP = 64;
 
 /** Estimates the cost of computing a precondition for this condition. */
-export function stepsFor({ rule, listed }: ValueCondition): number {
-  const size = 1 + listed.length + (rule?.reduce((sum, actions) => sum + 1 + actions.length, 0) ?? 0);
-  return size * (size + Math.floor((listed[0]?.length ?? 0) / CHARACTERS_PER_STEP));
+export function stepsFor({ rule, listedValues }: ValueCondition): number {
+  const size = 1 + listedValues.length + (rule?.reduce((sum, actions) => sum + 1 + actions.length, 0) ?? 0);
+  return size * (size + Math.floor((listedValues[0]?.length ?? 0) / CHARACTERS_PER_STEP));
 }
 
 /** Returns the weakest precondition: all values for which `action` returns its result and `after` then holds. */
@@ -52,15 +52,15 @@ export function createPrecondition(padded: boolean): Precondition {
   let nextId = ANYTHING.id + 1;
   return (action, after) => {
     const rule = ruleBefore(action, after);
-    const listed: RegisterValue[] = [];
+    const listedValues: RegisterValue[] = [];
     for (const value of specialValues(action, after, padded)) {
       const isAllowed = matchesRecordedResult(action, value) && holdsForValue(after, valueAfter(action, value));
-      if (isAllowed !== admits(rule, value) && !listed.includes(value)) listed.push(value);
+      if (isAllowed !== admits(rule, value) && !listedValues.includes(value)) listedValues.push(value);
     }
-    if (listed.length === 0 && !rule?.length) return rule === null ? IMPOSSIBLE : ANYTHING;
-    const create = (): ValueCondition => ({ id: nextId++, rule, listed });
-    if (rule === null && listed.length === 1) return getOrCreate(singleValueConditions, listed[0]!, create);
-    return getOrCreate(otherConditions, JSON.stringify([rule, listed.sort()]), create);
+    if (listedValues.length === 0 && !rule?.length) return rule === null ? IMPOSSIBLE : ANYTHING;
+    const create = (): ValueCondition => ({ id: nextId++, rule, listedValues });
+    if (rule === null && listedValues.length === 1) return getOrCreate(singleValueConditions, listedValues[0]!, create);
+    return getOrCreate(otherConditions, JSON.stringify([rule, listedValues.sort()]), create);
   };
 }
 
@@ -88,26 +88,26 @@ function ruleBefore(action: RegisterAction, after: ValueCondition): Rule | null 
 /** Returns the few values that may be exceptions to the rule, and so must be tested against the model. */
 function specialValues(
   action: RegisterAction,
-  { rule, listed }: ValueCondition,
+  { rule, listedValues }: ValueCondition,
   padded: boolean,
 ): readonly RegisterValue[] {
   switch (action.op) {
     case 'get':
-      return action.result === undefined ? listed : [action.result];
+      return action.result === undefined ? listedValues : [action.result];
     case 'put':
       return [];
     case 'delete':
       return [action.result ?? null, null];
     case 'cas':
-      return [action.from, ...listed];
+      return [action.from, ...listedValues];
     case 'append':
-      return [null, ...listed.map((value) => value && value.slice(0, value.length - action.value.length))];
+      return [null, ...listedValues.map((value) => value && value.slice(0, value.length - action.value.length))];
     case 'increment': {
-      if (action.result === NOT_A_NUMBER) return listed;
+      if (action.result === NOT_A_NUMBER) return listedValues;
       if (action.result !== undefined) return oneLess(action.result, padded);
       // Incrementing a number gives another incrementable number, unless the result is the largest safe integer.
-      const results = rule?.length ? [...listed, String(Number.MAX_SAFE_INTEGER)] : listed;
-      return [...listed, ...results.flatMap((value) => oneLess(value, padded))];
+      const results = rule?.length ? [...listedValues, String(Number.MAX_SAFE_INTEGER)] : listedValues;
+      return [...listedValues, ...results.flatMap((value) => oneLess(value, padded))];
     }
   }
 }

@@ -25,7 +25,7 @@ export const trySearch = (
   register: Register,
   trusted: readonly OperationInterval[],
   budget: StepBudget,
-): OrderSearchOutcome => new OrderSearch(register, trusted, budget.part(budget.left / 8)).run();
+): OrderSearchOutcome => new OrderSearch(register, trusted, budget.subBudget(budget.stepsLeft / 8)).run();
 
 /** Sorts the suspects by return time, and returns the shortest prefix that is known to be contradictory. */
 export function shortestFailingPrefix(
@@ -50,17 +50,17 @@ export function firstFailure(
   knownSuspects: readonly OperationInterval[],
   budget: StepBudget,
 ): RegisterFailure {
-  const answers = register.answered.toSorted(byReturn);
-  let suspects = shortestFailingPrefix(register, knownSuspects, budget.part(budget.left / 4));
+  const answers = register.answeredIntervals.toSorted(byReturn);
+  let suspects = shortestFailingPrefix(register, knownSuspects, budget.subBudget(budget.stepsLeft / 4));
   let order: readonly OperationInterval[] = [];
-  for (let round = 0, correctCount = 0; budget.left > 0; round++) {
+  for (let round = 0, correctCount = 0; budget.stepsLeft > 0; round++) {
     const firstWrongIndex = answers.indexOf(suspects.at(-1)!);
     if (correctCount >= firstWrongIndex) break;
     // Bisect, but check all earlier results every third round, because often there is no earlier failure.
     const count = round % 3 === 0 ? firstWrongIndex : Math.ceil((correctCount + firstWrongIndex) / 2);
-    const decision = decideRegister(register, answers.slice(0, count), budget.part(budget.left / 2));
+    const decision = decideRegister(register, answers.slice(0, count), budget.subBudget(budget.stepsLeft / 2));
     if (decision.outcome === 'impossible')
-      suspects = shortestFailingPrefix(register, decision.suspects, budget.part(budget.left / 4));
+      suspects = shortestFailingPrefix(register, decision.suspects, budget.subBudget(budget.stepsLeft / 4));
     else correctCount = count;
     if (decision.outcome === 'possible') order = decision.order;
   }
@@ -80,7 +80,7 @@ export function shrinkConflict(
     trySearch(register, intervals, budget) === 'impossible';
   if (suspects.length === 1 || fails([last])) return { intervals: [last], minimal: true };
 
-  const pairBudget = budget.part(budget.left / 2);
+  const pairBudget = budget.subBudget(budget.stepsLeft / 2);
   const partner = partnersOf(register, last).find(
     (interval) => trySearch(register, [interval, last], pairBudget) === 'impossible',
   );
@@ -88,7 +88,7 @@ export function shrinkConflict(
   // Delta debugging (Zeller and Hildebrandt): remove halves, then quarters, and finally single operations.
   for (let size = others.length; size > 1;) {
     size = Math.ceil(Math.min(size, others.length) / 2);
-    for (let i = 0; i < others.length && budget.left > 0;) {
+    for (let i = 0; i < others.length && budget.stepsLeft > 0;) {
       const reducedSet = others.toSpliced(i, size);
       if (fails([...reducedSet, last])) others = reducedSet;
       else i += size;
@@ -105,8 +105,10 @@ export function shrinkConflict(
  * Returns the most likely partners in a conflict: the latest writes that returned before `last` was called, then the
  * latest operations of any kind.
  */
-function partnersOf({ answered }: Register, last: OperationInterval): OperationInterval[] {
-  const earlierIntervals = answered.filter((interval) => byReturn(interval, last) < 0).sort((a, b) => byReturn(b, a));
+function partnersOf({ answeredIntervals }: Register, last: OperationInterval): OperationInterval[] {
+  const earlierIntervals = answeredIntervals
+    .filter((interval) => byReturn(interval, last) < 0)
+    .sort((a, b) => byReturn(b, a));
   const writes = earlierIntervals.filter((interval) => precedes(interval, last) && !isReadOnly(interval.answer));
   return [...new Set([...writes.slice(0, MAX_PARTNERS), ...earlierIntervals.slice(0, MAX_PARTNERS)])];
 }
@@ -122,8 +124,8 @@ export function findBestEffortOrder(
   const firstWrongResult = suspects.at(-1)!;
   const wrongResults = new Set([firstWrongResult]);
   const isRight = (interval: OperationInterval): boolean => !wrongResults.has(interval);
-  while (wrongResults.size <= MAX_IGNORED_RESULTS && budget.left > 0) {
-    const decision = decideRegister(register, register.answered.filter(isRight), budget);
+  while (wrongResults.size <= MAX_IGNORED_RESULTS && budget.stepsLeft > 0) {
+    const decision = decideRegister(register, register.answeredIntervals.filter(isRight), budget);
     if (decision.outcome === 'possible') return decision.order.filter(isRight);
     if (decision.outcome === 'impossible')
       wrongResults.add(shortestFailingPrefix(register, decision.suspects, budget).at(-1)!);

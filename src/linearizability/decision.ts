@@ -28,29 +28,32 @@ export function decideRegister(
   budget: StepBudget,
 ): RegisterDecision {
   const search = new OrderSearch(register, trusted, budget);
-  const { orphan } = search.space.readers;
-  if (orphan !== null && new OrderSearch(register, orphan, budget.part(INITIAL_STALL_LIMIT)).run() === 'impossible') {
-    return { outcome: 'impossible', suspects: orphan };
+  const { resultWithoutSource } = search.space.readers;
+  if (
+    resultWithoutSource !== null &&
+    new OrderSearch(register, resultWithoutSource, budget.subBudget(INITIAL_STALL_LIMIT)).run() === 'impossible'
+  ) {
+    return { outcome: 'impossible', suspects: resultWithoutSource };
   }
   const intervals = search.space.trusted;
   let cautiousSearch: OrderSearch | undefined;
-  for (let stallLimit = INITIAL_STALL_LIMIT; budget.left > 0; stallLimit *= 2) {
+  for (let stallLimit = INITIAL_STALL_LIMIT; budget.stepsLeft > 0; stallLimit *= 2) {
     const outcome = search.run(stallLimit);
     if (outcome === 'possible') return { outcome, order: search.order() };
     const suspects =
       outcome === 'impossible'
-        ? (refuteNear(register, intervals, search.furthest, budget.part(budget.left / 4)) ?? trusted)
-        : (refuteNear(register, intervals, search.furthest, budget.part(stallLimit)) ??
-          refuteEarlier(register, intervals, search.furthest, budget.part(stallLimit)));
+        ? (refuteNear(register, intervals, search.furthestState, budget.subBudget(budget.stepsLeft / 4)) ?? trusted)
+        : (refuteNear(register, intervals, search.furthestState, budget.subBudget(stallLimit)) ??
+          refuteEarlier(register, intervals, search.furthestState, budget.subBudget(stallLimit)));
     if (suspects !== null) return { outcome: 'impossible', suspects };
-    if (search.furthest.doubt === 0 || stallLimit < STEPS_PER_INTERVAL * trusted.length) continue;
+    if (search.furthestState.doubt === 0 || stallLimit < STEPS_PER_INTERVAL * trusted.length) continue;
     // The search may have spent an unanswered write that it needs here, too long ago for backtracking to recover it. So
     // also run a search that is more reluctant to use such writes.
     cautiousSearch ??= new OrderSearch(register, trusted, budget, CAUTIOUS_DOUBT_WEIGHT);
     if (cautiousSearch.run(stallLimit / 2) === 'possible')
       return { outcome: 'possible', order: cautiousSearch.order() };
   }
-  return { outcome: 'unknown', at: register.intervals[search.furthest.position] ?? register.intervals.at(-1)! };
+  return { outcome: 'unknown', at: register.intervals[search.furthestState.position] ?? register.intervals.at(-1)! };
 }
 
 /**
@@ -63,13 +66,13 @@ function refuteEarlier(
   stuckState: OrderSearchState,
   budget: StepBudget,
 ): readonly OperationInterval[] | null {
-  const unreachedCount = trusted.all.length - trusted.closedAt(stuckState.position);
-  for (let count = MIN_PREFIX_LENGTH; count < unreachedCount && budget.left > 0; count *= 2) {
+  const unreachedCount = trusted.all.length - trusted.countClosedBefore(stuckState.position);
+  for (let count = MIN_PREFIX_LENGTH; count < unreachedCount && budget.stepsLeft > 0; count *= 2) {
     const prefix = trusted.all.slice(-count);
-    const search = new OrderSearch(register, prefix, budget.part(budget.left / 2));
+    const search = new OrderSearch(register, prefix, budget.subBudget(budget.stepsLeft / 2));
     const outcome = search.run();
     if (outcome === 'possible') continue;
-    const suspects = refuteNear(register, trusted, search.furthest, budget.part(budget.left / 2));
+    const suspects = refuteNear(register, trusted, search.furthestState, budget.subBudget(budget.stepsLeft / 2));
     if (suspects !== null || outcome === 'impossible') return suspects ?? prefix;
   }
   return null;
@@ -81,10 +84,10 @@ function refuteNear(
   stuckState: OrderSearchState,
   budget: StepBudget,
 ): readonly OperationInterval[] | null {
-  for (let reach = 1; reach < trusted.all.length && budget.left > 0; reach *= 2) {
+  for (let reach = 1; reach < trusted.all.length && budget.stepsLeft > 0; reach *= 2) {
     const suspects = intervalsNear(trusted, stuckState, reach);
-    const horizon = suspects.reduce((last, { closes }) => Math.max(last, closes), 0);
-    const search = new OrderSearch(register, suspects, budget.part(budget.left / 2));
+    const horizon = suspects.reduce((last, { closePosition }) => Math.max(last, closePosition), 0);
+    const search = new OrderSearch(register, suspects, budget.subBudget(budget.stepsLeft / 2));
     if (search.run(Infinity, horizon) === 'impossible') return suspects;
   }
   return null;
@@ -96,15 +99,16 @@ function refuteNear(
  */
 function intervalsNear(trusted: IntervalIndex, stuckState: OrderSearchState, reach: number): OperationInterval[] {
   const { all } = trusted;
-  const next = trusted.closedAt(stuckState.position);
+  const next = trusted.countClosedBefore(stuckState.position);
   const nearbyIntervals = new Set<OperationInterval>();
   for (
     let state: OrderSearchState | null = stuckState;
     state !== null && nearbyIntervals.size < reach;
     state = state.parent
   ) {
-    const { placed } = state;
-    if (placed !== null && all[trusted.closedAt(placed.closes)] === placed) nearbyIntervals.add(placed);
+    const { placedInterval } = state;
+    if (placedInterval !== null && all[trusted.countClosedBefore(placedInterval.closePosition)] === placedInterval)
+      nearbyIntervals.add(placedInterval);
   }
   for (const interval of all.slice(Math.max(0, next - reach + 1), next + reach)) nearbyIntervals.add(interval);
   for (let i = next, remainingCount = reach; i < all.length && remainingCount > 0; i++) {

@@ -10,9 +10,9 @@ export interface OperationInterval {
   /** The index of the operation in the history. */
   readonly index: number;
   /** The first position at which the operation can take effect: the latest call that is not after its return. */
-  readonly opens: number;
+  readonly openPosition: number;
   /** The last position at which the operation can take effect: its own call. */
-  readonly closes: number;
+  readonly closePosition: number;
   /** The action without its result. Equal requests are the same object. */
   readonly request: RegisterAction;
   /** The action with its result, or `request` itself if the result is unknown. Equal answers are the same object. */
@@ -20,14 +20,14 @@ export interface OperationInterval {
 }
 
 export const isAnswered = (interval: OperationInterval): boolean => interval.operation.return !== undefined;
-export const byClosing = (a: OperationInterval, b: OperationInterval): number => a.closes - b.closes;
+export const byClosing = (a: OperationInterval, b: OperationInterval): number => a.closePosition - b.closePosition;
 /** Compares by return time. Both operations must have returned. */
 export const byReturn = (a: OperationInterval, b: OperationInterval): number =>
-  a.operation.return! - b.operation.return! || b.closes - a.closes;
+  a.operation.return! - b.operation.return! || b.closePosition - a.closePosition;
 /** Whether `a` returned before `b` was called. */
-export const precedes = (a: OperationInterval, b: OperationInterval): boolean => a.opens > b.closes;
+export const precedes = (a: OperationInterval, b: OperationInterval): boolean => a.openPosition > b.closePosition;
 
-/** Intervals sorted by `closes`, with an index to find those that are open at a position without a full scan. */
+/** Intervals sorted by `closePosition`, with an index to find those that are open at a position without a full scan. */
 export class IntervalIndex {
   readonly all: readonly OperationInterval[];
   /** For each interval, the index of the next interval that opens sooner. */
@@ -38,14 +38,14 @@ export class IntervalIndex {
     this.#sooner = all.map(() => 0);
     for (let i = all.length - 1; i >= 0; i--) {
       let next = i + 1;
-      while (next < all.length && all[next]!.opens >= all[i]!.opens) next = this.#sooner[next]!;
+      while (next < all.length && all[next]!.openPosition >= all[i]!.openPosition) next = this.#sooner[next]!;
       this.#sooner[i] = next;
     }
   }
 
   /** Returns the number of intervals that close before `position`. */
-  closedAt(position: number): number {
-    return firstWhere(this.all.length, (i) => this.all[i]!.closes >= position);
+  countClosedBefore(position: number): number {
+    return firstWhere(this.all.length, (i) => this.all[i]!.closePosition >= position);
   }
 
   /** Returns the first `limit` intervals that are open anywhere from `from` to `to` and pass `test`. */
@@ -56,9 +56,9 @@ export class IntervalIndex {
     limit = Infinity,
   ): OperationInterval[] {
     const matches: OperationInterval[] = [];
-    for (let i = this.closedAt(from); i < this.all.length && matches.length < limit;) {
+    for (let i = this.countClosedBefore(from); i < this.all.length && matches.length < limit;) {
       const interval = this.all[i]!;
-      const isOpen = interval.opens <= to;
+      const isOpen = interval.openPosition <= to;
       if (isOpen && test(interval)) matches.push(interval);
       i = isOpen ? i + 1 : this.#sooner[i]!;
     }

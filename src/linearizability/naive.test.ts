@@ -111,7 +111,14 @@ test.each(Object.entries({ ...OPERATION_MIXES, awkward: edgeCases }))(
       const randomInt = seededRandomInt(seed);
       const initial = randomInt(2) === 0 ? null : anyValue(randomInt);
       const history = generateHistory(
-        { mix, operations: 5 + randomInt(7), clients: 1 + randomInt(4), keys: 1, lost: randomInt(30), initial },
+        {
+          mix,
+          operations: 5 + randomInt(7),
+          clients: 1 + randomInt(4),
+          keys: 1,
+          unansweredPercent: randomInt(30),
+          initial,
+        },
         randomInt,
       );
       if (

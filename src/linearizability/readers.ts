@@ -15,7 +15,7 @@ export interface ValueReader {
   /** One of these writes produced the value that `interval` observed. */
   readonly sources: readonly OperationInterval[];
   /** False if an increment with an unknown result could also have produced the value. */
-  readonly certain: boolean;
+  readonly listsAllSources: boolean;
 }
 
 /** A reader with more possible sources than this is not worth tracking. */
@@ -26,12 +26,12 @@ const MAX_RETRACED_INCREMENTS = 4;
 export class ReaderIndex {
   readonly byWrite = new Map<OperationInterval, ValueReader[]>();
   /** Observed values that only an increment with an unknown result can have produced. */
-  readonly gaps = new Set<ValueCondition>();
+  readonly incrementOnlyValues = new Set<ValueCondition>();
   /**
    * The earliest result that has no source, together with the operation that rules out older writes. Most failures are
    * of this kind.
    */
-  orphan: readonly OperationInterval[] | null = null;
+  resultWithoutSource: readonly OperationInterval[] | null = null;
   readonly #register: Register;
   readonly #budget: StepBudget;
   /** Increments, keyed by their results. */
@@ -41,10 +41,14 @@ export class ReaderIndex {
   /**
    * The intervals after which the value is known, each with the index of the next one that leaves a different value.
    */
-  readonly #known: { readonly interval: OperationInterval; readonly value: RegisterValue; nextOther: number }[] = [];
+  readonly #known: {
+    readonly interval: OperationInterval;
+    readonly value: RegisterValue;
+    nextDifferentIndex: number;
+  }[] = [];
   readonly #followed = new Set<OperationInterval>();
 
-  /** `trusted` must be sorted by `closes`. */
+  /** `trusted` must be sorted by `closePosition`. */
   constructor(register: Register, trusted: ReadonlySet<OperationInterval>, budget: StepBudget) {
     this.#register = register;
     this.#budget = budget;
@@ -52,12 +56,12 @@ export class ReaderIndex {
     for (const interval of trusted) {
       const value = knownValueAfter(interval.answer);
       if (value === undefined) continue;
-      this.#known.push({ interval, value, nextOther: this.#known.length + 1 });
+      this.#known.push({ interval, value, nextDifferentIndex: this.#known.length + 1 });
       if (interval.request.op === 'increment') addToGroup(incrementsByResult, value, interval);
     }
     for (const known of this.#known.toReversed()) {
-      const next = this.#known[known.nextOther];
-      if (next?.value === known.value) known.nextOther = next.nextOther;
+      const next = this.#known[known.nextDifferentIndex];
+      if (next?.value === known.value) known.nextDifferentIndex = next.nextDifferentIndex;
     }
     for (const [value, intervals] of incrementsByResult) this.#counted.set(value, new IntervalIndex(intervals));
     const increments = register.writes.increments.all;
@@ -72,31 +76,32 @@ export class ReaderIndex {
     let interval = observer;
     const { writes, precondition } = this.#register;
     let observedValues = precondition(interval.answer, ANYTHING);
-    for (let certain = true, gapCount = 0; observedValues.rule === null && this.#budget.left > 0;) {
+    for (let listsAllSources = true, gapCount = 0; observedValues.rule === null && this.#budget.stepsLeft > 0;) {
       this.#budget.spend(stepsFor(observedValues));
       const lastOverwrite = this.#lastOtherValue(interval, observedValues);
-      const sources = this.#sourcesFor(interval, observedValues, lastOverwrite?.closes ?? Infinity);
+      const sources = this.#sourcesFor(interval, observedValues, lastOverwrite?.closePosition ?? Infinity);
       if (sources === null) return;
       const unknownIncrement = this.#firstUncounted;
       const mayComeFromIncrement =
         unknownIncrement !== undefined &&
         !precedes(interval, unknownIncrement) &&
         writes.sourcesOf(observedValues).includes(writes.increments);
-      certain &&= !mayComeFromIncrement;
-      const reader = { interval, sources, certain };
+      listsAllSources &&= !mayComeFromIncrement;
+      const reader = { interval, sources, listsAllSources };
       for (const source of sources) addToGroup(this.byWrite, source, reader);
 
       const [source] = sources;
       if (source === undefined) {
-        if (certain)
-          this.orphan = lastOverwrite === null || lastOverwrite === observer ? [observer] : [observer, lastOverwrite];
+        if (listsAllSources)
+          this.resultWithoutSource =
+            lastOverwrite === null || lastOverwrite === observer ? [observer] : [observer, lastOverwrite];
         if (
           !mayComeFromIncrement ||
           ++gapCount > writes.unansweredIncrements ||
-          (gapCount > MAX_RETRACED_INCREMENTS && this.gaps.has(observedValues))
+          (gapCount > MAX_RETRACED_INCREMENTS && this.incrementOnlyValues.has(observedValues))
         )
           return;
-        this.gaps.add(observedValues);
+        this.incrementOnlyValues.add(observedValues);
         observedValues = precondition(unknownIncrement.request, observedValues);
       } else {
         if (sources.length > 1 || source.request.op !== 'append' || this.#followed.has(source)) return;
@@ -122,10 +127,15 @@ export class ReaderIndex {
     for (const group of writes.sourcesOf(observedValues)) {
       this.#budget.spend(MAX_SOURCES);
       for (const equalWrites of group === writes.increments
-        ? observedValues.listed.map((v) => this.#counted.get(v))
+        ? observedValues.listedValues.map((v) => this.#counted.get(v))
         : [group]) {
         sources.push(
-          ...(equalWrites?.openBetween(interval.opens, horizon, (other) => other !== interval, MAX_SOURCES + 1) ?? []),
+          ...(equalWrites?.openBetween(
+            interval.openPosition,
+            horizon,
+            (other) => other !== interval,
+            MAX_SOURCES + 1,
+          ) ?? []),
         );
       }
       if (sources.length > MAX_SOURCES) return null;
@@ -139,10 +149,13 @@ export class ReaderIndex {
    */
   #lastOtherValue(interval: OperationInterval, observedValues: ValueCondition): OperationInterval | null {
     const known = this.#known;
-    for (let i = firstWhere(known.length, (k) => known[k]!.interval.closes > interval.closes); i < known.length;) {
+    for (
+      let i = firstWhere(known.length, (k) => known[k]!.interval.closePosition > interval.closePosition);
+      i < known.length;
+    ) {
       const other = known[i]!;
       this.#budget.spend(1);
-      if (holdsForValue(observedValues, other.value)) i = other.nextOther;
+      if (holdsForValue(observedValues, other.value)) i = other.nextDifferentIndex;
       else if (precedes(other.interval, interval)) return other.interval;
       else i++;
     }

@@ -10,7 +10,7 @@ export interface Register {
   readonly initial: RegisterValue;
   /** Indexed by search position, so the latest call comes first. */
   readonly intervals: readonly OperationInterval[];
-  readonly answered: readonly OperationInterval[];
+  readonly answeredIntervals: readonly OperationInterval[];
   readonly writes: WriteIndex;
   readonly precondition: Precondition;
 }
@@ -25,7 +25,7 @@ export function createRegister(
   const calls = sortedIndexes.map((index) => history[index]!.call);
   const requests = new Map<string, RegisterAction>();
   const answers = new Map<RegisterAction, Map<RegisterValue | boolean, RegisterAction>>();
-  const intervals = sortedIndexes.map((index, closes): OperationInterval => {
+  const intervals = sortedIndexes.map((index, closePosition): OperationInterval => {
     const operation = history[index]!;
     const end = operation.return ?? Infinity;
     const parsedRequest = requestOf(operation);
@@ -36,14 +36,21 @@ export function createRegister(
       const answersByResult = getOrCreate(answers, request, () => new Map<RegisterValue | boolean, RegisterAction>());
       answer = getOrCreate(answersByResult, result, () => operation);
     }
-    return { operation, index, opens: firstWhere(closes, (i) => calls[i]! <= end), closes, request, answer };
+    return {
+      operation,
+      index,
+      openPosition: firstWhere(closePosition, (i) => calls[i]! <= end),
+      closePosition,
+      request,
+      answer,
+    };
   });
   const mayHavePaddedNumbers =
     isPadded(initial) || intervals.some(({ request }) => request.op === 'append' || isPadded(valueWritten(request)));
   return {
     initial,
     intervals,
-    answered: intervals.filter(isAnswered),
+    answeredIntervals: intervals.filter(isAnswered),
     writes: new WriteIndex(intervals, initial),
     precondition: createPrecondition(mayHavePaddedNumbers),
   };

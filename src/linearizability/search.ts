@@ -18,7 +18,7 @@ interface Task {
 
 export class OrderSearch {
   /** The state that has gone furthest back in time, or the goal state once it is found. */
-  furthest: OrderSearchState;
+  furthestState: OrderSearchState;
   readonly space: OrderSearchSpace;
   readonly #budget: StepBudget;
   readonly #caution: number;
@@ -33,8 +33,8 @@ export class OrderSearch {
     this.#caution = caution;
     this.space = new OrderSearchSpace(register, trusted, budget);
     this.#budget = budget;
-    this.furthest = this.space.start;
-    this.#push({ state: this.furthest, moves: 'plain' });
+    this.furthestState = this.space.start;
+    this.#push({ state: this.furthestState, moves: 'plain' });
   }
 
   /**
@@ -42,15 +42,16 @@ export class OrderSearch {
    * position `horizon`.
    */
   run(stallLimit = Infinity, horizon = Infinity): OrderSearchOutcome {
-    let stepsLeftAtProgress = this.#budget.left;
+    let stepsLeftAtProgress = this.#budget.stepsLeft;
     while (this.#waiting > 0) {
-      const { left } = this.#budget;
-      if (left <= 0 || stepsLeftAtProgress - left > stallLimit || this.furthest.position > horizon) return 'unknown';
+      const { stepsLeft } = this.#budget;
+      if (stepsLeft <= 0 || stepsLeftAtProgress - stepsLeft > stallLimit || this.furthestState.position > horizon)
+        return 'unknown';
       const task = this.#pop();
       const isGoal = this.space.isGoal(task.state);
-      if (isGoal || task.state.position > this.furthest.position) {
-        this.furthest = task.state;
-        stepsLeftAtProgress = left;
+      if (isGoal || task.state.position > this.furthestState.position) {
+        this.furthestState = task.state;
+        stepsLeftAtProgress = stepsLeft;
       }
       if (isGoal) return 'possible';
       for (const state of this.#expand(task).reverse()) if (state !== null) this.#push({ state, moves: 'plain' });
@@ -61,15 +62,16 @@ export class OrderSearch {
   /** Returns the order that was found. Writes that no operation observed are inserted where they affect no result. */
   order(): OperationInterval[] {
     const path: OrderSearchState[] = [];
-    for (let state: OrderSearchState | null = this.furthest; state !== null; state = state.parent) path.push(state);
-    const placedIntervals = new Set(path.map(({ placed }) => placed));
+    for (let state: OrderSearchState | null = this.furthestState; state !== null; state = state.parent)
+      path.push(state);
+    const placedIntervals = new Set(path.map(({ placedInterval }) => placedInterval));
     const unobservedWrites = this.space.trusted.all.filter((interval) => !placedIntervals.has(interval));
     const order: OperationInterval[] = [];
     // Insert each unobserved write at the first point after its call where the value does not matter.
-    for (const { position, condition, placed } of path) {
-      while (condition === ANYTHING && (unobservedWrites.at(-1)?.closes ?? -1) >= position)
+    for (const { position, condition, placedInterval } of path) {
+      while (condition === ANYTHING && (unobservedWrites.at(-1)?.closePosition ?? -1) >= position)
         order.push(unobservedWrites.pop()!);
-      if (placed !== null) order.push(placed);
+      if (placedInterval !== null) order.push(placedInterval);
     }
     return order;
   }
@@ -86,9 +88,10 @@ export class OrderSearch {
   /** Marks the state as visited. Returns false if a state that is at least as good was already visited. */
   #visit(state: OrderSearchState): boolean {
     let hash = mixHash(mixHash(1, state.position), state.condition.id);
-    for (const interval of state.taken) if (this.space.observes(interval)) hash = mixHash(hash, interval.closes);
-    let exactHash = mixHash(hash, state.unseenAt);
-    for (const interval of state.taken) exactHash = mixHash(exactHash, interval.closes);
+    for (const interval of state.takenIntervals)
+      if (this.space.hasTrustedResult(interval)) hash = mixHash(hash, interval.closePosition);
+    let exactHash = mixHash(hash, state.lastUnconstrainedPosition);
+    for (const interval of state.takenIntervals) exactHash = mixHash(exactHash, interval.closePosition);
     for (const key of [hash, exactHash]) {
       const similarStates = this.#visited.get(key) ?? [];
       this.#budget.spend(similarStates.length);
@@ -107,9 +110,9 @@ export class OrderSearch {
     return (
       a.position === b.position &&
       a.condition === b.condition &&
-      a.unseenAt >= b.unseenAt &&
-      a.taken.every((interval) => isTaken(b, interval)) &&
-      b.taken.every((interval) => isTaken(a, interval) || !this.space.isOwed(a, interval))
+      a.lastUnconstrainedPosition >= b.lastUnconstrainedPosition &&
+      a.takenIntervals.every((interval) => isTaken(b, interval)) &&
+      b.takenIntervals.every((interval) => isTaken(a, interval) || !this.space.isRequired(a, interval))
     );
   }
 

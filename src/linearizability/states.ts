@@ -14,20 +14,20 @@ import type { RegisterAction } from './types.ts';
 export interface OrderSearchState {
   /** Every interval that closes before this position has been placed or skipped. */
   readonly position: number;
-  /** The intervals that are still open but already placed in the order, sorted by `closes`. */
-  readonly taken: readonly OperationInterval[];
+  /** The intervals that are still open but already placed in the order, sorted by `closePosition`. */
+  readonly takenIntervals: readonly OperationInterval[];
   /** The values that the key can have at this point for the order so far to produce its results. */
   readonly condition: ValueCondition;
   /**
    * The most recent position at which any value was allowed. A write that was open there can be placed there without
    * affecting a result.
    */
-  readonly unseenAt: number;
+  readonly lastUnconstrainedPosition: number;
   /** A penalty for the unlikely assumptions in the order so far, such as that an unanswered write took effect. */
   readonly doubt: number;
   readonly parent: OrderSearchState | null;
   /** The interval that the move from `parent` added to the front of the order, if any. */
-  readonly placed: OperationInterval | null;
+  readonly placedInterval: OperationInterval | null;
 }
 
 /** One step is the cost of examining one interval. Creating a state costs about this many steps. */
@@ -40,10 +40,10 @@ const DOUBT_PENALTIES = {
   readerLeftBehind: 48,
 };
 
-export const isTaken = ({ taken }: OrderSearchState, interval: OperationInterval): boolean =>
-  taken[placeAmong(taken, interval)] === interval;
-const placeAmong = (intervals: readonly OperationInterval[], { closes }: OperationInterval): number =>
-  firstWhere(intervals.length, (i) => intervals[i]!.closes >= closes);
+export const isTaken = ({ takenIntervals }: OrderSearchState, interval: OperationInterval): boolean =>
+  takenIntervals[placeAmong(takenIntervals, interval)] === interval;
+const placeAmong = (intervals: readonly OperationInterval[], { closePosition }: OperationInterval): number =>
+  firstWhere(intervals.length, (i) => intervals[i]!.closePosition >= closePosition);
 
 /**
  * The search space for one key. Trusted operations must take effect and return their recorded results. All other
@@ -66,30 +66,38 @@ export class OrderSearchSpace {
     this.#register = register;
     this.#budget = budget;
     budget.spend(STEPS_PER_STATE * (1 + trusted.length));
-    const position = trusted.reduce((first, { opens }) => Math.min(first, opens), register.intervals.length);
+    const position = trusted.reduce(
+      (first, { openPosition }) => Math.min(first, openPosition),
+      register.intervals.length,
+    );
     this.start = {
       position,
-      taken: [],
+      takenIntervals: [],
       condition: ANYTHING,
-      unseenAt: position,
+      lastUnconstrainedPosition: position,
       doubt: 0,
       parent: null,
-      placed: null,
+      placedInterval: null,
     };
   }
 
   isGoal({ position, condition }: OrderSearchState): boolean {
-    return position > (this.trusted.all.at(-1)?.closes ?? -1) && holdsForValue(condition, this.#register.initial);
+    return (
+      position > (this.trusted.all.at(-1)?.closePosition ?? -1) && holdsForValue(condition, this.#register.initial)
+    );
   }
 
   /** Whether the interval is trusted and has a result. */
-  observes(interval: OperationInterval): boolean {
+  hasTrustedResult(interval: OperationInterval): boolean {
     return interval.answer !== interval.request && this.#isTrusted.has(interval);
   }
 
   /** Whether the interval must be placed before it closes. */
-  isOwed(state: OrderSearchState, interval: OperationInterval): boolean {
-    return (interval.answer !== interval.request || interval.opens > state.unseenAt) && this.#isTrusted.has(interval);
+  isRequired(state: OrderSearchState, interval: OperationInterval): boolean {
+    return (
+      (interval.answer !== interval.request || interval.openPosition > state.lastUnconstrainedPosition) &&
+      this.#isTrusted.has(interval)
+    );
   }
 
   /**
@@ -100,7 +108,7 @@ export class OrderSearchSpace {
     if (condition === ANYTHING) return null;
     const isImplied = ({ answer }: OperationInterval): boolean =>
       condition.rule === null
-        ? condition.listed.every((value) => matchesRecordedResult(answer, value))
+        ? condition.listedValues.every((value) => matchesRecordedResult(answer, value))
         : answer.op !== 'get' && this.#register.precondition(answer, condition) === condition;
     const [read] = this.#available(state, this.#reads, isImplied, 1);
     return read === undefined ? null : this.#next(state, read, condition, 0);
@@ -111,7 +119,7 @@ export class OrderSearchSpace {
     const interval = this.#register.intervals[state.position];
     if (interval === undefined) return [];
     const placingMove = this.#take(state, interval);
-    if (this.isOwed(state, interval)) return [placingMove];
+    if (this.isRequired(state, interval)) return [placingMove];
     return [placingMove, this.#next(state, null, state.condition, this.#doubtWithout(state, interval))];
   }
 
@@ -119,20 +127,23 @@ export class OrderSearchSpace {
   otherMoves(state: OrderSearchState): (OrderSearchState | null)[] {
     const closingInterval = this.#register.intervals[state.position];
     // If the next interval to close is a get whose result is ignored, every other move can wait.
-    if (closingInterval === undefined || (closingInterval.request.op === 'get' && !this.observes(closingInterval)))
+    if (
+      closingInterval === undefined ||
+      (closingInterval.request.op === 'get' && !this.hasTrustedResult(closingInterval))
+    )
       return [];
-    const requiredIntervals = this.#available(state, this.trusted, (interval) => this.isOwed(state, interval));
+    const requiredIntervals = this.#available(state, this.trusted, (interval) => this.isRequired(state, interval));
     const triedActions = new Set<RegisterAction>();
     const coveredActions = new Set<RegisterAction>();
     const moves: (OrderSearchState | null)[] = [];
     for (const interval of [...requiredIntervals, ...this.#spareWrites(state)].sort(byClosing)) {
       const action = this.#actionOf(interval);
-      const isOwed = this.isOwed(state, interval);
+      const isOwed = this.isRequired(state, interval);
       if ((isOwed ? coveredActions : triedActions).has(action)) continue;
       triedActions.add(action);
       // A spare write cannot replace an equivalent required one, unless it is a put, which overwrites the required one.
       if (isOwed || action.op === 'put') coveredActions.add(action);
-      if (interval.closes > state.position) moves.push(this.#take(state, interval));
+      if (interval.closePosition > state.position) moves.push(this.#take(state, interval));
     }
     return moves;
   }
@@ -140,7 +151,7 @@ export class OrderSearchSpace {
   /** Returns the optional writes that could satisfy the condition. */
   #spareWrites(state: OrderSearchState): OperationInterval[] {
     const { writes } = this.#register;
-    const isSpare = (interval: OperationInterval): boolean => !this.isOwed(state, interval);
+    const isSpare = (interval: OperationInterval): boolean => !this.isRequired(state, interval);
     if (state.condition === ANYTHING) return [];
     if (state.condition.rule !== null) return this.#available(state, writes.all, isSpare);
     return writes.sourcesOf(state.condition).flatMap((equalWrites) => this.#available(state, equalWrites, isSpare, 1));
@@ -163,11 +174,11 @@ export class OrderSearchSpace {
   }
 
   #actionOf(interval: OperationInterval): RegisterAction {
-    return this.observes(interval) ? interval.answer : interval.request;
+    return this.hasTrustedResult(interval) ? interval.answer : interval.request;
   }
 
   #take(state: OrderSearchState, interval: OperationInterval): OrderSearchState | null {
-    const isSpare = !this.isOwed(state, interval);
+    const isSpare = !this.isRequired(state, interval);
     const action = this.#actionOf(interval);
     // A spare compare-and-set is useful only if it succeeds.
     const effectiveAction = isSpare && action.op === 'cas' ? { ...action, result: true } : action;
@@ -186,8 +197,8 @@ export class OrderSearchSpace {
    * Whether the move uses a write that is still open when the history ends, with no result to show that it took effect.
    */
   #isGuess({ position, condition }: OrderSearchState, write: OperationInterval): boolean {
-    if (write.opens > 0 || write.closes === position) return false;
-    if (write.request.op === 'increment') return !this.readers.gaps.has(condition);
+    if (write.openPosition > 0 || write.closePosition === position) return false;
+    if (write.request.op === 'increment') return !this.readers.incrementOnlyValues.has(condition);
     return !this.readers.byWrite.get(write)?.some(({ sources }) => sources.length === 1);
   }
 
@@ -197,49 +208,57 @@ export class OrderSearchSpace {
    */
   #doubtWithout(state: OrderSearchState, write: OperationInterval): number {
     const isUnplaced = (interval: OperationInterval): boolean =>
-      interval !== write && interval.closes >= state.position && !isTaken(state, interval);
+      interval !== write && interval.closePosition >= state.position && !isTaken(state, interval);
     let doubt = 0;
-    for (const { interval, sources, certain } of this.readers.byWrite.get(write) ?? []) {
+    for (const { interval, sources, listsAllSources } of this.readers.byWrite.get(write) ?? []) {
       this.#budget.spend(1);
       if (!isUnplaced(interval) || sources.some(isUnplaced)) continue;
-      if (certain) return Infinity;
+      if (listsAllSources) return Infinity;
       doubt = DOUBT_PENALTIES.readerLeftBehind;
     }
     return doubt;
   }
 
   /** Whether the condition requires a lower number than was observed earlier, with only increments in between. */
-  #isTooLow(state: OrderSearchState, { rule, listed }: ValueCondition): boolean {
+  #isTooLow(state: OrderSearchState, { rule, listedValues }: ValueCondition): boolean {
     const [next] = this.trusted.openBetween(state.position, Infinity, (interval) => !isTaken(state, interval), 1);
     if (rule !== null || next === undefined) return false;
     if (next.answer.op !== 'get' && next.answer.op !== 'increment') return false;
     const observedNumber = Number(next.answer.result);
     return (
-      listed.every((value) => Number(value) < observedNumber) &&
-      this.#register.writes.onlyIncrement(state.position, next.closes)
+      listedValues.every((value) => Number(value) < observedNumber) &&
+      this.#register.writes.onlyIncrement(state.position, next.closePosition)
     );
   }
 
   /**
-   * Returns the state after placing an interval, or after skipping the next one to close if `placed` is null. Returns
-   * null for a dead end.
+   * Returns the state after placing an interval, or after skipping the next one to close if `placedInterval` is null.
+   * Returns null for a dead end.
    */
   #next(
     parent: OrderSearchState,
-    placed: OperationInterval | null,
+    placedInterval: OperationInterval | null,
     condition: ValueCondition,
     doubt: number,
   ): OrderSearchState | null {
     if (doubt === Infinity) return null;
-    this.#budget.spend(STEPS_PER_STATE + parent.taken.length);
-    let { position, taken } = parent;
-    if (placed === null || placed.closes === position) {
+    this.#budget.spend(STEPS_PER_STATE + parent.takenIntervals.length);
+    let { position, takenIntervals } = parent;
+    if (placedInterval === null || placedInterval.closePosition === position) {
       let closedCount = 0;
-      for (position++; taken[closedCount]?.closes === position; position++) closedCount++;
-      if (closedCount > 0) taken = taken.slice(closedCount);
-    } else taken = taken.toSpliced(placeAmong(taken, placed), 0, placed);
-    if (!this.#register.writes.canReach(condition, position, taken)) return null;
-    const unseenAt = condition === ANYTHING ? position : parent.unseenAt;
-    return { position, taken, condition, unseenAt, doubt: parent.doubt + doubt, parent, placed };
+      for (position++; takenIntervals[closedCount]?.closePosition === position; position++) closedCount++;
+      if (closedCount > 0) takenIntervals = takenIntervals.slice(closedCount);
+    } else takenIntervals = takenIntervals.toSpliced(placeAmong(takenIntervals, placedInterval), 0, placedInterval);
+    if (!this.#register.writes.canReach(condition, position, takenIntervals)) return null;
+    const lastUnconstrainedPosition = condition === ANYTHING ? position : parent.lastUnconstrainedPosition;
+    return {
+      position,
+      takenIntervals,
+      condition,
+      lastUnconstrainedPosition,
+      doubt: parent.doubt + doubt,
+      parent,
+      placedInterval,
+    };
   }
 }

@@ -43,13 +43,13 @@ export interface HistoryWorkload {
   readonly clients: number;
   readonly keys: number;
   /** The percentage of operations without a response. Half of them take effect, some after the client has given up. */
-  readonly lost: number;
+  readonly unansweredPercent: number;
   readonly initial?: RegisterValue;
 }
 
 /** Generates a history from a correct store, so the result is always linearizable. */
 export function generateHistory(
-  { mix, operations, clients, keys, lost, initial = null }: HistoryWorkload,
+  { mix, operations, clients, keys, unansweredPercent, initial = null }: HistoryWorkload,
   randomInt: RandomInt,
 ): HistoryOperation[] {
   const clientFreeAt = Array.from({ length: clients }, () => 0);
@@ -57,7 +57,7 @@ export function generateHistory(
   const plans = Array.from({ length: operations }, (_, n) => {
     const client = clientFreeAt.indexOf(Math.min(...clientFreeAt));
     const call = clientFreeAt[client]! + 1 + randomInt(10);
-    const isLost = randomInt(100) < lost;
+    const isLost = randomInt(100) < unansweredPercent;
     const at = call + delay();
     const end = (clientFreeAt[client] = at + delay());
     const operation: HistoryOperation = { client, ...mix(randomInt, n), key: `k${randomInt(keys)}`, call };

@@ -43,7 +43,7 @@ export class WriteIndex {
   sourcesOf(condition: ValueCondition): readonly IntervalIndex[] {
     return getOrCreate(this.#sources, condition, () => {
       const groups = new Set<IntervalIndex>();
-      for (const value of condition.listed) {
+      for (const value of condition.listedValues) {
         for (const group of this.#byValue.get(value) ?? []) groups.add(group);
         if (value === null) continue;
         if (this.increments.all.length > 0 && Number.isInteger(Number(value))) groups.add(this.increments);
@@ -56,14 +56,16 @@ export class WriteIndex {
     });
   }
 
-  /** Returns false only if the writes from `position` onward, excluding `taken`, cannot satisfy the condition. */
-  canReach(condition: ValueCondition, position: number, taken: readonly OperationInterval[]): boolean {
+  /**
+   * Returns false only if the writes from `position` onward, excluding `takenIntervals`, cannot satisfy the condition.
+   */
+  canReach(condition: ValueCondition, position: number, takenIntervals: readonly OperationInterval[]): boolean {
     if (condition.rule !== null || holdsForValue(condition, this.#initial)) return true;
     return this.sourcesOf(condition).some((group) => {
-      let remainingWrites = group.all.length - group.closedAt(position);
-      for (const { request } of taken) if (request === group.all[0]!.request) remainingWrites--;
+      let remainingWrites = group.all.length - group.countClosedBefore(position);
+      for (const { request } of takenIntervals) if (request === group.all[0]!.request) remainingWrites--;
       if (group !== this.increments || this.#bySuffix.size > 0) return remainingWrites > 0;
-      return condition.listed.some((value) => this.#incrementsTo(Number(value)) <= remainingWrites);
+      return condition.listedValues.some((value) => this.#incrementsTo(Number(value)) <= remainingWrites);
     });
   }
 

@@ -126,7 +126,7 @@ test('points out when a Jepsen history may assume another initial value or anoth
 
 test('reports a history as undecided when the budget runs out', async () => {
   const hardHistory = generateHistory(
-    { mix: OPERATION_MIXES.store, operations: 2000, clients: 500, keys: 1, lost: 5 },
+    { mix: OPERATION_MIXES.store, operations: 2000, clients: 500, keys: 1, unansweredPercent: 5 },
     seededRandomInt(1),
   );
   const result = await callCli('history', files.file('hard', serializeHistory(hardHistory)), '--budget', '1');

@@ -57,7 +57,7 @@ const MAX_BUDGET = MAX_STEPS / MILLION;
 const MAX_SHOWN_OPERATIONS = 20;
 
 export async function historyCommand(args: readonly string[], terminal: Terminal): Promise<number> {
-  const { names, values, flags } = readOptions(args, ['initial', 'budget'], terminal, ['order']);
+  const { positionals: names, values, flags } = readOptions(args, ['initial', 'budget'], terminal, ['order']);
   const [name] = names;
   if (name === undefined || names.length > 1)
     throw new UsageError('The history command requires exactly one file, or - for standard input.');

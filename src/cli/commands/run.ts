@@ -47,7 +47,7 @@ Exit codes:
   2   Invalid input`;
 
 export async function runCommand(args: readonly string[], terminal: Terminal): Promise<number> {
-  const { names, values } = readOptions(args, ['seed', 'options', 'until', 'trace', 'history'], terminal);
+  const { positionals: names, values } = readOptions(args, ['seed', 'options', 'until', 'trace', 'history'], terminal);
   const [name] = names;
   if (name === undefined || names.length > 1)
     throw new UsageError('The run command requires exactly one file, link or scenario name. Put links in quotes.');
@@ -61,7 +61,7 @@ export async function runCommand(args: readonly string[], terminal: Terminal): P
   };
   const { history, failures, notice } = playInput(source, {
     seed,
-    on: enabledOptions,
+    enabledOptions,
     until,
     onProgress: showProgress,
   });

@@ -88,7 +88,7 @@ const KINDS = ['basic', 'combined'] as const;
 const SEEDS_PER_COMBINED_RUN = 10;
 
 export async function swarmCommand(args: readonly string[], terminal: Terminal): Promise<number> {
-  const { names, values } = readOptions(
+  const { positionals: names, values } = readOptions(
     args,
     ['seeds', 'minutes', 'only', 'servers', 'options', 'unsafe', 'reads', 'retries', 'clocks', 'page'],
     terminal,

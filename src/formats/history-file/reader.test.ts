@@ -16,8 +16,10 @@ const put = (fields: string): string => recordLine(`"op":"put","value":"v",${fie
 const cas = (fields: string): string => recordLine(`"op":"cas","from":1,"to":2,${fields}`);
 
 test.each(Object.entries(OPERATION_MIXES))('reads back the output of serializeHistory: %s', (_, mix) => {
-  // `lost` is the percentage of operations that get no response.
-  const operations = generateHistory({ mix, operations: 100, clients: 5, keys: 2, lost: 20 }, seededRandomInt(1));
+  const operations = generateHistory(
+    { mix, operations: 100, clients: 5, keys: 2, unansweredPercent: 20 },
+    seededRandomInt(1),
+  );
   const file = readValid(serializeHistory(operations));
   expect(file.operations).toEqual(operations);
   expect(file.warnings.size).toBe(0);

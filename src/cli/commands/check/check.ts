@@ -51,7 +51,7 @@ Exit codes:
   2   An argument is invalid, or an input could not be read`;
 
 export async function checkCommand(args: readonly string[], terminal: Terminal): Promise<number> {
-  const { names, values } = readOptions(args, ['expect'], terminal);
+  const { positionals: names, values } = readOptions(args, ['expect'], terminal);
   if (names.length === 0) throw new UsageError('The check command requires at least one file, link or scenario name.');
   const task = values['expect'] === undefined ? undefined : await readTask(values['expect']);
   const submissions =

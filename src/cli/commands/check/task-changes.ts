@@ -24,7 +24,7 @@ import type { HomeworkTask, TaskFailure } from './task.ts';
 
 /** Reports each forbidden change once. Assumes that the submission starts like the task (see `startDifferences`). */
 export function forbiddenChanges(history: History, task: HomeworkTask): TaskFailure[] {
-  const taskWorld = task.opening ?? createWorld(task.scenario.start);
+  const taskWorld = task.openingWorld ?? createWorld(task.scenario.start);
   const firstTimeByChange = new Map<string, string>();
   const recordChange = (change: string | null, timeLabel: string): void => {
     if (change !== null && !firstTimeByChange.has(change)) firstTimeByChange.set(change, timeLabel);
@@ -82,8 +82,8 @@ function ruleChange(rule: MutantId, state: string, task: HomeworkTask, taskWorld
   return matchesTask || isFreeChoice ? null : `turns ${state} the rule ${standardName(rule)}`;
 }
 
-function readChange(readMode: ReadModeId, { stated }: HomeworkTask, { run, clients }: World): string | null {
-  const isFixed = stated.has('reads') || run.commands.some(({ name }) => name === 'setReads');
+function readChange(readMode: ReadModeId, { statedFields }: HomeworkTask, { run, clients }: World): string | null {
+  const isFixed = statedFields.has('reads') || run.commands.some(({ name }) => name === 'setReads');
   return isFixed && readMode !== clients.reads
     ? `uses the read mode “${readMode}” instead of “${clients.reads}”`
     : null;
@@ -92,12 +92,12 @@ function readChange(readMode: ReadModeId, { stated }: HomeworkTask, { run, clien
 /** A student may switch the options that the task's cluster and opening steps don't set. */
 function optionChange(
   switches: Partial<OptionValues>,
-  { stated, scenario }: HomeworkTask,
+  { statedFields, scenario }: HomeworkTask,
   { run, options }: World,
 ): string | null {
-  const setsPreset = stated.has('preset') || run.commands.some(({ name }) => name === 'setPreset');
+  const setsPreset = statedFields.has('preset') || run.commands.some(({ name }) => name === 'setPreset');
   const isFixed = (id: OptionId): boolean =>
-    stated.has(id) ||
+    statedFields.has(id) ||
     (setsPreset && PRESET_OPTIONS.some((option) => option.id === id)) ||
     run.commands.some(({ args }) => args['option'] === id) ||
     options[id] !== optionValuesOf(scenario.start)[id];
@@ -107,9 +107,14 @@ function optionChange(
     : `turns ${switches[changedOption.id] === true ? 'on' : 'off'} the option “${changedOption.label}”`;
 }
 
-function settingChange(id: string, value: number, { stated }: HomeworkTask, { run, dials }: World): string | null {
+function settingChange(
+  id: string,
+  value: number,
+  { statedFields }: HomeworkTask,
+  { run, dials }: World,
+): string | null {
   const setting = findSetting(id)!;
   // Any request can add a new client, so the number of clients is never fixed.
-  const isFixed = id !== 'clients' && (stated.has(id) || run.commands.some(({ args }) => args['dial'] === id));
+  const isFixed = id !== 'clients' && (statedFields.has(id) || run.commands.some(({ args }) => args['dial'] === id));
   return isFixed && value !== dials[setting.id] ? `changes the setting “${setting.label}”` : null;
 }

@@ -13,16 +13,19 @@ import type { HomeworkTask, TaskFailure } from './task.ts';
 export function startDifferences(end: World, task: HomeworkTask): TaskFailure[] {
   if (!task.definesStart) return [];
   const differences = clusterDifferences(end.run, task);
-  if (differences.length > 0 || task.opening === null) return differences;
-  const problem = openingDifference(end, task.opening);
+  if (differences.length > 0 || task.openingWorld === null) return differences;
+  const problem = openingDifference(end, task.openingWorld);
   return problem === null ? [] : [{ path: ['steps'], problem: `The opening steps differ from the task: ${problem}.` }];
 }
 
-function clusterDifferences(run: Run, { scenario: { start }, stated, opening }: HomeworkTask): TaskFailure[] {
+function clusterDifferences(
+  run: Run,
+  { scenario: { start }, statedFields, openingWorld }: HomeworkTask,
+): TaskFailure[] {
   const servers = Math.min(start.options.servers, run.options.servers);
   const submittedSettings = settingsOf(run, servers);
   // Opening steps depend on the seed. Without them, a task that states no seed accepts any.
-  const fixesSeed = stated.has('seed') || opening !== null;
+  const fixesSeed = statedFields.has('seed') || openingWorld !== null;
   return settingsOf(start, servers).flatMap(({ path, label, value }, i) => {
     const actual = submittedSettings[i]!.value;
     if (actual === value || (path[0] === 'seed' && !fixesSeed)) return [];
@@ -85,8 +88,8 @@ function settingsOf({ seed, clock, options, initial = [] }: Run, serverCount: nu
 }
 
 /** Returns null if the submission plays all the opening steps before the student's first action. */
-function openingDifference(end: World, opening: World): string | null {
-  const expectedCommands = opening.run.commands;
+function openingDifference(end: World, openingWorld: World): string | null {
+  const expectedCommands = openingWorld.run.commands;
   // A link also contains the commands after the point where it opens, and those don't count.
   const executedCommands = end.run.commands.slice(0, end.nextCommand);
   const index = expectedCommands.findIndex((command, i) => !isDeepStrictEqual(command, executedCommands[i]));
@@ -95,11 +98,11 @@ function openingDifference(end: World, opening: World): string | null {
     const actualText = actual === undefined ? 'no further actions' : actionText(actual);
     return `expected ${actionText(expectedCommands[index]!)}, got ${actualText}`;
   }
-  const openingEndText = `the task’s steps run until ${timeText(opening.now)} (${opening.events} events)`;
-  if (actual !== undefined && (actual.at - opening.now || actual.after - opening.takenNow) < 0) {
+  const openingEndText = `the task’s steps run until ${timeText(openingWorld.now)} (${openingWorld.events} events)`;
+  if (actual !== undefined && (actual.at - openingWorld.now || actual.after - openingWorld.takenNow) < 0) {
     return `${openingEndText}, but the submission takes an action earlier: ${actionText(actual)}`;
   }
-  if (end.now < opening.now || end.events < opening.events) {
+  if (end.now < openingWorld.now || end.events < openingWorld.events) {
     return `${openingEndText}, but the submission ends at ${timeText(end.now)} (${end.events} events)`;
   }
   return null;

@@ -11,11 +11,11 @@ import { timeText } from '../../summary.ts';
 
 export type HomeworkTask = Extract<CliInput, { kind: 'scenario' }> & {
   /** The fields of `cluster` and `cluster.settings` that the file specifies, by their internal ids. */
-  readonly stated: ReadonlySet<string>;
+  readonly statedFields: ReadonlySet<string>;
   /** False if the task has no cluster and no opening steps: then a submission may use any cluster. */
   readonly definesStart: boolean;
   /** The world after the opening steps, where the student takes over; null if there are no opening steps. */
-  readonly opening: World | null;
+  readonly openingWorld: World | null;
 };
 
 /** One reason why a submission fails. `path` is the related JSON path in the task's file, or empty. */
@@ -33,12 +33,13 @@ export async function readTask(name: string): Promise<HomeworkTask> {
     );
   const cluster = statedCluster(text);
   const steps = openingSteps(scenario.steps);
-  const opening = steps.length === 0 ? null : runScenarioWithHistory({ ...scenario, steps, expect: [] }).history.end;
+  const openingWorld =
+    steps.length === 0 ? null : runScenarioWithHistory({ ...scenario, steps, expect: [] }).history.end;
   const { settings, ...fields } = withStandardKeys(cluster ?? {});
-  const stated = new Set(
+  const statedFields = new Set(
     Object.keys({ ...fields, ...(settings as object) }).map((field) => formerName(field) ?? field),
   );
-  return { ...source, stated, definesStart: cluster !== undefined || opening !== null, opening };
+  return { ...source, statedFields, definesStart: cluster !== undefined || openingWorld !== null, openingWorld };
 }
 
 type WrittenCluster = Readonly<Record<string, unknown>>;

@@ -188,7 +188,11 @@ function searchForLogs(text: string, parsedArgs: ParsedArguments, terminal: Term
   return runModelCheck(worldAfter(run), query, bounds, parsedArgs, terminal);
 }
 
-function rejectOtherOptions(mode: string, { names, values }: ParsedArguments, otherOptions: readonly string[]): void {
+function rejectOtherOptions(
+  mode: string,
+  { positionals: names, values }: ParsedArguments,
+  otherOptions: readonly string[],
+): void {
   const options = ['at', 'servers', 'unsafe', ...otherOptions].filter((option) => option in values);
   const [conflictingArgument] = [...names.map((name) => `“${name}”`), ...options.map((option) => `--${option}`)];
   if (conflictingArgument !== undefined)

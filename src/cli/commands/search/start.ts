@@ -19,7 +19,7 @@ import { asWarning, logsError, readLogs } from '../../starting-logs.ts';
 import type { Terminal } from '../../terminal.ts';
 
 export async function readSearchStart(
-  { names, values: { at, logs, servers, unsafe } }: ParsedArguments,
+  { positionals: names, values: { at, logs, servers, unsafe } }: ParsedArguments,
   terminal: Terminal,
 ): Promise<World> {
   if ([...names, logs, servers].filter((start) => start !== undefined).length !== 1) {

@@ -29,7 +29,7 @@ const WORKLOADS: readonly Workload[] = [
 
 function rowsOf([mix, operations, clients, keys, boundMs]: Workload): BenchRow[] {
   const correctHistory = generateHistory(
-    { mix: OPERATION_MIXES[mix], operations, clients, keys, lost: 2 },
+    { mix: OPERATION_MIXES[mix], operations, clients, keys, unansweredPercent: 2 },
     seededRandomInt(1),
   );
   // The register has only five values, so an old value is often still correct. Its stale read returns the initial state

@@ -17,7 +17,7 @@ const operation = (id: number, client: string, call: number, end: number | null)
 
 test.each([1, 2, 3])('draws overlaps, labels and linearization points truthfully (seed %i)', (seed) => {
   const history = generateHistory(
-    { mix: OPERATION_MIXES.store, operations: 80, clients: 5, keys: 2, lost: 20 },
+    { mix: OPERATION_MIXES.store, operations: 80, clients: 5, keys: 2, unansweredPercent: 20 },
     seededRandomInt(seed),
   );
   const verdict = checkHistory(history);
