@@ -98,12 +98,14 @@ const sharedShortcuts = shortcutsExcept(
 ).map(
   // An embed offers no choice of the next event, so a run with the manual clock can't go past its last event.
   overrideShortcut(['step', 'nextKey', 'nextArrival', 'nudgeForward'], (context, runOriginal) =>
-    isPlaybackOver(context.state) ? context.enter({ kind: 'status', text: embedText.endOfRun }) : runOriginal(context),
+    isPlaybackOver(context.state)
+      ? context.enterMode({ kind: 'status', text: embedText.endOfRun })
+      : runOriginal(context),
   ),
 );
 
 /** An embed has its own `play`, which respects the `from` and `to` parameters. */
 const embedKeys = (play: () => void): readonly Shortcut[] => [
-  { chords: ['Space'], group: 'time', does: 'togglePlay', run: play },
+  { chords: ['Space'], group: 'time', action: 'togglePlay', run: play },
   ...sharedShortcuts,
 ];

@@ -105,7 +105,7 @@ function EmbedTimeline() {
     <div
       ref={element}
       className={styles.timeline}
-      {...timeSliderProps({ label: embedText.timeline, clock, end, place: positionText })}
+      {...timeSliderProps({ label: embedText.timeline, clock, end, positionText })}
       {...useDrag(pixelsPerMicrosecond)}
     >
       {rowHeight > 0 && (

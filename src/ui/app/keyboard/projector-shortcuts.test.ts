@@ -19,7 +19,7 @@ const show = (changes: Partial<State>) => showScene({ presenting: true, lesson: 
 const press = (chord: string) =>
   projectorShortcuts
     .find(({ chords }) => chords.includes(chord))
-    ?.run({ state: useStore.getState(), chord, enter: () => {}, command: () => {} });
+    ?.run({ state: useStore.getState(), chord, enterMode: () => {}, command: () => {} });
 
 describe('presentation shortcuts', () => {
   test('bind each key only once', () => {
@@ -33,13 +33,13 @@ describe('presentation shortcuts', () => {
   });
 
   test('do not open pages or panels that the projector view lacks', () => {
-    const actionNames = projectorShortcuts.map((shortcut) => shortcut.does);
+    const actionNames = projectorShortcuts.map((shortcut) => shortcut.action);
     for (const page of ['share', 'scenarios', 'panel', 'rules', 'inspect', 'bookmark', 'present'])
       expect(actionNames).not.toContain(page);
   });
 
   test('keep the playback, selection and fault shortcuts', () => {
-    const actionNames = projectorShortcuts.map((shortcut) => shortcut.does);
+    const actionNames = projectorShortcuts.map((shortcut) => shortcut.action);
     for (const action of ['togglePlay', 'step', 'undo', 'server', 'crash', 'partition', 'keys'])
       expect(actionNames).toContain(action);
   });

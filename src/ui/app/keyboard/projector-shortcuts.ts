@@ -41,33 +41,37 @@ export async function openNotesWindow(): Promise<void> {
 
 /** The shortcuts that exist only during a presentation. */
 export const projectorOnlyShortcuts: readonly Shortcut[] = shortcutsInGroup('presentation', [
-  { chords: ['PageDown'], does: 'presentNext', run: actions.presentNext },
-  { chords: ['PageUp'], does: 'presentPrevious', run: actions.presentPrevious },
-  { chords: ['.', 'B'], does: 'blank', run: () => actions.setBlank(true) },
+  { chords: ['PageDown'], action: 'presentNext', run: actions.presentNext },
+  { chords: ['PageUp'], action: 'presentPrevious', run: actions.presentPrevious },
+  { chords: ['.', 'B'], action: 'blank', run: () => actions.setBlank(true) },
   {
     chords: ['Q'],
-    does: 'pointerRing',
+    action: 'pointerRing',
     run: ({ state }) => actions.setPointer(state.pointer === null ? 'follows' : null),
   },
-  { chords: ['Z'], does: 'spotlight', run: ({ state }) => actions.setSpotlight(!state.spotlight) },
-  { chords: ['A'], does: 'presentationCode', run: () => actions.openDialog('qrCode') },
-  { chords: ['G'], does: 'presentationLogs', run: toggleProjectorLogs },
-  { chords: ['Y'], does: 'presentationWhy', run: ({ state }) => actions.setProjectorWhy(!state.projectorWhy) },
+  { chords: ['Z'], action: 'spotlight', run: ({ state }) => actions.setSpotlight(!state.spotlight) },
+  { chords: ['A'], action: 'presentationCode', run: () => actions.openDialog('qrCode') },
+  { chords: ['G'], action: 'presentationLogs', run: toggleProjectorLogs },
+  { chords: ['Y'], action: 'presentationWhy', run: ({ state }) => actions.setProjectorWhy(!state.projectorWhy) },
   {
     chords: ['U'],
-    does: 'undoHand',
+    action: 'undoHand',
     run: ({ state }) => {
       if (getOpenQuestion(state) === null || !actions.undoLastHand()) actions.undo();
     },
   },
-  { chords: ['V'], does: 'typeHands', run: ({ state }) => getOpenQuestion(state) && actions.setTypingHands(true) },
-  { chords: ['Enter'], does: 'reveal', run: ({ state }) => getOpenQuestion(state) && actions.revealAnswer() },
-  { chords: ['Shift+N'], does: 'notes', run: () => void openNotesWindow() },
+  { chords: ['V'], action: 'typeHands', run: ({ state }) => getOpenQuestion(state) && actions.setTypingHands(true) },
+  { chords: ['Enter'], action: 'reveal', run: ({ state }) => getOpenQuestion(state) && actions.revealAnswer() },
+  { chords: ['Shift+N'], action: 'notes', run: () => void openNotesWindow() },
   // Many clickers send F5 to start a slide show, and that must not reload the page.
-  { chords: ['F5', 'Shift+F5'], does: 'closeOverlay', run: ({ state }) => hasNothingToClose(state) || closeTopLayer() },
+  {
+    chords: ['F5', 'Shift+F5'],
+    action: 'closeOverlay',
+    run: ({ state }) => hasNothingToClose(state) || closeTopLayer(),
+  },
   {
     chords: ['F', 'Esc'],
-    does: 'leavePresentation',
+    action: 'leavePresentation',
     run: ({ chord }) => (chord === 'F' ? actions.leavePresentation() : closeTopLayer()),
   },
 ]);

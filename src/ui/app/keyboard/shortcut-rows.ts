@@ -6,9 +6,9 @@ import { projectorOnlyShortcuts, projectorShortcuts } from './projector-shortcut
 
 /** Listed for the dialog only. `views/lesson-player/use-lesson-keys.ts` handles them before the normal shortcuts. */
 export const lessonShortcuts: readonly Omit<Shortcut, 'run'>[] = [
-  { chords: ['1', '2', '3', '4', '5'], group: 'lesson', does: 'answer' },
-  { chords: ['Enter'], group: 'lesson', does: 'continue' },
-  { chords: ['Backspace'], group: 'lesson', does: 'goBack' },
+  { chords: ['1', '2', '3', '4', '5'], group: 'lesson', action: 'answer' },
+  { chords: ['Enter'], group: 'lesson', action: 'continue' },
+  { chords: ['Backspace'], group: 'lesson', action: 'goBack' },
 ];
 
 const groups = Object.keys(shortcutText.groups) as ShortcutGroup[];
@@ -29,10 +29,10 @@ function rowsOf(
   return groupOrder.flatMap((group) =>
     table
       .filter((shortcut) => shortcut.group === group)
-      .map(({ chords, does: action, needs: requiredSelection }) => ({
+      .map(({ chords, action, requiredSelection }) => ({
         group: shortcutText.groups[group],
         keys: shorten(chords).map((chord) => formatChord(chord, isMac)),
-        description: typeof action === 'string' ? shortcutText.does[action] : action.label,
+        description: typeof action === 'string' ? shortcutText.actions[action] : action.label,
         when: requiredSelection ? shortcutText.when[requiredSelection] : '',
       })),
   );

@@ -16,7 +16,7 @@ export const shortcutText = {
     message: 'with a message selected',
     selection: 'with something selected',
   },
-  does: {
+  actions: {
     snapshot: 'Take a snapshot',
     answer: 'Choose an answer by its number',
     continue: 'Submit your answer, or continue',

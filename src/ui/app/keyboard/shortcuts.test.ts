@@ -16,7 +16,7 @@ function press(chord: string, selection: ShortcutContext['state']['selection'] =
     ?.run({
       state: { ...scene, selection },
       chord,
-      enter: (mode) => modes.push(mode),
+      enterMode: (mode) => modes.push(mode),
       command: (name, args) => commands.push({ name, args }),
     });
   return { commands, modes };

@@ -25,7 +25,7 @@ type SelectionRequirement = keyof ShortcutText['when'];
 export interface ShortcutContext {
   readonly state: State;
   readonly chord: KeyChord;
-  enter(mode: KeyboardMode): void;
+  enterMode(mode: KeyboardMode): void;
   /** Runs a simulator command. If the command is rejected, the status line shows the reason. */
   readonly command: CommandFunction<void>;
 }
@@ -34,9 +34,9 @@ export interface Shortcut {
   readonly chords: readonly KeyChord[];
   readonly group: ShortcutGroup;
   /** The key of the description in `shortcutText`, or the label of a simulator command. */
-  readonly does: keyof ShortcutText['does'] | { readonly label: string };
+  readonly action: keyof ShortcutText['actions'] | { readonly label: string };
   /** The kind of selection that the shortcut requires. */
-  readonly needs?: SelectionRequirement;
+  readonly requiredSelection?: SelectionRequirement;
   /** The simulator commands that the shortcut can run. */
   readonly commands?: readonly CommandName[];
   /** Whether the shortcut repeats while its key is held down. */
@@ -52,53 +52,63 @@ export const shortcutsInGroup = (
 
 const explicitShortcuts: readonly Shortcut[] = [
   ...shortcutsInGroup('time', [
-    { chords: ['Space'], does: 'togglePlay', run: actions.togglePlay },
-    { chords: ['ArrowRight'], does: 'step', repeats: true, run: actions.step },
-    { chords: ['ArrowLeft'], does: 'stepBack', repeats: true, run: actions.stepBack },
-    { chords: ['Shift+ArrowRight'], does: 'nextKey', repeats: true, run: actions.nextKeyEvent },
-    { chords: ['Shift+ArrowLeft'], does: 'previousKey', repeats: true, run: actions.previousKeyEvent },
-    { chords: ['Alt+Shift+ArrowRight'], does: 'nextArrival', repeats: true, run: actions.nextMessage },
-    { chords: ['Alt+Shift+ArrowLeft'], does: 'previousArrival', repeats: true, run: actions.previousMessage },
-    { chords: ['Alt+ArrowRight'], does: 'nudgeForward', repeats: true, run: () => actions.nudge(MS) },
-    { chords: ['Alt+ArrowLeft'], does: 'nudgeBack', repeats: true, run: () => actions.nudge(-MS) },
-    { chords: ['Home'], does: 'start', run: actions.goToStart },
-    { chords: ['End'], does: 'end', run: actions.goToEnd },
-    { chords: ['G'], does: 'goTo', run: () => actions.openDialog('goTo') },
-    { chords: ['Shift+G'], does: 'runUntil', run: () => actions.openDialog('runUntil') },
-    { chords: ['['], does: 'cause', repeats: true, run: (context) => followCausalLink(context, 'cause') },
-    { chords: [']'], does: 'effect', repeats: true, run: (context) => followCausalLink(context, 'effect') },
-    { chords: ['B'], does: 'bookmark', run: () => actions.addBookmark() },
-    { chords: ['Shift+B'], does: 'bookmarks', run: () => actions.openDialog('bookmarks') },
-    { chords: ['+', '='], does: 'faster', repeats: true, run: actions.faster },
-    { chords: ['-'], does: 'slower', repeats: true, run: actions.slower },
-    { chords: ['0'], does: 'realTime', run: () => actions.setSpeed(1) },
-    { chords: ['A'], does: 'autoSpeed', run: actions.setAutoSpeed },
-    { chords: ['Mod+Z'], does: 'undo', run: actions.undo },
-    { chords: ['Mod+Shift+Z'], does: 'redo', run: actions.redo },
+    { chords: ['Space'], action: 'togglePlay', run: actions.togglePlay },
+    { chords: ['ArrowRight'], action: 'step', repeats: true, run: actions.step },
+    { chords: ['ArrowLeft'], action: 'stepBack', repeats: true, run: actions.stepBack },
+    { chords: ['Shift+ArrowRight'], action: 'nextKey', repeats: true, run: actions.nextKeyEvent },
+    { chords: ['Shift+ArrowLeft'], action: 'previousKey', repeats: true, run: actions.previousKeyEvent },
+    { chords: ['Alt+Shift+ArrowRight'], action: 'nextArrival', repeats: true, run: actions.nextMessage },
+    { chords: ['Alt+Shift+ArrowLeft'], action: 'previousArrival', repeats: true, run: actions.previousMessage },
+    { chords: ['Alt+ArrowRight'], action: 'nudgeForward', repeats: true, run: () => actions.nudge(MS) },
+    { chords: ['Alt+ArrowLeft'], action: 'nudgeBack', repeats: true, run: () => actions.nudge(-MS) },
+    { chords: ['Home'], action: 'start', run: actions.goToStart },
+    { chords: ['End'], action: 'end', run: actions.goToEnd },
+    { chords: ['G'], action: 'goTo', run: () => actions.openDialog('goTo') },
+    { chords: ['Shift+G'], action: 'runUntil', run: () => actions.openDialog('runUntil') },
+    { chords: ['['], action: 'cause', repeats: true, run: (context) => followCausalLink(context, 'cause') },
+    { chords: [']'], action: 'effect', repeats: true, run: (context) => followCausalLink(context, 'effect') },
+    { chords: ['B'], action: 'bookmark', run: () => actions.addBookmark() },
+    { chords: ['Shift+B'], action: 'bookmarks', run: () => actions.openDialog('bookmarks') },
+    { chords: ['+', '='], action: 'faster', repeats: true, run: actions.faster },
+    { chords: ['-'], action: 'slower', repeats: true, run: actions.slower },
+    { chords: ['0'], action: 'realTime', run: () => actions.setSpeed(1) },
+    { chords: ['A'], action: 'autoSpeed', run: actions.setAutoSpeed },
+    { chords: ['Mod+Z'], action: 'undo', run: actions.undo },
+    { chords: ['Mod+Shift+Z'], action: 'redo', run: actions.redo },
   ]),
   ...shortcutsInGroup('select', [
     {
       chords: ['1', '2', '3', '4', '5', '6', '7', '8', '9'],
-      does: 'server',
-      run: ({ state, chord, enter: enterMode }) => {
+      action: 'server',
+      run: ({ state, chord, enterMode }) => {
         const server = Number(chord);
         const { noServer, onlyServer } = appText.modes;
         if (server <= state.size) actions.select({ kind: 'server', server });
         else enterMode({ kind: 'status', text: state.size === 1 ? onlyServer(server) : noServer(server, state.size) });
       },
     },
-    { chords: ['M'], does: 'nextMessage', repeats: true, run: (context) => selectMessage(context, 1) },
-    { chords: ['Shift+M'], does: 'previousMessage', repeats: true, run: (context) => selectMessage(context, -1) },
-    { chords: ['Enter'], does: 'inspectSelection', needs: 'selection', run: () => actions.openPanel('inspect') },
-    { chords: ['.', 'Shift+F10', 'ContextMenu'], does: 'menu', needs: 'selection', run: openSelectionMenu },
+    { chords: ['M'], action: 'nextMessage', repeats: true, run: (context) => selectMessage(context, 1) },
+    { chords: ['Shift+M'], action: 'previousMessage', repeats: true, run: (context) => selectMessage(context, -1) },
+    {
+      chords: ['Enter'],
+      action: 'inspectSelection',
+      requiredSelection: 'selection',
+      run: () => actions.openPanel('inspect'),
+    },
+    {
+      chords: ['.', 'Shift+F10', 'ContextMenu'],
+      action: 'menu',
+      requiredSelection: 'selection',
+      run: openSelectionMenu,
+    },
   ]),
   ...shortcutsInGroup('servers', [
-    { chords: ['C'], does: 'crash', ...toggleStatus('down', 'crash', 'restart') },
-    { chords: ['P'], does: 'pause', ...toggleStatus('paused', 'pause', 'resume') },
+    { chords: ['C'], action: 'crash', ...toggleStatus('down', 'crash', 'restart') },
+    { chords: ['P'], action: 'pause', ...toggleStatus('paused', 'pause', 'resume') },
     {
       chords: ['Shift+C'],
-      does: 'snapshot',
-      needs: 'serverOrEntry',
+      action: 'snapshot',
+      requiredSelection: 'serverOrEntry',
       commands: ['compact'],
       run: ({ state: { selection }, command }) => {
         if (selection.kind === 'entry') command('compact', { server: selection.server, upTo: selection.index });
@@ -107,10 +117,10 @@ const explicitShortcuts: readonly Shortcut[] = [
     },
     {
       chords: ['Shift+T'],
-      does: 'transfer',
-      needs: 'server',
+      action: 'transfer',
+      requiredSelection: 'server',
       commands: ['transfer'],
-      run: onSelectedServer((server, { state, enter: enterMode }) => {
+      run: onSelectedServer((server, { state, enterMode }) => {
         const isLeader = state.servers[server]?.role === 'leader';
         enterMode(isLeader ? { kind: 'transfer', server } : { kind: 'status', text: appText.modes.notLeader(server) });
       }),
@@ -119,26 +129,26 @@ const explicitShortcuts: readonly Shortcut[] = [
   ...shortcutsInGroup('messages', [
     {
       chords: ['D'],
-      does: 'delay',
-      needs: 'message',
+      action: 'delay',
+      requiredSelection: 'message',
       commands: ['delay'],
-      run: onSelectedMessage((message, { enter: enterMode }) => enterMode({ kind: 'delay', message, digits: '' })),
+      run: onSelectedMessage((message, { enterMode }) => enterMode({ kind: 'delay', message, digits: '' })),
     },
   ]),
   ...shortcutsInGroup('network', [
-    { chords: ['W'], does: 'write', commands: ['write'], run: () => actions.openDialog('write') },
-    { chords: ['R'], does: 'read', commands: ['read'], run: () => actions.openDialog('read') },
-    { chords: ['K'], does: 'cut', commands: ['cut', 'healLink'], run: (context) => startCut(context, false) },
-    { chords: ['Shift+K'], does: 'cutOneWay', commands: ['cutOneWay'], run: (context) => startCut(context, true) },
+    { chords: ['W'], action: 'write', commands: ['write'], run: () => actions.openDialog('write') },
+    { chords: ['R'], action: 'read', commands: ['read'], run: () => actions.openDialog('read') },
+    { chords: ['K'], action: 'cut', commands: ['cut', 'healLink'], run: (context) => startCut(context, false) },
+    { chords: ['Shift+K'], action: 'cutOneWay', commands: ['cutOneWay'], run: (context) => startCut(context, true) },
     {
       chords: ['L'],
-      does: 'partition',
+      action: 'partition',
       commands: ['partition'],
-      run: ({ enter: enterMode }) => enterMode({ kind: 'partition', side: [] }),
+      run: ({ enterMode }) => enterMode({ kind: 'partition', side: [] }),
     },
     {
       chords: ['Shift+I'],
-      does: 'members',
+      action: 'members',
       commands: ['changeMembers'],
       run: ({ state }) => {
         // The membership tool is part of the cluster view, which the space-time diagram hides.
@@ -150,29 +160,29 @@ const explicitShortcuts: readonly Shortcut[] = [
   ...shortcutsInGroup('page', [
     {
       chords: ['E'],
-      does: 'spaceTime',
+      action: 'spaceTime',
       run: ({ state }) => cycleTimeView(state.dock),
     },
-    { chords: ['S'], does: 'share', run: () => actions.openDialog('share') },
-    { chords: ['Shift+A'], does: 'code', run: () => actions.openDialog('qrCode') },
-    { chords: ['F'], does: 'present', run: actions.present },
-    { chords: ['/', 'Mod+K'], does: 'search', run: () => actions.openDialog('search') },
-    { chords: ['Shift+S'], does: 'scenarios', run: () => actions.setPage('library') },
-    { chords: ['Shift+L'], does: 'lessons', run: () => actions.setPage('lessons') },
-    { chords: ['Shift+E'], does: 'setLogs', run: () => actions.setPage('logEditor') },
-    { chords: ['Shift+Q'], does: 'modelChecker', run: () => actions.openModelChecker() },
-    { chords: ['Y'], does: 'why', run: () => actions.openPanel('why') },
-    { chords: ['U'], does: 'rules', run: () => actions.openPanel('rules') },
-    { chords: ['I'], does: 'inspect', run: () => actions.openPanel('inspect') },
-    { chords: ['V'], does: 'safety', run: () => actions.openPanel('safety') },
-    { chords: ['O'], does: 'network', run: () => actions.openPanel('network') },
-    { chords: ['Shift+W'], does: 'clientSettings', run: actions.openClientSettings },
-    { chords: ['Q'], does: 'writeNotes', run: () => actions.openPanel('notes') },
-    { chords: ['Shift+Y'], does: 'events', run: () => actions.openPanel('events') },
-    { chords: ['\\'], does: 'panel', run: ({ state }) => actions.setPanelOpen(!state.panelOpen) },
-    { chords: ['J'], does: 'announce', run: actions.announceState },
-    { chords: ['?'], does: 'keys', run: () => actions.openDialog('keys') },
-    { chords: ['Esc'], does: 'escape', run: cancelOrDeselect },
+    { chords: ['S'], action: 'share', run: () => actions.openDialog('share') },
+    { chords: ['Shift+A'], action: 'code', run: () => actions.openDialog('qrCode') },
+    { chords: ['F'], action: 'present', run: actions.present },
+    { chords: ['/', 'Mod+K'], action: 'search', run: () => actions.openDialog('search') },
+    { chords: ['Shift+S'], action: 'scenarios', run: () => actions.setPage('library') },
+    { chords: ['Shift+L'], action: 'lessons', run: () => actions.setPage('lessons') },
+    { chords: ['Shift+E'], action: 'setLogs', run: () => actions.setPage('logEditor') },
+    { chords: ['Shift+Q'], action: 'modelChecker', run: () => actions.openModelChecker() },
+    { chords: ['Y'], action: 'why', run: () => actions.openPanel('why') },
+    { chords: ['U'], action: 'rules', run: () => actions.openPanel('rules') },
+    { chords: ['I'], action: 'inspect', run: () => actions.openPanel('inspect') },
+    { chords: ['V'], action: 'safety', run: () => actions.openPanel('safety') },
+    { chords: ['O'], action: 'network', run: () => actions.openPanel('network') },
+    { chords: ['Shift+W'], action: 'clientSettings', run: actions.openClientSettings },
+    { chords: ['Q'], action: 'writeNotes', run: () => actions.openPanel('notes') },
+    { chords: ['Shift+Y'], action: 'events', run: () => actions.openPanel('events') },
+    { chords: ['\\'], action: 'panel', run: ({ state }) => actions.setPanelOpen(!state.panelOpen) },
+    { chords: ['J'], action: 'announce', run: actions.announceState },
+    { chords: ['?'], action: 'keys', run: () => actions.openDialog('keys') },
+    { chords: ['Esc'], action: 'escape', run: cancelOrDeselect },
   ]),
 ];
 
@@ -185,30 +195,32 @@ export const shortcuts: readonly Shortcut[] = [...explicitShortcuts, ...commandS
 
 /** Returns the shortcuts for another layout: all but `excluded`, and from the `page` group only `pageShortcuts`. */
 export const shortcutsExcept = (
-  excluded: readonly Shortcut['does'][],
-  pageShortcuts: readonly Shortcut['does'][],
+  excluded: readonly Shortcut['action'][],
+  pageShortcuts: readonly Shortcut['action'][],
 ): readonly Shortcut[] =>
-  shortcuts.filter(({ does, group }) => (group === 'page' ? pageShortcuts.includes(does) : !excluded.includes(does)));
+  shortcuts.filter(({ action, group }) =>
+    group === 'page' ? pageShortcuts.includes(action) : !excluded.includes(action),
+  );
 
 /** Returns a `map` callback that replaces the handler of the named shortcuts. `handler` can call the original one. */
 export const overrideShortcut =
-  (names: readonly Shortcut['does'][], handler: (context: ShortcutContext, original: Shortcut['run']) => void) =>
+  (names: readonly Shortcut['action'][], handler: (context: ShortcutContext, original: Shortcut['run']) => void) =>
   (key: Shortcut): Shortcut =>
-    names.includes(key.does) ? { ...key, run: (context) => handler(context, key.run) } : key;
+    names.includes(key.action) ? { ...key, run: (context) => handler(context, key.run) } : key;
 
 function shortcutsForCommand({ id, label, key, subject, params }: CatalogCommand): readonly Shortcut[] {
-  const entry = { chords: [key], does: { label }, commands: [id] };
+  const entry = { chords: [key], action: { label }, commands: [id] };
   const [requiredParam, ...otherRequiredParams] = params.filter((param) => !('default' in param));
   if (otherRequiredParams.length > 0) return [];
   if (!requiredParam && subject === 'network')
     return shortcutsInGroup('network', [{ ...entry, run: ({ command }) => command(id, {}) }]);
   if (requiredParam?.type === 'server') {
     const run = onSelectedServer((server, { command }) => command(id, { [requiredParam.name]: server }));
-    return shortcutsInGroup('servers', [{ ...entry, needs: 'server', run }]);
+    return shortcutsInGroup('servers', [{ ...entry, requiredSelection: 'server', run }]);
   }
   if (requiredParam?.type === 'message') {
     const run = onSelectedMessage((message, { command }) => command(id, { [requiredParam.name]: message }));
-    return shortcutsInGroup('messages', [{ ...entry, needs: 'message', run }]);
+    return shortcutsInGroup('messages', [{ ...entry, requiredSelection: 'message', run }]);
   }
   return [];
 }
@@ -231,7 +243,7 @@ function openSelectionMenu(): void {
 
 /** Goes to the cause or the first effect of the event that Why? explains, and selects it. */
 async function followCausalLink(
-  { state: { explanationQuery, selection }, enter: enterMode }: ShortcutContext,
+  { state: { explanationQuery, selection }, enterMode }: ShortcutContext,
   to: 'cause' | 'effect',
 ): Promise<void> {
   const explanation = await loadExplanation(explanationQuery ?? whyQueryFor(selection) ?? LATEST_KEY_EVENT);
@@ -248,7 +260,7 @@ function cancelOrDeselect({ state }: ShortcutContext): void {
   else if (state.comparedBranch !== 0) actions.compareWith(0);
 }
 
-function startCut({ enter: enterMode }: ShortcutContext, oneWay: boolean): void {
+function startCut({ enterMode }: ShortcutContext, oneWay: boolean): void {
   enterMode({ kind: 'cut', oneWay, from: 0 });
 }
 
@@ -257,11 +269,11 @@ function toggleStatus(
   status: 'down' | 'paused',
   apply: 'crash' | 'pause',
   revert: 'restart' | 'resume',
-): Pick<Shortcut, 'needs' | 'commands' | 'run'> {
+): Pick<Shortcut, 'requiredSelection' | 'commands' | 'run'> {
   const run = onSelectedServer((server, { state, command }) =>
     command(state.servers[server]?.status === status ? revert : apply, { server }),
   );
-  return { needs: 'server', commands: [apply, revert], run };
+  return { requiredSelection: 'server', commands: [apply, revert], run };
 }
 
 export function onSelectedServer(handler: (server: ServerId, context: ShortcutContext) => void): Shortcut['run'] {
@@ -278,7 +290,7 @@ export function onSelectedMessage(handler: (message: MessageId, context: Shortcu
   };
 }
 
-function selectMessage({ state, enter: enterMode }: ShortcutContext, step: 1 | -1): void {
+function selectMessage({ state, enterMode }: ShortcutContext, step: 1 | -1): void {
   const messagesByArrival = [...state.messages].sort((a, b) => a.deliverAt - b.deliverAt || a.id - b.id);
   const { selection } = state;
   const selectedIndex =

@@ -10,7 +10,7 @@ import { appText } from '../text.ts';
 const NO_MODE: KeyboardMode = { kind: 'none' };
 
 /** The part of a shortcut that is needed to run it, with or without a key press. */
-type ShortcutAction = Pick<Shortcut, 'needs' | 'run'>;
+type ShortcutAction = Pick<Shortcut, 'requiredSelection' | 'run'>;
 const TRIGGER_EVENT = 'raftarium-shortcut';
 
 /**
@@ -46,14 +46,14 @@ export function useKeyboard(layoutShortcuts: readonly Shortcut[] = shortcuts): K
       const shortcut = shortcutsByChord.get(chord);
       if (!shortcut || (event.repeat && !shortcut.repeats) || isHandledByControl(event, chord)) return;
       setMode(NO_MODE);
-      if (runShortcut(shortcut, { state, chord, enter: setMode, command })) event.preventDefault();
+      if (runShortcut(shortcut, { state, chord, enterMode: setMode, command })) event.preventDefault();
     };
     const onTrigger = (event: Event) => {
       setMode(NO_MODE);
       runShortcut((event as CustomEvent<ShortcutAction>).detail, {
         state: useStore.getState(),
         chord: '',
-        enter: setMode,
+        enterMode: setMode,
         command,
       });
     };
@@ -77,17 +77,17 @@ export function useKeyboard(layoutShortcuts: readonly Shortcut[] = shortcuts): K
 
 /** Runs the shortcut. Returns false if the browser should keep its default behavior for the key. */
 function runShortcut(shortcut: ShortcutAction, context: ShortcutContext): boolean {
-  if (shortcut.needs && !isSelected(shortcut, context.state)) {
+  if (shortcut.requiredSelection && !isSelected(shortcut, context.state)) {
     // Enter and the menu keys have other uses, so don't report a missing selection for them.
-    if (shortcut.needs === 'selection') return false;
-    context.enter({ kind: 'status', text: appText.missing[shortcut.needs] });
+    if (shortcut.requiredSelection === 'selection') return false;
+    context.enterMode({ kind: 'status', text: appText.missing[shortcut.requiredSelection] });
   } else shortcut.run(context);
   return true;
 }
 
-function isSelected({ needs }: ShortcutAction, { selection }: State): boolean {
-  if (needs === 'serverOrEntry') return selection.kind === 'server' || selection.kind === 'entry';
-  return needs === 'selection' ? selection.kind !== 'none' : selection.kind === needs;
+function isSelected({ requiredSelection }: ShortcutAction, { selection }: State): boolean {
+  if (requiredSelection === 'serverOrEntry') return selection.kind === 'server' || selection.kind === 'entry';
+  return requiredSelection === 'selection' ? selection.kind !== 'none' : selection.kind === requiredSelection;
 }
 
 const RADIOS = 'input[type=radio]';

@@ -13,9 +13,9 @@ import { type Shortcut, shortcuts, onSelectedMessage, onSelectedServer } from '.
 import { appText } from '../text.ts';
 
 /** Shortcuts that make sense only as key presses, and the search itself. */
-const NOT_SEARCHABLE: readonly Shortcut['does'][] = ['server', 'inspectSelection', 'menu', 'escape', 'search'];
+const NOT_SEARCHABLE: readonly Shortcut['action'][] = ['server', 'inspectSelection', 'menu', 'escape', 'search'];
 /** Shortcuts for the side panel, which is not available during a lesson. */
-const PANEL_SHORTCUTS: readonly Shortcut['does'][] = [
+const PANEL_SHORTCUTS: readonly Shortcut['action'][] = [
   'why',
   'rules',
   'inspect',
@@ -39,11 +39,11 @@ const openPage = (page: State['page']) => () => actions.setPage(page);
 export function searchableActions(isMac: boolean): readonly SearchableAction[] {
   const hasPanel = useStore.getState().lesson === null;
   const shortcutActions = shortcuts.flatMap((key): readonly SearchableAction[] => {
-    const { does: actionName, chords, group, commands } = key;
+    const { action: actionName, chords, group, commands } = key;
     if (typeof actionName !== 'string' || commands || NOT_SEARCHABLE.includes(actionName)) return [];
     if (!hasPanel && PANEL_SHORTCUTS.includes(actionName)) return [];
     const details = {
-      title: shortcutText.does[actionName],
+      title: shortcutText.actions[actionName],
       help: shortcutText.groups[group],
       key: formatChord(chords[0]!, isMac),
     };
@@ -135,11 +135,11 @@ function handlerFor({ id, subject, params }: CatalogCommand, hasPanel: boolean):
   // Run the command directly, because its shortcut is a toggle that could restart or resume the server instead.
   if (subject === 'server') {
     const run = onSelectedServer((server, { command }) => command(id, { server }));
-    return () => triggerShortcut({ needs: 'server', run });
+    return () => triggerShortcut({ requiredSelection: 'server', run });
   }
   if (subject === 'message' && params.length === 1) {
     const run = onSelectedMessage((message, { command }) => command(id, { message }));
-    return () => triggerShortcut({ needs: 'message', run });
+    return () => triggerShortcut({ requiredSelection: 'message', run });
   }
   if (subject === 'clock')
     return () =>

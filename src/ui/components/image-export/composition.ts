@@ -65,9 +65,9 @@ export function drawPicture(
       'font-family': UI_FONT_STACK,
       'font-size': 15,
     });
-    const sheet: SvgSheet = { left: 0, top: 0, defs: createSvgElement('defs'), known: new Set(), count: 0 };
+    const sheet: SvgSheet = { left: 0, top: 0, defs: createSvgElement('defs'), copiedIds: new Set(), count: 0 };
     root.append(sheet.defs, createSvgElement('rect', { width, height, fill: tokenColor('--surface') }));
-    for (const { piece: region, element, x, y, height, alone: hasOwnRow } of blocks) {
+    for (const { region, element, x, y, height, hasOwnRow } of blocks) {
       const { left, top } = element.getBoundingClientRect();
       // Extend a narrower view's background to the full width of the image.
       const { backgroundColor } = getComputedStyle(element);
@@ -92,7 +92,7 @@ function boxesOf(subject: ExportSubject) {
   return regionsOf(subject).map((region) => {
     const element = findRegion(region)!;
     const { left, top, width, height } = element.getBoundingClientRect();
-    return { piece: region, element, left, top, width, height };
+    return { region, element, left, top, width, height };
   });
 }
 

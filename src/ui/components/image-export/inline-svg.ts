@@ -109,9 +109,9 @@ const isEmpty = (element: SVGElement): boolean =>
 function copyReferencedPatterns(svgStyle: SvgStyle, sheet: SvgSheet): void {
   for (const value of [svgStyle['fill'], svgStyle['stroke']]) {
     const id = /url\("?#([^")]+)"?\)/.exec(value ?? '')?.[1];
-    const source = id === undefined || sheet.known.has(id) ? null : document.getElementById(id);
+    const source = id === undefined || sheet.copiedIds.has(id) ? null : document.getElementById(id);
     if (!id || !(source instanceof SVGElement)) continue;
-    sheet.known.add(id);
+    sheet.copiedIds.add(id);
     const clone = shallowClone(source);
     clone.id = id;
     copyChildren(source, clone, DEFAULT_SVG_STYLE, sheet);

@@ -26,12 +26,12 @@ export function availableSubjects(): readonly ExportSubject[] {
 /** Returns the visible regions that make up a subject. */
 export function regionsOf(subject: ExportSubject): readonly ExportRegion[] {
   const needsLabels = subject === 'logs' && findRegion('logs')?.dataset['alone'] === undefined;
-  const pieces: readonly ExportRegion[] = subject === 'all' ? PARTS : needsLabels ? ['heads', subject] : [subject];
-  return pieces.filter((piece) => findRegion(piece) !== null);
+  const regions: readonly ExportRegion[] = subject === 'all' ? PARTS : needsLabels ? ['heads', subject] : [subject];
+  return regions.filter((region) => findRegion(region) !== null);
 }
 
 export interface RegionBox {
-  readonly piece: ExportRegion;
+  readonly region: ExportRegion;
   readonly left: number;
   readonly top: number;
   readonly width: number;
@@ -41,7 +41,7 @@ interface Placement {
   readonly x: number;
   readonly y: number;
   /** Whether the region has its row of the image to itself. */
-  readonly alone: boolean;
+  readonly hasOwnRow: boolean;
 }
 
 const GAP = 12;
@@ -51,8 +51,8 @@ const GAP = 12;
  * rows aligned. The side panel and the playback controls leave no gap in the image.
  */
 export function arrangeRegions<Box extends RegionBox>(boxes: readonly Box[]): readonly (Box & Placement)[] {
-  const logsBox = boxes.find(({ piece }) => piece === 'logs');
-  const timelineBox = boxes.find(({ piece }) => piece === 'timeline' || piece === 'heads');
+  const logsBox = boxes.find(({ region }) => region === 'logs');
+  const timelineBox = boxes.find(({ region }) => region === 'timeline' || region === 'heads');
   const sideBySideBoxes =
     timelineBox && logsBox && logsBox.left >= timelineBox.left + timelineBox.width - 1 ? [timelineBox, logsBox] : [];
   const top = Math.min(...sideBySideBoxes.map((box) => box.top));
@@ -61,7 +61,7 @@ export function arrangeRegions<Box extends RegionBox>(boxes: readonly Box[]): re
   const stackedBoxes = boxes
     .filter((box) => !sideBySideBoxes.includes(box))
     .map((box) => {
-      const placedBox = { ...box, x: (imageWidth - box.width) / 2, y, alone: true };
+      const placedBox = { ...box, x: (imageWidth - box.width) / 2, y, hasOwnRow: true };
       y += box.height + GAP;
       return placedBox;
     });
@@ -71,7 +71,7 @@ export function arrangeRegions<Box extends RegionBox>(boxes: readonly Box[]): re
       ...box,
       x: totalWidth(sideBySideBoxes.slice(0, i)),
       y: y + box.top - top,
-      alone: false,
+      hasOwnRow: false,
     })),
   ];
 }

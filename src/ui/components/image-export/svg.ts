@@ -30,7 +30,7 @@ export interface SvgSheet {
   top: number;
   readonly defs: SVGDefsElement;
   /** The ids of the page's elements that have already been copied into `defs`. */
-  readonly known: Set<string>;
+  readonly copiedIds: Set<string>;
   /** A counter for generating unique ids. */
   count: number;
 }

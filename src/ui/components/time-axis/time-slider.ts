@@ -8,7 +8,7 @@ export interface TimeSlider {
   readonly clock: Micros;
   readonly end: Micros;
   /** The current position as text, for screen readers. */
-  readonly place: string;
+  readonly positionText: string;
 }
 
 /** The Up and Down keys move by 1% of the run, but by at least this much. */
@@ -18,7 +18,7 @@ const MIN_STEP: Micros = 1000;
  * Returns the slider's ARIA attributes and key handler. Left and Right step by one event, Up and Down by 1% of the run,
  * and Page Up and Page Down by 10%.
  */
-export function timeSliderProps({ label, clock, end, place }: TimeSlider) {
+export function timeSliderProps({ label, clock, end, positionText }: TimeSlider) {
   const step = Math.max(MIN_STEP, end / 100);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
@@ -44,7 +44,7 @@ export function timeSliderProps({ label, clock, end, place }: TimeSlider) {
     'aria-valuemin': 0,
     'aria-valuemax': Math.round(end / 1000),
     'aria-valuenow': Math.round(clock / 1000),
-    'aria-valuetext': place,
+    'aria-valuetext': positionText,
     onKeyDown,
   } as const;
 }

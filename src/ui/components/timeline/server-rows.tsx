@@ -24,9 +24,9 @@ const DEFAULT_SERVER_COUNT = 5;
 export interface ServerRows {
   readonly layout: RowLayout;
   readonly ids: readonly number[];
-  /** The number of rows that don't fit. `above` is how many of those are scrolled off the top. */
-  readonly hidden: number;
-  readonly above: number;
+  /** The number of rows that don't fit. `hiddenAboveCount` is how many of those are scrolled off the top. */
+  readonly hiddenCount: number;
+  readonly hiddenAboveCount: number;
   /** The number of rows that stay at the top while the others scroll. */
   readonly pinned: number;
 }
@@ -44,12 +44,12 @@ export function useServerRows(screen: ScreenClass): ServerRows {
     const ids = chooseVisibleRows(servers, layout.visible, firstRow);
     const hiddenCount = serverCount - ids.length;
     const pinnedRows = hiddenCount > 0 ? ids.filter((id) => pinnedIds.has(id)).length : 0;
-    return { layout, ids, hidden: hiddenCount, above: Math.min(firstRow, hiddenCount), pinned: pinnedRows };
+    return { layout, ids, hiddenCount, hiddenAboveCount: Math.min(firstRow, hiddenCount), pinned: pinnedRows };
   }, [serverCount, screen, availableHeight, clientCount, pinnedIdList, firstRow]);
 }
 
 /** Scrolls the timeline and the logs by a number of rows. */
-export function scrollRows(rowCount: number, { hidden: hiddenCount }: ServerRows): void {
+export function scrollRows(rowCount: number, { hiddenCount }: ServerRows): void {
   actions.scrollServerRows(rowCount, hiddenCount);
 }
 

@@ -31,25 +31,25 @@ export const drawableTiles = (tiles: readonly TimelineTile[], length: Micros): r
   tiles.filter(({ from, to }) => to - from <= MAX_STRETCH * length);
 
 export class TileCache {
-  private readonly kept = new Map<string, CachedTile>();
+  private readonly cachedTiles = new Map<string, CachedTile>();
   private readonly continuations = new WeakMap<TimelineTile, TimelineTile>();
   private readonly fetchTimeline: (from: Micros, to: Micros) => Promise<TimelineData>;
-  private readonly drawsPassing: boolean;
+  private readonly drawsPassingMessages: boolean;
 
   /**
-   * Set `drawsPassing` if a message is drawn by every tile that it passes through, not only by the tile in which it was
+   * Set `drawsPassingMessages` if a message is drawn by every tile that it passes through, not only by the tile in which it was
    * sent.
    */
-  constructor(fetchTimeline: (from: Micros, to: Micros) => Promise<TimelineData>, drawsPassing = false) {
+  constructor(fetchTimeline: (from: Micros, to: Micros) => Promise<TimelineData>, drawsPassingMessages = false) {
     this.fetchTimeline = fetchTimeline;
-    this.drawsPassing = drawsPassing;
+    this.drawsPassingMessages = drawsPassingMessages;
   }
 
   /** Fetches the tiles that are missing or may have changed, newest first, up to the end of the run. */
   async refresh({ length, first, last }: Tiling, end: Micros, stopped = () => false): Promise<void> {
     for (let index = Math.min(last, Math.floor(end / length)); index >= first && !stopped(); index--) {
       const key = `${length} ${index}`;
-      if (this.kept.get(key)?.settled) continue;
+      if (this.cachedTiles.get(key)?.settled) continue;
       const from = index * length;
       const to = from + length;
       // Start one microsecond early, so that a change exactly at the tile's start is recognized as a change.
@@ -57,20 +57,20 @@ export class TileCache {
       // An empty reply means that the worker is still starting, or that the run has been replaced.
       if (timeline.tracks.length === 0) break;
       const hasMessageInFlight = timeline.messages.some(
-        (message) => message.end === 'flying' && (this.drawsPassing || message.sentAt >= from),
+        (message) => message.end === 'flying' && (this.drawsPassingMessages || message.sentAt >= from),
       );
-      this.kept.set(key, { index, from, to, timeline, settled: end >= to && !hasMessageInFlight });
+      this.cachedTiles.set(key, { index, from, to, timeline, settled: end >= to && !hasMessageInFlight });
     }
-    for (const [key, { index, from, to }] of this.kept)
-      if (this.kept.size > MAX_CACHED_TILES && (to - from !== length || index < first - 1 || index > last + 1))
-        this.kept.delete(key);
+    for (const [key, { index, from, to }] of this.cachedTiles)
+      if (this.cachedTiles.size > MAX_CACHED_TILES && (to - from !== length || index < first - 1 || index > last + 1))
+        this.cachedTiles.delete(key);
   }
 
   /** Returns the cached tiles. If `continues` is set, a missing tile is filled in by extending the previous tile. */
   tiles({ length, first, last }: Tiling, continues = true): readonly TimelineTile[] {
     const tiles: TimelineTile[] = [];
     for (let index = first; index <= last; index++) {
-      const cachedTile = this.kept.get(`${length} ${index}`);
+      const cachedTile = this.cachedTiles.get(`${length} ${index}`);
       const previous = tiles.at(-1);
       if (cachedTile) tiles.push(cachedTile);
       else if (previous && continues) tiles.push(this.continued(previous));

@@ -33,7 +33,7 @@ function setUp(settings = randomTimeouts.settings.slice(-2)) {
     () => workers[workers.push(new ManualWorker()) - 1]!,
     5,
   );
-  const trialCounts = () => useExperiment.getState().lines.map(({ trials }) => trials.length);
+  const trialCounts = () => useExperiment.getState().allSeries.map(({ trials }) => trials.length);
   const predictAndStart = () => {
     experimentActions.setPrediction({ fastest: settings[0]!.id, longestTail: settings[1]!.id });
     experimentActions.start();
@@ -58,7 +58,7 @@ describe('an experiment', () => {
     start();
     expect([state().phase, workers.length]).toEqual(['running', 1]);
     setPrediction({ fastest: '150-300' });
-    expect(state().expected).toEqual({ fastest: '150-200', longestTail: '150-300' });
+    expect(state().prediction).toEqual({ fastest: '150-200', longestTail: '150-300' });
   });
 
   test('requests the missing trials of each setting, fastest setting first, until all are done', async () => {
@@ -71,7 +71,7 @@ describe('an experiment', () => {
     expect(trialCounts()).toEqual([0, 5]);
     await workers[0]!.answer(9);
     expect([state().phase, trialCounts()]).toEqual(['done', [5, 5]]);
-    for (const { trials } of state().lines)
+    for (const { trials } of state().allSeries)
       expect(trials.map(({ seed }) => seed).sort((a, b) => a - b)).toEqual([1, 2, 3, 4, 5]);
   });
 
@@ -94,9 +94,9 @@ describe('an experiment', () => {
     await workers[0]!.answer(9);
     setTrialCount(8);
     expect(state().phase).toBe('stopped');
-    expect(state().lines.map(({ wanted: targetCount }) => targetCount)).toEqual([8, 8]);
+    expect(state().allSeries.map(({ targetCount }) => targetCount)).toEqual([8, 8]);
     setTrialCount(3);
-    expect(state().lines.map(({ wanted: targetCount }) => targetCount)).toEqual([5, 5]);
+    expect(state().allSeries.map(({ targetCount }) => targetCount)).toEqual([5, 5]);
   });
 
   test('fails when its worker crashes, and can be retried', async () => {
@@ -124,7 +124,7 @@ describe('an experiment', () => {
     predictAndStart();
     await workers[0]!.answer(4);
     reset();
-    expect(state()).toMatchObject({ phase: 'asking', expected: { fastest: '', longestTail: '' } });
+    expect(state()).toMatchObject({ phase: 'asking', prediction: { fastest: '', longestTail: '' } });
     expect([trialCounts(), workers[0]!.terminated]).toEqual([[0, 0], true]);
   });
 
@@ -158,7 +158,7 @@ describe('the statistics of an experiment', () => {
 
   test('a trial that hit the time limit sorts last, and makes the mean a lower bound', () => {
     const fourTrials = series(null, 10, 20, 30);
-    expect(fourTrials.capped).toBe(1);
+    expect(fourTrials.timedOutCount).toBe(1);
     expect(getTimeAtQuantile(fourTrials, 0.75)).toEqual({ time: 30, atLeast: false });
     expect(getTimeAtQuantile(fourTrials, 0.99)).toEqual({ time: 1000, atLeast: true });
     expect(getMeanTime(fourTrials)).toEqual({ time: 265, atLeast: true });

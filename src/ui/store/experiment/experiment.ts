@@ -10,15 +10,15 @@ export interface ExperimentState {
   /** In the `asking` phase, no results are shown until the user has made a prediction. */
   readonly phase: 'asking' | 'running' | 'stopped' | 'done' | 'failed';
   /** The user's predictions, as setting ids; '' if not chosen yet. */
-  readonly expected: { readonly fastest: string; readonly longestTail: string };
+  readonly prediction: { readonly fastest: string; readonly longestTail: string };
   /** The requested number of trials per setting. A setting's own limit may be lower. */
-  readonly wanted: number;
+  readonly targetCount: number;
   /** The results, one series per setting, in the order of the settings. */
-  readonly lines: readonly TrialSeries[];
+  readonly allSeries: readonly TrialSeries[];
 }
 
 export interface ExperimentActions {
-  setPrediction(changes: Partial<ExperimentState['expected']>): void;
+  setPrediction(changes: Partial<ExperimentState['prediction']>): void;
   setTrialCount(trials: number): void;
   /** Submits the prediction and runs the missing trials. */
   start(): void;
@@ -45,13 +45,13 @@ export function createExperimentStore(
   const resizeSeries = (targetCount: number, previousSeries: readonly TrialSeries[]): readonly TrialSeries[] =>
     settings.map((setting, i) => {
       const series = previousSeries[i] ?? createTrialSeries(setting, 0);
-      return { ...series, wanted: Math.max(series.trials.length, Math.min(targetCount, setting.trials)) };
+      return { ...series, targetCount: Math.max(series.trials.length, Math.min(targetCount, setting.trials)) };
     });
-  const NO_PREDICTION = { phase: 'asking', expected: { fastest: '', longestTail: '' } } as const;
+  const NO_PREDICTION = { phase: 'asking', prediction: { fastest: '', longestTail: '' } } as const;
   const useExperiment = create<ExperimentState>()(() => ({
     ...NO_PREDICTION,
-    wanted: trials,
-    lines: resizeSeries(trials, []),
+    targetCount: trials,
+    allSeries: resizeSeries(trials, []),
   }));
   const { getState, setState } = useExperiment;
   const client = connectWorkerOnDemand<ExperimentApi>(startWorker, fail);
@@ -64,10 +64,10 @@ export function createExperimentStore(
   /** Runs the last settings first, because they are the fastest and their curves appear almost immediately. */
   async function runTrials(): Promise<void> {
     while (getState().phase === 'running') {
-      const series = getState().lines.findLast(({ trials, wanted: targetCount }) => trials.length < targetCount);
+      const series = getState().allSeries.findLast(({ trials, targetCount }) => trials.length < targetCount);
       if (series === undefined) return setState({ phase: 'done' });
       const finishedCount = series.trials.length;
-      const count = series.wanted - finishedCount;
+      const count = series.targetCount - finishedCount;
       const reply = await client.request({
         type: 'runTrials',
         experiment: id,
@@ -78,8 +78,10 @@ export function createExperimentStore(
       // The worker crashed, or the experiment was stopped or reset.
       if (reply === null) return;
       if (!reply.ok) return fail();
-      setState(({ lines: allSeries }) => ({
-        lines: allSeries.map((other) => (other.setting === series.setting ? withTrials(other, reply.value) : other)),
+      setState(({ allSeries }) => ({
+        allSeries: allSeries.map((other) =>
+          other.setting === series.setting ? withTrials(other, reply.value) : other,
+        ),
       }));
     }
   }
@@ -89,18 +91,18 @@ export function createExperimentStore(
     experimentActions: {
       setPrediction(changes) {
         if (getState().phase === 'asking')
-          setState(({ expected: prediction }) => ({ expected: { ...prediction, ...changes } }));
+          setState(({ prediction }) => ({ prediction: { ...prediction, ...changes } }));
       },
       setTrialCount(targetCount) {
-        const { phase, lines: allSeries } = getState();
+        const { phase, allSeries } = getState();
         if (phase === 'running') return;
         const resizedSeries = resizeSeries(targetCount, allSeries);
         const needsMoreTrials =
-          phase === 'done' && resizedSeries.some((series) => series.trials.length < series.wanted);
-        setState({ wanted: targetCount, lines: resizedSeries, phase: needsMoreTrials ? 'stopped' : phase });
+          phase === 'done' && resizedSeries.some((series) => series.trials.length < series.targetCount);
+        setState({ targetCount, allSeries: resizedSeries, phase: needsMoreTrials ? 'stopped' : phase });
       },
       start() {
-        const { phase, expected: prediction } = getState();
+        const { phase, prediction } = getState();
         if (phase === 'running' || prediction.fastest === '' || prediction.longestTail === '') return;
         setState({ phase: 'running' });
         void runTrials();
@@ -112,7 +114,7 @@ export function createExperimentStore(
       },
       reset() {
         client.close();
-        setState(({ wanted: targetCount }) => ({ ...NO_PREDICTION, lines: resizeSeries(targetCount, []) }));
+        setState(({ targetCount }) => ({ ...NO_PREDICTION, allSeries: resizeSeries(targetCount, []) }));
       },
       leave() {
         if (getState().phase === 'running') setState({ phase: 'stopped' });

@@ -5,11 +5,11 @@ import type { Micros } from '../../../sim/state/types.ts';
 export interface TrialSeries {
   readonly setting: ExperimentSetting;
   /** The number of trials to run. */
-  readonly wanted: number;
+  readonly targetCount: number;
   /** Shortest first. Trials that were stopped at the setting's time limit come last. */
   readonly trials: readonly Trial[];
   /** The number of trials that were stopped at the time limit. */
-  readonly capped: number;
+  readonly timedOutCount: number;
 }
 
 /** A duration. If `atLeast` is true, it is only a lower bound, because a trial was stopped at the time limit. */
@@ -20,14 +20,14 @@ export interface TrialTime {
 
 export const createTrialSeries = (setting: ExperimentSetting, targetCount: number): TrialSeries => ({
   setting,
-  wanted: targetCount,
+  targetCount,
   trials: [],
-  capped: 0,
+  timedOutCount: 0,
 });
 
 export function withTrials(series: TrialSeries, newTrials: readonly Trial[]): TrialSeries {
   const trials = [...series.trials, ...newTrials].sort((a, b) => durationOf(a) - durationOf(b) || a.seed - b.seed);
-  return { ...series, trials, capped: trials.filter(({ elapsed }) => elapsed === null).length };
+  return { ...series, trials, timedOutCount: trials.filter(({ elapsed }) => elapsed === null).length };
 }
 const durationOf = ({ elapsed }: Trial): number => elapsed ?? Infinity;
 
@@ -47,7 +47,7 @@ export const getTrialTime = ({ elapsed }: Trial, { timeLimit }: ExperimentSettin
 });
 
 /** A capped trial counts with the limit as its time, so the true mean is then higher. */
-export function getMeanTime({ trials, setting, capped: timedOutCount }: TrialSeries): TrialTime | null {
+export function getMeanTime({ trials, setting, timedOutCount }: TrialSeries): TrialTime | null {
   if (trials.length === 0) return null;
   const sum = trials.reduce((sum, { elapsed }) => sum + (elapsed ?? setting.timeLimit), 0);
   return { time: sum / trials.length, atLeast: timedOutCount > 0 };

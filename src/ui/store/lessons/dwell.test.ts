@@ -17,10 +17,10 @@ interface ShownEvent {
 /** The playback from one button press until the lesson waits for the user again. */
 interface Segment {
   readonly name: string;
-  readonly decides: boolean;
+  readonly decidesQuestion: boolean;
   readonly from: number;
   readonly to: number;
-  readonly seen: readonly ShownEvent[];
+  readonly shownEvents: readonly ShownEvent[];
 }
 
 const FRAME_MS = 50;
@@ -58,7 +58,7 @@ async function playLesson(lesson: Lesson, reducedMotion: boolean): Promise<reado
     await playUntilWaiting(testStore);
     const name = `${lesson.id}/${lesson.steps[step]!.id}`;
     if (shownEvents.length > 0)
-      segments.push({ name, decides: phase === 'asking', from: startTime, to: environment.now, seen: shownEvents });
+      segments.push({ name, decidesQuestion: phase === 'asking', from: startTime, to: environment.now, shownEvents });
   }
 }
 
@@ -76,7 +76,7 @@ async function playUntilWaiting({ state, environment }: TestStore): Promise<void
  * Returns how long each important event was on screen: the first two of each kind, and the one that decides a question.
  * An event's kind is a set of bit flags, and `DWELL_MARKS` masks the important ones.
  */
-function dwellTimesOf({ seen: shownEvents, to, decides: decidesQuestion }: Segment): readonly number[] {
+function dwellTimesOf({ shownEvents, to, decidesQuestion }: Segment): readonly number[] {
   const countByKind = new Map<number, number>();
   return shownEvents.flatMap(({ at, marks: eventFlags }, i) => {
     const kind = eventFlags & DWELL_MARKS;
@@ -93,10 +93,10 @@ describe.each([false, true])('reduced motion: %s', (reducedMotion) => {
     '%s shows each important event long enough',
     async (_, lesson) => {
       const segments = await playLesson(lesson, reducedMotion);
-      expect(segments.some(({ decides: decidesQuestion }) => decidesQuestion)).toBe(true);
+      expect(segments.some(({ decidesQuestion }) => decidesQuestion)).toBe(true);
       for (const segment of segments) {
         expect(
-          segment.seen[0]!.at - segment.from,
+          segment.shownEvents[0]!.at - segment.from,
           `${segment.name} starts too soon after the button press`,
         ).toBeGreaterThanOrEqual(450);
         for (const dwellTime of dwellTimesOf(segment)) expect(dwellTime, segment.name).toBeGreaterThanOrEqual(900);

@@ -67,7 +67,7 @@ export function createRunControl({ store, player }: Dependencies): RunControl {
       cancelPlay();
       if (hasArrived(getState(), moment)) return true;
       const { epoch } = getState();
-      const guidance = { stop: moment, slow: mode === 'slow', decides: mode !== 'play' };
+      const guidance = { stop: moment, slow: mode === 'slow', decidesQuestion: mode !== 'play' };
       player.play(guidance);
       const arrived = await waitFor(
         // Wait for the pause too, so that the decisive event is seen before the lesson explains it.

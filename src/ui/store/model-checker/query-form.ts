@@ -20,7 +20,7 @@ import type { ModelCheckEntry, ModelCheckResults } from './results.ts';
 export interface QueryFormState {
   /** Null until the worker has analyzed the start state. */
   readonly form: ModelCheckForm | null;
-  readonly shown: ModelCheckOutput;
+  readonly output: ModelCheckOutput;
 }
 
 export interface ModelCheckForm extends ModelCheckProposal {
@@ -38,7 +38,7 @@ export type ModelCheckOutput =
   | {
       readonly kind: 'next';
       readonly start: ModelCheckStart;
-      readonly prospects: readonly NextOutcome[];
+      readonly outcomes: readonly NextOutcome[];
       readonly chosen: ChosenPath | null;
     };
 
@@ -83,9 +83,9 @@ export function createQueryForm(
   client: ModelCheckerClient,
   results: ModelCheckResults,
 ): QueryFormActions {
-  const useQueryForm = create<QueryFormState>()(() => ({ form: null, shown: { kind: 'waiting' } }));
+  const useQueryForm = create<QueryFormState>()(() => ({ form: null, output: { kind: 'waiting' } }));
   const { getState, setState } = useQueryForm;
-  const show = (output: ModelCheckOutput) => setState({ shown: output });
+  const show = (output: ModelCheckOutput) => setState({ output });
   const changeForm = (changes: Partial<ModelCheckForm>) =>
     setState(({ form }) => ({ form: form && { ...form, ...changes } }));
   let queue = Promise.resolve();
@@ -127,7 +127,7 @@ export function createQueryForm(
     show({
       kind: 'next',
       start,
-      prospects: outcomes,
+      outcomes,
       chosen: outcomes[0] ? await fetchPath(outcomes[0], start) : null,
     });
   }
@@ -177,7 +177,7 @@ export function createQueryForm(
     lookAhead: () => withForm(lookAhead),
     choose: (outcome) =>
       enqueue(async () => {
-        const { shown: output } = getState();
+        const { output } = getState();
         if (output.kind === 'next') show({ ...output, chosen: await fetchPath(outcome, output.start) });
       }),
     leave() {

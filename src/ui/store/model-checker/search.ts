@@ -10,7 +10,7 @@ export interface ModelCheckState extends ModelCheckUpdate {
   readonly query: ModelCheckRequest;
   /** A `stopped` search can be resumed. A `released` search has lost its worker, and would have to start over. */
   readonly phase: 'searching' | 'stopped' | 'released' | 'ended' | 'failed';
-  readonly assumes: readonly string[];
+  readonly assumptions: readonly string[];
   /** The error message if the search failed, and otherwise ''. */
   readonly problem: string;
 }
@@ -36,7 +36,7 @@ export function startModelCheck(
   onChange: (state: ModelCheckState) => void,
 ): RunningModelCheck {
   const client = createModelCheckerClient(startWorker);
-  let state: ModelCheckState = { ...NOT_STARTED, query, phase: 'searching', assumes: [], problem: '' };
+  let state: ModelCheckState = { ...NOT_STARTED, query, phase: 'searching', assumptions: [], problem: '' };
   let isWorking = false;
   const hasWorker = () => state.phase === 'searching' || state.phase === 'stopped';
 
@@ -62,7 +62,7 @@ export function startModelCheck(
     work().catch(fail);
   }
 
-  client.request({ type: 'startCheck', ...query }).then((assumptions) => change({ assumes: assumptions }), fail);
+  client.request({ type: 'startCheck', ...query }).then((assumptions) => change({ assumptions }), fail);
   resume();
   return { stop: () => change({ phase: 'stopped' }), resume, release: () => change({ phase: 'released' }) };
 }

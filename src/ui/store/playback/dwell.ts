@@ -20,8 +20,8 @@ const MIN_REPEATS = 2;
 export interface Dwell {
   /** Call when the lesson starts playing toward a new target. */
   begin(realTime: number): void;
-  /** `marks` are the event's `EventMark` flags. If the event `decides` a question, playback always dwells on it. */
-  recordEvent(marks: number, decides: boolean, clusterSize: number): void;
+  /** `marks` are the event's `EventMark` flags. If the event decides a question, playback always dwells on it. */
+  recordEvent(marks: number, decidesQuestion: boolean, clusterSize: number): void;
   /** Returns the remaining dwell time in real milliseconds. */
   getRemaining(realTime: number): number;
 }
@@ -35,11 +35,11 @@ export function createDwell(now: () => number, duration: () => number): Dwell {
       dwellEndsAt = realTime + INITIAL_DWELL_MS;
       countByKind = new Map();
     },
-    recordEvent(marks, decides, clusterSize) {
+    recordEvent(marks, decidesQuestion, clusterSize) {
       const kind = marks & DWELL_MARKS;
       const occurrences = (countByKind.get(kind) ?? 0) + 1;
       countByKind.set(kind, occurrences);
-      if (decides || (kind !== 0 && occurrences <= Math.max(MIN_REPEATS, clusterSize - 1)))
+      if (decidesQuestion || (kind !== 0 && occurrences <= Math.max(MIN_REPEATS, clusterSize - 1)))
         dwellEndsAt = now() + duration();
     },
     getRemaining: (realTime) => Math.max(0, dwellEndsAt - realTime),

@@ -11,12 +11,12 @@ import {
 import { message } from '../testing/frames.ts';
 
 const FRAME_MS = 1000 / 60;
-/** `gap` is the simulated time between two events, `toNext` its remainder, and `quiet` the real time without key events. */
+/** `gap` is the simulated time between two events. `quietMs` is the real time since the last key event. */
 const idleInput: AutoSpeedInput = {
   messages: [],
   gap: 175_000,
-  toNext: 175_000,
-  quiet: 0,
+  timeToNextEvent: 175_000,
+  quietMs: 0,
   elapsed: FRAME_MS,
   speed: 0,
 };
@@ -41,7 +41,7 @@ describe('Auto speed', () => {
   test('skips through the wait for the first election in about two seconds', () => {
     const { realTime } = playUntil(
       (simulatedTime) => simulatedTime >= 175_000,
-      (simulatedTime, quietMs) => ({ toNext: 175_000 - simulatedTime, quiet: quietMs }),
+      (simulatedTime, quietMs) => ({ timeToNextEvent: 175_000 - simulatedTime, quietMs }),
     );
     expect(realTime).toBeGreaterThan(1200);
     expect(realTime).toBeLessThan(2600);
@@ -51,7 +51,7 @@ describe('Auto speed', () => {
     for (const gap of [1000, 50_000, 1_000_000, 10_000_000]) {
       const { realTime } = playUntil(
         (simulatedTime) => simulatedTime >= gap,
-        (simulatedTime, quietMs) => ({ gap, toNext: gap - simulatedTime, quiet: quietMs }),
+        (simulatedTime, quietMs) => ({ gap, timeToNextEvent: gap - simulatedTime, quietMs }),
       );
       expect(realTime).toBeLessThan(4000);
     }
@@ -85,7 +85,7 @@ describe('Auto speed', () => {
       (quietMs) =>
         playUntil(
           (simulatedTime) => simulatedTime >= 5000,
-          () => ({ messages: [message()], quiet: quietMs }),
+          () => ({ messages: [message()], quietMs }),
           0.02,
         ).realTime,
     );
@@ -96,7 +96,7 @@ describe('Auto speed', () => {
   test('changes smoothly while no key message is in flight', () => {
     fc.assert(
       fc.property(fc.double({ min: 0.001, max: 10, noNaN: true }), fc.nat({ max: 60_000 }), (speed, quietMs) => {
-        const nextSpeed = getAutoSpeed({ ...idleInput, messages: [message()], speed, quiet: quietMs });
+        const nextSpeed = getAutoSpeed({ ...idleInput, messages: [message()], speed, quietMs });
         expect(Math.abs(Math.log(nextSpeed / speed))).toBeLessThan(Math.abs(Math.log(0.1 / 10)) * 0.6);
       }),
     );
@@ -107,8 +107,8 @@ describe('Auto speed', () => {
       { messages: [message({ kind: 'append', deliverAt: 0 })] },
       { messages: [message({ deliverAt: 0 })] },
       { messages: [message({ deliverAt: Infinity, fate: 'held' })] },
-      { gap: Infinity, toNext: Infinity },
-      { gap: 0, toNext: 0 },
+      { gap: Infinity, timeToNextEvent: Infinity },
+      { gap: 0, timeToNextEvent: 0 },
     ];
     for (const input of inputs) expect(getAutoSpeed({ ...idleInput, ...input })).toBeGreaterThan(0);
     for (const input of inputs) expect(getAutoSpeed({ ...idleInput, ...input })).toBeLessThanOrEqual(100);
@@ -116,8 +116,8 @@ describe('Auto speed', () => {
 });
 
 describe('playback with the manual clock', () => {
-  // `marks` are `EventMark` flags, `lead` counts the events before the first note, and `pace` is a speed multiplier.
-  const step: ManualStep = { note: '', marks: 0, lead: 0, pace: 1 };
+  // `marks` are `EventMark` flags, and `pace` is a speed multiplier.
+  const step: ManualStep = { note: '', marks: 0, eventsBeforeNote: 0, pace: 1 };
   const noteWithWords = (n: number) => Array.from({ length: n }, () => 'word').join(' ');
 
   test('shows a note long enough to read it, whatever its length', () => {
@@ -136,14 +136,13 @@ describe('playback with the manual clock', () => {
 
   test('reaches the first note within 2.5 seconds, however many events precede it', () => {
     for (const eventsBeforeNote of [1, 10, 60, 150]) {
-      const realTime =
-        eventsBeforeNote * getManualStepDuration({ ...step, lead: eventsBeforeNote, marks: EventMark.role });
+      const realTime = eventsBeforeNote * getManualStepDuration({ ...step, eventsBeforeNote, marks: EventMark.role });
       expect(realTime).toBeLessThanOrEqual(2500 + 1e-6);
     }
   });
 
   test('divides every duration by the pace', () => {
-    for (const changes of [{ note: noteWithWords(20) }, { lead: 40 }, { marks: EventMark.role }, {}])
+    for (const changes of [{ note: noteWithWords(20) }, { eventsBeforeNote: 40 }, { marks: EventMark.role }, {}])
       for (const pace of [0.25, 0.5, 2, 4])
         expect(getManualStepDuration({ ...step, ...changes, pace })).toBeCloseTo(
           getManualStepDuration({ ...step, ...changes }) / pace,
@@ -153,7 +152,7 @@ describe('playback with the manual clock', () => {
 
 test('Auto speed treats a heartbeat that a read is waiting for as a key message', () => {
   const flightTime = { sentAt: 0, deliverAt: 8000 };
-  const quietInput = { gap: 8000, toNext: 8000, quiet: 9000, elapsed: 16, speed: 0 };
+  const quietInput = { gap: 8000, timeToNextEvent: 8000, quietMs: 9000, elapsed: 16, speed: 0 };
   const readHeartbeatSpeed = getAutoSpeed({
     ...quietInput,
     messages: [{ ...flightTime, kind: 'heartbeat', forRead: true }],

@@ -11,9 +11,9 @@ export interface AutoSpeedInput {
   /** From the last event to the next one; Infinity when nothing is scheduled. */
   readonly gap: Micros;
   /** The part of `gap` that is still ahead. */
-  readonly toNext: Micros;
+  readonly timeToNextEvent: Micros;
   /** Real milliseconds since the last key event, or since a key message was last in flight. */
-  readonly quiet: number;
+  readonly quietMs: number;
   /** Real milliseconds since the speed was last computed. */
   readonly elapsed: number;
   /** The previous speed. */
@@ -55,7 +55,7 @@ export interface ManualStep {
   /** The event's `EventMark` flags; 0 for none. */
   readonly marks: number;
   /** The number of events before the first note, or 0 once that note has been reached. */
-  readonly lead: number;
+  readonly eventsBeforeNote: number;
   /** One of `MANUAL_SPEEDS`. */
   readonly pace: number;
 }
@@ -72,7 +72,7 @@ const IMPORTANT_MARKS =
   EventMark.role | EventMark.commit | EventMark.truncate | EventMark.fault | EventMark.client | EventMark.violation;
 
 /** Returns how many real milliseconds an event stays on screen with the manual clock. */
-export function getManualStepDuration({ note, marks, lead: eventsBeforeNote, pace }: ManualStep): number {
+export function getManualStepDuration({ note, marks, eventsBeforeNote, pace }: ManualStep): number {
   return baseDuration(note, marks, eventsBeforeNote) / pace;
 }
 
@@ -86,7 +86,7 @@ function baseDuration(note: string, marks: number, eventsBeforeNote: number): nu
 export function getAutoSpeed(input: AutoSpeedInput): number {
   const keyMessageSpeed = shortestFlight(input, true) / toMicros(MIN_KEY_MESSAGE_FLIGHT_MS);
   const routineSpeed = shortestFlight(input, false) / toMicros(ROUTINE_FLIGHT_MS);
-  const speedup = Math.min(1 + input.quiet / QUIET_DOUBLING_MS, MAX_QUIET_SPEEDUP);
+  const speedup = Math.min(1 + input.quietMs / QUIET_DOUBLING_MS, MAX_QUIET_SPEEDUP);
   const isNetworkIdle = routineSpeed === Infinity && keyMessageSpeed === Infinity;
   const target = isNetworkIdle
     ? waitingSpeed(input, speedup)
@@ -97,9 +97,9 @@ export function getAutoSpeed(input: AutoSpeedInput): number {
 }
 
 /** Skips through the wait, and slows down just before its end so that the next event isn't abrupt. */
-function waitingSpeed({ gap, toNext }: AutoSpeedInput, speedup: number): number {
+function waitingSpeed({ gap, timeToNextEvent }: AutoSpeedInput, speedup: number): number {
   const waitSpeed = Math.max(MIN_WAIT_SPEED, gap === Infinity ? 0 : gap / toMicros(MAX_WAIT_MS)) * speedup;
-  return Math.min(waitSpeed, Math.max(toNext / toMicros(SLOW_DOWN_MS), MIN_WAIT_SPEED / 4) * speedup);
+  return Math.min(waitSpeed, Math.max(timeToNextEvent / toMicros(SLOW_DOWN_MS), MIN_WAIT_SPEED / 4) * speedup);
 }
 
 function shortestFlight({ messages }: AutoSpeedInput, ofKeyMessages: boolean): Micros {

@@ -46,7 +46,7 @@ export interface GuidedPlayback {
   readonly stop: Moment;
   readonly slow: boolean;
   /** Whether the event at `stop` decides a question. */
-  readonly decides: boolean;
+  readonly decidesQuestion: boolean;
 }
 
 /** The real time that the worker may spend on one frame, so that it replies before the next animation frame. */
@@ -123,8 +123,8 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       autoSpeed = getAutoSpeed({
         messages,
         gap: nextEventAt - gapStartTime,
-        toNext: timeToNextEvent,
-        quiet: realTime - lastKeyEventAt,
+        timeToNextEvent,
+        quietMs: realTime - lastKeyEventAt,
         elapsed,
         speed: autoSpeed,
       });
@@ -169,7 +169,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     return getManualStepDuration({
       note: [note, question?.text ?? ''].join(' ').trim(),
       marks: newEventRows.reduce((combinedMarks, row) => combinedMarks | row.marks, 0),
-      lead: storyStep < 0 ? (story[0]?.moment.events ?? 0) : 0,
+      eventsBeforeNote: storyStep < 0 ? (story[0]?.moment.events ?? 0) : 0,
       pace: state.manualSpeed * stepSpeedFactor(),
     });
   }
@@ -188,7 +188,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       gapStartTime = frame.now;
     }
     if (isClockFrame && guided !== null && frame.events > previousEventCount) {
-      const decidesQuestion = guided.decides && frame.events >= guided.stop.events;
+      const decidesQuestion = guided.decidesQuestion && frame.events >= guided.stop.events;
       if (decidesQuestion || frame.stoppedOn !== 0)
         dwell.recordEvent(frame.stoppedOn, decidesQuestion, store.getState().size);
     }

@@ -22,7 +22,7 @@ test('the prediction form reveals no results', () => {
 function showResults(): void {
   const initialState = useExperiment.getState();
   onTestFinished(() => useExperiment.setState(initialState));
-  const { lines } = initialState;
+  const { allSeries: lines } = initialState;
   const baseTimesMs = [null, 1000, 300, 140, 150, 170];
   const linesWithTrials = lines.map((line, i) =>
     withTrials(
@@ -35,8 +35,8 @@ function showResults(): void {
   );
   useExperiment.setState({
     phase: 'stopped',
-    expected: { fastest: '150-300', longestTail: '150-151' },
-    lines: linesWithTrials,
+    prediction: { fastest: '150-300', longestTail: '150-151' },
+    allSeries: linesWithTrials,
   });
 }
 

@@ -14,7 +14,7 @@ import { selectSeries } from './series.ts';
 import { statisticText, experimentText } from './text.ts';
 import styles from './Experiment.module.css';
 
-const selectPrediction = ({ expected: prediction }: ExperimentState) => prediction;
+const selectPrediction = ({ prediction }: ExperimentState) => prediction;
 
 /** "Start over" removes the button that had the focus, so move the focus to the heading. */
 function focusAfterResults(heading: HTMLElement | null): void {

@@ -43,7 +43,7 @@ export function ResultTable() {
 }
 
 function LineRow({ line, dash }: { readonly line: TrialSeries; readonly dash: string }) {
-  const { setting, trials, wanted: targetCount, capped: timedOutCount } = line;
+  const { setting, trials, targetCount, timedOutCount } = line;
   const { publishedMean, meanIsLowerBound } = setting;
   return (
     <tr>

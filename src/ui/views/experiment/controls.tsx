@@ -11,9 +11,9 @@ import { statisticText, experimentText } from './text.ts';
 import styles from './Experiment.module.css';
 
 const selectPhase = ({ phase }: ExperimentState) => phase;
-const selectFinishedCount = ({ lines: allSeries }: ExperimentState) => sum(allSeries, ({ trials }) => trials.length);
-const selectTotal = ({ lines: allSeries }: ExperimentState) => sum(allSeries, ({ wanted: targetCount }) => targetCount);
-const selectTargetCount = ({ wanted: targetCount }: ExperimentState) => targetCount;
+const selectFinishedCount = ({ allSeries }: ExperimentState) => sum(allSeries, ({ trials }) => trials.length);
+const selectTotal = ({ allSeries }: ExperimentState) => sum(allSeries, ({ targetCount }) => targetCount);
+const selectTargetCount = ({ targetCount }: ExperimentState) => targetCount;
 
 /** The button that starts or stops the experiment, and the progress bar. */
 export function ExperimentControls() {
@@ -61,10 +61,10 @@ export function TrialCountField() {
 
 /** The announcement changes only when a timeout range or the whole experiment finishes, not after each trial. */
 const selectAnnouncement = (state: ExperimentState): string => {
-  const { phase, lines: allSeries } = state;
+  const { phase, allSeries } = state;
   if (phase === 'asking') return '';
   // The ranges run from last to first, so the first finished range in the list is the most recent.
-  const lastFinishedSeries = allSeries.find(({ trials, wanted: targetCount }) => trials.length >= targetCount);
+  const lastFinishedSeries = allSeries.find(({ trials, targetCount }) => trials.length >= targetCount);
   const median = lastFinishedSeries && getTimeAtQuantile(lastFinishedSeries, 0.5);
   const announcement = !lastFinishedSeries
     ? experimentText.announceStart

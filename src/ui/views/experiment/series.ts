@@ -3,7 +3,7 @@ import { actions } from '../../store/index.ts';
 import { type ExperimentState, experimentActions, type TrialSeries } from '../../store/experiment/index.ts';
 import { experimentText } from './text.ts';
 
-export const selectSeries = ({ lines }: ExperimentState): readonly TrialSeries[] => lines;
+export const selectSeries = ({ allSeries: lines }: ExperimentState): readonly TrialSeries[] => lines;
 
 /**
  * The dash pattern of each timeout range, in order. All curves have the same color, and the recommended range is solid.

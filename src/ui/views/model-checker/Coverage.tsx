@@ -29,7 +29,7 @@ export function DepthProgress({ search }: { readonly search: ModelCheckState }) 
 }
 
 /** Lists what a search covers and what it doesn't, so that a "no" isn't mistaken for a proof about all runs. */
-export function Coverage({ search: { query, assumes: assumptions } }: { readonly search: ModelCheckState }) {
+export function Coverage({ search: { query, assumptions } }: { readonly search: ModelCheckState }) {
   const lists = {
     [modelCheckerText.covered]: [
       `Runs that start from ${startText(query.start)}, within these bounds: ${boundsText(query.bounds)}.`,

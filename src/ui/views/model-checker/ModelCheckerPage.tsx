@@ -24,7 +24,7 @@ export function ModelCheckerPage() {
     void queryFormActions.ask(preset);
     return () => void queryFormActions.leave();
   }, [preset]);
-  const { form, shown: output } = useQueryForm();
+  const { form, output } = useQueryForm();
   const id = output.kind === 'answer' ? output.id : 0;
   const page = useRef<HTMLDivElement>(null);
   const resultSection = useRef<HTMLElement>(null);

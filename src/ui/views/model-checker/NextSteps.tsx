@@ -8,15 +8,15 @@ import { modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
 /** Lists the changes that can happen within the next two steps, and shows the shortest run to the selected change. */
-export function NextSteps({ start, prospects, chosen: selection }: Extract<ModelCheckOutput, { kind: 'next' }>) {
+export function NextSteps({ start, outcomes, chosen: selection }: Extract<ModelCheckOutput, { kind: 'next' }>) {
   return (
     <>
-      <ResultHeading kicker={modelCheckerText.next} title={modelCheckerText.changeCount(prospects.length)}>
+      <ResultHeading kicker={modelCheckerText.next} title={modelCheckerText.changeCount(outcomes.length)}>
         {selection && <RunActions start={start} run={selection.run} title={selection.prospect.change} />}
       </ResultHeading>
       {selection && <RunPicture run={selection.run} isOpen />}
       <div className={styles.groups}>
-        {groups(prospects, ({ about: topic }) => topic).map(([topic, group]) => (
+        {groups(outcomes, ({ about: topic }) => topic).map(([topic, group]) => (
           <div key={topic} role="group" aria-label={modelCheckerText.about[topic]}>
             <h3>{modelCheckerText.about[topic]}</h3>
             {group.map((prospect) => (

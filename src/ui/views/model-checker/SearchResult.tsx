@@ -51,7 +51,7 @@ export function SearchResult({ id }: { readonly id: number }) {
           <RunPicture run={foundRun} />
           <div className={styles.counts}>
             <p>
-              {countsText(answer)}. Bounds: {boundsText(query.bounds)}. {answer.assumes.join(' ')}
+              {countsText(answer)}. Bounds: {boundsText(query.bounds)}. {answer.assumptions.join(' ')}
             </p>
             {start.kind === 'rule' && !start.on && (
               <Button onClick={() => void queryFormActions.ask({ start: { ...start, on: true } })}>

@@ -13,7 +13,7 @@ const search = (phase: ModelCheckState['phase'], result: ModelCheckResult | null
   progress: { states: 40_671, depth: 8, depthFraction: 0.5, result },
   took: 900,
   found: null,
-  assumes: [],
+  assumptions: [],
   problem: '',
 });
 

@@ -68,7 +68,7 @@ export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props
       <OverviewSlider
         label={spaceTimeText.wholeRun}
         frameWidth={frameWidth}
-        {...{ clock, end: endTime, place: positionText, width, places: getOffsets, onDrag }}
+        {...{ clock, end: endTime, positionText, width, places: getOffsets, onDrag }}
       >
         <RunThumbnail ids={ids} width={width} row={rowHeight} top={7} until={endTime} scale={scale} />
       </OverviewSlider>

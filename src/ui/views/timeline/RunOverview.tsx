@@ -71,7 +71,7 @@ function useSlider(timeline: TimelineData | null) {
   const leaders = useMemo(() => (timeline ? leaderPieces(timeline.tracks) : []), [timeline]);
   const piece = pieceAt(leaders, clock) as (typeof leaders)[number] | undefined;
   const positionText = timelineText.place(clock, end, piece?.server ?? 0, piece?.term ?? 0);
-  return { label: timelineText.time, clock, end, place: positionText };
+  return { label: timelineText.time, clock, end, positionText };
 }
 
 /**

@@ -257,7 +257,10 @@ export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { rea
   const leaderTiles = useMemo(() => tiles.map(onlyLeaders), [tiles]);
   const leader = useStore(selectLeader);
   const term = useStore(selectTerm);
-  const rows = useMemo(() => ({ layout, ids: [LEADERS_ROW_ID], hidden: 0, above: 0, pinned: 0 }), [layout]);
+  const rows = useMemo(
+    () => ({ layout, ids: [LEADERS_ROW_ID], hiddenCount: 0, hiddenAboveCount: 0, pinned: 0 }),
+    [layout],
+  );
   return (
     <section
       ref={element}

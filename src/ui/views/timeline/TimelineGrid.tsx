@@ -54,8 +54,10 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideL
         choose(current);
         return true;
       }
-      if (event.key === 'ArrowDown' && current.row === ids.length && rows.above < rows.hidden) scrollRows(1, rows);
-      else if (event.key === 'ArrowUp' && current.row === rows.pinned + 1 && rows.above > 0) scrollRows(-1, rows);
+      if (event.key === 'ArrowDown' && current.row === ids.length && rows.hiddenAboveCount < rows.hiddenCount)
+        scrollRows(1, rows);
+      else if (event.key === 'ArrowUp' && current.row === rows.pinned + 1 && rows.hiddenAboveCount > 0)
+        scrollRows(-1, rows);
       else return false;
       return true;
     },
@@ -84,9 +86,9 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideL
       <div role="row" className={lines.row} style={{ height: layout.header }}>
         <span role="rowheader" className={lines.rowHead} {...cellProps(0, 0)}>
           <span className="visually-hidden">{timelineText.marks}</span>
-          {rows.hidden > 0 && (
+          {rows.hiddenCount > 0 && (
             <span className={styles.count} aria-hidden="true">
-              {timelineText.shownOf(ids.length, ids.length + rows.hidden)}
+              {timelineText.shownOf(ids.length, ids.length + rows.hiddenCount)}
             </span>
           )}
         </span>
