@@ -92,7 +92,7 @@ const timeline: TimelineData = {
 };
 const tile: TimelineTile = { index: 11, from: timeline.from, to: timeline.to, timeline };
 const props = { tile, scale: timelineScale(DEFAULT_WINDOW_STEP, 904).scale, x: 0, ids: IDS, row: 39 };
-const rows = { layout: rowLayout(5, 'desktop'), ids: IDS, hidden: 0, above: 0, pinned: 0 };
+const rows = { layout: rowLayout(5, 'desktop'), ids: IDS, hiddenCount: 0, hiddenAboveCount: 0, pinned: 0 };
 
 beforeEach(() => showScene());
 
