@@ -37,13 +37,13 @@ export const ELECTIONS_ONLY: Omit<ModelCheckBounds, 'term'> = {
 
 /** Returns an error message, or null if every bound is in range. */
 export function boundsProblem(bounds: ModelCheckBounds): string | null {
-  const invalid = BOUNDS.find(({ id, min, max, allowsInfinity }) => {
+  const invalidBound = BOUNDS.find(({ id, min, max, allowsInfinity }) => {
     const value = bounds[id];
     return value === Infinity ? !allowsInfinity : !Number.isInteger(value) || value < min || value > max;
   });
-  return invalid === undefined
+  return invalidBound === undefined
     ? null
-    : `${invalid.label} must be a whole number from ${invalid.min} to ${invalid.max}.`;
+    : `${invalidBound.label} must be a whole number from ${invalidBound.min} to ${invalidBound.max}.`;
 }
 
 /** Returns text such as "12 steps, maximum term 6, 1 crash, 2 writes, one message at a time". */
@@ -52,24 +52,27 @@ export function boundsText({
   term,
   crashes,
   writes,
-  flights,
+  flights: messagesInFlight,
   snapshots,
-  changes,
+  changes: membershipChanges,
   transfers,
   reads,
 }: ModelCheckBounds): string {
   const countText = (n: number, singular: string, plural: string) =>
     n === Infinity ? `any number of ${plural}` : n === 0 ? `no ${plural}` : pluralize(n, singular, plural);
-  const ifAny = (n: number, singular: string, plural: string) => (n === 0 ? [] : [pluralize(n, singular, plural)]);
+  const textIfNonzero = (n: number, singular: string, plural: string) =>
+    n === 0 ? [] : [pluralize(n, singular, plural)];
   return [
     countText(steps, 'step', 'steps'),
     `maximum term ${term}`,
     countText(crashes, 'crash', 'crashes'),
     countText(writes, 'write', 'writes'),
-    ...ifAny(reads, 'read', 'reads'),
-    ...ifAny(snapshots, 'snapshot', 'snapshots'),
-    ...ifAny(changes, 'membership change', 'membership changes'),
-    ...ifAny(transfers, 'leadership transfer', 'leadership transfers'),
-    flights === 0 ? 'one message at a time' : pluralize(flights, 'message in flight', 'messages in flight'),
+    ...textIfNonzero(reads, 'read', 'reads'),
+    ...textIfNonzero(snapshots, 'snapshot', 'snapshots'),
+    ...textIfNonzero(membershipChanges, 'membership change', 'membership changes'),
+    ...textIfNonzero(transfers, 'leadership transfer', 'leadership transfers'),
+    messagesInFlight === 0
+      ? 'one message at a time'
+      : pluralize(messagesInFlight, 'message in flight', 'messages in flight'),
   ].join(', ');
 }

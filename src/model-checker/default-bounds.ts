@@ -6,27 +6,27 @@ import { boundsForLogs } from './log-planner/problem.ts';
 import type { ModelCheckBounds, ModelCheckQuery } from './types.ts';
 
 /** The default step bound, indexed by the number of servers. Each additional server multiplies the number of runs. */
-const STEPS = [16, 16, 16, 14, 10, 9];
+const STEPS_BY_CLUSTER_SIZE = [16, 16, 16, 14, 10, 9];
 
 export function defaultBoundsFor(world: World, query: ModelCheckQuery): ModelCheckBounds {
   const { nodes, dials: settings } = world;
-  const term = Math.max(...nodes.map(({ server }) => server.persistent.currentTerm));
-  const last = Math.max(...nodes.map(({ server }) => lastIndex(server.persistent.log)));
+  const highestTerm = Math.max(...nodes.map(({ server }) => server.persistent.currentTerm));
+  const highestIndex = Math.max(...nodes.map(({ server }) => lastIndex(server.persistent.log)));
   // Messages in flight also multiply the number of runs and break the symmetry between servers, so allow one step less.
   const hasManyMessages = messagesInFlight(world).length >= nodes.length;
-  const steps = (STEPS[nodes.length] ?? STEPS.at(-1)!) - Number(hasManyMessages);
+  const steps = (STEPS_BY_CLUSTER_SIZE[nodes.length] ?? STEPS_BY_CLUSTER_SIZE.at(-1)!) - Number(hasManyMessages);
   const defaults = {
     ...ELECTIONS_ONLY,
     steps,
-    term: term + 2,
+    term: highestTerm + 2,
     writes: 2,
     crashes: 1,
     snapshots: Number(settings.compactAfter > 0),
   };
-  const boundsReaching = (highest = 0, index = 0): ModelCheckBounds => ({
+  const boundsReaching = (goalTerm = 0, goalIndex = 0): ModelCheckBounds => ({
     ...defaults,
-    term: Math.max(defaults.term, highest),
-    writes: Math.min(steps, Math.max(defaults.writes, index - last)),
+    term: Math.max(defaults.term, goalTerm),
+    writes: Math.min(steps, Math.max(defaults.writes, goalIndex - highestIndex)),
   });
   switch (query.kind) {
     case 'wins':

@@ -16,12 +16,12 @@ export function sizeProblem(world: World): string | null {
   const { nodes } = world;
   if (nodes.length > MAX_SEARCH_SERVERS)
     return `The model checker supports up to ${MAX_SEARCH_SERVERS} servers, but this run has ${nodes.length}.`;
-  const long = nodes.find(({ server }) => server.persistent.log.length > MAX_ENTRIES);
-  if (long !== undefined) {
-    return `The model checker supports logs of up to ${MAX_ENTRIES} entries, but S${long.id}’s log is longer. Take a snapshot, or start from an earlier point in the run.`;
+  const nodeWithLongLog = nodes.find(({ server }) => server.persistent.log.length > MAX_ENTRIES);
+  if (nodeWithLongLog !== undefined) {
+    return `The model checker supports logs of up to ${MAX_ENTRIES} entries, but S${nodeWithLongLog.id}’s log is longer. Take a snapshot, or start from an earlier point in the run.`;
   }
-  const { length } = messagesInFlight(world);
-  return length > MAX_MESSAGES
-    ? `The model checker can start with up to ${MAX_MESSAGES} messages in flight, but this run has ${length}.`
+  const { length: messageCount } = messagesInFlight(world);
+  return messageCount > MAX_MESSAGES
+    ? `The model checker can start with up to ${MAX_MESSAGES} messages in flight, but this run has ${messageCount}.`
     : null;
 }

@@ -18,22 +18,28 @@ export function modelFromWorld(
   bounds: ModelCheckBounds,
   { goal: _goal, assumptions: _assumptions, extraBounds, ...requirements }: SearchTarget,
 ): RaftModel<unknown> {
-  const newServers = newServersWithin(bounds);
-  const nodes = world.nodes.map(({ server, status, durable }): ModelNode => {
-    const down = status === 'down';
-    const kept = down ? { ...server, persistent: durable } : withWaitingClients(server, world);
-    return { server: withoutRounds(kept), down, outbox: [], disk: durable === kept.persistent ? undefined : durable };
+  const newServerCount = newServersWithin(bounds);
+  const nodes = world.nodes.map(({ server, status, durable: diskState }): ModelNode => {
+    const isDown = status === 'down';
+    const startingServer = isDown ? { ...server, persistent: diskState } : withWaitingClients(server, world);
+    return {
+      server: withoutRounds(startingServer),
+      down: isDown,
+      outbox: [],
+      disk: diskState === startingServer.persistent ? undefined : diskState,
+    };
   });
-  for (let i = 0; i < newServers; i++) nodes.push({ server: bootNewServer(nodes.length + 1), down: false, outbox: [] });
+  for (let i = 0; i < newServerCount; i++)
+    nodes.push({ server: bootNewServer(nodes.length + 1), down: false, outbox: [] });
   return {
     ...requirements,
     options: world.options,
     // Reads don't change replicated state, so only a query about reads includes them.
     bounds: { ...bounds, reads: requirements.readMode === undefined ? 0 : bounds.reads, ...extraBounds },
     nodes,
-    newServers,
-    earlier: world.held.flatMap((envelope) => toEarlierMessage(envelope) ?? []),
-    signsEntries: world.guaranteesVoid,
+    newServers: newServerCount,
+    earlierMessages: world.held.flatMap((envelope) => toEarlierMessage(envelope) ?? []),
+    recordsEntryCreators: world.guaranteesVoid,
     stateAt: (log, index) => serializeStateMachine(stateMachineAt(log, index)),
   };
 }
@@ -44,8 +50,8 @@ export const toModelMessage = ({ from, to, body }: Envelope): ModelMessage | nul
 
 /** Converts a message that was sent before the search. Returns null if it only serves a client request. */
 export function toEarlierMessage(envelope: Envelope): ModelMessage | null {
-  const flight = toModelMessage(envelope);
-  return flight === null || 'request' in flight.message ? null : withoutRound(flight);
+  const modelMessage = toModelMessage(envelope);
+  return modelMessage === null || 'request' in modelMessage.message ? null : withoutRound(modelMessage);
 }
 
 /** Removes the leader's pending requests that no client is waiting for anymore, and session registrations. */

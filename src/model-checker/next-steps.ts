@@ -14,12 +14,12 @@ import { replaySteps } from './replay/replay.ts';
 import { describeStep } from './replay/step-text.ts';
 import type { ModelChoice, WitnessRun, NextOutcome } from './types.ts';
 
-const ORDER: readonly NextOutcome['about'][] = ['leader', 'commit', 'log', 'vote', 'role', 'term'];
+const CATEGORY_ORDER: readonly NextOutcome['about'][] = ['leader', 'commit', 'log', 'vote', 'role', 'term'];
 
-const spaceOf = (prepared: World): StateSpace<unknown> =>
+const spaceOf = (preparedWorld: World): StateSpace<unknown> =>
   new StateSpace(
     modelFromWorld(
-      prepared,
+      preparedWorld,
       { ...ELECTIONS_ONLY, term: Infinity, writes: Infinity, crashes: Infinity },
       { observer: NO_GHOST, goal: {} },
     ),
@@ -28,8 +28,8 @@ const spaceOf = (prepared: World): StateSpace<unknown> =>
 /**
  * A server that is down has already lost its volatile state (PS-4), so compare with its state just after a restart.
  */
-function differencesAt({ server, down }: ModelNode, after: ModelNode): readonly ServerDifference[] {
-  if (!down) return serverDifferences(server, after.server);
+function differencesAt({ server, down: isDown }: ModelNode, after: ModelNode): readonly ServerDifference[] {
+  if (!isDown) return serverDifferences(server, after.server);
   if (after.down) return [];
   return [
     { about: 'role', description: 'restarts' },
@@ -45,27 +45,31 @@ export function listNextOutcomes(world: World): ParseResult<{ outcomes: readonly
   const stepsFrom = (state: StateRow) => successors(space, state).filter(({ step }) => step.after !== step.before);
   const outcomes = new Map<string, NextOutcome>();
 
-  function count(...run: readonly ModelStep[]): void {
+  function recordOutcomes(...run: readonly ModelStep[]): void {
     for (const [i, node] of run.at(-1)!.after.nodes.entries()) {
       const { server } = node;
-      for (const { about, description } of differencesAt(run[0]!.before.nodes[i]!, node)) {
+      for (const { about: category, description } of differencesAt(run[0]!.before.nodes[i]!, node)) {
         const change = `S${server.id} ${description}`;
-        const { runs = 0, steps = run.map((step) => describeStep(step, world.options)) } = outcomes.get(change) ?? {};
-        outcomes.set(change, { change, about, server: server.id, runs: runs + 1, steps });
+        const { runs: runCount = 0, steps = run.map((step) => describeStep(step, world.options)) } =
+          outcomes.get(change) ?? {};
+        outcomes.set(change, { change, about: category, server: server.id, runs: runCount + 1, steps });
       }
     }
   }
 
   const firstSteps = stepsFrom(space.first);
-  for (const { step } of firstSteps) count(step);
-  for (const first of firstSteps) for (const { step } of stepsFrom(first.state)) count(first.step, step);
-  const order = (a: NextOutcome, b: NextOutcome) =>
-    ORDER.indexOf(a.about) - ORDER.indexOf(b.about) || a.steps.length - b.steps.length || a.server - b.server;
-  return { ok: true, outcomes: [...outcomes.values()].sort(order) };
+  for (const { step } of firstSteps) recordOutcomes(step);
+  for (const firstStep of firstSteps)
+    for (const { step } of stepsFrom(firstStep.state)) recordOutcomes(firstStep.step, step);
+  const compareOutcomes = (a: NextOutcome, b: NextOutcome) =>
+    CATEGORY_ORDER.indexOf(a.about) - CATEGORY_ORDER.indexOf(b.about) ||
+    a.steps.length - b.steps.length ||
+    a.server - b.server;
+  return { ok: true, outcomes: [...outcomes.values()].sort(compareOutcomes) };
 }
 
 /** Replays the steps of an outcome from `listNextOutcomes` in the simulator. */
 export function playSteps(world: World, choices: readonly ModelChoice[]): WitnessRun {
-  const prepared = prepareWorld(world);
-  return replaySteps(prepared, followWholeScript(spaceOf(prepared.world), choices).run);
+  const preparedWorld = prepareWorld(world);
+  return replaySteps(preparedWorld, followWholeScript(spaceOf(preparedWorld.world), choices).run);
 }

@@ -22,30 +22,35 @@ const SCRIPT_BOUNDS: ModelCheckBounds = {
   flights: 2,
 };
 
-/** Builds a run under the manual clock. Messages that the steps in `after` sent but did not deliver stay in flight. */
-export function runFrom(start: InitialCluster, after: readonly ScriptedStep[] = []): Run {
+/** Builds a run under the manual clock. Messages that the steps in `script` sent but did not deliver stay in flight. */
+export function runFrom(start: InitialCluster, script: readonly ScriptedStep[] = []): Run {
   const { maxEntries, snapshotParts, ...raftOptions } = initialOptions(start);
-  const { servers, unsafe, logs } = start;
+  const { servers, unsafe: brokenRules, logs } = start;
   const defaults = defaultRun(1, servers);
-  const initial = createInitialCluster(start).servers.map(({ id, persistent: { currentTerm, votedFor, log } }) => {
-    return { id, currentTerm, votedFor, log: log.entries.map(({ term }) => term) };
-  });
+  const initialServers = createInitialCluster(start).servers.map(
+    ({ id, persistent: { currentTerm, votedFor, log } }) => {
+      return { id, currentTerm, votedFor, log: log.entries.map(({ term }) => term) };
+    },
+  );
   const options = {
     ...defaults.options,
     ...paperOptionsOf(raftOptions),
     maxEntries,
-    ...(unsafe && { unsafe }),
+    ...(brokenRules && { unsafe: brokenRules }),
     ...(snapshotParts && { snapshotParts }),
   };
-  const initialRun: Run = { ...defaults, clock: 'manual', options, ...(logs && { initial }) };
-  if (after.length === 0) return initialRun;
-  const prepared = prepareWorld(worldAfter(initialRun));
+  const initialRun: Run = { ...defaults, clock: 'manual', options, ...(logs && { initial: initialServers }) };
+  if (script.length === 0) return initialRun;
+  const preparedWorld = prepareWorld(worldAfter(initialRun));
   const space = new StateSpace(
-    modelFromWorld(prepared.world, SCRIPT_BOUNDS, { observer: NO_GHOST, goal: {}, seesMessages: true }),
+    modelFromWorld(preparedWorld.world, SCRIPT_BOUNDS, { observer: NO_GHOST, goal: {}, seesMessages: true }),
   );
-  const { run, state } = followWholeScript(space, after);
-  const { nodes, flights } = space.cluster(state);
-  return replaySteps(prepared, run, { kept: [...flights, ...nodes.flatMap(({ outbox }) => outbox)], only: true }).run;
+  const { run, state } = followWholeScript(space, script);
+  const { nodes, flights: messagesInFlight } = space.cluster(state);
+  return replaySteps(preparedWorld, run, {
+    keptMessages: [...messagesInFlight, ...nodes.flatMap(({ outbox }) => outbox)],
+    dropsOthers: true,
+  }).run;
 }
 
 /** Checks safety in runs of any length, with three servers, three terms, two writes and two messages in flight. */
@@ -56,17 +61,17 @@ export const SMALL_CLUSTER_PROBLEM: ModelCheckProblem = {
 };
 
 export function problemForClaim(id: ClaimId): ModelCheckProblem & Pick<Claim, 'statement' | 'kind'> {
-  const { statement, kind, start, after, bounds } = getClaim(id);
-  const { term, steps = Infinity, flights = 0, entries } = bounds;
+  const { statement, kind, start, setupSteps: script, bounds } = getClaim(id);
+  const { term, steps = Infinity, flights: messagesInFlight = 0, entries } = bounds;
   const searchBounds = {
     ...ELECTIONS_ONLY,
     term,
     steps,
-    flights,
+    flights: messagesInFlight,
     writes: entries === 0 ? 0 : Infinity,
     crashes: Infinity,
   };
-  return { statement, kind, run: runFrom(start, after), query: { kind: 'claim', claim: id }, bounds: searchBounds };
+  return { statement, kind, run: runFrom(start, script), query: { kind: 'claim', claim: id }, bounds: searchBounds };
 }
 
 /** Returns the same problem without any broken rules. */

@@ -39,18 +39,18 @@ export function resolveQuery(world: World, query: ModelCheckQuery): ResolvedQuer
 }
 
 function resolveEntry(world: World, query: ModelCheckQuery & EntryQuery): ResolvedQuery {
-  const { kind, index, server, term: given, ...modifiers } = query;
-  const held = entriesAt(world, index);
-  if (given === undefined && held.length === 0 && (kind === 'entryCommitted' || kind === 'entryApplied')) {
+  const { kind, index, server, term: givenTerm, ...modifiers } = query;
+  const storedEntries = entriesAt(world, index);
+  if (givenTerm === undefined && storedEntries.length === 0 && (kind === 'entryCommitted' || kind === 'entryApplied')) {
     const name = kind === 'entryCommitted' ? 'commits' : 'applies';
     return {
       query: { ...modifiers, kind: 'condition', condition: { name, args: { server: server ?? 0, index } } },
       notes: [`No server has an entry at index ${index} yet, so any entry at that index counts.`],
     };
   }
-  const term = given ?? defaultTermAt(world, index, server);
-  const entry = held.find((candidate) => candidate.term === term);
-  const notes = given === undefined ? otherEntryNotes(world, index, term) : [];
+  const term = givenTerm ?? defaultTermAt(world, index, server);
+  const entry = storedEntries.find((candidate) => candidate.term === term);
+  const notes = givenTerm === undefined ? otherEntryNotes(world, index, term) : [];
   if (entry === undefined) notes.push(`No server has ${entryText(index, term)} at the start.`);
   else if (kind === 'entryCommitted' && server !== undefined && isCommitted(world, entry))
     notes.push(`At the start, ${entryText(index, term)} is already committed.`);
@@ -58,15 +58,15 @@ function resolveEntry(world: World, query: ModelCheckQuery & EntryQuery): Resolv
 }
 
 function otherEntryNotes(world: World, index: Index, term: Term): string[] {
-  const others = termsAt(world, index).flatMap((other) => (other === term ? [] : `term ${other}`));
-  if (others.length === 0) return [];
+  const otherTerms = termsAt(world, index).flatMap((otherTerm) => (otherTerm === term ? [] : `term ${otherTerm}`));
+  if (otherTerms.length === 0) return [];
   return [
-    `The logs differ at index ${index}. The answer is about the entry of term ${term}, not ${formatList(others, 'or')}.`,
+    `The logs differ at index ${index}. The answer is about the entry of term ${term}, not ${formatList(otherTerms, 'or')}.`,
   ];
 }
 
 function resolveElection(world: World, query: ModelCheckQuery & ElectionQuery): ResolvedQuery {
-  const { server, lacking, down = [] } = query;
+  const { server, lacking: missingIndex, down: downServers = [] } = query;
   const node = world.nodes[server - 1];
   const notes: string[] = [];
   if (node?.status === 'up' && isLeading(node.server)) {
@@ -75,14 +75,17 @@ function resolveElection(world: World, query: ModelCheckQuery & ElectionQuery): 
     );
   } else if (node !== undefined) {
     const configuration = configurationOf(node.server, world.options);
-    const isRunning = (voter: ServerId): boolean => !down.includes(voter);
+    const isRunning = (voter: ServerId): boolean => !downServers.includes(voter);
     const mayVote = (voter: ServerId): boolean => isRunning(voter) && !isBehind(world, server, voter);
     if (isMajority(configuration, isRunning) && !isMajority(configuration, mayVote))
       notes.push(restrictionNote(`keeps S${server} from getting a majority`));
   }
-  if (lacking === undefined || query.lackingTerm !== undefined) return { query, notes };
-  const lackingTerm = defaultTermAt(world, lacking);
-  return { query: { ...query, lackingTerm }, notes: [...otherEntryNotes(world, lacking, lackingTerm), ...notes] };
+  if (missingIndex === undefined || query.lackingTerm !== undefined) return { query, notes };
+  const missingTerm = defaultTermAt(world, missingIndex);
+  return {
+    query: { ...query, lackingTerm: missingTerm },
+    notes: [...otherEntryNotes(world, missingIndex, missingTerm), ...notes],
+  };
 }
 
 const voteNotes = (world: World, { server, candidate }: VoteQuery): readonly string[] =>

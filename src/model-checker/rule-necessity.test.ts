@@ -10,19 +10,19 @@ import { advanceTo, checkOf, createWorld, defaultRun, newestLeader, toArray } fr
 import { BREAK_IT_LEVELS, getRuleNecessity, withAllRules, worldAfter } from './index.ts';
 import { checkQuery, findRun, replayFromStart } from './testing/queries.ts';
 
-const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
+const readFile = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
 
 test.each(MUTANT_IDS)('%s: the documented search or example shows why the rule is needed', (rule) => {
   const necessity = getRuleNecessity(rule);
-  const row = read('../../docs/model-checker.md')
+  const tableRow = readFile('../../docs/model-checker.md')
     .split('\n')
     .find((line) => line.includes(`): \`${standardName(rule)}\``));
-  expect(row?.replace(/ +/g, ' ')).toContain(
+  expect(tableRow?.replace(/ +/g, ' ')).toContain(
     necessity.kind === 'search' ? `| ${necessity.property} | ${necessity.steps} |` : necessity.why,
   );
   if (necessity.kind !== 'search') {
     const example =
-      necessity.scenario === null ? read(`../${necessity.file}`) : findLibraryScenario(necessity.scenario)!.text;
+      necessity.scenario === null ? readFile(`../${necessity.file}`) : findLibraryScenario(necessity.scenario)!.text;
     expect(example).toMatch(new RegExp(`${rule}|${standardName(rule)}`));
     return;
   }
@@ -32,8 +32,8 @@ test.each(MUTANT_IDS)('%s: the documented search or example shows why the rule i
   const world = replayFromStart(witness);
   if (query.kind === 'staleRead') expect(checkHistory(clientHistory(world).recorded).kind).toBe('notLinearizable');
   else {
-    const first = toArray(world.violations).find(({ check }) => checkOf(check).label === necessity.property);
-    expect(first?.event).toBeGreaterThanOrEqual(witness.steps.at(-2)!.end.events);
+    const firstViolation = toArray(world.violations).find(({ check }) => checkOf(check).label === necessity.property);
+    expect(firstViolation?.event).toBeGreaterThanOrEqual(witness.steps.at(-2)!.end.events);
   }
 });
 

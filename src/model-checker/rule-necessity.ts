@@ -17,43 +17,48 @@ type RuleBounds = Partial<ModelCheckBounds> & Pick<ModelCheckBounds, 'term'>;
 const NEW_CLUSTER = 'a new three-server cluster';
 
 /**
- * The starting state, which is a new three-server cluster by default. The steps in `after` must have the same effect
+ * The starting state, which is a new three-server cluster by default. `setupSteps` must have the same effect
  * with all rules on.
  */
 interface RuleStart extends Partial<InitialCluster> {
   readonly description?: string;
-  readonly after?: readonly ScriptedStep[];
+  readonly setupSteps?: readonly ScriptedStep[];
 }
 
 /** Entries are built lazily, because building a starting state may run the simulator. */
 type NecessityFactory = (rule: MutantId) => RuleNecessity;
 
 /** `steps` is the length of the shortest violating run. `rule-necessity.test.ts` verifies it. */
-function breaks(
-  violated: ViolatedProperty,
+function violates(
+  property: ViolatedProperty,
   steps: number,
   bounds: RuleBounds,
-  { description = NEW_CLUSTER, after, ...start }: RuleStart = {},
+  { description = NEW_CLUSTER, setupSteps: script, ...start }: RuleStart = {},
 ): NecessityFactory {
   return (rule) => {
-    const isRead = violated === 'linearizability';
-    const query: ModelCheckQuery = isRead ? { kind: 'staleRead' } : { kind: 'breaks', property: violated };
-    const run = runFrom({ servers: 3, ...start, unsafe: [rule] }, after);
+    const isRead = property === 'linearizability';
+    const query: ModelCheckQuery = isRead ? { kind: 'staleRead' } : { kind: 'breaks', property };
+    const run = runFrom({ servers: 3, ...start, unsafe: [rule] }, script);
     const problem = { run, query, bounds: { ...ELECTIONS_ONLY, ...bounds, steps } };
     return {
       kind: 'search',
       problem,
-      property: isRead ? 'Linearizability' : checkOf(violated).label,
+      property: isRead ? 'Linearizability' : checkOf(property).label,
       steps,
       from: description,
     };
   };
 }
 
-/** `example` is the name of a library scenario, or the path in `src` of a file that demonstrates the problem. */
-function notSearchable(kind: 'progress' | 'beyond', why: string, example: string): NecessityFactory {
+/**
+ * `progress` means that the rule is needed only for liveness, and `beyond` that the violation lies outside the model.
+ * `example` is the name of a library scenario, or the path in `src` of a file that demonstrates the problem.
+ */
+function notSearchable(kind: 'progress' | 'beyond', reason: string, example: string): NecessityFactory {
   return () =>
-    example.endsWith('.ts') ? { kind, why, scenario: null, file: example } : { kind, why, scenario: example };
+    example.endsWith('.ts')
+      ? { kind, why: reason, scenario: null, file: example }
+      : { kind, why: reason, scenario: example };
 }
 
 const IN_ONE_CHUNK: RuleStart = {
@@ -66,11 +71,11 @@ const STALE_LEASE_READ =
   'A lease read can return a stale value. The model checker cannot show this, because it does not model time.';
 
 const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
-  forgetsVote: breaks('electionSafety', 5, { term: 1, crashes: 1 }),
-  forgetsTerm: breaks('electionSafety', 5, { term: 1, crashes: 1 }),
-  losesTail: breaks('leaderCompleteness', 7, { term: 2, writes: 1, crashes: 1 }),
-  countsLateVotes: breaks('electionSafety', 6, { term: 2, flights: 1 }),
-  countsLateReplies: breaks(
+  forgetsVote: violates('electionSafety', 5, { term: 1, crashes: 1 }),
+  forgetsTerm: violates('electionSafety', 5, { term: 1, crashes: 1 }),
+  losesTail: violates('leaderCompleteness', 7, { term: 2, writes: 1, crashes: 1 }),
+  countsLateVotes: violates('electionSafety', 6, { term: 2, flights: 1 }),
+  countsLateReplies: violates(
     'commitRule',
     7,
     { term: 3, writes: 1 },
@@ -78,7 +83,7 @@ const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
       description:
         'a five-server cluster in which S2 has replaced S1 as leader, with an AppendEntries reply to S1 still in flight',
       servers: 5,
-      after: [
+      setupSteps: [
         ...campaign(1, 2, 3),
         ...clientWrite(1),
         ...clientWrite(1),
@@ -88,17 +93,17 @@ const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
       ],
     },
   ),
-  votesTwice: breaks('electionSafety', 4, { term: 1 }),
-  votesForAnyLog: breaks('leaderCompleteness', 6, { term: 2, writes: 1 }),
-  comparesLength: breaks('leaderCompleteness', 10, { term: 3, writes: 2 }),
-  comparesTerm: breaks('leaderCompleteness', 8, { term: 2, writes: 2 }),
-  halfIsEnough: breaks('electionSafety', 4, { term: 1 }, { description: 'a new four-server cluster', servers: 4 }),
-  acceptsOldLeader: breaks('leaderCompleteness', 10, { term: 3, writes: 2 }),
-  skipsCheckOnHeartbeat: breaks('commitRule', 8, { term: 2, writes: 2 }),
-  appendsUnchecked: breaks('logMatching', 8, { term: 2, writes: 2 }),
-  keepsConflicts: breaks('commitRule', 7, { term: 2, writes: 2 }),
-  truncatesAlways: breaks('leaderCompleteness', 8, { term: 2, writes: 1, flights: 1 }),
-  commitsOwnEnd: breaks(
+  votesTwice: violates('electionSafety', 4, { term: 1 }),
+  votesForAnyLog: violates('leaderCompleteness', 6, { term: 2, writes: 1 }),
+  comparesLength: violates('leaderCompleteness', 10, { term: 3, writes: 2 }),
+  comparesTerm: violates('leaderCompleteness', 8, { term: 2, writes: 2 }),
+  halfIsEnough: violates('electionSafety', 4, { term: 1 }, { description: 'a new four-server cluster', servers: 4 }),
+  acceptsOldLeader: violates('leaderCompleteness', 10, { term: 3, writes: 2 }),
+  skipsCheckOnHeartbeat: violates('commitRule', 8, { term: 2, writes: 2 }),
+  appendsUnchecked: violates('logMatching', 8, { term: 2, writes: 2 }),
+  keepsConflicts: violates('commitRule', 7, { term: 2, writes: 2 }),
+  truncatesAlways: violates('leaderCompleteness', 8, { term: 2, writes: 1, flights: 1 }),
+  commitsOwnEnd: violates(
     'stateMachineSafety',
     12,
     { term: 4, writes: 1, flights: 1 },
@@ -108,26 +113,31 @@ const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
       maxEntries: 1,
     },
   ),
-  commitsByCount: breaks('leaderCompleteness', 14, { term: 4, writes: 2 }),
-  installsOlder: breaks('applyOrder', 12, { term: 1, writes: 2, snapshots: 2, flights: 1 }, IN_ONE_CHUNK),
-  dropsLogForSnapshot: breaks('leaderCompleteness', 11, { term: 2, writes: 2, snapshots: 1, flights: 1 }, IN_ONE_CHUNK),
-  switchesDirectly: breaks('leaderCompleteness', 7, { term: 2, writes: 1, changes: 1 }),
-  countsUnion: breaks('leaderCompleteness', 8, { term: 2, writes: 1, changes: 1 }),
-  newMembersDecide: breaks('leaderCompleteness', 7, { term: 2, writes: 1, changes: 1 }),
-  changesAgainAtOnce: breaks('leaderCompleteness', 7, { term: 2, writes: 1, changes: 2 }),
-  changesBeforeCommit: breaks(
+  commitsByCount: violates('leaderCompleteness', 14, { term: 4, writes: 2 }),
+  installsOlder: violates('applyOrder', 12, { term: 1, writes: 2, snapshots: 2, flights: 1 }, IN_ONE_CHUNK),
+  dropsLogForSnapshot: violates(
+    'leaderCompleteness',
+    11,
+    { term: 2, writes: 2, snapshots: 1, flights: 1 },
+    IN_ONE_CHUNK,
+  ),
+  switchesDirectly: violates('leaderCompleteness', 7, { term: 2, writes: 1, changes: 1 }),
+  countsUnion: violates('leaderCompleteness', 8, { term: 2, writes: 1, changes: 1 }),
+  newMembersDecide: violates('leaderCompleteness', 7, { term: 2, writes: 1, changes: 1 }),
+  changesAgainAtOnce: violates('leaderCompleteness', 7, { term: 2, writes: 1, changes: 2 }),
+  changesBeforeCommit: violates(
     'leaderCompleteness',
     6,
     { term: 3, changes: 2 },
     {
       description: 'a four-server cluster in which S1 is the leader of term 1 and S2 is the leader of term 2',
       servers: 4,
-      after: [...campaign(1, 2, 3), ...campaign(2, 3, 4)],
+      setupSteps: [...campaign(1, 2, 3), ...campaign(2, 3, 4)],
     },
   ),
-  countsRemovedLeader: breaks('commitRule', 6, { term: 2, writes: 1, changes: 1 }),
-  readsBeforeCommit: breaks('linearizability', 8, { term: 2, writes: 1, reads: 1 }),
-  readsUnconfirmed: breaks(
+  countsRemovedLeader: violates('commitRule', 6, { term: 2, writes: 1, changes: 1 }),
+  readsBeforeCommit: violates('linearizability', 8, { term: 2, writes: 1, reads: 1 }),
+  readsUnconfirmed: violates(
     'linearizability',
     9,
     { term: 2, writes: 1, reads: 1 },

@@ -4,12 +4,12 @@ import type { ModelBounds, SearchGoal, RaftModel } from './engine/types.ts';
 import type { ServerId } from '../raft/index.ts';
 import type { World } from '../sim/index.ts';
 
-type ModelFields = 'observer' | 'named' | 'seesCrashes' | 'seesMessages' | 'seesClients' | 'readMode' | 'avoids';
+type ModelFields = 'observer' | 'namedServers' | 'seesCrashes' | 'seesMessages' | 'seesClients' | 'readMode' | 'avoids';
 
 export interface SearchTarget<Ghost = unknown> extends Pick<RaftModel<Ghost>, ModelFields> {
   readonly goal: SearchGoal<Ghost>;
   /** Bounds that the query itself imposes. */
-  readonly extraBounds?: Pick<ModelBounds, 'entries' | 'among'>;
+  readonly extraBounds?: Pick<ModelBounds, 'entries' | 'participants'>;
   /** Sentences that describe `extraBounds`, to be shown with a "no". */
   readonly assumptions?: readonly string[];
 }

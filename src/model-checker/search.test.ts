@@ -44,7 +44,7 @@ import { runFrom } from './problems.ts';
 import { checkQuery, findRun, replayFromStart } from './testing/queries.ts';
 
 /** Returns a world one second into a run under the automatic clock, when a leader has committed its first entry. */
-function running(preset: PresetId = 'paper', servers = 3): World {
+function runningWorld(preset: PresetId = 'paper', servers = 3): World {
   const world = createWorld(defaultRun(1, servers, preset));
   advanceTo(world, 1_000_000);
   return world;
@@ -73,9 +73,9 @@ describe('entries and elections', () => {
   test('an election query counts only a win by the named server', () => {
     expect(newestLeader(replayFromStart(findRun(withLogs('', '', ''), { kind: 'wins', server: 3 })))?.id).toBe(3);
     expect(findRun(figure8, { kind: 'wins', server: 3, lacking: 2 }).decisive).toMatchObject({ step: 1, rule: 'RV-3' });
-    const behind = withLogs('1 1', '1 1', '1');
-    expect(resultKindOf(behind, { kind: 'wins', server: 3, lacking: 2 })).toBe('none');
-    expect(logsIn(replayFromStart(findRun(behind, { kind: 'wins', server: 3 })))[2]).toEqual([1, 1]);
+    const worldWithS3Behind = withLogs('1 1', '1 1', '1');
+    expect(resultKindOf(worldWithS3Behind, { kind: 'wins', server: 3, lacking: 2 })).toBe('none');
+    expect(logsIn(replayFromStart(findRun(worldWithS3Behind, { kind: 'wins', server: 3 })))[2]).toEqual([1, 1]);
   });
 
   test('a committed entry is lost only with a rule off', () => {
@@ -96,7 +96,7 @@ describe('entries and elections', () => {
   });
 
   test('a crashed and isolated server can restart and win, even if the bounds allow no crashes', () => {
-    const world = running();
+    const world = runningWorld();
     executeCommand(world, 'crash', { server: 2 });
     executeCommand(world, 'partition', { sides: [[2], [1, 3]] });
     expect(newestLeader(replayFromStart(findRun(world, { kind: 'wins', server: 2 }, { crashes: 0 })))?.id).toBe(2);
@@ -112,8 +112,8 @@ describe('conditions', () => {
     clientHears: { outcome: 'done' },
   };
   const WORLDS: Partial<Record<ConditionName, () => World>> = {
-    asksFirst: () => running('etcd'),
-    leaderResigns: () => running('etcd'),
+    asksFirst: () => runningWorld('etcd'),
+    leaderResigns: () => runningWorld('etcd'),
     logsAgree: () => withLogs('1', '1', ''),
     waitsForOwnTerm: () => withLogs('1', '', ''),
     violation: () => worldAfter(runFrom({ servers: 3, unsafe: ['votesTwice'] })),
@@ -123,23 +123,29 @@ describe('conditions', () => {
     '%s is true in the last step of the found run',
     (name) => {
       const parsedCondition = condition(name, ARGS[name]);
-      let holds = false;
+      let isConditionTrue = false;
       replayFromStart(
-        findRun((WORLDS[name] ?? running)(), { kind: 'condition', condition: parsedCondition }),
+        findRun((WORLDS[name] ?? runningWorld)(), { kind: 'condition', condition: parsedCondition }),
         (world, event) => {
-          holds ||= predicateFor(name)(world, event, parsedCondition.args);
+          isConditionTrue ||= predicateFor(name)(world, event, parsedCondition.args);
         },
       );
-      expect(holds).toBe(true);
+      expect(isConditionTrue).toBe(true);
     },
   );
 
   test('"without" excludes the runs in which another condition becomes true', () => {
-    const behind = withLogs('1', '1', '');
-    const witness = findRun(behind, { kind: 'wins', server: 3, without: condition('leaderElected', { server: 1 }) });
+    const worldWithS3Behind = withLogs('1', '1', '');
+    const witness = findRun(worldWithS3Behind, {
+      kind: 'wins',
+      server: 3,
+      without: condition('leaderElected', { server: 1 }),
+    });
     expect(witness.steps[1]!.description).toContain('so S2 becomes the leader');
-    const without = condition('messageArrives', { kind: 'append', server: 3 });
-    expect(resultKindOf(behind, { kind: 'wins', server: 3, without }, { steps: 8 })).toBe('none');
+    const excludedCondition = condition('messageArrives', { kind: 'append', server: 3 });
+    expect(resultKindOf(worldWithS3Behind, { kind: 'wins', server: 3, without: excludedCondition }, { steps: 8 })).toBe(
+      'none',
+    );
   });
 });
 
@@ -151,22 +157,26 @@ test.each([
   [{ members: 'S1 S3' }, false],
   [{ leader: null }, false],
   [{ log: { S2: '1' } }, true],
-])('finds a run for the expectation %j (negated: %s)', (expected, not) => {
-  const world = replayFromStart(findRun(running(), { kind: 'expect', expect: expected, not }));
+])('finds a run for the expectation %j (negated: %s)', (expected, isNegated) => {
+  const world = replayFromStart(findRun(runningWorld(), { kind: 'expect', expect: expected, not: isNegated }));
   const problems = Object.entries(expected).map(([name, value]) =>
     findExpectation(name)!.check({ world } as History, value as never),
   );
-  expect(problems.join('') !== '').toBe(not);
+  expect(problems.join('') !== '').toBe(isNegated);
 });
 
 describe('reads', () => {
-  test.each(['any', 'leader'] as const)('a local read (%s) can be stale', (way) => {
-    const world = replayFromStart(findRun(running(), { kind: 'staleRead', way }));
+  test.each(['any', 'leader'] as const)('a local read (%s) can be stale', (readMode) => {
+    const world = replayFromStart(findRun(runningWorld(), { kind: 'staleRead', way: readMode }));
     expect(checkHistory(clientHistory(world).recorded).kind).toBe('notLinearizable');
   });
 
-  test.each(['readIndex', 'follower'] as const)('a %s read is never stale, in runs of any length', (way) => {
-    const { result } = checkQuery(running(), { kind: 'staleRead', way }, { steps: Infinity, term: 2, crashes: 0 });
+  test.each(['readIndex', 'follower'] as const)('a %s read is never stale, in runs of any length', (readMode) => {
+    const { result } = checkQuery(
+      runningWorld(),
+      { kind: 'staleRead', way: readMode },
+      { steps: Infinity, term: 2, crashes: 0 },
+    );
     expect(result).toEqual({ kind: 'none', exhausted: true });
   });
 });
@@ -179,14 +189,14 @@ test.each([
     '1 1 1 4 4 5 5 6 6 6, 1 1 1 4 4 5 5 6 6, 1 1 1 4, 1 1 1 4 4 5 5 6 6 6 6, 1 1 1 4 4 5 5 6 6 6 7 7, 1 1 1 4 4 4 4, 1 1 1 2 2 2 3 3 3 3 3',
     false,
   ],
-])('finds a run that produces the logs %s', (text, shortest) => {
+])('finds a run that produces the logs %s', (text, isShortest) => {
   const logs = text.split(', ').map((log) => log.split(' ').map(Number));
   const { run, query, bounds } = problemForLogs(logs);
-  const opened = startModelCheck(worldAfter(run), query, bounds, shortest ? {} : { maxStates: 1 });
-  const result = opened.ok ? opened.search.advance(Infinity).result : null;
+  const startResult = startModelCheck(worldAfter(run), query, bounds, isShortest ? {} : { maxStates: 1 });
+  const result = startResult.ok ? startResult.search.advance(Infinity).result : null;
   expect(result?.kind === 'found' && [logsIn(replayFromStart(result.witness)), result.shortest]).toEqual([
     logs,
-    shortest,
+    isShortest,
   ]);
 });
 
@@ -201,59 +211,74 @@ test.each(Object.keys(CLAIMS) as ClaimId[])(
 
 test('State Machine Safety takes a longer run than the commit rule: two different entries must be applied', () => {
   const world = worldAfter(runFrom({ servers: 3, logs: ['1', '2', ''], unsafe: ['commitsByCount'] }));
-  const shortest = (property: CheckId | 'any') => {
+  const violationsInShortestRun = (property: CheckId | 'any') => {
     const query: ModelCheckQuery = { kind: 'breaks', property };
     const witness = findRun(world, query, { ...defaultBoundsFor(world, query), term: 4, writes: 0, steps: 14 });
     return [...new Set(toArray(replayFromStart(witness).violations).map(({ check }) => check))];
   };
-  expect(shortest('any')).toEqual(['commitRule']);
-  expect(shortest('commitRule')).toEqual(['commitRule']);
-  expect(shortest('stateMachineSafety')).toEqual(['commitRule', 'leaderCompleteness', 'stateMachineSafety']);
+  expect(violationsInShortestRun('any')).toEqual(['commitRule']);
+  expect(violationsInShortestRun('commitRule')).toEqual(['commitRule']);
+  expect(violationsInShortestRun('stateMachineSafety')).toEqual([
+    'commitRule',
+    'leaderCompleteness',
+    'stateMachineSafety',
+  ]);
 });
 
-test('following the hints reaches the goal in the minimum number of steps', () => {
+test('taking the first step of the found run each time reaches the goal in the minimum number of steps', () => {
   const world = worldAfter(runFrom({ servers: 3, unsafe: ['countsLateVotes'] }));
   const query: ModelCheckQuery = { kind: 'breaks', property: 'any' };
   const bounds = { ...defaultBoundsFor(world, query), flights: 1 };
-  const after: ModelChoice[] = [{ do: 'timeout', server: 3 }];
+  const chosenSteps: ModelChoice[] = [{ do: 'timeout', server: 3 }];
   for (;;) {
-    const [walked, opened] = [walkSteps(world, query, bounds, after), startModelCheck(world, query, bounds, { after })];
-    if (!walked.ok || !opened.ok) throw new Error('A hint cannot be followed.');
-    if (walked.walk.reachesGoal) break;
-    const { next } = walked.walk;
-    expect(new Set(next.map(({ description }) => description)).size).toBe(next.length);
-    const { result } = opened.search.advance(Infinity);
-    const hint = result?.kind === 'found' ? result.witness.steps[after.length]! : null;
-    after.push(structuredClone(next.find(({ description }) => description === hint?.description)!.choice));
+    const [walkResult, startResult] = [
+      walkSteps(world, query, bounds, chosenSteps),
+      startModelCheck(world, query, bounds, { after: chosenSteps }),
+    ];
+    if (!walkResult.ok || !startResult.ok) throw new Error('A hint cannot be followed.');
+    if (walkResult.walk.reachesGoal) break;
+    const { next: nextSteps } = walkResult.walk;
+    expect(new Set(nextSteps.map(({ description }) => description)).size).toBe(nextSteps.length);
+    const { result } = startResult.search.advance(Infinity);
+    const hint = result?.kind === 'found' ? result.witness.steps[chosenSteps.length]! : null;
+    chosenSteps.push(structuredClone(nextSteps.find(({ description }) => description === hint?.description)!.choice));
   }
-  expect(after).toHaveLength(6);
+  expect(chosenSteps).toHaveLength(6);
 });
 
 test('next outcomes are grouped by their effect, and can be replayed', () => {
   const world = withLogs('1', '1', '');
-  const next = listNextOutcomes(world);
-  const leading = next.ok ? next.outcomes.filter(({ about }) => about === 'leader') : [];
-  expect(leading.map(({ change, runs }) => `${change}: ${runs}`)).toEqual([
+  const outcomeList = listNextOutcomes(world);
+  const leaderOutcomes = outcomeList.ok ? outcomeList.outcomes.filter(({ about }) => about === 'leader') : [];
+  expect(leaderOutcomes.map(({ change, runs }) => `${change}: ${runs}`)).toEqual([
     'S1 becomes the leader of term 2: 2',
     'S2 becomes the leader of term 2: 2',
   ]);
-  const choices = leading[1]!.steps.map(({ choice }) => choice);
+  const choices = leaderOutcomes[1]!.steps.map(({ choice }) => choice);
   expect(newestLeader(replayFromStart(playSteps(world, choices)))?.id).toBe(2);
 });
 
 test('the next outcomes of a crashed leader include restarting, but not stepping down', () => {
   const world = worldAfter(runFrom({ servers: 3 }, campaign(1, 2)));
   executeCommand(world, 'crash', { server: 1 });
-  const next = listNextOutcomes(world);
-  const changesAtS1 = next.ok ? next.outcomes.filter(({ server }) => server === 1).map(({ change }) => change) : [];
+  const outcomeList = listNextOutcomes(world);
+  const changesAtS1 = outcomeList.ok
+    ? outcomeList.outcomes.filter(({ server }) => server === 1).map(({ change }) => change)
+    : [];
   expect(changesAtS1).toEqual(['S1 restarts', 'S1 becomes a candidate in term 2']);
 });
 
 test('a search lists its assumptions about the starting state', () => {
-  const world = running();
+  const world = runningWorld();
   executeCommand(world, 'setDial', { dial: 'diskLatency', value: 5000 });
-  const opened = startModelCheck(world, { kind: 'committedLost' }, defaultBoundsFor(world, { kind: 'committedLost' }));
-  expect(opened.ok && opened.search.assumptions).toEqual([expect.stringContaining('Pending disk writes finish')]);
+  const startResult = startModelCheck(
+    world,
+    { kind: 'committedLost' },
+    defaultBoundsFor(world, { kind: 'committedLost' }),
+  );
+  expect(startResult.ok && startResult.search.assumptions).toEqual([
+    expect.stringContaining('Pending disk writes finish'),
+  ]);
 });
 
 test.each<[string, ModelCheckQuery, Partial<ModelCheckBounds>?, World?]>([
@@ -267,7 +292,7 @@ test.each<[string, ModelCheckQuery, Partial<ModelCheckBounds>?, World?]>([
   ['requires a client read', { kind: 'staleRead' }, { reads: 0 }],
   ['does not model partitions', { kind: 'condition', condition: condition('networkParts') }],
   ['Steps must be a whole number', { kind: 'committedLost' }, { steps: 1.5 }],
-  ['up to 9 servers', { kind: 'committedLost' }, {}, running('paper', 10)],
-])('rejects the query: %s', (problem, query, bounds = {}, world = running()) => {
+  ['up to 9 servers', { kind: 'committedLost' }, {}, runningWorld('paper', 10)],
+])('rejects the query: %s', (problem, query, bounds = {}, world = runningWorld()) => {
   expect(() => checkQuery(world, query, bounds)).toThrow(problem);
 });

@@ -33,29 +33,29 @@ export interface ModelCheckOptions {
 /**
  * If the planner has found a run for a `logs` query, the search looks for a shorter run in at most this many states.
  */
-const STATES_FOR_SHORTER = 200_000;
+const MAX_STATES_FOR_SHORTER_RUN = 200_000;
 
 export function startModelCheck(
   world: World,
   query: ModelCheckQuery,
   bounds: ModelCheckBounds,
-  { after = [], maxStates = Infinity }: ModelCheckOptions = {},
+  { after: takenSteps = [], maxStates = Infinity }: ModelCheckOptions = {},
 ): ParseResult<{ search: ModelCheck }> {
-  const setup = setUpSearch(world, query, bounds, after);
+  const setup = setUpSearch(world, query, bounds, takenSteps);
   if (!setup.ok) return setup;
-  const { prepared, space, goal, run, state } = setup;
+  const { prepared: preparedWorld, space, goal, run, state } = setup;
   const search = new BreadthFirstSearch(space, goal, bounds.steps, state);
   const plannedRun = query.kind === 'logs' ? executePlan(space, state, query.logs, bounds, world.options) : null;
-  const found = (rest: readonly ModelStep[], shortest: boolean): ModelCheckResult => {
-    return { kind: 'found', witness: replaySteps(prepared, [...run, ...rest]), shortest };
+  const foundResult = (remainingSteps: readonly ModelStep[], isShortest: boolean): ModelCheckResult => {
+    return { kind: 'found', witness: replaySteps(preparedWorld, [...run, ...remainingSteps]), shortest: isShortest };
   };
 
   function resultAfter(states: number): ModelCheckResult | null {
-    for (let remaining = states; remaining > 0; remaining -= STATES_PER_LIMIT_CHECK) {
-      const outcome = search.advance(Math.min(remaining, STATES_PER_LIMIT_CHECK));
-      if (outcome !== null) return outcome.kind === 'found' ? found(outcome.run, true) : outcome;
-      if (plannedRun !== null && search.states >= Math.min(STATES_FOR_SHORTER, maxStates))
-        return found(plannedRun, false);
+    for (let remainingStates = states; remainingStates > 0; remainingStates -= STATES_PER_LIMIT_CHECK) {
+      const outcome = search.advance(Math.min(remainingStates, STATES_PER_LIMIT_CHECK));
+      if (outcome !== null) return outcome.kind === 'found' ? foundResult(outcome.run, true) : outcome;
+      if (plannedRun !== null && search.states >= Math.min(MAX_STATES_FOR_SHORTER_RUN, maxStates))
+        return foundResult(plannedRun, false);
       if (search.states >= maxStates || search.bytes >= MAX_SEARCH_BYTES) return { kind: 'unfinished' };
     }
     return null;
@@ -67,7 +67,7 @@ export function startModelCheck(
     const { states, depth, depthFraction } = search;
     return { states, depth, depthFraction, result };
   };
-  return { ok: true, search: { ...setup.resolved, assumptions: prepared.assumptions, advance } };
+  return { ok: true, search: { ...setup.resolved, assumptions: preparedWorld.assumptions, advance } };
 }
 
 const STATES_PER_LIMIT_CHECK = 100;
@@ -81,12 +81,15 @@ export function walkSteps(
 ): ParseResult<{ walk: ManualWalk }> {
   const setup = setUpSearch(world, query, bounds, choices);
   if (!setup.ok) return setup;
-  const { prepared, space, goal, run, state } = setup;
-  const next = successors(space, state)
+  const { prepared: preparedWorld, space, goal, run, state } = setup;
+  const nextSteps = successors(space, state)
     .filter(({ step }) => step.after !== step.before || reachesGoal(goal, step))
     .map(({ step }) => describeStep(step, world.options));
-  const witness = replaySteps(prepared, run, { kept: space.cluster(state).flights });
-  return { ok: true, walk: { witness, reachesGoal: run.length > 0 && reachesGoal(goal, run.at(-1)!), next } };
+  const witness = replaySteps(preparedWorld, run, { keptMessages: space.cluster(state).flights });
+  return {
+    ok: true,
+    walk: { witness, reachesGoal: run.length > 0 && reachesGoal(goal, run.at(-1)!), next: nextSteps },
+  };
 }
 
 interface SearchSetup extends ScriptResult<unknown> {
@@ -105,17 +108,25 @@ function setUpSearch(
   const problem = boundsProblem(bounds) ?? sizeProblem(world);
   if (problem !== null) return { ok: false, problem };
   try {
-    const { down = [] } = query;
-    for (const server of down) requireServer(world, server);
-    const prepared = prepareWorld(world, down);
-    const resolved = resolveQuery(prepared.world, query);
-    const target = targetForQuery(prepared.world, resolved.query, bounds);
-    const space = new StateSpace(modelFromWorld(prepared.world, bounds, target));
+    const { down: downServers = [] } = query;
+    for (const server of downServers) requireServer(world, server);
+    const preparedWorld = prepareWorld(world, downServers);
+    const resolvedQuery = resolveQuery(preparedWorld.world, query);
+    const target = targetForQuery(preparedWorld.world, resolvedQuery.query, bounds);
+    const space = new StateSpace(modelFromWorld(preparedWorld.world, bounds, target));
     const { run, state } = followScript(space, choices);
     if (run.length < choices.length)
       return { ok: false, problem: `Step ${run.length + 1} is not possible within these bounds.` };
-    const assumptions = [...prepared.assumptions, ...(target.assumptions ?? [])];
-    return { ok: true, resolved, prepared: { ...prepared, assumptions }, space, goal: target.goal, run, state };
+    const assumptions = [...preparedWorld.assumptions, ...(target.assumptions ?? [])];
+    return {
+      ok: true,
+      resolved: resolvedQuery,
+      prepared: { ...preparedWorld, assumptions },
+      space,
+      goal: target.goal,
+      run,
+      state,
+    };
   } catch (error) {
     if (error instanceof UnsupportedQueryError) return { ok: false, problem: error.message };
     throw error;

@@ -46,14 +46,15 @@ export const SUPPORTED_EXPECTATIONS: readonly string[] = [
   ...(['store', 'holds', 'breaks'] as const),
 ] satisfies readonly ExpectationName[];
 
-const NO_CLOCKS = 'The model checker cannot check leases, because they depend on clocks and it does not model time.';
+const LEASES_UNSUPPORTED_TEXT =
+  'The model checker cannot check leases, because they depend on clocks and it does not model time.';
 
 /** Returns why the query is not supported, or null if it is. */
 export function whyUnsupported(query: ModelCheckQuery): string | null {
-  const { without } = query;
-  if (without?.name === 'violation')
+  const { without: excludedCondition } = query;
+  if (excludedCondition?.name === 'violation')
     return 'To exclude runs that violate a safety property, ask about an expectation that lists the property under “holds”.';
-  return (without && whyConditionUnsupported(without)) ?? whyGoalUnsupported(query);
+  return (excludedCondition && whyConditionUnsupported(excludedCondition)) ?? whyGoalUnsupported(query);
 }
 
 function whyGoalUnsupported(query: ModelCheckQuery): string | null {
@@ -62,16 +63,16 @@ function whyGoalUnsupported(query: ModelCheckQuery): string | null {
       return whyConditionUnsupported(query.condition);
     case 'expect': {
       const names = Object.keys(query.expect).map(standardName);
-      const duplicate = names.find((name, i) => names.indexOf(name) !== i);
-      if (duplicate !== undefined)
-        return `“${formerName(duplicate)}” is the former name of “${duplicate}”. Use only one of them.`;
-      const unsupported = names.find((name) => !SUPPORTED_EXPECTATIONS.includes(name));
-      if (names.length > 0 && unsupported === undefined) return null;
-      const subject = unsupported === undefined ? 'an empty expectation' : `“${unsupported}”`;
+      const duplicateName = names.find((name, i) => names.indexOf(name) !== i);
+      if (duplicateName !== undefined)
+        return `“${formerName(duplicateName)}” is the former name of “${duplicateName}”. Use only one of them.`;
+      const unsupportedName = names.find((name) => !SUPPORTED_EXPECTATIONS.includes(name));
+      if (names.length > 0 && unsupportedName === undefined) return null;
+      const subject = unsupportedName === undefined ? 'an empty expectation' : `“${unsupportedName}”`;
       return `The model checker cannot check ${subject}. It supports only expectations that describe a state: ${formatList(SUPPORTED_EXPECTATIONS, 'and')}.`;
     }
     case 'staleRead':
-      if (query.way === 'lease') return `${NO_CLOCKS} Choose another read mode.`;
+      if (query.way === 'lease') return `${LEASES_UNSUPPORTED_TEXT} Choose another read mode.`;
       return query.way === 'log'
         ? 'A read through the log is an ordinary log entry, so ask whether a safety property can be violated instead.'
         : null;
@@ -90,7 +91,7 @@ function whyConditionUnsupported({ name, args }: NamedCondition): string | null 
   if (name === 'clientHears' && args['outcome'] !== 'done') {
     return 'The model checker does not model time, so its clients never time out. The only supported outcome is “done”.';
   }
-  if (name === 'leaseRenewed') return NO_CLOCKS;
+  if (name === 'leaseRenewed') return LEASES_UNSUPPORTED_TEXT;
   if (name === 'notLinearizable')
     return 'The model checker does not record a client history. Ask whether a client can read a stale value instead.';
   if (SUPPORTED_CONDITIONS[name] !== undefined && !String(args['kind']).startsWith('readIndex')) return null;

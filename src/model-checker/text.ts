@@ -12,13 +12,17 @@ import type { ModelCheckBounds, ModelCheckProgress, ModelCheckQuery, QueryGoal }
 
 /** Phrased so that the answer is "yes" if a run is found. `parseQuery` accepts the text. */
 export function queryText(query: ModelCheckQuery): string {
-  const before = query.without ? ` before ${conditionText(query.without)}` : '';
-  const { down = [] } = query;
-  const during = down.length === 0 ? '' : ` while ${serverNames(down)} ${plural(down.length, 'is', 'are')} down`;
-  if (query.kind === 'condition') return `Is there a run in which ${conditionText(query.condition)}${during}${before}?`;
-  if (query.kind !== 'claim') return `Can ${goalText(query)}${during}${before}?`;
+  const beforeClause = query.without ? ` before ${conditionText(query.without)}` : '';
+  const { down: downServers = [] } = query;
+  const whileClause =
+    downServers.length === 0
+      ? ''
+      : ` while ${serverNames(downServers)} ${plural(downServers.length, 'is', 'are')} down`;
+  if (query.kind === 'condition')
+    return `Is there a run in which ${conditionText(query.condition)}${whileClause}${beforeClause}?`;
+  if (query.kind !== 'claim') return `Can ${goalText(query)}${whileClause}${beforeClause}?`;
   const { statement, kind } = getClaim(query.claim);
-  return `Is there a run that ${kind === 'can' ? 'demonstrates' : 'refutes'} this claim${before}? “${statement}”`;
+  return `Is there a run that ${kind === 'can' ? 'demonstrates' : 'refutes'} this claim${beforeClause}? “${statement}”`;
 }
 
 const conditionText = ({ name, args }: NamedCondition): string => findCondition(name)!.sentence(args);
@@ -45,9 +49,9 @@ function goalText(goal: Exclude<QueryGoal, { kind: 'claim' | 'condition' }>): st
     case 'committedOverwritten':
       return 'a committed entry be overwritten';
     case 'wins': {
-      const { server, next, term, lacking, lackingTerm } = goal;
-      const wins = next ? 'be the next server to win an election' : 'still win an election';
-      return `S${server} ${wins}${inTerm(term)}${lacking === undefined ? '' : ` without ${entryText(lacking, lackingTerm)}`}`;
+      const { server, next: mustWinNext, term, lacking: missingIndex, lackingTerm: missingTerm } = goal;
+      const winPhrase = mustWinNext ? 'be the next server to win an election' : 'still win an election';
+      return `S${server} ${winPhrase}${inTerm(term)}${missingIndex === undefined ? '' : ` without ${entryText(missingIndex, missingTerm)}`}`;
     }
     case 'votes':
       return `S${goal.server} vote for S${goal.candidate}${inTerm(goal.term)}`;
@@ -95,10 +99,10 @@ export function resultText({ result, states, depth }: ModelCheckProgress, bounds
       : `Yes. This run takes ${steps}, but there may be a shorter one.`;
   }
   if (result?.kind === 'none') {
-    const beyond = result.exhausted ? 'and longer runs reach no new states' : 'but did not check longer runs';
-    return `No, not within these bounds: ${boundsText(bounds)}. The model checker explored ${statesText(states)}, ${beyond}.`;
+    const longerRunsClause = result.exhausted ? 'and longer runs reach no new states' : 'but did not check longer runs';
+    return `No, not within these bounds: ${boundsText(bounds)}. The model checker explored ${statesText(states)}, ${longerRunsClause}.`;
   }
-  const why = result === null ? 'was stopped after' : 'reached its limit at';
-  const checked = depth === 0 ? '' : ` There is no matching run of up to ${pluralize(depth, 'step', 'steps')}.`;
-  return `Inconclusive: the search ${why} ${statesText(states)}.${checked}`;
+  const stopPhrase = result === null ? 'was stopped after' : 'reached its limit at';
+  const depthSentence = depth === 0 ? '' : ` There is no matching run of up to ${pluralize(depth, 'step', 'steps')}.`;
+  return `Inconclusive: the search ${stopPhrase} ${statesText(states)}.${depthSentence}`;
 }

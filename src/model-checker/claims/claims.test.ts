@@ -8,12 +8,12 @@ import { extendedBounds } from '../engine/testing/extended-bounds.ts';
 import { runText } from '../engine/testing/run-text.ts';
 import { INVARIANT_CLAIMS, CLAIMS } from './index.ts';
 
-const start = { servers: 3 };
+const initialCluster = { servers: 3 };
 
 describe('invariant claims', { tags: ['slow'] }, () => {
   const invariants = Object.entries(INVARIANT_CLAIMS);
   /** Returns the id of the first invariant that the step violates. A step that changes nothing is skipped. */
-  const firstViolated = (step: ModelStep<CommitGhost>): string | undefined =>
+  const firstViolatedInvariant = (step: ModelStep<CommitGhost>): string | undefined =>
     step.after === step.before ? undefined : invariants.find(([, { isViolatedBy }]) => isViolatedBy(step))?.[0];
 
   test.each([
@@ -22,11 +22,11 @@ describe('invariant claims', { tags: ['slow'] }, () => {
     ['one delayed message', { term: 2, entries: 1, flights: 1, steps: 11 }],
   ])('no run violates an invariant with %s', (_, bounds) => {
     const { run } = runStandaloneSearch({
-      start,
+      start: initialCluster,
       bounds: extendedBounds(bounds),
-      matchesStep: (step) => firstViolated(step) !== undefined,
+      matchesStep: (step) => firstViolatedInvariant(step) !== undefined,
     });
-    expect(run && `${firstViolated(run.at(-1)!)}: ${runText(run)}`).toBeNull();
+    expect(run && `${firstViolatedInvariant(run.at(-1)!)}: ${runText(run)}`).toBeNull();
   });
 
   /** For each invariant, a broken rule that violates it. This shows that the search can detect a violation. */
@@ -62,7 +62,10 @@ describe('invariant claims', { tags: ['slow'] }, () => {
   /** Builds an artificial step that changes one server from `before` to `after`. */
   const artificialStep = (before: Omit<ServerSpec, 'id'>, after: Omit<ServerSpec, 'id'>): ModelStep<CommitGhost> => {
     const clusterWith = (spec: Omit<ServerSpec, 'id'>) => {
-      return { ...createInitialCluster(start), servers: [serverFromSpec({ id: 1, ...spec }, defaultOptions(3))] };
+      return {
+        ...createInitialCluster(initialCluster),
+        servers: [serverFromSpec({ id: 1, ...spec }, defaultOptions(3))],
+      };
     };
     return { before: clusterWith(before), choice: { do: 'timeout', server: 1 }, events: [], after: clusterWith(after) };
   };

@@ -1,4 +1,7 @@
-/** Claims about when an entry is committed, and when it can still be lost. */
+/**
+ * Claims about when an entry is committed, and when it can still be lost. `ghost` holds what no single server knows:
+ * the leader of each term, and the committed entries.
+ */
 import { entryAt, lastIndex, NOBODY, termAt } from '../../raft/index.ts';
 import type { CommitGhost } from '../engine/commit-ghost.ts';
 import type { ModelCluster } from '../engine/types.ts';
@@ -9,7 +12,7 @@ import { exchange, replicate, type Claim, restart, sendDelayed, campaign, client
  * The start of Figure 8, without the entry that all servers share. S1 has an entry from term 1, S5 has one from term 2,
  * and S1 is the leader again.
  */
-const FIGURE_8 = [
+const FIGURE_8_STEPS = [
   ...campaign(1, 2, 3),
   ...clientWrite(1),
   ...campaign(5),
@@ -67,17 +70,17 @@ export const COMMIT_CLAIMS = {
     statement: 'An entry from an earlier term can still be overwritten even if it is stored on four of five servers.',
     kind: 'can',
     start: { servers: 5 },
-    after: [...FIGURE_8, ...replicate(1, 2, 3, 4)],
+    setupSteps: [...FIGURE_8_STEPS, ...replicate(1, 2, 3, 4)],
     bounds: { term: 4, entries: 1 },
     matchesState: (after) => newestLeader(after)?.id === 5,
-    named: true,
+    dependsOnServerIds: true,
   },
   'counting-fails-with-three-servers': {
     statement:
       'If leaders advance commitIndex just by counting replicas, even a three-server cluster can lose an applied entry.',
     kind: 'can',
     start: { servers: 3, unsafe: ['commitsByCount'] },
-    after: [
+    setupSteps: [
       ...campaign(1, 3),
       ...clientWrite(1),
       ...campaign(2, 3),
@@ -96,7 +99,7 @@ export const COMMIT_CLAIMS = {
       'If leaders advance commitIndex just by counting replicas, a three-server cluster cannot lose an applied entry within its first three successful elections.',
     kind: 'never',
     start: { servers: 3, unsafe: ['commitsByCount'] },
-    after: [...campaign(1, 3), ...clientWrite(1)],
+    setupSteps: [...campaign(1, 3), ...clientWrite(1)],
     bounds: { term: 4, entries: 1 },
     matchesState: isLostAfter(3),
   },
@@ -105,7 +108,7 @@ export const COMMIT_CLAIMS = {
       'If every server acknowledges an entry to the same leader during that leader’s term, the entry is in the log of every later leader.',
     kind: 'never',
     start: { servers: 3 },
-    after: [
+    setupSteps: [
       ...campaign(1, 3),
       ...clientWrite(1),
       ...campaign(2, 3),
@@ -125,7 +128,7 @@ export const COMMIT_CLAIMS = {
       'An entry can be lost even if all servers store it at the same time, because a delayed AppendEntries from an earlier leader can still overwrite it.',
     kind: 'can',
     start: { servers: 5 },
-    after: [
+    setupSteps: [
       ...campaign(1, 2, 3),
       ...clientWrite(1),
       ...replicate(1, 4),
@@ -149,7 +152,7 @@ export const COMMIT_CLAIMS = {
       'Once a leader has replicated an entry from its own term on a majority, no server that is missing the preceding entries can win a later term.',
     kind: 'never',
     start: { servers: 5 },
-    after: [...FIGURE_8, ...clientWrite(1), ...replicate(1, 2, 3)],
+    setupSteps: [...FIGURE_8_STEPS, ...clientWrite(1), ...replicate(1, 2, 3)],
     bounds: { term: 4, entries: 2, steps: 6 },
     matchesState: (after) =>
       after.servers.some((server) => isLeading(server) && termAt(server.persistent.log, 1) !== 1),
@@ -159,16 +162,16 @@ export const COMMIT_CLAIMS = {
       'If a leader crashes before one of its entries is committed, that entry can still be committed under a later leader.',
     kind: 'can',
     start: { servers: 3 },
-    after: [...campaign(1, 2, 3), ...clientWrite(1)],
+    setupSteps: [...campaign(1, 2, 3), ...clientWrite(1)],
     bounds: { term: 2, entries: 2 },
     matchesState: (after) => termAt(after.ghost.committed, 1) === 1 && isLeading(after.servers[1]!),
-    named: true,
+    dependsOnServerIds: true,
   },
   'uncommitted-write-can-be-overwritten': {
     statement: 'If a leader crashes before one of its entries is committed, that entry can be overwritten.',
     kind: 'can',
     start: { servers: 3 },
-    after: [...campaign(1, 2, 3), ...clientWrite(1)],
+    setupSteps: [...campaign(1, 2, 3), ...clientWrite(1)],
     bounds: { term: 2, entries: 2 },
     matchesState: (after) => termAt(after.ghost.committed, 1) === 2,
   },
@@ -177,7 +180,7 @@ export const COMMIT_CLAIMS = {
       'If all servers restart without snapshots and no old messages are in flight, every commitIndex stays at 0 until an entry from a new leader’s term is committed.',
     kind: 'never',
     start: { servers: 3, logs: ['1 1', '1 1', '1 1'], committed: 2 },
-    after: [...restart(1), ...restart(2), ...restart(3)],
+    setupSteps: [...restart(1), ...restart(2), ...restart(3)],
     bounds: { term: 3, entries: 3 },
     matchesState: (after) =>
       after.servers.some(({ volatile }) => volatile.commitIndex > 0) && after.ghost.committed.length < 3,

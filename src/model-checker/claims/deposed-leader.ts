@@ -1,4 +1,4 @@
-/** Claims about a leader that has been replaced but doesn't know it yet. */
+/** Claims about a leader that has been replaced but doesn't know it yet. `ghost.committed` is the committed log. */
 import { termAt } from '../../raft/index.ts';
 import { isLeading } from '../engine/predicates.ts';
 import { replicate, type Claim, campaign, clientWrite } from './claim.ts';
@@ -7,7 +7,7 @@ import { replicate, type Claim, campaign, clientWrite } from './claim.ts';
  * S1 wins term 1 and replicates an entry to S2. S2 then wins term 2 with the votes of S4 and S5, unnoticed by S1 and
  * S3.
  */
-const REPLACED = [...campaign(1, 2, 3), ...clientWrite(1), ...replicate(1, 2), ...campaign(2, 4, 5)];
+const STEPS_THAT_DEPOSE_S1 = [...campaign(1, 2, 3), ...clientWrite(1), ...replicate(1, 2), ...campaign(2, 4, 5)];
 
 export const DEPOSED_LEADER_CLAIMS = {
   'a-deposed-leader-can-commit': {
@@ -15,45 +15,45 @@ export const DEPOSED_LEADER_CLAIMS = {
       'A leader can advance commitIndex to an entry from its own term even after another server has been elected in a later term.',
     kind: 'can',
     start: { servers: 5 },
-    after: REPLACED,
+    setupSteps: STEPS_THAT_DEPOSE_S1,
     bounds: { term: 2, entries: 1 },
     matchesState: (after) => isLeading(after.servers[0]!) && after.servers[0]!.volatile.commitIndex > 0,
-    named: true,
+    dependsOnServerIds: true,
   },
   'two-leaders-can-commit': {
     statement:
       'Two servers that are leaders at the same time can both advance commitIndex, but never over different entries at the same index.',
     kind: 'can',
     start: { servers: 5 },
-    after: [...REPLACED, ...clientWrite(2), ...replicate(2, 4, 5)],
+    setupSteps: [...STEPS_THAT_DEPOSE_S1, ...clientWrite(2), ...replicate(2, 4, 5)],
     bounds: { term: 2, entries: 2 },
     matchesStep: ({ before, after }) =>
       after.servers.every(({ volatile }, i) => i > 1 || volatile.role.name === 'leader') &&
       after.servers[0]!.volatile.commitIndex > before.servers[0]!.volatile.commitIndex,
-    named: true,
+    dependsOnServerIds: true,
   },
   'stale-leader-cannot-commit-new-entries': {
     statement:
       'An entry that a leader appends after a majority has moved to a later term is never committed in that leader’s term.',
     kind: 'never',
     start: { servers: 5 },
-    after: [...REPLACED, ...clientWrite(1)],
+    setupSteps: [...STEPS_THAT_DEPOSE_S1, ...clientWrite(1)],
     bounds: { term: 2, entries: 2, steps: 8 },
     matchesState: (after) =>
       after.servers.some(
         ({ persistent, volatile }) =>
           volatile.role.name === 'leader' && persistent.currentTerm === 1 && volatile.commitIndex > 1,
       ),
-    named: true,
+    dependsOnServerIds: true,
   },
   'later-leader-can-commit-stale-entry': {
     statement:
       'An entry that a stale leader appends can still be committed under a later leader that has the entry in its log.',
     kind: 'can',
     start: { servers: 5 },
-    after: [...REPLACED, ...clientWrite(1), ...replicate(1, 3)],
-    bounds: { term: 3, entries: 3, among: [3, 4, 5] },
+    setupSteps: [...STEPS_THAT_DEPOSE_S1, ...clientWrite(1), ...replicate(1, 3)],
+    bounds: { term: 3, entries: 3, participants: [3, 4, 5] },
     matchesState: (after) => termAt(after.ghost.committed, 2) === 1,
-    named: true,
+    dependsOnServerIds: true,
   },
 } as const satisfies Record<string, Claim>;

@@ -1,4 +1,4 @@
-/** Claims about elections. */
+/** Claims about elections. `ghost.leaders` holds the leader of each term, and `ghost.committed` the committed log. */
 import { NOBODY } from '../../raft/index.ts';
 import { sharePrefix, electedIn, isLeading } from '../engine/predicates.ts';
 import { type Claim, campaign } from './claim.ts';
@@ -10,8 +10,8 @@ export const ELECTION_CLAIMS = {
     statement: 'Exactly half of the servers cannot elect a leader or commit a new entry by themselves.',
     kind: 'never',
     start: { servers: 4 },
-    after: campaign(1, 2, 3),
-    bounds: { term: 3, entries: 2, among: [1, 2] },
+    setupSteps: campaign(1, 2, 3),
+    bounds: { term: 3, entries: 2, participants: [1, 2] },
     matchesStep: (step) => electedIn(step).length > 0 || step.after.ghost.committed.length > 0,
   },
   'majority-stays-available': {
@@ -19,15 +19,15 @@ export const ELECTION_CLAIMS = {
       'If two of five servers fail, including the leader, the other three can elect a new leader and commit entries.',
     kind: 'can',
     start: { servers: 5 },
-    after: campaign(1, 2, 3),
-    bounds: { term: 2, entries: 1, among: [3, 4, 5] },
+    setupSteps: campaign(1, 2, 3),
+    bounds: { term: 2, entries: 1, participants: [3, 4, 5] },
     matchesState: (after) => after.ghost.committed.length > 0,
   },
   'a-tie-has-no-leader': {
     statement: 'If the votes in a four-server cluster are split two to two, that term never has a leader.',
     kind: 'never',
     start: { servers: 4 },
-    after: SPLIT_VOTE,
+    setupSteps: SPLIT_VOTE,
     bounds: { term: 2, entries: 0 },
     matchesState: (after) => after.ghost.leaders[1] !== undefined && after.ghost.leaders[1] !== NOBODY,
   },
@@ -35,7 +35,7 @@ export const ELECTION_CLAIMS = {
     statement: 'After a split vote, a leader can be elected in the next term.',
     kind: 'can',
     start: { servers: 4 },
-    after: SPLIT_VOTE,
+    setupSteps: SPLIT_VOTE,
     bounds: { term: 2, entries: 0 },
     matchesState: (after) => after.ghost.leaders.length > 2,
   },
@@ -43,7 +43,7 @@ export const ELECTION_CLAIMS = {
     statement: 'If two candidates have two votes each, the fifth server’s vote can still elect one of them.',
     kind: 'can',
     start: { servers: 5 },
-    after: SPLIT_VOTE,
+    setupSteps: SPLIT_VOTE,
     bounds: { term: 1, entries: 0 },
     matchesStep: (step) => electedIn(step).length > 0,
   },
@@ -81,7 +81,7 @@ export const ELECTION_CLAIMS = {
     statement: 'A server’s commitIndex can cover an entry that is missing from the log of the candidate it voted for.',
     kind: 'can',
     start: { servers: 5 },
-    after: [...campaign(2, 1), ...campaign(3, 4, 5)],
+    setupSteps: [...campaign(2, 1), ...campaign(3, 4, 5)],
     bounds: { term: 1, entries: 1 },
     matchesState: (after) =>
       after.servers.some(({ id, persistent, volatile }) => {
@@ -100,7 +100,7 @@ export const ELECTION_CLAIMS = {
     start: { servers: 3, logs: ['1 1 2', '1 1 1 1 1', '1 1'] },
     bounds: { term: 3, entries: 0 },
     matchesStep: (step) => electedIn(step).some(({ id }) => id === 2),
-    named: true,
+    dependsOnServerIds: true,
   },
   'least-up-to-date-log-cannot-win': {
     statement:
@@ -109,6 +109,6 @@ export const ELECTION_CLAIMS = {
     start: { servers: 3, logs: ['1 1 2', '1 1 1 1 1', '1 1'] },
     bounds: { term: 4, entries: 0 },
     matchesState: (after) => after.ghost.leaders.find((leader) => leader !== NOBODY) === 3,
-    named: true,
+    dependsOnServerIds: true,
   },
 } as const satisfies Record<string, Claim>;

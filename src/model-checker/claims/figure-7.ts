@@ -20,7 +20,7 @@ export const FIGURE_7_CLAIMS = {
     statement: 'The seven logs in Figure 7 can all exist at the same time.',
     kind: 'can',
     start: { servers: 7 },
-    after: [
+    setupSteps: [
       ...campaign(1, 2, 3, 4),
       ...[...clientWrite(1), ...clientWrite(1), ...clientWrite(1)],
       ...replicate(1, 2, 3, 4, 5, 6, 7),
@@ -46,6 +46,6 @@ export const FIGURE_7_CLAIMS = {
     ],
     bounds: { term: 7, entries: 12, steps: 1 },
     matchesStep: ({ after }) => after.servers.every(({ persistent }, i) => termsOf(persistent.log) === LOGS[i]),
-    named: true,
+    dependsOnServerIds: true,
   },
 } as const satisfies Record<string, Claim>;

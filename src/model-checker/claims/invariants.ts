@@ -1,4 +1,7 @@
-/** Claims that hold in every run. A single search from a new cluster checks all of them. */
+/**
+ * Claims that hold in every run. A single search from a new cluster checks all of them. `ghost` holds what no single
+ * server knows: the leader of each term, and the committed entries.
+ */
 import { lastIndex, majorityOf, NOBODY, termAt } from '../../raft/index.ts';
 import type { CommitGhost } from '../engine/commit-ghost.ts';
 import type { ModelStep } from '../engine/types.ts';
@@ -45,8 +48,8 @@ export const INVARIANT_CLAIMS = {
     isViolatedBy: (step) =>
       someChangedServer(step, ({ persistent: before }, { id, persistent }) => {
         const { currentTerm, votedFor } = persistent;
-        const voted = votedFor !== before.votedFor || currentTerm !== before.currentTerm;
-        if (!voted || votedFor === NOBODY || votedFor === id) return false;
+        const hasVoted = votedFor !== before.votedFor || currentTerm !== before.currentTerm;
+        if (!hasVoted || votedFor === NOBODY || votedFor === id) return false;
         return !isUpToDate(step.after.servers[votedFor - 1]!.persistent.log, persistent.log);
       }),
   },
@@ -54,8 +57,8 @@ export const INVARIANT_CLAIMS = {
     statement: 'Under the rules in Figure 2, a leader remains leader until it crashes or discovers a higher term.',
     isViolatedBy: (step) =>
       someChangedServer(step, (before, after) => {
-        const sameTerm = before.persistent.currentTerm === after.persistent.currentTerm;
-        return isLeading(before) && !isLeading(after) && sameTerm && survivesStep(step, after.id);
+        const isSameTerm = before.persistent.currentTerm === after.persistent.currentTerm;
+        return isLeading(before) && !isLeading(after) && isSameTerm && survivesStep(step, after.id);
       }),
   },
   'commits-with-a-majority': {

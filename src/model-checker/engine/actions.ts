@@ -17,7 +17,10 @@ export interface EnabledAction {
 /** Raft never inspects a command, so all writes use this one. Entries differ only by index and term. */
 export const PLACEHOLDER_WRITE = { op: 'set', key: 'x', value: '?' } as const satisfies Command;
 
-export function enabledActions({ server, down }: ModelNode, model: RaftModel<unknown>): readonly EnabledAction[] {
+export function enabledActions(
+  { server, down: isDown }: ModelNode,
+  model: RaftModel<unknown>,
+): readonly EnabledAction[] {
   const { options, bounds } = model;
   const { id, persistent, volatile } = server;
   const { role, lastApplied } = volatile;
@@ -29,7 +32,7 @@ export function enabledActions({ server, down }: ModelNode, model: RaftModel<unk
   ): EnabledAction => {
     return { choice: { do: name, server: id }, input, cost };
   };
-  if (down) return [action('restart', { type: 'restart' })];
+  if (isDown) return [action('restart', { type: 'restart' })];
   const actions: EnabledAction[] = [];
   const isLeader = role.name === 'leader';
   if (!isLeader || options.checkQuorum === true || role.extras.transferee !== NOBODY) {
@@ -39,7 +42,7 @@ export function enabledActions({ server, down }: ModelNode, model: RaftModel<unk
     actions.push(action('silence', { type: 'timeout', timer: 'silence' }));
   }
   if (isLeader && lastIndex(log) < (bounds.entries ?? Infinity)) {
-    const command = model.signsEntries ? { ...PLACEHOLDER_WRITE, by: id } : PLACEHOLDER_WRITE;
+    const command = model.recordsEntryCreators ? { ...PLACEHOLDER_WRITE, by: id } : PLACEHOLDER_WRITE;
     actions.push(action('write', { type: 'clientRequest', request: 0, command }, 'writes'));
   }
   const { readMode = 'readIndex' } = model;
@@ -52,8 +55,8 @@ export function enabledActions({ server, down }: ModelNode, model: RaftModel<unk
   }
   if (isLeader && bounds.transfers) actions.push(...transfersOf(server, model));
   if (isLeader && bounds.changes) actions.push(...changesOf(server, model));
-  const failure = model.seesCrashes ? 'crash' : 'restart';
-  return [...actions, action(failure, { type: failure }, 'crashes')];
+  const crashAction = model.seesCrashes ? 'crash' : 'restart';
+  return [...actions, action(crashAction, { type: crashAction }, 'crashes')];
 }
 
 function transfersOf(leader: Server, { options }: RaftModel<unknown>): readonly EnabledAction[] {
@@ -66,10 +69,12 @@ function transfersOf(leader: Server, { options }: RaftModel<unknown>): readonly 
 
 /** Lists the changes that add or remove one voter (MC-1), or two voters, which needs joint consensus (JC-1). */
 function changesOf(leader: Server, { options, nodes }: RaftModel<unknown>): readonly EnabledAction[] {
-  const { voters: planned, learners } = plannedConfiguration(leader, options);
+  const { voters: plannedVoters, learners } = plannedConfiguration(leader, options);
   const ids = nodes.map(({ server }) => server.id);
-  const singleChanges = ids.map((id) => toggled(planned, id));
-  const doubleChanges = singleChanges.flatMap((voters, i) => ids.slice(i + 1).map((id) => toggled(voters, id)));
+  const singleChanges = ids.map((id) => withVoterToggled(plannedVoters, id));
+  const doubleChanges = singleChanges.flatMap((voters, i) =>
+    ids.slice(i + 1).map((id) => withVoterToggled(voters, id)),
+  );
   return [...singleChanges, ...doubleChanges]
     .filter((voters) => voters.length > 0)
     .map((voters) => ({
@@ -79,5 +84,5 @@ function changesOf(leader: Server, { options, nodes }: RaftModel<unknown>): read
     }));
 }
 
-const toggled = (voters: readonly ServerId[], id: ServerId): readonly ServerId[] =>
+const withVoterToggled = (voters: readonly ServerId[], id: ServerId): readonly ServerId[] =>
   voters.includes(id) ? voters.filter((voter) => voter !== id) : union(voters, [id]);

@@ -21,10 +21,10 @@ export function initialBudget({ bounds, nodes, newServers = 0 }: RaftModel<unkno
  */
 export function spendBudget(budget: ActionBudget, { choice, cost }: EnabledAction): ActionBudget | null {
   if (cost === null) return budget;
-  const added = choice.do === 'changeMembers' ? choice.voters.filter((id) => id > budget.servers) : [];
-  const servers = budget.servers + added.length;
-  if (budget[cost] === 0 || added.some((id) => id > servers)) return null;
-  return { ...budget, [cost]: budget[cost] - 1, servers };
+  const addedServers = choice.do === 'changeMembers' ? choice.voters.filter((id) => id > budget.servers) : [];
+  const serverCount = budget.servers + addedServers.length;
+  if (budget[cost] === 0 || addedServers.some((id) => id > serverCount)) return null;
+  return { ...budget, [cost]: budget[cost] - 1, servers: serverCount };
 }
 
 /** Returns a cache key. Actions with the same key have the same effect on any budget. */

@@ -19,8 +19,8 @@ export const commitObserver = (initial: CommitGhost): GhostObserver<CommitGhost>
   },
   after: ({ leaders, committed }, { after: { server } }) => {
     const { commitIndex } = server.volatile;
-    const known = commitIndex > committed.length ? truncate(server.persistent.log, commitIndex) : committed;
-    return { leaders: recordLeader(leaders, server), committed: known };
+    const committedPrefix = commitIndex > committed.length ? truncate(server.persistent.log, commitIndex) : committed;
+    return { leaders: recordLeader(leaders, server), committed: committedPrefix };
   },
   describe: (shape, { leaders, committed }) => {
     addShapes(shape, logShape(committed));
@@ -42,8 +42,8 @@ export const NO_GHOST: GhostObserver<null> = {
 function recordLeader(leaders: readonly ServerId[], { id, persistent, volatile }: Server): readonly ServerId[] {
   const { currentTerm } = persistent;
   if (volatile.role.name !== 'leader' || leaders[currentTerm]) return leaders;
-  const updated = leaders.slice();
-  while (updated.length <= currentTerm) updated.push(NOBODY);
-  updated[currentTerm] = id;
-  return updated;
+  const updatedLeaders = leaders.slice();
+  while (updatedLeaders.length <= currentTerm) updatedLeaders.push(NOBODY);
+  updatedLeaders[currentTerm] = id;
+  return updatedLeaders;
 }

@@ -32,13 +32,13 @@ export class Fingerprints {
     const width = 2 * this.servers;
     const start = this.parts * width;
     if (start === this.hashes.length) {
-      const larger = new Int32Array(2 * start);
-      larger.set(this.hashes);
-      this.hashes = larger;
+      const largerHashes = new Int32Array(2 * start);
+      largerHashes.set(this.hashes);
+      this.hashes = largerHashes;
     }
-    for (let at = 0; at < width; at += 2) {
-      this.hashes[start + at] = mixLow(shape[0]!, shape[at + 2] ?? 0);
-      this.hashes[start + at + 1] = mixHigh(shape[1]!, shape[at + 3] ?? 0);
+    for (let offset = 0; offset < width; offset += 2) {
+      this.hashes[start + offset] = mixLow(shape[0]!, shape[offset + 2] ?? 0);
+      this.hashes[start + offset + 1] = mixHigh(shape[1]!, shape[offset + 3] ?? 0);
     }
     return this.parts++;
   }
@@ -75,10 +75,10 @@ export class Fingerprints {
     let low = 0;
     let high = 0;
     for (let rank = 0; rank < servers; rank++) {
-      const at = part * 2 * servers + order[rank]!;
+      const offset = part * 2 * servers + order[rank]!;
       // The hashes are already well mixed, so one multiplication is enough to make the result depend on their order.
-      low = Math.imul(low ^ hashes[at]!, 0x9e3779b1);
-      high = Math.imul(high ^ hashes[at + 1]!, 0xc2b2ae35);
+      low = Math.imul(low ^ hashes[offset]!, 0x9e3779b1);
+      high = Math.imul(high ^ hashes[offset + 1]!, 0xc2b2ae35);
       low ^= low >>> 15;
       high ^= high >>> 16;
     }

@@ -17,8 +17,8 @@ export const HEARTBEAT: Input = { type: 'timeout', timer: 'heartbeat' };
 export function heartbeatInSameRound(server: Server, options: Options): Step {
   const { reads } = server.volatile;
   if (reads === undefined && options.leases !== true) return step(server, HEARTBEAT, options);
-  const stepped = step(withReads(server, undefined), HEARTBEAT, { ...options, leases: false });
-  return { ...stepped, server: withReads(stepped.server, reads) };
+  const result = step(withReads(server, undefined), HEARTBEAT, { ...options, leases: false });
+  return { ...result, server: withReads(result.server, reads) };
 }
 
 /**
@@ -39,10 +39,10 @@ export function withoutRounds(server: Server): Server {
   };
 }
 
-export function withoutRound(flight: ModelMessage): ModelMessage {
-  if (!('round' in flight.message)) return flight;
-  const { round: _round, ...message } = flight.message;
-  return { ...flight, message };
+export function withoutRound(modelMessage: ModelMessage): ModelMessage {
+  if (!('round' in modelMessage.message)) return modelMessage;
+  const { round: _round, ...message } = modelMessage.message;
+  return { ...modelMessage, message };
 }
 
 const withReads = (server: Server, reads: Server['volatile']['reads']): Server => ({

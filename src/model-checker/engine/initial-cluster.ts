@@ -51,19 +51,19 @@ export function initialOptions({
 
 export function createInitialCluster(start: InitialCluster): ModelCluster<CommitGhost> {
   const logs = Array.from({ length: start.servers }, (_, i) => termsIn(start.logs?.[i] ?? ''));
-  const latest = Math.max(0, ...logs.flat());
+  const highestTerm = Math.max(0, ...logs.flat());
   const options = initialOptions(start);
   const servers = logs.map((log, i) => {
-    const currentTerm = start.terms?.[i] ?? latest;
+    const currentTerm = start.terms?.[i] ?? highestTerm;
     const commitIndex = Math.min(start.committed ?? 0, log.length);
     if (currentTerm === 0) return bootServer(i + 1);
     return serverFromSpec({ id: i + 1, currentTerm, log, commitIndex }, options);
   });
-  const mostCommitted = servers.reduce((a, b) => (b.volatile.commitIndex > a.volatile.commitIndex ? b : a));
-  const committed = truncate(mostCommitted.persistent.log, mostCommitted.volatile.commitIndex);
-  const leaders = Array.from({ length: latest + 1 }, () => NOBODY);
+  const serverWithHighestCommit = servers.reduce((a, b) => (b.volatile.commitIndex > a.volatile.commitIndex ? b : a));
+  const committedLog = truncate(serverWithHighestCommit.persistent.log, serverWithHighestCommit.volatile.commitIndex);
+  const leaders = Array.from({ length: highestTerm + 1 }, () => NOBODY);
   const nodes = servers.map((server) => ({ server, down: false, outbox: [] }));
-  return { nodes, servers, flights: [], ghost: { leaders, committed } };
+  return { nodes, servers, flights: [], ghost: { leaders, committed: committedLog } };
 }
 
 /** Creates a model without ghost state. */

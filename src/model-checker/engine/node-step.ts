@@ -17,25 +17,35 @@ export const serverBeforeInput = ({ server, disk }: ModelNode, { type }: ModelEv
   type === 'restart' && disk !== undefined ? { ...server, persistent: disk } : server;
 
 export function stepNode(before: ModelNode, input: ModelEvent['input'], options: Options): NodeStepResult {
-  const previous = serverBeforeInput(before, input);
-  const { server, sent } = stepServer(previous, input, options);
-  const down = input.type === 'crash';
-  const response = sent.find((flight) => isResponseTo(flight, input));
-  const others = sent.filter((flight) => flight !== response && !isRepeatedByHeartbeat(flight, server));
-  if (server === previous && !down && others.length === 0) return { after: before, response };
+  const previousServer = serverBeforeInput(before, input);
+  const { server, sent: sentMessages } = stepServer(previousServer, input, options);
+  const isDown = input.type === 'crash';
+  const response = sentMessages.find((message) => isResponseTo(message, input));
+  const newRequests = sentMessages.filter((message) => message !== response && !isRepeatedByHeartbeat(message, server));
+  if (server === previousServer && !isDown && newRequests.length === 0) return { after: before, response };
 
   const { persistent, volatile } = server;
   const keepsOutbox =
-    !down &&
-    persistent.currentTerm === previous.persistent.currentTerm &&
-    volatile.role.name === previous.volatile.role.name;
+    !isDown &&
+    persistent.currentTerm === previousServer.persistent.currentTerm &&
+    volatile.role.name === previousServer.volatile.role.name;
   const outbox = new Map(
-    [...(keepsOutbox ? before.outbox : []), ...others].map((flight) => [shapeKey(messageShape(flight)), flight]),
+    [...(keepsOutbox ? before.outbox : []), ...newRequests].map((message) => [
+      shapeKey(messageShape(message)),
+      message,
+    ]),
   );
-  const durable =
-    volatile.writes.issued > previous.volatile.writes.issued ? persistent : (before.disk ?? previous.persistent);
+  const diskState =
+    volatile.writes.issued > previousServer.volatile.writes.issued
+      ? persistent
+      : (before.disk ?? previousServer.persistent);
   return {
-    after: { server, down, outbox: [...outbox.values()], disk: durable === persistent ? undefined : durable },
+    after: {
+      server,
+      down: isDown,
+      outbox: [...outbox.values()],
+      disk: diskState === persistent ? undefined : diskState,
+    },
     response,
   };
 }

@@ -8,7 +8,7 @@ import { NO_EXTRAS } from '../../raft/core/state.ts';
 import type { ModelMessage } from './choice.ts';
 import type { RaftModel } from './types.ts';
 
-export type ObsoleteMessageTest = (flight: ModelMessage, sender: Server, receiver: Server) => boolean;
+export type ObsoleteMessageTest = (modelMessage: ModelMessage, sender: Server, receiver: Server) => boolean;
 
 const REQUIRED_RULES = ['recovered', 'adoptsTerm', 'staleVote', 'staleReply', 'mayVote', 'refusesOldLeader'] as const;
 
@@ -19,34 +19,34 @@ export function obsoleteMessageTest(model: RaftModel<unknown>): ObsoleteMessageT
     return null;
   const terms = [
     ...nodes.map(({ server }) => server.persistent.currentTerm),
-    ...(model.earlier ?? []).map(({ message }) => message.term),
+    ...(model.earlierMessages ?? []).map(({ message }) => message.term),
   ];
-  const lastTerm = Math.max(bounds.term, ...terms);
+  const highestTerm = Math.max(bounds.term, ...terms);
   const isBasicRaft = isFigure2(model);
 
   /** Whether an AppendEntries reply with this matchIndex would have no effect on the server in its current term. */
   function isReplyRedundant({ volatile: { role } }: Server, follower: ServerId, matchIndex: Index): boolean {
     if (role.name !== 'leader') return role.name !== 'candidate';
     // Once nextIndex is matchIndex + 1, only a higher matchIndex changes either of them (LR-4, LR-5).
-    const match = role.matchIndex[follower]!;
-    return isBasicRaft && role.nextIndex[follower] === match + 1 && matchIndex <= match;
+    const knownMatchIndex = role.matchIndex[follower]!;
+    return isBasicRaft && role.nextIndex[follower] === knownMatchIndex + 1 && matchIndex <= knownMatchIndex;
   }
 
   return ({ from, to, message }, sender, receiver) => {
     const { currentTerm, votedFor } = receiver.persistent;
     if (message.term > currentTerm) return false;
-    const isOld = message.term < currentTerm;
+    const hasStaleTerm = message.term < currentTerm;
     // Even a rejection can inform the sender of a later term (TM-1).
-    const mayLearnTerm = sender.persistent.currentTerm < lastTerm;
+    const mayLearnTerm = sender.persistent.currentTerm < highestTerm;
     switch (message.type) {
       case 'RequestVoteResponse':
-        return isOld || !message.voteGranted || !awaitsVote(receiver, from);
+        return hasStaleTerm || !message.voteGranted || !awaitsVote(receiver, from);
       case 'AppendEntriesResponse':
-        return isOld || isReplyRedundant(receiver, from, message.matchIndex);
+        return hasStaleTerm || isReplyRedundant(receiver, from, message.matchIndex);
       case 'RequestVoteRequest':
-        return !mayLearnTerm && (isOld || (votedFor === from ? !awaitsVote(sender, to) : votedFor !== NOBODY));
+        return !mayLearnTerm && (hasStaleTerm || (votedFor === from ? !awaitsVote(sender, to) : votedFor !== NOBODY));
       case 'AppendEntriesRequest':
-        return !mayLearnTerm && isOld && isReplyRedundant(sender, to, 0);
+        return !mayLearnTerm && hasStaleTerm && isReplyRedundant(sender, to, 0);
       default:
         return false;
     }

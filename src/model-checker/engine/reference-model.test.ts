@@ -16,39 +16,43 @@ function packedServer({
   volatile: { role, commitIndex },
 }: Server): number {
   const vote = votedFor === NOBODY ? 0 : (votedFor - id + 3) % 3 || 3;
-  const own = currentTerm | logOf(log.entries.slice(0, log.length)) | put(P.COMMIT, commitIndex) | put(P.VOTE, vote);
-  if (role.name !== 'leader') return own | put(P.ROLE, role.name === 'follower' ? P.Role.follower : P.Role.candidate);
-  const slots = (peer: number, other = ((id + peer - 1) % 3) + 1) =>
-    put(P.nextOf(peer), role.nextIndex[other]!) | put(P.matchOf(peer), role.matchIndex[other]!);
-  return own | put(P.ROLE, P.Role.leader) | slots(1) | slots(2);
+  const commonFields =
+    currentTerm | logOf(log.entries.slice(0, log.length)) | put(P.COMMIT, commitIndex) | put(P.VOTE, vote);
+  if (role.name !== 'leader')
+    return commonFields | put(P.ROLE, role.name === 'follower' ? P.Role.follower : P.Role.candidate);
+  const peerFields = (peer: number, peerId = ((id + peer - 1) % 3) + 1) =>
+    put(P.nextOf(peer), role.nextIndex[peerId]!) | put(P.matchOf(peer), role.matchIndex[peerId]!);
+  return commonFields | put(P.ROLE, P.Role.leader) | peerFields(1) | peerFields(2);
 }
 
-function packedBody(m: Message): number {
-  switch (m.type) {
+function packedBody(message: Message): number {
+  switch (message.type) {
     case 'RequestVoteRequest':
-      return put(P.KIND, Kind.requestVote) | put(P.INDEX, m.lastLogIndex) | put(P.INDEX_TERM, m.lastLogTerm);
+      return (
+        put(P.KIND, Kind.requestVote) | put(P.INDEX, message.lastLogIndex) | put(P.INDEX_TERM, message.lastLogTerm)
+      );
     case 'RequestVoteResponse':
-      return put(P.KIND, m.voteGranted ? Kind.voteGranted : Kind.voteDenied);
+      return put(P.KIND, message.voteGranted ? Kind.voteGranted : Kind.voteDenied);
     case 'AppendEntriesRequest':
       return (
         put(P.KIND, Kind.appendEntries) |
-        put(P.INDEX, m.prevLogIndex) |
-        put(P.INDEX_TERM, m.prevLogTerm) |
-        logOf(m.entries) |
-        put(P.COMMIT, m.leaderCommit)
+        put(P.INDEX, message.prevLogIndex) |
+        put(P.INDEX_TERM, message.prevLogTerm) |
+        logOf(message.entries) |
+        put(P.COMMIT, message.leaderCommit)
       );
     case 'AppendEntriesResponse':
       return (
-        put(P.KIND, m.success ? Kind.success : m.oldTerm ? Kind.oldTerm : Kind.mismatch) |
-        put(P.INDEX, m.prevLogIndex) |
-        put(P.MATCH, m.matchIndex)
+        put(P.KIND, message.success ? Kind.success : message.oldTerm ? Kind.oldTerm : Kind.mismatch) |
+        put(P.INDEX, message.prevLogIndex) |
+        put(P.MATCH, message.matchIndex)
       );
     default:
-      throw new Error(`Figure 2 has no ${m.type}.`);
+      throw new Error(`Figure 2 has no ${message.type}.`);
   }
 }
 
-function packed({ servers, flights }: ModelCluster): string {
+function packedCluster({ servers, flights }: ModelCluster): string {
   const messages = flights.map(
     ({ from, to, message }) => message.term | put(P.FROM, from - 1) | put(P.TO, to - 1) | packedBody(message),
   );
@@ -63,17 +67,17 @@ test.each([
   { term: 1, entries: 1, flights: 2 },
 ])('the engine and the reference model reach the same states within %o', (baseBounds) => {
   const bounds = { ...baseBounds, ...extendedBounds(baseBounds) };
-  const real = statesOf({ ...createPlainModel(START, bounds), seesMessages: true }, packed);
-  const oracle = P.referenceStates(bounds).map(String);
-  expect(sampleSymmetricDifference(real, oracle)).toEqual([]);
+  const engineStates = statesOf({ ...createPlainModel(START, bounds), seesMessages: true }, packedCluster);
+  const referenceStates = P.referenceStates(bounds).map(String);
+  expect(sampleSymmetricDifference(engineStates, referenceStates)).toEqual([]);
   // Symmetry reduction misses very few duplicates.
-  expect(real.length).toBeLessThan(oracle.length * 1.01);
+  expect(engineStates.length).toBeLessThan(referenceStates.length * 1.01);
 });
 
 test('the engine and the reference model reach different states when a rule is broken', () => {
   const bounds = { term: 2, entries: 1, flights: 0 };
-  const real = statesOf(createPlainModel({ ...START, unsafe: ['commitsByCount'] }, bounds), packed);
-  expect(sampleSymmetricDifference(real, P.referenceStates(bounds).map(String))).not.toEqual([]);
+  const engineStates = statesOf(createPlainModel({ ...START, unsafe: ['commitsByCount'] }, bounds), packedCluster);
+  expect(sampleSymmetricDifference(engineStates, P.referenceStates(bounds).map(String))).not.toEqual([]);
 });
 
 test.each([
@@ -81,8 +85,10 @@ test.each([
   { term: 3, entries: 0, flights: 1 },
   { term: 1, entries: 2, flights: 1 },
 ])('dropping obsolete messages loses no server state within %o', (bounds) => {
-  const real = statesOf(createPlainModel(START, bounds), (cluster) => packed({ ...cluster, flights: [] }));
-  const oracle = P.referenceStates(bounds).map((state) => P.canonical(state.slice(0, 3)).join());
-  expect(sampleSymmetricDifference(real, oracle)).toEqual([]);
-  expect(real.length).toBeLessThan(oracle.length);
+  const engineStates = statesOf(createPlainModel(START, bounds), (cluster) =>
+    packedCluster({ ...cluster, flights: [] }),
+  );
+  const referenceStates = P.referenceStates(bounds).map((state) => P.canonical(state.slice(0, 3)).join());
+  expect(sampleSymmetricDifference(engineStates, referenceStates)).toEqual([]);
+  expect(engineStates.length).toBeLessThan(referenceStates.length);
 });

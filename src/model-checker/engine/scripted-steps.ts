@@ -20,23 +20,23 @@ export interface SuccessorState<Ghost> {
 }
 
 export function successors<Ghost>(space: StateSpace<Ghost>, state: StateRow): readonly SuccessorState<Ghost>[] {
-  const found: SuccessorState<Ghost>[] = [];
-  space.each(state, () => found.push({ step: space.currentStep(), state: space.next.slice() }));
-  return found;
+  const results: SuccessorState<Ghost>[] = [];
+  space.each(state, () => results.push({ step: space.currentStep(), state: space.next.slice() }));
+  return results;
 }
 
 export function followScript<Ghost>(
   space: StateSpace<Ghost>,
   script: readonly ScriptedStep[],
-  from: StateRow = space.first,
+  startState: StateRow = space.first,
 ): ScriptResult<Ghost> {
   const run: ModelStep<Ghost>[] = [];
-  let state = from;
-  for (const scripted of script) {
-    const next = successors(space, state).find(({ step }) => matchesPartially(scripted, step.choice));
-    if (next === undefined) break;
-    run.push(next.step);
-    state = next.state;
+  let state = startState;
+  for (const scriptedStep of script) {
+    const successor = successors(space, state).find(({ step }) => matchesPartially(scriptedStep, step.choice));
+    if (successor === undefined) break;
+    run.push(successor.step);
+    state = successor.state;
   }
   return { run, state };
 }
@@ -46,10 +46,10 @@ export function followWholeScript<Ghost>(
   space: StateSpace<Ghost>,
   script: readonly ScriptedStep[],
 ): ScriptResult<Ghost> {
-  const followed = followScript(space, script);
-  const { length } = followed.run;
+  const result = followScript(space, script);
+  const { length } = result.run;
   if (length < script.length) throw new Error(`Step ${length + 1} cannot happen: ${JSON.stringify(script[length])}`);
-  return followed;
+  return result;
 }
 
 export const reachesGoal = <Ghost>(

@@ -16,10 +16,10 @@ export function stepServer(before: Server, input: ModelEvent['input'], options: 
   const inputs = input.type === 'crash' ? [] : [input];
   let server = before;
   // `inputs` grows during the loop, because each disk write adds a `written` input.
-  for (const next of inputs) {
-    const stepped = next === HEARTBEAT ? heartbeatInSameRound(server, options) : step(server, next, options);
-    server = stepped.server;
-    for (const effect of stepped.effects) {
+  for (const nextInput of inputs) {
+    const result = nextInput === HEARTBEAT ? heartbeatInSameRound(server, options) : step(server, nextInput, options);
+    server = result.server;
+    for (const effect of result.effects) {
       if (effect.type === 'persist') inputs.push({ type: 'written', write: effect.write, lastIndex: effect.lastIndex });
       else if (effect.type === 'send') sent.push({ from: server.id, to: effect.to, message: effect.message });
       else if (effect.type === 'answer') clientResponses.push(effect);

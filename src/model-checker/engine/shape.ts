@@ -14,15 +14,15 @@ export const emptyShape = (): HashShape => [1, 2];
 
 /** The low and high halves use different constants, so that their collisions are independent. */
 export function mixLow(hash: number, value: number): number {
-  const once = Math.imul(hash ^ value, 0x9e3779b1);
-  const twice = Math.imul(once ^ (once >>> 15), 0x85ebca6b);
-  return ((twice ^ (twice >>> 13)) + 1) | 0;
+  const firstRound = Math.imul(hash ^ value, 0x9e3779b1);
+  const secondRound = Math.imul(firstRound ^ (firstRound >>> 15), 0x85ebca6b);
+  return ((secondRound ^ (secondRound >>> 13)) + 1) | 0;
 }
 
 export function mixHigh(hash: number, value: number): number {
-  const once = Math.imul(hash ^ value, 0xc2b2ae35);
-  const twice = Math.imul(once ^ (once >>> 16), 0x27d4eb2f);
-  return ((twice ^ (twice >>> 14)) + 1) | 0;
+  const firstRound = Math.imul(hash ^ value, 0xc2b2ae35);
+  const secondRound = Math.imul(firstRound ^ (firstRound >>> 16), 0x27d4eb2f);
+  return ((secondRound ^ (secondRound >>> 14)) + 1) | 0;
 }
 
 /** Adds values that are not server ids. Their order matters. */
@@ -40,9 +40,10 @@ export function addServers(shape: HashShape, ...ids: readonly ServerId[]): void 
 }
 
 /** Adds one number per server, from an array indexed by server id. A missing number counts as 0. */
-export function addPerServer(shape: HashShape, slots: ArrayLike<number>): void {
+export function addPerServer(shape: HashShape, valuesByServer: ArrayLike<number>): void {
   mixShared(shape, 0);
-  for (let id = 1; id < slots.length; id++) if (slots[id]) addToServer(shape, id, slots[id]!, slots[id]!);
+  for (let id = 1; id < valuesByServer.length; id++)
+    if (valuesByServer[id]) addToServer(shape, id, valuesByServer[id]!, valuesByServer[id]!);
 }
 
 /**
@@ -54,9 +55,9 @@ export function addShapes(shape: HashShape, ...members: readonly HashShape[]): v
   for (const member of members) {
     low += member[0]!;
     high += member[1]!;
-    for (let at = 2; at < member.length; at += 2) {
-      if (member[at] || member[at + 1])
-        addToServer(shape, at / 2, member[at]! ^ member[0]!, member[at + 1]! ^ member[1]!);
+    for (let offset = 2; offset < member.length; offset += 2) {
+      if (member[offset] || member[offset + 1])
+        addToServer(shape, offset / 2, member[offset]! ^ member[0]!, member[offset + 1]! ^ member[1]!);
     }
   }
   mixShared(shape, low);

@@ -10,10 +10,10 @@ import type { ModelBounds, ModelCluster, SearchGoal, RaftModel, ModelStep } from
 export interface StandaloneQuery extends SearchGoal<CommitGhost> {
   readonly start: InitialCluster;
   /** Scripted steps that run before the search begins. */
-  readonly after?: readonly ScriptedStep[];
+  readonly setupSteps?: readonly ScriptedStep[];
   readonly bounds: ModelBounds;
   /** Whether the goal depends on server ids. Otherwise, states that differ only in server ids count as one. */
-  readonly named?: boolean;
+  readonly dependsOnServerIds?: boolean;
 }
 
 export interface StandaloneResult {
@@ -36,27 +36,29 @@ export function runStandaloneSearch(query: StandaloneQuery): StandaloneResult {
  */
 export function clusterAfterScript({
   start,
-  after = [],
-  bounds: { flights = 0 },
+  setupSteps: script = [],
+  bounds: { flights: messagesInFlight = 0 },
 }: StandaloneQuery): ModelCluster<CommitGhost> {
-  const space = new StateSpace(modelOf({ start, bounds: { term: Infinity, flights } }, createInitialCluster(start)));
-  return space.cluster(followWholeScript(space, after).state);
+  const space = new StateSpace(
+    modelOf({ start, bounds: { term: Infinity, flights: messagesInFlight } }, createInitialCluster(start)),
+  );
+  return space.cluster(followWholeScript(space, script).state);
 }
 
 function modelOf(
-  { start, bounds, named, matchesStep, matchesEvent }: StandaloneQuery,
-  { nodes, flights, ghost }: ModelCluster<CommitGhost>,
+  { start, bounds, dependsOnServerIds, matchesStep, matchesEvent }: StandaloneQuery,
+  { nodes, flights: messagesInFlight, ghost }: ModelCluster<CommitGhost>,
 ): RaftModel<CommitGhost> {
   const options = initialOptions(start);
-  const signsEntries = start.unsafe !== undefined;
+  const recordsEntryCreators = start.unsafe !== undefined;
   return {
     options,
     bounds,
     nodes,
-    flights,
+    flights: messagesInFlight,
     observer: commitObserver(ghost),
-    named: named ? options.voters : [],
-    signsEntries,
+    namedServers: dependsOnServerIds ? options.voters : [],
+    recordsEntryCreators,
     seesMessages: (matchesStep ?? matchesEvent) !== undefined,
   };
 }

@@ -93,18 +93,18 @@ export class StateParts<Ghost> {
     return this.byId[id] as Kind;
   }
 
-  node({ server: unreduced, down, disk, outbox }: ModelNode): NodePart {
-    const server = this.reduce(unreduced);
+  node({ server: fullServer, down, disk, outbox }: ModelNode): NodePart {
+    const server = this.reduce(fullServer);
     return this.intern(nodeShape({ server, down, disk, outbox }), (id) => {
       return { id, server: this.withSharedLog(server), down, disk, outbox, enabled: null, arrivals: null };
     });
   }
 
-  flight(flight: ModelMessage): MessagePart {
-    const { from, to, message } = flight;
-    return this.intern<MessagePart>(messageShape(flight), (id) => ({
+  flight(modelMessage: ModelMessage): MessagePart {
+    const { from, to, message } = modelMessage;
+    return this.intern<MessagePart>(messageShape(modelMessage), (id) => ({
       id,
-      flight,
+      flight: modelMessage,
       input: { type: 'message', from, message },
       from: from - 1,
       to: to - 1,
@@ -132,10 +132,10 @@ export class StateParts<Ghost> {
     });
     const sendsHeartbeats = !node.down && node.server.volatile.role.name === 'leader';
     const heartbeat = sendsHeartbeats ? this.transition(node, HEARTBEAT) : null;
-    const repeated = sendsHeartbeats ? stepServer(node.server, HEARTBEAT, this.model.options).sent : [];
+    const heartbeatRequests = sendsHeartbeats ? stepServer(node.server, HEARTBEAT, this.model.options).sent : [];
     const requests = [
       ...node.outbox.map((flight) => ({ request: this.flight(flight), heartbeat: null })),
-      ...repeated.map((flight) => ({ request: this.flight(flight), heartbeat })),
+      ...heartbeatRequests.map((flight) => ({ request: this.flight(flight), heartbeat })),
     ];
     return (node.enabled = { actions: actions.filter(({ transition }) => transition.isWithinBounds), requests });
   }
@@ -148,39 +148,39 @@ export class StateParts<Ghost> {
 
   ghostAfter(id: number, event: NodeTransition): number {
     const { ghost, next } = this.partById<GhostPart<Ghost>>(id);
-    let after = next.get(event.eventKey);
-    if (after === undefined) {
-      const changed = this.model.observer.after(ghost, event);
-      next.set(event.eventKey, (after = changed === ghost ? id : this.ghost(changed).id));
-      this.bytes += BYTES.memo;
+    let nextGhostId = next.get(event.eventKey);
+    if (nextGhostId === undefined) {
+      const nextGhost = this.model.observer.after(ghost, event);
+      next.set(event.eventKey, (nextGhostId = nextGhost === ghost ? id : this.ghost(nextGhost).id));
+      this.bytes += OBJECT_BYTES.memo;
     }
-    return after;
+    return nextGhostId;
   }
 
   /** Returns the id of the remaining budget, or 0 if the budget doesn't allow the action. */
   budgetAfter({ id, budget, next }: BudgetPart, action: EnabledStep): number {
     if (action.cost === null) return id;
-    let after = next.get(action.costKey);
-    if (after === undefined) {
-      const remaining = spendBudget(budget, action);
-      next.set(action.costKey, (after = remaining === null ? 0 : this.budget(remaining).id));
+    let nextBudgetId = next.get(action.costKey);
+    if (nextBudgetId === undefined) {
+      const remainingBudget = spendBudget(budget, action);
+      next.set(action.costKey, (nextBudgetId = remainingBudget === null ? 0 : this.budget(remainingBudget).id));
     }
-    return after;
+    return nextBudgetId;
   }
 
   private transition(before: NodePart, input: ModelEvent['input']): NodeTransition {
     const { options, bounds } = this.model;
     const result = stepNode(before, input, options);
-    const after = result.after === before ? before : this.node(result.after);
+    const nextNode = result.after === before ? before : this.node(result.after);
     const response = result.response === undefined ? null : this.flight(result.response);
     const id = this.events++;
-    const eventKey = this.eventKeyOf({ id, input, before, after, response });
-    const { server } = after;
+    const eventKey = this.eventKeyOf({ id, input, before, after: nextNode, response });
+    const { server } = nextNode;
     const { currentTerm, votedFor } = server.persistent;
     const startsElection = currentTerm > before.server.persistent.currentTerm && votedFor === server.id;
     const isWithinBounds = (!startsElection || currentTerm <= bounds.term) && isInFirstRound(server);
-    this.bytes += BYTES.transition;
-    return { id, input, before, after, slot: server.id - 1, response, eventKey, isWithinBounds };
+    this.bytes += OBJECT_BYTES.transition;
+    return { id, input, before, after: nextNode, slot: server.id - 1, response, eventKey, isWithinBounds };
   }
 
   private eventKeyOf(event: ModelEvent): number {
@@ -195,23 +195,23 @@ export class StateParts<Ghost> {
     const key = shapeKey(logShape(log));
     if (!this.logs.has(key)) {
       this.logs.set(key, log);
-      this.bytes += log.length * BYTES.entry;
+      this.bytes += log.length * OBJECT_BYTES.entry;
     }
     return serverOf(id, persistentOf(currentTerm, votedFor, this.logs.get(key)!), volatile);
   }
 
-  private intern<Kind extends Part<Ghost>>(shape: HashShape, make: (id: number) => Kind): Kind {
+  private intern<Kind extends Part<Ghost>>(shape: HashShape, createPart: (id: number) => Kind): Kind {
     const key = shapeKey(shape);
     let part = this.byKey.get(key);
     if (part === undefined) {
-      part = make(this.fingerprints.register(shape));
+      part = createPart(this.fingerprints.register(shape));
       this.byKey.set(key, part);
       this.byId[part.id] = part;
-      this.bytes += BYTES.part;
+      this.bytes += OBJECT_BYTES.part;
     }
     return part as Kind;
   }
 }
 
 /** Estimated object sizes in V8. */
-const BYTES = { part: 2000, transition: 250, memo: 40, entry: 12 } as const;
+const OBJECT_BYTES = { part: 2000, transition: 250, memo: 40, entry: 12 } as const;

@@ -16,17 +16,17 @@ export function createStateReducer({
 }: RaftModel<unknown>): (server: Server) => Server {
   // PreVote (PV-2) and follower reads (RI-5) need leaderId. Otherwise it only redirects clients, and a search sends
   // writes directly to a leader.
-  const keepsLeader = options.preVote === true || readMode === 'follower';
+  const keepsLeaderId = options.preVote === true || readMode === 'follower';
   // sentIndex normally just avoids resending entries, which heartbeats resend anyway. But it can affect which snapshot
   // is sent (SN-5).
-  const keepsSent = Boolean(bounds.snapshots) || nodes.some(({ server }) => server.persistent.log.base.index > 0);
+  const keepsSentIndex = Boolean(bounds.snapshots) || nodes.some(({ server }) => server.persistent.log.base.index > 0);
 
-  function roleOf({ persistent, volatile: { role } }: Server): Role {
+  function reducedRole({ persistent, volatile: { role } }: Server): Role {
     if (role.name === 'follower') return role;
     // A denied vote has the same effect as no reply (EL-3).
     if (role.name !== 'leader') return { name: role.name, votes: role.votes.map((vote) => (vote === 1 ? 1 : 0)) };
-    const sent = keepsSent ? role.sentIndex : role.sentIndex.map(() => lastIndex(persistent.log));
-    return leaderRoleOf(role.nextIndex, role.matchIndex, sent, seesClients ? role.pending : [], extrasIn(role));
+    const sentIndex = keepsSentIndex ? role.sentIndex : role.sentIndex.map(() => lastIndex(persistent.log));
+    return leaderRoleOf(role.nextIndex, role.matchIndex, sentIndex, seesClients ? role.pending : [], extrasIn(role));
   }
 
   return (server) => {
@@ -34,8 +34,8 @@ export function createStateReducer({
     const volatile = volatileOf(
       commitIndex,
       lastApplied,
-      keepsLeader ? leaderId : NOBODY,
-      roleOf(server),
+      keepsLeaderId ? leaderId : NOBODY,
+      reducedRole(server),
       NO_WRITES,
       reads,
     );

@@ -26,7 +26,7 @@ export class StateSpace<Ghost> {
   /** The state after the step being visited. The next step overwrites it. */
   readonly next: StateRow;
   private readonly model: RaftModel<Ghost>;
-  private readonly earlier: readonly MessagePart[];
+  private readonly earlierMessages: readonly MessagePart[];
   private readonly participates: readonly boolean[];
   private readonly isObsolete: ObsoleteMessageTest | null;
   /** Indexes into a state row. */
@@ -45,12 +45,12 @@ export class StateSpace<Ghost> {
   private eventCount = 0;
 
   constructor(model: RaftModel<Ghost>) {
-    const { nodes, observer, bounds, flights = [], earlier = [] } = model;
+    const { nodes, observer, bounds, flights = [], earlierMessages = [] } = model;
     const parts = (this.parts = new StateParts(model));
     this.model = model;
     this.isObsolete = obsoleteMessageTest(model);
-    this.earlier = [...new Set(earlier.map((flight) => parts.flight(flight)))];
-    this.participates = nodes.map(({ server }) => bounds.among?.includes(server.id) ?? true);
+    this.earlierMessages = [...new Set(earlierMessages.map((flight) => parts.flight(flight)))];
+    this.participates = nodes.map(({ server }) => bounds.participants?.includes(server.id) ?? true);
     this.ghost = nodes.length;
     this.budget = nodes.length + 1;
     this.flights = nodes.length + 2;
@@ -72,7 +72,7 @@ export class StateSpace<Ghost> {
     this.before = null;
     this.visit = visit;
     const budget = parts.partById<BudgetPart>(state[this.budget]!);
-    for (const flight of this.earlier) this.deliver('arrive', flight, null, NO_SLOT);
+    for (const flight of this.earlierMessages) this.deliver('arrive', flight, null, NO_SLOT);
     for (let slot = 0; slot < budget.budget.servers; slot++) {
       if (this.participates[slot]) this.visitStepsFrom(parts.partById<NodePart>(state[slot]!), budget);
     }
@@ -140,13 +140,14 @@ export class StateSpace<Ghost> {
       this.endStep();
     }
     for (const action of actions) {
-      const remaining = this.parts.budgetAfter(budget, action);
-      if (remaining === 0 || (action.cost === 'transfers' && this.transfersToDownServer(action.choice))) continue;
+      const remainingBudgetId = this.parts.budgetAfter(budget, action);
+      if (remainingBudgetId === 0 || (action.cost === 'transfers' && this.transfersToDownServer(action.choice)))
+        continue;
       this.beginStep(action.choice, null);
       this.apply(action.transition);
       // An action without effect costs nothing, because the same cluster with a smaller budget can't reach anything
       // new.
-      if (this.changes()) this.next[this.budget] = remaining;
+      if (this.changes()) this.next[this.budget] = remainingBudgetId;
       this.endStep();
     }
   }

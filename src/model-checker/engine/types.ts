@@ -83,7 +83,7 @@ export interface ModelBounds {
   /** At most 1, because one read is enough to observe a stale value. */
   readonly reads?: number;
   /** The servers that participate. All others act as if they were down or isolated. */
-  readonly among?: readonly ServerId[];
+  readonly participants?: readonly ServerId[];
 }
 
 /** Defines the set of runs that a search explores. */
@@ -98,13 +98,13 @@ export interface RaftModel<Ghost> {
    * Messages sent before the start. Each may arrive at any time and any number of times, so states don't need to store
    * them.
    */
-  readonly earlier?: readonly ModelMessage[];
+  readonly earlierMessages?: readonly ModelMessage[];
   /** The number of nodes at the end of `nodes` that don't exist until a membership change adds them. */
   readonly newServers?: number;
   /** The servers that the query refers to by id. Runs that differ only in the ids of other servers count as one. */
-  readonly named?: readonly ServerId[];
+  readonly namedServers?: readonly ServerId[];
   /** Whether entries record their creator. This is needed if a broken rule can give a term two leaders. */
-  readonly signsEntries?: boolean;
+  readonly recordsEntryCreators?: boolean;
   /**
    * Whether the query can observe that a server is down. If not, a crash is modeled as an immediate restart, because an
    * idle server looks the same as a crashed one.

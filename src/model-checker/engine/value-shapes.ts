@@ -12,9 +12,9 @@ export const entryShape = memoizeShape<Entry>((shape, { index, term, prevTerm, p
   addValue(shape, index, term, prevTerm, payload.kind);
   if (payload.kind === 'configuration') addConfigurationShape(shape, payload.configuration);
   if (payload.kind !== 'command') return;
-  const { by = 0, ...command } = payload.command;
+  const { by: creator = 0, ...command } = payload.command;
   addValue(shape, ...Object.values(command));
-  addServers(shape, Number(by));
+  addServers(shape, Number(creator));
 });
 
 export const logShape = memoizeShape<Log>((shape, { base, entries, length, change, applied = 0 }) => {
@@ -62,7 +62,7 @@ function describeRole(shape: HashShape, role: Role): void {
   if (role.name === 'follower') addValue(shape, role.hearsLeader === true, ...Object.values(role.receiving ?? {}));
   else if (role.name !== 'leader') addPerServer(shape, role.votes);
   else {
-    for (const slots of [role.nextIndex, role.matchIndex, role.sentIndex]) addPerServer(shape, slots);
+    for (const valuesByServer of [role.nextIndex, role.matchIndex, role.sentIndex]) addPerServer(shape, valuesByServer);
     addValue(shape, role.pending.length, ...role.pending.map(({ index }) => index));
     describeExtras(shape, role.extras);
   }
@@ -70,24 +70,24 @@ function describeRole(shape: HashShape, role: Role): void {
 
 function describeExtras(
   shape: HashShape,
-  { heard, transferee, sending, changes, catchUp, rounds }: LeaderExtras,
+  { heard: heardServers, transferee, sending: snapshotTransfers, changes, catchUp, rounds }: LeaderExtras,
 ): void {
   addValue(shape, rounds?.round ?? 0);
   addPerServer(shape, rounds?.answered ?? []);
-  addServers(shape, ...heard);
+  addServers(shape, ...heardServers);
   addServers(shape, transferee);
-  addShapes(shape, ...sending.map(sendingShape));
+  addShapes(shape, ...snapshotTransfers.map(snapshotTransferShape));
   addValue(shape, changes.length);
   for (const change of changes) addConfigurationShape(shape, change);
   if (catchUp === null) return;
-  const { servers, progress, lagging, ...round } = catchUp;
+  const { servers, progress, lagging: laggingServers, ...round } = catchUp;
   addServers(shape, ...servers);
-  addServers(shape, ...lagging);
+  addServers(shape, ...laggingServers);
   addPerServer(shape, progress);
   addValue(shape, ...Object.values(round));
 }
 
-const sendingShape = memoizeShape<Sending>((shape, { to, snapshot, offset, size }) => {
+const snapshotTransferShape = memoizeShape<Sending>((shape, { to, snapshot, offset, size }) => {
   addServers(shape, to);
   addValue(shape, offset, size);
   describeBase(shape, snapshot);

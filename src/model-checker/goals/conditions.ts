@@ -15,36 +15,36 @@ import { withServers, replayEvent, createProxyWorld } from './proxy-world.ts';
 /**
  * Conditions match events, but some also describe a state. If the cluster starts in that state, the answer is "yes".
  */
-export function conditionTarget(prepared: World, condition: NamedCondition): SearchTarget {
-  return isAlreadyTrue(prepared, condition) ? ALREADY_TRUE : becomesTrueTarget(prepared, condition);
+export function conditionTarget(preparedWorld: World, condition: NamedCondition): SearchTarget {
+  return isAlreadyTrue(preparedWorld, condition) ? ALREADY_TRUE : becomesTrueTarget(preparedWorld, condition);
 }
 
 function isAlreadyTrue(world: World, { name, args }: NamedCondition): boolean {
-  const running = world.nodes.filter(({ status }) => status === 'up').map(({ server }) => server);
-  const named = running.filter(({ id }) => !args['server'] || id === args['server']);
+  const runningServers = world.nodes.filter(({ status }) => status === 'up').map(({ server }) => server);
+  const selectedServers = runningServers.filter(({ id }) => !args['server'] || id === args['server']);
   switch (name) {
     case 'twoLeaders':
-      return running.filter(isLeading).length > 1;
+      return runningServers.filter(isLeading).length > 1;
     case 'termReaches':
       return world.nodes.some(({ durable }) => durable.currentTerm >= Number(args['term']));
     case 'commits':
-      return named.some(({ volatile }) => volatile.commitIndex >= Number(args['index']));
+      return selectedServers.some(({ volatile }) => volatile.commitIndex >= Number(args['index']));
     case 'applies':
-      return named.some(({ volatile }) => volatile.lastApplied >= Number(args['index']));
+      return selectedServers.some(({ volatile }) => volatile.lastApplied >= Number(args['index']));
     case 'logsAgree':
-      return running.length > 0 && haveAppliedSameLog(running);
+      return runningServers.length > 0 && haveAppliedSameLog(runningServers);
     default:
       return false;
   }
 }
 
-function becomesTrueTarget(prepared: World, condition: NamedCondition): SearchTarget {
+function becomesTrueTarget(preparedWorld: World, condition: NamedCondition): SearchTarget {
   const { name, args } = condition;
   const scope = SUPPORTED_CONDITIONS[name];
   return {
     observer: NO_GHOST,
-    goal: goalOf(prepared, condition),
-    named: args['server'] ? [Number(args['server'])] : [],
+    goal: goalOf(preparedWorld, condition),
+    namedServers: args['server'] ? [Number(args['server'])] : [],
     seesCrashes: scope === 'crashes' || scope === 'cluster',
     seesMessages: scope === 'messages',
     seesClients: scope === 'clients',
@@ -52,41 +52,41 @@ function becomesTrueTarget(prepared: World, condition: NamedCondition): SearchTa
 }
 
 /** Restricts `target` to the runs in which the condition never becomes true. */
-export function avoidCondition(target: SearchTarget, prepared: World, condition: NamedCondition): SearchTarget {
-  const avoided = becomesTrueTarget(prepared, condition);
+export function avoidCondition(target: SearchTarget, preparedWorld: World, condition: NamedCondition): SearchTarget {
+  const avoidedTarget = becomesTrueTarget(preparedWorld, condition);
   return {
     ...target,
-    avoids: (step) => reachesGoal(avoided.goal, step) || target.avoids?.(step) === true,
-    named: [...(target.named ?? []), ...(avoided.named ?? [])],
-    seesCrashes: Boolean(target.seesCrashes || avoided.seesCrashes),
-    seesClients: Boolean(target.seesClients || avoided.seesClients),
+    avoids: (step) => reachesGoal(avoidedTarget.goal, step) || target.avoids?.(step) === true,
+    namedServers: [...(target.namedServers ?? []), ...(avoidedTarget.namedServers ?? [])],
+    seesCrashes: Boolean(target.seesCrashes || avoidedTarget.seesCrashes),
+    seesClients: Boolean(target.seesClients || avoidedTarget.seesClients),
   };
 }
 
-function goalOf(prepared: World, { name, args }: NamedCondition): SearchGoal<unknown> {
+function goalOf(preparedWorld: World, { name, args }: NamedCondition): SearchGoal<unknown> {
   if (SUPPORTED_CONDITIONS[name] === 'clients') {
     const responsesIn = ({ before, input }: ModelEvent) =>
-      stepServer(before.server, input, prepared.options).clientResponses;
+      stepServer(before.server, input, preparedWorld.options).clientResponses;
     return {
       matchesEvent: memoizeByEvent((event) => responsesIn(event).some(({ answer }) => answer.status === 'applied')),
     };
   }
-  const world = createProxyWorld(prepared);
+  const world = createProxyWorld(preparedWorld);
   const ghost = world.ghost!;
-  const holds = predicateFor(name);
+  const isConditionTrue = predicateFor(name);
   if (SUPPORTED_CONDITIONS[name] !== 'cluster')
-    return { matchesEvent: memoizeByEvent((event) => holds(world, replayEvent(world, ghost, event), args)) };
+    return { matchesEvent: memoizeByEvent((event) => isConditionTrue(world, replayEvent(world, ghost, event), args)) };
 
   const replayIfRelevant = memoizeByEvent((event): SimEvent | null => {
-    const simulated = replayEvent(world, ghost, event);
-    return (simulated.marks & (EventMark.role | EventMark.vote | EventMark.apply)) === 0 ? null : simulated;
+    const simEvent = replayEvent(world, ghost, event);
+    return (simEvent.marks & (EventMark.role | EventMark.vote | EventMark.apply)) === 0 ? null : simEvent;
   });
   const matchesStep = ({ before, events }: ModelStep): boolean => {
     const nodes = before.nodes.slice();
     return events.some((event) => {
       nodes[event.after.server.id - 1] = event.after;
-      const simulated = replayIfRelevant(event);
-      return simulated !== null && holds(withServers(world, nodes), simulated, args);
+      const simEvent = replayIfRelevant(event);
+      return simEvent !== null && isConditionTrue(withServers(world, nodes), simEvent, args);
     });
   };
   return { matchesStep };

@@ -12,23 +12,24 @@ const isElection = ({ before, after }: ModelEvent): boolean => isLeading(after.s
 
 export function winsTarget(
   world: World,
-  { server, term, next, lacking, lackingTerm }: ElectionQuery,
+  { server, term, next: mustWinNext, lacking: missingIndex, lackingTerm: missingTerm }: ElectionQuery,
 ): SearchTarget<null> {
-  const entry = lacking === undefined ? null : existingEntry(world, lacking, lackingTerm);
+  const missingEntry = missingIndex === undefined ? null : existingEntry(world, missingIndex, missingTerm);
   function isRequestedWin(event: ModelEvent): boolean {
     const { id, persistent } = event.after.server;
     if (id !== server || !isElection(event)) return false;
     return (
-      (term === undefined || persistent.currentTerm === term) && (entry === null || !holdsEntry(persistent.log, entry))
+      (term === undefined || persistent.currentTerm === term) &&
+      (missingEntry === null || !holdsEntry(persistent.log, missingEntry))
     );
   }
   const hasOtherWin = ({ events }: ModelStep): boolean =>
     events.some((event) => isElection(event) && !isRequestedWin(event));
   return {
     observer: NO_GHOST,
-    named: [server],
+    namedServers: [server],
     goal: { matchesEvent: isRequestedWin },
-    ...(next && { avoids: hasOtherWin }),
+    ...(mustWinNext && { avoids: hasOtherWin }),
   };
 }
 
@@ -37,5 +38,5 @@ export function votesTarget({ server, candidate, term }: VoteQuery): SearchTarge
     const voter = servers[server - 1]?.persistent;
     return voter?.votedFor === candidate && (term === undefined || voter.currentTerm === term);
   };
-  return { observer: NO_GHOST, named: [server, candidate], goal: { matchesState: hasVoted } };
+  return { observer: NO_GHOST, namedServers: [server, candidate], goal: { matchesState: hasVoted } };
 }

@@ -15,8 +15,8 @@ export function entryLost(world: World, { index, term }: EntryQuery): SearchTarg
   const entry = existingEntry(world, index, term);
   // The search can't see the entries inside a snapshot, so check here whether an existing snapshot has a different
   // entry.
-  const covering = world.nodes.map(({ durable }) => durable.log).filter(({ base }) => base.index >= index);
-  const isReplaced = covering.some((log) => !sameEntry(entryHeldAt(world, log, index) ?? entry, entry));
+  const compactedLogs = world.nodes.map(({ durable }) => durable.log).filter(({ base }) => base.index >= index);
+  const isReplaced = compactedLogs.some((log) => !sameEntry(entryHeldAt(world, log, index) ?? entry, entry));
   return { observer: NO_GHOST, goal: { matchesState: ({ servers }) => isReplaced || isLost(entry, servers) } };
 }
 
@@ -41,7 +41,7 @@ export function committedLost(world: World): SearchTarget<SafetyGhost> {
 
 export function entryOverwritten(world: World, query: EntryQuery): SearchTarget<null> {
   const entry = existingEntry(world, query.index, query.term);
-  return eventAt(query, (event) => overwrites(event, entry));
+  return eventTarget(query, (event) => overwrites(event, entry));
 }
 
 export function committedOverwritten(world: World): SearchTarget<SafetyGhost> {
@@ -63,15 +63,15 @@ export function entryCommitted(world: World, query: EntryQuery): SearchTarget {
   const { index, server } = query;
   const isEntry = matcherFor(world, query);
   if (server !== undefined) {
-    return eventAt(query, ({ before: { server: before }, after: { server: after } }) => {
+    return eventTarget(query, ({ before: { server: before }, after: { server: after } }) => {
       // A leader that commits its own removal steps down in the same event.
       const asLeader =
         isLeading(after) || (isLeading(before) && before.persistent.currentTerm === after.persistent.currentTerm);
-      const covers = before.volatile.commitIndex < index && after.volatile.commitIndex >= index;
-      return asLeader && covers && isEntry(entryAt(after.persistent.log, index));
+      const commitsIndex = before.volatile.commitIndex < index && after.volatile.commitIndex >= index;
+      return asLeader && commitsIndex && isEntry(entryAt(after.persistent.log, index));
     });
   }
-  const committed: SearchTarget<SafetyGhost> = {
+  const target: SearchTarget<SafetyGhost> = {
     observer: safetyObserver(world, [], ['ledger']),
     goal: {
       matchesState({ ghost: { ghost } }) {
@@ -80,7 +80,7 @@ export function entryCommitted(world: World, query: EntryQuery): SearchTarget {
       },
     },
   };
-  return committed;
+  return target;
 }
 
 export function entryApplied(world: World, query: EntryQuery): SearchTarget<null> {
@@ -92,7 +92,7 @@ export function entryApplied(world: World, query: EntryQuery): SearchTarget<null
     volatile.lastApplied >= index &&
     isEntry(entryHeldAt(world, persistent.log, index));
   if (world.nodes.some(hasApplied)) return ALREADY_TRUE;
-  return eventAt(
+  return eventTarget(
     query,
     ({ before: { server: before }, after: { server: after } }) =>
       before.volatile.lastApplied < index &&
@@ -102,32 +102,33 @@ export function entryApplied(world: World, query: EntryQuery): SearchTarget<null
 }
 
 /** Looks for an event at the server that the question names, or at any server if it names none. */
-function eventAt({ server }: EntryQuery, matchesEvent: (event: ModelEvent) => boolean): SearchTarget<null> {
+function eventTarget({ server }: EntryQuery, matchesEvent: (event: ModelEvent) => boolean): SearchTarget<null> {
   if (server === undefined) return { observer: NO_GHOST, goal: { matchesEvent } };
   const goal = { matchesEvent: (event: ModelEvent) => event.after.server.id === server && matchesEvent(event) };
-  return { observer: NO_GHOST, named: [server], goal };
+  return { observer: NO_GHOST, namedServers: [server], goal };
 }
 
 /** Returns a test for the query's entry. If no server has the entry yet, a leader of its term may still create it. */
 function matcherFor(world: World, { index, term }: EntryQuery): (entry: Entry | undefined) => boolean {
-  const existing = entriesAt(world, index).find((entry) => entry.term === term);
-  return (entry) => entry !== undefined && (existing === undefined ? entry.term === term : sameEntry(entry, existing));
+  const knownEntry = entriesAt(world, index).find((entry) => entry.term === term);
+  return (entry) =>
+    entry !== undefined && (knownEntry === undefined ? entry.term === term : sameEntry(entry, knownEntry));
 }
 
 /** An index inside the snapshot counts as present, because the entry there was checked when it was committed. */
 export function holdsEntry(log: Log, entry: Entry): boolean {
-  const own = entryAt(log, entry.index);
-  return own === undefined ? entry.index <= log.base.index : sameEntry(own, entry);
+  const storedEntry = entryAt(log, entry.index);
+  return storedEntry === undefined ? entry.index <= log.base.index : sameEntry(storedEntry, entry);
 }
 
 function isLost(entry: Entry, servers: readonly Server[]): boolean {
-  let isHeld = false;
+  let isStored = false;
   for (const {
     persistent: { log },
     volatile,
   } of servers) {
-    if (holdsEntry(log, entry)) isHeld = true;
+    if (holdsEntry(log, entry)) isStored = true;
     else if (volatile.commitIndex >= entry.index && entryAt(log, entry.index) !== undefined) return true;
   }
-  return !isHeld;
+  return !isStored;
 }

@@ -12,11 +12,11 @@ export const termsAt = (world: World, index: Index): readonly Term[] =>
   [...new Set(entriesAt(world, index).map(({ term }) => term))].sort((a, b) => a - b);
 
 export function existingEntry(world: World, index: Index, term: Term = defaultTermAt(world, index)): Entry {
-  const entry = entriesAt(world, index).find((stored) => stored.term === term);
+  const entry = entriesAt(world, index).find((storedEntry) => storedEntry.term === term);
   if (entry !== undefined) return entry;
-  const others =
+  const otherTermsNote =
     termsAt(world, index).length > 0 ? ` The logs have ${termOptionsText(world, index)} at that index.` : '';
-  throw new UnsupportedQueryError(`No server has an entry of term ${term} at index ${index}.${others}`);
+  throw new UnsupportedQueryError(`No server has an entry of term ${term} at index ${index}.${otherTermsNote}`);
 }
 
 /**
@@ -24,12 +24,15 @@ export function existingEntry(world: World, index: Index, term: Term = defaultTe
  * in most of the logs that reach `index`.
  */
 export function defaultTermAt(world: World, index: Index, server?: ServerId): Term {
-  const stored = entriesAt(world, index);
-  if (stored.length === 0) throw new UnsupportedQueryError(`No server has an entry at index ${index}.`);
+  const storedEntries = entriesAt(world, index);
+  if (storedEntries.length === 0) throw new UnsupportedQueryError(`No server has an entry at index ${index}.`);
   const logs = [world.nodes.find(({ id }) => id === server)?.durable.log, newestLeader(world)?.server.persistent.log];
-  const [preferred] = logs.flatMap((log) => (log && entryHeldAt(world, log, index)) ?? []);
+  const [preferredEntry] = logs.flatMap((log) => (log && entryHeldAt(world, log, index)) ?? []);
   const entry =
-    preferred ?? stored.find(({ term }) => 2 * stored.filter((other) => other.term === term).length > stored.length);
+    preferredEntry ??
+    storedEntries.find(
+      ({ term }) => 2 * storedEntries.filter((other) => other.term === term).length > storedEntries.length,
+    );
   if (entry !== undefined) return entry.term;
   throw new UnsupportedQueryError(
     `The logs differ at index ${index}. Specify the term of the entry that you mean: ${termOptionsText(world, index)}.`,

@@ -12,38 +12,45 @@ import { type SearchTarget, requireServer, UnsupportedQueryError } from '../sear
 import { withServers, createProxyWorld } from './proxy-world.ts';
 import { type GhostField, type SafetyGhost, safetyObserver } from './safety-observer.ts';
 
-type Expected = Readonly<Record<string, unknown>>;
+type Expectations = Readonly<Record<string, unknown>>;
 
 export function expectationTarget(
-  prepared: World,
-  given: Expected,
-  negated: boolean,
+  preparedWorld: World,
+  rawExpectations: Expectations,
+  isNegated: boolean,
   bounds: ModelCheckBounds,
 ): SearchTarget<SafetyGhost> {
   const {
-    holds = [],
-    breaks = [],
-    ...others
-  } = parseExpectations(given) as Expected & { holds?: CheckId[]; breaks?: CheckId[] };
-  if ('store' in others && bounds.writes > 0) {
+    holds: intactProperties = [],
+    breaks: propertiesToViolate = [],
+    ...stateExpectations
+  } = parseExpectations(rawExpectations) as Expectations & { holds?: CheckId[]; breaks?: CheckId[] };
+  if ('store' in stateExpectations && bounds.writes > 0) {
     throw new UnsupportedQueryError(
       'The model checker does not try every value that a client could write. To ask about the key-value store, set the bound on client writes to 0.',
     );
   }
-  const text = JSON.stringify({ ...others, store: Object.keys(others['store'] ?? {}) });
-  const named = [...text.matchAll(/\bS(\d+)/g)].map(([, id]) => Number(id));
-  for (const id of named) requireServer(prepared, id, newServersWithin(bounds));
+  const text = JSON.stringify({ ...stateExpectations, store: Object.keys(stateExpectations['store'] ?? {}) });
+  const namedServers = [...text.matchAll(/\bS(\d+)/g)].map(([, id]) => Number(id));
+  for (const id of namedServers) requireServer(preparedWorld, id, newServersWithin(bounds));
   const ghostFields: GhostField[] = [];
-  if ('leaders' in others) ghostFields.push('leaders');
-  if ('committed' in others) ghostFields.push('ledger');
-  const proxy = createProxyWorld(prepared);
-  const checks = Object.entries(others).map(([name, value]) => ({ ...findExpectation(name)!, value: value as never }));
+  if ('leaders' in stateExpectations) ghostFields.push('leaders');
+  if ('committed' in stateExpectations) ghostFields.push('ledger');
+  const proxy = createProxyWorld(preparedWorld);
+  const checks = Object.entries(stateExpectations).map(([name, value]) => ({
+    ...findExpectation(name)!,
+    value: value as never,
+  }));
 
-  function meetsExpectations({ nodes, ghost: { ghost, broken } }: ModelCluster<SafetyGhost>): boolean {
-    if (holds.some((id) => broken.includes(id)) || !breaks.every((id) => broken.includes(id))) return false;
+  function meetsExpectations({ nodes, ghost: { ghost, violatedProperties } }: ModelCluster<SafetyGhost>): boolean {
+    if (
+      intactProperties.some((id) => violatedProperties.includes(id)) ||
+      !propertiesToViolate.every((id) => violatedProperties.includes(id))
+    )
+      return false;
     proxy.ghost = ghost;
     const world = withServers(proxy, nodes);
-    if ('store' in others) {
+    if ('store' in stateExpectations) {
       for (const node of world.nodes) node.machine = stateMachineAt(node.durable.log, node.server.volatile.lastApplied);
     }
     // The supported expectations read only `history.world`, so a stub history is enough.
@@ -51,15 +58,15 @@ export function expectationTarget(
   }
 
   return {
-    observer: safetyObserver(prepared, [...holds, ...breaks], ghostFields),
-    goal: { matchesState: (cluster) => meetsExpectations(cluster) !== negated },
-    named,
-    seesCrashes: ['role', 'leader', 'members', 'learners'].some((name) => name in others),
+    observer: safetyObserver(preparedWorld, [...intactProperties, ...propertiesToViolate], ghostFields),
+    goal: { matchesState: (cluster) => meetsExpectations(cluster) !== isNegated },
+    namedServers,
+    seesCrashes: ['role', 'leader', 'members', 'learners'].some((name) => name in stateExpectations),
   };
 }
 
-function parseExpectations(given: Expected): Expected {
-  const values = Object.entries(withStandardKeys(given)).map(([name, value]) => {
+function parseExpectations(rawExpectations: Expectations): Expectations {
+  const values = Object.entries(withStandardKeys(rawExpectations)).map(([name, value]) => {
     const parsed = v.safeParse(findExpectation(name)!.schema, value);
     if (!parsed.success) throw new UnsupportedQueryError(parsed.issues[0].message);
     return [name, parsed.output] as const;

@@ -19,26 +19,26 @@ import { queryText } from '../text.ts';
 const withLogs = (...logs: string[]): World => worldAfter(runFrom({ servers: logs.length, logs }));
 const FIGURE_8 = withLogs('1 2', '1 2', '1 3');
 /** S1 can never be elected with its entry 3. */
-const DOOMED = withLogs('2 3 4', '2 6', '2 6');
+const UNELECTABLE_S1 = withLogs('2 3 4', '2 6', '2 6');
 const S3_BEHIND = withLogs('1 1', '1 1', '1');
-const EMPTY = withLogs('', '', '');
+const EMPTY_LOGS = withLogs('', '', '');
 const withCommittedEntry = (): World =>
   worldAfter(runFrom({ servers: 3 }, [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)]));
 
 function parse(text: string): ModelCheckQuery {
-  const read = parseQuery(text);
-  if (!read.ok) throw new Error(read.problem);
-  return read.query;
+  const parseResult = parseQuery(text);
+  if (!parseResult.ok) throw new Error(parseResult.problem);
+  return parseResult.query;
 }
 
-function open(world: World, text: string): ModelCheck {
-  const opened = startModelCheck(world, parse(text), defaultBoundsFor(world, parse(text)));
-  if (!opened.ok) throw new Error(opened.problem);
-  return opened.search;
+function startSearch(world: World, text: string): ModelCheck {
+  const startResult = startModelCheck(world, parse(text), defaultBoundsFor(world, parse(text)));
+  if (!startResult.ok) throw new Error(startResult.problem);
+  return startResult.search;
 }
 
-const endOf = (world: World, text: string): World => replayFromStart(findRun(world, parse(text)));
-const can = (world: World, text: string, bounds: Partial<ModelCheckBounds> = {}): boolean =>
+const worldAfterFoundRun = (world: World, text: string): World => replayFromStart(findRun(world, parse(text)));
+const isReachable = (world: World, text: string, bounds: Partial<ModelCheckBounds> = {}): boolean =>
   checkQuery(world, parse(text), { steps: 7, ...bounds }).result?.kind === 'found';
 const committedTerms = ({ ghost }: World): number[] => toArray(ghost!.ledger).map(({ entry }) => entry.term);
 
@@ -48,74 +48,87 @@ describe('entries', () => {
     ['entry 3 of term 4 be committed', 'entry 3 of term 7 be committed'],
     ['S2 commit entry 3', 'S2 commit index 3'],
     ['S1 apply entry 3', 'S1 apply index 3'],
-  ])('a different entry at the same index does not satisfy “%s”, but satisfies “%s”', (specific, other) => {
-    expect([can(DOOMED, specific), can(DOOMED, other)]).toEqual([false, true]);
-  });
+  ])(
+    'a different entry at the same index does not satisfy “%s”, but satisfies “%s”',
+    (entryQuery, alternativeQuery) => {
+      expect([isReachable(UNELECTABLE_S1, entryQuery), isReachable(UNELECTABLE_S1, alternativeQuery)]).toEqual([
+        false,
+        true,
+      ]);
+    },
+  );
 
   test('finds a run that commits the entry of the given term', () => {
-    expect(committedTerms(endOf(FIGURE_8, 'entry 2 of term 2 be committed'))[1]).toBe(2);
-    expect(committedTerms(endOf(FIGURE_8, 'entry 2 of term 3 be committed'))[1]).toBe(3);
+    expect(committedTerms(worldAfterFoundRun(FIGURE_8, 'entry 2 of term 2 be committed'))[1]).toBe(2);
+    expect(committedTerms(worldAfterFoundRun(FIGURE_8, 'entry 2 of term 3 be committed'))[1]).toBe(3);
   });
 
   test('only a leader commits an entry', () => {
-    expect(newestLeader(endOf(FIGURE_8, 'S2 commit entry 2'))?.id).toBe(2);
-    expect(can(FIGURE_8, 'S3 commit entry 2 of term 2', { term: 4 })).toBe(false);
-    expect(can(FIGURE_8, 'S3 apply entry 2 of term 2', { term: 4 })).toBe(true);
+    expect(newestLeader(worldAfterFoundRun(FIGURE_8, 'S2 commit entry 2'))?.id).toBe(2);
+    expect(isReachable(FIGURE_8, 'S3 commit entry 2 of term 2', { term: 4 })).toBe(false);
+    expect(isReachable(FIGURE_8, 'S3 apply entry 2 of term 2', { term: 4 })).toBe(true);
   });
 
   test('finds a run that overwrites the entry on the given server', () => {
-    const { nodes } = endOf(FIGURE_8, 'entry 2 be overwritten on S2');
+    const { nodes } = worldAfterFoundRun(FIGURE_8, 'entry 2 be overwritten on S2');
     expect(nodes.map(({ durable }) => termAt(durable.log, 2))).toEqual([2, 3, 3]);
-    expect(can(FIGURE_8, 'entry 1 be overwritten')).toBe(false);
+    expect(isReachable(FIGURE_8, 'entry 1 be overwritten')).toBe(false);
   });
 
   test('a committed entry is overwritten only with a rule off', () => {
     const world = withCommittedEntry();
-    expect(can(world, 'a committed entry be overwritten', { term: 2 })).toBe(false);
+    expect(isReachable(world, 'a committed entry be overwritten', { term: 2 })).toBe(false);
     executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
-    expect(can(world, 'a committed entry be overwritten', { term: 2 })).toBe(true);
+    expect(isReachable(world, 'a committed entry be overwritten', { term: 2 })).toBe(true);
   });
 });
 
 describe('elections', () => {
   test('finds a run in which the server wins the given term', () => {
-    expect(newestLeader(endOf(FIGURE_8, 'S3 win in term 7'))?.durable.currentTerm).toBe(7);
-    expect(can(FIGURE_8, 'S3 win in term 3')).toBe(false);
+    expect(newestLeader(worldAfterFoundRun(FIGURE_8, 'S3 win in term 7'))?.durable.currentTerm).toBe(7);
+    expect(isReachable(FIGURE_8, 'S3 win in term 3')).toBe(false);
   });
 
   test('a server that is behind can win after catching up, but cannot win the next election', () => {
-    expect([can(S3_BEHIND, 'S3 win'), can(S3_BEHIND, 'S3 win the next election')]).toEqual([true, false]);
+    expect([isReachable(S3_BEHIND, 'S3 win'), isReachable(S3_BEHIND, 'S3 win the next election')]).toEqual([
+      true,
+      false,
+    ]);
   });
 
   test('finds a run with a vote for the given candidate in the given term', () => {
-    expect(endOf(FIGURE_8, 'S2 vote for S3 in term 5').nodes[1]!.durable).toMatchObject({
+    expect(worldAfterFoundRun(FIGURE_8, 'S2 vote for S3 in term 5').nodes[1]!.durable).toMatchObject({
       currentTerm: 5,
       votedFor: 3,
     });
-    expect(can(FIGURE_8, 'S3 vote for S1 in term 4')).toBe(false);
+    expect(isReachable(FIGURE_8, 'S3 vote for S1 in term 4')).toBe(false);
   });
 
   test('a server that the query marks as down never restarts', () => {
-    expect(endOf(FIGURE_8, 'S3 win if S1 is down').nodes.map(({ status }) => status)).toEqual(['down', 'up', 'up']);
-    expect(can(FIGURE_8, 'S3 win if S1 and S2 are down')).toBe(false);
-    expect(can(FIGURE_8, 'S1 win the next election')).toBe(true);
-    expect(can(FIGURE_8, 'S1 win the next election if S2 is down')).toBe(false);
+    expect(worldAfterFoundRun(FIGURE_8, 'S3 win if S1 is down').nodes.map(({ status }) => status)).toEqual([
+      'down',
+      'up',
+      'up',
+    ]);
+    expect(isReachable(FIGURE_8, 'S3 win if S1 and S2 are down')).toBe(false);
+    expect(isReachable(FIGURE_8, 'S1 win the next election')).toBe(true);
+    expect(isReachable(FIGURE_8, 'S1 win the next election if S2 is down')).toBe(false);
   });
 
   test('a split vote has several candidates in one term and no winner', () => {
-    const { nodes } = endOf(EMPTY, 'a split vote');
+    const { nodes } = worldAfterFoundRun(EMPTY_LOGS, 'a split vote');
     const states = nodes.map(({ server, durable }) => [
       server.volatile.role.name,
       durable.currentTerm,
       durable.votedFor,
     ]);
     expect(states).toEqual([1, 2, 3].map((id) => ['candidate', 1, id]));
-    expect(can(withLogs(''), 'a split vote')).toBe(false);
+    expect(isReachable(withLogs(''), 'a split vote')).toBe(false);
   });
 });
 
 test('finds a run in which the logs agree because they were repaired, not because a server crashed', () => {
-  const { nodes } = endOf(FIGURE_8, 'all logs agree');
+  const { nodes } = worldAfterFoundRun(FIGURE_8, 'all logs agree');
   expect(new Set(nodes.map(({ durable }) => termAt(durable.log, 2))).size).toBe(1);
 });
 
@@ -137,17 +150,17 @@ test.each([
     'entry 1 be committed',
     'Is there a run in which a server’s commitIndex reaches 1?',
     'any entry at that index',
-    EMPTY,
+    EMPTY_LOGS,
   ],
   ['S3 win', 'Can S3 still win an election?', 'keeps S3 from getting a majority', S3_BEHIND],
   ['S3 vote for S1', 'Can S3 vote for S1?', 'keeps S3 from voting for S1', FIGURE_8],
   ['S1 be leader', 'Can S1 still win an election?', 'whether it can win a new election', withCommittedEntry()],
-])('restates “%s” as “%s”', (text, restated, note, world) => {
-  const { query, notes } = open(world, text);
-  expect([queryText(query), notes]).toEqual([restated, [expect.stringContaining(note)]]);
+])('restates “%s” as “%s”', (text, restatement, note, world) => {
+  const { query, notes } = startSearch(world, text);
+  expect([queryText(query), notes]).toEqual([restatement, [expect.stringContaining(note)]]);
 });
 
 test.each(['S3 win if S4 is down', 'S1 vote for S4', 'S4 vote for S1', 'S4 commit entry 2', 'S4 apply entry 9'])(
   'rejects the unknown server in “%s”',
-  (text) => expect(() => open(FIGURE_8, text)).toThrow('There is no S4'),
+  (text) => expect(() => startSearch(FIGURE_8, text)).toThrow('There is no S4'),
 );

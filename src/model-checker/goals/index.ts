@@ -31,22 +31,22 @@ export function targetForQuery(world: World, query: ModelCheckQuery, bounds: Mod
   const reason = whyUnsupported(query);
   if (reason !== null) throw new UnsupportedQueryError(reason);
   const target = targetForGoal(world, query, bounds);
-  const limited = query.down === undefined ? target : keepingDown(target, world, query.down, bounds);
+  const restrictedTarget = query.down === undefined ? target : keepingDown(target, world, query.down, bounds);
   return query.without === undefined
-    ? limited
-    : avoidCondition(limited, world, validateCondition(world, query.without, bounds));
+    ? restrictedTarget
+    : avoidCondition(restrictedTarget, world, validateCondition(world, query.without, bounds));
 }
 
 /** Excludes the servers in `down` from the search. They have already crashed, and this keeps them from restarting. */
 function keepingDown(
   target: SearchTarget,
   { nodes }: World,
-  down: readonly ServerId[],
+  downServers: readonly ServerId[],
   bounds: ModelCheckBounds,
 ): SearchTarget {
-  const all = Array.from({ length: nodes.length + newServersWithin(bounds) }, (_, i) => i + 1);
-  const among = (target.extraBounds?.among ?? all).filter((id) => !down.includes(id));
-  return { ...target, extraBounds: { ...target.extraBounds, among } };
+  const allServers = Array.from({ length: nodes.length + newServersWithin(bounds) }, (_, i) => i + 1);
+  const participants = (target.extraBounds?.participants ?? allServers).filter((id) => !downServers.includes(id));
+  return { ...target, extraBounds: { ...target.extraBounds, participants } };
 }
 
 function targetForGoal(world: World, goal: QueryGoal, bounds: ModelCheckBounds): SearchTarget {
@@ -93,18 +93,18 @@ function targetForGoal(world: World, goal: QueryGoal, bounds: ModelCheckBounds):
 }
 
 function claimTarget({ options: { voters } }: World, claim: Claim): SearchTarget {
-  const { entries = Infinity, among = voters } = claim.bounds;
+  const { entries = Infinity, participants = voters } = claim.bounds;
   const assumptions = [];
   if (entries > 0 && entries < Infinity)
     assumptions.push(`Clients stop writing once the leader’s log has ${pluralize(entries, 'entry', 'entries')}.`);
-  if (among !== voters) assumptions.push(`Only ${serverNames(among)} send and receive messages.`);
+  if (participants !== voters) assumptions.push(`Only ${serverNames(participants)} send and receive messages.`);
   const observer = commitObserver(clusterAfterScript(claim).ghost);
   return {
     observer,
     goal: claim,
-    named: claim.named ? voters : [],
+    namedServers: claim.dependsOnServerIds ? voters : [],
     seesMessages: true,
-    extraBounds: { entries, among },
+    extraBounds: { entries, participants },
     assumptions,
   };
 }
@@ -115,12 +115,12 @@ function violationTarget(world: World, property: CheckId | 'any'): SearchTarget<
     property === 'any' ? CHECKS.map(({ id }) => id).filter((id) => id !== 'stateMachineSafety') : [property];
   return {
     observer: safetyObserver(world, properties),
-    goal: { matchesState: ({ ghost }) => ghost.broken.length > 0 },
+    goal: { matchesState: ({ ghost }) => ghost.violatedProperties.length > 0 },
   };
 }
 
-function validateCondition(world: World, given: NamedCondition, bounds: ModelCheckBounds): NamedCondition {
-  const parsed = parseCondition(given);
+function validateCondition(world: World, rawCondition: NamedCondition, bounds: ModelCheckBounds): NamedCondition {
+  const parsed = parseCondition(rawCondition);
   if (!parsed.ok) throw new UnsupportedQueryError(parsed.problem);
   const { server } = parsed.condition.args;
   if (server) requireServer(world, Number(server), newServersWithin(bounds));

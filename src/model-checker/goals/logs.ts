@@ -27,7 +27,7 @@ export function logsTarget(
     logs.every(
       (terms, i) => servers[i]!.persistent.log.length === terms.length && isPrefixOf(servers[i]!.persistent.log, terms),
     );
-  const target = { observer: NO_GHOST, named: nodes.map(({ id }) => id), goal: { matchesState } };
+  const target = { observer: NO_GHOST, namedServers: nodes.map(({ id }) => id), goal: { matchesState } };
 
   // If every entry needs a write and no write is spare, a run that writes any other entry can't reach the goal, so
   // prune it.

@@ -17,8 +17,8 @@ import { MAX_NEW_SERVERS } from '../model.ts';
 
 export type ProxyWorld = Omit<World, 'ghost'> & { ghost: Ghost | null };
 
-export function createProxyWorld(prepared: World): ProxyWorld {
-  const world = forkWorld(prepared);
+export function createProxyWorld(preparedWorld: World): ProxyWorld {
+  const world = forkWorld(preparedWorld);
   for (let i = 0; i < MAX_NEW_SERVERS; i++) addServerNode(world, 1);
   return world;
 }
@@ -37,7 +37,7 @@ function toWorldNode(world: World, { server, down, disk }: ModelNode): World['no
 }
 
 /** Replays a search event in the simulator. Afterward, `world` has the updated ghost state and any violations. */
-export function replayEvent(world: ProxyWorld, ghost: Ghost, event: ModelEvent, keepsApplied = false): SimEvent {
+export function replayEvent(world: ProxyWorld, ghost: Ghost, event: ModelEvent, keepsAppliedEntries = false): SimEvent {
   const { input, before } = event;
   const { id, volatile } = before.server;
   const node = toWorldNode(world, before);
@@ -52,20 +52,20 @@ export function replayEvent(world: ProxyWorld, ghost: Ghost, event: ModelEvent, 
   world.held = [];
   world.violations = emptyList();
   world.ghost = withoutCachedProgress(ghost);
-  if (!keepsApplied) world.ghost.applied = emptyList();
+  if (!keepsAppliedEntries) world.ghost.applied = emptyList();
   world.ghost.durable[id] = node.durable;
 
-  const draft = beginEvent(world);
+  const simEvent = beginEvent(world);
   setEventServer(world, node);
   node.server = serverBeforeInput(before, input);
-  if (input.type === 'timeout') draft.timer = input.timer;
+  if (input.type === 'timeout') simEvent.timer = input.timer;
   if (input.type === 'crash' || input.type === 'restart')
-    draft.command = { at: 0, after: 0, name: input.type, args: { server: id } };
+    simEvent.command = { at: 0, after: 0, name: input.type, args: { server: id } };
   if (input.type === 'message')
-    draft.envelope = { ...ENVELOPE_DEFAULTS, from: input.from, to: id, body: input.message };
+    simEvent.envelope = { ...ENVELOPE_DEFAULTS, from: input.from, to: id, body: input.message };
   if (input.type !== 'crash') stepServer(world, node, input);
   finishEvent(world, input.type === 'message' ? 'deliver' : 'command');
-  return draft;
+  return simEvent;
 }
 
 const ENVELOPE_DEFAULTS = { id: 0, sentAt: 0, deliverAt: 0, sentBy: NO_EVENT, fate: 'arrive', duplicateOf: 0 } as const;
@@ -82,6 +82,6 @@ function pendingRequests({ input, before }: ModelEvent): readonly { readonly req
 function withoutCachedProgress(ghost: Ghost): Ghost {
   const fork = forkGhost(ghost);
   fork.verified.fill(0);
-  for (const { leaders } of fork.terms) for (const { seen } of leaders) seen.fill(0);
+  for (const { leaders } of fork.terms) for (const { seen: comparedIndexes } of leaders) comparedIndexes.fill(0);
   return fork;
 }

@@ -20,7 +20,7 @@ import { replayEvent, createProxyWorld } from './proxy-world.ts';
 export interface SafetyGhost {
   readonly ghost: Ghost;
   /** The violated properties, among those that the query is about. */
-  readonly broken: readonly CheckId[];
+  readonly violatedProperties: readonly CheckId[];
 }
 
 /**
@@ -47,39 +47,40 @@ const REQUIRED_FIELDS: Readonly<Record<CheckId, readonly GhostField[]>> = {
  * unreliable.
  */
 export function safetyObserver(
-  prepared: World,
+  preparedWorld: World,
   properties: readonly CheckId[],
   extraFields: readonly GhostField[] = [],
 ): GhostObserver<SafetyGhost> {
-  const world = createProxyWorld(prepared);
-  const tracked = new Set([...extraFields, ...properties.flatMap((property) => REQUIRED_FIELDS[property])]);
-  const brokenNow = (before: readonly CheckId[]) =>
+  const world = createProxyWorld(preparedWorld);
+  const trackedFields = new Set([...extraFields, ...properties.flatMap((property) => REQUIRED_FIELDS[property])]);
+  const findViolations = (earlierViolations: readonly CheckId[]) =>
     properties.filter(
       (id) =>
-        before.includes(id) ||
+        earlierViolations.includes(id) ||
         toArray(world.violations).some((violation) => violation.check === id && !comparesStates(violation)),
     );
   // Ignore terms that every server has left. Nothing more can happen in them, unless a server forgets its term.
-  const terms = prepared.nodes.map(({ durable }) => durable.currentTerm);
-  const firstTerm = prepared.guaranteesVoid ? 0 : Math.min(...terms);
+  const terms = preparedWorld.nodes.map(({ durable }) => durable.currentTerm);
+  const firstTerm = preparedWorld.guaranteesVoid ? 0 : Math.min(...terms);
   return {
-    initial: { ghost: world.ghost!, broken: brokenNow([]) },
-    eventKey: (event) => (tracked.size + properties.length === 0 ? null : eventKey(event, prepared)),
-    after({ ghost, broken }, event) {
-      replayEvent(world, ghost, event, tracked.has('applied'));
-      return { ghost: world.ghost!, broken: brokenNow(broken) };
+    initial: { ghost: world.ghost!, violatedProperties: findViolations([]) },
+    eventKey: (event) => (trackedFields.size + properties.length === 0 ? null : eventKey(event, preparedWorld)),
+    after({ ghost, violatedProperties }, event) {
+      replayEvent(world, ghost, event, trackedFields.has('applied'));
+      return { ghost: world.ghost!, violatedProperties: findViolations(violatedProperties) };
     },
-    describe(shape, { ghost, broken }) {
-      addValue(shape, ...broken);
-      if (tracked.has('ledger')) addShapes(shape, rowsShape(ghost.ledger));
-      if (tracked.has('applied')) addShapes(shape, rowsShape(ghost.applied));
+    describe(shape, { ghost, violatedProperties }) {
+      addValue(shape, ...violatedProperties);
+      if (trackedFields.has('ledger')) addShapes(shape, entryListShape(ghost.ledger));
+      if (trackedFields.has('applied')) addShapes(shape, entryListShape(ghost.applied));
       const activeTerms = [...allTerms(ghost)].filter(({ term }) => term >= firstTerm).sort((a, b) => a.term - b.term);
       for (const { term, leaders, entryRanges } of activeTerms) {
-        if (tracked.has('entries')) for (const { created } of entryRanges) addShapes(shape, rowsShape(created));
-        for (const leader of tracked.has('leaders') || tracked.has('ledger') ? leaders : []) {
+        if (trackedFields.has('entries'))
+          for (const { created: createdEntries } of entryRanges) addShapes(shape, entryListShape(createdEntries));
+        for (const leader of trackedFields.has('leaders') || trackedFields.has('ledger') ? leaders : []) {
           addValue(shape, term);
           addServers(shape, leader.server);
-          if (tracked.has('ledger')) describeUncommitted(shape, leader, ghost.ledger.length);
+          if (trackedFields.has('ledger')) describeUncommitted(shape, leader, ghost.ledger.length);
         }
       }
     },
@@ -95,24 +96,24 @@ const comparesStates = ({ facts }: Violation): boolean => facts['snapshot'] !== 
  */
 function eventKey(
   { id, input, before: { server: before }, after: { server: after }, response }: ModelEvent,
-  start: World,
+  startWorld: World,
 ): string | number | null {
   const { to, message } = response?.flight ?? {};
   const matchIndex = message?.type === 'AppendEntriesResponse' ? message.matchIndex : 0;
-  const acknowledges = matchIndex > start.ghost!.ledger.length;
+  const isNewAcknowledgment = matchIndex > startWorld.ghost!.ledger.length;
   const affectsChecks =
     before.persistent.log !== after.persistent.log ||
     isLeading(before) !== isLeading(after) ||
     before.volatile.commitIndex < after.volatile.commitIndex ||
     before.volatile.lastApplied < after.volatile.lastApplied ||
-    (start.guaranteesVoid && before.persistent.currentTerm !== after.persistent.currentTerm);
-  if (!acknowledges && !affectsChecks) return null;
+    (startWorld.guaranteesVoid && before.persistent.currentTerm !== after.persistent.currentTerm);
+  if (!isNewAcknowledgment && !affectsChecks) return null;
   // During a membership change, the checks also read a leader's intermediate state, so each event needs its own key.
   if (after.persistent.log.change && (isLeading(before) || isLeading(after))) return id;
   return [
     after.id,
     input.type,
-    acknowledges && [to, matchIndex],
+    isNewAcknowledgment && [to, matchIndex],
     checkedStateKey(before),
     checkedStateKey(after),
   ].join();
@@ -129,7 +130,7 @@ function checkedStateKey(server: Server): string {
   ].join();
 }
 
-const rowsShape = memoizeShape<AppendOnlyList<{ entry: Entry; committedIn?: number; claimed?: boolean }>>(
+const entryListShape = memoizeShape<AppendOnlyList<{ entry: Entry; committedIn?: number; claimed?: boolean }>>(
   (shape, rows) => {
     for (const { entry, committedIn = 0, claimed = false } of toArray(rows)) {
       addValue(shape, committedIn, claimed);
@@ -139,13 +140,17 @@ const rowsShape = memoizeShape<AppendOnlyList<{ entry: Entry; committedIn?: numb
 );
 
 /** Committed entries never change in the ghost state, so only the entries after them can distinguish two leaders. */
-function describeUncommitted(shape: HashShape, { log, acked, configuration }: LeaderGhost, committed: Index): void {
+function describeUncommitted(
+  shape: HashShape,
+  { log, acked: acknowledgedIndexes, configuration }: LeaderGhost,
+  committedCount: Index,
+): void {
   addConfigurationShape(shape, configuration);
   addPerServer(
     shape,
-    acked.map((index) => (index > committed ? index : 0)),
+    acknowledgedIndexes.map((index) => (index > committedCount ? index : 0)),
   );
-  for (let index = Math.max(committed, log.base.index) + 1; index <= lastIndex(log); index++) {
+  for (let index = Math.max(committedCount, log.base.index) + 1; index <= lastIndex(log); index++) {
     addShapes(shape, entryShape(entryAt(log, index)!));
   }
 }

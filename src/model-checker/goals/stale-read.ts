@@ -27,19 +27,19 @@ export function staleReadTarget(world: World, readMode: ReadMode): SearchTarget<
   const responsesIn = ({ before, input }: ModelEvent) =>
     stepServer(before.server, input, world.options).clientResponses;
 
-  function after({ write, read }: ReadProgress, event: ModelEvent): ReadProgress {
+  function after({ write, read: readStatus }: ReadProgress, event: ModelEvent): ReadProgress {
     const { log } = event.after.server.persistent;
-    if (event.input.type === 'read') read = 'begun';
+    if (event.input.type === 'read') readStatus = 'begun';
     for (const { answer } of responsesIn(event)) {
-      if (answer.status === 'applied' && read === 'toCome') {
+      if (answer.status === 'applied' && readStatus === 'toCome') {
         const entry = entryAt(log, answer.index);
         if (setsKey(entry) && entry.index >= write.index) write = entry;
       } else if (answer.status === 'read') {
         const isReplaced = write.index >= log.base.index && termAt(log, write.index) !== write.term;
-        if (answer.index < write.index || isReplaced) read = 'stale';
+        if (answer.index < write.index || isReplaced) readStatus = 'stale';
       }
     }
-    return { write, read };
+    return { write, read: readStatus };
   }
 
   return {
@@ -49,7 +49,7 @@ export function staleReadTarget(world: World, readMode: ReadMode): SearchTarget<
       initial: { write: lastCompletedWrite(world), read: 'toCome' },
       eventKey: (event) => (event.input.type === 'read' || responsesIn(event).length > 0 ? event.id : null),
       after,
-      describe: (shape, { write, read }) => addValue(shape, write.index, write.term, read),
+      describe: (shape, { write, read: readStatus }) => addValue(shape, write.index, write.term, readStatus),
     },
     goal: { matchesState: ({ ghost }) => ghost.read === 'stale' },
   };
@@ -61,9 +61,12 @@ const setsKey = (entry: Entry | undefined): entry is Entry =>
   entry.payload.command['key'] === PLACEHOLDER_WRITE.key;
 
 function lastCompletedWrite({ clients, ghost }: World): Write {
-  const done = toArray(clients.closed).filter(
-    ({ outcome, way, remark }) => outcome === 'done' && way === null && remark === '',
+  const completedWrites = toArray(clients.closed).filter(
+    ({ outcome, way: readMode, remark }) => outcome === 'done' && readMode === null && remark === '',
   );
-  const entries = done.map(({ index }) => itemAt(ghost!.ledger, index - 1)?.entry).filter(setsKey);
-  return entries.reduce<Write>((last, entry) => (entry.index > last.index ? entry : last), { index: 0, term: 0 });
+  const entries = completedWrites.map(({ index }) => itemAt(ghost!.ledger, index - 1)?.entry).filter(setsKey);
+  return entries.reduce<Write>((latestWrite, entry) => (entry.index > latestWrite.index ? entry : latestWrite), {
+    index: 0,
+    term: 0,
+  });
 }

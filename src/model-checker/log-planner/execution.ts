@@ -11,42 +11,43 @@ import { isSameLog, planLogs, type PlannedLog } from './plan.ts';
 /** Returns null if there is no plan, or if the plan fails with this starting state, options and bounds. */
 export function executePlan(
   space: StateSpace<unknown>,
-  first: StateRow,
-  wanted: readonly PlannedLog[],
+  startState: StateRow,
+  targetLogs: readonly PlannedLog[],
   bounds: ModelCheckBounds,
   options: Options,
 ): readonly ModelStep[] | null {
   const run: ModelStep[] = [];
-  let state = first;
-  const serverNow = (id: ServerId) => space.cluster(state).servers[id - 1]!;
-  const termsAt = (id: ServerId): PlannedLog => {
-    const { entries, length } = serverNow(id).persistent.log;
+  let state = startState;
+  const currentServer = (id: ServerId) => space.cluster(state).servers[id - 1]!;
+  const logTermsOf = (id: ServerId): PlannedLog => {
+    const { entries, length } = currentServer(id).persistent.log;
     return entries.slice(0, length).map(({ term }) => term);
   };
 
   /** Repeats a step until `isDone`. Gives up if the step is not possible or has no effect. */
-  function repeat(scripted: ScriptedStep, isDone: () => boolean): void {
+  function repeat(scriptedStep: ScriptedStep, isDone: () => boolean): void {
     while (!isDone()) {
-      const followed = followScript(space, [scripted], state);
-      const [step] = followed.run;
+      const result = followScript(space, [scriptedStep], state);
+      const [step] = result.run;
       if (step === undefined || step.after === step.before || run.length >= Math.min(bounds.steps, MAX_STEPS)) return;
       run.push(step);
-      state = followed.state;
+      state = result.state;
     }
   }
 
-  for (const { term, leader, voters, logs } of planLogs(wanted, bounds.term, options.maxEntries === 1) ?? []) {
-    repeat({ do: 'restart', server: leader }, () => !isLeading(serverNow(leader)));
-    repeat({ do: 'timeout', server: leader }, () => serverNow(leader).persistent.currentTerm >= term);
-    for (const voter of voters) repeat(exchange(leader, voter), () => serverNow(voter).persistent.currentTerm >= term);
+  for (const { term, leader, voters, logs } of planLogs(targetLogs, bounds.term, options.maxEntries === 1) ?? []) {
+    repeat({ do: 'restart', server: leader }, () => !isLeading(currentServer(leader)));
+    repeat({ do: 'timeout', server: leader }, () => currentServer(leader).persistent.currentTerm >= term);
+    for (const voter of voters)
+      repeat(exchange(leader, voter), () => currentServer(voter).persistent.currentTerm >= term);
     // A leader sends all of its entries, so replicate to the followers that need shorter logs before writing more.
-    const changing = [...logs.entries()].filter(([i, log]) => !isSameLog(log, termsAt(i + 1)));
-    for (const [i, log] of changing.sort(([, a], [, b]) => a.length - b.length)) {
-      repeat({ do: 'write', server: leader }, () => termsAt(leader).length >= log.length);
-      repeat(exchange(leader, i + 1), () => isSameLog(termsAt(i + 1), log));
+    const logsToChange = [...logs.entries()].filter(([i, log]) => !isSameLog(log, logTermsOf(i + 1)));
+    for (const [i, log] of logsToChange.sort(([, a], [, b]) => a.length - b.length)) {
+      repeat({ do: 'write', server: leader }, () => logTermsOf(leader).length >= log.length);
+      repeat(exchange(leader, i + 1), () => isSameLog(logTermsOf(i + 1), log));
     }
   }
-  return wanted.every((log, i) => isSameLog(log, termsAt(i + 1))) ? run : null;
+  return targetLogs.every((log, i) => isSameLog(log, logTermsOf(i + 1))) ? run : null;
 }
 
 const MAX_STEPS = 500;

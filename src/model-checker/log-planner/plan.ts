@@ -23,8 +23,8 @@ export const countDistinctEntries = (logs: readonly PlannedLog[]): number =>
 
 /** Returns the length of the logs' common prefix. */
 function commonPrefixLength(a: PlannedLog, b: PlannedLog): number {
-  const differs = a.findIndex((term, i) => b[i] !== term);
-  return differs < 0 ? a.length : differs;
+  const firstDifference = a.findIndex((term, i) => b[i] !== term);
+  return firstDifference < 0 ? a.length : firstDifference;
 }
 
 export const isSameLog = (a: PlannedLog, b: PlannedLog): boolean =>
@@ -35,31 +35,35 @@ export const isSameLog = (a: PlannedLog, b: PlannedLog): boolean =>
  * that it was elected with.
  */
 export function planLogs(
-  wanted: readonly PlannedLog[],
+  targetLogs: readonly PlannedLog[],
   lastTerm: Term,
   oneEntryPerRequest: boolean,
 ): readonly PlannedTerm[] | null {
-  const tried = new Set<string>();
+  const triedKeys = new Set<string>();
   let tries = 0;
 
   function planFrom(term: Term, logs: readonly PlannedLog[]): readonly PlannedTerm[] | null {
-    if (logs.every((log, i) => isSameLog(log, wanted[i]!))) return [];
+    if (logs.every((log, i) => isSameLog(log, targetLogs[i]!))) return [];
     const key = `${term} ${logs.join(' ')}`;
-    if (term > lastTerm || tried.has(key) || !wanted.every((log) => survives(throughTerm(log, term - 1), logs)))
+    if (
+      term > lastTerm ||
+      triedKeys.has(key) ||
+      !targetLogs.every((log) => someLogStartsWith(throughTerm(log, term - 1), logs))
+    )
       return null;
-    tried.add(key);
-    const leaderLog = wanted
+    triedKeys.add(key);
+    const leaderLog = targetLogs
       .map((log) => throughTerm(log, term))
       .filter((log) => log.at(-1) === term)
       .sort((a, b) => b.length - a.length)[0];
     // A term without entries in the final logs needs no leader, so try that first. A leader may still be needed to
     // replicate older entries.
-    const withoutLeader = leaderLog === undefined ? planFrom(term + 1, logs) : null;
-    if (withoutLeader !== null) return withoutLeader;
-    for (const planned of termOutcomes(term, logs, leaderLog)) {
+    const planWithoutLeader = leaderLog === undefined ? planFrom(term + 1, logs) : null;
+    if (planWithoutLeader !== null) return planWithoutLeader;
+    for (const plannedTerm of termOutcomes(term, logs, leaderLog)) {
       if (++tries > MAX_TRIES) break;
-      const rest = planFrom(term + 1, planned.logs);
-      if (rest !== null) return [planned, ...rest];
+      const laterTerms = planFrom(term + 1, plannedTerm.logs);
+      if (laterTerms !== null) return [plannedTerm, ...laterTerms];
     }
     return null;
   }
@@ -73,24 +77,33 @@ export function planLogs(
     logs: readonly PlannedLog[],
     leaderLog: PlannedLog | undefined,
   ): Generator<PlannedTerm> {
-    const keeps = (i: number) => commonPrefixLength(leaderLog ?? [], wanted[i]!);
-    for (const i of [...logs.keys()].sort((a, b) => keeps(b) - keeps(a))) {
-      const base = logs[i]!;
-      const full = leaderLog ?? base;
-      const possibleVoters = logs.flatMap((log, other) => (other !== i && isUpToDate(base, log) ? [other + 1] : []));
-      const needed = majorityOf(logs) - 1;
-      if (possibleVoters.length < needed || !isSameLog(base, throughTerm(full, term - 1))) continue;
-      const lengths = wanted.map((log) =>
-        Math.max(commonPrefixLength(full, log), oneEntryPerRequest ? 0 : base.length),
+    const keptLength = (i: number) => commonPrefixLength(leaderLog ?? [], targetLogs[i]!);
+    for (const i of [...logs.keys()].sort((a, b) => keptLength(b) - keptLength(a))) {
+      const startLog = logs[i]!;
+      const endLog = leaderLog ?? startLog;
+      const possibleVoters = logs.flatMap((log, other) =>
+        other !== i && isUpToDate(startLog, log) ? [other + 1] : [],
       );
-      const options = logs.map((log, other) => {
-        const held = commonPrefixLength(log, full);
-        const likeliest = commonPrefixLength(full, wanted[other]!) > held ? lengths[other]! : held;
-        const all = new Set([likeliest, held, ...lengths.filter((length) => length > held)]);
-        return other === i ? [full] : [...all].map((length) => (length === held ? log : full.slice(0, length)));
+      const votesNeeded = majorityOf(logs) - 1;
+      if (possibleVoters.length < votesNeeded || !isSameLog(startLog, throughTerm(endLog, term - 1))) continue;
+      const lengths = targetLogs.map((log) =>
+        Math.max(commonPrefixLength(endLog, log), oneEntryPerRequest ? 0 : startLog.length),
+      );
+      const logChoices = logs.map((log, other) => {
+        const sharedLength = commonPrefixLength(log, endLog);
+        const likeliestLength =
+          commonPrefixLength(endLog, targetLogs[other]!) > sharedLength ? lengths[other]! : sharedLength;
+        const possibleLengths = new Set([
+          likeliestLength,
+          sharedLength,
+          ...lengths.filter((length) => length > sharedLength),
+        ]);
+        return other === i
+          ? [endLog]
+          : [...possibleLengths].map((length) => (length === sharedLength ? log : endLog.slice(0, length)));
       });
-      for (const after of combinations(options))
-        yield { term, leader: i + 1, voters: possibleVoters.slice(0, needed), logs: after };
+      for (const finalLogs of combinations(logChoices))
+        yield { term, leader: i + 1, voters: possibleVoters.slice(0, votesNeeded), logs: finalLogs };
     }
   }
 
@@ -98,7 +111,7 @@ export function planLogs(
     ? null
     : planFrom(
         1,
-        wanted.map(() => []),
+        targetLogs.map(() => []),
       );
 }
 
@@ -108,10 +121,10 @@ const MAX_TERMS = 100;
 const throughTerm = (log: PlannedLog, term: Term): PlannedLog => log.filter((entryTerm) => entryTerm <= term);
 
 /** Whether some log still starts with `needed`. Entries from past terms cannot be created again. */
-const survives = (needed: PlannedLog, logs: readonly PlannedLog[]): boolean =>
-  logs.some((log) => commonPrefixLength(needed, log) === needed.length);
+const someLogStartsWith = (prefix: PlannedLog, logs: readonly PlannedLog[]): boolean =>
+  logs.some((log) => commonPrefixLength(prefix, log) === prefix.length);
 
 function* combinations([first, ...others]: readonly (readonly PlannedLog[])[]): Generator<readonly PlannedLog[]> {
   if (first === undefined) yield [];
-  else for (const item of first) for (const rest of combinations(others)) yield [item, ...rest];
+  else for (const item of first) for (const otherItems of combinations(others)) yield [item, ...otherItems];
 }

@@ -4,32 +4,32 @@ import type { ModelCheckQuery, QueryGoal } from '../types.ts';
 import { matchCondition } from './condition-phrases.ts';
 import { matchGrammar } from './grammar.ts';
 
-const SERVERS = 's[1-9]\\d*(?: (?:and )?s[1-9]\\d*)*';
-const DOWN = `(?:(?:even )?(?:if|when|while|with|though)|although) (${SERVERS}) (?:be |stays? |remains? )?(?:down|dead|offline|crashed)`;
-const DOWN_CLAUSE = new RegExp(`^${DOWN} | ${DOWN}(?=$| before | without )`);
+const SERVER_LIST_PATTERN = 's[1-9]\\d*(?: (?:and )?s[1-9]\\d*)*';
+const DOWN_PATTERN = `(?:(?:even )?(?:if|when|while|with|though)|although) (${SERVER_LIST_PATTERN}) (?:be |stays? |remains? )?(?:down|dead|offline|crashed)`;
+const DOWN_CLAUSE = new RegExp(`^${DOWN_PATTERN} | ${DOWN_PATTERN}(?=$| before | without )`);
 
 /** `matchMain` parses the text that remains without the clauses. Returns null unless every word is understood. */
 export function matchQuery(
-  normalized: string,
-  matchMain: (main: string) => QueryGoal | null = matchGoal,
+  normalizedText: string,
+  matchMain: (mainText: string) => QueryGoal | null = matchGoal,
 ): ModelCheckQuery | null {
-  const [clause, leading, trailing] = DOWN_CLAUSE.exec(normalized) ?? [];
-  const rest = clause === undefined ? normalized : normalized.replace(clause, '');
-  const servers = (leading ?? trailing)?.match(/\d+/g)?.map(Number);
-  const down = servers && { down: [...new Set(servers)] };
-  const whole = matchMain(rest);
-  if (whole !== null) return { ...whole, ...down };
-  const [, main, excluded] = /^(.+) (?:before|without) (.+)$/.exec(rest) ?? [];
-  if (main === undefined || excluded === undefined) return null;
-  const goal = matchMain(main);
-  const without = goal && conditionOf(matchGoal(excluded));
-  return goal && without && { ...goal, without, ...down };
+  const [clause, leadingServers, trailingServers] = DOWN_CLAUSE.exec(normalizedText) ?? [];
+  const remainingText = clause === undefined ? normalizedText : normalizedText.replace(clause, '');
+  const servers = (leadingServers ?? trailingServers)?.match(/\d+/g)?.map(Number);
+  const downField = servers && { down: [...new Set(servers)] };
+  const wholeTextGoal = matchMain(remainingText);
+  if (wholeTextGoal !== null) return { ...wholeTextGoal, ...downField };
+  const [, mainText, excludedText] = /^(.+) (?:before|without) (.+)$/.exec(remainingText) ?? [];
+  if (mainText === undefined || excludedText === undefined) return null;
+  const goal = matchMain(mainText);
+  const excludedCondition = goal && conditionOf(matchGoal(excludedText));
+  return goal && excludedCondition && { ...goal, without: excludedCondition, ...downField };
 }
 
-function matchGoal(normalized: string): QueryGoal | null {
-  const goal = matchGrammar(normalized);
+function matchGoal(normalizedText: string): QueryGoal | null {
+  const goal = matchGrammar(normalizedText);
   if (goal !== null) return goal;
-  const condition = matchCondition(normalized);
+  const condition = matchCondition(normalizedText);
   return condition && { kind: 'condition', condition };
 }
 

@@ -14,21 +14,22 @@ export interface PhraseArguments {
 }
 
 /** Extracts the first server and the first number from normalized text, with defaults if they are missing. */
-export const argumentsIn = (normalized: string): PhraseArguments => ({
-  server: Number(/\bs(\d+)\b/.exec(normalized)?.[1] ?? 0),
-  number: Number(/\b\d+\b/.exec(normalized)?.[0] ?? 2),
+export const argumentsIn = (normalizedText: string): PhraseArguments => ({
+  server: Number(/\bs(\d+)\b/.exec(normalizedText)?.[1] ?? 0),
+  number: Number(/\b\d+\b/.exec(normalizedText)?.[0] ?? 2),
 });
 
 /** Lists every condition with these arguments, once for each combination of its choice parameters. */
 export function conditionsWith({ server, number }: PhraseArguments): readonly NamedCondition[] {
   return (CONDITIONS as readonly ConditionDefinition[]).flatMap(({ id, params }) => {
-    let all: readonly CommandArgs[] = [{}];
+    let argCombinations: readonly CommandArgs[] = [{}];
     for (const param of params) {
-      const fixed = param.name === 'server' ? [server] : param.type === 'integer' ? [number] : [];
-      const values = param.type === 'choice' ? param.choices : fixed;
-      if (values.length > 0) all = all.flatMap((args) => values.map((value) => ({ ...args, [param.name]: value })));
+      const fixedValues = param.name === 'server' ? [server] : param.type === 'integer' ? [number] : [];
+      const values = param.type === 'choice' ? param.choices : fixedValues;
+      if (values.length > 0)
+        argCombinations = argCombinations.flatMap((args) => values.map((value) => ({ ...args, [param.name]: value })));
     }
-    return all.flatMap((args) => {
+    return argCombinations.flatMap((args) => {
       const parsed = parseCondition({ name: id, args });
       return parsed.ok ? parsed.condition : [];
     });
@@ -43,8 +44,8 @@ interface Phrase {
 /** Keyed by arguments. The cache matters because the search for suggestions tries hundreds of variants of one text. */
 const phraseCache = new Map<string, readonly Phrase[]>();
 
-export function matchCondition(normalized: string): NamedCondition | null {
-  const args = argumentsIn(normalized);
+export function matchCondition(normalizedText: string): NamedCondition | null {
+  const args = argumentsIn(normalizedText);
   const key = JSON.stringify(args);
   const phrases =
     phraseCache.get(key) ??
@@ -55,9 +56,10 @@ export function matchCondition(normalized: string): NamedCondition | null {
       ),
     );
   phraseCache.set(key, phrases);
-  const typed = stemsOf(normalized);
+  const typedStems = stemsOf(normalizedText);
   const matches = ({ stems }: Phrase): boolean =>
-    stems.withParticiples === typed.withParticiples || (stems.active !== null && stems.active === typed.active);
+    stems.withParticiples === typedStems.withParticiples ||
+    (stems.active !== null && stems.active === typedStems.active);
   return phrases.find(matches)?.condition ?? null;
 }
 
@@ -72,11 +74,11 @@ function phrasesFor({ name, args }: NamedCondition, phrases: ConditionPhrases | 
   const values = Object.entries(args).map(([param, value]) =>
     param === 'server' ? (value ? `S${value}` : '') : value === 'any' ? '' : String(value),
   );
-  const named = [
+  const nameForms = [
     [name, ...values],
     [label, ...values],
   ];
-  return [sentence, ...named.flatMap((words) => [words.join(' '), words.map(standardName).join(' ')])];
+  return [sentence, ...nameForms.flatMap((words) => [words.join(' '), words.map(standardName).join(' ')])];
 }
 
 /** A phrase without its verb endings. */
@@ -90,10 +92,10 @@ interface Stems {
 function stemsOf(phrase: string): Stems {
   const words = phrase.split(' ').filter((word) => !/^(?:be|get|have|of|that|happen)$/.test(word));
   // Joined without spaces, so that "leaderelected" matches too. Only numbers stay apart.
-  const without = (ending: RegExp): string =>
+  const joinWithoutEnding = (ending: RegExp): string =>
     words.map((word) => word.replace(ending, '').replace(/\d$/, '$& ')).join('');
   return {
-    withParticiples: without(/(?<=..)(?:y|ing|es|s|e)$/),
-    active: /\b(?:be|get)\b/.test(phrase) ? null : without(/(?<=..)(?:ied|y|ing|es|ed|s|e)$/),
+    withParticiples: joinWithoutEnding(/(?<=..)(?:y|ing|es|s|e)$/),
+    active: /\b(?:be|get)\b/.test(phrase) ? null : joinWithoutEnding(/(?<=..)(?:ied|y|ing|es|ed|s|e)$/),
   };
 }

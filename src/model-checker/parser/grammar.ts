@@ -11,20 +11,20 @@ type Field = 'server' | 'candidate' | 'index' | 'term' | 'lacking' | 'lackingTer
 type Numbers = Readonly<Record<Field, number>>;
 type Rule = readonly [build: (numbers: Numbers) => QueryGoal, ...patterns: string[]];
 
-const number = (field: Field): string => `(?<${field}>[1-9]\\d{0,6})`;
-const entry = (noun: string, index: Field, term: Field): string =>
-  `${noun} ${number(index)}(?: (?:of |from |with )?term ${number(term)})?`;
+const numberPattern = (field: Field): string => `(?<${field}>[1-9]\\d{0,6})`;
+const entryPattern = (noun: string, index: Field, term: Field): string =>
+  `${noun} ${numberPattern(index)}(?: (?:of |from |with )?term ${numberPattern(term)})?`;
 
-const SERVER = `s${number('server')}`;
+const SERVER = `s${numberPattern('server')}`;
 const SERVER_OR_ANY = `(?:${SERVER}|server)`;
-const CANDIDATE = `s${number('candidate')}`;
+const CANDIDATE = `s${numberPattern('candidate')}`;
 const BE = '(?:be |get |become )?';
-const IN_TERM = `(?: (?:in |for |of )?term ${number('term')})?`;
-const ENTRY = entry('entry', 'index', 'term');
-const INDEX = `index ${number('index')}`;
+const IN_TERM = `(?: (?:in |for |of )?term ${numberPattern('term')})?`;
+const ENTRY = entryPattern('entry', 'index', 'term');
+const INDEX = `index ${numberPattern('index')}`;
 /** Only an existing entry can be lost or overwritten, so in those questions "index 2" means the same as "entry 2". */
-const EXISTING = entry('(?:entry|index)', 'index', 'term');
-const LACKING = `(?: without ${entry('(?:entry|index)', 'lacking', 'lackingTerm')})?`;
+const EXISTING_ENTRY = entryPattern('(?:entry|index)', 'index', 'term');
+const WITHOUT_ENTRY = `(?: without ${entryPattern('(?:entry|index)', 'lacking', 'lackingTerm')})?`;
 const ELECTED = `${BE}elected(?: as)?(?: new)?(?: leader)?`;
 const WINS = `(?:win(?: election)?|(?:be )?lead|(?:be |become )?(?:new )?leader|${ELECTED})`;
 const WINS_NEXT = `(?:win next election|(?:be|become) next (?:leader|server to win election)|(?:win|${ELECTED}) (?:next|in next election))`;
@@ -37,15 +37,15 @@ const STALE_READ =
   '(?:stale read|read be stale|(?:client )?(?:read|get|sees?) stale (?:value|data)|read returns? stale (?:value|data))';
 
 /** Matches phrases such as "split vote", "there be split vote" and "split vote happen". */
-const exists = (noun: string): string =>
+const existencePattern = (noun: string): string =>
   `(?:(?:there be|there|(?:(?:we|cluster|raft) )?(?:have|get)) )?${noun}(?: happen| exists?)?`;
-const broken = (property: string): string[] => [
+const violationPatterns = (property: string): string[] => [
   `${property} ${BE}(?:broken|break)`,
   `(?:break|not) ${property}`,
-  exists(`${property} violation`),
+  existencePattern(`${property} violation`),
 ];
 /** Matches a name with or without its spaces: "log matching", "logmatching". */
-const nameOf = (...spellings: string[]): string =>
+const namePattern = (...spellings: string[]): string =>
   `(?:${spellings
     .map((spelling) =>
       normalize(spelling)
@@ -67,13 +67,13 @@ const atServer =
     condition(name, { server: 0, ...numbers });
 
 const RULES: readonly Rule[] = [
-  [aboutEntry('entryLost'), `${EXISTING} ${BE}lost`, `(?:we )?lose ${EXISTING}`],
+  [aboutEntry('entryLost'), `${EXISTING_ENTRY} ${BE}lost`, `(?:we )?lose ${EXISTING_ENTRY}`],
   [
     aboutEntry('entryOverwritten'),
-    `${EXISTING} ${OVERWRITTEN}(?: (?:on|at|from) ${SERVER})?`,
-    `(?:${SERVER_OR_ANY} )?overwrite (?:its )?${EXISTING}`,
-    `${SERVER_OR_ANY} lose (?:its )?${EXISTING}`,
-    `${SERVER}'s ${EXISTING} ${OVERWRITTEN}`,
+    `${EXISTING_ENTRY} ${OVERWRITTEN}(?: (?:on|at|from) ${SERVER})?`,
+    `(?:${SERVER_OR_ANY} )?overwrite (?:its )?${EXISTING_ENTRY}`,
+    `${SERVER_OR_ANY} lose (?:its )?${EXISTING_ENTRY}`,
+    `${SERVER}'s ${EXISTING_ENTRY} ${OVERWRITTEN}`,
   ],
   [
     aboutEntry('entryCommitted'),
@@ -86,14 +86,14 @@ const RULES: readonly Rule[] = [
     atServer('commits'),
     `${INDEX} ${BE}committed`,
     `${SERVER_OR_ANY} commit ${INDEX}`,
-    `(?:${SERVER}(?:'s)? )?commit ?index reach(?:es)? ${number('index')}`,
-    `${SERVER_OR_ANY} advances? (?:its )?commit ?index to ${number('index')}`,
+    `(?:${SERVER}(?:'s)? )?commit ?index reach(?:es)? ${numberPattern('index')}`,
+    `${SERVER_OR_ANY} advances? (?:its )?commit ?index to ${numberPattern('index')}`,
   ],
   [() => ({ kind: 'committedLost' }), `${COMMITTED_ENTRY} ${BE}lost`, `(?:we )?lose ${COMMITTED_ENTRY}`],
   [() => ({ kind: 'committedOverwritten' }), `${COMMITTED_ENTRY} ${OVERWRITTEN}`, `overwrite ${COMMITTED_ENTRY}`],
 
-  [(numbers) => ({ kind: 'wins', ...numbers }), `${SERVER} ${WINS}${IN_TERM}${LACKING}`],
-  [(numbers) => ({ kind: 'wins', ...numbers, next: true }), `${SERVER} ${WINS_NEXT}${IN_TERM}${LACKING}`],
+  [(numbers) => ({ kind: 'wins', ...numbers }), `${SERVER} ${WINS}${IN_TERM}${WITHOUT_ENTRY}`],
+  [(numbers) => ({ kind: 'wins', ...numbers, next: true }), `${SERVER} ${WINS_NEXT}${IN_TERM}${WITHOUT_ENTRY}`],
   [atServer('leaderElected'), `server ${WINS}`, `(?:new )?leader ${BE}elected`, 'elect (?:new )?leader'],
   [
     (numbers) => ({ kind: 'votes', ...numbers }),
@@ -104,61 +104,61 @@ const RULES: readonly Rule[] = [
   [atServer('startsElection'), `${SERVER_OR_ANY} (?:be|become) candidate`],
   [atServer('asksFirst'), `${SERVER_OR_ANY} (?:(?:be|become) pre candidate|(?:start|sends?) pre ?vote(?: round)?)`],
   [() => condition('membersChange'), `(?:membership|configuration) change ${BE}committed`],
-  [() => condition('voteSplits'), exists('split vote'), `vote ${BE}split`],
+  [() => condition('voteSplits'), existencePattern('split vote'), `vote ${BE}split`],
   [() => condition('candidateTimesOut'), 'candidate start over'],
   [
     () => condition('twoLeaders'),
-    exists('split ?brain'),
-    `${exists(TWO_LEADERS)}${SAME_TIME}`,
+    existencePattern('split ?brain'),
+    `${existencePattern(TWO_LEADERS)}${SAME_TIME}`,
     `two server (?:lead|be leader)${SAME_TIME}`,
     'two server lead at same time each in its own term',
   ],
   [
     () => ({ kind: 'breaks', property: 'electionSafety' }),
     `(?:one |same |single )?term (?:have )?${TWO_LEADERS}`,
-    `${exists(TWO_LEADERS)}(?: ${BE}elected)? ${SAME_TERM}`,
+    `${existencePattern(TWO_LEADERS)}(?: ${BE}elected)? ${SAME_TERM}`,
     `two server ${WINS} ${SAME_TERM}`,
   ],
   [
     (numbers) => condition('termReaches', numbers),
-    `term ${number('term')} ${BE}reached`,
-    `term reach(?:es)? ${number('term')}`,
+    `term ${numberPattern('term')} ${BE}reached`,
+    `term reach(?:es)? ${numberPattern('term')}`,
   ],
   [atServer('serverCrashes'), `${SERVER_OR_ANY} (?:fail|fails|failing|go down|goes down|going down|${BE}crashed)`],
   [atServer('serverRestarts'), `${SERVER_OR_ANY} ${BE}restarted`],
 
   [
     () => ({ kind: 'breaks', property: 'any' }),
-    ...broken('(?:(?:any |some )?(?:safety )?(?:property|invariant)|safety|anything)'),
+    ...violationPatterns('(?:(?:any |some )?(?:safety )?(?:property|invariant)|safety|anything)'),
   ],
   ...CHECKS.map(({ id, label }): Rule => [
     () => ({ kind: 'breaks', property: id }),
-    ...broken(`${nameOf(label, id)}(?: property)?`),
+    ...violationPatterns(`${namePattern(label, id)}(?: property)?`),
   ]),
-  [() => ({ kind: 'staleRead' }), exists(STALE_READ)],
-  ...READ_MODES.map(({ id, label, how }): Rule => [
+  [() => ({ kind: 'staleRead' }), existencePattern(STALE_READ)],
+  ...READ_MODES.map(({ id, label, how: description }): Rule => [
     () => ({ kind: 'staleRead', way: id }),
-    `${exists(STALE_READ)} (?:${nameOf(how, LEGACY_READ_MODE_PHRASES[id])}|(?:by|with|using) ${nameOf(id, label)})`,
+    `${existencePattern(STALE_READ)} (?:${namePattern(description, LEGACY_READ_MODE_PHRASES[id])}|(?:by|with|using) ${namePattern(id, label)})`,
   ]),
 ];
 
-const COMPILED = RULES.flatMap(([build, ...patterns]) =>
+const COMPILED_RULES = RULES.flatMap(([build, ...patterns]) =>
   patterns.map((pattern) => ({ build, pattern: new RegExp(`^${pattern}$`) })),
 );
 
 /** Every word of the patterns, for spelling suggestions. */
 export const VOCABULARY: readonly string[] = [
-  ...new Set(COMPILED.flatMap(({ pattern }) => pattern.source.replace(/<\w+>/g, '').match(/[a-z]{2,}/g) ?? [])),
+  ...new Set(COMPILED_RULES.flatMap(({ pattern }) => pattern.source.replace(/<\w+>/g, '').match(/[a-z]{2,}/g) ?? [])),
 ];
 
-export function matchGrammar(normalized: string): QueryGoal | null {
-  for (const { build, pattern } of COMPILED) {
-    const match = pattern.exec(normalized);
+export function matchGrammar(normalizedText: string): QueryGoal | null {
+  for (const { build, pattern } of COMPILED_RULES) {
+    const match = pattern.exec(normalizedText);
     if (match === null) continue;
-    const captured = Object.entries<string | undefined>(match.groups ?? {}).filter(
+    const capturedGroups = Object.entries<string | undefined>(match.groups ?? {}).filter(
       ([, digits]) => digits !== undefined,
     );
-    return build(Object.fromEntries(captured.map(([field, digits]) => [field, Number(digits)])) as Numbers);
+    return build(Object.fromEntries(capturedGroups.map(([field, digits]) => [field, Number(digits)])) as Numbers);
   }
   return null;
 }

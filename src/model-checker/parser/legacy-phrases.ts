@@ -107,14 +107,14 @@ export function legacyPhrasesFor({ name, args }: NamedCondition): ConditionPhras
   const phrases = CONDITION_PHRASES[name];
   if (phrases === undefined) return undefined;
   const server = Number(args['server'] ?? 0);
-  const servers: Readonly<Record<string, string>> = {
+  const serverPhrases: Readonly<Record<string, string>> = {
     server: serverOrAny(server, 'a server'),
     leader: serverOrAny(server, 'a leader'),
     recipient: server === 0 ? '' : `to S${server}`,
   };
-  const fill = (_: string, field: string): string => {
+  const fillPlaceholder = (_: string, field: string): string => {
     const value = String(args[field]);
-    return servers[field] ?? CHOICE_PHRASES[name]?.[value] ?? value;
+    return serverPhrases[field] ?? CHOICE_PHRASES[name]?.[value] ?? value;
   };
-  return [phrases[0], phrases[1].replace(/\{(\w+)\}/g, fill)];
+  return [phrases[0], phrases[1].replace(/\{(\w+)\}/g, fillPlaceholder)];
 }

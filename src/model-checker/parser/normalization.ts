@@ -56,20 +56,20 @@ const REWRITES: readonly (readonly [RegExp, string])[] = [
 
 export function normalize(text: string): string {
   const words = wordsIn(text).map((word) => BASE_FORMS.get(word) ?? word);
-  const numbered = words.map((word, i) =>
+  const wordsWithDigits = words.map((word, i) =>
     NUMBER_WORDS.includes(word) && /^(?:server|entry|index|term)$/.test(words[i - 1] ?? '')
       ? String(NUMBER_WORDS.indexOf(word) + 1)
       : word,
   );
   return REWRITES.reduce(
-    (rewritten, [pattern, replacement]) => rewritten.replace(pattern, replacement).replace(/ +/g, ' ').trim(),
-    numbered.join(' '),
+    (rewrittenText, [pattern, replacement]) => rewrittenText.replace(pattern, replacement).replace(/ +/g, ' ').trim(),
+    wordsWithDigits.join(' '),
   );
 }
 
 /** Symbols such as "!", ">" and a minus sign stay as words of their own, so that a question with one is rejected. */
 function wordsIn(text: string): readonly string[] {
-  const spaced = text
+  const spacedText = text
     .normalize('NFKC')
     .replace(/\p{Cf}/gu, '')
     .replace(/[‘’]/g, "'")
@@ -79,5 +79,5 @@ function wordsIn(text: string): readonly string[] {
     .replace(/(?<=\p{L})[-_](?=\p{L})|[,()]|#(?=\d)/gu, ' ')
     .replace(/\b(server|node|entry|index|term)[-_]?(?=\d)/g, '$1 ')
     .replace(/(?<![\d.])0+(?=\d)/g, '');
-  return spaced.match(/[\p{L}\d']+|\S/gu) ?? [];
+  return spacedText.match(/[\p{L}\d']+|\S/gu) ?? [];
 }

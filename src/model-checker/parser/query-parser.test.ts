@@ -7,15 +7,15 @@ import { conditionsWith } from './condition-phrases.ts';
 import { LEGACY_READ_MODE_PHRASES, legacyPhrasesFor } from './legacy-phrases.ts';
 import { parseQuery } from './query-parser.ts';
 
-function restated(text: string): string | null {
-  const read = parseQuery(text);
-  return read.ok ? queryText(read.query) : null;
+function restate(text: string): string | null {
+  const result = parseQuery(text);
+  return result.ok ? queryText(result.query) : null;
 }
 
 function rejection(text: string): { readonly problem: string; readonly suggestions?: readonly string[] } {
-  const read = parseQuery(text);
-  if (read.ok) throw new Error(`Accepted as: ${queryText(read.query)}`);
-  return read;
+  const result = parseQuery(text);
+  if (result.ok) throw new Error(`Accepted as: ${queryText(result.query)}`);
+  return result;
 }
 
 const S3_WINS = 'Can S3 still win an election?';
@@ -82,13 +82,13 @@ const WORDINGS: Readonly<Record<string, readonly string[]>> = {
 };
 
 describe.each(Object.entries(WORDINGS))('%s', (query, wordings) => {
-  test.each([query, ...wordings])('is the meaning of %j', (text) => expect(restated(text)).toBe(query));
+  test.each([query, ...wordings])('is the meaning of %j', (text) => expect(restate(text)).toBe(query));
 });
 
 test.each([0, 2])('accepts the sentence of every condition (server %i)', (server) => {
   const sentences = conditionsWith({ server, number: 3 }).map(({ name, args }) => findCondition(name)!.sentence(args));
   expect(sentences.length).toBeGreaterThan(0);
-  expect(sentences.filter((sentence) => restated(sentence) === null)).toEqual([]);
+  expect(sentences.filter((sentence) => restate(sentence) === null)).toEqual([]);
 });
 
 test.each<[string, NamedCondition]>([
@@ -110,19 +110,19 @@ test.each([0, 2])(
   (server) => {
     for (const condition of conditionsWith({ server, number: 3 })) {
       const query = { kind: 'condition', condition } as const;
-      const legacy = legacyPhrasesFor(condition)?.[1];
+      const legacySentence = legacyPhrasesFor(condition)?.[1];
       // The grammar reads these two conditions as the equivalent queries.
       const kind =
         condition.name === 'violation' ? 'breaks' : condition.name === 'leaderElected' && server > 0 && 'wins';
       const meaning = kind ? { kind, ...condition.args } : query;
-      for (const text of [queryText(query), ...(legacy === undefined ? [] : [legacy])])
+      for (const text of [queryText(query), ...(legacySentence === undefined ? [] : [legacySentence])])
         expect(parseQuery(text), text).toEqual({ ok: true, query: meaning });
     }
   },
 );
 
-test.each(READ_MODES)('accepts every wording of the read mode $id', ({ id, label, how }) => {
-  for (const phrase of [how, `using ${label}`, LEGACY_READ_MODE_PHRASES[id]])
+test.each(READ_MODES)('accepts every wording of the read mode $id', ({ id, label, how: description }) => {
+  for (const phrase of [description, `using ${label}`, LEGACY_READ_MODE_PHRASES[id]])
     expect(parseQuery(`a stale read ${phrase}`)).toEqual({ ok: true, query: { kind: 'staleRead', way: id } });
 });
 
@@ -161,10 +161,10 @@ test.each([
   ['data be lost', 'Can a committed entry be lost?'],
   ['a stale read from a follower', 'Can a client read a stale value using a follower read?'],
   ['', 'Can S1 still win an election?'],
-])('rejects %j and suggests “%s”', (text, closest) => {
+])('rejects %j and suggests “%s”', (text, closestQuestion) => {
   const { suggestions = [] } = rejection(text);
-  expect(suggestions[0]).toBe(closest);
-  expect(suggestions.map(restated)).not.toContain(null);
+  expect(suggestions[0]).toBe(closestQuestion);
+  expect(suggestions.map(restate)).not.toContain(null);
 });
 
 test.each([

@@ -11,7 +11,7 @@ type ParsedQuery =
   | { readonly ok: false; readonly problem: string; readonly suggestions?: readonly string[] };
 
 const MAX_LENGTH = 10_000;
-const MAX_QUOTED = 80;
+const MAX_EXCERPT_LENGTH = 80;
 
 /** Explanations for kinds of questions that the model checker does not answer. The first match is shown. */
 const HINTS: readonly (readonly [RegExp, string])[] = [
@@ -36,46 +36,46 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   [/\b(?:and|or|both|then)\b/, 'Ask one question at a time.'],
 ];
 
-export function parseQuery(typed: string): ParsedQuery {
-  if (typed.length > MAX_LENGTH)
+export function parseQuery(input: string): ParsedQuery {
+  if (input.length > MAX_LENGTH)
     return { ok: false, problem: `The question is too long. The limit is ${MAX_LENGTH} characters.` };
-  if (typed.includes('{')) return readExpectation(typed);
-  const normalized = normalize(typed);
-  const query = matchQuery(normalized);
+  if (input.includes('{')) return readExpectation(input);
+  const normalizedText = normalize(input);
+  const query = matchQuery(normalizedText);
   if (query !== null) return { ok: true, query };
-  const hint = HINTS.find(([pattern]) => pattern.test(normalized))?.[1];
-  const problem = hint === undefined ? rejection(typed) : `${rejection(typed)} ${hint}`;
-  return { ok: false, problem, suggestions: suggestionsFor(normalized) };
+  const hint = HINTS.find(([pattern]) => pattern.test(normalizedText))?.[1];
+  const problem = hint === undefined ? notUnderstoodText(input) : `${notUnderstoodText(input)} ${hint}`;
+  return { ok: false, problem, suggestions: suggestionsFor(normalizedText) };
 }
 
-function rejection(typed: string): string {
-  const text = typed.trim().replace(/\s+/g, ' ');
-  const quoted = text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED)}…` : text;
-  return `The model checker does not understand “${quoted}”.`;
+function notUnderstoodText(input: string): string {
+  const text = input.trim().replace(/\s+/g, ' ');
+  const excerpt = text.length > MAX_EXCERPT_LENGTH ? `${text.slice(0, MAX_EXCERPT_LENGTH)}…` : text;
+  return `The model checker does not understand “${excerpt}”.`;
 }
 
 /** Parses a question that contains a scenario's `expect` object. It accepts the same clauses as any other question. */
-function readExpectation(typed: string): ParsedQuery {
-  const start = typed.indexOf('{');
-  const end = typed.lastIndexOf('}') + 1 || typed.length;
-  const json = parseJson(typed.slice(start, end));
+function readExpectation(input: string): ParsedQuery {
+  const start = input.indexOf('{');
+  const end = input.lastIndexOf('}') + 1 || input.length;
+  const json = parseJson(input.slice(start, end));
   if (!json.ok) {
     const example = 'Use the same syntax as “expect” in a scenario file, such as {"leader": "S3"}.';
     return { ok: false, problem: `The expectation is not valid. ${json.problems[0]!.problem} ${example}` };
   }
   const expect = { ...(json.value as Record<string, unknown>) };
-  function matchMain(main: string): QueryGoal | null {
-    if (/^(?:expectation )?\{ \}(?: come true| holds?| be (?:met|true))?$/.test(main))
+  function matchMain(mainText: string): QueryGoal | null {
+    if (/^(?:expectation )?\{ \}(?: come true| holds?| be (?:met|true))?$/.test(mainText))
       return { kind: 'expect', expect, not: false };
-    return /^(?:not \{ \}|(?:expectation )?\{ \} (?:fails?|be false))$/.test(main)
+    return /^(?:not \{ \}|(?:expectation )?\{ \} (?:fails?|be false))$/.test(mainText)
       ? { kind: 'expect', expect, not: true }
       : null;
   }
-  const query = matchQuery(normalize(`${typed.slice(0, start)} {} ${typed.slice(end)}`), matchMain);
+  const query = matchQuery(normalize(`${input.slice(0, start)} {} ${input.slice(end)}`), matchMain);
   if (query !== null) return { ok: true, query };
   const forms = ['{...}', 'not {...}', '{...} before S1 crashes'].map((form) => `“${form}”`);
   return {
     ok: false,
-    problem: `${rejection(typed)} Write the question as ${formatList(forms, 'or')}, with a single JSON object in place of {...}.`,
+    problem: `${notUnderstoodText(input)} Write the question as ${formatList(forms, 'or')}, with a single JSON object in place of {...}.`,
   };
 }

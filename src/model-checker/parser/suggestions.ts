@@ -35,11 +35,14 @@ const NEAR_MISSES: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Returns complete questions that can be typed as they are, the closest first. */
-export function suggestionsFor(normalized: string): readonly string[] {
-  const words = normalized.split(' ').slice(0, MAX_WORDS);
-  const reworded = NEAR_MISSES.reduce((text, [pattern, to]) => text.replace(pattern, to), words.join(' '));
-  const close = similarQuestions(reworded.split(' '));
-  const questions = close.length > 0 ? close : examplesLike(words);
+export function suggestionsFor(normalizedText: string): readonly string[] {
+  const words = normalizedText.split(' ').slice(0, MAX_WORDS);
+  const rewordedText = NEAR_MISSES.reduce(
+    (text, [pattern, replacement]) => text.replace(pattern, replacement),
+    words.join(' '),
+  );
+  const closeMatches = similarQuestions(rewordedText.split(' '));
+  const questions = closeMatches.length > 0 ? closeMatches : examplesLike(words);
   return [...new Set(questions.map(queryText))].slice(0, MAX_SUGGESTIONS);
 }
 
@@ -48,16 +51,16 @@ const isSupported = (query: ModelCheckQuery | null): query is ModelCheckQuery =>
 
 /** Finds the questions that match after correcting the spelling and omitting as few adjacent words as possible. */
 function similarQuestions(words: readonly string[]): readonly ModelCheckQuery[] {
-  const corrected = normalize(words.map(correctSpelling).join(' ')).split(' ');
-  const versions = corrected.join(' ') === words.join(' ') ? [words] : [words, corrected];
-  for (let omitted = 0; omitted < words.length - 1; omitted++) {
+  const correctedWords = normalize(words.map(correctSpelling).join(' ')).split(' ');
+  const versions = correctedWords.join(' ') === words.join(' ') ? [words] : [words, correctedWords];
+  for (let omittedCount = 0; omittedCount < words.length - 1; omittedCount++) {
     const questions = versions
       .flatMap((version) =>
-        Array.from({ length: omitted === 0 ? 1 : version.length - omitted + 1 }, (_, i) =>
-          version.toSpliced(i, omitted),
+        Array.from({ length: omittedCount === 0 ? 1 : version.length - omittedCount + 1 }, (_, i) =>
+          version.toSpliced(i, omittedCount),
         ),
       )
-      .map((rest) => matchQuery(rest.join(' ')))
+      .map((remainingWords) => matchQuery(remainingWords.join(' ')))
       .filter(isSupported);
     if (questions.length > 0) return questions;
   }
@@ -66,9 +69,9 @@ function similarQuestions(words: readonly string[]): readonly ModelCheckQuery[] 
 
 function correctSpelling(word: string): string {
   if (!/^[a-z]{3,20}$/.test(word) || VOCABULARY.includes(word)) return word;
-  const within = (distance: number): string | undefined =>
-    VOCABULARY.find((known) => editDistance(word, known) <= distance);
-  return within(1) ?? (word.length > 6 ? within(2) : undefined) ?? word;
+  const findWordWithin = (distance: number): string | undefined =>
+    VOCABULARY.find((knownWord) => editDistance(word, knownWord) <= distance);
+  return findWordWithin(1) ?? (word.length > 6 ? findWordWithin(2) : undefined) ?? word;
 }
 
 /** Returns one question of each kind, sorted by how many words it shares with the text. Common questions win ties. */
@@ -87,17 +90,17 @@ function examplesLike(words: readonly string[]): readonly ModelCheckQuery[] {
     ...CHECKS.map(({ id }): ModelCheckQuery => ({ kind: 'breaks', property: id })),
     ...conditionsWith({ server, number }).map((condition): ModelCheckQuery => ({ kind: 'condition', condition })),
   ];
-  const typed = new Set(words.filter((word) => word.length > 3 || /\d/.test(word)).map(stem));
-  const shared = (query: ModelCheckQuery): number =>
+  const typedStems = new Set(words.filter((word) => word.length > 3 || /\d/.test(word)).map(stem));
+  const countSharedStems = (query: ModelCheckQuery): number =>
     new Set(
       normalize(queryText(query))
         .split(' ')
         .map(stem)
-        .filter((word) => typed.has(word)),
+        .filter((word) => typedStems.has(word)),
     ).size;
   return examples
     .filter(isSupported)
-    .map((query) => ({ query, shared: shared(query) }))
+    .map((query) => ({ query, shared: countSharedStems(query) }))
     .sort((a, b) => b.shared - a.shared)
     .map(({ query }) => query);
 }

@@ -10,8 +10,8 @@ export function findDecisiveStep(steps: readonly (readonly SimEvent[])[]): Witne
   const events = steps.flatMap((stepEvents, step) =>
     stepEvents.map((event) => ({ step, event, fired: describeEvent(event).fired })),
   );
-  for (const { step, event, fired } of events) {
-    const brokenRule = fired.find((firing) => firing.off);
+  for (const { step, event, fired: ruleFirings } of events) {
+    const brokenRule = ruleFirings.find((firing) => firing.off);
     if (brokenRule !== undefined) return { step, event: event.id, rule: brokenRule.rule };
   }
   const election = events.findLast(({ event }) => becomesLeader(event));
@@ -20,6 +20,6 @@ export function findDecisiveStep(steps: readonly (readonly SimEvent[])[]): Witne
     return { step: steps.findIndex((stepEvents) => stepEvents.includes(event)), event: event.id, rule };
   }
   // Name no rule here, because the last rule that fired may have nothing to do with the query.
-  const last = events.at(-1);
-  return last === undefined ? null : { step: last.step, event: last.event.id, rule: null };
+  const lastEvent = events.at(-1);
+  return lastEvent === undefined ? null : { step: lastEvent.step, event: lastEvent.event.id, rule: null };
 }

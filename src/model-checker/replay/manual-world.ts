@@ -53,8 +53,8 @@ export function applyManualCommand<Name extends CommandName>(
  * Returns a copy of the world without the features that a search doesn't model: time, cut links, pauses, slow disks and
  * sessions. Also crashes the servers in `down`.
  */
-export function prepareWorld(original: World, down: readonly ServerId[] = []): PreparedWorld {
-  const world = forkWorld(original);
+export function prepareWorld(originalWorld: World, downServers: readonly ServerId[] = []): PreparedWorld {
+  const world = forkWorld(originalWorld);
   world.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommand) };
   const assumptions: string[] = [];
   if (world.manual) advanceTo(world, world.now);
@@ -74,22 +74,24 @@ export function prepareWorld(original: World, down: readonly ServerId[] = []): P
       while (node.writes.length > 0) applyManualCommand(world, 'completeWrite', { server: node.id });
     assumptions.push('Pending disk writes finish before the first step, and later disk writes take no time.');
   }
-  const paused = world.nodes.filter(({ status }) => status === 'paused');
-  const withQueuedEvents = paused.filter(({ inbox }) => inbox.length > 0).map(({ id }) => id);
-  for (const { id } of paused) applyManualCommand(world, 'resume', { server: id });
-  if (withQueuedEvents.length > 0)
+  const pausedNodes = world.nodes.filter(({ status }) => status === 'paused');
+  const serversWithQueuedEvents = pausedNodes.filter(({ inbox }) => inbox.length > 0).map(({ id }) => id);
+  for (const { id } of pausedNodes) applyManualCommand(world, 'resume', { server: id });
+  if (serversWithQueuedEvents.length > 0)
     assumptions.push(
-      `Events that were queued at ${serverNames(withQueuedEvents)} during the pause are processed before the first step.`,
+      `Events that were queued at ${serverNames(serversWithQueuedEvents)} during the pause are processed before the first step.`,
     );
-  for (const server of down)
+  for (const server of downServers)
     if (nodeOf(world, server).status !== 'down') applyManualCommand(world, 'crash', { server });
   if (world.options.sessions === true) {
     applyManualCommand(world, 'setOption', { option: 'sessions', state: 'off' });
     assumptions.push('Client sessions are turned off.');
   }
-  const isReading = world.nodes.some(({ status, server }) => status === 'up' && server.volatile.reads !== undefined);
-  if (isReading || world.held.some(({ from, to }) => from === CLIENT || to === CLIENT)) {
+  const hasPendingReads = world.nodes.some(
+    ({ status, server }) => status === 'up' && server.volatile.reads !== undefined,
+  );
+  if (hasPendingReads || world.held.some(({ from, to }) => from === CLIENT || to === CLIENT)) {
     assumptions.push('Pending reads and client messages that are in flight at the start are dropped.');
   }
-  return { world, commandsBefore: original.nextCommand, assumptions };
+  return { world, commandsBefore: originalWorld.nextCommand, assumptions };
 }

@@ -16,26 +16,26 @@ export interface MessageUse {
 }
 
 export interface MessageMap {
-  holds(flight: ModelMessage): boolean;
+  hasInFlight(modelMessage: ModelMessage): boolean;
   /** Records the simulator's messages from `event` that correspond to the model's messages in `sent`. */
-  note(event: SimEvent, sent: readonly ModelMessage[]): void;
-  deliver(flight: ModelMessage, later: readonly MessageUse[]): SimEvent;
-  dropNeedless(later: readonly MessageUse[]): void;
+  recordSent(event: SimEvent, sentMessages: readonly ModelMessage[]): void;
+  deliver(modelMessage: ModelMessage, laterUses: readonly MessageUse[]): SimEvent;
+  dropUnneeded(laterUses: readonly MessageUse[]): void;
 }
 
 /** Fields that the search leaves unspecified and the simulator fills in. They are ignored when matching messages. */
 const IGNORED_FIELDS = ['command', 'data', 'request'];
-const labelOf = (flight: ModelMessage): string =>
-  JSON.stringify(flight, (key, value) => (IGNORED_FIELDS.includes(key) ? undefined : value));
+const messageKey = (modelMessage: ModelMessage): string =>
+  JSON.stringify(modelMessage, (key, value) => (IGNORED_FIELDS.includes(key) ? undefined : value));
 
 export function createMessageMap(world: World): MessageMap {
-  const labels = new Map<MessageId, string>();
+  const keysById = new Map<MessageId, string>();
   for (const envelope of world.held) {
-    const flight = toEarlierMessage(envelope);
-    if (flight !== null) labels.set(envelope.id, labelOf(flight));
+    const modelMessage = toEarlierMessage(envelope);
+    if (modelMessage !== null) keysById.set(envelope.id, messageKey(modelMessage));
   }
   const copiesOf = (label: string): MessageId[] =>
-    world.held.map(({ id }) => id).filter((id) => labels.get(id) === label);
+    world.held.map(({ id }) => id).filter((id) => keysById.get(id) === label);
   /**
    * Whether this request belongs to the heartbeat round of an earlier read, and so cannot confirm the search's read
    * (RI-3).
@@ -45,29 +45,34 @@ export function createMessageMap(world: World): MessageMap {
     waitingReadsOf(nodeOf(world, from).server).some(({ round }) => round > (message.round ?? 0));
 
   return {
-    holds: (flight) => copiesOf(labelOf(flight)).length > 0,
-    note({ id }, sent) {
+    hasInFlight: (modelMessage) => copiesOf(messageKey(modelMessage)).length > 0,
+    recordSent({ id }, sentMessages) {
       for (const envelope of world.held) {
-        const flight = envelope.sentBy === id ? toModelMessage(envelope) : null;
-        const same = flight && sent.find((other) => labelOf(withoutRound(other)) === labelOf(withoutRound(flight)));
-        if (same && !isFromEarlierRound(flight)) labels.set(envelope.id, labelOf(same));
+        const modelMessage = envelope.sentBy === id ? toModelMessage(envelope) : null;
+        const matchingMessage =
+          modelMessage &&
+          sentMessages.find((other) => messageKey(withoutRound(other)) === messageKey(withoutRound(modelMessage)));
+        if (matchingMessage && !isFromEarlierRound(modelMessage))
+          keysById.set(envelope.id, messageKey(matchingMessage));
       }
     },
-    deliver(flight, later) {
-      const label = labelOf(flight);
-      const [message, ...others] = copiesOf(label).reverse();
+    deliver(modelMessage, laterUses) {
+      const label = messageKey(modelMessage);
+      const [message, ...otherCopies] = copiesOf(label).reverse();
       if (message === undefined)
         throw new Error(`The model checker sent a message that the simulator did not send: ${label}`);
-      if (others.length === 0 && later.find((use) => labelOf(use.flight) === label)?.arrives) {
-        labels.set(applyManualCommand(world, 'duplicate', { message }).firstSent, label);
+      if (otherCopies.length === 0 && laterUses.find((use) => messageKey(use.flight) === label)?.arrives) {
+        keysById.set(applyManualCommand(world, 'duplicate', { message }).firstSent, label);
       }
       return applyManualCommand(world, 'deliver', { message });
     },
-    dropNeedless(later) {
-      const needed = later.filter(({ arrives }) => arrives).map(({ flight }) => labelOf(flight));
+    dropUnneeded(laterUses) {
+      const neededLabels = laterUses
+        .filter(({ arrives }) => arrives)
+        .map(({ flight: modelMessage }) => messageKey(modelMessage));
       for (const { id } of world.held.toReversed()) {
-        const index = needed.indexOf(labels.get(id) ?? '');
-        if (index >= 0) needed.splice(index, 1);
+        const index = neededLabels.indexOf(keysById.get(id) ?? '');
+        if (index >= 0) neededLabels.splice(index, 1);
         else applyManualCommand(world, 'drop', { message: id });
       }
     },

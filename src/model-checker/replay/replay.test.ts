@@ -22,26 +22,26 @@ import { runFrom } from '../problems.ts';
 import { replayFromStart } from '../testing/queries.ts';
 
 function randomWorld(seed: number, random: RandomSource): World {
-  const unsafe = seed % 2 === 0 ? [MUTANT_IDS[random(MUTANT_IDS.length - 1)]!] : [];
+  const brokenRules = seed % 2 === 0 ? [MUTANT_IDS[random(MUTANT_IDS.length - 1)]!] : [];
   const { run } = (seed % 5 === 0 ? simulateClientRun : simulateFaultRun)(seed, {
     steps: 12,
     servers: 1 + random(4),
-    unsafe,
+    unsafe: brokenRules,
   });
   const world = createWorld(run);
-  for (let events = random(500); events > 0 && world.violations.length === 0; events--) takeEvent(world);
+  for (let eventsLeft = random(500); eventsLeft > 0 && world.violations.length === 0; eventsLeft--) takeEvent(world);
   return world;
 }
 
 /** Returns a random walk. It favors requests, because otherwise leaders would rarely make progress. */
 function randomWalk(space: StateSpace<unknown>, random: RandomSource): readonly ModelStep<SafetyGhost>[] {
   const run: ModelStep<SafetyGhost>[] = [];
-  for (let state = space.first; run.length < 40 && !run.at(-1)?.after.ghost.broken.length;) {
-    const all = successors(space, state).filter(({ step }) => step.after !== step.before);
-    const kinds = [...new Set(all.map(({ step }) => step.choice.do))];
+  for (let state = space.first; run.length < 40 && !run.at(-1)?.after.ghost.violatedProperties.length;) {
+    const possibleSteps = successors(space, state).filter(({ step }) => step.after !== step.before);
+    const kinds = [...new Set(possibleSteps.map(({ step }) => step.choice.do))];
     if (kinds.length === 0) break;
     const kind = random(1) === 0 && kinds.includes('request') ? 'request' : kinds[random(kinds.length - 1)];
-    const candidates = all.filter(({ step }) => step.choice.do === kind);
+    const candidates = possibleSteps.filter(({ step }) => step.choice.do === kind);
     const next = candidates[random(candidates.length - 1)]!;
     run.push(next.step as ModelStep<SafetyGhost>);
     state = next.state;
@@ -54,31 +54,31 @@ test.each(Array.from({ length: cases(30) }, (_, i) => i + 1))(
   (seed) => {
     const random = createRandomSource(seed);
     const world = randomWorld(seed, random);
-    const before = stateHash(world);
-    const prepared = prepareWorld(world);
-    const extras = {
+    const hashBefore = stateHash(world);
+    const preparedWorld = prepareWorld(world);
+    const extraBounds = {
       flights: random(2),
       snapshots: random(2),
       changes: random(2),
       transfers: random(1),
       reads: random(1),
     };
-    const bounds = { steps: Infinity, term: Infinity, writes: 5, crashes: 3, ...extras };
+    const bounds = { steps: Infinity, term: Infinity, writes: 5, crashes: 3, ...extraBounds };
     const properties = CHECKS.map(({ id }) => id);
     const readMode = (['any', 'readIndex', 'follower'] as const)[random(2)]!;
     const target = {
-      observer: safetyObserver(prepared.world, properties),
+      observer: safetyObserver(preparedWorld.world, properties),
       goal: {},
       seesCrashes: random(1) === 0,
       readMode,
     };
-    const run = randomWalk(new StateSpace(modelFromWorld(prepared.world, bounds, target)), random);
+    const run = randomWalk(new StateSpace(modelFromWorld(preparedWorld.world, bounds, target)), random);
 
     // `replaySteps` compares the server's state in the model and the simulator after every event.
-    const violations = toArray(replayFromStart(replaySteps(prepared, run)).violations);
-    const broken = properties.filter((id) => violations.some(({ check }) => check === id));
-    expect((run.at(-1)?.after.ghost ?? target.observer.initial).broken).toEqual(broken);
-    expect(stateHash(world)).toBe(before);
+    const violations = toArray(replayFromStart(replaySteps(preparedWorld, run)).violations);
+    const violatedProperties = properties.filter((id) => violations.some(({ check }) => check === id));
+    expect((run.at(-1)?.after.ghost ?? target.observer.initial).violatedProperties).toEqual(violatedProperties);
+    expect(stateHash(world)).toBe(hashBefore);
   },
 );
 

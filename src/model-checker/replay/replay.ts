@@ -17,52 +17,56 @@ import type { WitnessRun, WitnessStep } from '../types.ts';
 
 export interface FinalMessages {
   /** The messages that must still be in flight at the end. */
-  readonly kept?: readonly ModelMessage[];
+  readonly keptMessages?: readonly ModelMessage[];
   /**
    * Whether to drop all other messages. By default, messages from the last step stay in flight, so that the run ends
    * with its key event.
    */
-  readonly only?: boolean;
+  readonly dropsOthers?: boolean;
 }
 
 export function replaySteps(
   prepared: PreparedWorld,
   run: readonly ModelStep[],
-  { kept = [], only = false }: FinalMessages = {},
+  { keptMessages = [], dropsOthers = false }: FinalMessages = {},
 ): WitnessRun {
   const world = forkWorld(prepared.world);
   const messageMap = createMessageMap(world);
   /** For each remaining event, the messages that it delivers or sends. */
   const uses = run.flatMap((step) => step.events.map((event) => usesOf(event, step, world.options)));
-  uses.push(kept.map((flight) => ({ flight, arrives: true })));
-  if (run.length > 0) messageMap.dropNeedless(uses.flat());
-  const prepare = world.run.commands.slice(prepared.commandsBefore);
+  uses.push(keptMessages.map((modelMessage) => ({ flight: modelMessage, arrives: true })));
+  if (run.length > 0) messageMap.dropUnneeded(uses.flat());
+  const setupCommands = world.run.commands.slice(prepared.commandsBefore);
   const start = momentIn(world);
   const events: SimEvent[][] = [];
   const steps = run.map((step): WitnessStep => {
-    const first = world.nextCommand;
+    const firstCommandIndex = world.nextCommand;
     events.push(
       step.events.flatMap((event) => {
         uses.shift();
         return isRedundantHeartbeat(event, step, messageMap) ? [] : playEvent(world, messageMap, event, uses.flat());
       }),
     );
-    if (only || step !== run.at(-1)) messageMap.dropNeedless(uses.flat());
-    return { ...describeStep(step, world.options), commands: world.run.commands.slice(first), end: momentIn(world) };
+    if (dropsOthers || step !== run.at(-1)) messageMap.dropUnneeded(uses.flat());
+    return {
+      ...describeStep(step, world.options),
+      commands: world.run.commands.slice(firstCommandIndex),
+      end: momentIn(world),
+    };
   });
-  return { run: world.run, prepare, start, steps, decisive: findDecisiveStep(events) };
+  return { run: world.run, prepare: setupCommands, start, steps, decisive: findDecisiveStep(events) };
 }
 
 const momentIn = ({ events, now }: World): Moment => ({ events, now });
 
 function usesOf({ input, before }: ModelEvent, { choice }: ModelStep, options: Options): MessageUse[] {
   if (input === HEARTBEAT && 'flight' in choice) return [{ flight: choice.flight, arrives: false }];
-  const { server, sent } = stepServer(before.server, input, options);
-  const certain = sent
-    .filter((flight) => !isRepeatedByHeartbeat(flight, server))
-    .map((flight) => ({ flight, arrives: false }));
-  if (input.type !== 'message') return certain;
-  return [{ flight: { from: input.from, to: server.id, message: input.message }, arrives: true }, ...certain];
+  const { server, sent: sentMessages } = stepServer(before.server, input, options);
+  const guaranteedSends = sentMessages
+    .filter((modelMessage) => !isRepeatedByHeartbeat(modelMessage, server))
+    .map((modelMessage) => ({ flight: modelMessage, arrives: false }));
+  if (input.type !== 'message') return guaranteedSends;
+  return [{ flight: { from: input.from, to: server.id, message: input.message }, arrives: true }, ...guaranteedSends];
 }
 
 /** Whether the event is a heartbeat that would only resend a request that is already in flight. */
@@ -70,22 +74,28 @@ const isRedundantHeartbeat = (
   { input, before, after }: ModelEvent,
   { choice }: ModelStep,
   messageMap: MessageMap,
-): boolean => input === HEARTBEAT && before === after && 'flight' in choice && messageMap.holds(choice.flight);
+): boolean => input === HEARTBEAT && before === after && 'flight' in choice && messageMap.hasInFlight(choice.flight);
 
-function playEvent(world: World, messageMap: MessageMap, event: ModelEvent, later: readonly MessageUse[]): SimEvent {
+function playEvent(
+  world: World,
+  messageMap: MessageMap,
+  event: ModelEvent,
+  laterUses: readonly MessageUse[],
+): SimEvent {
   const { input, before, after } = event;
-  const { sent, clientResponses } = stepServer(before.server, input, world.options);
-  const played = commandFor(world, messageMap, event, later);
-  messageMap.note(played, sent);
-  const [found, simulated] = [after.server, nodeOf(world, after.server.id).server].map(summarize);
-  if (found !== simulated)
-    throw new Error(`The model checker reached ${found}, but the simulator reached ${simulated}.`);
-  const reads = clientResponses.some(({ answer }) => answer.status === 'read');
+  const { sent: sentMessages, clientResponses } = stepServer(before.server, input, world.options);
+  const simEvent = commandFor(world, messageMap, event, laterUses);
+  messageMap.recordSent(simEvent, sentMessages);
+  const [modelSummary, simulatorSummary] = [after.server, nodeOf(world, after.server.id).server].map(summarize);
+  if (modelSummary !== simulatorSummary)
+    throw new Error(`The model checker reached ${modelSummary}, but the simulator reached ${simulatorSummary}.`);
+  const servesRead = clientResponses.some(({ answer }) => answer.status === 'read');
   for (const { id, sentBy, body } of world.held.slice()) {
-    const status = sentBy === played.id && body.type === 'ClientAnswer' ? body.answer.status : null;
-    if (status === 'applied' || (status === 'read' && reads)) applyManualCommand(world, 'deliver', { message: id });
+    const status = sentBy === simEvent.id && body.type === 'ClientAnswer' ? body.answer.status : null;
+    if (status === 'applied' || (status === 'read' && servesRead))
+      applyManualCommand(world, 'deliver', { message: id });
   }
-  return played;
+  return simEvent;
 }
 
 const summarize = ({
@@ -100,7 +110,7 @@ function commandFor(
   world: World,
   messageMap: MessageMap,
   { input, before }: ModelEvent,
-  later: readonly MessageUse[],
+  laterUses: readonly MessageUse[],
 ): SimEvent {
   const server = before.server.id;
   const sendClientRequest = (name: 'write' | 'read', args: CommandArgs) =>
@@ -109,7 +119,7 @@ function commandFor(
     });
   switch (input.type) {
     case 'message':
-      return messageMap.deliver({ from: input.from, to: server, message: input.message }, later);
+      return messageMap.deliver({ from: input.from, to: server, message: input.message }, laterUses);
     case 'timeout': {
       if (input.timer !== 'election') return applyManualCommand(world, input.timer, { server });
       const checksQuorum = before.server.volatile.role.name === 'leader' && world.options.checkQuorum === true;
@@ -145,6 +155,8 @@ function commandFor(
 const VALUES = [...'123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'];
 
 function freshValue(world: World): string {
-  const written = new Set(clientHistory(world).recorded.map((operation) => operation.op === 'put' && operation.value));
-  return VALUES.find((value) => !written.has(value)) ?? PLACEHOLDER_WRITE.value;
+  const writtenValues = new Set(
+    clientHistory(world).recorded.map((operation) => operation.op === 'put' && operation.value),
+  );
+  return VALUES.find((value) => !writtenValues.has(value)) ?? PLACEHOLDER_WRITE.value;
 }

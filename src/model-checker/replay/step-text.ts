@@ -69,28 +69,30 @@ function describeExchange(
   [arrival, replyEvent]: readonly ModelEvent[],
   options: Options,
 ): string {
-  const { flight } = choice;
+  const { flight: modelMessage } = choice;
   const effect = replyEvent && effectOf(replyEvent, options);
-  const end = `${effect ? `, so S${flight.from} ${effect}` : ''}${FATE_SUFFIXES[choice.answer]}`;
-  const name = shortMessageName(messageInfo(flight));
-  const delayedName = `${choice.do === 'duplicate' ? 'a duplicate of ' : ''}${name} (${contentOf(flight)})`;
-  return `S${flight.to} ${describeReception(arrival!, choice.do === 'request' ? null : delayedName, flight, options)}${end}`;
+  const replyClause = `${effect ? `, so S${modelMessage.from} ${effect}` : ''}${FATE_SUFFIXES[choice.answer]}`;
+  const name = shortMessageName(messageInfo(modelMessage));
+  const delayedName = `${choice.do === 'duplicate' ? 'a duplicate of ' : ''}${name} (${contentOf(modelMessage)})`;
+  return `S${modelMessage.to} ${describeReception(arrival!, choice.do === 'request' ? null : delayedName, modelMessage, options)}${replyClause}`;
 }
 
 /** Describes what the receiver does. `delayedName` names the message if it was delayed, and is otherwise null. */
 function describeReception(
   arrival: ModelEvent,
   delayedName: string | null,
-  flight: ModelMessage,
+  modelMessage: ModelMessage,
   options: Options,
 ): string {
   const { before, input } = arrival;
-  const reply = stepServer(before.server, input, options).sent.find((sent) => isResponseTo(sent, input))?.message;
+  const reply = stepServer(before.server, input, options).sent.find((sentMessage) =>
+    isResponseTo(sentMessage, input),
+  )?.message;
   const effect = effectOf(arrival, options);
-  const name = delayedName ?? shortMessageName(messageInfo(flight));
+  const name = delayedName ?? shortMessageName(messageInfo(modelMessage));
   if (reply !== undefined && 'voteGranted' in reply && reply.voteGranted) {
-    const votes = `${reply.type === 'PreVoteResponse' ? 'grants a pre-vote to' : 'votes for'} S${flight.from}`;
-    return delayedName === null ? votes : `receives ${delayedName} and ${votes}`;
+    const voteText = `${reply.type === 'PreVoteResponse' ? 'grants a pre-vote to' : 'votes for'} S${modelMessage.from}`;
+    return delayedName === null ? voteText : `receives ${delayedName} and ${voteText}`;
   }
   const rejects = reply !== undefined && ('voteGranted' in reply || ('success' in reply && !reply.success));
   return `${rejects ? 'rejects' : 'receives'} ${name}${effect ? ` and ${effect}` : ''}`;

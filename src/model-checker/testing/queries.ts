@@ -14,9 +14,9 @@ export function checkQuery(
   query: ModelCheckQuery,
   bounds: Partial<ModelCheckBounds> = {},
 ): ModelCheckProgress {
-  const opened = startModelCheck(world, query, { ...defaultBoundsFor(world, query), ...bounds });
-  if (!opened.ok) throw new Error(opened.problem);
-  return opened.search.advance(Infinity);
+  const startResult = startModelCheck(world, query, { ...defaultBoundsFor(world, query), ...bounds });
+  if (!startResult.ok) throw new Error(startResult.problem);
+  return startResult.search.advance(Infinity);
 }
 
 export function findRun(world: World, query: ModelCheckQuery, bounds: Partial<ModelCheckBounds> = {}): WitnessRun {

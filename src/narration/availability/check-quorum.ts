@@ -22,20 +22,28 @@ export const CHECK_QUORUM_SENTENCES = {
     ),
 } satisfies Partial<SentenceWriters>;
 
-const INCLUDING = ', including itself';
-const EXCLUDING = ', not counting itself';
+const INCLUDING_ITSELF = ', including itself';
+const EXCLUDING_ITSELF = ', not counting itself';
 
-const hasHeard = (me: ServerId, heard: number): RichText =>
-  say`${S(me)} has recently heard from ${pluralize(heard, 'server', 'servers')}`;
+const heardFromText = (me: ServerId, heardCount: number): RichText =>
+  say`${S(me)} has recently heard from ${pluralize(heardCount, 'server', 'servers')}`;
 
 /** Describes the quorum count of a leader that counts itself. */
-const hasHeardWithSelf = (me: ServerId, heard: number): RichText =>
-  heard === 1 ? say`${S(me)} can count only 1 active server (itself)` : say`${hasHeard(me, heard)}${INCLUDING}`;
+const heardWithSelfText = (me: ServerId, heardCount: number): RichText =>
+  heardCount === 1
+    ? say`${S(me)} can count only 1 active server (itself)`
+    : say`${heardFromText(me, heardCount)}${INCLUDING_ITSELF}`;
 
-/** Describes the quorum count. `without` is set if the leader is no longer a voter and doesn't count itself (MC-9). */
-function describeContact(me: ServerId, { heard, group, without }: HappeningOf<'checksQuorum' | 'resigns'>): RichText {
-  if (group === undefined && !without) return hasHeardWithSelf(me, heard);
-  return say`${hasHeard(me, heard)}${inConfiguration(group)}${without ? EXCLUDING : INCLUDING}`;
+/**
+ * Describes how many servers the leader has heard from. `excludesSelf` is set if the leader is no longer a voter
+ * (MC-9).
+ */
+function describeContact(
+  me: ServerId,
+  { heard: heardCount, group: configurationLabel, without: excludesSelf }: HappeningOf<'checksQuorum' | 'resigns'>,
+): RichText {
+  if (configurationLabel === undefined && !excludesSelf) return heardWithSelfText(me, heardCount);
+  return say`${heardFromText(me, heardCount)}${inConfiguration(configurationLabel)}${excludesSelf ? EXCLUDING_ITSELF : INCLUDING_ITSELF}`;
 }
 
 export const CHECK_QUORUM_RULE_TEXT: RuleNarrations = {
@@ -43,42 +51,42 @@ export const CHECK_QUORUM_RULE_TEXT: RuleNarrations = {
     acted: [
       ...template(
         ['heard', 'needed', 'outgoing'],
-        (me, heard, needed) =>
-          say`${hasHeard(me, heard)} in the new configuration, where it needs ${needed}, and from a majority of the old one, so it remains the leader.`,
+        (me, heardCount, majority) =>
+          say`${heardFromText(me, heardCount)} in the new configuration, where it needs ${majority}, and from a majority of the old one, so it remains the leader.`,
       ),
       ...template(
         ['heard', 'needed', 'without'],
-        (me, heard, needed) =>
-          say`${hasHeard(me, heard)}${EXCLUDING}, and a majority requires ${needed}, so it remains the leader.`,
+        (me, heardCount, majority) =>
+          say`${heardFromText(me, heardCount)}${EXCLUDING_ITSELF}, and a majority requires ${majority}, so it remains the leader.`,
       ),
       ...template(
         ['heard', 'needed'],
-        (me, heard, needed) =>
-          say`${hasHeardWithSelf(me, heard)}, and a majority requires ${needed}, so it remains the leader.`,
+        (me, heardCount, majority) =>
+          say`${heardWithSelfText(me, heardCount)}, and a majority requires ${majority}, so it remains the leader.`,
       ),
     ],
     refused: [
       ...template(
         ['heard', 'needed', 'outgoing'],
-        (me, heard, needed, outgoing) =>
-          say`${hasHeard(me, heard)}${inConfiguration(oldOrNewLabel(outgoing))} but needs ${needed}, so it steps down.`,
+        (me, heardCount, majority, isOldConfiguration) =>
+          say`${heardFromText(me, heardCount)}${inConfiguration(oldOrNewLabel(isOldConfiguration))} but needs ${majority}, so it steps down.`,
       ),
       ...template(
         ['heard', 'needed', 'without'],
-        (me, heard, needed) =>
-          say`${hasHeard(me, heard)}${EXCLUDING}, but a majority requires ${needed}, so it steps down.`,
+        (me, heardCount, majority) =>
+          say`${heardFromText(me, heardCount)}${EXCLUDING_ITSELF}, but a majority requires ${majority}, so it steps down.`,
       ),
       ...template(
         ['heard', 'needed'],
-        (me, heard, needed) =>
-          say`${hasHeardWithSelf(me, heard)}, but a majority requires ${needed}, so it steps down.`,
+        (me, heardCount, majority) =>
+          say`${heardWithSelfText(me, heardCount)}, but a majority requires ${majority}, so it steps down.`,
       ),
     ],
     broken: template(
       ['heard', 'of'],
-      (me, heard, voters) =>
-        say`${S(me)} can count only ${heard} of ${voters} servers as active, but it remains the leader. ${ruleIsOff('leadsUnheard')}`,
+      (me, heardCount, voterCount) =>
+        say`${S(me)} can count only ${heardCount} of ${voterCount} servers as active, but it remains the leader. ${ruleIsOff('leadsUnheard')}`,
     ),
-    decides: ['checksQuorum'],
+    decidedHappenings: ['checksQuorum'],
   },
 };

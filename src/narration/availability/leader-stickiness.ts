@@ -15,21 +15,21 @@ export const STICKINESS_SENTENCES = {
         ? say`${S(me)} does not vote yet, because a leader may still hold a lease that depends on ${S(me)}.`
         : say`${whyNoOtherLeader(me, leader)}, so leader stickiness applies.`,
     ),
-  losesLeaderContact: ({ leader, waited, rule }, me, { isForced }) =>
+  losesLeaderContact: ({ leader, waited: waitTime, rule }, me, { isForced }) =>
     leader === 0
       ? solidMarkSentence(
           rule,
           say`${S(me)} is free to vote again`,
           isForced
             ? minimumTimeoutExpired(me)
-            : say`${S(me)} has waited ${formatSpan(waited)} in case a leader still held a lease.`,
+            : say`${S(me)} has waited ${formatSpan(waitTime)} in case a leader still held a lease.`,
         )
       : solidMarkSentence(
           rule,
           say`${S(me)} is free to vote for a new leader`,
           isForced
             ? minimumTimeoutExpired(me)
-            : say`${S(me)} has not heard from ${S(leader)} for ${formatSpan(waited)}.`,
+            : say`${S(me)} has not heard from ${S(leader)} for ${formatSpan(waitTime)}.`,
         ),
 } satisfies Partial<SentenceWriters>;
 
@@ -66,6 +66,6 @@ export const STICKINESS_RULE_TEXT: RuleNarrations = {
       (me, candidate, leader) =>
         say`${leader === 0 ? 'A leader' : S(leader)} sent TimeoutNow to ${S(candidate)}, but ${S(me)} ignores ${S(candidate)}'s RequestVote. ${ruleIsOff('ignoresSuccessor')}`,
     ),
-    decides: ['ignoresCandidate'],
+    decidedHappenings: ['ignoresCandidate'],
   },
 };

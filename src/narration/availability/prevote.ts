@@ -16,8 +16,8 @@ import { hollowMarkSentence, type Sentence, type SentenceWriters, solidMarkSente
 import { LEADER_SILENT, whyNoOtherLeader } from './leader-stickiness.ts';
 
 export const PREVOTE_SENTENCES = {
-  startsPreVote: ({ term, waited, was }, me, { isForced }) => {
-    const time = formatSpan(waited);
+  startsPreVote: ({ term, waited: waitTime, was: previousRole }, me, { isForced }) => {
+    const time = formatSpan(waitTime);
     const timedReasons = {
       follower: say`${S(me)} timed out after ${time} without hearing from a current leader, and it needs a majority of pre-votes to start an election.`,
       preCandidate: say`${S(me)} did not get a majority of pre-votes within ${time}.`,
@@ -28,8 +28,8 @@ export const PREVOTE_SENTENCES = {
       preCandidate: say`${S(me)} timed out before getting a majority of pre-votes.`,
       candidate: say`${S(me)} timed out before winning the election for term ${T(term - 1)}.`,
     };
-    const reasons = isForced || waited === 0 ? untimedReasons : timedReasons;
-    return solidMarkSentence('PV-1', say`${S(me)} sends PreVote requests for term ${T(term)}`, reasons[was]);
+    const reasons = isForced || waitTime === 0 ? untimedReasons : timedReasons;
+    return solidMarkSentence('PV-1', say`${S(me)} sends PreVote requests for term ${T(term)}`, reasons[previousRole]);
   },
   wouldVote: ({ candidate }, me) =>
     solidMarkSentence(
@@ -43,13 +43,13 @@ export const PREVOTE_SENTENCES = {
       say`${S(me)} rejects ${S(rejection.candidate)}'s PreVote request`,
       reasonFor(rejection, rejection.candidate),
     ),
-  countsPreVote: ({ from, granted, votes, needed, group }, me) =>
-    (granted ? solidMarkSentence : hollowMarkSentence)(
+  countsPreVote: ({ from, granted: isGranted, votes, needed: votesNeeded, group: configurationLabel }, me) =>
+    (isGranted ? solidMarkSentence : hollowMarkSentence)(
       'PV-4',
-      say`${S(me)} ${granted ? 'receives' : 'does not get'} ${S(from)}'s pre-vote`,
-      votes < needed
-        ? say`${S(me)} ${granted ? 'has' : 'still has'} ${tally(votes, needed, 'pre-vote')}${inConfiguration(group)}.`
-        : say`${S(me)} has ${group === undefined ? tally(votes, needed, 'pre-vote') : 'a majority of pre-votes in both configurations'}, so it starts an election.`,
+      say`${S(me)} ${isGranted ? 'receives' : 'does not get'} ${S(from)}'s pre-vote`,
+      votes < votesNeeded
+        ? say`${S(me)} ${isGranted ? 'has' : 'still has'} ${tally(votes, votesNeeded, 'pre-vote')}${inConfiguration(configurationLabel)}.`
+        : say`${S(me)} has ${configurationLabel === undefined ? tally(votes, votesNeeded, 'pre-vote') : 'a majority of pre-votes in both configurations'}, so it starts an election.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
@@ -98,13 +98,13 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
       ),
       ...ALREADY_VOTED_REASON,
     ],
-    rejectedAfter: [...LEADER_CONTACT, 'votes', 'adoptsTerm', 'startsElection'],
+    rejectionCauses: [...LEADER_CONTACT, 'votes', 'adoptsTerm', 'startsElection'],
     broken: template(
       ['candidateId', 'votedFor', 'term'],
       (me, candidate, votedFor, term) =>
         say`${S(me)} has already voted for ${serverOrItself(me, votedFor)} in term ${T(term)}, but it grants ${S(candidate)} a pre-vote. ${ruleIsOff('votesTwice')}`,
     ),
-    decides: ['wouldVote'],
+    decidedHappenings: ['wouldVote'],
   },
   'PV-3': {
     broken: template(
@@ -112,30 +112,31 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
       (me, candidate, requestedTerm, term) =>
         say`${S(candidate)}'s PreVote request is for term ${T(requestedTerm)}, but ${S(me)}'s reply carries term ${T(term)}. ${ruleIsOff('preVoteNamesOwnTerm')}`,
     ),
-    decides: ['wouldVote'],
+    decidedHappenings: ['wouldVote'],
   },
   'PV-4': {
     acted: [
       ...template(
         ['votes', 'needed', 'outgoing'],
-        (me, votes, needed) =>
-          say`${S(me)} has ${tally(votes, needed, 'pre-vote')} in the new configuration, as well as a majority of the old one, so it starts an election.`,
+        (me, votes, votesNeeded) =>
+          say`${S(me)} has ${tally(votes, votesNeeded, 'pre-vote')} in the new configuration, as well as a majority of the old one, so it starts an election.`,
       ),
       ...template(
         ['votes', 'needed'],
-        (me, votes, needed) => say`${S(me)} has ${tally(votes, needed, 'pre-vote')}, so it starts an election.`,
+        (me, votes, votesNeeded) =>
+          say`${S(me)} has ${tally(votes, votesNeeded, 'pre-vote')}, so it starts an election.`,
       ),
     ],
     refused: [
       ...template(
         ['votes', 'needed', 'outgoing'],
-        (me, votes, needed, outgoing) =>
-          say`${S(me)} has ${tally(votes, needed, 'pre-vote')}${inConfiguration(oldOrNewLabel(outgoing))}, so it does not start an election yet.`,
+        (me, votes, votesNeeded, isOldConfiguration) =>
+          say`${S(me)} has ${tally(votes, votesNeeded, 'pre-vote')}${inConfiguration(oldOrNewLabel(isOldConfiguration))}, so it does not start an election yet.`,
       ),
       ...template(
         ['votes', 'needed'],
-        (me, votes, needed) =>
-          say`${S(me)} has ${tally(votes, needed, 'pre-vote')}, so it does not start an election yet.`,
+        (me, votes, votesNeeded) =>
+          say`${S(me)} has ${tally(votes, votesNeeded, 'pre-vote')}, so it does not start an election yet.`,
       ),
     ],
     broken: [
@@ -146,11 +147,11 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
       ),
       ...template(
         ['votes', 'of'],
-        (me, votes, voters) =>
-          say`${S(me)} has only ${votes} of ${voters} pre-votes, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
+        (me, votes, voterCount) =>
+          say`${S(me)} has only ${votes} of ${voterCount} pre-votes, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
       ),
     ],
-    decides: ['wouldVote', 'deniesPreVote', 'startsElection'],
+    decidedHappenings: ['wouldVote', 'deniesPreVote', 'startsElection'],
   },
 };
 

@@ -8,33 +8,33 @@ import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type Sentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const TRANSFER_SENTENCES = {
-  transfersLeadership: ({ to }, me) =>
+  transfersLeadership: ({ to: target }, me) =>
     solidMarkSentence(
       'LT-1',
-      say`${S(me)} starts transferring leadership to ${S(to)}`,
+      say`${S(me)} starts transferring leadership to ${S(target)}`,
       say`${S(me)} does not accept client commands during the transfer.`,
     ),
-  sendsTimeoutNow: ({ to }, me) =>
+  sendsTimeoutNow: ({ to: target }, me) =>
     solidMarkSentence(
       'LT-3',
-      say`${S(me)} sends TimeoutNow to ${S(to)}`,
-      say`${S(to)} has every entry in ${S(me)}'s log, so it is ready to start an election.`,
+      say`${S(me)} sends TimeoutNow to ${S(target)}`,
+      say`${S(target)} has every entry in ${S(me)}'s log, so it is ready to start an election.`,
     ),
-  abortsTransfer: ({ to }, me) =>
-    solidMarkSentence('LT-4', say`${S(me)} aborts the leadership transfer`, transferTimedOut(me, to)),
+  abortsTransfer: ({ to: target }, me) =>
+    solidMarkSentence('LT-4', say`${S(me)} aborts the leadership transfer`, transferTimeoutText(me, target)),
 } satisfies Partial<SentenceWriters>;
 
-const transferTimedOut = (me: ServerId, to: ServerId): RichText =>
-  say`${S(to)} did not take over in time, so ${S(me)} accepts client commands again.`;
+const transferTimeoutText = (me: ServerId, target: ServerId): RichText =>
+  say`${S(target)} did not take over in time, so ${S(me)} accepts client commands again.`;
 
-const isTransferring = (me: ServerId, to: ServerId): RichText =>
-  say`${S(me)} is transferring leadership to ${S(to)}, so it does not accept client commands.`;
+const transferInProgressText = (me: ServerId, target: ServerId): RichText =>
+  say`${S(me)} is transferring leadership to ${S(target)}, so it does not accept client commands.`;
 
 export const electionAfterTransfer = (me: ServerId, term: Term, leader: ServerId): Sentence =>
   solidMarkSentence('LT-3', startsTerm(me, term), say`${S(me)} received TimeoutNow from ${S(leader)}.`);
 
 export const rejectionDuringTransfer = (headline: RichText, me: ServerId, target: ServerId): Sentence =>
-  hollowMarkSentence('LT-1', headline, isTransferring(me, target));
+  hollowMarkSentence('LT-1', headline, transferInProgressText(me, target));
 
 /** The text for a membership change that is waiting for a leadership transfer to end. */
 export const TRANSFER_CHANGE_WAIT = {
@@ -49,30 +49,30 @@ export const TRANSFER_CHANGE_WAIT = {
 
 export const TRANSFER_RULE_TEXT: RuleNarrations = {
   'LT-1': {
-    acted: template(['transferee'], isTransferring),
+    acted: template(['transferee'], transferInProgressText),
     refused: [
-      ...template(['transferee', 'leaderId'], (me, to, leader) =>
+      ...template(['transferee', 'leaderId'], (me, target, leader) =>
         leader === 0
-          ? say`${S(me)} is not the leader, so it cannot transfer leadership to ${S(to)}.`
+          ? say`${S(me)} is not the leader, so it cannot transfer leadership to ${S(target)}.`
           : leader === me
-            ? say`${S(me)} does not start a new leadership transfer to ${S(to)}.`
-            : say`${S(me)} cannot transfer leadership to ${S(to)}, because ${S(leader)} is the leader.`,
+            ? say`${S(me)} does not start a new leadership transfer to ${S(target)}.`
+            : say`${S(me)} cannot transfer leadership to ${S(target)}, because ${S(leader)} is the leader.`,
       ),
-      ...template(['transferee'], isTransferring),
+      ...template(['transferee'], transferInProgressText),
     ],
   },
   'LT-2': {
-    acted: template(['transferee', 'matchIndex'], (me, to, match) =>
-      match === 0
-        ? say`${S(me)}'s log is empty, so ${S(to)} is already up to date and can take over.`
-        : say`${S(to)} has acknowledged entry ${match}, the last entry in ${S(me)}'s log, so ${S(to)} can take over.`,
+    acted: template(['transferee', 'matchIndex'], (me, target, matchIndex) =>
+      matchIndex === 0
+        ? say`${S(me)}'s log is empty, so ${S(target)} is already up to date and can take over.`
+        : say`${S(target)} has acknowledged entry ${matchIndex}, the last entry in ${S(me)}'s log, so ${S(target)} can take over.`,
     ),
   },
   'LT-3': {
     acted: [
       ...template(
         ['transferee'],
-        (me, to) => say`${S(me)} sends TimeoutNow so that ${S(to)} starts an election immediately.`,
+        (me, target) => say`${S(me)} sends TimeoutNow so that ${S(target)} starts an election immediately.`,
       ),
       ...template(
         ['leaderId'],
@@ -91,10 +91,10 @@ export const TRANSFER_RULE_TEXT: RuleNarrations = {
     acted: [
       ...template(
         ['transferee', 'successor'],
-        (me, to, newTarget) =>
-          say`${S(me)} aborts the leadership transfer to ${S(to)}, because ${S(newTarget)} is the new target.`,
+        (me, target, newTarget) =>
+          say`${S(me)} aborts the leadership transfer to ${S(target)}, because ${S(newTarget)} is the new target.`,
       ),
-      ...template(['transferee'], transferTimedOut),
+      ...template(['transferee'], transferTimeoutText),
     ],
   },
 };

@@ -24,9 +24,9 @@ export const CLIENT_SENTENCES = {
     solidMarkSentence('', say`C${client} sends ${commandName(command)} to ${S(to)}`, [
       attempt <= 1 ? 'The client now waits for a response.' : attemptText(attempt),
     ]),
-  clientReads: ({ client, to, key, way, attempt }) =>
+  clientReads: ({ client, to, key, way: readMode, attempt }) =>
     solidMarkSentence('', say`C${client} sends ${S(to)} a request to read ${key}`, [
-      attempt <= 1 ? `The read mode is “${readModeOf(way).label}”.` : attemptText(attempt),
+      attempt <= 1 ? `The read mode is “${readModeOf(readMode).label}”.` : attemptText(attempt),
     ]),
   clientRegisters: ({ client, to, command }) =>
     solidMarkSentence(
@@ -40,11 +40,11 @@ export const CLIENT_SENTENCES = {
       say`C${client} queues ${commandName(command)}`,
       say`The client is still waiting for its session to open.`,
     ),
-  clientRetries: ({ client, to, command, waited, as }) =>
+  clientRetries: ({ client, to, command, waited: waitTime, as: retryKind }) =>
     solidMarkSentence(
       '',
       say`C${client} resends ${commandName(command)} to ${S(to)}`,
-      say`${waited === 0 ? 'The leader stepped down without returning a result' : `The client received no response within ${formatSpan(waited)}`}. ${RETRY_NOTES[as]}`,
+      say`${waitTime === 0 ? 'The leader stepped down without returning a result' : `The client received no response within ${formatSpan(waitTime)}`}. ${RETRY_NOTES[retryKind]}`,
     ),
   clientHears: ({ client, from, answer }) => {
     switch (answer) {
@@ -100,8 +100,10 @@ export const CLIENT_SENTENCES = {
       expired: `The client's session has expired, ${outcome === 'unknown' ? 'and an earlier attempt may have been' : 'so the command was not'} executed.`,
       none: 'The client could not open a session for the command.',
     };
-    const [what, why] = outcomes[outcome];
-    return solidMarkSentence('', say`C${client} ${what}`, [session === undefined ? why : sessionReasons[session]]);
+    const [outcomeText, reason] = outcomes[outcome];
+    return solidMarkSentence('', say`C${client} ${outcomeText}`, [
+      session === undefined ? reason : sessionReasons[session],
+    ]);
   },
   clientSees: ({ client, from, key, value, index }) =>
     solidMarkSentence(

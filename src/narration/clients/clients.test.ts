@@ -1,4 +1,5 @@
-// The exact explanations for the standard examples of reads, leases and sessions.
+// The exact explanations for the standard examples of reads, leases and sessions. In a script, a bare number lets that
+// many milliseconds pass.
 import { describe, expect, test } from 'vitest';
 import { MUTANT_IDS, type MutantId, MUTANTS } from '../../raft/mutants/index.ts';
 import { RULES } from '../../raft/catalog/index.ts';
@@ -24,13 +25,13 @@ import { plainText } from '../core/parts.ts';
 import { sentenceOf, spokenSentence } from '../events/event-sentence.ts';
 import { explanationTitle, causalChainText } from '../explanations/causal-chain.ts';
 
-const on = (option: OptionId): ScriptStep => ['setOption', { option, state: 'on' }];
+const enableOption = (option: OptionId): ScriptStep => ['setOption', { option, state: 'on' }];
 const onServer = (
   name: 'crash' | 'restart' | 'pause' | 'stall' | 'resume' | 'timeout' | 'compact',
   server: number,
 ): ScriptStep => [name, { server }];
-const LEASES: readonly ScriptStep[] = [['setReads', { way: 'lease' }], 100];
-const RESTART: readonly ScriptStep[] = [...LEASES, onServer('crash', 2), onServer('restart', 2)];
+const ENABLE_LEASES: readonly ScriptStep[] = [['setReads', { way: 'lease' }], 100];
+const RESTART_VOTER: readonly ScriptStep[] = [...ENABLE_LEASES, onServer('crash', 2), onServer('restart', 2)];
 /** S2 has just been elected and receives a read before its no-op entry is committed. */
 const NEW_LEADER: readonly ScriptStep[] = [
   changeSetting('jitter', 0),
@@ -70,9 +71,9 @@ describe('the explanation of a read', () => {
     ['readIndex', 1, "A majority has confirmed S1's leadership since the read arrived."],
     ['lease', 1, "S1's lease is still valid according to its own clock, so it does not contact any other server."],
     ['follower', 2, 'S2 has applied its log through the readIndex that the leader provided.'],
-  ] as const)('in mode %s leads back to the write whose value was read', (way, server, reason) => {
+  ] as const)('in mode %s leads back to the write whose value was read', (readMode, server, reason) => {
     const { title, missing, story } = explainToText(
-      scriptedHistory([...LEASES, set('7', 1, 2), 150, get(way, server), 70]),
+      scriptedHistory([...ENABLE_LEASES, set('7', 1, 2), 150, get(readMode, server), 70]),
     );
     expect([title, missing]).toEqual(['C1 receives a response saying that x is 7', []]);
     expect(story).toMatch(/^C2 sends x=7 to S1.*\nS1 appends x=7 as entry 2: .* accepts C2's request/m);
@@ -86,26 +87,31 @@ describe('the explanation of a read', () => {
   });
 
   describe('says why a waiting lease read has no lease', () => {
-    const isolated: readonly ScriptStep[] = [ISOLATE_LEADER, get('lease', 1), 30];
-    const off = (option: OptionId): ScriptStep => ['setOption', { option, state: 'off' }];
+    const readAtIsolatedLeader: readonly ScriptStep[] = [ISOLATE_LEADER, get('lease', 1), 30];
+    const disableOption = (option: OptionId): ScriptStep => ['setOption', { option, state: 'off' }];
     test.each<[string, readonly ScriptStep[]]>([
-      ['Leader leases are turned off.', isolated],
-      ['A lease needs leader stickiness, which is turned off.', [...LEASES, off('stickiness'), ...isolated]],
+      ['Leader leases are turned off.', readAtIsolatedLeader],
+      [
+        'A lease needs leader stickiness, which is turned off.',
+        [...ENABLE_LEASES, disableOption('stickiness'), ...readAtIsolatedLeader],
+      ],
       [
         "S1's lease expired before a majority renewed it.",
-        [...LEASES, off('checkQuorum'), ISOLATE_LEADER, 400, get('lease', 1), 30],
+        [...ENABLE_LEASES, disableOption('checkQuorum'), ISOLATE_LEADER, 400, get('lease', 1), 30],
       ],
       [
         'S1 has no lease yet, because a majority has not acknowledged a new round of heartbeats.',
-        [ISOLATE_LEADER, ...LEASES, get('lease', 1), 30],
+        [ISOLATE_LEADER, ...ENABLE_LEASES, get('lease', 1), 30],
       ],
     ])('%s', (reason, steps) => {
       expect(explainToText(scriptedHistory(steps)).missing).toContain(reason);
     });
 
     test('includes the TimeoutNow that ended the lease, even after the transfer was aborted', () => {
-      const aborted: readonly ScriptStep[] = [['transfer', { server: 1, to: 2 }], onServer('crash', 2), 1000];
-      const { missing, story } = explainToText(scriptedHistory([...LEASES, ...aborted, ...isolated]));
+      const abortedTransfer: readonly ScriptStep[] = [['transfer', { server: 1, to: 2 }], onServer('crash', 2), 1000];
+      const { missing, story } = explainToText(
+        scriptedHistory([...ENABLE_LEASES, ...abortedTransfer, ...readAtIsolatedLeader]),
+      );
       expect(missing).toContain('S1 sent TimeoutNow, so it has no lease for the rest of this term.');
       expect(story).toMatch(/^You ask S1 to transfer leadership to S2/);
     });
@@ -131,9 +137,9 @@ describe('the explanation of a read', () => {
   });
 
   test('traces a stale lease read to the leader’s slow clock', () => {
-    const slow: ScriptStep = ['drift', { server: 1, rate: 10 }];
+    const slowClock: ScriptStep = ['drift', { server: 1, rate: 10 }];
     const { missing, story } = explainToText(
-      scriptedHistory([...LEASES, ISOLATE_LEADER, slow, 450, set('2', 3, 2), 70, get('lease', 1), 30]),
+      scriptedHistory([...ENABLE_LEASES, ISOLATE_LEADER, slowClock, 450, set('2', 3, 2), 70, get('lease', 1), 30]),
     );
     expect(missing.at(-1)).toMatch(/^S\d was elected while S1 still considered its lease valid\.$/);
     expect(story).toMatch(/S1 now holds a lease until.*clock to run at 10%/s);
@@ -158,7 +164,7 @@ describe('the explanation of a read', () => {
     ['a stalled server', [onServer('stall', 1), get('readIndex', 1), 20], /^S1 is paused/],
     [
       'entries',
-      [on('monotonicReads'), ['cut', { a: 1, b: 2 }], set('1', 1), 45, get('any', 2), 15],
+      [enableOption('monotonicReads'), ['cut', { a: 1, b: 2 }], set('1', 1), 45, get('any', 2), 15],
       /^S2 must first apply its log through entry 2\..* 2: unreachable from S1$/,
     ],
   ])('says that the read is waiting for %s', (_, steps, reason) => {
@@ -168,7 +174,9 @@ describe('the explanation of a read', () => {
   });
 
   test('lists the result of the read as the first difference between two branches', () => {
-    const [a, b] = (['leader', 'readIndex'] as const).map((way) => scriptedHistory(readAtOldLeader(way)).world);
+    const [a, b] = (['leader', 'readIndex'] as const).map(
+      (readMode) => scriptedHistory(readAtOldLeader(readMode)).world,
+    );
     expect(diffWorlds(a!, b!)[0]).toEqual({ what: 'answers', servers: [], a: 'C1 get x: 1', b: 'C1 get x: pending' });
   });
 });
@@ -181,14 +189,14 @@ describe('the explanation of a write', () => {
   });
 
   test('traces a duplicate that a session detects to the first attempt', () => {
-    expect(explainToText(scriptedHistory([on('sessions'), ...INCREMENT_AGAIN])).story).toMatch(
+    expect(explainToText(scriptedHistory([enableOption('sessions'), ...INCREMENT_AGAIN])).story).toMatch(
       /S1 appends x\+1 as entry 4.*same sequence number.*S1 does not execute x\+1 again: entry 5 is a duplicate/s,
     );
   });
 
   test('says when the write is queued until the session of an earlier write opens', () => {
     const twoWrites = [
-      on('sessions'),
+      enableOption('sessions'),
       changeSetting('clientTimeout', 100_000),
       onServer('stall', 2),
       set('1', 1),
@@ -204,7 +212,7 @@ describe('the explanation of a write', () => {
 
   test('traces a rejected write to the expiration of its session', () => {
     const history = scriptedHistory([
-      on('sessions'),
+      enableOption('sessions'),
       changeSetting('mostSessions', 1),
       set('1', 1),
       90,
@@ -219,7 +227,7 @@ describe('the explanation of a write', () => {
   });
 });
 
-const startsElection = ({ fired }: SimEvent) => fired.some(({ rule }) => rule === 'EL-1');
+const startsElection = ({ fired: ruleFirings }: SimEvent) => ruleFirings.some(({ rule }) => rule === 'EL-1');
 test.each<[ScriptStep, (event: SimEvent) => boolean, string]>([
   [onServer('stall', 1), startsElection, 'You stall S1. S1 stops sending messages.'],
   [['drift', { server: 1, rate: 10 }], startsElection, '10% of normal speed. S1’s messages now arrive later.'],
@@ -239,7 +247,7 @@ test.each<[ScriptStep, (event: SimEvent) => boolean, string]>([
 });
 
 test('a restarted voter is described as waiting out a possible lease, although it knows of no leader', () => {
-  const history = scriptedHistory([['cut', { a: 1, b: 2 }], ...RESTART, onServer('timeout', 3), 160]);
+  const history = scriptedHistory([['cut', { a: 1, b: 2 }], ...RESTART_VOTER, onServer('timeout', 3), 160]);
   expect(eventsOf(history)).toContain(
     "S2 ignores S3's RequestVote: S2 does not vote yet, because a leader may still hold a lease that depends on S2.",
   );
@@ -249,10 +257,10 @@ test('a restarted voter is described as waiting out a possible lease, although i
 });
 
 describe('client rules that are turned off', () => {
-  const RUNS: readonly (readonly [MutantId, readonly ScriptStep[], string])[] = [
+  const CASES: readonly (readonly [MutantId, readonly ScriptStep[], string])[] = [
     [
       'executesRepeats',
-      [on('sessions'), set('1', 1), 90],
+      [enableOption('sessions'), set('1', 1), 90],
       'S1 leaves the session ID (2) and the sequence number (1) out of the log entry.',
     ],
     ['readsBeforeCommit', NEW_LEADER, 'S2 relies on a commitIndex that has not reached an entry from term 2.'],
@@ -263,19 +271,19 @@ describe('client rules that are turned off', () => {
     ],
     [
       'leasesWithoutLoyalty',
-      [on('leases'), 100],
+      [enableOption('leases'), 100],
       'S1 relies on a lease, although its followers do not use leader stickiness.',
     ],
-    ['votesAfterRestart', RESTART, "S2 can vote immediately, although a leader's lease may still depend on it."],
+    ['votesAfterRestart', RESTART_VOTER, "S2 can vote immediately, although a leader's lease may still depend on it."],
   ];
 
   test('each have a test case', () => {
-    expect(RUNS.map(([id]) => id)).toEqual(
+    expect(CASES.map(([id]) => id)).toEqual(
       MUTANT_IDS.filter((id) => RULES[MUTANTS[id].rule].box === 'Clients and reads'),
     );
   });
 
-  test.each(RUNS)('%s is mentioned only when it is off', (id, steps, text) => {
+  test.each(CASES)('%s is mentioned only when it is off', (id, steps, text) => {
     expect(eventsOf(scriptedHistory([ruleOff(id), ...steps])).join(' ')).toContain(
       `${text} The ${MUTANTS[id].short} is turned off.`,
     );

@@ -8,9 +8,9 @@ import { formatDue } from '../core/numbers.ts';
 import { type RichText, S, say } from '../core/parts.ts';
 import { commandName } from '../core/phrases.ts';
 
-/** Says when a message in flight will arrive. `left` is the time until then, or Infinity if the message is held. */
-export const arrivalText = (message: string | RichText, left: Micros): RichText =>
-  left === Infinity ? say`${message} is held` : say`${message} arrives ${formatDue(left)}`;
+/** Says when a message in flight will arrive. `timeLeft` is Infinity if the message is held. */
+export const arrivalText = (message: string | RichText, timeLeft: Micros): RichText =>
+  timeLeft === Infinity ? say`${message} is held` : say`${message} arrives ${formatDue(timeLeft)}`;
 
 function waitText(wait: OperationWait, now: Micros): RichText {
   const server = S(wait.server);
@@ -49,9 +49,13 @@ function waitText(wait: OperationWait, now: Micros): RichText {
   }
 }
 
-function whyBehind(server: ServerId, newLeader: ServerId, { by }: StaleReadDiagnosis['answer']): readonly RichText[] {
+function whyBehind(
+  server: ServerId,
+  newLeader: ServerId,
+  { by: readMode }: StaleReadDiagnosis['answer'],
+): readonly RichText[] {
   if (newLeader === 0) return [];
-  return by === 'lease'
+  return readMode === 'lease'
     ? [say`${S(newLeader)} was elected while ${S(server)} still considered its lease valid.`]
     : [say`${S(server)} had not learned that ${S(newLeader)} was elected in a later term.`];
 }
@@ -61,21 +65,30 @@ export const CLIENT_EXPLANATION_TEXT = {
   noResponse: ({ client, command }: PendingOperationDiagnosis): RichText =>
     say`C${client} has not received a response to ${commandName(command)} yet`,
   whyNoResponse: (
-    { client, asked: contacted, registers, wait, noLease, until }: PendingOperationDiagnosis,
+    {
+      client,
+      asked: contactedServer,
+      registers: needsSession,
+      wait,
+      noLease: noLeaseReason,
+      until: timeoutAt,
+    }: PendingOperationDiagnosis,
     now: Micros,
   ): readonly RichText[] => [
-    ...(registers ? [say`C${client} must first open a session.`] : []),
-    ...(wait.server === contacted ? [] : [say`${S(contacted)} has sent a ReadIndex request to ${S(wait.server)}.`]),
-    ...(noLease === undefined ? [] : [noLeaseText(contacted, noLease)]),
-    waitText(wait, now),
-    ...(until === Infinity || ('at' in wait && wait.at < until)
+    ...(needsSession ? [say`C${client} must first open a session.`] : []),
+    ...(wait.server === contactedServer
       ? []
-      : [say`The client will time out ${formatDue(until - now)}.`]),
+      : [say`${S(contactedServer)} has sent a ReadIndex request to ${S(wait.server)}.`]),
+    ...(noLeaseReason === undefined ? [] : [noLeaseText(contactedServer, noLeaseReason)]),
+    waitText(wait, now),
+    ...(timeoutAt === Infinity || ('at' in wait && wait.at < timeoutAt)
+      ? []
+      : [say`The client will time out ${formatDue(timeoutAt - now)}.`]),
   ],
   stale: ({ answer: { client, key } }: StaleReadDiagnosis): RichText => say`C${client}'s read of ${key} is stale`,
-  whyStale: ({ server, answer, newer, newLeader }: StaleReadDiagnosis): readonly RichText[] => [
-    say`Before this read began, C${newer.client} knew from its own ${newer.isRead ? 'read' : 'write'} that ${valueText(answer.key, newer.value)}.`,
-    say`The newer value reflects the log through entry ${newer.index}, but ${S(server)} had ${answer.index === 0 ? 'not applied any entries' : `applied its log only through entry ${answer.index}`}.`,
+  whyStale: ({ server, answer, newer: newerResult, newLeader }: StaleReadDiagnosis): readonly RichText[] => [
+    say`Before this read began, C${newerResult.client} knew from its own ${newerResult.isRead ? 'read' : 'write'} that ${valueText(answer.key, newerResult.value)}.`,
+    say`The newer value reflects the log through entry ${newerResult.index}, but ${S(server)} had ${answer.index === 0 ? 'not applied any entries' : `applied its log only through entry ${answer.index}`}.`,
     ...whyBehind(server, newLeader, answer),
   ],
 };

@@ -6,13 +6,13 @@ import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 import { noLeaseText } from './no-lease.ts';
 
-const time = (at: number): string => `${formatClock(at)} s`;
+const clockText = (at: number): string => `${formatClock(at)} s`;
 
 export const LEASE_SENTENCES = {
-  renewsLease: ({ round, until }, me) =>
+  renewsLease: ({ round, until: leaseExpiry }, me) =>
     solidMarkSentence(
       'LL-1',
-      say`${S(me)} now holds a lease until ${time(until)} on its own clock`,
+      say`${S(me)} now holds a lease until ${clockText(leaseExpiry)} on its own clock`,
       say`A majority has acknowledged heartbeat round ${round}.`,
     ),
   honorsLease: (_, me) =>
@@ -23,21 +23,21 @@ export const LEASE_SENTENCES = {
     ),
 } satisfies Partial<SentenceWriters>;
 
-const FALLS_BACK = 'The read falls back to ReadIndex.';
+const FALLBACK_TEXT = 'The read falls back to ReadIndex.';
 
 export const LEASE_RULE_TEXT: RuleNarrations = {
   'LL-1': {
     acted: template(
       ['round', 'leaseUntil'],
-      (me, round, until) =>
-        say`A majority has acknowledged heartbeat round ${round}. The lease is measured from the start of that round, so it lasts until ${time(until)} on ${S(me)}'s clock.`,
+      (me, round, leaseExpiry) =>
+        say`A majority has acknowledged heartbeat round ${round}. The lease is measured from the start of that round, so it lasts until ${clockText(leaseExpiry)} on ${S(me)}'s clock.`,
     ),
     refused: [
-      ...template(['sentTimeoutNow'], (me) => say`${noLeaseText(me, 'sentTimeoutNow')} ${FALLS_BACK}`),
-      ...template(['now', 'leaseUntil'], (me, now, until) =>
-        until === 0
-          ? say`${noLeaseText(me, 'notConfirmed')} ${FALLS_BACK}`
-          : say`${S(me)}'s clock shows ${time(now)}, and its lease expired at ${time(until)}. ${FALLS_BACK}`,
+      ...template(['sentTimeoutNow'], (me) => say`${noLeaseText(me, 'sentTimeoutNow')} ${FALLBACK_TEXT}`),
+      ...template(['now', 'leaseUntil'], (me, now, leaseExpiry) =>
+        leaseExpiry === 0
+          ? say`${noLeaseText(me, 'notConfirmed')} ${FALLBACK_TEXT}`
+          : say`${S(me)}'s clock shows ${clockText(now)}, and its lease expired at ${clockText(leaseExpiry)}. ${FALLBACK_TEXT}`,
       ),
     ],
   },
@@ -49,7 +49,8 @@ export const LEASE_RULE_TEXT: RuleNarrations = {
     ),
     refused: template(
       ['leases'],
-      (me, leases) => say`${noLeaseText(me, leases === 0 ? 'leasesOff' : 'stickinessOff')} ${FALLS_BACK}`,
+      (me, leasesEnabled) =>
+        say`${noLeaseText(me, leasesEnabled === 0 ? 'leasesOff' : 'stickinessOff')} ${FALLBACK_TEXT}`,
     ),
     broken: [
       ...template(
@@ -63,18 +64,18 @@ export const LEASE_RULE_TEXT: RuleNarrations = {
           say`${S(me)} relies on a lease, although its followers do not use leader stickiness. ${ruleIsOff('leasesWithoutLoyalty')}`,
       ),
     ],
-    decides: ['commanded', 'answersRead', 'renewsLease'],
+    decidedHappenings: ['commanded', 'answersRead', 'renewsLease'],
   },
   'LL-3': {
     acted: template(
       ['now', 'leaseUntil'],
-      (me, now, until) =>
-        say`${S(me)}'s clock shows ${time(now)} and its lease lasts until ${time(until)}, so ${S(me)} serves the read without contacting any other server.`,
+      (me, now, leaseExpiry) =>
+        say`${S(me)}'s clock shows ${clockText(now)} and its lease lasts until ${clockText(leaseExpiry)}, so ${S(me)} serves the read without contacting any other server.`,
     ),
     refused: template(
       ['currentTerm'],
       (me, term) =>
-        say`${S(me)} cannot use a lease until its commitIndex reaches an entry from term ${T(term)}. ${FALLS_BACK}`,
+        say`${S(me)} cannot use a lease until its commitIndex reaches an entry from term ${T(term)}. ${FALLBACK_TEXT}`,
     ),
   },
   'LT-5': {

@@ -30,21 +30,26 @@ describe.each(SEEDS)('the run with seed %i', (seed) => {
   const rows = events.map((event) => describeEvent(event));
 
   test('every event has well-formed text, and no rule is reported as off', () => {
-    expect(rows.filter(({ happenings, fired }) => happenings.length === 0 || fired.some(({ off }) => off))).toEqual([]);
+    expect(
+      rows.filter(
+        ({ happenings, fired: ruleFirings }) =>
+          happenings.length === 0 || ruleFirings.some(({ off: isRuleOff }) => isRuleOff),
+      ),
+    ).toEqual([]);
     const texts = rows.flatMap((row) => [
       ...sentencesOf(row).map((sentence) => spokenSentence(sentence)),
-      ...row.fired.map((fired) => ruleSentence(fired, row)),
+      ...row.fired.map((firing) => ruleSentence(firing, row)),
     ]);
     expect(malformedTextsIn(texts)).toEqual([]);
   });
 
   test('the text of a response names the right client and result', () => {
-    const done = toArray(history.end.clients.closed).filter(({ outcome }) => outcome === 'done');
-    expect(done.length).toBeGreaterThan(0);
-    for (const { client, way, result, remark, answeredBy } of done) {
+    const completedOperations = toArray(history.end.clients.closed).filter(({ outcome }) => outcome === 'done');
+    expect(completedOperations.length).toBeGreaterThan(0);
+    for (const { client, way: readMode, result, remark, answeredBy } of completedOperations) {
       if (!isSentImmediately(events[answeredBy]!)) continue;
       const expected =
-        way === null
+        readMode === null
           ? { what: 'answersClient', result }
           : { what: 'answersRead', value: remark === 'noValue' ? null : result };
       expect(rows[answeredBy]!.happenings).toContainEqual(expect.objectContaining({ client, ...expected }));
@@ -61,8 +66,8 @@ describe.each(SEEDS)('the run with seed %i', (seed) => {
   });
 
   test('every client event has an explanation, and only an unsafe read is called stale', () => {
-    for (const { id, marks, served } of events) {
-      if ((marks & (EventMark.client | EventMark.refusal)) === 0 && served.length === 0) continue;
+    for (const { id, marks, served: servedRequests } of events) {
+      if ((marks & (EventMark.client | EventMark.refusal)) === 0 && servedRequests.length === 0) continue;
       const { causes, diagnosis, now } = explain(history, { about: 'event', event: id });
       const texts = [
         ...causalChainText(causes).map(({ text }) => text),
@@ -80,9 +85,9 @@ describe.each(SEEDS)('the run with seed %i', (seed) => {
  * Returns when a response to the request reaches its client if the user does nothing, or Infinity if none arrives by
  * `until`.
  */
-function responseArrivalTime({ world }: History, request: number, until: number): number {
-  const future = forkWorld(world);
-  for (let event = takeEvent(future); event !== null && event.at <= until; event = takeEvent(future)) {
+function responseArrivalTime({ world }: History, request: number, deadline: number): number {
+  const futureWorld = forkWorld(world);
+  for (let event = takeEvent(futureWorld); event !== null && event.at <= deadline; event = takeEvent(futureWorld)) {
     const { body } = event.envelope ?? {};
     if (event.lost === null && body?.type === 'ClientAnswer' && body.request === request) return event.at;
   }
@@ -97,11 +102,11 @@ test('a response that is said to be in flight arrives on time, and one that is s
       if (diagnosis?.kind !== 'noAnswer') throw new Error(`Operation ${id} waits without a reason.`);
       const { sentences, lines } = absenceText(diagnosis, now);
       expect(malformedTextsIn([...sentences, ...lines.map(({ text }) => text)])).toEqual([]);
-      const { wait, until } = diagnosis;
+      const { wait, until: deadline } = diagnosis;
       seenWaits.add(wait.for);
       if (wait.for === 'answer') expect(responseArrivalTime(history, request, wait.at)).toBe(wait.at);
       if (['lost', 'cut', 'crashed'].includes(wait.for))
-        expect(responseArrivalTime(history, request, until)).toBe(Infinity);
+        expect(responseArrivalTime(history, request, deadline)).toBe(Infinity);
     }
   };
   for (const seed of SEEDS) randomClientHistory(seed, watch);

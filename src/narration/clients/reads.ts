@@ -9,7 +9,7 @@ import { valueText } from './client.ts';
 import { noLeaseText } from './no-lease.ts';
 import { notLeaderReasonText } from './requests.ts';
 
-const confirmed = (me: ServerId): RichText =>
+const leadershipConfirmedText = (me: ServerId): RichText =>
   say`A majority has confirmed ${S(me)}'s leadership since the read arrived.`;
 
 /** The rule to cite for each way of serving a read. No rule allows the two kinds of local read. */
@@ -24,56 +24,56 @@ const READ_RULES = {
 } as const;
 
 export const READ_SENTENCES = {
-  answersRead: ({ client, key, value, index, by }, me) => {
-    const why = {
+  answersRead: ({ client, key, value, index, by: readMode }, me) => {
+    const reasons = {
       any: say`${S(me)} reads its own state machine without contacting any other server.`,
       leader: say`${S(me)} believes that it is the leader and does not check with any other server.`,
       log: say`${S(me)} has just applied entry ${index}, which contains the read.`,
-      readIndex: confirmed(me),
+      readIndex: leadershipConfirmedText(me),
       lease: say`${S(me)}'s lease is still valid according to its own clock, so it does not contact any other server.`,
       follower: say`${S(me)} has applied its log through the readIndex that the leader provided.`,
       applying: say`${S(me)} has now applied its log through entry ${index}, which is far enough for this read.`,
     };
     return solidMarkSentence(
-      READ_RULES[by],
+      READ_RULES[readMode],
       say`${S(me)} responds to C${client} that ${valueText(key, value)}`,
-      why[by],
+      reasons[readMode],
     );
   },
-  rejectsRead: ({ client, leader, because }, me) => {
-    const why = {
+  rejectsRead: ({ client, leader, because: cause }, me) => {
+    const reasons = {
       notLeader: notLeaderReasonText(me, leader),
       noReadIndex: say`${S(me)} could not get a readIndex for this read.`,
       tooMany: say`${S(me)} has too many pending reads, and this read is the oldest.`,
     };
-    return hollowMarkSentence('CL-1', clientRedirectText(me, client, leader), why[because]);
+    return hollowMarkSentence('CL-1', clientRedirectText(me, client, leader), reasons[cause]);
   },
-  holdsRead: ({ client, follower, leader, waitsFor, readIndex, round, noLease }, me) => {
+  holdsRead: ({ client, follower, leader, waitsFor, readIndex, round, noLease: noLeaseReason }, me) => {
     if (waitsFor === 'leader')
       return solidMarkSentence(
         'RI-5',
         say`${S(me)} sends a ReadIndex request to ${S(leader)}`,
         say`C${client}'s read must reflect every committed write.`,
       );
-    const whose = follower !== 0 ? say`${S(follower)}'s` : client === 0 ? 'a pending' : `C${client}'s`;
-    const why = {
+    const possessive = follower !== 0 ? say`${S(follower)}'s` : client === 0 ? 'a pending' : `C${client}'s`;
+    const reasons = {
       commit: say`${S(me)}'s commitIndex has not reached an entry from its current term.`,
-      round: say`${noLease === null ? '' : say`${noLeaseText(me, noLease)} `}A majority must first acknowledge heartbeat round ${round}.`,
+      round: say`${noLeaseReason === null ? '' : say`${noLeaseText(me, noLeaseReason)} `}A majority must first acknowledge heartbeat round ${round}.`,
       apply: say`${S(me)} must first apply its log through entry ${readIndex}${client === 0 ? '' : ', which the client has already seen'}.`,
     };
-    const headline = say`${S(me)} cannot serve ${whose} read yet`;
-    if (waitsFor === 'round') return solidMarkSentence('RI-2', headline, why.round);
-    if (waitsFor === 'commit') return hollowMarkSentence('RI-1', headline, why.commit);
+    const headline = say`${S(me)} cannot serve ${possessive} read yet`;
+    if (waitsFor === 'round') return solidMarkSentence('RI-2', headline, reasons.round);
+    if (waitsFor === 'commit') return hollowMarkSentence('RI-1', headline, reasons.commit);
     // A read that has just arrived waits for entries only if its client has already seen them (monotonic reads).
-    return hollowMarkSentence(client === 0 ? 'RI-4' : 'RI-6', headline, why.apply);
+    return hollowMarkSentence(client === 0 ? 'RI-4' : 'RI-6', headline, reasons.apply);
   },
-  countsRound: ({ from, round, lacking, isOld }, me) =>
+  countsRound: ({ from, round, lacking: missingReplies, isOld: isFromEarlierRound }, me) =>
     hollowMarkSentence(
       'RI-3',
       say`${S(me)} receives a reply from ${S(from)} but cannot serve the pending read yet`,
-      isOld
+      isFromEarlierRound
         ? say`The reply is for a request sent before heartbeat round ${round}, so it does not count.`
-        : say`Heartbeat round ${round} needs at least ${lacking} more ${plural(lacking, 'reply', 'replies')}.`,
+        : say`Heartbeat round ${round} needs at least ${missingReplies} more ${plural(missingReplies, 'reply', 'replies')}.`,
     ),
   answersFollower: ({ follower, readIndex }, me) =>
     readIndex === null
@@ -82,7 +82,11 @@ export const READ_SENTENCES = {
           say`${S(me)} rejects ${S(follower)}'s ReadIndex request`,
           say`${S(me)} cannot confirm that it is the leader of the term in which ${S(follower)} sent the request.`,
         )
-      : solidMarkSentence('RI-3', say`${S(me)} sends readIndex ${readIndex} to ${S(follower)}`, confirmed(me)),
+      : solidMarkSentence(
+          'RI-3',
+          say`${S(me)} sends readIndex ${readIndex} to ${S(follower)}`,
+          leadershipConfirmedText(me),
+        ),
 } satisfies Partial<SentenceWriters>;
 
 export const READ_RULE_TEXT: RuleNarrations = {
@@ -104,7 +108,7 @@ export const READ_RULE_TEXT: RuleNarrations = {
       (me, term) =>
         say`${S(me)} relies on a commitIndex that has not reached an entry from term ${T(term)}. ${ruleIsOff('readsBeforeCommit')}`,
     ),
-    decides: ['holdsRead', 'answersRead', 'answersFollower'],
+    decidedHappenings: ['holdsRead', 'answersRead', 'answersFollower'],
   },
   'RI-2': {
     acted: template(
@@ -116,26 +120,26 @@ export const READ_RULE_TEXT: RuleNarrations = {
   'RI-3': {
     acted: template(
       ['round', 'heard', 'needed'],
-      (me, round, heard, needed) =>
-        say`Heartbeat round ${round} is confirmed by ${pluralize(heard, 'voter', 'voters')}, and a majority requires ${needed}, so ${S(me)} was still the leader when the read arrived.`,
+      (me, round, heardCount, majority) =>
+        say`Heartbeat round ${round} is confirmed by ${pluralize(heardCount, 'voter', 'voters')}, and a majority requires ${majority}, so ${S(me)} was still the leader when the read arrived.`,
     ),
     broken: template(
       ['needed'],
-      (me, needed) =>
-        say`${S(me)} does not wait for a majority (${pluralize(needed, 'server', 'servers')}) to confirm that it is still the leader. ${ruleIsOff('readsUnconfirmed')}`,
+      (me, majority) =>
+        say`${S(me)} does not wait for a majority (${pluralize(majority, 'server', 'servers')}) to confirm that it is still the leader. ${ruleIsOff('readsUnconfirmed')}`,
     ),
-    decides: ['answersRead', 'answersFollower'],
+    decidedHappenings: ['answersRead', 'answersFollower'],
   },
   'RI-4': {
     acted: template(
       ['readIndex', 'lastApplied'],
-      (me, index, last) =>
-        say`The readIndex is ${index} and ${S(me)}'s lastApplied is ${last}, so ${S(me)} serves the read.`,
+      (me, index, lastApplied) =>
+        say`The readIndex is ${index} and ${S(me)}'s lastApplied is ${lastApplied}, so ${S(me)} serves the read.`,
     ),
     refused: template(
       ['readIndex', 'lastApplied'],
-      (me, index, last) =>
-        say`The readIndex is ${index}, but ${S(me)}'s lastApplied is only ${last}, so the read must wait.`,
+      (me, index, lastApplied) =>
+        say`The readIndex is ${index}, but ${S(me)}'s lastApplied is only ${lastApplied}, so the read must wait.`,
     ),
   },
   'RI-5': {
@@ -154,8 +158,8 @@ export const READ_RULE_TEXT: RuleNarrations = {
   'RI-6': {
     refused: template(
       ['seen', 'lastApplied'],
-      (me, seen, last) =>
-        say`The client has already seen entry ${seen}, but ${S(me)}'s lastApplied is only ${last}, so the read must wait.`,
+      (me, seenIndex, lastApplied) =>
+        say`The client has already seen entry ${seenIndex}, but ${S(me)}'s lastApplied is only ${lastApplied}, so the read must wait.`,
     ),
   },
 };

@@ -43,8 +43,8 @@ export const REQUEST_SENTENCES = {
       ],
       expired: [`${commandName(command)} was rejected`, 'can no longer tell whether the command is a duplicate'],
     } as const;
-    const [response, why] = responses[status];
-    return solidMarkSentence('LR-2', say`${S(me)} responds to C${client} that ${response}`, say`${S(me)} ${why}.`);
+    const [response, reason] = responses[status];
+    return solidMarkSentence('LR-2', say`${S(me)} responds to C${client} that ${response}`, say`${S(me)} ${reason}.`);
   },
 } satisfies Partial<SentenceWriters>;
 
@@ -63,8 +63,8 @@ export const REQUEST_RULE_TEXT: RuleNarrations = {
   'LR-2': {
     acted: template(
       ['index', 'lastApplied'],
-      (me, index, applied) =>
-        say`${S(me)} has applied its log through entry ${applied}, so it responds to the client that is waiting for entry ${index}.`,
+      (me, index, lastApplied) =>
+        say`${S(me)} has applied its log through entry ${lastApplied}, so it responds to the client that is waiting for entry ${index}.`,
     ),
   },
   'AE-9': {

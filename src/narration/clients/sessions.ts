@@ -15,7 +15,7 @@ export const SESSION_SENTENCES = {
       say`The session table is full, and session ${session} is the least recently used.`,
     ),
   skipsCommand: ({ index, command, session, rule }, me) => {
-    const why = {
+    const reasons = {
       'CL-3': `Entry ${index} is a duplicate of an earlier command in session ${session}.`,
       'CL-4': `Session ${session} has expired, so the state machine cannot tell whether entry ${index} is a duplicate.`,
       'CL-7': `The client in session ${session} is no longer waiting for the command in entry ${index}.`,
@@ -23,57 +23,57 @@ export const SESSION_SENTENCES = {
     return hollowMarkSentence(
       rule,
       say`${S(me)} does not execute ${commandName(command)}${rule === 'CL-3' ? ' again' : ''}`,
-      [why[rule]],
+      [reasons[rule]],
     );
   },
 } satisfies Partial<SentenceWriters>;
 
-const SERIAL = ['clientId', 'sequenceNum'] as const;
+const SESSION_FACTS = ['clientId', 'sequenceNum'] as const;
 
 export const SESSION_RULE_TEXT: RuleNarrations = {
   'CL-2': {
     acted: template(
       ['clientId'],
-      (me, id) => say`Entry ${id} registers a new client, so ${S(me)} opens session ${id}.`,
+      (me, sessionId) => say`Entry ${sessionId} registers a new client, so ${S(me)} opens session ${sessionId}.`,
     ),
   },
   'CL-3': {
     acted: template(
-      SERIAL,
-      (me, id, number) =>
-        say`Sequence number ${number} is new in session ${id}, so ${S(me)} executes the command and saves the response.`,
+      SESSION_FACTS,
+      (me, sessionId, sequenceNumber) =>
+        say`Sequence number ${sequenceNumber} is new in session ${sessionId}, so ${S(me)} executes the command and saves the response.`,
     ),
     refused: template(
-      SERIAL,
-      (me, id, number) =>
-        say`Session ${id} already has a saved response for sequence number ${number}, so ${S(me)} does not execute the command again.`,
+      SESSION_FACTS,
+      (me, sessionId, sequenceNumber) =>
+        say`Session ${sessionId} already has a saved response for sequence number ${sequenceNumber}, so ${S(me)} does not execute the command again.`,
     ),
     broken: template(
-      SERIAL,
-      (me, id, number) =>
-        say`${S(me)} leaves the session ID (${id}) and the sequence number (${number}) out of the log entry. ${ruleIsOff('executesRepeats')}`,
+      SESSION_FACTS,
+      (me, sessionId, sequenceNumber) =>
+        say`${S(me)} leaves the session ID (${sessionId}) and the sequence number (${sequenceNumber}) out of the log entry. ${ruleIsOff('executesRepeats')}`,
     ),
-    decides: ['appendsCommand'],
+    decidedHappenings: ['appendsCommand'],
   },
   'CL-4': {
     refused: template(
-      SERIAL,
-      (me, id, number) =>
-        say`Session ${id} has expired and its saved responses are gone, so ${S(me)} does not execute the command with sequence number ${number}.`,
+      SESSION_FACTS,
+      (me, sessionId, sequenceNumber) =>
+        say`Session ${sessionId} has expired and its saved responses are gone, so ${S(me)} does not execute the command with sequence number ${sequenceNumber}.`,
     ),
   },
   'CL-5': {
     acted: template(
       ['clientId', 'most'],
-      (me, id, most) =>
-        say`${S(me)} keeps at most ${pluralize(most, 'session', 'sessions')}, so it expires session ${id}, the least recently used one.`,
+      (me, sessionId, maxSessions) =>
+        say`${S(me)} keeps at most ${pluralize(maxSessions, 'session', 'sessions')}, so it expires session ${sessionId}, the least recently used one.`,
     ),
   },
   'CL-7': {
     refused: template(
-      SERIAL,
-      (me, id, number) =>
-        say`The client in session ${id} is no longer waiting for the command with sequence number ${number}, so ${S(me)} does not execute it.`,
+      SESSION_FACTS,
+      (me, sessionId, sequenceNumber) =>
+        say`The client in session ${sessionId} is no longer waiting for the command with sequence number ${sequenceNumber}, so ${S(me)} does not execute it.`,
     ),
   },
 };

@@ -4,20 +4,20 @@ import type { Micros } from '../../sim/state/types.ts';
 /**
  * Formats a time as seconds with three decimals: '1.288'. It rounds down, so that the clock never shows a future time.
  */
-export function formatClock(at: Micros): string {
-  const millis = Math.floor(at / 1000);
+export function formatClock(time: Micros): string {
+  const millis = Math.floor(time / 1000);
   return `${Math.floor(millis / 1000)}.${String(millis % 1000).padStart(3, '0')}`;
 }
 
 /** Formats a duration: '7.3 ms' below ten milliseconds, '176 ms' below a second, and otherwise '1.288 s'. */
-export function formatSpan(span: Micros): string {
-  if (span >= 999_500) return `${formatClock(span + 500)} s`;
-  if (span >= 10_000 || span % 1000 === 0) return `${Math.round(span / 1000)} ms`;
-  return `${(Math.round(span / 100) / 10).toFixed(1)} ms`;
+export function formatSpan(duration: Micros): string {
+  if (duration >= 999_500) return `${formatClock(duration + 500)} s`;
+  if (duration >= 10_000 || duration % 1000 === 0) return `${Math.round(duration / 1000)} ms`;
+  return `${(Math.round(duration / 100) / 10).toFixed(1)} ms`;
 }
 
 /** Says when something is due: 'in 5 ms', or 'now' if the wait would round to zero. */
-export const formatDue = (left: Micros): string => (left < 50 ? 'now' : `in ${formatSpan(left)}`);
+export const formatDue = (timeLeft: Micros): string => (timeLeft < 50 ? 'now' : `in ${formatSpan(timeLeft)}`);
 
 /** Adds thousands separators: '1,204'. */
 export const formatCount = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ',');

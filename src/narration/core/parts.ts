@@ -12,8 +12,8 @@ export function say(texts: TemplateStringsArray, ...values: readonly (TextPart |
   const parts: TextPart[] = [];
   const add = (part: TextPart): void => {
     if (part === '') return;
-    const last = parts.at(-1);
-    if (typeof part === 'string' && typeof last === 'string') parts[parts.length - 1] = last + part;
+    const lastPart = parts.at(-1);
+    if (typeof part === 'string' && typeof lastPart === 'string') parts[parts.length - 1] = lastPart + part;
     else parts.push(part);
   };
   texts.forEach((text, i) => {
@@ -45,8 +45,8 @@ const STARTS_WITH_NAME = /^(?:[A-Z][a-z]*[A-Z\d_]|Raft\b|Figure \d)/;
 
 /** Lowercases the first letter of a sentence that follows a colon, unless the sentence starts with a name. */
 export function lowercaseFirst(parts: RichText): RichText {
-  const [first, ...rest] = parts;
-  return typeof first === 'string' && !STARTS_WITH_NAME.test(first)
-    ? [first.charAt(0).toLowerCase() + first.slice(1), ...rest]
+  const [firstPart, ...otherParts] = parts;
+  return typeof firstPart === 'string' && !STARTS_WITH_NAME.test(firstPart)
+    ? [firstPart.charAt(0).toLowerCase() + firstPart.slice(1), ...otherParts]
     : parts;
 }

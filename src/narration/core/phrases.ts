@@ -37,16 +37,16 @@ export const startsTerm = (me: ServerId, term: Term): RichText =>
 export const oldOrNewLabel = (outgoing: number): string => (outgoing === 1 ? 'old' : 'new');
 
 /** A count against a quorum: "2 of the 3 votes it needs", "the 3 votes it needs", "4 votes, more than the 3 it needs". */
-export function tally(count: number, needed: number, noun: string): string {
-  if (count > needed) return `${count} ${noun}s, more than the ${needed} it needs`;
-  if (count === 0 && needed === 1) return `no ${noun}s but needs 1`;
-  const quorum = `the ${pluralize(needed, noun, `${noun}s`)} it needs`;
-  return count === needed ? quorum : `${count} of ${quorum}`;
+export function tally(count: number, quorumSize: number, noun: string): string {
+  if (count > quorumSize) return `${count} ${noun}s, more than the ${quorumSize} it needs`;
+  if (count === 0 && quorumSize === 1) return `no ${noun}s but needs 1`;
+  const quorumText = `the ${pluralize(quorumSize, noun, `${noun}s`)} it needs`;
+  return count === quorumSize ? quorumText : `${count} of ${quorumText}`;
 }
 
 /** Returns a phrase such as " in the old configuration" during joint consensus, and '' otherwise. */
-export const inConfiguration = (group: string | undefined): string =>
-  group === undefined ? '' : ` in the ${group} configuration`;
+export const inConfiguration = (configurationLabel: string | undefined): string =>
+  configurationLabel === undefined ? '' : ` in the ${configurationLabel} configuration`;
 
 /**
  * Names a configuration: "configuration {S1, S2, S3} with learner S4" or "the joint configuration of {S1, S2} and {S2,

@@ -11,12 +11,15 @@ export interface RuleTemplate {
   readonly say: (me: ServerId, ...values: readonly number[]) => RichText;
 }
 
-type Say<Names extends readonly string[]> = (me: ServerId, ...values: { [K in keyof Names]: number }) => RichText;
+type TextBuilder<Names extends readonly string[]> = (
+  me: ServerId,
+  ...values: { [K in keyof Names]: number }
+) => RichText;
 
 /** Creates a template. The compiler infers the number of parameters of `write` from the names in `facts`. */
 export const template = <const Names extends readonly string[]>(
   facts: Names,
-  write: Say<Names>,
+  write: TextBuilder<Names>,
 ): readonly RuleTemplate[] => [{ facts, say: write as RuleTemplate['say'] }];
 
 /** The text of one rule. In each list of templates, the first one whose facts were all reported is used. */
@@ -29,11 +32,11 @@ export interface RuleNarration {
   /** Why the rule rejected a message, as the Events list shows it. May use the extra fact `sender`. */
   readonly reason?: readonly RuleTemplate[];
   /** The earlier happenings that can explain a rejection, most relevant first. */
-  readonly rejectedAfter?: readonly Happening['what'][];
+  readonly rejectionCauses?: readonly Happening['what'][];
   /** Describes how a server violated the rule while the rule was turned off. */
   readonly broken?: readonly RuleTemplate[];
   /** The happenings that the rule decides. If the rule was violated, the `broken` text replaces their reason. */
-  readonly decides?: readonly Happening['what'][];
+  readonly decidedHappenings?: readonly Happening['what'][];
 }
 
 export type RuleNarrations = Readonly<Partial<Record<RuleId, RuleNarration>>>;

@@ -9,51 +9,58 @@ import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const CANDIDATE_SENTENCES = {
-  startsElection: ({ term, waited, again, asked: previousLeader, preVoted }, me, { isForced }) => {
+  startsElection: (
+    { term, waited: waitTime, again: isRetry, asked: previousLeader, preVoted: wonPreVote },
+    me,
+    { isForced },
+  ) => {
     if (previousLeader !== undefined) return electionAfterTransfer(me, term, previousLeader);
-    if (preVoted) return electionAfterPreVote(me, term);
-    const isTimed = !isForced && waited > 0;
-    return again
+    if (wonPreVote) return electionAfterPreVote(me, term);
+    const hasWaitTime = !isForced && waitTime > 0;
+    return isRetry
       ? solidMarkSentence(
           'EL-4',
           say`${S(me)} starts a new election in term ${T(term)} and votes for itself`,
-          isTimed
-            ? say`${S(me)} did not win the election for term ${T(term - 1)} within ${formatSpan(waited)}.`
+          hasWaitTime
+            ? say`${S(me)} did not win the election for term ${T(term - 1)} within ${formatSpan(waitTime)}.`
             : say`${S(me)} timed out before winning the election for term ${T(term - 1)}.`,
         )
       : solidMarkSentence(
           'EL-1',
           startsTerm(me, term),
-          isTimed
-            ? say`${S(me)} timed out after ${formatSpan(waited)} without hearing from a current leader or granting a vote.`
+          hasWaitTime
+            ? say`${S(me)} timed out after ${formatSpan(waitTime)} without hearing from a current leader or granting a vote.`
             : say`${S(me)}'s election timer expired.`,
         );
   },
-  countsVote: ({ from, granted, votes, needed, of: voters, group }, me) => {
-    const count = `${tally(votes, needed, 'vote')}${inConfiguration(group)}`;
-    if (!granted)
+  countsVote: (
+    { from, granted: isGranted, votes, needed: votesNeeded, of: voterCount, group: configurationLabel },
+    me,
+  ) => {
+    const tallyText = `${tally(votes, votesNeeded, 'vote')}${inConfiguration(configurationLabel)}`;
+    if (!isGranted)
       return hollowMarkSentence(
         'EL-3',
         say`${S(me)} does not get ${S(from)}'s vote`,
-        say`${S(me)} still has ${count}.`,
+        say`${S(me)} still has ${tallyText}.`,
       );
-    return votes < needed
-      ? solidMarkSentence('EL-3', say`${S(me)} has ${count}`, say`${S(from)} voted for ${S(me)}.`)
+    return votes < votesNeeded
+      ? solidMarkSentence('EL-3', say`${S(me)} has ${tallyText}`, say`${S(from)} voted for ${S(me)}.`)
       : solidMarkSentence(
           'EL-3',
           say`${S(me)} receives ${S(from)}'s vote`,
-          say`${S(me)} now has ${votes} of ${voters} votes${inConfiguration(group)}.`,
+          say`${S(me)} now has ${votes} of ${voterCount} votes${inConfiguration(configurationLabel)}.`,
         );
   },
-  becomesLeader: ({ term, votes, of: voters, both: isJoint }, me) =>
+  becomesLeader: ({ term, votes, of: voterCount, both: isJoint }, me) =>
     solidMarkSentence(
       'EL-3',
       say`${S(me)} becomes the leader of term ${T(term)}`,
       isJoint
         ? say`${S(me)} has votes from a majority of both the old and the new configuration.`
-        : voters === 1
+        : voterCount === 1
           ? say`The cluster has only one voter, so one vote is a majority.`
-          : say`${S(me)} has ${votes} of ${voters} votes.`,
+          : say`${S(me)} has ${votes} of ${voterCount} votes.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
@@ -78,31 +85,31 @@ export const CANDIDATE_RULE_TEXT: RuleNarrations = {
     acted: [
       ...template(
         ['votes', 'needed', 'outgoing'],
-        (me, votes, needed) =>
-          say`${S(me)} has ${tally(votes, needed, 'vote')} in the new configuration, as well as a majority of the old one, so it becomes the leader.`,
+        (me, votes, votesNeeded) =>
+          say`${S(me)} has ${tally(votes, votesNeeded, 'vote')} in the new configuration, as well as a majority of the old one, so it becomes the leader.`,
       ),
       ...template(
         ['votes', 'needed'],
-        (me, votes, needed) => say`${S(me)} has ${tally(votes, needed, 'vote')}, so it becomes the leader.`,
+        (me, votes, votesNeeded) => say`${S(me)} has ${tally(votes, votesNeeded, 'vote')}, so it becomes the leader.`,
       ),
     ],
     refused: [
       ...template(
         ['votes', 'needed', 'outgoing'],
-        (me, votes, needed, outgoing) =>
-          say`${S(me)} has ${tally(votes, needed, 'vote')}${inConfiguration(oldOrNewLabel(outgoing))}, so it has not won yet.`,
+        (me, votes, votesNeeded, isOldConfiguration) =>
+          say`${S(me)} has ${tally(votes, votesNeeded, 'vote')}${inConfiguration(oldOrNewLabel(isOldConfiguration))}, so it has not won yet.`,
       ),
       ...template(
         ['votes', 'needed'],
-        (me, votes, needed) => say`${S(me)} has ${tally(votes, needed, 'vote')}, so it has not won yet.`,
+        (me, votes, votesNeeded) => say`${S(me)} has ${tally(votes, votesNeeded, 'vote')}, so it has not won yet.`,
       ),
     ],
     broken: template(
       ['votes', 'of'],
-      (me, votes, voters) =>
-        say`${S(me)} has only ${votes} of ${voters} votes, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
+      (me, votes, voterCount) =>
+        say`${S(me)} has only ${votes} of ${voterCount} votes, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
     ),
-    decides: ['countsVote', 'becomesLeader'],
+    decidedHappenings: ['countsVote', 'becomesLeader'],
   },
   'EL-4': {
     acted: template(
@@ -114,8 +121,8 @@ export const CANDIDATE_RULE_TEXT: RuleNarrations = {
   'EL-5': {
     acted: template(
       ['currentTerm', 'nextIndex'],
-      (me, term, next) =>
-        say`As the new leader of term ${T(term)}, ${S(me)} sets nextIndex to ${next} and matchIndex to 0 for every follower.`,
+      (me, term, nextIndex) =>
+        say`As the new leader of term ${T(term)}, ${S(me)} sets nextIndex to ${nextIndex} and matchIndex to 0 for every follower.`,
     ),
   },
   'EL-6': {

@@ -5,7 +5,7 @@ import { OBSOLETE_RESPONSE_REASON, ruleIsOff } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
-const LEAVES_ROLE = {
+const LEAVE_ROLE_PHRASES = {
   follower: '',
   preCandidate: '',
   candidate: 'abandons its election and ',
@@ -15,47 +15,48 @@ const LEAVES_ROLE = {
 export const TERM_SENTENCES = {
   boots: (_, me) =>
     solidMarkSentence('RO-1', say`${S(me)} boots`, say`${S(me)} starts as a follower and waits to hear from a leader.`),
-  adoptsTerm: ({ term, from, was }, me) =>
+  adoptsTerm: ({ term, from, was: previousRole }, me) =>
     solidMarkSentence(
       'TM-1',
-      say`${S(me)} ${LEAVES_ROLE[was]}moves to term ${T(term)}`,
+      say`${S(me)} ${LEAVE_ROLE_PHRASES[previousRole]}moves to term ${T(term)}`,
       say`${S(me)} received a message with a higher term from ${S(from)}.`,
     ),
-  followsLeader: ({ leader, term, was }, me) =>
+  followsLeader: ({ leader, term, was: previousRole }, me) =>
     solidMarkSentence(
-      was === 'follower' ? 'AE-6' : 'RO-2',
-      say`${S(me)} ${LEAVES_ROLE[was]}starts following ${S(leader)}`,
-      was === 'preCandidate'
+      previousRole === 'follower' ? 'AE-6' : 'RO-2',
+      say`${S(me)} ${LEAVE_ROLE_PHRASES[previousRole]}starts following ${S(leader)}`,
+      previousRole === 'preCandidate'
         ? say`${S(leader)} is the leader of term ${T(term)}, so ${S(me)} stops collecting pre-votes.`
         : say`${S(leader)} is the leader of term ${T(term)}.`,
     ),
-  ignores: (ignored, me, { fired, reasonFor }) => {
-    const message = ignored.rule === 'TM-3' ? 'reply' : 'message';
+  ignores: (ignoredMessage, me, { fired: ruleFirings, reasonFor }) => {
+    const messageNoun = ignoredMessage.rule === 'TM-3' ? 'reply' : 'message';
     return hollowMarkSentence(
-      ignored.rule,
-      fired.some(adoptsTerm)
-        ? say`${S(me)} adopts the term in ${S(ignored.from)}'s ${message} but otherwise ignores it`
-        : say`${S(me)} ignores a ${message} from ${S(ignored.from)}`,
-      reasonFor(ignored, ignored.from),
+      ignoredMessage.rule,
+      ruleFirings.some(isTermAdoption)
+        ? say`${S(me)} adopts the term in ${S(ignoredMessage.from)}'s ${messageNoun} but otherwise ignores it`
+        : say`${S(me)} ignores a ${messageNoun} from ${S(ignoredMessage.from)}`,
+      reasonFor(ignoredMessage, ignoredMessage.from),
     );
   },
 } satisfies Partial<SentenceWriters>;
 
-const adoptsTerm = ({ rule, verdict, off }: RuleReport): boolean => rule === 'TM-1' && verdict === 'acted' && !off;
+const isTermAdoption = ({ rule, verdict, off: isRuleOff }: RuleReport): boolean =>
+  rule === 'TM-1' && verdict === 'acted' && !isRuleOff;
 
 export const TERM_RULE_TEXT: RuleNarrations = {
   'TM-1': {
     acted: template(
       ['term', 'currentTerm', 'sender'],
-      (me, term, was, sender) =>
-        say`${S(sender)}'s message carries a higher term, so ${S(me)} moves from term ${T(was)} to term ${T(term)} as a follower.`,
+      (me, term, previousTerm, sender) =>
+        say`${S(sender)}'s message carries a higher term, so ${S(me)} moves from term ${T(previousTerm)} to term ${T(term)} as a follower.`,
     ),
     broken: template(
       ['sender', 'term', 'currentTerm'],
       (me, sender, term, currentTerm) =>
         say`${S(sender)}'s reply carries term ${T(term)}, but ${S(me)} stays in term ${T(currentTerm)}. ${ruleIsOff('ignoresTermOfReplies')}`,
     ),
-    decides: ['countsCopy', 'lowersNextIndex', 'ignores'],
+    decidedHappenings: ['countsCopy', 'lowersNextIndex', 'ignores'],
   },
   'TM-3': {
     refused: template(['term', 'currentTerm', 'sender'], (me, term, currentTerm, sender) =>
@@ -75,7 +76,15 @@ export const TERM_RULE_TEXT: RuleNarrations = {
       (me, sender, term, currentTerm) =>
         say`${S(sender)}'s reply is from term ${T(term)}, but ${S(me)} counts it in term ${T(currentTerm)}. The check for stale replies is turned off.`,
     ),
-    decides: ['countsVote', 'becomesLeader', 'countsCopy', 'lowersNextIndex', 'ignores', 'commits', 'mustNotCommit'],
+    decidedHappenings: [
+      'countsVote',
+      'becomesLeader',
+      'countsCopy',
+      'lowersNextIndex',
+      'ignores',
+      'commits',
+      'mustNotCommit',
+    ],
   },
   'RO-1': { acted: template(['currentTerm'], (me, term) => say`${S(me)} starts as a follower in term ${T(term)}.`) },
   'RO-2': {

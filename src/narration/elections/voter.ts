@@ -5,8 +5,8 @@ import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const VOTER_SENTENCES = {
-  votes: ({ candidate, term, again }, me) =>
-    again
+  votes: ({ candidate, term, again: isRepeat }, me) =>
+    isRepeat
       ? solidMarkSentence(
           'RV-2',
           say`${S(me)} repeats its vote for ${S(candidate)}`,
@@ -26,7 +26,7 @@ export const VOTER_SENTENCES = {
     ),
 } satisfies Partial<SentenceWriters>;
 
-const LOG_ENDS = ['candidateId', 'lastLogTerm', 'lastLogIndex', 'ownLastLogTerm', 'ownLastLogIndex'] as const;
+const LOG_END_FACTS = ['candidateId', 'lastLogTerm', 'lastLogIndex', 'ownLastLogTerm', 'ownLastLogIndex'] as const;
 
 export const VOTER_RULE_TEXT: RuleNarrations = {
   'RV-1': {
@@ -36,7 +36,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
         say`${S(me)} is already in term ${T(currentTerm)}, so it rejects ${S(candidate)}'s RequestVote for term ${T(term)}.`,
     ),
     reason: OLD_TERM_REASON,
-    rejectedAfter: ['adoptsTerm', 'startsElection'],
+    rejectionCauses: ['adoptsTerm', 'startsElection'],
   },
   'RV-2': {
     acted: template(
@@ -50,24 +50,24 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
         say`${S(me)} has already voted for ${serverOrItself(me, votedFor)} in term ${T(term)}, so it rejects ${S(candidate)}'s RequestVote.`,
     ),
     reason: ALREADY_VOTED_REASON,
-    rejectedAfter: ['votes', 'startsElection'],
+    rejectionCauses: ['votes', 'startsElection'],
     broken: template(
       ['candidateId', 'votedFor', 'term'],
       (me, candidate, votedFor, term) =>
         say`${S(me)} has already voted for ${serverOrItself(me, votedFor)} in term ${T(term)}, but it also votes for ${S(candidate)}. ${ruleIsOff('votesTwice')}`,
     ),
-    decides: ['votes'],
+    decidedHappenings: ['votes'],
   },
   'RV-3': {
-    acted: template(LOG_ENDS, (me, candidate, term, index, ownTerm, ownIndex) => {
-      const logs =
+    acted: template(LOG_END_FACTS, (me, candidate, term, index, ownTerm, ownIndex) => {
+      const logComparison =
         term === ownTerm && index === ownIndex
           ? say`${S(candidate)}'s log ${logEnd(index, term)}, just like ${S(me)}'s`
           : say`${S(candidate)}'s log ${logEnd(index, term)} and ${S(me)}'s log ${logEnd(ownIndex, ownTerm)}`;
-      return say`${logs}, so ${S(candidate)} satisfies the election restriction.`;
+      return say`${logComparison}, so ${S(candidate)} satisfies the election restriction.`;
     }),
     refused: template(
-      LOG_ENDS,
+      LOG_END_FACTS,
       (me, candidate, term, index, ownTerm, ownIndex) =>
         say`${S(candidate)}'s log ${logEnd(index, term)}, but ${S(me)}'s log ${logEnd(ownIndex, ownTerm)}, so ${S(me)} will not vote for ${S(candidate)}.`,
     ),
@@ -80,10 +80,10 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
             ? say`${S(candidate)}'s log is empty, so it is less up-to-date than ${S(me)}'s, which ends in term ${T(ownTerm)}.`
             : say`${S(candidate)}'s log ends in term ${T(term)}, so it is less up-to-date than ${S(me)}'s, which ends in term ${T(ownTerm)}.`,
     ),
-    rejectedAfter: ['stores', 'appendsCommand'],
+    rejectionCauses: ['stores', 'appendsCommand'],
     broken: [
       ...template(
-        LOG_ENDS,
+        LOG_END_FACTS,
         (me, candidate, term, index, ownTerm, ownIndex) =>
           say`${S(candidate)}'s log ${logEnd(index, term)}, so it is less up-to-date than ${S(me)}'s, which ${logEnd(ownIndex, ownTerm)}. The check that would prevent this vote is turned off.`,
       ),
@@ -93,7 +93,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
           say`${S(candidate)}'s log is at least as up-to-date as ${S(me)}'s, but ${S(me)} denies its vote. Part of the rule for comparing logs is turned off.`,
       ),
     ],
-    decides: ['votes', 'deniesVote', 'wouldVote', 'deniesPreVote'],
+    decidedHappenings: ['votes', 'deniesVote', 'wouldVote', 'deniesPreVote'],
   },
   'RV-4': {
     acted: template(

@@ -20,7 +20,7 @@ describe('number formats', () => {
     [7_340, '7.3 ms'],
     [0, '0 ms'],
     [61_000_000, '61.000 s'],
-  ])('formats %i microseconds as %s', (span, text) => expect(formatSpan(span)).toBe(text));
+  ])('formats %i microseconds as %s', (duration, text) => expect(formatSpan(duration)).toBe(text));
   test('a clock time is rounded down', () => expect(formatClock(4_189_999)).toBe('4.189'));
   test('thousands are separated by commas', () =>
     expect([0, 999, 1204, 1_234_567].map(formatCount)).toEqual(['0', '999', '1,204', '1,234,567']));
@@ -28,7 +28,7 @@ describe('number formats', () => {
     expect([0, 125, 300].map(formatPerMille)).toEqual(['0%', '12.5%', '30%']));
 });
 
-const partitioned = cluster(
+const partitionedCluster = cluster(
   [
     server(1, { role: 'leader', currentTerm: 3 }),
     server(2, { currentTerm: 3 }),
@@ -41,7 +41,7 @@ const partitioned = cluster(
 
 describe('the spoken state', () => {
   test('gives the time, the leader, the network and safety, in that order', () => {
-    expect(speakState(partitioned)).toBe(
+    expect(speakState(partitionedCluster)).toBe(
       'The simulation is paused at 1.288 seconds. The highest term is 4. S4 is a candidate and has 1 of the 3 votes it needs. S1 is still acting as leader of term 3 but can’t commit new entries. The network is partitioned into 2 groups: S1 and S2; S3, S4 and S5. 3 messages are in flight. All safety properties hold.',
     );
   });
@@ -71,14 +71,14 @@ describe('the announcement of new events', () => {
   const row = (id: number, marks: number, happenings: EventRow['happenings']): EventRow => ({
     ...{ id, marks, happenings, at: 0, kind: 'deliver', server: 4, cause: 0, previous: 0, message: 0, fired: [] },
   });
-  const wins = row(1, EventMark.role, [{ what: 'becomesLeader', term: 4, votes: 3, of: 5 }]);
-  const step = row(2, 0, [{ what: 'sendsHeartbeats', term: 4, entries: 0 }]);
+  const electionWinRow = row(1, EventMark.role, [{ what: 'becomesLeader', term: 4, votes: 3, of: 5 }]);
+  const heartbeatRow = row(2, 0, [{ what: 'sendsHeartbeats', term: 4, entries: 0 }]);
   test('names the most important event and counts the rest', () => {
-    expect(announcementOf([step, wins], 8)).toBe('S4 becomes the leader of term 4. 9 other events.');
-    expect(announcementOf([wins], 1)).toBe('S4 becomes the leader of term 4. 1 other event.');
+    expect(announcementOf([heartbeatRow, electionWinRow], 8)).toBe('S4 becomes the leader of term 4. 9 other events.');
+    expect(announcementOf([electionWinRow], 1)).toBe('S4 becomes the leader of term 4. 1 other event.');
   });
   test('gives a single event in full, and is empty if there are no events', () => {
-    expect(announcementOf([wins], 0)).toBe('S4 becomes the leader of term 4: it has 3 of 5 votes.');
+    expect(announcementOf([electionWinRow], 0)).toBe('S4 becomes the leader of term 4: it has 3 of 5 votes.');
     expect(announcementOf([], 0)).toBe('');
   });
   test('is an alert for a safety violation', () => {

@@ -6,7 +6,7 @@ import { sentenceOf, spokenSentence } from './event-sentence.ts';
 import { STATE_TEXT, type StateMessages } from '../state/state-text.ts';
 
 /** Event marks, from the most to the least worth announcing. */
-const INTEREST = [
+const MARKS_BY_PRIORITY = [
   EventMark.violation,
   EventMark.role,
   EventMark.act,
@@ -17,20 +17,20 @@ const INTEREST = [
   EventMark.client,
 ];
 
-const interestOf = (row: EventRow): number => {
-  const rank = INTEREST.findIndex((mark) => (row.marks & mark) !== 0);
-  return rank === -1 ? INTEREST.length : rank;
+const priorityRankOf = (row: EventRow): number => {
+  const rank = MARKS_BY_PRIORITY.findIndex((mark) => (row.marks & mark) !== 0);
+  return rank === -1 ? MARKS_BY_PRIORITY.length : rank;
 };
 
 /** Describes the most important of the newest events, and says how many others there were. */
 export function announcementOf(
   rows: readonly EventRow[],
-  skipped: number,
+  skippedCount: number,
   strings: StateMessages = STATE_TEXT,
 ): string {
-  const [best] = [...rows].sort((a, b) => interestOf(a) - interestOf(b) || b.id - a.id);
-  const others = rows.length - 1 + skipped;
-  if (best === undefined) return skipped === 0 ? '' : strings.otherEvents(skipped);
-  if (others === 0) return plainText(spokenSentence(sentenceOf(best)));
-  return `${plainText(sentenceOf(best).headline)}. ${strings.otherEvents(others)}`;
+  const [topRow] = [...rows].sort((a, b) => priorityRankOf(a) - priorityRankOf(b) || b.id - a.id);
+  const otherCount = rows.length - 1 + skippedCount;
+  if (topRow === undefined) return skippedCount === 0 ? '' : strings.otherEvents(skippedCount);
+  if (otherCount === 0) return plainText(spokenSentence(sentenceOf(topRow)));
+  return `${plainText(sentenceOf(topRow).headline)}. ${strings.otherEvents(otherCount)}`;
 }

@@ -27,118 +27,128 @@ const EXTRA_RUNS: readonly Run[] = [
   {
     off: 'wantsLongerLog',
     setup: { servers: 3, logs: ['1', '1', ''] },
-    run: (c) => {
-      c.timeout(1);
-      c.talk(1, 2);
+    run: (cluster) => {
+      cluster.timeout(1);
+      cluster.talk(1, 2);
     },
   },
   {
     off: 'timerHearsRefusals',
     setup: { servers: 3 },
-    run: (c) => {
-      for (const id of [1, 2]) c.timeout(id);
-      c.deliver(1, 2);
+    run: (cluster) => {
+      for (const id of [1, 2]) cluster.timeout(id);
+      cluster.deliver(1, 2);
     },
   },
   {
     off: 'commitsByCount',
     setup: { servers: 3, logs: ['1', '1', '1'] },
-    run: (c) => {
-      c.elect(1, 2);
-      c.replicate(1, 2);
+    run: (cluster) => {
+      cluster.elect(1, 2);
+      cluster.replicate(1, 2);
     },
   },
   {
     off: 'ignoresTermOfReplies',
     setup: { servers: 3 },
-    run: (c) => {
-      c.elect(1, 2);
-      c.elect(2, 3);
-      c.client(1);
-      c.talk(1, 3);
+    run: (cluster) => {
+      cluster.elect(1, 2);
+      cluster.elect(2, 3);
+      cluster.client(1);
+      cluster.talk(1, 3);
     },
   },
   {
     off: 'lowersCommitIndex',
     setup: { servers: 3 },
-    run: (c) => {
-      c.elect(1, 2);
-      write(c, 1, 3);
-      c.heartbeat(1);
-      const late = c.take((sent) => sent.to === 2);
-      for (let i = 0; i < 2; i++) write(c, 1, 2, 3);
-      c.heartbeat(1);
-      c.deliver(1, 2);
-      c.arrive(late);
+    run: (cluster) => {
+      cluster.elect(1, 2);
+      write(cluster, 1, 3);
+      cluster.heartbeat(1);
+      const delayedMessage = cluster.take((message) => message.to === 2);
+      for (let i = 0; i < 2; i++) write(cluster, 1, 2, 3);
+      cluster.heartbeat(1);
+      cluster.deliver(1, 2);
+      cluster.arrive(delayedMessage);
     },
   },
   {
     off: 'refusesBelowSnapshot',
     setup: { servers: 3 },
-    run: (c) => {
-      c.elect(1, 2);
-      write(c, 1, 2);
-      c.client(1);
-      const late = c.take((sent) => sent.to === 2);
-      c.replicate(1, 2);
-      c.heartbeat(1);
-      c.deliver(1, 2);
-      c.compact(2);
-      c.arrive(late);
+    run: (cluster) => {
+      cluster.elect(1, 2);
+      write(cluster, 1, 2);
+      cluster.client(1);
+      const delayedMessage = cluster.take((message) => message.to === 2);
+      cluster.replicate(1, 2);
+      cluster.heartbeat(1);
+      cluster.deliver(1, 2);
+      cluster.compact(2);
+      cluster.arrive(delayedMessage);
     },
   },
   {
     off: 'preVoteNamesOwnTerm',
     setup: { servers: 3, options: { preVote: true } },
-    run: (c) => {
-      c.timeout(1);
-      c.deliver(1, 2);
+    run: (cluster) => {
+      cluster.timeout(1);
+      cluster.deliver(1, 2);
     },
   },
   {
     off: 'timerHearsPreVotes',
     setup: { servers: 3, logs: ['1', '', ''], options: { preVote: true } },
-    run: (c) => {
-      for (const id of [1, 2]) c.timeout(id);
-      c.deliver(1, 3);
-      c.deliver(2, 1);
+    run: (cluster) => {
+      for (const id of [1, 2]) cluster.timeout(id);
+      cluster.deliver(1, 3);
+      cluster.deliver(2, 1);
     },
   },
   {
     off: 'leadsUnheard',
     setup: { servers: 3, options: { checkQuorum: true } },
-    run: (c) => {
-      c.elect(1, 2);
-      c.timeout(1);
+    run: (cluster) => {
+      cluster.elect(1, 2);
+      cluster.timeout(1);
     },
   },
   {
     off: 'ignoresSuccessor',
     setup: { servers: 3, options: { stickiness: true } },
-    run: (c) => {
-      c.elect(1, 2);
-      for (const id of [2, 3]) c.replicate(1, id);
-      c.transfer(1, 2);
-      c.deliver(1, 2);
-      for (const id of [1, 3]) c.deliver(2, id);
+    run: (cluster) => {
+      cluster.elect(1, 2);
+      for (const id of [2, 3]) cluster.replicate(1, id);
+      cluster.transfer(1, 2);
+      cluster.deliver(1, 2);
+      for (const id of [1, 3]) cluster.deliver(2, id);
     },
   },
 ];
 const RUNS = [...SAFETY_COUNTEREXAMPLES, ...EXTRA_RUNS];
 
 test('every broken rule has a run, except fixed timeouts and the membership and client rules', () => {
-  const others = MUTANT_IDS.filter(
+  const expectedRules = MUTANT_IDS.filter(
     (id) => id !== 'fixedTimeouts' && !TESTED_SEPARATELY.has(RULES[MUTANTS[id].rule].box),
   );
-  expect(RUNS.map(({ off }) => off).sort()).toEqual(others.sort());
+  expect(RUNS.map(({ off: brokenRule }) => brokenRule).sort()).toEqual(expectedRules.sort());
 });
 /**
  * The rules in these groups are checked in whole runs, by membership/broken-rules.test.ts and clients/clients.test.ts.
  */
 const TESTED_SEPARATELY: ReadonlySet<string> = new Set(['Changing the members', 'Clients and reads']);
 
-function describeClusterEvent({ server, input, before, after, fired }: ClusterEvent, options: Options): EventRow {
-  const event = { ...createEventDraft(1, 0, 1, options), kind: 'deliver' as const, server, before, after, fired };
+function describeClusterEvent(
+  { server, input, before, after, fired: ruleFirings }: ClusterEvent,
+  options: Options,
+): EventRow {
+  const event = {
+    ...createEventDraft(1, 0, 1, options),
+    kind: 'deliver' as const,
+    server,
+    before,
+    after,
+    fired: ruleFirings,
+  };
   switch (input.type) {
     case 'message': {
       const { from, message: body } = input;
@@ -165,33 +175,38 @@ const serializeStep = ({ server, effects }: Pick<Step, 'server' | 'effects'>): s
     typeof value === 'object' && value !== null && 'base' in value ? termsOf(value as Log) : value,
   );
 
-test.each(RUNS)('$off: every deviation from the published rule is described as one', ({ off, setup, run }) => {
-  const cluster = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([off]) } });
-  run(cluster);
-  let deviations = 0;
-  for (const clusterEvent of cluster.history) {
-    const { before, input } = clusterEvent;
-    const row = describeClusterEvent(clusterEvent, cluster.options);
-    const reasons = sentencesOf(row).map(({ reason }) => plainText(reason));
-    const brokenRuleTexts = row.fired.filter((fired) => fired.off).map((fired) => plainText(ruleSentence(fired, row)));
-    const actual = serializeStep(step(before, input, cluster.options));
-    const published = serializeStep(step(before, input, { ...cluster.options, rules }));
-    expect(brokenRuleTexts.length > 0, `${off} at S${clusterEvent.server}: ${reasons.join(' ')}`).toBe(
-      actual !== published,
-    );
-    if (actual === published) continue;
-    deviations++;
-    for (const text of brokenRuleTexts) {
-      expect(text).toMatch(/\. The [^.]* is turned off\.$/);
-      expect(text).not.toMatch(/undefined|NaN|S0/);
+test.each(RUNS)(
+  '$off: every deviation from the published rule is described as one',
+  ({ off: brokenRule, setup, run }) => {
+    const cluster = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([brokenRule]) } });
+    run(cluster);
+    let deviationCount = 0;
+    for (const clusterEvent of cluster.history) {
+      const { before, input } = clusterEvent;
+      const row = describeClusterEvent(clusterEvent, cluster.options);
+      const reasons = sentencesOf(row).map(({ reason }) => plainText(reason));
+      const brokenRuleTexts = row.fired
+        .filter((firing) => firing.off)
+        .map((firing) => plainText(ruleSentence(firing, row)));
+      const actualStep = serializeStep(step(before, input, cluster.options));
+      const publishedStep = serializeStep(step(before, input, { ...cluster.options, rules }));
+      expect(brokenRuleTexts.length > 0, `${brokenRule} at S${clusterEvent.server}: ${reasons.join(' ')}`).toBe(
+        actualStep !== publishedStep,
+      );
+      if (actualStep === publishedStep) continue;
+      deviationCount++;
+      for (const text of brokenRuleTexts) {
+        expect(text).toMatch(/\. The [^.]* is turned off\.$/);
+        expect(text).not.toMatch(/undefined|NaN|S0/);
+      }
+      // The event's reason doesn't mention the broken rule in these cases: a denied vote is explained by why it was
+      // denied, and a client's request is explained without the disk.
+      if (brokenRule === 'timerHearsRefusals' || input.type === 'clientRequest') continue;
+      expect(reasons.some((reason) => brokenRuleTexts.includes(reason))).toBe(true);
     }
-    // The event's reason doesn't mention the broken rule in these cases: a denied vote is explained by why it was
-    // denied, and a client's request is explained without the disk.
-    if (off === 'timerHearsRefusals' || input.type === 'clientRequest') continue;
-    expect(reasons.some((reason) => brokenRuleTexts.includes(reason))).toBe(true);
-  }
-  expect(deviations).toBeGreaterThan(0);
-});
+    expect(deviationCount).toBeGreaterThan(0);
+  },
+);
 
 test('no rule is reported as off in random runs of correct Raft', () => {
   for (let seed = 1; seed <= 8; seed++) {
@@ -205,7 +220,7 @@ test('no rule is reported as off in random runs of correct Raft', () => {
       const event = runsCommand
         ? executeCommand(world, definition.id, randomArgs(world, definition, random))
         : takeEvent(world);
-      if (event !== null) expect(describeEvent(event).fired.filter(({ off }) => off)).toEqual([]);
+      if (event !== null) expect(describeEvent(event).fired.filter((firing) => firing.off)).toEqual([]);
     }
   }
 });

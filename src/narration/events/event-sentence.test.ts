@@ -4,7 +4,7 @@ import { plainText } from '../core/parts.ts';
 import { sentenceOf, sentencesOf, spokenSentence } from './event-sentence.ts';
 import { row } from '../testing/rows.ts';
 
-type What = Happening['what'];
+type HappeningKind = Happening['what'];
 type Case = readonly [happening: Happening, headline: string, reason: string, rule: string, mark: string];
 
 const configuration = (voters: readonly number[], outgoing: readonly number[] = []) => ({
@@ -13,8 +13,12 @@ const configuration = (voters: readonly number[], outgoing: readonly number[] = 
   learners: [],
 });
 
-/** Test cases for every kind of happening, all at S3. The file does not compile if a kind has no case. */
-const cases: Readonly<Record<What, readonly Case[]>> = {
+/**
+ * Test cases for every kind of happening (one thing that a server or client did in an event), all at S3. The file does
+ * not compile if a kind has no case. Times are in microseconds. `of` is a total, `was` the previous value, and `heard`
+ * the number of servers that replied.
+ */
+const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   startsPreVote: [
     [
       { what: 'startsPreVote', term: 4, waited: 176_400, was: 'follower' },
@@ -1102,10 +1106,10 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     ],
   ],
 };
-const all = Object.values(cases).flat();
+const allCases = Object.values(cases).flat();
 
 describe('the text of an event', () => {
-  test.each(all)('%o', (happening, headline, reason, rule, mark) => {
+  test.each(allCases)('%o', (happening, headline, reason, rule, mark) => {
     const sentence = sentenceOf(row([happening]));
     expect(plainText(sentence.headline)).toBe(headline);
     expect(plainText(sentence.reason)).toBe(reason);
@@ -1137,14 +1141,14 @@ describe('the text of an event', () => {
 
   test('stepping down is the headline, unless the user triggered the event', () => {
     const vote = { what: 'votes', candidate: 4, term: 4, again: false } as const;
-    const deposed = { what: 'adoptsTerm', term: 4, from: 4, was: 'leader' } as const;
-    expect(plainText(sentenceOf(row([vote, deposed])).headline)).toBe('S3 steps down and moves to term 4');
-    const removes = { what: 'removes', first: 6, last: 7, terms: [3, 3] } as const;
-    const sentence = sentenceOf(row([removes, deposed]));
+    const stepDown = { what: 'adoptsTerm', term: 4, from: 4, was: 'leader' } as const;
+    expect(plainText(sentenceOf(row([vote, stepDown])).headline)).toBe('S3 steps down and moves to term 4');
+    const deletion = { what: 'removes', first: 6, last: 7, terms: [3, 3] } as const;
+    const sentence = sentenceOf(row([deletion, stepDown]));
     expect(plainText(sentence.headline)).toBe('S3 steps down and deletes entries 6 and 7 from its log');
     expect(sentence.rule).toBe('AE-3');
     const command = { what: 'commanded', name: 'deliver', args: { message: 7 }, refusal: null } as const;
-    expect(plainText(sentenceOf(row([command, deposed])).headline)).toBe('You deliver message m7');
+    expect(plainText(sentenceOf(row([command, stepDown])).headline)).toBe('You deliver message m7');
     expect(plainText(spokenSentence(sentenceOf(row([command, vote]))))).toBe(
       'You deliver message m7: S3 votes for S4.',
     );
@@ -1152,17 +1156,17 @@ describe('the text of an event', () => {
   });
 
   test('says so when a server adopts the term of a reply that it otherwise ignores', () => {
-    const late = { what: 'ignores', from: 2, rule: 'TM-3', facts: { term: 4, currentTerm: 4 } } as const;
-    const fired = [{ rule: 'TM-1', verdict: 'acted', facts: {} }] as const;
-    const [sentence] = sentencesOf({ ...row([late]), fired });
+    const lateReply = { what: 'ignores', from: 2, rule: 'TM-3', facts: { term: 4, currentTerm: 4 } } as const;
+    const ruleFirings = [{ rule: 'TM-1', verdict: 'acted', facts: {} }] as const;
+    const [sentence] = sentencesOf({ ...row([lateReply]), fired: ruleFirings });
     expect(plainText(sentence!.headline)).toBe("S3 adopts the term in S2's reply but otherwise ignores it");
   });
 
   test('a leader is not said to adopt a term if that rule is off', () => {
     const rejection = { what: 'ignores', from: 2, rule: 'LR-5', facts: { prevLogIndex: 3, nextIndex: 4 } } as const;
     const facts = { sender: 2, term: 7, currentTerm: 5 };
-    const fired = [{ rule: 'TM-1', verdict: 'acted', facts, off: true }] as const;
-    const sentence = sentenceOf({ ...row([rejection]), fired });
+    const ruleFirings = [{ rule: 'TM-1', verdict: 'acted', facts, off: true }] as const;
+    const sentence = sentenceOf({ ...row([rejection]), fired: ruleFirings });
     expect(plainText(sentence.headline)).toBe('S3 ignores a message from S2');
     expect(plainText(sentence.reason)).toMatch(/^S2's reply carries term 7, but S3 stays in term 5\./);
   });
@@ -1197,7 +1201,7 @@ describe('the text of an event', () => {
 });
 
 describe('the spoken form', () => {
-  const sentences = all.map(([happening]) => sentenceOf(row([happening])));
+  const sentences = allCases.map(([happening]) => sentenceOf(row([happening])));
   const spokenTexts = sentences.flatMap((sentence) => plainText(spokenSentence(sentence)).split(/(?<=\.) /));
   test.each(spokenTexts)('%s', (text) => {
     expect(text).not.toMatch(/!|simply|undefined|NaN|  /);
@@ -1205,11 +1209,11 @@ describe('the spoken form', () => {
   });
 
   test("uses a pronoun for the headline's subject if the headline names no other server", () => {
-    const spoken = (happening: Happening) => plainText(spokenSentence(sentenceOf(row([happening]))));
-    expect(spoken({ what: 'becomesLeader', term: 4, votes: 3, of: 5 })).toBe(
+    const spokenTextOf = (happening: Happening) => plainText(spokenSentence(sentenceOf(row([happening]))));
+    expect(spokenTextOf({ what: 'becomesLeader', term: 4, votes: 3, of: 5 })).toBe(
       'S3 becomes the leader of term 4: it has 3 of 5 votes.',
     );
-    expect(spoken({ what: 'applies', index: 2, command: 'x=1' })).toBe(
+    expect(spokenTextOf({ what: 'applies', index: 2, command: 'x=1' })).toBe(
       'S3 applies x=1 to its state machine: its commitIndex has reached entry 2.',
     );
   });

@@ -15,17 +15,17 @@ import { plainText } from '../core/parts.ts';
 import { sentencesOf } from './event-sentence.ts';
 
 /** Figure 8 (c), with the entry of term 2 as entry 1: S1 is the leader of term 4 and replicates it to S2 and S3. */
-function runFigure8c(unsafe: readonly MutantId[]) {
-  const start = defaultRun(8, 5);
-  const state = (id: number, log: readonly number[]) => ({ id, currentTerm: 3, votedFor: 0, log });
+function runFigure8c(brokenRules: readonly MutantId[]) {
+  const baseRun = defaultRun(8, 5);
+  const serverState = (id: number, log: readonly number[]) => ({ id, currentTerm: 3, votedFor: 0, log });
   const world = createWorld({
-    ...start,
+    ...baseRun,
     clock: 'manual',
-    initial: [state(1, [2]), state(2, [2]), state(3, [2]), state(4, []), state(5, [3])],
-    options: { ...start.options, noop: false, unsafe },
+    initial: [serverState(1, [2]), serverState(2, [2]), serverState(3, [2]), serverState(4, []), serverState(5, [3])],
+    options: { ...baseRun.options, noop: false, unsafe: brokenRules },
   });
   const deliver = (from: number, to: number) => {
-    const message = messagesInFlight(world).find((other) => other.from === from && other.to === to)!;
+    const message = messagesInFlight(world).find((candidate) => candidate.from === from && candidate.to === to)!;
     return executeCommand(world, 'deliver', { message: message.id });
   };
   advanceTo(world, 1000);
@@ -40,7 +40,7 @@ function runFigure8c(unsafe: readonly MutantId[]) {
 const ruleTextIn = (row: EventRow, rule: string) =>
   plainText(
     ruleSentence(
-      row.fired.find((fired) => fired.rule === rule)!,
+      row.fired.find((firing) => firing.rule === rule)!,
       row,
     ),
   );
@@ -61,8 +61,8 @@ test('with the rule off, the entry keeps its term, and the text names the broken
   expect(ruleTextIn(row, 'CM-2')).toBe(
     'S1 advances commitIndex to entry 1, which is from term 2 rather than term 4. The current-term commit rule is turned off.',
   );
-  const commits = sentencesOf(row).find(({ rule }) => rule === 'CM-1')!;
-  expect(plainText(commits.reason)).toBe(
+  const commitSentence = sentencesOf(row).find(({ rule }) => rule === 'CM-1')!;
+  expect(plainText(commitSentence.reason)).toBe(
     'S1 counts 3 replicas of entry 1, but the entry is from term 2 and the current term is 4. The current-term commit rule is turned off.',
   );
   expect(toArray(world.violations).map(violationSentence)).toEqual([

@@ -26,13 +26,13 @@ import { explanationTitle, inFlightText, causalChainText } from '../explanations
 
 function textsOf(explanation: Explanation, now: number): string[] {
   const { causes, inFlight, diagnosis } = explanation;
-  const absent = diagnosis === null ? null : absenceText(diagnosis, now);
+  const diagnosisDetails = diagnosis === null ? null : absenceText(diagnosis, now);
   return [
     explanationTitle(explanation),
     ...causalChainText(causes).map(({ text }) => text),
     ...inFlight.map((message) => inFlightText(message, now)),
-    ...(absent?.sentences ?? []),
-    ...(absent?.lines.map(({ text }) => text) ?? []),
+    ...(diagnosisDetails?.sentences ?? []),
+    ...(diagnosisDetails?.lines.map(({ text }) => text) ?? []),
   ].map(plainText);
 }
 
@@ -79,8 +79,8 @@ test('explanations of membership changes under faults are well-formed and true',
       }
     }
   }
-  for (const what of ['learner', 'newcomer', 'removed', 'MC-3', 'MC-4', 'MC-7', 'JC-1', 'behind'])
-    expect(seenCases).toContain(what);
+  for (const expectedCase of ['learner', 'newcomer', 'removed', 'MC-3', 'MC-4', 'MC-7', 'JC-1', 'behind'])
+    expect(seenCases).toContain(expectedCase);
 });
 const MEMBERSHIP_COMMANDS: readonly CommandName[] = [
   'changeMembers',
@@ -104,15 +104,15 @@ function* sampleHistories(isEnough: () => boolean): Generator<History> {
   for (let seed = 1; seed <= 6 || (seed <= 60 && !isEnough()); seed++) {
     const history = busyHistory(seed, 30);
     const { now } = history.end;
-    for (const part of [0.2, 0.4, 0.6, 0.8, 1]) {
-      seekTime(history, Math.floor(now * part));
+    for (const fraction of [0.2, 0.4, 0.6, 0.8, 1]) {
+      seekTime(history, Math.floor(now * fraction));
       yield history;
     }
   }
 }
 
-const diagnosisText = (absence: NonNullable<Explanation['diagnosis']>, { world }: History) => {
-  const { sentences, lines } = absenceText(absence, world.now);
+const diagnosisText = (diagnosis: NonNullable<Explanation['diagnosis']>, { world }: History) => {
+  const { sentences, lines } = absenceText(diagnosis, world.now);
   return {
     text: sentences.map(plainText).join(' '),
     lines: lines.flatMap(({ servers, text }) => servers.map((server) => ({ server, text: plainText(text) }))),
@@ -120,8 +120,8 @@ const diagnosisText = (absence: NonNullable<Explanation['diagnosis']>, { world }
 };
 
 test('the stated replica counts and server statuses are correct', { timeout: 60_000 }, () => {
-  let counted = 0;
-  for (const history of sampleHistories(() => counted > 5)) {
+  let checkedCount = 0;
+  for (const history of sampleHistories(() => checkedCount > 5)) {
     const { world } = history;
     for (const { id, server } of world.nodes) {
       const { entries, length } = server.persistent.log;
@@ -130,43 +130,44 @@ test('the stated replica counts and server statuses are correct', { timeout: 60_
         if (diagnosis === null) continue;
         const { text, lines } = diagnosisText(diagnosis, history);
         expect(text).not.toMatch(/undefined|NaN|S0|Infinity/);
-        for (const { server: other, text: why } of lines) {
-          if (why === 'down' || why === 'paused') expect(nodeOf(world, other).status, `S${other}`).toBe(why);
+        for (const { server: otherServer, text: reason } of lines) {
+          if (reason === 'down' || reason === 'paused')
+            expect(nodeOf(world, otherServer).status, `S${otherServer}`).toBe(reason);
         }
-        const copies = /(?:is stored on|must be stored on [^.]*, but(?: only)?) (\d+|none)/.exec(text);
-        if (copies === null) continue;
-        counted++;
-        const has = (log: Log) => entryHeldAt(world, log, index)?.term === term;
+        const replicaCountMatch = /(?:is stored on|must be stored on [^.]*, but(?: only)?) (\d+|none)/.exec(text);
+        if (replicaCountMatch === null) continue;
+        checkedCount++;
+        const hasEntry = (log: Log) => entryHeldAt(world, log, index)?.term === term;
         const holders = world.nodes.filter(
-          (node) => has(node.durable.log) && (node.status === 'down' || has(node.server.persistent.log)),
+          (node) => hasEntry(node.durable.log) && (node.status === 'down' || hasEntry(node.server.persistent.log)),
         );
         const ids = holders.map((node) => node.id);
         // If an entry has enough replicas in joint consensus, the text gives no counts.
         expect(countIn(clusterConfiguration(world), ids).agreed, text).toBe(
-          copies[1] === 'none' ? 0 : Number(copies[1]),
+          replicaCountMatch[1] === 'none' ? 0 : Number(replicaCountMatch[1]),
         );
       }
     }
   }
-  expect(counted).toBeGreaterThan(5);
+  expect(checkedCount).toBeGreaterThan(5);
 });
 
 test('when the text says that no server can win, none wins before the user’s next command', { timeout: 60_000 }, () => {
-  let unwinnable = 0;
-  for (const history of sampleHistories(() => unwinnable > 0)) {
+  let unwinnableCount = 0;
+  for (const history of sampleHistories(() => unwinnableCount > 0)) {
     const { diagnosis } = explain(history, { about: 'leader' });
     if (diagnosis === null || !diagnosisText(diagnosis, history).text.includes('No server can win')) continue;
-    unwinnable++;
-    const future = forkWorld(history.world);
-    const initialLeaders = new Set(leadersOf(future));
+    unwinnableCount++;
+    const futureWorld = forkWorld(history.world);
+    const initialLeaders = new Set(leadersOf(futureWorld));
     for (let i = 0; i < 400; i++) {
-      const event = takeEvent(future);
+      const event = takeEvent(futureWorld);
       // The claim only holds until the user's next command.
       if (event === null || event.kind === 'command') break;
-      expect(leadersOf(future).filter((leader) => !initialLeaders.has(leader))).toEqual([]);
+      expect(leadersOf(futureWorld).filter((leader) => !initialLeaders.has(leader))).toEqual([]);
     }
   }
-  expect(unwinnable).toBeGreaterThan(0);
+  expect(unwinnableCount).toBeGreaterThan(0);
 });
 
 const leadersOf = ({ nodes }: World): string[] =>

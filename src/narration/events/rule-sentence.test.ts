@@ -32,11 +32,11 @@ function* firings(seed: number, servers: number): Generator<Firing> {
   const world = createWorld({ ...run, options: { ...run.options, ...randomOptions, dials: settings } });
   for (let i = 0; i < 1500; i++) {
     const definition = randomCommand(random);
-    const chosen =
+    const event =
       random(5) === 0 ? executeCommand(world, definition.id, randomArgs(world, definition, random)) : takeEvent(world);
-    if (chosen === null) continue;
-    const row = describeEvent(chosen);
-    for (const fired of row.fired) yield { fired, row };
+    if (event === null) continue;
+    const row = describeEvent(event);
+    for (const report of row.fired) yield { fired: report, row };
   }
 }
 
@@ -53,20 +53,20 @@ function* rareFirings(): Generator<Firing> {
   const runFor = function* (milliseconds: number): Generator<Firing> {
     for (const end = world.now + milliseconds * 1000; world.now < end;) {
       const row = describeEvent(takeEvent(world)!);
-      for (const fired of row.fired) yield { fired, row };
+      for (const report of row.fired) yield { fired: report, row };
     }
   };
   yield* runFor(1000);
   const server = leaderOf(world);
-  const to = followerOf(world);
-  executeCommand(world, 'cutOneWay', { from: to, to: server });
+  const follower = followerOf(world);
+  executeCommand(world, 'cutOneWay', { from: follower, to: server });
   write(world, 'x', '1');
   yield* runFor(40);
   executeCommand(world, 'compact', { server, upTo: 0 });
   executeCommand(world, 'healAll', {});
   yield* runFor(200);
-  executeCommand(world, 'pause', { server: to });
-  executeCommand(world, 'transfer', { server, to });
+  executeCommand(world, 'pause', { server: follower });
+  executeCommand(world, 'transfer', { server, to: follower });
   yield* runFor(400);
 }
 
@@ -76,20 +76,20 @@ function* rareFirings(): Generator<Firing> {
  */
 function clientFirings(): Iterable<Firing> {
   const run = defaultRun(1, 1);
-  const late = createHistory({ ...run, options: { ...run.options, sessions: true } });
+  const lateWriteHistory = createHistory({ ...run, options: { ...run.options, sessions: true } });
   for (const second of [1, 2, 4]) {
-    advance(late, second * 1_000_000);
-    const { firstSent } = issueCommand(late, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
-    if (second === 2) issueCommand(late, 'delay', { message: firstSent, by: 3_000_000 });
+    advance(lateWriteHistory, second * 1_000_000);
+    const { firstSent } = issueCommand(lateWriteHistory, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
+    if (second === 2) issueCommand(lateWriteHistory, 'delay', { message: firstSent, by: 3_000_000 });
   }
-  advance(late, 6_000_000);
-  const histories = [late, ...[1, 2, 3, 4, 5, 6, 10, 12, 16, 18].map((seed) => randomClientHistory(seed))];
-  const all = histories
+  advance(lateWriteHistory, 6_000_000);
+  const histories = [lateWriteHistory, ...[1, 2, 3, 4, 5, 6, 10, 12, 16, 18].map((seed) => randomClientHistory(seed))];
+  const allFirings = histories
     .flatMap(allEvents)
     .map((event) => describeEvent(event))
-    .flatMap((row) => row.fired.map((fired) => ({ fired, row })));
+    .flatMap((row) => row.fired.map((report) => ({ fired: report, row })));
   const kindOf = ({ rule, verdict, facts }: Fired) => [rule, verdict, Object.values(facts).map(Math.sign)].join();
-  return new Map(all.map((firing) => [kindOf(firing.fired), firing])).values();
+  return new Map(allFirings.map((firing) => [kindOf(firing.fired), firing])).values();
 }
 
 /** Facts that are flags, which the text expresses in words. Each pair has the pattern for the values 0 and 1. */
@@ -102,7 +102,7 @@ const FLAG_PATTERNS: Readonly<Record<string, readonly [RegExp, RegExp]>> = {
   without: [/./, /not counting itself|configuration/],
 };
 
-const TIMES: ReadonlySet<string> = new Set(['now', 'leaseUntil']);
+const TIME_FACTS: ReadonlySet<string> = new Set(['now', 'leaseUntil']);
 
 /** A sentence may leave out 0, which means no server or no entry. */
 const OMITTABLE_VALUE = 0;
@@ -110,29 +110,31 @@ const isNamed = (value: number, text: string): boolean =>
   value === OMITTABLE_VALUE || new RegExp(`\\b(S)?${value}\\b`).test(text) || /itself/.test(text);
 
 test('the text of every rule that fires mentions every value that the rule looked at', () => {
-  const covered = new Set<string>();
+  const coveredVerdicts = new Set<string>();
   const uncoveredRules = () =>
     (Object.entries(RULES) as [RuleId, RuleEntry][]).filter(
       ([id, { byConstruction }]) =>
-        byConstruction === undefined && !covered.has(`${id} acted`) && !covered.has(`${id} refused`),
+        byConstruction === undefined && !coveredVerdicts.has(`${id} acted`) && !coveredVerdicts.has(`${id} refused`),
     );
   for (let seed = 0; seed <= 12 || (seed <= 100 && uncoveredRules().length > 0); seed++) {
-    for (const { fired, row } of seed === 0
+    for (const { fired: report, row } of seed === 0
       ? [...rareFirings(), ...clientFirings()]
       : firings(seed, [1, 3, 5][seed % 3]!)) {
-      const text = plainText(ruleSentence(fired, row));
-      expect(text, `${fired.rule} ${fired.verdict} ${JSON.stringify(fired.facts)}`).not.toBe(RULES[fired.rule].line);
+      const text = plainText(ruleSentence(report, row));
+      expect(text, `${report.rule} ${report.verdict} ${JSON.stringify(report.facts)}`).not.toBe(
+        RULES[report.rule].line,
+      );
       expect(text).not.toMatch(/undefined|NaN|S0|Infinity|!/);
-      for (const [name, value] of Object.entries(fired.facts)) {
+      for (const [name, value] of Object.entries(report.facts)) {
         // Without a lease, the time on the clock decides nothing.
-        if (name === 'now' && fired.facts['leaseUntil'] === 0) continue;
+        if (name === 'now' && report.facts['leaseUntil'] === 0) continue;
         const pattern = FLAG_PATTERNS[name]?.[value];
         const isMentioned =
           pattern?.test(text) ??
-          (TIMES.has(name) && value > 0 ? text.includes(formatClock(value)) : isNamed(value, text));
-        expect(isMentioned, `${fired.rule} says ${name} ${value}: ${text}`).toBe(true);
+          (TIME_FACTS.has(name) && value > 0 ? text.includes(formatClock(value)) : isNamed(value, text));
+        expect(isMentioned, `${report.rule} says ${name} ${value}: ${text}`).toBe(true);
       }
-      covered.add(`${fired.rule} ${fired.verdict}`);
+      coveredVerdicts.add(`${report.rule} ${report.verdict}`);
     }
   }
   expect(uncoveredRules().map(([id]) => id)).toEqual([]);
@@ -145,7 +147,7 @@ test('a denied vote does not reset the election timer, unless that rule is off',
   const timerRuleTexts = (from: number, to: number) => {
     const request = messagesInFlight(world).find((message) => message.from === from && message.to === to)!;
     const row = describeEvent(executeCommand(world, 'deliver', { message: request.id }));
-    return row.fired.filter(({ rule }) => rule === 'RV-5').map((fired) => plainText(ruleSentence(fired, row)));
+    return row.fired.filter(({ rule }) => rule === 'RV-5').map((report) => plainText(ruleSentence(report, row)));
   };
   expect(timerRuleTexts(1, 2)).toEqual([
     'S2 did not vote for S1, so this RequestVote does not reset its election timer.',

@@ -17,10 +17,10 @@ import { violationText } from '../safety/violation-text.ts';
 
 export const SIMULATION_SENTENCES = {
   commanded: describeCommand,
-  lost: ({ from, to, message, why, client = FIRST_CLIENT }) => ({
+  lost: ({ from, to, message, why: lossReason, client = FIRST_CLIENT }) => ({
     headline: say`${MESSAGE_NAMES[message](from, client)} is lost`,
-    reason: LOSS_REASONS[why](endpointName(from, client), endpointName(to, client)),
-    rule: LOST_RULE[why],
+    reason: LOSS_REASONS[lossReason](endpointName(from, client), endpointName(to, client)),
+    rule: LOSS_LABELS[lossReason],
     mark: 'fault',
   }),
   waits: ({ from, message, client = FIRST_CLIENT }, me) =>
@@ -86,7 +86,7 @@ const LOSS_REASONS: Readonly<Record<LossReason, (from: TextPart | RichText, to: 
   dropped: (_, to) => say`You drop the message before it reaches ${to}.`,
 };
 
-const LOST_RULE: Readonly<Record<LossReason, SentenceRule>> = {
+const LOSS_LABELS: Readonly<Record<LossReason, SentenceRule>> = {
   loss: 'lost',
   cut: 'cut',
   down: 'lost',

@@ -22,21 +22,21 @@ type DiagnosisOf<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Ki
 
 /** Builds the text for a diagnosis. Times in the text are relative to `now`. */
 export function absenceText(
-  absence: Diagnosis,
+  diagnosis: Diagnosis,
   now: Micros,
   strings: ExplanationMessages = EXPLANATION_TEXT,
 ): AbsenceText {
-  switch (absence.kind) {
+  switch (diagnosis.kind) {
     case 'noAnswer': {
-      const lines = 'missing' in absence.wait ? missingText(absence.wait, now, strings) : [];
-      return { headline: strings.noResponse(absence), sentences: strings.whyNoResponse(absence, now), lines };
+      const lines = 'missing' in diagnosis.wait ? missingText(diagnosis.wait, now, strings) : [];
+      return { headline: strings.noResponse(diagnosis), sentences: strings.whyNoResponse(diagnosis, now), lines };
     }
     case 'stale':
-      return { headline: strings.stale(absence), sentences: strings.whyStale(absence), lines: [] };
+      return { headline: strings.stale(diagnosis), sentences: strings.whyStale(diagnosis), lines: [] };
     case 'notCommitted':
-      return notCommitted(absence, now, strings);
+      return notCommitted(diagnosis, now, strings);
     case 'superseded': {
-      const { index, conflictIndex, maySurvive } = absence;
+      const { index, conflictIndex, maySurvive } = diagnosis;
       return {
         headline: strings.notCommitted(index),
         sentences: [strings.superseded(conflictIndex, maySurvive)],
@@ -44,62 +44,77 @@ export function absenceText(
       };
     }
     case 'commitUnknown':
-      return commitUnknown(absence, now, strings);
+      return commitUnknown(diagnosis, now, strings);
     case 'compacted':
-      return compacted(absence, now, strings);
+      return compacted(diagnosis, now, strings);
     case 'transfersLeadership':
-      return transferInProgress(absence, now, strings);
+      return transferInProgress(diagnosis, now, strings);
     case 'changePending':
-      return changePending(absence, now, strings);
+      return changePending(diagnosis, now, strings);
     case 'noVoter':
-      return noVoter(absence, now, strings);
+      return noVoter(diagnosis, now, strings);
     case 'configurationDiffers':
-      return configurationDiffers(absence, now, strings);
+      return configurationDiffers(diagnosis, now, strings);
     case 'noLeader':
-      return noLeader(absence, now, strings);
+      return noLeader(diagnosis, now, strings);
   }
 }
 
-function notCommitted(absence: DiagnosisOf<'notCommitted'>, now: Micros, strings: ExplanationMessages): AbsenceText {
-  const { index, term, copies, needed, group, isOnEveryServer, safety, leader, leaderTerm, blocked, ownTermIndex } =
-    absence;
+function notCommitted(diagnosis: DiagnosisOf<'notCommitted'>, now: Micros, strings: ExplanationMessages): AbsenceText {
+  const {
+    index,
+    term,
+    copies,
+    needed,
+    group,
+    isOnEveryServer,
+    safety,
+    leader,
+    leaderTerm,
+    blocked: blocker,
+    ownTermIndex,
+  } = diagnosis;
   return {
     headline: safety === undefined ? strings.notCommitted(index) : strings.safety[safety](index),
     sentences: [
       ...(safety === undefined ? [] : strings.startingEntry(safety)),
       strings.onDisks(index, copies, needed, group),
-      ...(blocked === '' ? [] : strings.blocked[blocked](term, leader, leaderTerm, ownTermIndex)),
+      ...(blocker === '' ? [] : strings.blocked[blocker](term, leader, leaderTerm, ownTermIndex)),
       ...(isOnEveryServer && safety === undefined ? [strings.everywhere] : []),
     ],
-    lines: linesOf(absence, now, strings),
+    lines: linesOf(diagnosis, now, strings),
   };
 }
 
-function commitUnknown(absence: DiagnosisOf<'commitUnknown'>, now: Micros, strings: ExplanationMessages): AbsenceText {
-  const { server, index, term, leader, leaderTerm, blocked, ownTermIndex } = absence;
-  const waits = {
+function commitUnknown(
+  diagnosis: DiagnosisOf<'commitUnknown'>,
+  now: Micros,
+  strings: ExplanationMessages,
+): AbsenceText {
+  const { server, index, term, leader, leaderTerm, blocked: blocker, ownTermIndex } = diagnosis;
+  const sentencesByBlocker = {
     '': () => [strings.willInform(leader, server)],
     unreached: () => [strings.cannotInform(leader, server)],
     answers: () => [strings.awaitingAcknowledgments(leader)],
     noLeader: () => [strings.noLeaderToAnnounce],
     leaderLacksIt: () => [strings.leaderMissingEntry(leader, leaderTerm)],
     olderTerm: () => strings.blocked.olderTerm(term, leader, leaderTerm, ownTermIndex),
-  } satisfies Record<typeof blocked, () => readonly RichText[]>;
+  } satisfies Record<typeof blocker, () => readonly RichText[]>;
   return {
     headline: strings.notKnown(server, index),
-    sentences: [strings.isCommitted(index), ...waits[blocked]()],
-    lines: linesOf(absence, now, strings),
+    sentences: [strings.isCommitted(index), ...sentencesByBlocker[blocker]()],
+    lines: linesOf(diagnosis, now, strings),
   };
 }
 
 function compacted(
-  { server, index, last, isLeader, missing }: DiagnosisOf<'compacted'>,
+  { server, index, last: snapshotIndex, isLeader, missing }: DiagnosisOf<'compacted'>,
   now: Micros,
   strings: ExplanationMessages,
 ): AbsenceText {
   return {
     headline: isLeader ? strings.cannotSend(server, index) : strings.inSnapshot(server, index),
-    sentences: [strings.beginsAfter(server, last), ...(isLeader ? [strings.sentInstead(index)] : [])],
+    sentences: [strings.beginsAfter(server, snapshotIndex), ...(isLeader ? [strings.sentInstead(index)] : [])],
     lines: groupLines(missing.map((copy) => [copy.server, () => strings.missing(copy.because, server, copy.at - now)])),
   };
 }
@@ -128,7 +143,9 @@ const missingText = (
   now: Micros,
   strings: ExplanationMessages,
 ): AbsenceText['lines'] =>
-  groupLines(missing.map(({ server, because, at }) => [server, () => strings.missing(because, leader, at - now)]));
+  groupLines(
+    missing.map(({ server, because: reason, at }) => [server, () => strings.missing(reason, leader, at - now)]),
+  );
 
 function changePending({ wait }: DiagnosisOf<'changePending'>, now: Micros, strings: ExplanationMessages): AbsenceText {
   return {
@@ -139,14 +156,14 @@ function changePending({ wait }: DiagnosisOf<'changePending'>, now: Micros, stri
 }
 
 function noVoter(
-  { server, as, wait, disruption }: DiagnosisOf<'noVoter'>,
+  { server, as: memberKind, wait, disruption }: DiagnosisOf<'noVoter'>,
   now: Micros,
   strings: ExplanationMessages,
 ): AbsenceText {
   return {
-    headline: strings.noVoter[as](server),
+    headline: strings.noVoter[memberKind](server),
     sentences: [
-      strings.whyNotCounted[as],
+      strings.whyNotCounted[memberKind],
       ...(wait === null ? [] : waitText(wait)),
       ...(disruption === '' ? [] : strings.disruption[disruption](server)),
     ],
@@ -155,18 +172,26 @@ function noVoter(
 }
 
 function configurationDiffers(
-  absence: DiagnosisOf<'configurationDiffers'>,
+  diagnosis: DiagnosisOf<'configurationDiffers'>,
   now: Micros,
   strings: ExplanationMessages,
 ): AbsenceText {
-  const { server, ownConfiguration, entryIndex, leader, leaderConfiguration, leaderEntryIndex, because, missing } =
-    absence;
+  const {
+    server,
+    ownConfiguration,
+    entryIndex,
+    leader,
+    leaderConfiguration,
+    leaderEntryIndex,
+    because: reason,
+    missing,
+  } = diagnosis;
   return {
     headline: strings.differentConfiguration(server, leader),
     sentences: [
       strings.usesConfiguration(server, ownConfiguration, entryIndex),
       strings.usesConfiguration(leader, leaderConfiguration, leaderEntryIndex),
-      strings.whyDifferent[because](server, leader),
+      strings.whyDifferent[reason](server, leader),
     ],
     lines:
       missing === null ? [] : [{ servers: [server], text: strings.missing(missing.because, leader, missing.at - now) }],
@@ -174,28 +199,28 @@ function configurationDiffers(
 }
 
 function linesOf(
-  absence: DiagnosisOf<'notCommitted' | 'commitUnknown'>,
+  diagnosis: DiagnosisOf<'notCommitted' | 'commitUnknown'>,
   now: Micros,
   strings: ExplanationMessages,
 ): AbsenceText['lines'] {
-  const { leader, blocked, missing } = absence;
+  const { leader, blocked: blocker, missing } = diagnosis;
   // A leader that doesn't have the entry can't send it.
-  const sender = blocked === 'leaderLacksIt' ? 0 : leader;
+  const sender = blocker === 'leaderLacksIt' ? 0 : leader;
   return groupLines(
-    missing.map(({ server, because, at }) => [server, () => strings.missing(because, sender, at - now)]),
+    missing.map(({ server, because: reason, at }) => [server, () => strings.missing(reason, sender, at - now)]),
   );
 }
 
-/** Groups the servers that have the same text into one line. `many` tells the text to use the plural. */
-function groupLines(lines: readonly (readonly [ServerId, (many: boolean) => RichText])[]): AbsenceText['lines'] {
-  const same = new Map<string, { readonly servers: Set<ServerId>; readonly text: (many: boolean) => RichText }>();
+/** Groups the servers that have the same text into one line. */
+function groupLines(lines: readonly (readonly [ServerId, (isPlural: boolean) => RichText])[]): AbsenceText['lines'] {
+  const group = new Map<string, { readonly servers: Set<ServerId>; readonly text: (isPlural: boolean) => RichText }>();
   for (const [server, text] of lines) {
     const key = plainText(text(false));
-    const line = same.get(key) ?? { servers: new Set(), text };
+    const line = group.get(key) ?? { servers: new Set(), text };
     line.servers.add(server);
-    same.set(key, line);
+    group.set(key, line);
   }
-  return [...same.values()].map(({ servers, text }) => ({
+  return [...group.values()].map(({ servers, text }) => ({
     servers: [...servers].sort((a, b) => a - b),
     text: text(servers.size > 1),
   }));
@@ -205,9 +230,9 @@ function groupLines(lines: readonly (readonly [ServerId, (many: boolean) => Rich
 const isUnwinnable = ({ maxConnected, candidates, needed }: DiagnosisOf<'noLeader'>): boolean =>
   maxConnected < needed && candidates.every(({ mayWin }) => !mayWin);
 
-function noLeader(absence: DiagnosisOf<'noLeader'>, now: Micros, strings: ExplanationMessages): AbsenceText {
-  if (absence.deadlock)
-    return { headline: strings.deadlock, sentences: strings.whyDeadlock(absence.deadlock), lines: [] };
+function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: ExplanationMessages): AbsenceText {
+  if (diagnosis.deadlock)
+    return { headline: strings.deadlock, sentences: strings.whyDeadlock(diagnosis.deadlock), lines: [] };
   const {
     needed,
     group,
@@ -219,34 +244,41 @@ function noLeader(absence: DiagnosisOf<'noLeader'>, now: Micros, strings: Explan
     stickyVoters,
     checksQuorum,
     slowVoteRound,
-    next,
+    next: nextToTimeOut,
     at,
-    manual,
-  } = absence;
+    manual: isManual,
+  } = diagnosis;
   const shortfall =
     upCount === 0
       ? strings.noneUp
       : upCount < needed
         ? strings.tooFewUp(upCount, needed, group)
         : strings.tooFewConnected(maxConnected, needed, group);
-  const waits = manual ? [strings.chooseTimer] : next === 0 ? [] : [strings.nextTimer(next, at - now)];
-  const mentionsStickiness = candidates.some(({ missing }) => missing.some(({ because }) => because === 'sticky'));
+  const timerSentences = isManual
+    ? [strings.chooseTimer]
+    : nextToTimeOut === 0
+      ? []
+      : [strings.nextTimer(nextToTimeOut, at - now)];
+  const mentionsStickiness = candidates.some(({ missing }) =>
+    missing.some(({ because: reason }) => reason === 'sticky'),
+  );
   return {
     headline: leader === 0 ? strings.noLeaderTitle : strings.cannotCommit(leader, leaderTerm),
     sentences: [
       ...(slowVoteRound === null
         ? []
         : [strings.slowVotes(slowVoteRound.round, slowVoteRound.shortest, slowVoteRound.longest)]),
-      ...(isUnwinnable(absence) ? [strings.noServerCanWin(leader !== 0, shortfall)] : []),
-      ...groupCandidates(candidates).map((same) => strings.candidates(same)),
+      ...(isUnwinnable(diagnosis) ? [strings.noServerCanWin(leader !== 0, shortfall)] : []),
+      ...groupCandidates(candidates).map((group) => strings.candidates(group)),
       ...(stickyVoters.length === 0 || mentionsStickiness ? [] : [strings.stickyFollowers(stickyVoters, leader)]),
       ...(stickyVoters.length === 0 ? [] : [strings.leaderWithoutQuorum[checksQuorum](leader)]),
-      ...(upCount === 0 ? [] : waits),
+      ...(upCount === 0 ? [] : timerSentences),
     ],
     lines: groupLines(
       candidates.flatMap((candidacy) =>
         candidacy.missing.map(
-          (vote) => [vote.server, (many: boolean) => strings.noVote(vote, candidacy, vote.at - now, many)] as const,
+          (vote) =>
+            [vote.server, (isPlural: boolean) => strings.noVote(vote, candidacy, vote.at - now, isPlural)] as const,
         ),
       ),
     ),

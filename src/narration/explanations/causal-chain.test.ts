@@ -16,19 +16,19 @@ import { plainText } from '../core/parts.ts';
 import { row } from '../testing/rows.ts';
 import { explanationTitle, causeSentence, inFlightText, whyQuestionText, causalChainText } from './causal-chain.ts';
 
-const link = (server: number, happenings: readonly Happening[], by: CausalLinkKind): CausalLink => ({
+const link = (server: number, happenings: readonly Happening[], linkKind: CausalLinkKind): CausalLink => ({
   row: row(happenings, { server }),
-  by,
+  by: linkKind,
 });
-const commanded = (name: CommandName, args: Record<string, number | string>): Happening => ({
+const userCommand = (name: CommandName, args: Record<string, number | string>): Happening => ({
   what: 'commanded',
   name,
   args,
   refusal: null,
 });
-const timesOut: Happening = { what: 'startsElection', term: 4, waited: 176_000, again: false };
-const votes: Happening = { what: 'votes', candidate: 4, term: 4, again: false };
-const adopts: Happening = { what: 'adoptsTerm', term: 4, from: 4, was: 'follower' };
+const electionStart: Happening = { what: 'startsElection', term: 4, waited: 176_000, again: false };
+const grantedVote: Happening = { what: 'votes', candidate: 4, term: 4, again: false };
+const termAdoption: Happening = { what: 'adoptsTerm', term: 4, from: 4, was: 'follower' };
 
 const chainText = (links: readonly CausalLink[]) =>
   links.map((current, i) => plainText(causeSentence(current, links[i + 1]).text));
@@ -36,9 +36,9 @@ const chainText = (links: readonly CausalLink[]) =>
 describe('the text of a causal chain', () => {
   test('leads from a cut link through a timeout to a vote', () => {
     const chain = [
-      link(0, [commanded('cut', { a: 1, b: 4 })], 'silence'),
-      link(4, [timesOut], 'message'),
-      link(3, [votes, adopts], 'self'),
+      link(0, [userCommand('cut', { a: 1, b: 4 })], 'silence'),
+      link(4, [electionStart], 'message'),
+      link(3, [grantedVote, termAdoption], 'self'),
     ];
     expect(chainText(chain)).toEqual([
       'You cut the link between S1 and S4. S1’s messages can’t cross the cut link.',
@@ -48,16 +48,16 @@ describe('the text of a causal chain', () => {
   });
 
   test.each<[string, readonly Happening[], string]>([
-    ['a crash', [commanded('crash', { server: 1 })], 'You crash S1. S1 stops sending messages.'],
-    ['a pause', [commanded('pause', { server: 1 })], 'You pause S1. S1 stops sending messages.'],
+    ['a crash', [userCommand('crash', { server: 1 })], 'You crash S1. S1 stops sending messages.'],
+    ['a pause', [userCommand('pause', { server: 1 })], 'You pause S1. S1 stops sending messages.'],
     [
       'a cut of one direction',
-      [commanded('cutOneWay', { from: 1, to: 4 })],
+      [userCommand('cutOneWay', { from: 1, to: 4 })],
       'You cut the link from S1 to S4. S1’s messages can’t cross the cut link.',
     ],
     [
       'a hold',
-      [commanded('hold', { message: 9 })],
+      [userCommand('hold', { message: 9 })],
       'You hold message m9. S4 doesn’t receive that message before it times out.',
     ],
     [
@@ -69,12 +69,12 @@ describe('the text of a causal chain', () => {
       'a leader that steps down',
       [
         { what: 'deniesVote', candidate: 5, term: 3, rule: 'RV-3', facts: {} },
-        { ...adopts, was: 'leader' },
+        { ...termAdoption, was: 'leader' },
       ],
       'S2 steps down and moves to term 4. S2 stops sending heartbeats.',
     ],
   ])('explains the timeout that follows %s', (_, happenings, text) => {
-    expect(chainText([link(2, happenings, 'silence'), link(4, [timesOut], 'self')])[0]).toBe(text);
+    expect(chainText([link(2, happenings, 'silence'), link(4, [electionStart], 'self')])[0]).toBe(text);
   });
 
   test('a partition names the server that gets no heartbeats', () => {
@@ -82,31 +82,36 @@ describe('the text of a causal chain', () => {
       [1, 2],
       [3, 4, 5],
     ];
-    const cut: Happening = { what: 'commanded', name: 'partition', args: { sides }, refusal: null };
-    const [first] = chainText([link(0, [cut], 'silence'), link(4, [timesOut], 'self')]);
+    const partition: Happening = { what: 'commanded', name: 'partition', args: { sides }, refusal: null };
+    const [first] = chainText([link(0, [partition], 'silence'), link(4, [electionStart], 'self')]);
     expect(first).toMatch(/\. Heartbeats can no longer reach S4\.$/);
   });
 
   test('describes an event with several happenings by the one that caused the next event', () => {
-    const rejects = (rule: 'RV-1' | 'RV-2'): CausalLink =>
+    const rejectionLink = (rule: 'RV-1' | 'RV-2'): CausalLink =>
       link(3, [{ what: 'deniesVote', candidate: 5, term: 3, rule, facts: {} }], 'self');
-    const voted = link(3, [votes, adopts], 'state');
-    expect(chainText([voted, rejects('RV-1')])[0]).toBe(
+    const voteLink = link(3, [grantedVote, termAdoption], 'state');
+    expect(chainText([voteLink, rejectionLink('RV-1')])[0]).toBe(
       'S3 moves to term 4: it received a message with a higher term from S4.',
     );
-    expect(chainText([voted, rejects('RV-2')])[0]).toMatch(/^S3 votes for S4/);
+    expect(chainText([voteLink, rejectionLink('RV-2')])[0]).toMatch(/^S3 votes for S4/);
   });
 
   test('describes a step by its effect, even if an unrelated step comes in between', () => {
-    const withIds = (id: number, cause: number, { row: original, by }: CausalLink): CausalLink => ({
+    const withIds = (id: number, cause: number, { row: original, by: linkKind }: CausalLink): CausalLink => ({
       row: { ...original, id, cause },
-      by,
+      by: linkKind,
     });
-    const rejects: Happening = { what: 'rejectsEntries', leader: 1, rule: 'AE-1', facts: { term: 3, currentTerm: 4 } };
+    const rejection: Happening = {
+      what: 'rejectsEntries',
+      leader: 1,
+      rule: 'AE-1',
+      facts: { term: 3, currentTerm: 4 },
+    };
     const chain = [
-      withIds(5, 0, link(3, [votes, adopts], 'state')),
+      withIds(5, 0, link(3, [grantedVote, termAdoption], 'state')),
       withIds(6, 0, link(1, [{ what: 'sendsHeartbeats', term: 3, entries: 0 }], 'message')),
-      withIds(7, 6, link(3, [rejects], 'self')),
+      withIds(7, 6, link(3, [rejection], 'self')),
     ];
     expect(causalChainText(chain).map(({ text }) => plainText(text))).toEqual([
       'S3 moves to term 4: it received a message with a higher term from S4.',
@@ -116,9 +121,9 @@ describe('the text of a causal chain', () => {
   });
 
   test('describes an event that the user triggered as the user’s action', () => {
-    const delivered = link(3, [commanded('deliver', { message: 7 }), votes, adopts], 'message');
-    const won = link(4, [{ what: 'becomesLeader', term: 4, votes: 3, of: 5 }], 'self');
-    const { text, rule, mark } = causeSentence(delivered, won);
+    const deliveryLink = link(3, [userCommand('deliver', { message: 7 }), grantedVote, termAdoption], 'message');
+    const winLink = link(4, [{ what: 'becomesLeader', term: 4, votes: 3, of: 5 }], 'self');
+    const { text, rule, mark } = causeSentence(deliveryLink, winLink);
     expect(plainText(text)).toBe('You deliver message m7: S3 votes for S4.');
     expect([rule, mark]).toEqual(['RV-3', 'act']);
   });
@@ -140,7 +145,7 @@ const createExplanation = (
   quorumConflicts: [],
 });
 
-const missing: readonly MissingCopy[] = [
+const missingCopies: readonly MissingCopy[] = [
   { server: 3, because: 'cut', at: Infinity },
   { server: 4, because: 'cut', at: Infinity },
   { server: 5, because: 'down', at: Infinity },
@@ -157,10 +162,10 @@ const notCommitted: DiagnosisOf<'notCommitted'> = {
   leaderTerm: 3,
   blocked: '',
   ownTermIndex: 0,
-  missing,
+  missing: missingCopies,
 };
-const diagnosisLines = (absence: Diagnosis, now = 0) => {
-  const { sentences, lines } = absenceText(absence, now);
+const diagnosisLines = (diagnosis: Diagnosis, now = 0) => {
+  const { sentences, lines } = absenceText(diagnosis, now);
   const names = (servers: readonly number[]) => servers.map((id) => `S${id}`).join(' ');
   return [
     sentences.map(plainText).join(' '),
@@ -169,7 +174,7 @@ const diagnosisLines = (absence: Diagnosis, now = 0) => {
 };
 
 describe('the title of an explanation', () => {
-  const event = row([votes], { server: 3 });
+  const event = row([grantedVote], { server: 3 });
   test('names the event, or what has not happened, or repeats the question', () => {
     const entry = { about: 'entry', server: 1, index: 6, term: 3 } as const;
     expect(plainText(explanationTitle(createExplanation({ about: 'event', event: 1 }, event, null)))).toBe(
@@ -215,8 +220,10 @@ describe('the explanation of an uncommitted entry', () => {
     ['paused', Infinity, 'paused'],
     ['newerTerm', Infinity, 'in a higher term, so S1’s requests are rejected'],
     ['notSent', Infinity, 'the entry has not been sent yet'],
-  ])('labels a server with the reason %s (due at %d)', (because, at, text) => {
-    expect(diagnosisLines({ ...notCommitted, missing: [{ server: 4, because, at }] }, 10_000)[1]).toBe(`S4: ${text}`);
+  ])('labels a server with the reason %s (due at %d)', (reason, dueAt, text) => {
+    expect(diagnosisLines({ ...notCommitted, missing: [{ server: 4, because: reason, at: dueAt }] }, 10_000)[1]).toBe(
+      `S4: ${text}`,
+    );
   });
 
   test.each<[MissingCopy['because'], string]>([
@@ -224,14 +231,14 @@ describe('the explanation of an uncommitted entry', () => {
     ['lost', 'the message with the entry was lost'],
     ['refused', 'the entry was sent but not accepted'],
     ['gone', 'had the entry, but it is no longer in the log'],
-  ])('labels a server with the reason %s when there is no leader to resend the entry', (because, text) => {
-    const absence = {
+  ])('labels a server with the reason %s when there is no leader to resend the entry', (reason, text) => {
+    const diagnosis = {
       ...notCommitted,
       leader: 0,
       blocked: 'noLeader',
-      missing: [{ server: 4, because, at: Infinity }],
+      missing: [{ server: 4, because: reason, at: Infinity }],
     };
-    expect(diagnosisLines(absence as Diagnosis)[1]).toBe(`S4: ${text}`);
+    expect(diagnosisLines(diagnosis as Diagnosis)[1]).toBe(`S4: ${text}`);
   });
 
   test.each<[typeof notCommitted.blocked, string]>([
@@ -250,22 +257,27 @@ describe('the explanation of an uncommitted entry', () => {
     ['overtaken', 'Too many servers have a higher term than S1 and reject its requests.'],
     ['paused', 'The leader, S1, is paused.'],
     ['noLeader', 'There is no leader to advance commitIndex.'],
-  ])('says what blocks an entry that a majority stores: %s', (blocked, text) => {
-    const [sentences] = diagnosisLines({ ...notCommitted, term: 2, leaderTerm: 4, copies: 3, blocked, missing: [] });
+  ])('says what blocks an entry that a majority stores: %s', (blocker, text) => {
+    const [sentences] = diagnosisLines({
+      ...notCommitted,
+      term: 2,
+      leaderTerm: 4,
+      copies: 3,
+      blocked: blocker,
+      missing: [],
+    });
     expect(sentences).toBe(`Entry 6 is stored on 3 servers, which is a majority. ${text}`);
   });
 
   test.each([
     [false, 'A different entry is committed at index 5, so this entry will be deleted.'],
     [true, 'A server has already treated a different entry at index 5 as committed.'],
-  ])('says that a conflicting entry is committed (this entry may survive: %s)', (stays, text) =>
-    expect(diagnosisLines({ kind: 'superseded', index: 6, term: 2, conflictIndex: 5, maySurvive: stays })).toEqual([
-      text,
-    ]),
+  ])('says that a conflicting entry is committed (this entry may survive: %s)', (maySurvive, text) =>
+    expect(diagnosisLines({ kind: 'superseded', index: 6, term: 2, conflictIndex: 5, maySurvive })).toEqual([text]),
   );
 
   test('says that an entry on every server can’t be lost', () => {
-    const all = {
+    const onEveryServer = {
       ...notCommitted,
       copies: 5,
       leader: 0,
@@ -273,76 +285,83 @@ describe('the explanation of an uncommitted entry', () => {
       missing: [],
       isOnEveryServer: true,
     } as const;
-    expect(diagnosisLines(all)[0]).toMatch(
+    expect(diagnosisLines(onEveryServer)[0]).toMatch(
       /There is no leader to advance commitIndex\. However, every server has the entry, so it can’t be lost\.$/,
     );
   });
 
-  const notKnown: DiagnosisOf<'commitUnknown'> = {
+  const commitUnknown: DiagnosisOf<'commitUnknown'> = {
     ...{ kind: 'commitUnknown', server: 3, index: 6, term: 2, leader: 1, leaderTerm: 4, blocked: '', ownTermIndex: 0 },
     missing: [{ server: 3, because: 'onItsWay', at: 5000 }],
   };
-  const committed = 'Entry 6 is committed, so every future leader will have it.';
+  const committedSentence = 'Entry 6 is committed, so every future leader will have it.';
   test('says how a server will learn that the entry is committed', () => {
-    expect(diagnosisLines(notKnown)).toEqual([
-      `${committed} S1 knows that the entry is committed and will inform S3 through leaderCommit.`,
+    expect(diagnosisLines(commitUnknown)).toEqual([
+      `${committedSentence} S1 knows that the entry is committed and will inform S3 through leaderCommit.`,
       'S3: the message arrives in 5 ms',
     ]);
     const nextRound = { server: 3, because: 'nextRound', at: 5000 } as const;
-    expect(diagnosisLines({ ...notKnown, missing: [nextRound] })[1]).toBe(
+    expect(diagnosisLines({ ...commitUnknown, missing: [nextRound] })[1]).toBe(
       'S3: waiting for the next heartbeat, due in 5 ms',
     );
-    expect(diagnosisLines({ ...notKnown, missing: [{ ...nextRound, at: Infinity }] })[1]).toBe(
+    expect(diagnosisLines({ ...commitUnknown, missing: [{ ...nextRound, at: Infinity }] })[1]).toBe(
       'S3: waiting for S1’s next heartbeat',
     );
   });
   test('says that the leader can’t reach a server to inform it', () =>
     expect(
-      diagnosisLines({ ...notKnown, blocked: 'unreached', missing: [{ server: 3, because: 'cut', at: Infinity }] }),
-    ).toEqual([`${committed} S1 knows that the entry is committed but can’t inform S3.`, 'S3: unreachable from S1']));
+      diagnosisLines({
+        ...commitUnknown,
+        blocked: 'unreached',
+        missing: [{ server: 3, because: 'cut', at: Infinity }],
+      }),
+    ).toEqual([
+      `${committedSentence} S1 knows that the entry is committed but can’t inform S3.`,
+      'S3: unreachable from S1',
+    ]));
   test('says that the leader is waiting for acknowledgments or for an entry from its own term', () => {
     const reply = { server: 4, because: 'answerOnItsWay', at: 5000 } as const;
-    expect(diagnosisLines({ ...notKnown, blocked: 'answers', missing: [reply] })).toEqual([
-      `${committed} S1 hasn’t yet received acknowledgments of the entry from a majority.`,
+    expect(diagnosisLines({ ...commitUnknown, blocked: 'answers', missing: [reply] })).toEqual([
+      `${committedSentence} S1 hasn’t yet received acknowledgments of the entry from a majority.`,
       'S4: the reply arrives in 5 ms',
     ]);
-    expect(diagnosisLines({ ...notKnown, blocked: 'olderTerm', ownTermIndex: 7, missing: [] })).toEqual([
-      `${committed} The entry is from term 2, but S1 is the leader of term 4. ` +
+    expect(diagnosisLines({ ...commitUnknown, blocked: 'olderTerm', ownTermIndex: 7, missing: [] })).toEqual([
+      `${committedSentence} The entry is from term 2, but S1 is the leader of term 4. ` +
         'A leader advances commitIndex only to an entry from its own term (§5.4.2). S1 must therefore wait until a majority has acknowledged entry 7.',
     ]);
   });
   test('says that no leader can announce that the entry is committed', () => {
-    const uninformed = { server: 3, because: 'untold', at: Infinity } as const;
-    expect(diagnosisLines({ ...notKnown, leader: 0, blocked: 'noLeader', missing: [uninformed] })).toEqual([
-      `${committed} Followers learn that an entry is committed from the leader, and there is no leader right now.`,
+    const uninformedServer = { server: 3, because: 'untold', at: Infinity } as const;
+    expect(diagnosisLines({ ...commitUnknown, leader: 0, blocked: 'noLeader', missing: [uninformedServer] })).toEqual([
+      `${committedSentence} Followers learn that an entry is committed from the leader, and there is no leader right now.`,
       'S3: stored the entry but never received a leaderCommit that covers it',
     ]);
-    const lost = { ...uninformed, because: 'newsLost' } as const;
-    expect(diagnosisLines({ ...notKnown, blocked: 'leaderLacksIt', missing: [lost] })).toEqual([
-      `${committed} S1, the leader of term 4, doesn’t have the entry and can’t announce that it is committed.`,
+    const lostUpdate = { ...uninformedServer, because: 'newsLost' } as const;
+    expect(diagnosisLines({ ...commitUnknown, blocked: 'leaderLacksIt', missing: [lostUpdate] })).toEqual([
+      `${committedSentence} S1, the leader of term 4, doesn’t have the entry and can’t announce that it is committed.`,
       'S3: stored the entry, but the message with the new leaderCommit was lost',
     ]);
-    const forgotten = { ...uninformed, because: 'forgotten' } as const;
-    expect(diagnosisLines({ ...notKnown, leader: 0, blocked: 'noLeader', missing: [forgotten] })[1]).toBe(
+    const lostInCrash = { ...uninformedServer, because: 'forgotten' } as const;
+    expect(diagnosisLines({ ...commitUnknown, leader: 0, blocked: 'noLeader', missing: [lostInCrash] })[1]).toBe(
       'S3: stored the entry but lost commitIndex in a crash',
     );
   });
 });
 
 test('explains that an entry has been compacted into a snapshot', () => {
-  const compacted: DiagnosisOf<'compacted'> = {
+  const compactedEntry: DiagnosisOf<'compacted'> = {
     ...{ kind: 'compacted', server: 1, index: 3, last: 8, isLeader: true },
     missing: [{ server: 3, because: 'snapshotFirst', at: Infinity }],
   };
-  expect(plainText(absenceText(compacted, 0).headline)).toBe('S1 can no longer send entry 3');
-  expect(diagnosisLines(compacted)).toEqual([
+  expect(plainText(absenceText(compactedEntry, 0).headline)).toBe('S1 can no longer send entry 3');
+  expect(diagnosisLines(compactedEntry)).toEqual([
     [
       'A snapshot has replaced the entries up to index 8, so S1’s log starts at index 9.',
       'A follower that needs entry 3 receives the snapshot instead.',
     ].join(' '),
     'S3: must install the snapshot first',
   ]);
-  const atFollower = { ...compacted, isLeader: false, missing: [] };
+  const atFollower = { ...compactedEntry, isLeader: false, missing: [] };
   expect(plainText(absenceText(atFollower, 0).headline)).toBe('Entry 3 has been compacted into S1’s snapshot');
   expect(diagnosisLines(atFollower)).toEqual([
     'A snapshot has replaced the entries up to index 8, so S1’s log starts at index 9.',
@@ -372,7 +391,7 @@ test('explains that a leader accepts no commands during a leadership transfer', 
 });
 
 describe('the explanation of why there is no leader', () => {
-  const base: DiagnosisOf<'noLeader'> = {
+  const noLeader: DiagnosisOf<'noLeader'> = {
     ...{
       kind: 'noLeader',
       needed: 3,
@@ -390,12 +409,14 @@ describe('the explanation of why there is no leader', () => {
     [2, 2, 'No server can win an election, because only 2 voters are up and 3 votes are needed.'],
     [5, 2, 'No server can win an election, because 3 votes are needed and at most 2 voters can reach each other.'],
     [5, 1, 'No server can win an election, because 3 votes are needed and no two voters can reach each other.'],
-  ])('says why no server can win with %i servers up, of which %i can reach each other', (up, most, text) =>
-    expect(diagnosisLines({ ...base, upCount: up, maxConnected: most })).toEqual([text]),
+  ])(
+    'says why no server can win with %i servers up, of which %i can reach each other',
+    (runningCount, maxReachable, text) =>
+      expect(diagnosisLines({ ...noLeader, upCount: runningCount, maxConnected: maxReachable })).toEqual([text]),
   );
 
   test('mentions a remaining leader that can’t commit new entries', () => {
-    const isolatedLeader = { ...base, leader: 1, leaderTerm: 2, maxConnected: 1 };
+    const isolatedLeader = { ...noLeader, leader: 1, leaderTerm: 2, maxConnected: 1 };
     expect(plainText(absenceText(isolatedLeader, 0).headline)).toBe(
       'S1 is the leader of term 2 but can’t commit new entries',
     );
@@ -406,8 +427,8 @@ describe('the explanation of why there is no leader', () => {
 
   test('describes the deadlock that is possible when configurations take effect at apply time', () => {
     const deadlock = { candidate: 2, configuration: { voters: [1, 2], outgoing: [], learners: [] }, blockers: [1] };
-    expect(plainText(absenceText({ ...base, deadlock }, 0).headline)).toBe('No server can be elected');
-    const [text] = diagnosisLines({ ...base, next: 2, at: 1000, deadlock });
+    expect(plainText(absenceText({ ...noLeader, deadlock }, 0).headline)).toBe('No server can be elected');
+    const [text] = diagnosisLines({ ...noLeader, next: 2, at: 1000, deadlock });
     expect(text).toMatch(/^S2 last applied configuration \{S1, S2\}, in which it can’t get a majority without S1\./);
     expect(text).toContain(
       'S1 has a more up-to-date log than S2, so it never votes for S2. S1 never starts an election',
@@ -416,30 +437,30 @@ describe('the explanation of why there is no leader', () => {
   });
 
   test('says that timers don’t expire by themselves under the manual clock', () =>
-    expect(diagnosisLines({ ...base, manual: true })).toEqual([
+    expect(diagnosisLines({ ...noLeader, manual: true })).toEqual([
       'With the manual clock, a timer expires only when you fire it.',
     ]));
 
   test('says that collecting votes takes longer than the election timeout', () => {
-    const slow = { round: 420_000, shortest: 150_000, longest: 300_000 };
-    expect(diagnosisLines({ ...base, slowVoteRound: slow })[0]).toMatch(
+    const slowVotes = { round: 420_000, shortest: 150_000, longest: 300_000 };
+    expect(diagnosisLines({ ...noLeader, slowVoteRound: slowVotes })[0]).toMatch(
       /^Collecting votes takes up to 420 ms, but the election timeout is at most 300 ms\./,
     );
-    expect(diagnosisLines({ ...base, slowVoteRound: { ...slow, round: 220_000 } })[0]).toMatch(
+    expect(diagnosisLines({ ...noLeader, slowVoteRound: { ...slowVotes, round: 220_000 } })[0]).toMatch(
       /^Collecting votes takes up to 220 ms, but the election timeout can be as short as 150 ms\./,
     );
   });
 
-  const none = { at: Infinity, votedFor: 0, leader: 0 };
+  const voteDefaults = { at: Infinity, votedFor: 0, leader: 0 };
   const candidate: Candidacy = {
     ...{ server: 4, isPreVote: false, term: 5, votes: 2, needed: 3, mayWin: false },
     missing: [
-      { ...none, server: 1, because: 'votedFor', votedFor: 2 },
-      { ...none, server: 5, because: 'cut' },
+      { ...voteDefaults, server: 1, because: 'votedFor', votedFor: 2 },
+      { ...voteDefaults, server: 5, because: 'cut' },
     ],
   };
   test('lists the votes that a candidate is missing', () => {
-    const singleCandidate = { ...base, candidates: [candidate] };
+    const singleCandidate = { ...noLeader, candidates: [candidate] };
     expect(diagnosisLines({ ...singleCandidate, next: 2, at: 61_000 })).toEqual([
       'S4 has 2 of the 3 votes it needs to win term 5. S2’s election timer will expire next, in 61 ms.',
       'S1: voted for S2',
@@ -447,82 +468,90 @@ describe('the explanation of why there is no leader', () => {
     ]);
   });
   test('says why a candidate does not have its own vote yet', () =>
-    expect(diagnosisLines({ ...base, candidates: [{ ...candidate, votes: 0, missing: [] }] })[0]).toMatch(
+    expect(diagnosisLines({ ...noLeader, candidates: [{ ...candidate, votes: 0, missing: [] }] })[0]).toMatch(
       /^S4 has none of the 3 votes it needs to win term 5\. A candidate’s own vote counts only once it is on disk\./,
     ));
   test.each<[MissingVote, string]>([
-    [{ ...none, server: 3, because: 'log' }, 'has a more up-to-date log than S4'],
+    [{ ...voteDefaults, server: 3, because: 'log' }, 'has a more up-to-date log than S4'],
     [
-      { ...none, server: 3, because: 'logRuleOff' },
+      { ...voteDefaults, server: 3, because: 'logRuleOff' },
       'won’t vote for S4 despite its up-to-date log, because the log comparison rule is broken',
     ],
-    [{ ...none, server: 3, because: 'votedUnheard' }, 'voted for S4, but the reply can’t get through'],
-    [{ ...none, server: 3, because: 'voteLost' }, 'voted for S4, but the reply was lost'],
-    [{ ...none, server: 3, because: 'lost' }, 'S4’s request was lost'],
-    [{ ...none, server: 3, because: 'onItsWay', at: 5000 }, 'S4’s request arrives in 5 ms'],
-    [{ ...none, server: 3, because: 'answerOnItsWay' }, 'the vote for S4 is held'],
+    [{ ...voteDefaults, server: 3, because: 'votedUnheard' }, 'voted for S4, but the reply can’t get through'],
+    [{ ...voteDefaults, server: 3, because: 'voteLost' }, 'voted for S4, but the reply was lost'],
+    [{ ...voteDefaults, server: 3, because: 'lost' }, 'S4’s request was lost'],
+    [{ ...voteDefaults, server: 3, because: 'onItsWay', at: 5000 }, 'S4’s request arrives in 5 ms'],
+    [{ ...voteDefaults, server: 3, because: 'answerOnItsWay' }, 'the vote for S4 is held'],
     [
-      { ...none, server: 3, because: 'notAsked', at: 5000 },
+      { ...voteDefaults, server: 3, because: 'notAsked', at: 5000 },
       'S4 will send RequestVote when its disk write finishes, in 5 ms',
     ],
-    [{ ...none, server: 3, because: 'newerTerm' }, 'in a higher term, so S4’s requests are rejected'],
-    [{ ...none, server: 3, because: 'sticky', leader: 1 }, 'still follows S1 and won’t vote for another server'],
-    [{ ...none, server: 3, because: 'sticky', leader: 3 }, 'is the leader, so it won’t vote for another server'],
+    [{ ...voteDefaults, server: 3, because: 'newerTerm' }, 'in a higher term, so S4’s requests are rejected'],
     [
-      { ...none, server: 3, because: 'sticky', leader: 1, at: 45_000 },
+      { ...voteDefaults, server: 3, because: 'sticky', leader: 1 },
+      'still follows S1 and won’t vote for another server',
+    ],
+    [
+      { ...voteDefaults, server: 3, because: 'sticky', leader: 3 },
+      'is the leader, so it won’t vote for another server',
+    ],
+    [
+      { ...voteDefaults, server: 3, because: 'sticky', leader: 1, at: 45_000 },
       'recently heard from S1 and won’t vote for the next 45 ms',
     ],
-    [{ ...none, server: 3, because: 'unanswered' }, 'didn’t reply to S4'],
-    [{ ...none, server: 3, because: 'saidNo' }, 'rejected S4’s request'],
+    [{ ...voteDefaults, server: 3, because: 'unanswered' }, 'didn’t reply to S4'],
+    [{ ...voteDefaults, server: 3, because: 'saidNo' }, 'rejected S4’s request'],
   ])('labels the missing vote %j', (vote, text) =>
-    expect(diagnosisLines({ ...base, candidates: [{ ...candidate, missing: [vote] }] })[1]).toBe(`S3: ${text}`),
+    expect(diagnosisLines({ ...noLeader, candidates: [{ ...candidate, missing: [vote] }] })[1]).toBe(`S3: ${text}`),
   );
   test('says that a leader without a majority blocks the pre-candidates', () => {
     const preCandidate = { ...candidate, isPreVote: true, votes: 1, missing: [] };
-    const stuck = {
-      ...base,
+    const blockedElection = {
+      ...noLeader,
       leader: 1,
       leaderTerm: 4,
       stickyVoters: [2],
       candidates: [preCandidate, { ...preCandidate, server: 5 }],
     };
-    expect(diagnosisLines(stuck)[0]).toBe(
+    expect(diagnosisLines(blockedElection)[0]).toBe(
       [
         'S4 and S5 each have 1 of the 3 pre-votes they need to start an election for term 5.',
         'S2 still hears from S1, so it won’t vote for another server.',
         'S1 does not step down, because CheckQuorum is off.',
       ].join(' '),
     );
-    expect(diagnosisLines({ ...stuck, checksQuorum: 'on', candidates: [preCandidate] })[0]).toBe(
+    expect(diagnosisLines({ ...blockedElection, checksQuorum: 'on', candidates: [preCandidate] })[0]).toBe(
       [
         'S4 has 1 of the 3 pre-votes it needs to start an election for term 5.',
         'S2 still hears from S1, so it won’t vote for another server.',
         'S1 will step down when its quorum check finds that it hasn’t heard from a majority.',
       ].join(' '),
     );
-    expect(diagnosisLines({ ...stuck, checksQuorum: 'newerTerm' })[0]).toMatch(
+    expect(diagnosisLines({ ...blockedElection, checksQuorum: 'newerTerm' })[0]).toMatch(
       /S1 will step down when it sees the higher term\.$/,
     );
-    expect(diagnosisLines({ ...stuck, checksQuorum: 'ruleOff' })[0]).toMatch(
+    expect(diagnosisLines({ ...blockedElection, checksQuorum: 'ruleOff' })[0]).toMatch(
       /S1 checks its quorum, but the rule that would make it step down is turned off\.$/,
     );
   });
   test('uses one line for identical reasons when every server is a candidate', () => {
-    const all = [1, 2, 3];
-    const candidates = all.map((server) => ({
+    const serverIds = [1, 2, 3];
+    const candidates = serverIds.map((server) => ({
       ...{ server, isPreVote: false, term: 5, votes: 1, needed: 3, mayWin: false },
-      missing: all
+      missing: serverIds
         .filter((other) => other !== server)
-        .map((other) => ({ ...none, server: other, because: 'votedFor' as const, votedFor: other })),
+        .map((other) => ({ ...voteDefaults, server: other, because: 'votedFor' as const, votedFor: other })),
     }));
-    expect(diagnosisLines({ ...base, candidates })).toEqual([
+    expect(diagnosisLines({ ...noLeader, candidates })).toEqual([
       'S1, S2 and S3 each have 1 of the 3 votes they need to win term 5.',
       'S1 S2 S3: each voted for itself',
     ]);
   });
   test('says that a removed candidate does not count its own vote', () => {
-    const removed = { server: 1, isPreVote: false, term: 3, votes: 0, needed: 1, isNonVoter: true as const };
-    expect(diagnosisLines({ ...base, candidates: [{ ...removed, mayWin: true, missing: [] }] })[0]).toMatch(
+    const removedCandidate = { server: 1, isPreVote: false, term: 3, votes: 0, needed: 1, isNonVoter: true as const };
+    expect(
+      diagnosisLines({ ...noLeader, candidates: [{ ...removedCandidate, mayWin: true, missing: [] }] })[0],
+    ).toMatch(
       /^S1 has yet to get the one vote it needs to win term 3\. A candidate that is not a voter doesn’t count its own vote\./,
     );
   });

@@ -30,20 +30,22 @@ export function causalChainText(
  * Finds the step that a step caused. That is not always the next step, because several causes may lead to one later
  * event.
  */
-function findEffect({ row, by }: CausalLink, later: readonly CausalLink[]): CausalLink | undefined {
-  if (by === 'behind') return later.find((other) => other.row.happenings.some(({ what }) => what === 'sendsChunk'));
+function findEffect({ row, by: linkKind }: CausalLink, laterLinks: readonly CausalLink[]): CausalLink | undefined {
+  if (linkKind === 'behind')
+    return laterLinks.find((laterLink) => laterLink.row.happenings.some(({ what }) => what === 'sendsChunk'));
   // Other steps may come between a fault and the timeout that it caused.
-  if (by === 'silence')
-    return later.find(
-      (other) =>
-        other.row.kind === 'timeout' && other.row.happenings.some(({ what }) => TIMEOUT_HAPPENINGS.includes(what)),
+  if (linkKind === 'silence')
+    return laterLinks.find(
+      (laterLink) =>
+        laterLink.row.kind === 'timeout' &&
+        laterLink.row.happenings.some(({ what }) => TIMEOUT_HAPPENINGS.includes(what)),
     );
-  const effect = later.find((other) =>
-    by === 'state' || (by === 'client' && row.server !== 0)
-      ? other.row.server === row.server
-      : other.row.cause === row.id,
+  const effect = laterLinks.find((laterLink) =>
+    linkKind === 'state' || (linkKind === 'client' && row.server !== 0)
+      ? laterLink.row.server === row.server
+      : laterLink.row.cause === row.id,
   );
-  return effect ?? later[0];
+  return effect ?? laterLinks[0];
 }
 
 /**
@@ -58,8 +60,8 @@ export function causeSentence(
   const { headline, rule, mark } = sentence;
   const { lag } = link;
   if (lag !== undefined) return { text: say`${headline}. ${strings.behind(lag.server, lag.last)}`, rule, mark };
-  const silence = link.by === 'silence' && next !== undefined ? explainTimeout(link.row, next.row, strings) : null;
-  if (silence !== null) return { text: say`${headline}. ${silence}`, rule, mark };
+  const timeoutCause = link.by === 'silence' && next !== undefined ? explainTimeout(link.row, next.row, strings) : null;
+  if (timeoutCause !== null) return { text: say`${headline}. ${timeoutCause}`, rule, mark };
   // The last step needs only a headline, because its rules are shown below it with their values. A client's event may
   // have no rules, so it keeps its reason.
   const isRuleless = link.row.fired.length === 0 && rule === '';
@@ -93,12 +95,17 @@ export function inFlightText(
   return strings.inFlight(kind, to, deliverAt - now);
 }
 
-type What = Happening['what'];
+type HappeningKind = Happening['what'];
 
-const TIMEOUT_HAPPENINGS: readonly What[] = ['startsElection', 'startsPreVote', 'losesLeaderContact', 'resigns'];
+const TIMEOUT_HAPPENINGS: readonly HappeningKind[] = [
+  'startsElection',
+  'startsPreVote',
+  'losesLeaderContact',
+  'resigns',
+];
 
 /** For each kind of happening, the earlier happenings that can cause it, most relevant first. */
-const CAUSES: Partial<Record<What, readonly What[]>> = {
+const CAUSES: Partial<Record<HappeningKind, readonly HappeningKind[]>> = {
   startsElection: ['votes', 'hearsHeartbeat', 'stores', 'alreadyHasEntries', 'boots'],
   becomesLeader: ['votes', 'countsVote'],
   countsVote: ['votes', 'deniesVote'],
@@ -124,25 +131,26 @@ const CAUSES: Partial<Record<What, readonly What[]>> = {
 function relevantSentence(row: EventRow, next: EventRow): Sentence {
   const defaultSentence = sentenceOf(row);
   const nextHappening = next.happenings.find(({ what }) => what !== 'commanded');
-  const [first] = row.happenings;
-  if (nextHappening === undefined || first?.what === 'violates') return defaultSentence;
+  const [firstHappening] = row.happenings;
+  if (nextHappening === undefined || firstHappening?.what === 'violates') return defaultSentence;
   // The sentence of the `compact` command already describes its effect.
-  if (first?.what === 'commanded' && first.name === 'compact') return defaultSentence;
-  const wanted =
+  if (firstHappening?.what === 'commanded' && firstHappening.name === 'compact') return defaultSentence;
+  const causeKinds =
     CAUSES[nextHappening.what] ??
-    ('rule' in nextHappening ? RULE_TEXT[nextHappening.rule]?.rejectedAfter : undefined) ??
+    ('rule' in nextHappening ? RULE_TEXT[nextHappening.rule]?.rejectionCauses : undefined) ??
     [];
   // One event may respond to several clients, so find the response to this client.
   const responsePosition = row.happenings.findIndex(
-    (h) =>
-      h.what === 'answersRead' &&
+    (happening) =>
+      happening.what === 'answersRead' &&
       nextHappening.what === 'clientSees' &&
-      h.client === nextHappening.client &&
-      h.key === nextHappening.key,
+      happening.client === nextHappening.client &&
+      happening.key === nextHappening.key,
   );
-  const position = [responsePosition, ...wanted.map((what) => row.happenings.findIndex((h) => h.what === what))].find(
-    (at) => at >= 0,
-  );
+  const position = [
+    responsePosition,
+    ...causeKinds.map((what) => row.happenings.findIndex((happening) => happening.what === what)),
+  ].find((index) => index >= 0);
   if (position === undefined) return defaultSentence;
   const sentence = sentencesOf(row)[position]!;
   // An event that the user triggered keeps the user's action as its headline.
@@ -157,34 +165,35 @@ function explainTimeout(
   next: EventRow,
   strings: ExplanationMessages,
 ): RichText | null {
-  const { silence } = strings;
-  const listener = next.server;
+  const { silence: timeoutTexts } = strings;
+  const timedOutServer = next.server;
   const stepsDown = next.happenings.some(({ what }) => what === 'resigns');
-  const [first] = happenings;
-  if (first?.what === 'lost') return silence.notReceived(listener);
-  if (happenings.some(({ what }) => what === 'appendsConfiguration')) return silence.removed(listener);
-  if (happenings.some((h) => h.what === 'adoptsTerm' && h.was === 'leader')) return silence.deposed(me);
-  if (first?.what !== 'commanded') return null;
-  const { server, a, b, from } = first.args as Partial<Record<string, number>>;
-  switch (first.name) {
+  const [firstHappening] = happenings;
+  if (firstHappening?.what === 'lost') return timeoutTexts.notReceived(timedOutServer);
+  if (happenings.some(({ what }) => what === 'appendsConfiguration')) return timeoutTexts.removed(timedOutServer);
+  if (happenings.some((happening) => happening.what === 'adoptsTerm' && happening.was === 'leader'))
+    return timeoutTexts.deposed(me);
+  if (firstHappening?.what !== 'commanded') return null;
+  const { server, a, b, from } = firstHappening.args as Partial<Record<string, number>>;
+  switch (firstHappening.name) {
     case 'crash':
     case 'pause':
     case 'stall':
-      return silence.stops(server!);
+      return timeoutTexts.stops(server!);
     case 'cut':
-      if (a !== listener && b !== listener) return silence.noHeartbeats(listener);
-      return silence.stopsAtCut(a === listener ? b! : a!);
+      if (a !== timedOutServer && b !== timedOutServer) return timeoutTexts.noHeartbeats(timedOutServer);
+      return timeoutTexts.stopsAtCut(a === timedOutServer ? b! : a!);
     case 'cutOneWay':
-      return silence.stopsAtCut(from!);
+      return timeoutTexts.stopsAtCut(from!);
     case 'partition':
-      return stepsDown ? silence.noReplies(listener) : silence.noHeartbeats(listener);
+      return stepsDown ? timeoutTexts.noReplies(timedOutServer) : timeoutTexts.noHeartbeats(timedOutServer);
     case 'drift':
     case 'slowLink':
-      return silence.late(server ?? from!);
+      return timeoutTexts.late(server ?? from!);
     case 'drop':
     case 'hold':
     case 'delay':
-      return silence.notReceived(listener);
+      return timeoutTexts.notReceived(timedOutServer);
     default:
       return null;
   }

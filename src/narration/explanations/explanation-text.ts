@@ -12,12 +12,12 @@ import { STATE_TEXT } from '../state/state-text.ts';
 
 const { servers, votesNeeded, noVotesNote } = STATE_TEXT;
 
-const earlierTerm = (term: Term, leader: ServerId, leaderTerm: Term): RichText =>
+const earlierTermText = (term: Term, leader: ServerId, leaderTerm: Term): RichText =>
   say`The entry is from term ${T(term)}, but ${S(leader)} is the leader of term ${T(leaderTerm)}.`;
 
 /** The label next to one or more servers that `leader` is waiting for. `leader` is 0 if there is none. */
-function missing(because: MissingCopyReason, leader: ServerId, left: Micros): RichText {
-  switch (because) {
+function missingReplyLabel(reason: MissingCopyReason, leader: ServerId, timeLeft: Micros): RichText {
+  switch (reason) {
     case 'learner':
       return say`learner, so not counted toward a majority`;
     case 'down':
@@ -29,11 +29,13 @@ function missing(because: MissingCopyReason, leader: ServerId, left: Micros): Ri
     case 'unheard':
       return say`replies can’t reach ${S(leader)}`;
     case 'onItsWay':
-      return arrivalText('the message', left);
+      return arrivalText('the message', timeLeft);
     case 'answerOnItsWay':
-      return arrivalText('the reply', left);
+      return arrivalText('the reply', timeLeft);
     case 'writing':
-      return left === Infinity ? say`the disk write hasn’t finished` : say`the disk write finishes ${formatDue(left)}`;
+      return timeLeft === Infinity
+        ? say`the disk write hasn’t finished`
+        : say`the disk write finishes ${formatDue(timeLeft)}`;
     case 'lost':
       return leader === 0
         ? say`the message with the entry was lost`
@@ -53,9 +55,9 @@ function missing(because: MissingCopyReason, leader: ServerId, left: Micros): Ri
     case 'gone':
       return say`had the entry, but it is no longer in the log`;
     case 'nextRound':
-      return left === Infinity
+      return timeLeft === Infinity
         ? say`waiting for ${S(leader)}’s next heartbeat`
-        : say`waiting for the next heartbeat, due ${formatDue(left)}`;
+        : say`waiting for the next heartbeat, due ${formatDue(timeLeft)}`;
     case 'laterRound':
       return say`not contacted yet, because an earlier heartbeat round is still in progress`;
     case 'untold':
@@ -96,9 +98,9 @@ export const EXPLANATION_TEXT = {
     }
   },
 
-  /** Says where the log of a lagging server ends. `last` is 0 for an empty log. */
-  behind: (server: ServerId, last: Index): RichText =>
-    last === 0 ? say`${S(server)}’s log is empty.` : say`${S(server)}’s log ends at index ${last}.`,
+  /** Says where the log of a lagging server ends. `lastIndex` is 0 for an empty log. */
+  behind: (server: ServerId, lastIndex: Index): RichText =>
+    lastIndex === 0 ? say`${S(server)}’s log is empty.` : say`${S(server)}’s log ends at index ${lastIndex}.`,
 
   /** Sentences that say how a fault led to a later timeout. */
   silence: {
@@ -115,9 +117,9 @@ export const EXPLANATION_TEXT = {
     removed: (listener: ServerId): RichText => say`The leader stops sending heartbeats to ${S(listener)}.`,
   },
 
-  inFlight: (kind: MessageKind, to: ServerId, left: Micros): RichText => {
-    const message = say`The “${STATE_TEXT.names.message[kind]}” message${to === 0 ? '' : say` to ${S(to)}`}`;
-    return left === Infinity ? say`${message} is being held` : say`${message} arrives ${formatDue(left)}`;
+  inFlight: (kind: MessageKind, recipient: ServerId, timeLeft: Micros): RichText => {
+    const message = say`The “${STATE_TEXT.names.message[kind]}” message${recipient === 0 ? '' : say` to ${S(recipient)}`}`;
+    return timeLeft === Infinity ? say`${message} is being held` : say`${message} arrives ${formatDue(timeLeft)}`;
   },
 
   notCommitted: (index: Index): RichText => say`Entry ${index} is not committed`,
@@ -140,32 +142,26 @@ export const EXPLANATION_TEXT = {
         ? say`Entry ${index} is stored on ${pluralize(copies, 'server', 'servers')}, which is a majority.`
         : say`Entry ${index} is stored on majorities of both C_old and C_new.`,
   everywhere: say`However, every server has the entry, so it can’t be lost.`,
-  /**
-   * `other` is the index of a conflicting committed entry. `maySurvive` is true if this entry may stay in the log
-   * anyway.
-   */
-  superseded: (other: Index, maySurvive: boolean): RichText =>
+  /** `maySurvive` is true if this entry may stay in the log despite the conflicting committed entry. */
+  superseded: (conflictingIndex: Index, maySurvive: boolean): RichText =>
     maySurvive
-      ? say`A server has already treated a different entry at index ${other} as committed.`
-      : say`A different entry is committed at index ${other}, so this entry will be deleted.`,
+      ? say`A server has already treated a different entry at index ${conflictingIndex} as committed.`
+      : say`A different entry is committed at index ${conflictingIndex}, so this entry will be deleted.`,
   blocked: {
     noLeader: (): readonly RichText[] => [say`There is no leader to advance commitIndex.`],
     leaderLacksIt: (_: Term, leader: ServerId, leaderTerm: Term): readonly RichText[] => [
       say`${S(leader)}, the leader of term ${T(leaderTerm)}, doesn’t have this entry and may overwrite it.`,
     ],
-    /**
-     * `own` is the index of the entry from the leader's term that will commit this entry indirectly, or 0 if there is
-     * none yet.
-     */
-    olderTerm: (term: Term, leader: ServerId, leaderTerm: Term, own: Index): readonly RichText[] => [
-      earlierTerm(term, leader, leaderTerm),
+    /** `ownTermIndex` is the entry that will commit this entry indirectly, or 0 if the leader has none yet. */
+    olderTerm: (term: Term, leader: ServerId, leaderTerm: Term, ownTermIndex: Index): readonly RichText[] => [
+      earlierTermText(term, leader, leaderTerm),
       say`A leader advances commitIndex only to an entry from its own term (§5.4.2).`,
-      own === 0
+      ownTermIndex === 0
         ? say`${S(leader)} won’t have an entry from term ${T(leaderTerm)} until a client sends a write.`
-        : say`${S(leader)} must therefore wait until a majority has acknowledged entry ${own}.`,
+        : say`${S(leader)} must therefore wait until a majority has acknowledged entry ${ownTermIndex}.`,
     ],
     ruleOff: (term: Term, leader: ServerId, leaderTerm: Term): readonly RichText[] => [
-      earlierTerm(term, leader, leaderTerm),
+      earlierTermText(term, leader, leaderTerm),
       say`A leader must not commit an entry from an earlier term by counting replicas, but that rule is turned off.`,
     ],
     unreached: (_: Term, leader: ServerId): readonly RichText[] => [say`${S(leader)} can’t reach a majority.`],
@@ -175,7 +171,7 @@ export const EXPLANATION_TEXT = {
     overtaken: (_: Term, leader: ServerId): readonly RichText[] => [STATE_TEXT.higherTerms(leader)],
     paused: (_: Term, leader: ServerId): readonly RichText[] => [say`The leader, ${S(leader)}, is paused.`],
   },
-  missing,
+  missing: missingReplyLabel,
 
   notKnown: (server: ServerId, index: Index): RichText =>
     say`${S(server)} does not know that entry ${index} is committed`,
@@ -193,17 +189,19 @@ export const EXPLANATION_TEXT = {
   cannotSend: (server: ServerId, index: Index): RichText => say`${S(server)} can no longer send entry ${index}`,
   inSnapshot: (server: ServerId, index: Index): RichText =>
     say`Entry ${index} has been compacted into ${S(server)}’s snapshot`,
-  beginsAfter: (server: ServerId, last: Index): RichText =>
-    say`A snapshot has replaced the entries up to index ${last}, so ${S(server)}’s log starts at index ${last + 1}.`,
+  beginsAfter: (server: ServerId, lastIndex: Index): RichText =>
+    say`A snapshot has replaced the entries up to index ${lastIndex}, so ${S(server)}’s log starts at index ${lastIndex + 1}.`,
   sentInstead: (index: Index): RichText => say`A follower that needs entry ${index} receives the snapshot instead.`,
 
   takesNoCommands: (leader: ServerId): RichText => say`${S(leader)} is not accepting commands`,
-  transferring: (leader: ServerId, to: ServerId): RichText =>
-    say`${S(leader)} is transferring leadership to ${S(to)} and accepts no new commands during the transfer.`,
-  mustCatchUp: (leader: ServerId, to: ServerId): RichText => say`${S(to)} must first catch up with ${S(leader)}’s log.`,
-  sentTimeoutNow: (leader: ServerId, to: ServerId): RichText => say`${S(leader)} has sent TimeoutNow to ${S(to)}.`,
-  transferDeadline: (leader: ServerId, to: ServerId, left: Micros): RichText =>
-    say`If ${S(to)} does not take over within ${formatSpan(left)}, ${S(leader)} aborts the transfer and accepts commands again.`,
+  transferring: (leader: ServerId, target: ServerId): RichText =>
+    say`${S(leader)} is transferring leadership to ${S(target)} and accepts no new commands during the transfer.`,
+  mustCatchUp: (leader: ServerId, target: ServerId): RichText =>
+    say`${S(target)} must first catch up with ${S(leader)}’s log.`,
+  sentTimeoutNow: (leader: ServerId, target: ServerId): RichText =>
+    say`${S(leader)} has sent TimeoutNow to ${S(target)}.`,
+  transferDeadline: (leader: ServerId, target: ServerId, timeLeft: Micros): RichText =>
+    say`If ${S(target)} does not take over within ${formatSpan(timeLeft)}, ${S(leader)} aborts the transfer and accepts commands again.`,
 
   notChanged: say`The configuration hasn’t changed yet`,
   changeInProgress: say`The membership change is still in progress`,
@@ -230,10 +228,10 @@ export const EXPLANATION_TEXT = {
   },
   differentConfiguration: (server: ServerId, leader: ServerId): RichText =>
     say`${S(server)} uses a different configuration from ${S(leader)}`,
-  usesConfiguration: (server: ServerId, configuration: Configuration, since: Index): RichText =>
+  usesConfiguration: (server: ServerId, configuration: Configuration, entryIndex: Index): RichText =>
     configuration.voters.length === 0
       ? say`${S(server)} doesn’t have a configuration yet.`
-      : say`${S(server)} uses ${configurationName(configuration)}, which ${since === 0 ? 'it started with' : `comes from entry ${since}`}.`,
+      : say`${S(server)} uses ${configurationName(configuration)}, which ${entryIndex === 0 ? 'it started with' : `comes from entry ${entryIndex}`}.`,
   whyDifferent: {
     behind: (server: ServerId): RichText => say`${S(server)} doesn’t have the leader’s configuration entry yet.`,
     diverged: (server: ServerId, leader: ServerId): RichText =>
@@ -246,37 +244,37 @@ export const EXPLANATION_TEXT = {
 
   noLeaderTitle: STATE_TEXT.noLeader,
   cannotCommit: STATE_TEXT.cannotCommit,
-  /** Collecting votes takes up to `round`, and the election timeout ranges from `shortest` to `longest` (EL-7). */
-  slowVotes: (round: Micros, shortest: Micros, longest: Micros): RichText =>
-    round > longest
-      ? say`Collecting votes takes up to ${formatSpan(round)}, but the election timeout is at most ${formatSpan(longest)}.`
-      : say`Collecting votes takes up to ${formatSpan(round)}, but the election timeout can be as short as ${formatSpan(shortest)}.`,
+  /** Compares the longest time that collecting votes takes with the range of the election timeout (EL-7). */
+  slowVotes: (voteTime: Micros, minTimeout: Micros, maxTimeout: Micros): RichText =>
+    voteTime > maxTimeout
+      ? say`Collecting votes takes up to ${formatSpan(voteTime)}, but the election timeout is at most ${formatSpan(maxTimeout)}.`
+      : say`Collecting votes takes up to ${formatSpan(voteTime)}, but the election timeout can be as short as ${formatSpan(minTimeout)}.`,
   /** `hasLeader` is true if an earlier term still has a leader. */
-  noServerCanWin: (hasLeader: boolean, why: RichText): RichText =>
-    say`No server can win ${hasLeader ? 'a new' : 'an'} election, because ${why}.`,
+  noServerCanWin: (hasLeader: boolean, cause: RichText): RichText =>
+    say`No server can win ${hasLeader ? 'a new' : 'an'} election, because ${cause}.`,
   deadlock: say`No server can be elected`,
   whyDeadlock: ({ candidate, configuration, blockers }: ElectionDeadlock): readonly RichText[] => {
-    const [me, others, many] = [S(candidate), servers(blockers), blockers.length > 1];
+    const [me, others, isPlural] = [S(candidate), servers(blockers), blockers.length > 1];
     return [
       say`${me} last applied ${configurationName(configuration)}, in which it can’t get a majority without ${others}.`,
-      many
+      isPlural
         ? say`${others} have more up-to-date logs than ${me}, so they never vote for ${me}. ${others} never start an election either, because they are not voters in the configurations that they applied.`
         : say`${others} has a more up-to-date log than ${me}, so it never votes for ${me}. ${others} never starts an election either, because it is not a voter in the configuration that it applied.`,
       say`No server can ever be elected. This deadlock is possible only when configurations take effect at apply time. In the Raft paper, a configuration takes effect as soon as it is appended.`,
     ];
   },
   noneUp: say`none of the required voters is up`,
-  /** `up`: the number of running voters. `most`: the largest number of them that one server reaches, including itself. */
-  tooFewUp: (up: number, needed: number, group?: 'old' | 'new'): RichText =>
+  /** `maxReachable` is the largest number of running voters that one server reaches, including itself. */
+  tooFewUp: (upCount: number, needed: number, group?: 'old' | 'new'): RichText =>
     group === undefined
-      ? say`only ${up} ${up === 1 ? 'voter is' : 'voters are'} up and ${needed} votes are needed`
-      : say`only ${up} of the voters in C_${group} ${up === 1 ? 'is' : 'are'} up and ${needed} votes are needed`,
-  tooFewConnected: (most: number, needed: number, group?: 'old' | 'new'): RichText =>
+      ? say`only ${upCount} ${upCount === 1 ? 'voter is' : 'voters are'} up and ${needed} votes are needed`
+      : say`only ${upCount} of the voters in C_${group} ${upCount === 1 ? 'is' : 'are'} up and ${needed} votes are needed`,
+  tooFewConnected: (maxReachable: number, needed: number, group?: 'old' | 'new'): RichText =>
     group !== undefined
       ? say`no server can reach majorities of both C_old and C_new`
-      : most === 1
+      : maxReachable === 1
         ? say`${needed} votes are needed and no two voters can reach each other`
-        : say`${needed} votes are needed and at most ${most} voters can reach each other`,
+        : say`${needed} votes are needed and at most ${maxReachable} voters can reach each other`,
   /** Describes the servers that still hear from a leader that can't commit new entries. */
   stickyFollowers: (ids: readonly ServerId[], leader: ServerId): RichText =>
     ids.length === 1
@@ -293,13 +291,13 @@ export const EXPLANATION_TEXT = {
   /** Describes candidates that are in the same term and have the same number of votes. */
   candidates: (peers: readonly Candidacy[]): RichText => {
     const { term, votes, needed, group, isNonVoter, isPreVote } = peers[0]!;
-    const many = peers.length > 1;
+    const isPlural = peers.length > 1;
     const count = votesNeeded(
       { agreed: votes, needed, ...(group && { group }) },
       isPreVote ? 'pre-vote' : 'vote',
-      many,
+      isPlural,
     );
-    const tally = say`${servers(peers.map(({ server }) => server))} ${!many ? 'has' : votes === 0 ? 'have' : 'each have'} ${count}`;
+    const tally = say`${servers(peers.map(({ server }) => server))} ${!isPlural ? 'has' : votes === 0 ? 'have' : 'each have'} ${count}`;
     if (isPreVote) return say`${tally} to start an election for term ${T(term)}.`;
     const note = isNonVoter
       ? ' A candidate that is not a voter doesn’t count its own vote.'
@@ -308,34 +306,34 @@ export const EXPLANATION_TEXT = {
         : '';
     return say`${tally} to win term ${T(term)}.${note}`;
   },
-  nextTimer: (id: ServerId, left: Micros): RichText =>
-    left === 0
+  nextTimer: (id: ServerId, timeLeft: Micros): RichText =>
+    timeLeft === 0
       ? say`${S(id)}’s election timer is about to expire.`
-      : say`${S(id)}’s election timer will expire next, in ${formatSpan(left)}.`,
+      : say`${S(id)}’s election timer will expire next, in ${formatSpan(timeLeft)}.`,
   chooseTimer: say`With the manual clock, a timer expires only when you fire it.`,
-  /** The label next to a server whose vote a candidate is missing. `many`: several servers share the label. */
+  /** The label next to a server whose vote a candidate is missing. `isPlural`: several servers share the label. */
   noVote: (
-    { server, because, votedFor, leader }: MissingVote,
+    { server, because: reason, votedFor, leader }: MissingVote,
     { server: candidate, isPreVote }: Pick<Candidacy, 'server' | 'isPreVote'>,
-    left: Micros,
-    many: boolean,
+    timeLeft: Micros,
+    isPlural: boolean,
   ): RichText => {
-    switch (because) {
+    switch (reason) {
       case 'sticky':
         if (leader === server) return say`is the leader, so it won’t vote for another server`;
         if (leader === 0)
-          return say`won’t vote ${left === Infinity ? 'yet' : `for the next ${formatSpan(left)}`}, because a leader’s lease may still be valid`;
-        return left === Infinity
-          ? say`still ${many ? 'follow' : 'follows'} ${S(leader)} and won’t vote for another server`
-          : say`recently heard from ${S(leader)} and won’t vote for the next ${formatSpan(left)}`;
+          return say`won’t vote ${timeLeft === Infinity ? 'yet' : `for the next ${formatSpan(timeLeft)}`}, because a leader’s lease may still be valid`;
+        return timeLeft === Infinity
+          ? say`still ${isPlural ? 'follow' : 'follows'} ${S(leader)} and won’t vote for another server`
+          : say`recently heard from ${S(leader)} and won’t vote for the next ${formatSpan(timeLeft)}`;
       case 'unanswered':
         return say`didn’t reply to ${S(candidate)}`;
       case 'saidNo':
         return say`rejected ${S(candidate)}’s request`;
       case 'votedFor':
-        return votedFor === server ? say`${many ? 'each ' : ''}voted for itself` : say`voted for ${S(votedFor)}`;
+        return votedFor === server ? say`${isPlural ? 'each ' : ''}voted for itself` : say`voted for ${S(votedFor)}`;
       case 'log':
-        return say`${many ? 'have more up-to-date logs' : 'has a more up-to-date log'} than ${S(candidate)}`;
+        return say`${isPlural ? 'have more up-to-date logs' : 'has a more up-to-date log'} than ${S(candidate)}`;
       case 'logRuleOff':
         return say`won’t vote for ${S(candidate)} despite its up-to-date log, because the log comparison rule is broken`;
       case 'votedUnheard':
@@ -345,15 +343,15 @@ export const EXPLANATION_TEXT = {
       case 'lost':
         return say`${S(candidate)}’s request was lost`;
       case 'onItsWay':
-        return arrivalText(say`${S(candidate)}’s request`, left);
+        return arrivalText(say`${S(candidate)}’s request`, timeLeft);
       case 'answerOnItsWay':
-        return arrivalText(say`the ${isPreVote ? 'pre-vote' : 'vote'} for ${S(candidate)}`, left);
+        return arrivalText(say`the ${isPreVote ? 'pre-vote' : 'vote'} for ${S(candidate)}`, timeLeft);
       case 'notAsked':
-        return left === Infinity
+        return timeLeft === Infinity
           ? say`${S(candidate)} will send RequestVote when its disk write finishes`
-          : say`${S(candidate)} will send RequestVote when its disk write finishes, in ${formatSpan(left)}`;
+          : say`${S(candidate)} will send RequestVote when its disk write finishes, in ${formatSpan(timeLeft)}`;
       default:
-        return missing(because, candidate, left);
+        return missingReplyLabel(reason, candidate, timeLeft);
     }
   },
 };

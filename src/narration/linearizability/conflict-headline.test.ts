@@ -10,13 +10,13 @@ import {
 } from '../../history/testing/scripted-runs.ts';
 import { conflictHeadline, conflictDetail } from './conflict-headline.ts';
 
-const DEPOSED = 'S1 read from its local state and did not know that S3 had been elected.';
+const DEPOSED_LEADER_DETAIL = 'S1 read from its local state and did not know that S3 had been elected.';
 
 test.each<[string, string, readonly ScriptStep[]]>([
-  ['Stale read: C1 got x=1, but x was already 2', DEPOSED, readAtOldLeader('leader')],
+  ['Stale read: C1 got x=1, but x was already 2', DEPOSED_LEADER_DETAIL, readAtOldLeader('leader')],
   [
     'Stale read: C1 got x=1 after the write x=2 had completed',
-    DEPOSED,
+    DEPOSED_LEADER_DETAIL,
     [...readAtOldLeader('leader'), set('1', 3), 60],
   ],
   [
@@ -29,11 +29,11 @@ test.each<[string, string, readonly ScriptStep[]]>([
     'The request arrived twice and was appended as entries 3 and 4.',
     INCREMENT_AGAIN,
   ],
-])('%s', (headline, support, steps) => {
+])('%s', (headline, detail, steps) => {
   const finding = checkLinearizability(scriptedHistory(steps));
   const texts = finding.kind === 'notLinearizable' && [
     conflictHeadline(finding.conflict),
     conflictDetail(finding.conflict),
   ];
-  expect(texts).toEqual([headline, support]);
+  expect(texts).toEqual([headline, detail]);
 });

@@ -12,13 +12,18 @@ const LEASE_RULES: readonly MutantId[] = ['leasesWithoutLoyalty', 'votesAfterRes
 const resultText = ({ key, value }: OperationBar): string =>
   value === null ? `no value for ${key}` : `${key}=${value}`;
 
-export function conflictHeadline({ wrong, missed, newer, cause }: LinearizabilityConflict): string {
-  if (cause === null) return `The operations on ${wrong.key} are not linearizable`;
+export function conflictHeadline({
+  wrong: wrongOperation,
+  missed: missedOperation,
+  newer: newerValue,
+  cause,
+}: LinearizabilityConflict): string {
+  if (cause === null) return `The operations on ${wrongOperation.key} are not linearizable`;
   if (cause.kind === 'twice') return `C${cause.write.client}’s write ${requestText(cause.write)} was executed twice`;
-  const stale = `Stale read: C${wrong.client} got ${resultText(wrong)}`;
-  if (newer !== null) return `${stale}, but ${wrong.key} was already ${newer}`;
-  if (missed === null) return stale;
-  return `${stale} after ${missed.op === 'get' ? `C${missed.client} had read ${resultText(missed)}` : `the write ${requestText(missed)} had completed`}`;
+  const staleReadText = `Stale read: C${wrongOperation.client} got ${resultText(wrongOperation)}`;
+  if (newerValue !== null) return `${staleReadText}, but ${wrongOperation.key} was already ${newerValue}`;
+  if (missedOperation === null) return staleReadText;
+  return `${staleReadText} after ${missedOperation.op === 'get' ? `C${missedOperation.client} had read ${resultText(missedOperation)}` : `the write ${requestText(missedOperation)} had completed`}`;
 }
 
 /** Describes the cause in the past tense, because the run may have continued since. */
@@ -28,10 +33,10 @@ export function conflictDetail({ cause }: LinearizabilityConflict): string {
     return `The request arrived twice and was appended as entries ${cause.entries.join(' and ')}.`;
   const { server, newLeader, missingIndex, reason } = cause;
   const isLease = reason?.kind === 'lease' || (reason?.kind === 'rule' && LEASE_RULES.includes(reason.rule));
-  const how = isLease ? 'relied on its lease' : 'read from its local state';
-  const why =
+  const action = isLease ? 'relied on its lease' : 'read from its local state';
+  const failure =
     newLeader === 0 ? `had not applied entry ${missingIndex}` : `did not know that S${newLeader} had been elected`;
-  return `S${server} ${how} and ${why}.`;
+  return `S${server} ${action} and ${failure}.`;
 }
 
 export const NOT_LINEARIZABLE = 'The client history is not linearizable.';

@@ -6,30 +6,31 @@ import { requestText } from './conflict-headline.ts';
 import { formatClock } from '../core/numbers.ts';
 import { brokenRuleText } from '../rules/broken-rules.ts';
 
-export const conflictTitle = ({ size }: LinearizabilityConflict): string =>
-  size === 1
+export const conflictTitle = ({ size: operationCount }: LinearizabilityConflict): string =>
+  operationCount === 1
     ? 'This result is not linearizable'
-    : `These ${['two', 'three'][size - 2] ?? size} operations are not linearizable`;
+    : `These ${['two', 'three'][operationCount - 2] ?? operationCount} operations are not linearizable`;
 
 /** Explains the conflict using only what the clients observed. */
 export function whyNotLinearizable({
-  size,
+  size: operationCount,
   operations,
-  minimal,
-  withInitial,
-  wrong,
-  missed,
+  minimal: isMinimal,
+  withInitial: hasInitialWrites,
+  wrong: wrongOperation,
+  missed: missedOperation,
 }: LinearizabilityConflict): string {
-  if (withInitial)
-    return `The starting logs contain writes to ${wrong.key}. Each of those writes is complete once a server has applied it, so every later result must reflect it.`;
-  if (size === 1)
-    return `No ordering of the writes to ${wrong.key} produces this result if each write takes effect at most once.`;
-  const core =
-    missed === null
+  if (hasInitialWrites)
+    return `The starting logs contain writes to ${wrongOperation.key}. Each of those writes is complete once a server has applied it, so every later result must reflect it.`;
+  if (operationCount === 1)
+    return `No ordering of the writes to ${wrongOperation.key} produces this result if each write takes effect at most once.`;
+  const mainReason =
+    missedOperation === null
       ? 'Each operation must take effect once, at some point between its request and its response. No choice of those points explains all the results.'
-      : `C${wrong.client} sent its request after ${missed.client === wrong.client ? 'its own' : `C${missed.client}’s`} earlier operation had completed, so C${wrong.client} must not see an older value.`;
-  const shown = operations.length < size ? ` The last ${operations.length} operations are shown.` : '';
-  return `${core}${shown}${minimal ? '' : ' A smaller set of operations may show the same violation.'}`;
+      : `C${wrongOperation.client} sent its request after ${missedOperation.client === wrongOperation.client ? 'its own' : `C${missedOperation.client}’s`} earlier operation had completed, so C${wrongOperation.client} must not see an older value.`;
+  const truncationNote =
+    operations.length < operationCount ? ` The last ${operations.length} operations are shown.` : '';
+  return `${mainReason}${truncationNote}${isMinimal ? '' : ' A smaller set of operations may show the same violation.'}`;
 }
 
 export const conflictCauseTitle = (cause: AnomalyCause): string =>
@@ -58,10 +59,10 @@ function reasonText({ reason }: AnomalyCause): string {
         : 'A local read at a leader doesn’t check that the server is still the leader and is up to date.';
     case 'lease': {
       const { command } = reason;
-      const broken = command
+      const causeNote = command
         ? ` The cause is your action at ${formatClock(command.at)} s: “${commandSentence(command.name, command.args)}”`
         : '';
-      return `A lease is safe only if clock drift is bounded and voters wait for their full timeout, and this run breaks that assumption.${broken}`;
+      return `A lease is safe only if clock drift is bounded and voters wait for their full timeout, and this run breaks that assumption.${causeNote}`;
     }
   }
 }

@@ -23,8 +23,10 @@ function outcomeLabels(bar: OperationBar): readonly string[] {
       return [`${request}, not executed`, 'not executed'];
     case 'unknown': {
       const description = `${request}, ${bar.expired ? 'session expired' : 'no response'}`;
-      const short = [description, `${request}?`];
-      return op === 'get' ? short : [`${description}: C${client} can’t tell whether the write took effect`, ...short];
+      const shortLabels = [description, `${request}?`];
+      return op === 'get'
+        ? shortLabels
+        : [`${description}: C${client} can’t tell whether the write took effect`, ...shortLabels];
     }
     case 'done':
       if (op === 'get')
@@ -35,26 +37,29 @@ function outcomeLabels(bar: OperationBar): readonly string[] {
   }
 }
 
-const UNANSWERED = {
+const UNANSWERED_PHRASES = {
   pending: 'is waiting for a response',
   unknown: 'gets no response',
   gaveUp: 'gives up without the request being executed',
 } as const;
 
 /** Describes an operation: "C1 reads x and gets 1". */
-export function barSentence({ client, op, key, value, outcome, expired }: OperationBar): string {
-  const shown = value === '' ? 'an empty string' : (value ?? 'no value');
+export function barSentence({ client, op, key, value, outcome, expired: isSessionExpired }: OperationBar): string {
+  const valueText = value === '' ? 'an empty string' : (value ?? 'no value');
   const [action, result] = {
-    set: [outcome === 'done' ? `sets ${key} to ${shown}` : `tries to set ${key} to ${shown}`, 'gets a confirmation'],
-    get: [`${outcome === 'done' ? 'reads' : 'tries to read'} ${key}`, `gets ${shown}`],
-    increment: [`${outcome === 'done' ? 'increments' : 'tries to increment'} ${key}`, `gets ${shown}`],
+    set: [
+      outcome === 'done' ? `sets ${key} to ${valueText}` : `tries to set ${key} to ${valueText}`,
+      'gets a confirmation',
+    ],
+    get: [`${outcome === 'done' ? 'reads' : 'tries to read'} ${key}`, `gets ${valueText}`],
+    increment: [`${outcome === 'done' ? 'increments' : 'tries to increment'} ${key}`, `gets ${valueText}`],
     delete: [
       `${outcome === 'done' ? 'deletes' : 'tries to delete'} ${key}`,
-      `learns that ${key} ${value === null ? 'had no value' : `was ${shown}`}`,
+      `learns that ${key} ${value === null ? 'had no value' : `was ${valueText}`}`,
     ],
   }[op];
-  if (expired) return `C${client} ${action} and learns that its session has expired`;
-  return `C${client} ${action} and ${outcome === 'done' ? result : UNANSWERED[outcome]}`;
+  if (isSessionExpired) return `C${client} ${action} and learns that its session has expired`;
+  return `C${client} ${action} and ${outcome === 'done' ? result : UNANSWERED_PHRASES[outcome]}`;
 }
 
 /**
@@ -70,11 +75,11 @@ export const barTimes = ({ from, to }: OperationBar): string =>
 export function barName(bar: OperationBar, conflict: readonly OperationBar[]): string {
   const description = `${barSentence(bar)}${timesSent(bar)}, ${barTimes(bar)}.`;
   if (bar.stale) return `${description} The result is stale.`;
-  const others = conflict.filter(({ id }) => id !== bar.id);
-  if (others.length === conflict.length) {
+  const otherOperations = conflict.filter(({ id }) => id !== bar.id);
+  if (otherOperations.length === conflict.length) {
     return bar.point === undefined
       ? description
       : `${description} A possible linearization point is at ${formatClock(Math.round(bar.point))} s.`;
   }
-  return `${description} ${others.length === 0 ? 'This result is not linearizable' : `Conflicts with: ${others.map(barSentence).join('; ')}`}.`;
+  return `${description} ${otherOperations.length === 0 ? 'This result is not linearizable' : `Conflicts with: ${otherOperations.map(barSentence).join('; ')}`}.`;
 }

@@ -28,11 +28,11 @@ const COMMAND_NAMES = [
 ] as const;
 
 /** Yields the events of a random run. Disk writes take time here, so every event is a single protocol step. */
-function* randomEvents(seed: number, off: MutantId): Generator<SimEvent> {
+function* randomEvents(seed: number, brokenRule: MutantId): Generator<SimEvent> {
   const random = createRandomSource(seed);
   const run = runWith({ loss: random(60), diskLatency: 1000 }, 3 + random(2), seed);
-  const switches = { checkQuorum: random(1) === 0, preVote: random(2) === 0, noop: random(2) > 0 };
-  const world = createWorld({ ...run, options: { ...run.options, ...switches, unsafe: [off] } });
+  const randomOptions = { checkQuorum: random(1) === 0, preVote: random(2) === 0, noop: random(2) > 0 };
+  const world = createWorld({ ...run, options: { ...run.options, ...randomOptions, unsafe: [brokenRule] } });
   for (let i = 0; i < 1200; i++) {
     const definition = commandDefinition(COMMAND_NAMES[random(COMMAND_NAMES.length - 1)]!);
     const event =
@@ -41,21 +41,21 @@ function* randomEvents(seed: number, off: MutantId): Generator<SimEvent> {
   }
 }
 
-test.each(MEMBERSHIP_MUTANTS)('%s: reports the rule as off exactly when a server deviates from it', (off) => {
+test.each(MEMBERSHIP_MUTANTS)('%s: reports the rule as off exactly when a server deviates from it', (brokenRule) => {
   let reportCount = 0;
   for (let seed = 1; seed <= 30 || (reportCount === 0 && seed <= 200); seed++) {
-    for (const event of randomEvents(seed, off)) {
+    for (const event of randomEvents(seed, brokenRule)) {
       const row = describeEvent(event);
-      const violations = row.fired.filter((fired) => fired.off);
+      const violations = row.fired.filter((firing) => firing.off);
       const deviates = deviatesFromStandardRules(event);
       // The catch-up rule is an exception: while a change is blocked for another reason, skipping catch-up has no
       // effect to report yet.
-      if (deviates !== null && (off !== 'addsBehind' || !deviates)) expect(violations.length > 0).toBe(deviates);
-      for (const fired of violations) {
+      if (deviates !== null && (brokenRule !== 'addsBehind' || !deviates)) expect(violations.length > 0).toBe(deviates);
+      for (const firing of violations) {
         reportCount++;
-        expect(fired.rule).toBe(MUTANTS[off].rule);
-        const text = plainText(ruleSentence(fired, row));
-        expect(text.split('. ').at(-1)).toBe(`The ${MUTANTS[off].short} is turned off.`);
+        expect(firing.rule).toBe(MUTANTS[brokenRule].rule);
+        const text = plainText(ruleSentence(firing, row));
+        expect(text.split('. ').at(-1)).toBe(`The ${MUTANTS[brokenRule].short} is turned off.`);
         expect(text).not.toMatch(/undefined|NaN|S0/);
         expect(sentencesOf(row).map(({ reason }) => plainText(reason))).toContain(text);
       }

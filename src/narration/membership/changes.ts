@@ -14,32 +14,32 @@ import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../
 const namesOf = (ids: readonly ServerId[]): RichText => listOf(ids.map(S), 'and');
 const hasOrHave = (ids: readonly ServerId[]): string => plural(ids.length, 'has', 'have');
 
-const mustCatchUp = (upTo: Index): string =>
-  `A new server must ${upTo === 0 ? 'catch up with the leader' : `receive the log through entry ${upTo}`} before it becomes a voter`;
+const mustCatchUp = (targetIndex: Index): string =>
+  `A new server must ${targetIndex === 0 ? 'catch up with the leader' : `receive the log through entry ${targetIndex}`} before it becomes a voter`;
 
-const roundFinished = (round: number, upTo: Index): string =>
-  `Catch-up round ${round} ${upTo === 0 ? 'finished' : `replicated the log through entry ${upTo}`} within an election timeout`;
+const roundFinished = (round: number, targetIndex: Index): string =>
+  `Catch-up round ${round} ${targetIndex === 0 ? 'finished' : `replicated the log through entry ${targetIndex}`} within an election timeout`;
 
 export const MEMBERSHIP_SENTENCES = {
   waitsToChange: ({ rule, index }, me) =>
     hollowMarkSentence(rule, say`${S(me)} cannot start the membership change yet`, CHANGE_WAITS[rule].reason(index)),
-  beginsRound: ({ servers, round, upTo }, me) =>
+  beginsRound: ({ servers, round, upTo: targetIndex }, me) =>
     solidMarkSentence(
       'MC-7',
       say`${S(me)} starts catch-up round ${round} for ${namesOf(servers)}`,
-      say`${mustCatchUp(upTo)}.`,
+      say`${mustCatchUp(targetIndex)}.`,
     ),
-  endsRounds: ({ servers, round, upTo }) =>
+  endsRounds: ({ servers, round, upTo: targetIndex }) =>
     solidMarkSentence(
       'MC-7',
       say`${namesOf(servers)} ${hasOrHave(servers)} caught up`,
-      say`${roundFinished(round, upTo)}.`,
+      say`${roundFinished(round, targetIndex)}.`,
     ),
-  abortsChange: ({ servers, round, silent }, me) =>
+  abortsChange: ({ servers, round, silent: isStalled }, me) =>
     hollowMarkSentence(
       'MC-7',
       say`${S(me)} aborts the membership change`,
-      silent
+      isStalled
         ? say`${namesOf(servers)} stopped making progress in catch-up round ${round}.`
         : say`${namesOf(servers)} still ${hasOrHave(servers)} not caught up after ${round} rounds.`,
     ),
@@ -64,12 +64,12 @@ export const MEMBERSHIP_SENTENCES = {
     );
   },
   learnsConfiguration: ({ index, configuration }, me) => {
-    const deleted = say`${S(me)} has deleted the configuration entry that it was using.`;
+    const deletionReason = say`${S(me)} has deleted the configuration entry that it was using.`;
     if (configuration.voters.length === 0)
-      return solidMarkSentence('MC-2', say`${S(me)} no longer has a configuration`, deleted);
+      return solidMarkSentence('MC-2', say`${S(me)} no longer has a configuration`, deletionReason);
     const name = configurationName(configuration);
     return index === 0
-      ? solidMarkSentence('MC-2', say`${S(me)} falls back to ${name}`, deleted)
+      ? solidMarkSentence('MC-2', say`${S(me)} falls back to ${name}`, deletionReason)
       : solidMarkSentence(
           'MC-2',
           say`${S(me)} learns about ${name}`,
@@ -82,13 +82,13 @@ export const MEMBERSHIP_SENTENCES = {
       say`${S(me)} steps down`,
       say`Configuration entry ${index} is committed, and ${S(me)} is not a voter in that configuration.`,
     ),
-  doesNotCampaign: ({ because }, me) => {
-    const why = {
+  doesNotCampaign: ({ because: cause }, me) => {
+    const reasons = {
       learner: say`${S(me)} is a learner, and a learner cannot become the leader.`,
       removed: say`${S(me)} is no longer a member of the cluster.`,
       newcomer: say`${S(me)} does not have a configuration yet.`,
     };
-    return hollowMarkSentence('LN-1', say`${S(me)} does not start an election`, why[because]);
+    return hollowMarkSentence('LN-1', say`${S(me)} does not start an election`, reasons[cause]);
   },
 } satisfies Partial<SentenceWriters>;
 
@@ -155,8 +155,8 @@ interface PendingChange {
 export const pendingChangeStatus = ({ leader, waitsFor, catchUp }: PendingChange): string =>
   waitsFor === null ? '' : CHANGE_WAITS[waitsFor].status(leader, catchUp?.servers ?? []);
 
-const tooFewAgree = (agreed: number, total: number, outgoing: number): RichText =>
-  say`Only ${agreed} of the ${total} servers in the ${oldOrNewLabel(outgoing)} configuration ${agreed === 1 ? 'agrees' : 'agree'}`;
+const tooFewAgree = (agreedCount: number, total: number, isOldConfiguration: number): RichText =>
+  say`Only ${agreedCount} of the ${total} servers in the ${oldOrNewLabel(isOldConfiguration)} configuration ${agreedCount === 1 ? 'agrees' : 'agree'}`;
 
 export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
   'MC-1': {
@@ -170,7 +170,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
       (me, index) =>
         say`${S(me)} adds or removes several voters in entry ${index} without using joint consensus. ${ruleIsOff('switchesDirectly')}`,
     ),
-    decides: ['appendsConfiguration'],
+    decidedHappenings: ['appendsConfiguration'],
   },
   'MC-4': {
     refused: template(
@@ -183,7 +183,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
       (me, index, commitIndex) =>
         say`${S(me)} starts another membership change, although its commitIndex is ${commitIndex} and has not reached configuration entry ${index}. ${ruleIsOff('changesAgainAtOnce')}`,
     ),
-    decides: ['appendsConfiguration'],
+    decidedHappenings: ['appendsConfiguration'],
   },
   'MC-5': {
     refused: template(
@@ -196,7 +196,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
       (me, term) =>
         say`${S(me)} changes the configuration before its commitIndex reaches an entry from term ${T(term)}. ${ruleIsOff('changesBeforeCommit')}`,
     ),
-    decides: ['appendsConfiguration'],
+    decidedHappenings: ['appendsConfiguration'],
   },
   'MC-6': {
     acted: template([], (me) => say`${S(me)} is the leader, so it accepts the request for a membership change.`),
@@ -211,7 +211,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
   'MC-7': {
     acted: template(
       ['round', 'upTo'],
-      (_, round, upTo) => say`${roundFinished(round, upTo)}, so the membership change can proceed.`,
+      (_, round, targetIndex) => say`${roundFinished(round, targetIndex)}, so the membership change can proceed.`,
     ),
     refused: [
       ...template(
@@ -225,14 +225,14 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
       ),
       ...template(
         ['round', 'upTo'],
-        (me, round, upTo) => say`${mustCatchUp(upTo)}, so ${S(me)} starts catch-up round ${round}.`,
+        (me, round, targetIndex) => say`${mustCatchUp(targetIndex)}, so ${S(me)} starts catch-up round ${round}.`,
       ),
     ],
     broken: template(
       ['server'],
       (_, server) => say`${S(server)} becomes a voter before it has caught up. ${ruleIsOff('addsBehind')}`,
     ),
-    decides: ['appendsConfiguration'],
+    decidedHappenings: ['appendsConfiguration'],
   },
   'MC-8': {
     refused: template(
@@ -248,7 +248,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
       (me, index) =>
         say`${S(me)} gives up leadership before its commitIndex reaches entry ${index}, which removes it as a voter. ${ruleIsOff('resignsEarly')}`,
     ),
-    decides: ['stepsDownAfterRemoval'],
+    decidedHappenings: ['stepsDownAfterRemoval'],
   },
   'MC-9': {
     acted: template(
@@ -261,7 +261,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
       (me) =>
         say`${S(me)} is no longer a voter, but it counts itself toward a majority. ${ruleIsOff('countsRemovedLeader')}`,
     ),
-    decides: ['countsVote', 'becomesLeader', 'commits', 'startsElection', 'countsPreVote', 'checksQuorum'],
+    decidedHappenings: ['countsVote', 'becomesLeader', 'commits', 'startsElection', 'countsPreVote', 'checksQuorum'],
   },
   'JC-1': {
     acted: template(
@@ -272,8 +272,8 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     broken: [
       ...template(
         ['agreed', 'of', 'outgoing'],
-        (me, agreed, total, outgoing) =>
-          say`${tooFewAgree(agreed, total, outgoing)}, but ${S(me)} counts both configurations as one group. ${ruleIsOff('countsUnion')}`,
+        (me, agreedCount, total, isOldConfiguration) =>
+          say`${tooFewAgree(agreedCount, total, isOldConfiguration)}, but ${S(me)} counts both configurations as one group. ${ruleIsOff('countsUnion')}`,
       ),
       ...template(
         ['enough'],
@@ -281,7 +281,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
           say`${S(me)} has a majority of each configuration, but it counts the two as one group. ${ruleIsOff('countsUnion')}`,
       ),
     ],
-    decides: [
+    decidedHappenings: [
       'countsVote',
       'becomesLeader',
       'countsCopy',
@@ -301,10 +301,10 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
   'JC-3': {
     broken: template(
       ['agreed', 'of', 'outgoing'],
-      (me, agreed, total, outgoing) =>
-        say`${tooFewAgree(agreed, total, outgoing)}, but ${S(me)} counts only the new configuration. ${ruleIsOff('newMembersDecide')}`,
+      (me, agreedCount, total, isOldConfiguration) =>
+        say`${tooFewAgree(agreedCount, total, isOldConfiguration)}, but ${S(me)} counts only the new configuration. ${ruleIsOff('newMembersDecide')}`,
     ),
-    decides: ['countsVote', 'becomesLeader', 'commits', 'startsElection', 'countsPreVote', 'checksQuorum'],
+    decidedHappenings: ['countsVote', 'becomesLeader', 'commits', 'startsElection', 'countsPreVote', 'checksQuorum'],
   },
   'LN-1': { refused: template([], (me) => say`${S(me)} is not a voter, so it does not start an election.`) },
 };

@@ -11,11 +11,14 @@ export interface QuorumRow {
   readonly needed: number;
 }
 
-export function quorumRows({ voters, outgoing }: Configuration, agreed: readonly ServerId[]): readonly QuorumRow[] {
+export function quorumRows(
+  { voters, outgoing }: Configuration,
+  agreeingServers: readonly ServerId[],
+): readonly QuorumRow[] {
   const row = (group: QuorumRow['group'], members: readonly ServerId[]): QuorumRow => ({
     group,
     members,
-    agreed: members.filter((id) => agreed.includes(id)),
+    agreed: members.filter((id) => agreeingServers.includes(id)),
     needed: majorityOf(members),
   });
   return outgoing.length === 0 ? [row('all', voters)] : [row('old', outgoing), row('new', voters)];
@@ -23,17 +26,17 @@ export function quorumRows({ voters, outgoing }: Configuration, agreed: readonly
 
 /** A longer list of servers is tedious to listen to, so it is replaced by a count. */
 const MAX_NAMED_SERVERS = 9;
-const GROUPS = { all: 'Voters', old: 'Old configuration', new: 'New configuration' } as const;
+const GROUP_LABELS = { all: 'Voters', old: 'Old configuration', new: 'New configuration' } as const;
 
 /** Describes a row: "New configuration (2 needed): S3 has agreed, but S4 and S5 have not." */
-export function quorumSentence({ group, members, agreed, needed }: QuorumRow): string {
-  const missing = members.filter((id) => !agreed.includes(id));
-  const named = (ids: readonly ServerId[]) =>
+export function quorumSentence({ group, members, agreed: agreeingServers, needed }: QuorumRow): string {
+  const missingServers = members.filter((id) => !agreeingServers.includes(id));
+  const namesOrCount = (ids: readonly ServerId[]) =>
     ids.length > MAX_NAMED_SERVERS ? `${ids.length} servers` : serverNames(ids);
-  const have = (ids: readonly ServerId[]) => `${named(ids)} ${ids.length === 1 ? 'has' : 'have'}`;
+  const subjectWithHave = (ids: readonly ServerId[]) => `${namesOrCount(ids)} ${ids.length === 1 ? 'has' : 'have'}`;
   const status =
-    agreed.length === 0
+    agreeingServers.length === 0
       ? 'no server has agreed yet'
-      : `${have(agreed)} agreed${missing.length === 0 ? '' : `, but ${have(missing)} not`}`;
-  return `${GROUPS[group]} (${needed} needed): ${status}.`;
+      : `${subjectWithHave(agreeingServers)} agreed${missingServers.length === 0 ? '' : `, but ${subjectWithHave(missingServers)} not`}`;
+  return `${GROUP_LABELS[group]} (${needed} needed): ${status}.`;
 }

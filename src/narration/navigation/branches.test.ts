@@ -57,9 +57,9 @@ describe('the text of a branch', () => {
   });
 });
 
-const row = (difference: BranchDifference) => {
-  const { what, a, b } = differenceText(difference);
-  return [what, a, b].map(plainText).join(' | ');
+const rowText = (difference: BranchDifference) => {
+  const { what: aspect, a, b } = differenceText(difference);
+  return [aspect, a, b].map(plainText).join(' | ');
 };
 
 describe('a difference between branches', () => {
@@ -87,8 +87,8 @@ describe('a difference between branches', () => {
     ['cuts', [], 'S1-S2', 0, 'Network cuts | S1-S2 | none'],
     ['violations', [], 1, 0, 'Violations | 1 property | none'],
     ['violations', [], 'logMatching', 'electionSafety', 'Violations | Log Matching | Election Safety'],
-  ])('is formatted for %s of servers %j', (what, servers, a, b, text) =>
-    expect(row({ what, servers, a, b })).toBe(text),
+  ])('is formatted for %s of servers %j', (aspect, servers, a, b, text) =>
+    expect(rowText({ what: aspect, servers, a, b })).toBe(text),
   );
 
   test('has a label for the server in the cluster view', () => {

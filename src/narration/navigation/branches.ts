@@ -26,10 +26,10 @@ export function actionName({ name, args, message }: Action, strings: BranchMessa
 /** Says why the branch cannot be removed. Returns '' if it can. */
 export function branchRemovalBlocker(
   { parent }: BranchInfo,
-  count: number,
+  branchCount: number,
   strings: BranchMessages = BRANCH_TEXT,
 ): string {
-  return parent === NO_BRANCH ? strings.cannotRemove(count) : '';
+  return parent === NO_BRANCH ? strings.cannotRemove(branchCount) : '';
 }
 
 /** Returns the notification for removed branches. */

@@ -13,8 +13,8 @@ const endpointName = (id: ServerId, client?: number) =>
 
 export const CHOICE_TEXT = {
   unknownMessage: (message: MessageId): RichText => say`Message m${message}`,
-  message: ({ kind, from, to, count, client, asks }: MessageView): RichText => {
-    const name = asks ? STATE_TEXT.names.asks[asks] : STATE_TEXT.names.message[kind];
+  message: ({ kind, from, to, count, client, asks: requestKind }: MessageView): RichText => {
+    const name = requestKind ? STATE_TEXT.names.asks[requestKind] : STATE_TEXT.names.message[kind];
     return say`${kind === 'append' ? `${name} (${pluralize(count, 'entry', 'entries')})` : name} from ${endpointName(from, client)} to ${endpointName(to, client)}`;
   },
   diskWrite: (server: ServerId): RichText => say`${S(server)}’s disk write`,

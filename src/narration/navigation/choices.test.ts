@@ -32,14 +32,19 @@ function messageOf(world: World, id: number): MessageView {
   return { id, from, to, kind, term: messageTerm(envelope), deliverAt: Infinity, count, fate: 'held' };
 }
 
-/** Lists the choices that the user is offered, with their text. */
-const offered = (world: World) =>
+/**
+ * Lists the choices that the user is offered. `choice.acts` holds the commands, and `text.then` describes the result.
+ */
+const offeredChoices = (world: World) =>
   listChoices(world).map((choice) => {
-    const { what } = choice;
-    return { choice, text: choiceText(choice, what.kind === 'message' ? messageOf(world, what.message) : undefined) };
+    const { what: subject } = choice;
+    return {
+      choice,
+      text: choiceText(choice, subject.kind === 'message' ? messageOf(world, subject.message) : undefined),
+    };
   });
 function choose(world: World, titlePrefix: string): string {
-  const { choice, text } = offered(world).find(({ text }) => plainText(text.title).startsWith(titlePrefix))!;
+  const { choice, text } = offeredChoices(world).find(({ text }) => plainText(text.title).startsWith(titlePrefix))!;
   executeCommand(world, choice.acts[0]!.name, choice.acts[0]!.args);
   return `${plainText(text.title)}. ${plainText(text.then)} ${text.verbs.join(', ')}`;
 }
@@ -72,14 +77,14 @@ test('an election and a commit under the manual clock are offered as choices', (
 test('an unknown message is named by its number', () => {
   const world = createManualWorld(3, 0);
   choose(world, 'S2’s election');
-  const { choice } = offered(world)[0]!;
+  const { choice } = offeredChoices(world)[0]!;
   const text = choiceText(choice);
   expect(plainText(text.title)).toMatch(/^Message m\d+$/);
   expect(nameOfChoice(choice, text, 'Deliver')).toMatch(/^Deliver: Message m\d+\. Then S\d /);
 });
 
 test('the accessible name of an action starts with its visible label', () => {
-  const { choice, text } = offered(createManualWorld(3)).find(({ text }) =>
+  const { choice, text } = offeredChoices(createManualWorld(3)).find(({ text }) =>
     plainText(text.title).startsWith('S2’s election'),
   )!;
   expect(nameOfChoice(choice, text, 'Fire')).toMatch(
@@ -92,14 +97,14 @@ test('every choice and its result have well-formed text', () => {
   for (const diskLatency of [0, 5000]) {
     const world = createManualWorld(3, diskLatency);
     for (let i = 0; i < 250; i++) {
-      for (const { text } of offered(world)) {
-        const whole = `${plainText(text.title)}. ${plainText(text.then)}`;
-        expect(whole).not.toMatch(/undefined|NaN|S0|Infinity/);
-        distinctTexts.add(whole.replace(/\d+/g, '#'));
+      for (const { text } of offeredChoices(world)) {
+        const fullText = `${plainText(text.title)}. ${plainText(text.then)}`;
+        expect(fullText).not.toMatch(/undefined|NaN|S0|Infinity/);
+        distinctTexts.add(fullText.replace(/\d+/g, '#'));
       }
       if (i % 20 === 19) executeCommand(world, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
-      const next = randomChoice(world);
-      if (next !== null) executeCommand(world, next.name, next.args);
+      const nextCommand = randomChoice(world);
+      if (nextCommand !== null) executeCommand(world, nextCommand.name, nextCommand.args);
     }
   }
   expect(distinctTexts.size).toBeGreaterThan(15);

@@ -24,7 +24,7 @@ export function choiceText(
   strings: ChoiceMessages = CHOICE_TEXT,
 ): ChoiceText {
   return {
-    title: title(choice.what, message, strings),
+    title: titleOf(choice.what, message, strings),
     then: describeResult(choice.preview, strings),
     verbs: choice.acts.map(({ name }) => strings.verb(name)),
   };
@@ -34,11 +34,11 @@ export function choiceText(
  * The accessible name of one action: "Deliver: Heartbeat from S2 to S4. Then ...", "Fire S1’s election timer. Then ..."
  * It starts with the visible label, which is "Fire S1" when many timers share a row (WCAG 2.5.3).
  */
-export function nameOfChoice({ what }: NextEventChoice, text: ChoiceText, verb: string): string {
-  return `${verb}${what.kind === 'timer' ? '' : ':'} ${plainText(text.title)}. ${plainText(text.then)}`;
+export function nameOfChoice({ what: subject }: NextEventChoice, text: ChoiceText, verb: string): string {
+  return `${verb}${subject.kind === 'timer' ? '' : ':'} ${plainText(text.title)}. ${plainText(text.then)}`;
 }
 
-function title(subject: ChoiceSubject, message: MessageView | undefined, strings: ChoiceMessages): RichText {
+function titleOf(subject: ChoiceSubject, message: MessageView | undefined, strings: ChoiceMessages): RichText {
   switch (subject.kind) {
     case 'message':
       if (message === undefined) return strings.unknownMessage(subject.message);
@@ -53,11 +53,12 @@ function title(subject: ChoiceSubject, message: MessageView | undefined, strings
 /** Describes the most relevant result of the choice. For a disk write, it describes what was waiting for the write. */
 function describeResult(row: EventRow, strings: ChoiceMessages): RichText {
   const { happenings, server } = row;
-  const stored = happenings.find((happening) => happening.what === 'stores');
+  const appendHappening = happenings.find((happening) => happening.what === 'stores');
   // A follower with a slow disk replies only after its write has finished (PS-3).
-  if (stored !== undefined && acknowledgesAfterWrite(row)) return strings.writes(server, stored.first, stored.last);
-  const first = happenings.findIndex(({ what }) => what !== 'commanded' && what !== 'writesDisk');
-  if (first >= 0) return strings.then(sentencesOf(row)[first]!.headline);
+  if (appendHappening !== undefined && acknowledgesAfterWrite(row))
+    return strings.writes(server, appendHappening.first, appendHappening.last);
+  const resultIndex = happenings.findIndex(({ what }) => what !== 'commanded' && what !== 'writesDisk');
+  if (resultIndex >= 0) return strings.then(sentencesOf(row)[resultIndex]!.headline);
   if (!happenings.some(({ what }) => what === 'writesDisk')) return strings.nothing;
   return countsOwnCopy(row) ? strings.ownCopyCounts(server) : strings.canSend(server);
 }

@@ -7,61 +7,71 @@ import { formatClock, formatUpTo } from '../core/numbers.ts';
 import { listOf, type RichText, plainText, S, say } from '../core/parts.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
 
-const servers = (ids: readonly ServerId[]): RichText => listOf(ids.map(S), 'and');
-const count = (n: number, singular: string, pluralForm: string): string =>
+const serverList = (ids: readonly ServerId[]): RichText => listOf(ids.map(S), 'and');
+const countText = (n: number, singular: string, pluralForm: string): string =>
   n === 0 ? 'none' : `${n} ${n === 1 ? singular : pluralForm}`;
 const serverOrNone = (id: string | number): RichText => (id === 0 ? say`none` : say`${S(Number(id))}`);
-const text = (value: string | number): RichText => say`${value}`;
+const valueAsText = (value: string | number): RichText => say`${value}`;
 
-interface Kind {
+interface DifferenceKind {
   /** The row label. It follows the names of the servers that differ, if there are any. */
-  readonly what: string;
+  readonly rowLabel: string;
   /** The name in the list "Same in both branches: ...". */
-  readonly same: string;
+  readonly summaryLabel: string;
   readonly value: (value: string | number) => RichText;
 }
 
 export const DIFFERENCE_TEXT = {
   kinds: {
-    role: { what: 'role', same: 'roles', value: (role) => say`${STATE_TEXT.names.role[role as RoleName]}` },
-    currentTerm: { what: 'term', same: 'terms', value: (term) => say`${{ term: Number(term) }}` },
+    role: { rowLabel: 'role', summaryLabel: 'roles', value: (role) => say`${STATE_TEXT.names.role[role as RoleName]}` },
+    currentTerm: { rowLabel: 'term', summaryLabel: 'terms', value: (term) => say`${{ term: Number(term) }}` },
     votes: {
-      what: 'votes received',
-      same: 'votes received',
-      value: (votes) => say`${count(Number(votes), 'vote', 'votes')}`,
+      rowLabel: 'votes received',
+      summaryLabel: 'votes received',
+      value: (votes) => say`${countText(Number(votes), 'vote', 'votes')}`,
     },
-    votedFor: { what: 'votedFor', same: 'votes cast', value: serverOrNone },
-    leaderId: { what: 'known leader', same: 'known leaders', value: serverOrNone },
-    status: { what: 'status', same: 'server statuses', value: text },
-    log: { what: 'log', same: 'logs', value: (log) => say`${logText(String(log))}` },
-    commitIndex: { what: 'commitIndex', same: 'commitIndex', value: text },
-    lastApplied: { what: 'lastApplied', same: 'lastApplied', value: text },
+    votedFor: { rowLabel: 'votedFor', summaryLabel: 'votes cast', value: serverOrNone },
+    leaderId: { rowLabel: 'known leader', summaryLabel: 'known leaders', value: serverOrNone },
+    status: { rowLabel: 'status', summaryLabel: 'server statuses', value: valueAsText },
+    log: { rowLabel: 'log', summaryLabel: 'logs', value: (log) => say`${logText(String(log))}` },
+    commitIndex: { rowLabel: 'commitIndex', summaryLabel: 'commitIndex', value: valueAsText },
+    lastApplied: { rowLabel: 'lastApplied', summaryLabel: 'lastApplied', value: valueAsText },
     snapshot: {
-      what: 'snapshot',
-      same: 'snapshots',
-      value: (last) => say`${last === 0 ? 'none' : formatUpTo(Number(last))}`,
+      rowLabel: 'snapshot',
+      summaryLabel: 'snapshots',
+      value: (snapshotIndex) => say`${snapshotIndex === 0 ? 'none' : formatUpTo(Number(snapshotIndex))}`,
     },
-    answers: { what: 'Clients', same: 'client results', value: (results) => text(results || 'no other results') },
-    members: { what: 'Configuration', same: 'configuration', value: text },
-    messages: { what: 'In flight', same: 'messages in flight', value: (messages) => say`${messagesText(messages)}` },
+    answers: {
+      rowLabel: 'Clients',
+      summaryLabel: 'client results',
+      value: (results) => valueAsText(results || 'no other results'),
+    },
+    members: { rowLabel: 'Configuration', summaryLabel: 'configuration', value: valueAsText },
+    messages: {
+      rowLabel: 'In flight',
+      summaryLabel: 'messages in flight',
+      value: (messages) => say`${messagesText(messages)}`,
+    },
     cuts: {
-      what: 'Network cuts',
-      same: 'network cuts',
+      rowLabel: 'Network cuts',
+      summaryLabel: 'network cuts',
       value: (cuts) => (cuts === 0 ? say`none` : cutsText(String(cuts))),
     },
     violations: {
-      what: 'Violations',
-      same: 'safety checks',
-      value: (n) => say`${typeof n === 'number' ? count(n, 'property', 'properties') : propertiesText(n)}`,
+      rowLabel: 'Violations',
+      summaryLabel: 'safety checks',
+      value: (n) => say`${typeof n === 'number' ? countText(n, 'property', 'properties') : propertiesText(n)}`,
     },
-  } satisfies Readonly<Record<BranchDifference['what'], Kind>> as Readonly<Record<BranchDifference['what'], Kind>>,
+  } satisfies Readonly<Record<BranchDifference['what'], DifferenceKind>> as Readonly<
+    Record<BranchDifference['what'], DifferenceKind>
+  >,
   same: (kinds: readonly string[]): string => `Same in both branches: ${plainText(listOf(kinds, 'and'))}.`,
   none: (at: Micros): string => `The branches are identical at ${formatClock(at)} s.`,
   divergence: (at: Micros): string => `The branches diverge at ${formatClock(at)} s.`,
   /** The label at a server in the cluster view: its value in the other branch. */
-  inOtherBranch: (branch: number, what: BranchDifference['what'], value: RichText): string => {
+  inOtherBranch: (branch: number, aspect: BranchDifference['what'], value: RichText): string => {
     const valueText = plainText(value);
-    const name = what === 'role' || what === 'status' ? '' : `${DIFFERENCE_TEXT.kinds[what].what} `;
+    const name = aspect === 'role' || aspect === 'status' ? '' : `${DIFFERENCE_TEXT.kinds[aspect].rowLabel} `;
     return `Branch ${branch}: ${name}${valueText}`;
   },
 };
@@ -72,18 +82,18 @@ export type DifferenceMessages = typeof DIFFERENCE_TEXT;
 const MAX_TERMS_SHOWN = 8;
 
 function logText(log: string): string {
-  const all = log.split(' ').filter(Boolean);
-  if (all.length === 0) return 'empty';
-  const shown = all.slice(-MAX_TERMS_SHOWN).join(' ');
-  const terms = all.length > MAX_TERMS_SHOWN ? `… ${shown}` : shown;
-  return `${count(all.length, 'entry', 'entries')} (${all.length === 1 ? 'term' : 'terms'} ${terms})`;
+  const allTerms = log.split(' ').filter(Boolean);
+  if (allTerms.length === 0) return 'empty';
+  const shownTerms = allTerms.slice(-MAX_TERMS_SHOWN).join(' ');
+  const terms = allTerms.length > MAX_TERMS_SHOWN ? `… ${shownTerms}` : shownTerms;
+  return `${countText(allTerms.length, 'entry', 'entries')} (${allTerms.length === 1 ? 'term' : 'terms'} ${terms})`;
 }
 
 /**
  * Formats either a count of messages or a list of those that only this branch has, given as "voteGranted S3-S4 t4".
  */
 function messagesText(messages: string | number): string {
-  if (typeof messages === 'number') return count(messages, 'message', 'messages');
+  if (typeof messages === 'number') return countText(messages, 'message', 'messages');
   return messages.replace(
     /(^|, )([a-zA-Z]+) (\w+)-(\w+)( t\d+)?/g,
     (_, separator: string, kind: string, from: string, to: string) => {
@@ -107,6 +117,6 @@ const propertiesText = (ids: string): string =>
 /** Formats the sides of a partition, given as "1 2 | 3 4 5". A list of single links is returned unchanged. */
 function cutsText(cuts: string): RichText {
   if (!cuts.includes('|')) return say`${cuts}`;
-  const sides = cuts.split(' | ').map((side) => servers(side.split(' ').map(Number)));
+  const sides = cuts.split(' | ').map((side) => serverList(side.split(' ').map(Number)));
   return sides.flatMap((side, i) => (i === 0 ? side : [' | ', ...side]));
 }

@@ -11,13 +11,13 @@ export interface DifferenceText {
 }
 
 export function differenceText(
-  { what, servers, a, b }: BranchDifference,
+  { what: aspect, servers, a, b }: BranchDifference,
   strings: DifferenceMessages = DIFFERENCE_TEXT,
 ): DifferenceText {
-  const kind = strings.kinds[what];
+  const kind = strings.kinds[aspect];
   const names: RichText = servers.flatMap((id, i) => (i === 0 ? [S(id)] : [', ', S(id)]));
   return {
-    what: servers.length === 0 ? say`${kind.what}` : say`${names} ${kind.what}`,
+    what: servers.length === 0 ? say`${kind.rowLabel}` : say`${names} ${kind.rowLabel}`,
     a: kind.value(a),
     b: kind.value(b),
   };
@@ -29,19 +29,21 @@ export function differenceText(
  */
 export function otherBranchText(
   branch: number,
-  what: BranchDifference['what'],
+  aspect: BranchDifference['what'],
   value: string | number,
   strings: DifferenceMessages = DIFFERENCE_TEXT,
 ): string {
-  return strings.inOtherBranch(branch, what, strings.kinds[what].value(value));
+  return strings.inOtherBranch(branch, aspect, strings.kinds[aspect].value(value));
 }
 
 /** Returns a sentence such as "Same in both branches: terms, votes cast and logs.", or '' if nothing is the same. */
 export function sameInBothText(
-  { same }: BranchComparisonResult,
+  { same: equalAspects }: BranchComparisonResult,
   strings: DifferenceMessages = DIFFERENCE_TEXT,
 ): string {
-  return same.length === 0 ? '' : strings.same(same.map((what) => strings.kinds[what].same));
+  return equalAspects.length === 0
+    ? ''
+    : strings.same(equalAspects.map((aspect) => strings.kinds[aspect].summaryLabel));
 }
 
 /**

@@ -26,10 +26,10 @@ export function runUntilText(condition: string, args: CommandArgs, strings: RunU
 export function conditionNotReachedText(
   condition: string,
   args: CommandArgs,
-  within: Micros,
+  timeLimit: Micros,
   strings: RunUntilMessages = RUN_UNTIL_TEXT,
 ): string {
-  return strings.notWithin(String(within / 60_000_000), sentenceOf(condition, args));
+  return strings.notWithin(String(timeLimit / 60_000_000), sentenceOf(condition, args));
 }
 
 const sentenceOf = (condition: string, args: CommandArgs): string =>

@@ -3,11 +3,11 @@ import { bookmarkName, seekAnnouncement, newBranchText } from './seek-text.ts';
 import { conditionNotReachedText, runUntilText } from './run-until.ts';
 import { row } from '../testing/rows.ts';
 
-const voted = row([{ what: 'votes', candidate: 4, term: 4, again: false }]);
+const voteRow = row([{ what: 'votes', candidate: 4, term: 4, again: false }]);
 
 test('a seek announces the new time and the latest event at that time', () => {
-  expect(seekAnnouncement('back', 1_283_999, voted)).toBe('Moved back to 1.283 s. S3 votes for S4.');
-  expect(seekAnnouncement('forward', 1_283_000, voted)).toBe('Moved to 1.283 s. S3 votes for S4.');
+  expect(seekAnnouncement('back', 1_283_999, voteRow)).toBe('Moved back to 1.283 s. S3 votes for S4.');
+  expect(seekAnnouncement('forward', 1_283_000, voteRow)).toBe('Moved to 1.283 s. S3 votes for S4.');
   expect(seekAnnouncement('back', 0, null)).toBe('Moved back to 0.000 s.');
 });
 

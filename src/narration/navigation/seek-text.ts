@@ -6,32 +6,31 @@ import { type RichText, plainText, say } from '../core/parts.ts';
 import { sentenceOf } from '../events/event-sentence.ts';
 
 export const SEEK_TEXT = {
-  back: (at: string): string => `Moved back to ${at} s.`,
-  forward: (at: string): string => `Moved to ${at} s.`,
+  back: (time: string): string => `Moved back to ${time} s.`,
+  forward: (time: string): string => `Moved to ${time} s.`,
   last: (headline: RichText): RichText => say`${headline}.`,
-  newBranch: (at: string): string => `Started a new branch at ${at} s. The previous branch is still available.`,
-  bookmark: (at: string): string => `Bookmark at ${at} s`,
+  newBranch: (time: string): string => `Started a new branch at ${time} s. The previous branch is still available.`,
+  bookmark: (time: string): string => `Bookmark at ${time} s`,
 };
 export type SeekMessages = typeof SEEK_TEXT;
 
-/**
- * Announces a seek or a step back: "Moved back to 1.283 s. S3 votes for S4." `last` is the latest event at the new
- * time.
- */
+/** Announces a seek or a step back with the latest event at the new time: "Moved back to 1.283 s. S3 votes for S4." */
 export function seekAnnouncement(
   direction: 'back' | 'forward',
   now: Micros,
-  last: EventRow | null,
+  lastEvent: EventRow | null,
   strings: SeekMessages = SEEK_TEXT,
 ): string {
-  const where = strings[direction](formatClock(now));
-  return last === null ? where : `${where} ${plainText(strings.last(sentenceOf(last).headline))}`;
+  const positionText = strings[direction](formatClock(now));
+  return lastEvent === null
+    ? positionText
+    : `${positionText} ${plainText(strings.last(sentenceOf(lastEvent).headline))}`;
 }
 
 /** Announces that an action in the past has started a new branch. */
-export const newBranchText = (at: Micros, strings: SeekMessages = SEEK_TEXT): string =>
-  strings.newBranch(formatClock(at));
+export const newBranchText = (time: Micros, strings: SeekMessages = SEEK_TEXT): string =>
+  strings.newBranch(formatClock(time));
 
 /** Names a bookmark by its note, or by its time if it has no note. */
-export const bookmarkName = (note: string, at: Micros, strings: SeekMessages = SEEK_TEXT): string =>
-  note || strings.bookmark(formatClock(at));
+export const bookmarkName = (note: string, time: Micros, strings: SeekMessages = SEEK_TEXT): string =>
+  note || strings.bookmark(formatClock(time));

@@ -4,31 +4,33 @@ import type { CommandName } from '../../sim/index.ts';
 import type { MessageSummary } from '../../sim/state/types.ts';
 import { undoText } from './undo-text.ts';
 
-const undoable = (name: CommandName, args: CommandArgs, message?: MessageSummary) =>
+const undoableCommand = (name: CommandName, args: CommandArgs, message?: MessageSummary) =>
   ({ kind: 'command', command: { at: 0, after: 0, name, args }, ...(message && { message }) }) as const;
 
 test('names a command by its own sentence', () => {
-  expect(undoText('Undo', undoable('crash', { server: 3 }))).toBe('Undo crash S3');
-  expect(undoText('Redo', undoable('partition', { sides: [[1, 2]] }))).toBe('Redo partition');
+  expect(undoText('Undo', undoableCommand('crash', { server: 3 }))).toBe('Undo crash S3');
+  expect(undoText('Redo', undoableCommand('partition', { sides: [[1, 2]] }))).toBe('Redo partition');
 });
 
 test('names a rule or option by its new state, and a preset by its name', () => {
-  expect(undoText('Undo', undoable('setRule', { rule: 'commitsByCount', state: 'off' }))).toBe('Undo “Rule off”');
-  expect(undoText('Undo', undoable('setOption', { option: 'preVote', state: 'on' }))).toBe('Undo “PreVote on”');
-  expect(undoText('Redo', undoable('setPreset', { preset: 'etcd' }))).toBe('Redo choose the etcd preset');
+  expect(undoText('Undo', undoableCommand('setRule', { rule: 'commitsByCount', state: 'off' }))).toBe(
+    'Undo “Rule off”',
+  );
+  expect(undoText('Undo', undoableCommand('setOption', { option: 'preVote', state: 'on' }))).toBe('Undo “PreVote on”');
+  expect(undoText('Redo', undoableCommand('setPreset', { preset: 'etcd' }))).toBe('Redo choose the etcd preset');
 });
 
 test('names a message by its sender and type', () => {
-  const drop = undoable('drop', { message: 2 }, { kind: 'voteRequest', from: 1, to: 3 });
+  const drop = undoableCommand('drop', { message: 2 }, { kind: 'voteRequest', from: 1, to: 3 });
   expect(undoText('Redo', drop)).toBe('Redo drop S1’s RequestVote');
 });
 
 test('uses the command’s label if its sentence is too long or is not about the user', () => {
-  expect(undoText('Undo', undoable('setDial', { dial: 'electionTimeoutMax', value: 400_000 }))).toBe(
+  expect(undoText('Undo', undoableCommand('setDial', { dial: 'electionTimeoutMax', value: 400_000 }))).toBe(
     'Undo change a setting',
   );
-  expect(undoText('Undo', undoable('timeout', { server: 1 }))).toBe('Undo make S1 time out');
-  expect(undoText('Undo', undoable('write', { op: 'set', key: 'x', value: '1', target: 1 }))).toBe('Undo write');
+  expect(undoText('Undo', undoableCommand('timeout', { server: 1 }))).toBe('Undo make S1 time out');
+  expect(undoText('Undo', undoableCommand('write', { op: 'set', key: 'x', value: '1', target: 1 }))).toBe('Undo write');
 });
 
 test('names a replay and a removed branch, and is empty if there is nothing to undo', () => {

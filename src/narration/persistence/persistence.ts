@@ -7,13 +7,13 @@ import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const PERSISTENCE_SENTENCES = {
-  writesDisk: ({ last }, me) =>
+  writesDisk: ({ last: lastIndex }, me) =>
     solidMarkSentence(
       'PS-3',
       say`${S(me)} finishes a disk write`,
-      last === 0
+      lastIndex === 0
         ? say`The term and vote that ${S(me)} wrote will now survive a crash.`
-        : say`${S(me)}'s term, vote and log through entry ${last} will now survive a crash.`,
+        : say`${S(me)}'s term, vote and log through entry ${lastIndex} will now survive a crash.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
@@ -23,8 +23,8 @@ export const acknowledgesAfterWrite = (row: EventRow): boolean => reportsDurabil
 /** Whether a leader counts its own copy of an entry in this event. */
 export const countsOwnCopy = (row: EventRow): boolean => reportsDurability(row, 'matchIndex');
 
-const reportsDurability = ({ fired }: EventRow, fact: string): boolean =>
-  fired.some(({ rule, facts }) => rule === 'PS-3' && facts[fact] !== undefined);
+const reportsDurability = ({ fired: ruleFirings }: EventRow, fact: string): boolean =>
+  ruleFirings.some(({ rule, facts }) => rule === 'PS-3' && facts[fact] !== undefined);
 
 const logUpTo = (index: Index): RichText => (index === 0 ? say`an empty log` : say`the log through entry ${index}`);
 
@@ -36,23 +36,23 @@ export const PERSISTENCE_RULE_TEXT: RuleNarrations = {
     ),
     broken: template(
       ['term', 'currentTerm'],
-      (me, term, now) =>
-        say`${S(me)} had term ${T(term)} on disk, but it restarts in term ${T(now)}. ${ruleIsOff('forgetsTerm')}`,
+      (me, term, currentTerm) =>
+        say`${S(me)} had term ${T(term)} on disk, but it restarts in term ${T(currentTerm)}. ${ruleIsOff('forgetsTerm')}`,
     ),
-    decides: ['commanded'],
+    decidedHappenings: ['commanded'],
   },
   'PS-2': {
     acted: template(
       ['votedFor', 'term', 'currentTerm'],
-      (me, votedFor, term, now) =>
-        say`${S(me)} voted for ${serverOrItself(me, votedFor)} in term ${T(term)}, and it clears votedFor when it moves to term ${T(now)}.`,
+      (me, votedFor, term, currentTerm) =>
+        say`${S(me)} voted for ${serverOrItself(me, votedFor)} in term ${T(term)}, and it clears votedFor when it moves to term ${T(currentTerm)}.`,
     ),
     broken: template(
       ['votedFor', 'currentTerm'],
       (me, votedFor, term) =>
         say`${S(me)} has forgotten that it voted for ${serverOrItself(me, votedFor)} in term ${T(term)}. ${ruleIsOff('forgetsVote')}`,
     ),
-    decides: ['commanded'],
+    decidedHappenings: ['commanded'],
   },
   'PS-3': {
     acted: [
@@ -65,15 +65,16 @@ export const PERSISTENCE_RULE_TEXT: RuleNarrations = {
     broken: [
       ...template(
         ['lost'],
-        (me, lost) => say`${S(me)} had entry ${lost} on disk but lost it in the restart. ${ruleIsOff('losesTail')}`,
+        (me, lostIndex) =>
+          say`${S(me)} had entry ${lostIndex} on disk but lost it in the restart. ${ruleIsOff('losesTail')}`,
       ),
       ...template(
         ['matchIndex'],
-        (me, match) =>
-          say`${S(me)} counts its own replica of entry ${match} before the entry is on its disk. ${ruleIsOff('countsUnwrittenCopy')}`,
+        (me, matchIndex) =>
+          say`${S(me)} counts its own replica of entry ${matchIndex} before the entry is on its disk. ${ruleIsOff('countsUnwrittenCopy')}`,
       ),
     ],
-    decides: ['commanded', 'commits'],
+    decidedHappenings: ['commanded', 'commits'],
   },
   'PS-4': {
     acted: template(

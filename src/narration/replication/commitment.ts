@@ -6,19 +6,24 @@ import { commandName, configurationName, entries, inConfiguration, oldOrNewLabel
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
-const countsReplicas = (me: ServerId, copies: number, index: Index): RichText =>
+const replicaCountText = (me: ServerId, copies: number, index: Index): RichText =>
   say`${S(me)} counts ${pluralize(copies, 'replica', 'replicas')} of entry ${index}`;
 
 export const COMMITMENT_SENTENCES = {
-  countsCopy: ({ from, index, copies, needed, group, as: senderStatus }, me, { fired }) => {
+  countsCopy: (
+    { from, index, copies, needed: majority, group: configurationLabel, as: senderStatus },
+    me,
+    { fired: ruleFirings },
+  ) => {
     // The commit rule (CM-1) reports only on entries that are not committed yet. Any other reply is a plain
     // acknowledgment.
-    const waits = fired.some(({ rule, verdict }) => rule === 'CM-1' && verdict === 'refused') && copies < needed;
-    if (waits && senderStatus === undefined)
+    const needsMoreReplicas =
+      ruleFirings.some(({ rule, verdict }) => rule === 'CM-1' && verdict === 'refused') && copies < majority;
+    if (needsMoreReplicas && senderStatus === undefined)
       return hollowMarkSentence(
         'CM-1',
         say`${S(me)} cannot advance commitIndex to ${index} yet`,
-        say`${countsReplicas(me, copies, index)}${inConfiguration(group)} but needs ${needed}.`,
+        say`${replicaCountText(me, copies, index)}${inConfiguration(configurationLabel)} but needs ${majority}.`,
       );
     if (index === 0)
       return solidMarkSentence(
@@ -30,19 +35,19 @@ export const COMMITMENT_SENTENCES = {
       'LR-4',
       say`${S(me)} receives ${S(from)}'s acknowledgment of entry ${index}`,
       senderStatus === undefined
-        ? say`${countsReplicas(me, copies, index)}${inConfiguration(group)}.`
+        ? say`${replicaCountText(me, copies, index)}${inConfiguration(configurationLabel)}.`
         : say`${S(from)} is ${senderStatus === 'learner' ? 'a learner' : 'not a member'}, so its replica does not count toward a majority.`,
     );
   },
-  commits: ({ last, copies, of: voters, term, both: isJoint }, me) =>
+  commits: ({ last: lastIndex, copies, of: voterCount, term, both: isJoint }, me) =>
     solidMarkSentence(
       'CM-1',
-      say`${S(me)} advances commitIndex to ${last}`,
+      say`${S(me)} advances commitIndex to ${lastIndex}`,
       isJoint
-        ? say`Entry ${last} is from the current term and is stored on a majority of both the old and the new configuration.`
-        : voters === 1
-          ? say`The cluster's only voter has stored entry ${last}.`
-          : say`${S(me)} knows that ${copies} of ${voters} servers store entry ${last}, which is from its current term (term ${T(term)}).`,
+        ? say`Entry ${lastIndex} is from the current term and is stored on a majority of both the old and the new configuration.`
+        : voterCount === 1
+          ? say`The cluster's only voter has stored entry ${lastIndex}.`
+          : say`${S(me)} knows that ${copies} of ${voterCount} servers store entry ${lastIndex}, which is from its current term (term ${T(term)}).`,
     ),
   mustNotCommit: ({ index, term }, me) =>
     hollowMarkSentence(
@@ -50,13 +55,13 @@ export const COMMITMENT_SENTENCES = {
       say`${S(me)} must not advance commitIndex to ${index} yet`,
       say`Entry ${index} is stored on a majority, but it is from an earlier term (term ${T(term)}).`,
     ),
-  applies: ({ index, command, members }, me) => {
+  applies: ({ index, command, members: configuration }, me) => {
     const headline = say`${S(me)} applies entry ${index}`;
-    if (members !== undefined)
+    if (configuration !== undefined)
       return solidMarkSentence(
         'AP-1',
         headline,
-        say`The entry contains ${configurationName(members)}, so applying it does not change any data.`,
+        say`The entry contains ${configurationName(configuration)}, so applying it does not change any data.`,
       );
     if (command === '')
       return solidMarkSentence('AP-1', headline, say`The entry is a no-op, so applying it does not change any data.`);
@@ -68,10 +73,10 @@ export const COMMITMENT_SENTENCES = {
   },
 } satisfies Partial<SentenceWriters>;
 
-const advances = (me: ServerId, from: Index, to: Index, term: Term): RichText =>
+const advanceText = (me: ServerId, from: Index, to: Index, term: Term): RichText =>
   say`Entry ${to} is from the current term (term ${T(term)}), so ${S(me)} advances commitIndex to ${to}${from === to ? '' : say`, which covers ${entries(from, to)}`}.`;
 
-const waitsForOwnTerm = (me: ServerId, index: Index, term: Term, currentTerm: Term): RichText =>
+const ownTermWaitText = (me: ServerId, index: Index, term: Term, currentTerm: Term): RichText =>
   say`Because entry ${index} is from term ${T(term)}, ${S(me)} cannot advance commitIndex until a majority stores an entry from term ${T(currentTerm)}.`;
 
 export const COMMITMENT_RULE_TEXT: RuleNarrations = {
@@ -79,50 +84,50 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
     acted: [
       ...template(
         ['to', 'copies', 'needed', 'term', 'from', 'outgoing'],
-        (me, to, copies, needed, term, from) =>
-          say`${countsReplicas(me, copies, to)} in the new configuration, where it needs ${needed}, and also has a majority of the old one. ${advances(me, from, to, term)}`,
+        (me, to, copies, majority, term, from) =>
+          say`${replicaCountText(me, copies, to)} in the new configuration, where it needs ${majority}, and also has a majority of the old one. ${advanceText(me, from, to, term)}`,
       ),
       ...template(
         ['to', 'copies', 'needed', 'term', 'from'],
-        (me, to, copies, needed, term, from) =>
-          say`${countsReplicas(me, copies, to)}, and a majority requires ${needed}. ${advances(me, from, to, term)}`,
+        (me, to, copies, majority, term, from) =>
+          say`${replicaCountText(me, copies, to)}, and a majority requires ${majority}. ${advanceText(me, from, to, term)}`,
       ),
     ],
     refused: [
       ...template(
         ['index', 'copies', 'needed', 'term', 'currentTerm', 'outgoing'],
-        (me, index, copies, needed, term, currentTerm) =>
-          say`${countsReplicas(me, copies, index)} in the new configuration, where a majority requires ${needed}. ${waitsForOwnTerm(me, index, term, currentTerm)}`,
+        (me, index, copies, majority, term, currentTerm) =>
+          say`${replicaCountText(me, copies, index)} in the new configuration, where a majority requires ${majority}. ${ownTermWaitText(me, index, term, currentTerm)}`,
       ),
       ...template(
         ['index', 'copies', 'needed', 'outgoing'],
-        (me, index, copies, needed, outgoing) =>
-          say`${countsReplicas(me, copies, index)}${inConfiguration(oldOrNewLabel(outgoing))} but needs ${needed}, so it cannot advance commitIndex to ${index} yet.`,
+        (me, index, copies, majority, isOldConfiguration) =>
+          say`${replicaCountText(me, copies, index)}${inConfiguration(oldOrNewLabel(isOldConfiguration))} but needs ${majority}, so it cannot advance commitIndex to ${index} yet.`,
       ),
       ...template(
         ['index', 'copies', 'needed', 'term', 'currentTerm'],
-        (me, index, copies, needed, term, currentTerm) =>
-          say`${countsReplicas(me, copies, index)}, and a majority requires ${needed}. ${waitsForOwnTerm(me, index, term, currentTerm)}`,
+        (me, index, copies, majority, term, currentTerm) =>
+          say`${replicaCountText(me, copies, index)}, and a majority requires ${majority}. ${ownTermWaitText(me, index, term, currentTerm)}`,
       ),
       ...template(
         ['index', 'copies', 'needed'],
-        (me, index, copies, needed) =>
-          say`${countsReplicas(me, copies, index)} but needs ${needed}, so it cannot advance commitIndex to ${index} yet.`,
+        (me, index, copies, majority) =>
+          say`${replicaCountText(me, copies, index)} but needs ${majority}, so it cannot advance commitIndex to ${index} yet.`,
       ),
     ],
     broken: [
       ...template(
         ['to', 'copies', 'term', 'currentTerm'],
         (me, to, copies, term, currentTerm) =>
-          say`${countsReplicas(me, copies, to)}, but the entry is from term ${T(term)} and the current term is ${T(currentTerm)}. ${ruleIsOff('commitsByCount')}`,
+          say`${replicaCountText(me, copies, to)}, but the entry is from term ${T(term)} and the current term is ${T(currentTerm)}. ${ruleIsOff('commitsByCount')}`,
       ),
       ...template(
         ['to', 'copies', 'of'],
-        (me, to, copies, voters) =>
-          say`${S(me)} counts replicas of entry ${to} on only ${copies} of ${voters} servers, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
+        (me, to, copies, voterCount) =>
+          say`${S(me)} counts replicas of entry ${to} on only ${copies} of ${voterCount} servers, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
       ),
     ],
-    decides: ['commits'],
+    decidedHappenings: ['commits'],
   },
   'CM-2': {
     acted: template(['from', 'term', 'to', 'lastTerm', 'currentTerm'], (me, from, term, to, lastTerm, currentTerm) =>
@@ -143,10 +148,10 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
     ),
     broken: template(
       ['was', 'commitIndex'],
-      (me, was, commitIndex) =>
-        say`${S(me)}'s commitIndex decreases from ${was} to ${commitIndex}. ${ruleIsOff('lowersCommitIndex')}`,
+      (me, oldCommitIndex, commitIndex) =>
+        say`${S(me)}'s commitIndex decreases from ${oldCommitIndex} to ${commitIndex}. ${ruleIsOff('lowersCommitIndex')}`,
     ),
-    decides: ['hearsHeartbeat', 'stores', 'alreadyHasEntries'],
+    decidedHappenings: ['hearsHeartbeat', 'stores', 'alreadyHasEntries'],
   },
   'AP-1': {
     acted: template(

@@ -9,29 +9,29 @@ import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../
 const NOTHING_TO_CHECK = say`The consistency check always passes when prevLogIndex is 0.`;
 
 export const FOLLOWER_SENTENCES = {
-  hearsHeartbeat: ({ leader, term, untimed }, me) =>
+  hearsHeartbeat: ({ leader, term, untimed: hasNoTimer }, me) =>
     solidMarkSentence(
       'AE-6',
       say`${S(me)} receives a heartbeat from ${S(leader)}`,
-      untimed
+      hasNoTimer
         ? say`${S(leader)} is the leader of term ${T(term)}, but ${S(me)} is not a voter, so it has no election timer to reset.`
         : say`${S(leader)} is the leader of term ${T(term)}, so ${S(me)} resets its election timer.`,
     ),
-  stores: ({ first, last }, me) =>
+  stores: ({ first: firstIndex, last: lastIndex }, me) =>
     solidMarkSentence(
       'AE-4',
-      say`${S(me)} appends ${entries(first, last)} to its log`,
-      first === 1
+      say`${S(me)} appends ${entries(firstIndex, lastIndex)} to its log`,
+      firstIndex === 1
         ? say`No entry precedes entry 1, so the consistency check passes.`
-        : say`${S(me)}'s log matches the leader's through entry ${first - 1}, so the consistency check passes.`,
+        : say`${S(me)}'s log matches the leader's through entry ${firstIndex - 1}, so the consistency check passes.`,
     ),
-  alreadyHasEntries: ({ last }, me) =>
+  alreadyHasEntries: ({ last: lastIndex }, me) =>
     solidMarkSentence(
       'AE-8',
       say`${S(me)} leaves its log unchanged`,
-      last === 0
+      lastIndex === 0
         ? say`The AppendEntries request contains no entries.`
-        : say`${S(me)} already has the leader's entries through index ${last}.`,
+        : say`${S(me)} already has the leader's entries through index ${lastIndex}.`,
     ),
   rejectsEntries: (rejection, me, { reasonFor }) =>
     hollowMarkSentence(
@@ -39,33 +39,33 @@ export const FOLLOWER_SENTENCES = {
       say`${S(me)} rejects ${S(rejection.leader)}'s ${rejection.rule === 'SN-4' ? 'InstallSnapshot' : 'AppendEntries'}`,
       reasonFor(rejection, rejection.leader),
     ),
-  removes: ({ first, last, terms }, me) =>
+  removes: ({ first: firstIndex, last: lastIndex, terms }, me) =>
     solidMarkSentence(
       'AE-3',
-      say`${S(me)} deletes ${entries(first, last)} from its log`,
-      say`${S(me)}'s entry ${first}, from term ${T(terms[0] ?? 0)}, conflicts with the leader's entry at that index.`,
+      say`${S(me)} deletes ${entries(firstIndex, lastIndex)} from its log`,
+      say`${S(me)}'s entry ${firstIndex}, from term ${T(terms[0] ?? 0)}, conflicts with the leader's entry at that index.`,
     ),
-  learnsCommit: ({ first, last, leader }, me) =>
+  learnsCommit: ({ first: firstIndex, last: lastIndex, leader }, me) =>
     solidMarkSentence(
       'AE-5',
-      say`${S(me)} learns that ${entries(first, last)} ${plural(last - first + 1, 'is', 'are')} committed`,
-      say`${S(me)} advances commitIndex to ${last} based on the leaderCommit in ${S(leader)}'s AppendEntries.`,
+      say`${S(me)} learns that ${entries(firstIndex, lastIndex)} ${plural(lastIndex - firstIndex + 1, 'is', 'are')} committed`,
+      say`${S(me)} advances commitIndex to ${lastIndex} based on the leaderCommit in ${S(leader)}'s AppendEntries.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
 /** The headline of a deposed leader that deletes entries in the same event. */
-export const stepsDownAndRemoves = (me: ServerId, first: Index, last: Index): RichText =>
-  say`${S(me)} steps down and deletes ${entries(first, last)} from its log`;
+export const stepsDownAndRemoves = (me: ServerId, firstIndex: Index, lastIndex: Index): RichText =>
+  say`${S(me)} steps down and deletes ${entries(firstIndex, lastIndex)} from its log`;
 
 /** The headline of a follower that advances commitIndex in violation of a rule. */
-export const treatsAsCommitted = (me: ServerId, first: Index, last: Index): RichText =>
-  say`${S(me)} treats ${entries(first, last)} as committed`;
+export const treatsAsCommitted = (me: ServerId, firstIndex: Index, lastIndex: Index): RichText =>
+  say`${S(me)} treats ${entries(firstIndex, lastIndex)} as committed`;
 
 const otherTermAt = (me: ServerId, index: Index, term: Term, ownTerm: Term): RichText =>
   say`${S(me)}'s entry at prevLogIndex ${index} is from term ${T(ownTerm)}, but prevLogTerm is ${T(term)}`;
 
-const noEntryAt = (me: ServerId, index: Index, term: Term, last: Index): RichText =>
-  say`${S(me)}'s log ${last === 0 ? 'is empty' : say`ends at index ${last}`}, so it has no entry from term ${T(term)} at prevLogIndex ${index}`;
+const noEntryAt = (me: ServerId, index: Index, term: Term, lastIndex: Index): RichText =>
+  say`${S(me)}'s log ${lastIndex === 0 ? 'is empty' : say`ends at index ${lastIndex}`}, so it has no entry from term ${T(term)} at prevLogIndex ${index}`;
 
 const CHECK_IS_OFF = 'The consistency check for this kind of request is turned off.';
 
@@ -77,13 +77,13 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
         say`${S(me)} is already in term ${T(currentTerm)}, so it rejects ${S(leader)}'s AppendEntries from term ${T(term)} and does not reset its election timer.`,
     ),
     reason: OLD_TERM_REASON,
-    rejectedAfter: ['adoptsTerm', 'startsElection'],
+    rejectionCauses: ['adoptsTerm', 'startsElection'],
     broken: template(
       ['leaderId', 'term', 'currentTerm'],
       (me, leader, term, currentTerm) =>
         say`${S(leader)}'s AppendEntries is from term ${T(term)}, but ${S(me)} is already in term ${T(currentTerm)}. ${ruleIsOff('acceptsOldLeader')}`,
     ),
-    decides: [
+    decidedHappenings: [
       'followsLeader',
       'hearsHeartbeat',
       'rejectsEntries',
@@ -98,8 +98,8 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
     acted: [
       ...template(
         ['prevLogIndex', 'lastIncludedIndex'],
-        (me, index, covered) =>
-          say`${S(me)}'s snapshot covers the log through entry ${covered}, so the consistency check at prevLogIndex ${index} passes.`,
+        (me, index, snapshotIndex) =>
+          say`${S(me)}'s snapshot covers the log through entry ${snapshotIndex}, so the consistency check at prevLogIndex ${index} passes.`,
       ),
       ...template(['prevLogIndex', 'prevLogTerm'], (me, index, term) =>
         index === 0
@@ -107,17 +107,21 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
           : say`${S(me)}'s entry at prevLogIndex ${index} is from term ${T(term)}, which matches prevLogTerm, so the consistency check passes.`,
       ),
     ],
-    refused: template(['prevLogIndex', 'prevLogTerm', 'ownTerm', 'ownLastIndex'], (me, index, term, ownTerm, ownLast) =>
-      index > ownLast
-        ? say`${noEntryAt(me, index, term, ownLast)}, and the consistency check fails.`
-        : say`${otherTermAt(me, index, term, ownTerm)}, so the consistency check fails.`,
+    refused: template(
+      ['prevLogIndex', 'prevLogTerm', 'ownTerm', 'ownLastIndex'],
+      (me, index, term, ownTerm, ownLastIndex) =>
+        index > ownLastIndex
+          ? say`${noEntryAt(me, index, term, ownLastIndex)}, and the consistency check fails.`
+          : say`${otherTermAt(me, index, term, ownTerm)}, so the consistency check fails.`,
     ),
-    reason: template(['prevLogIndex', 'prevLogTerm', 'ownTerm', 'ownLastIndex'], (me, index, term, ownTerm, ownLast) =>
-      index > ownLast
-        ? say`${S(me)} has no entry at prevLogIndex ${index}.`
-        : say`${otherTermAt(me, index, term, ownTerm)}.`,
+    reason: template(
+      ['prevLogIndex', 'prevLogTerm', 'ownTerm', 'ownLastIndex'],
+      (me, index, term, ownTerm, ownLastIndex) =>
+        index > ownLastIndex
+          ? say`${S(me)} has no entry at prevLogIndex ${index}.`
+          : say`${otherTermAt(me, index, term, ownTerm)}.`,
     ),
-    rejectedAfter: ['stores', 'removes', 'appendsCommand'],
+    rejectionCauses: ['stores', 'removes', 'appendsCommand'],
     broken: [
       ...template(
         ['prevLogIndex', 'prevLogTerm', 'ownTerm'],
@@ -125,10 +129,10 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
       ),
       ...template(
         ['prevLogIndex', 'prevLogTerm', 'ownLastIndex'],
-        (me, index, term, last) => say`${noEntryAt(me, index, term, last)}. ${CHECK_IS_OFF}`,
+        (me, index, term, lastIndex) => say`${noEntryAt(me, index, term, lastIndex)}. ${CHECK_IS_OFF}`,
       ),
     ],
-    decides: ['hearsHeartbeat', 'stores', 'alreadyHasEntries', 'removes', 'learnsCommit'],
+    decidedHappenings: ['hearsHeartbeat', 'stores', 'alreadyHasEntries', 'removes', 'learnsCommit'],
   },
   'AE-3': {
     acted: template(
@@ -144,7 +148,7 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
           say`${S(me)} deletes its log from entry ${from} onward, although that entry does not conflict with the request. ${ruleIsOff('truncatesAlways')}`,
       ),
     ],
-    decides: ['hearsHeartbeat', 'stores', 'alreadyHasEntries', 'removes', 'learnsCommit'],
+    decidedHappenings: ['hearsHeartbeat', 'stores', 'alreadyHasEntries', 'removes', 'learnsCommit'],
   },
   'AE-4': {
     acted: template(
@@ -166,10 +170,10 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
     ),
     broken: template(
       ['verified', 'commitIndex'],
-      (me, verified, commitIndex) =>
-        say`${S(me)} advances commitIndex to ${commitIndex}, although the request ${verified === 0 ? "does not show that any of its entries match the leader's" : `shows that its log matches the leader's only through entry ${verified}`}. ${ruleIsOff('commitsOwnEnd')}`,
+      (me, lastNewIndex, commitIndex) =>
+        say`${S(me)} advances commitIndex to ${commitIndex}, although the request ${lastNewIndex === 0 ? "does not show that any of its entries match the leader's" : `shows that its log matches the leader's only through entry ${lastNewIndex}`}. ${ruleIsOff('commitsOwnEnd')}`,
     ),
-    decides: ['learnsCommit'],
+    decidedHappenings: ['learnsCommit'],
   },
   'AE-8': {
     acted: template(
@@ -180,6 +184,6 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
   },
 };
 
-function keepsConflict(me: ServerId, kept: Index): RichText {
-  return say`${S(me)} keeps its own entry ${kept}, although that entry conflicts with the leader's. ${ruleIsOff('keepsConflicts')}`;
+function keepsConflict(me: ServerId, keptIndex: Index): RichText {
+  return say`${S(me)} keeps its own entry ${keptIndex}, although that entry conflicts with the leader's. ${ruleIsOff('keepsConflicts')}`;
 }

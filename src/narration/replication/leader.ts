@@ -6,9 +6,9 @@ import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const LEADER_SENTENCES = {
-  sendsHeartbeats: ({ term, entries: entryCount, alone }, me) => {
+  sendsHeartbeats: ({ term, entries: entryCount, alone: isOnlyServer }, me) => {
     const rule = entryCount === 0 ? 'AE-6' : 'LR-3';
-    if (alone)
+    if (isOnlyServer)
       return solidMarkSentence(
         rule,
         say`${S(me)} remains the leader`,
@@ -26,18 +26,18 @@ export const LEADER_SENTENCES = {
           say`At least one follower has not yet acknowledged all of ${S(me)}'s entries.`,
         );
   },
-  lowersNextIndex: ({ follower, nextIndex, was }, me, { fired }) =>
+  lowersNextIndex: ({ follower, nextIndex, was: oldNextIndex }, me, { fired: ruleFirings }) =>
     solidMarkSentence(
-      fired.some(({ rule }) => rule === 'LR-6') ? 'LR-6' : 'LR-5',
+      ruleFirings.some(({ rule }) => rule === 'LR-6') ? 'LR-6' : 'LR-5',
       say`${S(me)} decreases nextIndex for ${S(follower)} to ${nextIndex}`,
-      say`${S(follower)}'s log failed the consistency check at prevLogIndex ${was - 1}.`,
+      say`${S(follower)}'s log failed the consistency check at prevLogIndex ${oldNextIndex - 1}.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
 const STALE_RESPONSE = say`The message is a rejection of an older AppendEntries, so it does not change nextIndex.`;
 
-const decreases = (me: ServerId, follower: ServerId, was: Index, next: Index): RichText =>
-  say`${S(me)} decreases nextIndex for ${S(follower)} from ${was} to ${next}`;
+const decreaseText = (me: ServerId, follower: ServerId, oldNextIndex: Index, nextIndex: Index): RichText =>
+  say`${S(me)} decreases nextIndex for ${S(follower)} from ${oldNextIndex} to ${nextIndex}`;
 
 export const LEADER_RULE_TEXT: RuleNarrations = {
   'AE-6': {
@@ -50,7 +50,8 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
     acted: [
       ...template(
         ['nextIndex', 'to'],
-        (me, next, to) => say`${S(me)} sends ${entries(next, to)}, starting at the follower's nextIndex.`,
+        (me, nextIndex, lastIndex) =>
+          say`${S(me)} sends ${entries(nextIndex, lastIndex)}, starting at the follower's nextIndex.`,
       ),
       // There are no values if the leader stepped down (MC-9), or learned that every entry has arrived, in the same
       // event.
@@ -58,32 +59,32 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
     ],
   },
   'LR-4': {
-    acted: template(['follower', 'matchIndex', 'nextIndex'], (_, follower, match, next) =>
-      match === 0
-        ? say`${S(follower)} has not acknowledged any entries yet, so its matchIndex is 0 and its nextIndex is ${next}.`
-        : say`${S(follower)} has acknowledged the log through entry ${match}, so its matchIndex is ${match} and its nextIndex is ${next}.`,
+    acted: template(['follower', 'matchIndex', 'nextIndex'], (_, follower, matchIndex, nextIndex) =>
+      matchIndex === 0
+        ? say`${S(follower)} has not acknowledged any entries yet, so its matchIndex is 0 and its nextIndex is ${nextIndex}.`
+        : say`${S(follower)} has acknowledged the log through entry ${matchIndex}, so its matchIndex is ${matchIndex} and its nextIndex is ${nextIndex}.`,
     ),
   },
   'LR-5': {
     acted: template(
       ['follower', 'was', 'nextIndex'],
-      (me, follower, was, next) =>
-        say`${S(follower)}'s log failed the consistency check, so ${decreases(me, follower, was, next)}.`,
+      (me, follower, oldNextIndex, nextIndex) =>
+        say`${S(follower)}'s log failed the consistency check, so ${decreaseText(me, follower, oldNextIndex, nextIndex)}.`,
     ),
-    refused: template(['prevLogIndex', 'nextIndex', 'follower'], (_, prev, next, follower) =>
-      prev !== next - 1
-        ? say`${S(follower)}'s rejection at prevLogIndex ${prev} is stale, because its nextIndex has already changed to ${next}.`
-        : next === 1
+    refused: template(['prevLogIndex', 'nextIndex', 'follower'], (_, prevLogIndex, nextIndex, follower) =>
+      prevLogIndex !== nextIndex - 1
+        ? say`${S(follower)}'s rejection at prevLogIndex ${prevLogIndex} is stale, because its nextIndex has already changed to ${nextIndex}.`
+        : nextIndex === 1
           ? say`${S(follower)} rejected the AppendEntries, but its nextIndex is already 1 and cannot decrease.`
-          : say`${S(follower)} rejected the AppendEntries at prevLogIndex ${prev}, but it acknowledged that entry earlier, so its nextIndex stays at ${next}.`,
+          : say`${S(follower)} rejected the AppendEntries at prevLogIndex ${prevLogIndex}, but it acknowledged that entry earlier, so its nextIndex stays at ${nextIndex}.`,
     ),
     reason: [
-      ...template(['prevLogIndex', 'nextIndex', 'sender'], (_, prev, next, sender) =>
-        prev !== next - 1
+      ...template(['prevLogIndex', 'nextIndex', 'sender'], (_, prevLogIndex, nextIndex, sender) =>
+        prevLogIndex !== nextIndex - 1
           ? STALE_RESPONSE
-          : next === 1
+          : nextIndex === 1
             ? say`${S(sender)}'s nextIndex is already 1 and cannot decrease.`
-            : say`${S(sender)} acknowledged entry ${prev} earlier, so this rejection does not change its nextIndex.`,
+            : say`${S(sender)} acknowledged entry ${prevLogIndex} earlier, so this rejection does not change its nextIndex.`,
       ),
       ...template([], () => STALE_RESPONSE),
     ],
@@ -91,10 +92,10 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
   'LR-6': {
     acted: template(
       ['follower', 'was', 'nextIndex', 'conflictTerm', 'conflictIndex'],
-      (me, follower, was, next, term, index) =>
+      (me, follower, oldNextIndex, nextIndex, term, index) =>
         term === 0
-          ? say`${S(follower)} has no entries from index ${index} onward, so ${decreases(me, follower, was, next)}.`
-          : say`${S(follower)}'s entries from the conflicting term ${T(term)} start at index ${index}, so ${decreases(me, follower, was, next)}.`,
+          ? say`${S(follower)} has no entries from index ${index} onward, so ${decreaseText(me, follower, oldNextIndex, nextIndex)}.`
+          : say`${S(follower)}'s entries from the conflicting term ${T(term)} start at index ${index}, so ${decreaseText(me, follower, oldNextIndex, nextIndex)}.`,
     ),
   },
 };

@@ -21,8 +21,8 @@ export const mutantsOfRule = (rule: RuleId): readonly BrokenRuleText[] =>
  * rule catalog.
  */
 export function brokenRulesSummary(ids: readonly MutantId[]): string {
-  const [first] = ids;
-  if (first === undefined) return '';
-  if (ids.length === 1) return `Rule off: ${MUTANTS[first].short} (${MUTANTS[first].rule})`;
+  const [firstId] = ids;
+  if (firstId === undefined) return '';
+  if (ids.length === 1) return `Rule off: ${MUTANTS[firstId].short} (${MUTANTS[firstId].rule})`;
   return `${ids.length} rules off: ${ids.map((id) => MUTANTS[id].short).join(', ')}`;
 }

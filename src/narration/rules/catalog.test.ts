@@ -25,12 +25,12 @@ test('every rule has a unique name', () => {
 });
 
 /** These rules are newer than the dissertation, so they cite the thread that introduced them. */
-const FOUND_LATER: ReadonlySet<string> = new Set(['MC-5', 'LN-4']);
+const RULES_AFTER_DISSERTATION: ReadonlySet<string> = new Set(['MC-5', 'LN-4']);
 
 test('every rule cites its source', () => {
   for (const { rules } of rulesByBox()) {
     for (const { id, section } of rules) {
-      if (!FOUND_LATER.has(id)) {
+      if (!RULES_AFTER_DISSERTATION.has(id)) {
         expect(section, id).toMatch(/^(§\d[\d.]*, )*(diss\. )?§[\dB][\d.]*$/);
         if (id !== 'JC-5') expect(section, id).toContain('diss. ');
       }

@@ -40,11 +40,11 @@ const BOX_TITLES: Readonly<Record<RuleBox, string>> = {
 
 /** Returns the rules grouped into the boxes of Figure 2, followed by the extensions. */
 export function rulesByBox(): readonly RulesOfBox[] {
-  const all = Object.entries(RULES) as [RuleId, RuleEntry][];
+  const allRules = Object.entries(RULES) as [RuleId, RuleEntry][];
   return (Object.entries(BOX_TITLES) as [RuleBox, string][]).map(([box, title]) => ({
     box,
     title,
-    rules: all
+    rules: allRules
       .filter(([, rule]) => rule.box === box)
       .map(([id, { name, section, line, byConstruction = '' }]) => ({ id, name, section, line, byConstruction })),
   }));

@@ -13,9 +13,9 @@ export function unsafeVariants(name: CommandName, args: CommandArgs): UnsafeVari
     if (param.type !== 'choice' || param.unsafe !== true) return [];
     const choices = param.choices.filter((choice) => choice !== param.default);
     return choices.map((choice) => {
-      const chosen = { ...args, [param.name]: choice };
-      const action = commandSentence(name, chosen).slice('You '.length, -1);
-      return { args: chosen, label: `${action[0]!.toUpperCase()}${action.slice(1)}` };
+      const variantArgs = { ...args, [param.name]: choice };
+      const action = commandSentence(name, variantArgs).slice('You '.length, -1);
+      return { args: variantArgs, label: `${action[0]!.toUpperCase()}${action.slice(1)}` };
     });
   });
 }

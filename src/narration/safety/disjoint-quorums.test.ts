@@ -10,14 +10,18 @@ const configurationOf = (voters: readonly ServerId[], outgoing: readonly ServerI
   outgoing,
   learners: [],
 });
-const election = (server: ServerId, configuration: Configuration, agreed: readonly ServerId[]): QuorumDecision => ({
+const election = (
+  server: ServerId,
+  configuration: Configuration,
+  agreeingServers: readonly ServerId[],
+): QuorumDecision => ({
   kind: 'election',
   event: 9,
   server,
   term: 2,
   index: 0,
   configuration,
-  agreed,
+  agreed: agreeingServers,
 });
 const conflict = (decisions: readonly QuorumDecision[], overlap: QuorumConflict['overlap'] = []): QuorumConflict => ({
   violation: { check: 'electionSafety', event: 9, against: 5, servers: [2, 4], index: 7, term: 2, facts: {} },
@@ -39,16 +43,23 @@ test('describes two disjoint majorities', () => {
     'No server is in both quorums.',
   ]);
   expect(text.servers).toEqual([1, 2, 3, 4, 5]);
-  expect(text.decisions.map(({ name, rows }) => [name, rows.map(({ agreed, needed }) => [agreed, needed])])).toEqual([
+  expect(
+    text.decisions.map(({ name, rows }) => [
+      name,
+      rows.map(({ agreed: agreeingServers, needed }) => [agreeingServers, needed]),
+    ]),
+  ).toEqual([
     ['for S2', [[[2, 3], 2]]],
     ['for S4', [[[1, 4, 5], 3]]],
   ]);
 });
 
 test('names the server that is in both quorums, and what it did wrong', () => {
-  const same = configurationOf([1, 2, 3]);
+  const sharedConfiguration = configurationOf([1, 2, 3]);
   const overlap = [{ server: 3, because: 'votedTwice' }] as const;
-  const text = disjointQuorumsText(conflict([election(1, same, [1, 3]), election(2, same, [2, 3])], overlap));
+  const text = disjointQuorumsText(
+    conflict([election(1, sharedConfiguration, [1, 3]), election(2, sharedConfiguration, [2, 3])], overlap),
+  );
   expect(text.title).toBe('Overlapping majorities made conflicting decisions');
   expect(text.sentences.at(-1)).toBe('S3 is in both quorums, but it voted twice.');
 });

@@ -46,7 +46,7 @@ export function disjointQuorumsText({ violation, decisions, overlap }: QuorumCon
     ],
     decisions: texts,
     servers: [...new Set(voters)].sort((a, b) => a - b),
-    both: overlap.map(({ server, because }) => ({ server, text: OVERLAP_FAILURES[because] })),
+    both: overlap.map(({ server, because: failure }) => ({ server, text: OVERLAP_FAILURES[failure] })),
   };
 }
 
@@ -64,15 +64,17 @@ function titleOf(texts: readonly DecisionText[], overlap: readonly QuorumOverlap
 function decisionSentence({ decision, rows }: DecisionText, index: Index): string {
   const action =
     decision.kind === 'election' ? `elected S${decision.server}` : `stored S${decision.server}’s entry ${index}`;
-  const short = rows.find(({ agreed, needed }) => agreed.length < needed);
-  if (short !== undefined)
-    return `${short.agreed.length === 0 ? 'No server' : `Only ${pluralize(short.agreed.length, 'server', 'servers')}`} in ${serverSet(short.members)} ${action.replace('elected', 'voted for')}, but a majority requires ${short.needed}.`;
+  const rowWithoutMajority = rows.find(({ agreed, needed }) => agreed.length < needed);
+  if (rowWithoutMajority !== undefined)
+    return `${rowWithoutMajority.agreed.length === 0 ? 'No server' : `Only ${pluralize(rowWithoutMajority.agreed.length, 'server', 'servers')}`} in ${serverSet(rowWithoutMajority.members)} ${action.replace('elected', 'voted for')}, but a majority requires ${rowWithoutMajority.needed}.`;
   return `A majority of ${rows.map(({ members }) => serverSet(members)).join(' and a majority of ')} ${action}.`;
 }
 
 function overlapSentences(overlap: readonly QuorumOverlap[]): readonly string[] {
   if (overlap.length === 0) return ['No server is in both quorums.'];
-  return overlap.map(({ server, because }) => `S${server} is in both quorums, but ${OVERLAP_FAILURES[because]}.`);
+  return overlap.map(
+    ({ server, because: failure }) => `S${server} is in both quorums, but ${OVERLAP_FAILURES[failure]}.`,
+  );
 }
 
 const OVERLAP_FAILURES: Readonly<Record<OverlapFailure, string>> = {

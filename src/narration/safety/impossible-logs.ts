@@ -43,6 +43,6 @@ export function impossibleLogsWarning(logs: readonly ServerLog[]): string {
 
 /** The warning for a run's starting logs; '' if no problem is found, or if the run starts with a rule turned off. */
 export function impossibleStartWarning(run: Run): string {
-  const { initial = [], options } = run;
-  return initial.length === 0 || options.unsafe !== undefined ? '' : impossibleLogsWarning(startingLogs(run));
+  const { initial: initialServers = [], options } = run;
+  return initialServers.length === 0 || options.unsafe !== undefined ? '' : impossibleLogsWarning(startingLogs(run));
 }

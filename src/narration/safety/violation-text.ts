@@ -9,8 +9,8 @@ import { type RichText, T } from '../core/parts.ts';
 /** Describes the violation in a few words. The full sentence is defined with the check that found it. */
 export function violationText(violation: Violation): RichText {
   // Mark the term number, so that views draw it like any other term.
-  const [before, term] = checkOf(violation.check)
+  const [textBeforeTerm, term] = checkOf(violation.check)
     .headline(violation)
     .split(/(?<=\bterm )(?=\d)/);
-  return term === undefined ? [before!] : [before!, T(Number(term))];
+  return term === undefined ? [textBeforeTerm!] : [textBeforeTerm!, T(Number(term))];
 }

@@ -5,51 +5,51 @@ import { entries, OLD_TERM_REASON, ruleIsOff } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
-const covered = (last: Index): RichText => entries(1, last);
+const coveredEntries = (lastIndex: Index): RichText => entries(1, lastIndex);
 
 export const SNAPSHOT_SENTENCES = {
-  compacts: ({ last }, me) =>
+  compacts: ({ last: lastIndex }, me) =>
     solidMarkSentence(
       'SN-1',
-      say`${S(me)} takes a snapshot of ${covered(last)}`,
-      say`${S(me)} saves the state machine's data and discards the log ${last === 1 ? 'entry' : 'entries'} that the snapshot covers.`,
+      say`${S(me)} takes a snapshot of ${coveredEntries(lastIndex)}`,
+      say`${S(me)} saves the state machine's data and discards the log ${lastIndex === 1 ? 'entry' : 'entries'} that the snapshot covers.`,
     ),
-  // The text doesn't say that the follower is missing entry `next`: it may have the entry if its reply hasn't arrived.
-  sendsChunk: ({ to, next, last, part, of: chunkCount, again }, me) =>
-    part === 1 && !again
+  // The text doesn't say that the follower is missing the entry at nextIndex, because its reply may be in flight.
+  sendsChunk: ({ to, next: nextIndex, last: lastIndex, part: chunkNumber, of: chunkCount, again: isResend }, me) =>
+    chunkNumber === 1 && !isResend
       ? solidMarkSentence(
           'SN-3',
           say`${S(me)} sends InstallSnapshot to ${S(to)}`,
-          say`${S(to)}'s nextIndex is ${next}, but ${S(me)} has compacted ${covered(last)} into a snapshot.`,
+          say`${S(to)}'s nextIndex is ${nextIndex}, but ${S(me)} has compacted ${coveredEntries(lastIndex)} into a snapshot.`,
         )
       : solidMarkSentence(
           'SN-5',
-          say`${S(me)} ${again ? 'resends' : 'sends'} snapshot chunk ${part} of ${chunkCount} to ${S(to)}`,
-          again
-            ? say`${S(me)} has not received an acknowledgment for chunk ${part}.`
+          say`${S(me)} ${isResend ? 'resends' : 'sends'} snapshot chunk ${chunkNumber} of ${chunkCount} to ${S(to)}`,
+          isResend
+            ? say`${S(me)} has not received an acknowledgment for chunk ${chunkNumber}.`
             : say`${S(to)} has acknowledged the previous chunk.`,
         ),
-  receivesChunk: ({ leader, part }, me) =>
+  receivesChunk: ({ leader, part: chunkNumber }, me) =>
     solidMarkSentence(
       'SN-5',
-      say`${S(me)} receives chunk ${part} of ${S(leader)}'s snapshot`,
+      say`${S(me)} receives chunk ${chunkNumber} of ${S(leader)}'s snapshot`,
       say`${S(me)} does not change its log until the last chunk arrives.`,
     ),
-  installs: ({ last, removed }, me) =>
+  installs: ({ last: lastIndex, removed: removedCount }, me) =>
     solidMarkSentence(
       'SN-8',
-      say`${S(me)} installs a snapshot of ${covered(last)}`,
-      removed === 0
-        ? say`${S(me)} has received the complete snapshot, and its log will continue at index ${last + 1}.`
+      say`${S(me)} installs a snapshot of ${coveredEntries(lastIndex)}`,
+      removedCount === 0
+        ? say`${S(me)} has received the complete snapshot, and its log will continue at index ${lastIndex + 1}.`
         : say`${S(me)} has received the complete snapshot, which replaces its old log.`,
     ),
-  needsNoSnapshot: ({ leader, last, rule }, me) =>
+  needsNoSnapshot: ({ leader, last: lastIndex, rule }, me) =>
     hollowMarkSentence(
       rule,
       say`${S(me)} does not need ${S(leader)}'s snapshot`,
       rule === 'SN-7'
-        ? say`${S(me)} already has entry ${last}, the last entry in the snapshot, so it keeps its log.`
-        : say`${S(me)}'s commitIndex already covers entry ${last}, the last entry in the snapshot.`,
+        ? say`${S(me)} already has entry ${lastIndex}, the last entry in the snapshot, so it keeps its log.`
+        : say`${S(me)}'s commitIndex already covers entry ${lastIndex}, the last entry in the snapshot.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
@@ -58,22 +58,22 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
     acted: template(
       ['index'],
       (me, index) =>
-        say`${S(me)} has applied ${covered(index)}, so it can replace that part of its log with a snapshot.`,
+        say`${S(me)} has applied ${coveredEntries(index)}, so it can replace that part of its log with a snapshot.`,
     ),
-    refused: template(['index', 'lastApplied', 'lastIncludedIndex'], (me, index, applied, last) =>
-      index > applied
-        ? say`${S(me)}'s lastApplied is only ${applied}, so its snapshot cannot cover entry ${index}.`
-        : last === 0
+    refused: template(['index', 'lastApplied', 'lastIncludedIndex'], (me, index, lastApplied, lastIndex) =>
+      index > lastApplied
+        ? say`${S(me)}'s lastApplied is only ${lastApplied}, so its snapshot cannot cover entry ${index}.`
+        : lastIndex === 0
           ? say`${S(me)} has not applied any entries, so it has nothing to compact.`
-          : say`${S(me)}'s snapshot already covers the log through entry ${last}, so there is nothing to compact at index ${index}.`,
+          : say`${S(me)}'s snapshot already covers the log through entry ${lastIndex}, so there is nothing to compact at index ${index}.`,
     ),
   },
   'SN-3': {
     acted: [
       ...template(
         ['follower', 'nextIndex', 'lastIncludedIndex'],
-        (me, follower, next, last) =>
-          say`${S(follower)}'s nextIndex is ${next}, but ${S(me)} has compacted ${covered(last)}, so ${S(me)} sends InstallSnapshot instead of AppendEntries.`,
+        (me, follower, nextIndex, lastIndex) =>
+          say`${S(follower)}'s nextIndex is ${nextIndex}, but ${S(me)} has compacted ${coveredEntries(lastIndex)}, so ${S(me)} sends InstallSnapshot instead of AppendEntries.`,
       ),
       // There are no values if the leader stepped down in the same event and no longer has a nextIndex (MC-9).
       ...template(
@@ -98,18 +98,19 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
   'SN-5': {
     acted: template(
       ['lastIncludedIndex'],
-      (me, last) => say`${S(me)} accepts the chunk because it is the next one in the snapshot of ${covered(last)}.`,
+      (me, lastIndex) =>
+        say`${S(me)} accepts the chunk because it is the next one in the snapshot of ${coveredEntries(lastIndex)}.`,
     ),
     refused: [
       ...template(
         ['offset', 'received'],
-        (me, offset, received) =>
-          say`${S(me)} expects the snapshot chunk at offset ${received}, so it ignores the chunk at offset ${offset}.`,
+        (me, offset, expectedOffset) =>
+          say`${S(me)} expects the snapshot chunk at offset ${expectedOffset}, so it ignores the chunk at offset ${offset}.`,
       ),
       ...template(
         ['follower', 'offset', 'lastIncludedIndex'],
-        (me, follower, offset, last) =>
-          say`${S(follower)} acknowledges the chunk at offset ${offset} in the snapshot of ${covered(last)}, but ${S(me)} is no longer waiting for that reply.`,
+        (me, follower, offset, lastIndex) =>
+          say`${S(follower)} acknowledges the chunk at offset ${offset} in the snapshot of ${coveredEntries(lastIndex)}, but ${S(me)} is no longer waiting for that reply.`,
       ),
     ],
     reason: [
@@ -120,42 +121,42 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
   'SN-6': {
     refused: template(
       ['lastIncludedIndex', 'commitIndex'],
-      (me, last, commitIndex) =>
-        say`${S(me)}'s commitIndex is already ${commitIndex}, so ${S(me)} ignores the snapshot, whose lastIncludedIndex is ${last}.`,
+      (me, lastIndex, commitIndex) =>
+        say`${S(me)}'s commitIndex is already ${commitIndex}, so ${S(me)} ignores the snapshot, whose lastIncludedIndex is ${lastIndex}.`,
     ),
     broken: template(
       ['lastIncludedIndex', 'commitIndex'],
-      (me, last, commitIndex) =>
-        say`${S(me)} accepts a snapshot that ends at entry ${last}, although its commitIndex is already ${commitIndex}. ${ruleIsOff('installsOlder')}`,
+      (me, lastIndex, commitIndex) =>
+        say`${S(me)} accepts a snapshot that ends at entry ${lastIndex}, although its commitIndex is already ${commitIndex}. ${ruleIsOff('installsOlder')}`,
     ),
-    decides: ['receivesChunk', 'installs', 'needsNoSnapshot'],
+    decidedHappenings: ['receivesChunk', 'installs', 'needsNoSnapshot'],
   },
   'SN-7': {
     acted: template(
       ['lastIncludedIndex'],
-      (me, last) =>
-        say`${S(me)} already has entry ${last}, the last entry in the snapshot, so it keeps the entries after it. In the paper, a follower then deletes the entries that the snapshot covers, but this simulator keeps them.`,
+      (me, lastIndex) =>
+        say`${S(me)} already has entry ${lastIndex}, the last entry in the snapshot, so it keeps the entries after it. In the paper, a follower then deletes the entries that the snapshot covers, but this simulator keeps them.`,
     ),
     broken: template(
       ['lastIncludedIndex'],
-      (me, last) =>
-        say`${S(me)} replaces its entire log with the snapshot, although the log contains entry ${last}, the last entry in the snapshot. ${ruleIsOff('dropsLogForSnapshot')}`,
+      (me, lastIndex) =>
+        say`${S(me)} replaces its entire log with the snapshot, although the log contains entry ${lastIndex}, the last entry in the snapshot. ${ruleIsOff('dropsLogForSnapshot')}`,
     ),
-    decides: ['receivesChunk', 'installs'],
+    decidedHappenings: ['receivesChunk', 'installs'],
   },
   'SN-8': {
     acted: template(
       ['lastIncludedIndex'],
-      (me, last) =>
-        say`${S(me)}'s log has no entry that matches the snapshot's last entry (index ${last}), so the snapshot replaces the log.`,
+      (me, lastIndex) =>
+        say`${S(me)}'s log has no entry that matches the snapshot's last entry (index ${lastIndex}), so the snapshot replaces the log.`,
     ),
   },
   'SN-9': {
     broken: template(
       ['prevLogIndex', 'lastIncludedIndex'],
-      (me, index, last) =>
-        say`${S(me)} fails the consistency check at prevLogIndex ${index}, although its snapshot covers the log through entry ${last}. ${ruleIsOff('refusesBelowSnapshot')}`,
+      (me, index, lastIndex) =>
+        say`${S(me)} fails the consistency check at prevLogIndex ${index}, although its snapshot covers the log through entry ${lastIndex}. ${ruleIsOff('refusesBelowSnapshot')}`,
     ),
-    decides: ['rejectsEntries'],
+    decidedHappenings: ['rejectsEntries'],
   },
 };

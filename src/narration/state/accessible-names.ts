@@ -5,13 +5,13 @@ import { STATE_TEXT, type StateMessages } from './state-text.ts';
 import { type MessageView, type ServerView, votersFor } from './cluster-view.ts';
 
 /**
- * `quorum` is the number of votes that a candidate needs. `timer` is the fraction of the election timeout that is left,
- * or null if the timer is not running.
+ * `quorum` is the number of votes that a candidate needs. `timeoutFractionLeft` is null if the election timer is not
+ * running.
  */
 export function nameOfServer(
   server: ServerView,
   quorum: number,
-  timer: number | null,
+  timeoutFractionLeft: number | null,
   { names }: StateMessages = STATE_TEXT,
 ): string {
   const { id, role, status, currentTerm, votedFor } = server;
@@ -24,9 +24,11 @@ export function nameOfServer(
     role === 'preCandidate' ? names.preVotes(votersFor(server).length, quorum) : '',
     server.heard ? names.heard(server.heard.length, quorum) : '',
     server.transferee ? names.transferring(server.transferee) : '',
-    ...(server.sending ?? []).map(({ to, part, of: chunkCount }) => names.sends(to, part, chunkCount)),
+    ...(server.sending ?? []).map(({ to, part: chunkNumber, of: chunkCount }) =>
+      names.sends(to, chunkNumber, chunkCount),
+    ),
     role === 'follower' && votedFor !== 0 ? names.votedFor(votedFor) : '',
-    timer === null ? '' : names.timer(Math.round(timer * 100)),
+    timeoutFractionLeft === null ? '' : names.timer(Math.round(timeoutFractionLeft * 100)),
     server.reads ? names.reads(server.reads) : '',
     server.clockRate ? names.clockRate(server.clockRate) : '',
     names.logTo(server.lastIndex),

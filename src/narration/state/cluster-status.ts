@@ -25,40 +25,40 @@ import {
 } from './cluster-view.ts';
 
 /** The parts of the state that the assessment uses. */
-type Situation = Pick<ClusterView, 'size' | 'servers' | 'members' | 'network' | 'logs' | 'unsafe'>;
+type StatusView = Pick<ClusterView, 'size' | 'servers' | 'members' | 'network' | 'logs' | 'unsafe'>;
 
-function networkOf(view: Situation): Connectivity {
+function networkOf(view: StatusView): Connectivity {
   const cuts = new Set(view.network.cuts.map(([from, to]) => `${from} ${to}`));
   return {
     servers: serversOf(view),
     isCut: (from, to) => cuts.has(`${from} ${to}`),
-    isQuorum: (server, agreed) => hasQuorum(quorumStatusForServer(view, server, agreed)),
+    isQuorum: (server, agreeingServers) => hasQuorum(quorumStatusForServer(view, server, agreeingServers)),
   };
 }
 
-export const serverReachability = (view: Situation, id: ServerId): Reachability => reachIn(networkOf(view), id);
+export const serverReachability = (view: StatusView, id: ServerId): Reachability => reachIn(networkOf(view), id);
 
 /**
  * Returns what keeps a leader from committing new entries, or '' if nothing does. Acknowledgments that it has already
  * received may still commit an older entry.
  */
-export const whyLeaderIsIsolated = (view: Situation, leader: ServerView): IsolationReason =>
+export const whyLeaderIsIsolated = (view: StatusView, leader: ServerView): IsolationReason =>
   whyAloneIn(networkOf(view), leader);
 
 /** Returns the leader that can commit new entries, or else the running leader with the highest term. */
-export function leaderOf(view: Situation): ServerView | undefined {
+export function leaderOf(view: StatusView): ServerView | undefined {
   const leaders = serversOf(view)
     .filter(({ status, role }) => status === 'up' && role === 'leader')
     .sort((a, b) => b.currentTerm - a.currentTerm || a.id - b.id);
   return leaders.find((leader) => whyLeaderIsIsolated(view, leader) === '') ?? leaders[0];
 }
 
-export const hasMajority = (view: Situation): boolean => hasMajorityIn(networkOf(view));
+export const hasMajority = (view: StatusView): boolean => hasMajorityIn(networkOf(view));
 
 /** Whether a server is a voter in its own configuration and reaches a majority of it that would vote for it (§5.4.1). */
-export function canWin(view: Situation, { id, lastTerm, lastIndex }: ServerView): boolean {
-  const voters = serverReachability(view, id).responding.filter((other) => {
-    const voter = view.servers[other]!;
+export function canWin(view: StatusView, { id, lastTerm, lastIndex }: ServerView): boolean {
+  const voters = serverReachability(view, id).responding.filter((otherId) => {
+    const voter = view.servers[otherId]!;
     return rules.upToDate(lastTerm, lastIndex, voter.lastTerm, voter.lastIndex);
   });
   return (
@@ -68,42 +68,42 @@ export function canWin(view: Situation, { id, lastTerm, lastIndex }: ServerView)
 }
 
 /** Whether there is a leader that can commit new entries. */
-export function hasWorkingLeader(view: Situation): boolean {
+export function hasWorkingLeader(view: StatusView): boolean {
   const leader = leaderOf(view);
   return leader !== undefined && whyLeaderIsIsolated(view, leader) === '';
 }
 
-/** Returns the servers that have `logs.entries[place]` on disk. The result is empty if there is no such entry. */
-export function holdersOf({ logs, ...view }: Omit<Situation, 'network'>, place: number): readonly ServerId[] {
-  const index = logs.entries[place]?.index ?? Infinity;
+/** Returns the servers that have `logs.entries[position]` on disk. The result is empty if there is no such entry. */
+export function holdersOf({ logs, ...view }: Omit<StatusView, 'network'>, position: number): readonly ServerId[] {
+  const index = logs.entries[position]?.index ?? Infinity;
   return serversOf(view)
-    .filter(({ id, durable }) => durable.sameTo >= index && placeOf(logs, id, index) === place)
+    .filter(({ id, durable }) => durable.sameTo >= index && positionOf(logs, id, index) === position)
     .map(({ id }) => id);
 }
 
 /** Returns the servers whose disks have the entry that server `id` has at `index`. */
-export const holdersAt = (view: Omit<Situation, 'network'>, id: ServerId, index: Index): readonly ServerId[] =>
-  holdersOf(view, placeOf(view.logs, id, index));
+export const holdersAt = (view: Omit<StatusView, 'network'>, id: ServerId, index: Index): readonly ServerId[] =>
+  holdersOf(view, positionOf(view.logs, id, index));
 
 /**
  * Returns the position of a server's entry in `logs.entries`, or -1 if the entry is not in the visible part of the
  * logs.
  */
-const placeOf = ({ first, rows }: Situation['logs'], id: ServerId, index: Index): number =>
-  rows[id]?.[index - first] ?? -1;
+const positionOf = ({ first: firstIndex, rows }: StatusView['logs'], id: ServerId, index: Index): number =>
+  rows[id]?.[index - firstIndex] ?? -1;
 
-const termOf = (logs: Situation['logs'], id: ServerId, index: Index): Term =>
-  logs.entries[placeOf(logs, id, index)]?.term ?? 0;
+const termOf = (logs: StatusView['logs'], id: ServerId, index: Index): Term =>
+  logs.entries[positionOf(logs, id, index)]?.term ?? 0;
 
 /** Whether a server's log is a proper prefix of the leader's log, as far as the visible part of the logs shows. */
-export const isBehind = ({ logs }: Situation, leader: ServerView, { lastIndex, lastTerm }: ServerView): boolean =>
+export const isBehind = ({ logs }: StatusView, leader: ServerView, { lastIndex, lastTerm }: ServerView): boolean =>
   lastIndex < leader.lastIndex &&
   // If the server's last entry is before the visible part, a first visible entry from the same term also proves that
   // the logs match (Log Matching).
   (lastIndex === 0 || termOf(logs, leader.id, Math.max(lastIndex, logs.first)) === lastTerm);
 
 /** Returns what a leader needs before it can advance commitIndex. */
-export function progressOfLeader(view: Situation, leader: ServerView): CommitProgress {
+export function progressOfLeader(view: StatusView, leader: ServerView): CommitProgress {
   return commitProgressOf({
     ...leader,
     termAt: (index) => termOf(view.logs, leader.id, index),

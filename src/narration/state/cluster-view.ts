@@ -141,8 +141,8 @@ export function configurationKnownTo(
   { members, size }: Pick<ClusterView, 'members' | 'size'>,
   id: ServerId,
 ): KnownConfiguration {
-  const known = members?.known[members.configurationByServer[id] ?? -1];
-  return known ?? { index: 0, configuration: members?.now ?? allVoters(size) };
+  const knownConfiguration = members?.known[members.configurationByServer[id] ?? -1];
+  return knownConfiguration ?? { index: 0, configuration: members?.now ?? allVoters(size) };
 }
 type KnownConfiguration = MembershipView['known'][number];
 
@@ -156,25 +156,31 @@ const allVoters = (size: number): Configuration => ({
  * Returns the number of votes or replicas that servers require. That is a majority of the voters, unless the majority
  * rule (EL-3) is turned off. During joint consensus it covers only C_new, so use `quorumStatusForServer` for decisions.
  */
-export const quorumOf = ({ size, members, unsafe = [] }: Pick<ClusterView, 'size' | 'members' | 'unsafe'>): number =>
-  rulesWith(unsafe).quorum((members?.now ?? allVoters(size)).voters);
+export const quorumOf = ({
+  size,
+  members,
+  unsafe: brokenRules = [],
+}: Pick<ClusterView, 'size' | 'members' | 'unsafe'>): number =>
+  rulesWith(brokenRules).quorum((members?.now ?? allVoters(size)).voters);
 
-/** Counts the `agreed` servers against the quorum of the configuration that server `id` uses. */
+/** Counts `agreeingServers` against the quorum of the configuration that server `id` uses. */
 export const quorumStatusForServer = (
   view: Pick<ClusterView, 'size' | 'members' | 'unsafe'>,
   id: ServerId,
-  agreed: readonly ServerId[],
+  agreeingServers: readonly ServerId[],
 ): QuorumStatus =>
-  quorumStatusOf(rulesWith(view.unsafe ?? []), configurationKnownTo(view, id).configuration, id, agreed);
-/** Counts the `agreed` servers against the quorum of the cluster's current configuration. */
+  quorumStatusOf(rulesWith(view.unsafe ?? []), configurationKnownTo(view, id).configuration, id, agreeingServers);
+/** Counts `agreeingServers` against the quorum of the cluster's current configuration. */
 export const quorumStatusForCluster = (
-  { members, size, unsafe = [] }: Pick<ClusterView, 'size' | 'members' | 'unsafe'>,
-  agreed: readonly ServerId[],
-): QuorumStatus => quorumStatusOf(rulesWith(unsafe), members?.now ?? allVoters(size), NOBODY, agreed);
+  { members, size, unsafe: brokenRules = [] }: Pick<ClusterView, 'size' | 'members' | 'unsafe'>,
+  agreeingServers: readonly ServerId[],
+): QuorumStatus => quorumStatusOf(rulesWith(brokenRules), members?.now ?? allVoters(size), NOBODY, agreeingServers);
 
 /** Whether any of `rules` is turned off, in which case the text must not claim what that rule guarantees. */
-export const isRuleOff = ({ unsafe = [] }: Pick<ClusterView, 'unsafe'>, ...rules: readonly MutantId[]): boolean =>
-  rules.some((rule) => unsafe.includes(rule));
+export const isRuleOff = (
+  { unsafe: brokenRules = [] }: Pick<ClusterView, 'unsafe'>,
+  ...rules: readonly MutantId[]
+): boolean => rules.some((rule) => brokenRules.includes(rule));
 export const serversOf = (view: Pick<ClusterView, 'size' | 'servers'>): readonly ServerView[] =>
   view.servers.slice(1, view.size + 1);
 /** Returns the servers that have granted this server a vote or a pre-vote. */

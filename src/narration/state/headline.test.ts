@@ -9,14 +9,14 @@ const follower = (id: number, currentTerm = 1, votedFor = 0) => server(id, { cur
 const leader = (id: number, currentTerm = 1, commitIndex = 0) =>
   server(id, { role: 'leader', currentTerm, votedFor: id, commitIndex });
 const headlineText = (view: ClusterView) => {
-  const { text, support } = headlineOf(view);
-  return `${text}. ${support}`;
+  const { text, support: detail } = headlineOf(view);
+  return `${text}. ${detail}`;
 };
 const fiveServers = (...servers: readonly ServerView[]) => [
   ...servers,
   ...[1, 2, 3, 4, 5].slice(servers.length).map((id) => follower(id)),
 ];
-const down = (id: number) => server(id, { status: 'down', currentTerm: 1 });
+const downServer = (id: number) => server(id, { status: 'down', currentTerm: 1 });
 
 describe('the headline', () => {
   test('says at the start that the cluster is waiting for the first election', () => {
@@ -30,10 +30,10 @@ describe('the headline', () => {
   test('names the candidate, and counts the missing votes once replies are in flight', () => {
     const servers = fiveServers(candidate(1, 2, [1, 0, 0, 0, 0]));
     expect(headlineText(cluster(servers))).toBe('S1 is requesting votes. S1 has 1 of the 3 votes it needs.');
-    const answering = cluster(servers, { messages: [message({ from: 2, to: 1, kind: 'voteGranted', term: 2 })] });
-    expect(headlineText(answering)).toBe('Election: S1 needs 2 more votes. S1 has 1 of the 3 votes it needs.');
-    const answered = cluster(fiveServers(candidate(1, 2, [1, 1, 0, 0, 0])));
-    expect(headlineText(answered)).toBe('Election: S1 needs 1 more vote. S1 has 2 of the 3 votes it needs.');
+    const replyInFlight = cluster(servers, { messages: [message({ from: 2, to: 1, kind: 'voteGranted', term: 2 })] });
+    expect(headlineText(replyInFlight)).toBe('Election: S1 needs 2 more votes. S1 has 1 of the 3 votes it needs.');
+    const replyReceived = cluster(fiveServers(candidate(1, 2, [1, 1, 0, 0, 0])));
+    expect(headlineText(replyReceived)).toBe('Election: S1 needs 1 more vote. S1 has 2 of the 3 votes it needs.');
   });
 
   test('says what pending reads are waiting for, including at a replaced leader', () => {
@@ -41,17 +41,19 @@ describe('the headline', () => {
     expect(headlineText(cluster(fiveServers({ ...leader(1), reads })))).toContain(
       'At S1, a read is waiting for heartbeat replies from a majority.',
     );
-    const behind: ServerView = { ...follower(2), reads: { count: 2, waitsFor: 'apply', readIndex: 4 } };
-    expect(headlineText(cluster(fiveServers(leader(1), behind)))).toContain(
+    const laggingFollower: ServerView = { ...follower(2), reads: { count: 2, waitsFor: 'apply', readIndex: 4 } };
+    expect(headlineText(cluster(fiveServers(leader(1), laggingFollower)))).toContain(
       'At S2, the oldest of 2 reads is waiting for entry 4 to be applied.',
     );
-    const replaced = (changes: Partial<ServerView>) =>
+    const oldLeaderText = (changes: Partial<ServerView>) =>
       headlineText(cluster(fiveServers({ ...leader(1), ...changes }, leader(2, 2))));
-    expect(replaced({ reads })).toContain(
+    expect(oldLeaderText({ reads })).toContain(
       'S1 is still acting as leader of term 1. At S1, a read is waiting for heartbeat replies from a majority.',
     );
-    expect(replaced({ lease: { ends: 1_288_001 } })).toContain('according to its own clock its lease is still valid');
-    expect(replaced({ lease: { ends: 1_288_000 } })).not.toContain('lease');
+    expect(oldLeaderText({ lease: { ends: 1_288_001 } })).toContain(
+      'according to its own clock its lease is still valid',
+    );
+    expect(oldLeaderText({ lease: { ends: 1_288_000 } })).not.toContain('lease');
   });
 
   test('names competing candidates and their vote counts', () => {
@@ -60,13 +62,17 @@ describe('the headline', () => {
   });
 
   test('says why a candidate does not have its own vote yet', () => {
-    const requesting = cluster(fiveServers(candidate(1, 2, [0, 0, 0, 0, 0])));
-    const none = 'A candidate’s own vote counts only once it is on disk.';
-    expect(headlineText(requesting)).toBe(`S1 is starting an election. S1 has none of the 3 votes it needs. ${none}`);
+    const beforeDiskWrite = cluster(fiveServers(candidate(1, 2, [0, 0, 0, 0, 0])));
+    const ownVoteNote = 'A candidate’s own vote counts only once it is on disk.';
+    expect(headlineText(beforeDiskWrite)).toBe(
+      `S1 is starting an election. S1 has none of the 3 votes it needs. ${ownVoteNote}`,
+    );
     const rivals = cluster(fiveServers(...[1, 2].map((id) => candidate(id, 2, [0, 0, 0, 0, 0]))));
-    expect(headlineText(rivals)).toBe(`Election: S1 and S2 are candidates. S1 and S2 have no votes yet. ${none}`);
-    const both = cluster([1, 2].map((id) => candidate(id, 2, [0, 0])));
-    expect(headlineText(both)).toBe(`Split vote in term 2. S1 and S2 have no votes yet. ${none}`);
+    expect(headlineText(rivals)).toBe(
+      `Election: S1 and S2 are candidates. S1 and S2 have no votes yet. ${ownVoteNote}`,
+    );
+    const allCandidates = cluster([1, 2].map((id) => candidate(id, 2, [0, 0])));
+    expect(headlineText(allCandidates)).toBe(`Split vote in term 2. S1 and S2 have no votes yet. ${ownVoteNote}`);
   });
 
   test('reports a split vote as soon as the votes are cast, before the replies arrive', () => {
@@ -77,8 +83,10 @@ describe('the headline', () => {
       follower(4, 5, 2),
     ];
     expect(headlineText(cluster(allVoted))).toBe('Split vote in term 5. S1 and S2 have 1 vote each.');
-    const open = [...allVoted.slice(0, 3), follower(4, 4)];
-    expect(headlineText(cluster(open))).toBe('Election: S1 and S2 are requesting votes. S1 and S2 have 1 vote each.');
+    const oneUndecided = [...allVoted.slice(0, 3), follower(4, 4)];
+    expect(headlineText(cluster(oneUndecided))).toBe(
+      'Election: S1 and S2 are requesting votes. S1 and S2 have 1 vote each.',
+    );
   });
 
   test('does not report a split vote if the term had a leader and a server has since lost its vote', () => {
@@ -105,58 +113,58 @@ describe('the headline', () => {
     expect(headlineText(cluster(servers, { logs }))).toBe(
       'S1 is the leader of term 1. Entry 2 is stored on 3 of 5 servers, but S1 hasn’t received enough acknowledgments yet.',
     );
-    const everywhere = cluster(fiveServers(leader(1, 1, 2)), { logs: logs.map(() => '1 1') });
-    expect(headlineText(everywhere)).toBe('S1 is the leader of term 1. Every server has stored every entry.');
+    const fullyReplicated = cluster(fiveServers(leader(1, 1, 2)), { logs: logs.map(() => '1 1') });
+    expect(headlineText(fullyReplicated)).toBe('S1 is the leader of term 1. Every server has stored every entry.');
     expect(headlineText(cluster(fiveServers(leader(1, 1, 2)), { logs }))).toBe(
       'S1 is the leader of term 1. S4 and S5 are behind the leader.',
     );
     expect(headlineText(cluster(servers))).toBe('S1 is the leader of term 1. All logs are empty.');
-    const left = cluster(servers, { logs: ['', '', '', '', '1'] });
-    expect(headlineText(left)).toBe('S1 is the leader of term 1. S5’s log differs from S1’s.');
+    const leftoverEntry = cluster(servers, { logs: ['', '', '', '', '1'] });
+    expect(headlineText(leftoverEntry)).toBe('S1 is the leader of term 1. S5’s log differs from S1’s.');
   });
 
   test('mentions a pending disk write, and a shorter log that conflicts with the leader’s', () => {
-    const stored = cluster([leader(1, 2, 2), follower(2, 2), follower(3, 2)], { logs: ['2 2', '2 2', '2 2'] });
-    const servers = stored.servers.map((entry) => (entry.id === 3 ? { ...entry, durable: { sameTo: 1 } } : entry));
-    expect(headlineText({ ...stored, servers })).toBe('S1 is the leader of term 2. S3 is still writing to disk.');
-    const other = cluster([leader(1, 2, 2), follower(2, 2), follower(3, 2)], { logs: ['2 2', '2 2', '1'] });
-    expect(headlineText(other)).toBe('S1 is the leader of term 2. S3’s log differs from S1’s.');
+    const storedByAll = cluster([leader(1, 2, 2), follower(2, 2), follower(3, 2)], { logs: ['2 2', '2 2', '2 2'] });
+    const servers = storedByAll.servers.map((entry) => (entry.id === 3 ? { ...entry, durable: { sameTo: 1 } } : entry));
+    expect(headlineText({ ...storedByAll, servers })).toBe('S1 is the leader of term 2. S3 is still writing to disk.');
+    const conflictingLog = cluster([leader(1, 2, 2), follower(2, 2), follower(3, 2)], { logs: ['2 2', '2 2', '1'] });
+    expect(headlineText(conflictingLog)).toBe('S1 is the leader of term 2. S3’s log differs from S1’s.');
   });
 
   test('mentions a longer conflicting log, and an entry from an earlier term that must wait (Figure 8)', () => {
-    const longer = cluster(fiveServers(leader(1, 3, 1)), { logs: ['1', '1', '1', '1', '1 2'] });
-    expect(headlineText(longer)).toBe('S1 is the leader of term 3. S5’s log differs from S1’s.');
+    const longerLog = cluster(fiveServers(leader(1, 3, 1)), { logs: ['1', '1', '1', '1', '1 2'] });
+    expect(headlineText(longerLog)).toBe('S1 is the leader of term 3. S5’s log differs from S1’s.');
     const figure8 = cluster(fiveServers(leader(1, 4, 1)), { logs: ['1 2 4', '1 2', '1 2', '1', '1 3'] });
     expect(headlineText(figure8)).toBe(
       'S1 is the leader of term 4. Entry 2 from term 2 is stored on 3 of 5 servers. S1 can’t advance commitIndex until a majority stores entry 3 from term 4.',
     );
     // In Figure 7, all ten entries are from earlier terms, and the headline mentions the last one.
-    const inherited = Array<string>(5).fill('1 1 1 4 4 5 5 6 6 6');
-    const stored = 'S1 is the leader of term 8. Entry 10 from term 6 is stored on 5 of 5 servers.';
-    expect(headlineText(cluster(fiveServers(leader(1, 8)), { logs: inherited }))).toBe(
-      `${stored} S1 can’t advance commitIndex until it replicates an entry from its own term.`,
+    const olderTermLogs = Array<string>(5).fill('1 1 1 4 4 5 5 6 6 6');
+    const expectedPrefix = 'S1 is the leader of term 8. Entry 10 from term 6 is stored on 5 of 5 servers.';
+    expect(headlineText(cluster(fiveServers(leader(1, 8)), { logs: olderTermLogs }))).toBe(
+      `${expectedPrefix} S1 can’t advance commitIndex until it replicates an entry from its own term.`,
     );
-    const own = [`${inherited[0]} 8`, ...inherited.slice(1)];
-    expect(headlineText(cluster(fiveServers(leader(1, 8)), { logs: own }))).toBe(
-      `${stored} S1 can’t advance commitIndex until a majority stores entry 11 from term 8.`,
+    const logsWithOwnEntry = [`${olderTermLogs[0]} 8`, ...olderTermLogs.slice(1)];
+    expect(headlineText(cluster(fiveServers(leader(1, 8)), { logs: logsWithOwnEntry }))).toBe(
+      `${expectedPrefix} S1 can’t advance commitIndex until a majority stores entry 11 from term 8.`,
     );
   });
 
   test('does not claim a guarantee of a rule that is turned off', () => {
-    const inherited = cluster(fiveServers(leader(1, 4)), {
+    const olderTermView = cluster(fiveServers(leader(1, 4)), {
       logs: ['1', '1', '1', '1', '1'],
       unsafe: ['commitsByCount'],
     });
-    expect(headlineText(inherited)).toBe(
+    expect(headlineText(olderTermView)).toBe(
       'S1 is the leader of term 4. Entry 1 is stored on 5 of 5 servers, but S1 hasn’t received enough acknowledgments yet.',
     );
 
     const network = sides([1, 2], [3, 4]);
-    const half = [follower(1), follower(2), candidate(3, 2, [0, 0, 1, 0]), follower(4, 2)];
-    expect(headlineText(cluster(half, { network }))).toBe(
+    const evenSplit = [follower(1), follower(2), candidate(3, 2, [0, 0, 1, 0]), follower(4, 2)];
+    expect(headlineText(cluster(evenSplit, { network }))).toBe(
       'No majority: too few servers can reach each other. No server can win an election.',
     );
-    expect(headlineText(cluster(half, { network, unsafe: ['halfIsEnough'] }))).toBe(
+    expect(headlineText(cluster(evenSplit, { network, unsafe: ['halfIsEnough'] }))).toBe(
       'S3 is requesting votes. S3 has 1 of the 2 votes it needs.',
     );
     const withLeader = [follower(1), follower(2), leader(3, 2), follower(4, 2)];
@@ -165,10 +173,16 @@ describe('the headline', () => {
       'S3 is the leader of term 2. All logs are empty.',
     );
 
-    const rejected = [candidate(1, 2, [1, 2, 2]), follower(2, 2, 3), server(3, { currentTerm: 2, votedFor: 3 })];
-    expect(headlineText(cluster(rejected))).toMatch(/^Split vote in term 2|^S1 can’t win/);
-    for (const off of ['votesTwice', 'forgetsVote', 'countsLateVotes'] as const)
-      expect(headlineText(cluster(rejected, { unsafe: [off] }))).toMatch(/^Election: S1 needs 1 more vote/);
+    const rejectedCandidacy = [
+      candidate(1, 2, [1, 2, 2]),
+      follower(2, 2, 3),
+      server(3, { currentTerm: 2, votedFor: 3 }),
+    ];
+    expect(headlineText(cluster(rejectedCandidacy))).toMatch(/^Split vote in term 2|^S1 can’t win/);
+    for (const brokenRule of ['votesTwice', 'forgetsVote', 'countsLateVotes'] as const)
+      expect(headlineText(cluster(rejectedCandidacy, { unsafe: [brokenRule] }))).toMatch(
+        /^Election: S1 needs 1 more vote/,
+      );
   });
 
   test('mentions an old leader and whether it is across a partition', () => {
@@ -183,19 +197,21 @@ describe('the headline', () => {
     expect(headlineText(candidacy)).toBe(
       'Election: S4 needs 2 more votes. S1 is still acting as leader of term 3 on the other side of the partition.',
     );
-    const won = cluster([leader(1, 3), follower(2, 3), follower(3, 4), leader(4, 4), follower(5, 4)], { network });
-    expect(headlineText(won)).toBe(
+    const afterElection = cluster([leader(1, 3), follower(2, 3), follower(3, 4), leader(4, 4), follower(5, 4)], {
+      network,
+    });
+    expect(headlineText(afterElection)).toBe(
       'S4 is the leader of term 4. S1 is still acting as leader of term 3 on the other side of the partition.',
     );
-    const healed = cluster([leader(1, 3), follower(2, 3), follower(3, 4), leader(4, 4), follower(5, 4)]);
-    expect(headlineText(healed)).toBe(
+    const afterHealing = cluster([leader(1, 3), follower(2, 3), follower(3, 4), leader(4, 4), follower(5, 4)]);
+    expect(headlineText(afterHealing)).toBe(
       'S4 is the leader of term 4. S1 is still acting as leader of term 3, because it hasn’t seen a higher term yet.',
     );
-    expect(headlineText({ ...healed, unsafe: ['ignoresTermOfReplies'] })).toBe(
+    expect(headlineText({ ...afterHealing, unsafe: ['ignoresTermOfReplies'] })).toBe(
       'S4 is the leader of term 4. S1 is still acting as leader of term 3.',
     );
-    const three = { ...won, network: sides([1], [2], [3, 4, 5]) };
-    expect(headlineText(three)).toBe(
+    const threeWaySplit = { ...afterElection, network: sides([1], [2], [3, 4, 5]) };
+    expect(headlineText(threeWaySplit)).toBe(
       'S4 is the leader of term 4. S1 is still acting as leader of term 3 on another side of the partition.',
     );
   });
@@ -205,39 +221,39 @@ describe('the headline', () => {
     expect(headlineText(cluster(fiveServers(leader(1, 3)), { network }))).toBe(
       'S1 is the leader of term 3 but can’t commit new entries. S1 can reach only 2 of 5 servers, including itself, but it needs 3.',
     );
-    const left = cluster([leader(1, 3), follower(2, 4), follower(3, 4), follower(4, 4), follower(5, 3)]);
-    expect(headlineText(left)).toBe(
+    const overtakenLeader = cluster([leader(1, 3), follower(2, 4), follower(3, 4), follower(4, 4), follower(5, 3)]);
+    expect(headlineText(overtakenLeader)).toBe(
       'S1 is the leader of term 3 but can’t commit new entries. Too many servers have a higher term than S1 and reject its requests.',
     );
-    const isolated = cluster(
+    const isolatedView = cluster(
       [candidate(1, 9, [1, 0, 0, 0, 0]), follower(2, 3), leader(3, 3), follower(4, 3), follower(5, 3)],
       {
         network,
       },
     );
-    expect(headlineText(isolated)).toBe(
+    expect(headlineText(isolatedView)).toBe(
       'S3 is the leader of term 3. S1 is a candidate, but it can’t exchange messages with a majority.',
     );
   });
 
   test('says that replies can’t get back across a one-way cut', () => {
     const oneWayCuts = (...from: readonly number[]) => ({ cuts: from.map((id) => [id, 3] as const), sides: [] });
-    const requesting = [follower(1, 2, 3), follower(2, 2, 3), candidate(3, 2, [0, 0, 1])];
-    expect(headlineText(cluster(requesting, { network: oneWayCuts(1, 2) }))).toBe(
+    const candidateAndVoters = [follower(1, 2, 3), follower(2, 2, 3), candidate(3, 2, [0, 0, 1])];
+    expect(headlineText(cluster(candidateAndVoters, { network: oneWayCuts(1, 2) }))).toBe(
       'S3 is requesting votes. S1 and S2 voted for S3, but their replies can’t reach S3.',
     );
-    const notYet = [follower(1, 1), ...requesting.slice(1)];
-    expect(headlineText(cluster(notYet, { network: oneWayCuts(1, 2) }))).toBe(
+    const beforeFirstVote = [follower(1, 1), ...candidateAndVoters.slice(1)];
+    expect(headlineText(cluster(beforeFirstVote, { network: oneWayCuts(1, 2) }))).toBe(
       'S3 is requesting votes. S1 and S2 can receive messages from S3, but their replies can’t reach S3.',
     );
-    const heard = [
+    const oneVoteReceived = [
       follower(1, 2, 3),
       follower(2, 2, 3),
       candidate(3, 2, [0, 1, 1, 0, 0]),
       follower(4, 2, 3),
       follower(5, 2, 3),
     ];
-    expect(headlineText(cluster(heard, { network: oneWayCuts(1, 2, 4, 5) }))).toBe(
+    expect(headlineText(cluster(oneVoteReceived, { network: oneWayCuts(1, 2, 4, 5) }))).toBe(
       'S3 is requesting votes. S1, S2, S4 and S5 can receive messages from S3, but their replies can’t reach S3.',
     );
     const withOldLeader = [follower(1), follower(2), leader(3)];
@@ -247,53 +263,60 @@ describe('the headline', () => {
   });
 
   test('says that no server can win without a majority', () => {
-    const view = cluster([follower(1), follower(2), down(3), down(4), down(5)]);
+    const view = cluster([follower(1), follower(2), downServer(3), downServer(4), downServer(5)]);
     expect(headlineText(view)).toBe('No majority: only 2 of 5 servers are up. No server can win an election.');
-    const cut = cluster(
+    const partitionedView = cluster(
       [1, 2, 3, 4].map((id) => follower(id)),
       { network: sides([1, 2], [3, 4]) },
     );
-    expect(headlineText(cut)).toBe('No majority: too few servers can reach each other. No server can win an election.');
+    expect(headlineText(partitionedView)).toBe(
+      'No majority: too few servers can reach each other. No server can win an election.',
+    );
   });
 
   test('does not report “No majority” while a vote in flight could still decide the election', () => {
-    const servers = [candidate(1, 2, [1, 1, 0, 0, 0]), follower(2, 2, 1), down(3), down(4), down(5)];
+    const servers = [candidate(1, 2, [1, 1, 0, 0, 0]), follower(2, 2, 1), downServer(3), downServer(4), downServer(5)];
     expect(headlineText(cluster(servers))).toMatch(/^No majority/);
-    const coming = cluster(servers, { messages: [message({ from: 3, to: 1, kind: 'voteGranted', term: 2 })] });
-    expect(headlineText(coming)).toMatch(/^Election: S1 needs 1 more vote/);
-    const known = cluster(servers, { messages: [message({ from: 2, to: 1, kind: 'voteGranted', term: 2 })] });
-    expect(headlineText(known)).toMatch(/^No majority/);
+    const newVoteInFlight = cluster(servers, { messages: [message({ from: 3, to: 1, kind: 'voteGranted', term: 2 })] });
+    expect(headlineText(newVoteInFlight)).toMatch(/^Election: S1 needs 1 more vote/);
+    const countedVoteInFlight = cluster(servers, {
+      messages: [message({ from: 2, to: 1, kind: 'voteGranted', term: 2 })],
+    });
+    expect(headlineText(countedVoteInFlight)).toMatch(/^No majority/);
   });
 
   test('does not count on a server that has already voted for another candidate in the term', () => {
-    const rivals = [candidate(1, 2, [1, 1, 0, 0]), { ...follower(2, 2, 1), status: 'down' }, down(4)] as const;
-    const among = (third: ServerView) => headlineText(cluster([rivals[0], rivals[1], third, rivals[2]]));
-    expect(among(candidate(3, 2, [0, 0, 1, 0]))).toBe(
+    const rivals = [candidate(1, 2, [1, 1, 0, 0]), { ...follower(2, 2, 1), status: 'down' }, downServer(4)] as const;
+    const textWithS3 = (third: ServerView) => headlineText(cluster([rivals[0], rivals[1], third, rivals[2]]));
+    expect(textWithS3(candidate(3, 2, [0, 0, 1, 0]))).toBe(
       'No majority: only 2 of 4 servers are up. No server can win an election.',
     );
-    expect(among(follower(3, 1, 3))).toMatch(/^Election: S1 needs 1 more vote/);
+    expect(textWithS3(follower(3, 1, 3))).toMatch(/^Election: S1 needs 1 more vote/);
   });
 
   test('asks the user to choose the next event under the manual clock', () => {
-    const timers = cluster(fiveServers(follower(1)), { manual: true });
-    expect(headlineText(timers)).toBe(
+    const idleView = cluster(fiveServers(follower(1)), { manual: true });
+    expect(headlineText(idleView)).toBe(
       'Your move: choose what happens next. The clock is stopped. The cluster has no leader.',
     );
     const logs = ['1 1', '1', '1', '1', '1'];
-    const writing = cluster(fiveServers(leader(1, 1, 1)), { logs, manual: true, choices: 9 });
-    expect(headlineText(writing)).toBe(
+    const pendingWrite = cluster(fiveServers(leader(1, 1, 1)), { logs, manual: true, choices: 9 });
+    expect(headlineText(pendingWrite)).toBe(
       'Your move: 9 events can happen next. The clock is stopped. S1, the leader of term 1, needs entry 2 to be stored on 3 of 5 servers.',
     );
-    const inherited = cluster([leader(1, 2), follower(2, 2), follower(3, 2)], { logs: ['1', '1', '1'], manual: true });
-    expect(headlineOf(inherited).support).toBe(
+    const olderTermView = cluster([leader(1, 2), follower(2, 2), follower(3, 2)], {
+      logs: ['1', '1', '1'],
+      manual: true,
+    });
+    expect(headlineOf(olderTermView).support).toBe(
       'The clock is stopped. Entry 1 from term 1 is stored on 3 of 3 servers. S1 can’t advance commitIndex until it replicates an entry from its own term.',
     );
-    const stored = cluster([leader(1), follower(2), follower(3)], { logs: ['1', '1', ''], manual: true });
-    expect(headlineOf(stored).support).toBe(
+    const storedByMajority = cluster([leader(1), follower(2), follower(3)], { logs: ['1', '1', ''], manual: true });
+    expect(headlineOf(storedByMajority).support).toBe(
       'The clock is stopped. Entry 1 is stored on 2 of 3 servers, but S1 hasn’t received enough acknowledgments yet.',
     );
-    const dead = cluster([1, 2, 3].map(down), { manual: true, choices: 0 });
-    expect(headlineText(dead)).toBe(
+    const allDown = cluster([1, 2, 3].map(downServer), { manual: true, choices: 0 });
+    expect(headlineText(allDown)).toBe(
       'No event can happen next. The clock is stopped. Resume or restart a server to continue.',
     );
     expect(headlineOf(cluster(fiveServers(leader(1)), { manual: true, choices: 1 })).text).toBe(
@@ -303,89 +326,96 @@ describe('the headline', () => {
 
   test('says which branch is shown, and how far the run is recorded', () => {
     const branch = { number: 2, of: 3, name: 'S5 crashes' };
-    const past = cluster(fiveServers(leader(1)), { branch, behind: 1_912_000 });
-    expect(headlineOf(past).support).toBe('Branch 2 of 3. All logs are empty. The run is recorded up to 3.200 s.');
+    const pastView = cluster(fiveServers(leader(1)), { branch, behind: 1_912_000 });
+    expect(headlineOf(pastView).support).toBe('Branch 2 of 3. All logs are empty. The run is recorded up to 3.200 s.');
     expect(headlineOf(cluster(fiveServers(leader(1)), { branch: { ...branch, number: 7 } })).support).toBe(
       'Branch 7. All logs are empty.',
     );
-    const minority = [leader(1, 3), follower(2, 3), down(3), down(4), down(5)];
+    const minority = [leader(1, 3), follower(2, 3), downServer(3), downServer(4), downServer(5)];
     expect(headlineOf(cluster(minority, { branch, behind: 1 })).support).toBe(
       'Branch 2 of 3. S1 is the leader of term 3 but can’t commit new entries, and no server can win a new election. The run is recorded up to 1.288 s.',
     );
   });
 
   test('says that a server is requesting pre-votes', () => {
-    const requesting = (id: number, ...yes: number[]) =>
+    const preCandidate = (id: number, ...grantingServers: number[]) =>
       server(id, {
         role: 'preCandidate',
         currentTerm: 2,
-        votes: [0, 1, 2, 3, 4, 5].map((n) => (n === id || yes.includes(n) ? 1 : 0)),
+        votes: [0, 1, 2, 3, 4, 5].map((n) => (n === id || grantingServers.includes(n) ? 1 : 0)),
       });
     const [s1, s2, , , s5] = [1, 2, 3, 4, 5].map((id) => follower(id, 2));
-    expect(headlineText(cluster([s1!, s2!, follower(3, 2), follower(4, 2), requesting(5, 1)]))).toBe(
+    expect(headlineText(cluster([s1!, s2!, follower(3, 2), follower(4, 2), preCandidate(5, 1)]))).toBe(
       'S5 is requesting pre-votes. S5 has 2 of the 3 pre-votes it needs to start an election for term 3.',
     );
-    expect(headlineText(cluster([s1!, s2!, requesting(3), requesting(4), s5!]))).toBe(
+    expect(headlineText(cluster([s1!, s2!, preCandidate(3), preCandidate(4), s5!]))).toBe(
       'S3 and S4 are requesting pre-votes. A server starts an election once it has 3 pre-votes, which is a majority.',
     );
     // A follower that hears from a leader denies pre-votes, whether or not that leader can commit.
     const stickyFollowers = [2, 3, 4].map((id) => ({ ...follower(id, 2), hearsLeader: true }));
-    expect(headlineText(cluster([leader(1, 2), ...stickyFollowers, requesting(5)]))).toBe(
+    expect(headlineText(cluster([leader(1, 2), ...stickyFollowers, preCandidate(5)]))).toBe(
       'S5 is requesting pre-votes, but S1 remains the leader. S5 can’t start an election, because too few servers would vote for it.',
     );
     expect(
-      headlineText(cluster([leader(1, 2), stickyFollowers[0]!, follower(3, 2), follower(4, 2), requesting(5)])),
+      headlineText(cluster([leader(1, 2), stickyFollowers[0]!, follower(3, 2), follower(4, 2), preCandidate(5)])),
     ).toBe('S1 is the leader of term 2. All logs are empty.');
-    expect(headlineText(cluster([leader(1, 2), ...stickyFollowers, { ...requesting(5), currentTerm: 3 }]))).toBe(
+    expect(headlineText(cluster([leader(1, 2), ...stickyFollowers, { ...preCandidate(5), currentTerm: 3 }]))).toBe(
       'S1 is the leader of term 2. All logs are empty.',
     );
     const cuts = [3, 4, 5].flatMap((id) => [[1, id] as const, [id, 1] as const]);
-    const stuck = cluster([leader(1, 2), stickyFollowers[0]!, requesting(3), requesting(4), down(5)], {
-      network: { cuts, sides: [] },
-    });
-    expect(headlineText(stuck)).toBe(
+    const blockedElection = cluster(
+      [leader(1, 2), stickyFollowers[0]!, preCandidate(3), preCandidate(4), downServer(5)],
+      {
+        network: { cuts, sides: [] },
+      },
+    );
+    expect(headlineText(blockedElection)).toBe(
       'S1 is the leader of term 2 but can’t commit new entries. S2 still hears from S1 and won’t vote for another server, so S3 and S4 can’t be elected.',
     );
-    const isolated = cluster([leader(1, 2), ...stickyFollowers, requesting(5)], { network: sides([1, 2, 3, 4], [5]) });
-    expect(headlineText(isolated)).toBe(
+    const isolatedView = cluster([leader(1, 2), ...stickyFollowers, preCandidate(5)], {
+      network: sides([1, 2, 3, 4], [5]),
+    });
+    expect(headlineText(isolatedView)).toBe(
       'S1 is the leader of term 2. S5 is requesting pre-votes, but it can’t exchange messages with a majority.',
     );
   });
 
   test('says that a leader is transferring leadership, and to which server', () => {
-    const transferring = { ...leader(1, 2), transferee: 2 };
+    const transferringLeader = { ...leader(1, 2), transferee: 2 };
     const others = [2, 3].map((id) => follower(id, 2));
-    expect(headlineText(cluster([transferring, ...others], { logs: ['1', '1', '1'] }))).toBe(
+    expect(headlineText(cluster([transferringLeader, ...others], { logs: ['1', '1', '1'] }))).toBe(
       'S1 is transferring leadership to S2. S1 accepts no new commands while it waits for S2 to start an election.',
     );
-    expect(headlineText(cluster([transferring, ...others], { logs: ['1', '', '1'] }))).toBe(
+    expect(headlineText(cluster([transferringLeader, ...others], { logs: ['1', '', '1'] }))).toBe(
       'S1 is transferring leadership to S2. S1 accepts no new commands while it waits for S2 to catch up and start an election.',
     );
-    expect(headlineText(cluster([transferring, candidate(2, 3, [0, 1, 0]), follower(3, 2)]))).toBe(
+    expect(headlineText(cluster([transferringLeader, candidate(2, 3, [0, 1, 0]), follower(3, 2)]))).toBe(
       'S2 is requesting votes. S1 is transferring leadership to S2.',
     );
   });
 
   test('says that a leader is sending a snapshot, to which servers, and what follows it', () => {
-    const sends = (...to: number[]) => ({
+    const leaderSendingTo = (...to: number[]) => ({
       ...leader(1, 2, 10),
       sending: to.map((entry) => ({ to: entry, last: 8, part: 1, of: 4 })),
     });
-    const [full, short] = [Array(10).fill(2).join(' '), '2 2'];
+    const [fullLog, shortLog] = [Array(10).fill(2).join(' '), '2 2'];
     const headlineFor = (from: ServerView, ...logs: string[]) =>
-      headlineText(cluster([from, ...[2, 3].map((id) => follower(id, 2))], { logs: [full, ...logs] }));
-    expect(headlineFor(sends(3), full, short)).toBe(
+      headlineText(cluster([from, ...[2, 3].map((id) => follower(id, 2))], { logs: [fullLog, ...logs] }));
+    expect(headlineFor(leaderSendingTo(3), fullLog, shortLog)).toBe(
       'S1 is sending a snapshot to S3, which is too far behind. The snapshot covers entries 1 to 8. Entries 9 and 10 will follow in AppendEntries.',
     );
-    expect(headlineFor(sends(2, 3), short, short)).toMatch(
+    expect(headlineFor(leaderSendingTo(2, 3), shortLog, shortLog)).toMatch(
       /^S1 is sending a snapshot to S2 and S3, which are too far behind\./,
     );
     // The leader has since compacted entry 9 as well.
-    expect(headlineFor({ ...sends(3), snapshotIndex: 9 }, full, short)).toMatch(
+    expect(headlineFor({ ...leaderSendingTo(3), snapshotIndex: 9 }, fullLog, shortLog)).toMatch(
       /covers entries 1 to 8\. The leader will send a newer snapshot next\.$/,
     );
     // The snapshot has arrived, but the leader has not received the reply yet.
-    expect(headlineFor(sends(3), full, full)).toBe('S1 is the leader of term 2. Every server has stored every entry.');
+    expect(headlineFor(leaderSendingTo(3), fullLog, fullLog)).toBe(
+      'S1 is the leader of term 2. Every server has stored every entry.',
+    );
   });
 
   test('says that an isolated leader with CheckQuorum will step down', () => {
@@ -430,13 +460,18 @@ describe('the headline', () => {
   });
 
   test('reports a commit rule violation only until one of the five safety properties is violated', () => {
-    const place = { event: 7, against: -1, index: 2, term: 2 };
-    const early = { ...place, check: 'commitRule', servers: [1], facts: { unacknowledged: 1 } } as const;
-    const applied = { ...place, check: 'stateMachineSafety', servers: [5, 1], facts: {} } as const;
-    expect(headlineOf(cluster(fiveServers(leader(1, 5)), { violations: [early] })).text).toBe(
+    const violationDefaults = { event: 7, against: -1, index: 2, term: 2 };
+    const earlyCommit = {
+      ...violationDefaults,
+      check: 'commitRule',
+      servers: [1],
+      facts: { unacknowledged: 1 },
+    } as const;
+    const conflictingApply = { ...violationDefaults, check: 'stateMachineSafety', servers: [5, 1], facts: {} } as const;
+    expect(headlineOf(cluster(fiveServers(leader(1, 5)), { violations: [earlyCommit] })).text).toBe(
       'Commit rule violation: premature commit of entry 2',
     );
-    expect(headlineOf(cluster(fiveServers(leader(1, 5)), { violations: [early, applied] })).text).toBe(
+    expect(headlineOf(cluster(fiveServers(leader(1, 5)), { violations: [earlyCommit, conflictingApply] })).text).toBe(
       'Safety violation: different entries applied at index 2',
     );
   });
@@ -461,9 +496,9 @@ const anyServer = (id: number, size: number): fc.Arbitrary<ServerView> =>
     .map((s) => {
       const role = s.status === 'down' ? 'follower' : s.role;
       // Keep the votes below a majority, because a candidate with a majority would be the leader.
-      let granted = 1;
+      let grantedCount = 1;
       const votes = s.votes.map((vote, i) =>
-        i + 1 === id ? 1 : vote === 1 && ++granted > Math.floor(size / 2) ? 0 : vote,
+        i + 1 === id ? 1 : vote === 1 && ++grantedCount > Math.floor(size / 2) ? 0 : vote,
       );
       return role === 'candidate'
         ? { ...s, ...candidate(id, s.currentTerm, votes), status: s.status }
@@ -489,10 +524,10 @@ describe('in any state', () => {
   test('the text is well formed', () => {
     fc.assert(
       fc.property(anyCluster, (view) => {
-        const { text, support } = headlineOf(view);
-        expect(`${text} ${support}`).not.toMatch(/!|undefined|NaN|S0\b|-\d/);
+        const { text, support: detail } = headlineOf(view);
+        expect(`${text} ${detail}`).not.toMatch(/!|undefined|NaN|S0\b|-\d/);
         expect(text).not.toMatch(/\.$/);
-        expect(support).toMatch(/\.$/);
+        expect(detail).toMatch(/\.$/);
       }),
       { numRuns: cases(2000) },
     );
@@ -504,8 +539,8 @@ describe('in any state', () => {
         const { text } = headlineOf(view);
         const servers = view.servers.slice(1);
         const quorum = Math.floor(view.size / 2) + 1;
-        const named = servers.find(({ id }) => text.match(/S\d/)?.[0] === `S${id}`);
-        const reaches = (a: number) =>
+        const namedServer = servers.find(({ id }) => text.match(/S\d/)?.[0] === `S${id}`);
+        const reachableCount = (a: number) =>
           servers.filter(
             (b) =>
               b.status === 'up' &&
@@ -523,30 +558,32 @@ describe('in any state', () => {
             quorum + view.network.cuts.length,
           );
         } else if (/transferring leadership/.test(text)) {
-          expect(text).toBe(`S${named!.id} is transferring leadership to S${named!.transferee}`);
-          expect(named).toMatchObject({ role: 'leader', status: 'up' });
+          expect(text).toBe(`S${namedServer!.id} is transferring leadership to S${namedServer!.transferee}`);
+          expect(namedServer).toMatchObject({ role: 'leader', status: 'up' });
         } else if (/sending a snapshot/.test(text)) {
-          const behind = named!.sending!.filter(({ to, last }) => servers[to - 1]!.lastIndex < last);
-          expect(behind.length).toBeGreaterThan(0);
-          expect(text).toContain(`a snapshot to S${behind[0]!.to},`);
+          const pendingSnapshots = namedServer!.sending!.filter(({ to, last }) => servers[to - 1]!.lastIndex < last);
+          expect(pendingSnapshots.length).toBeGreaterThan(0);
+          expect(text).toContain(`a snapshot to S${pendingSnapshots[0]!.to},`);
         } else if (/the leader of term/.test(text)) {
-          expect(named).toMatchObject({ role: 'leader', currentTerm: Number(/term (\d+)/.exec(text)![1]) });
-          expect(named!.status).toBe(text.endsWith('paused') ? 'paused' : 'up');
+          expect(namedServer).toMatchObject({ role: 'leader', currentTerm: Number(/term (\d+)/.exec(text)![1]) });
+          expect(namedServer!.status).toBe(text.endsWith('paused') ? 'paused' : 'up');
           if (text.endsWith('can’t commit new entries')) {
-            const newer = servers.filter((s) => s.status === 'up' && s.currentTerm > named!.currentTerm).length;
-            expect(reaches(named!.id) - newer).toBeLessThan(quorum);
+            const higherTermCount = servers.filter(
+              (s) => s.status === 'up' && s.currentTerm > namedServer!.currentTerm,
+            ).length;
+            expect(reachableCount(namedServer!.id) - higherTermCount).toBeLessThan(quorum);
           }
         } else if (/needs|is requesting votes/.test(text)) {
-          expect(named).toMatchObject({ role: 'candidate', status: 'up' });
+          expect(namedServer).toMatchObject({ role: 'candidate', status: 'up' });
         } else if (/are requesting votes/.test(text)) {
           expect(servers.filter((s) => s.role === 'candidate' && s.status === 'up').length).toBeGreaterThan(1);
         } else if (text.startsWith('No majority')) {
-          expect(servers.filter(({ id, status }) => status === 'up' && reaches(id) >= quorum)).toEqual([]);
+          expect(servers.filter(({ id, status }) => status === 'up' && reachableCount(id) >= quorum)).toEqual([]);
         } else if (text.startsWith('Split vote')) {
           const term = Number(/term (\d+)/.exec(text)![1]);
-          const mayHave = (id: number) =>
+          const possibleVotes = (id: number) =>
             servers.filter((s) => s.currentTerm < term || s.votedFor === 0 || s.votedFor === id).length;
-          expect(servers.every(({ id }) => mayHave(id) < quorum)).toBe(true);
+          expect(servers.every(({ id }) => possibleVotes(id) < quorum)).toBe(true);
         } else if (/^Waiting|has no leader$/.test(text)) {
           expect(servers.some(({ status }) => status === 'up')).toBe(true);
           expect(servers.filter(({ status, role }) => status === 'up' && role !== 'follower')).toEqual([]);

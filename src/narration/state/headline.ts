@@ -39,15 +39,15 @@ export function headlineOf(view: ClusterView, strings: StateMessages = STATE_TEX
   const stateHeadline =
     violationHeadline(view, overview, strings) ??
     notLinearizableHeadline(view, overview) ??
-    noMajority(view, overview, strings) ??
-    election(view, overview, strings) ??
-    leading(view, overview, strings) ??
-    preVoting(view, overview, strings) ??
-    waiting(view, overview, strings);
+    noMajorityHeadline(view, overview, strings) ??
+    electionHeadline(view, overview, strings) ??
+    leaderHeadline(view, overview, strings) ??
+    preVoteHeadline(view, overview, strings) ??
+    waitingHeadline(view, overview, strings);
   // The user chooses the next event only at the end of the recorded run. Earlier states get the normal headline.
   const isUsersTurn = view.manual === true && (view.behind ?? 0) === 0 && !stateHeadline.broken;
-  const shown = isUsersTurn ? yourMove(view, overview, stateHeadline, strings) : stateHeadline;
-  return { ...shown, support: withPosition(view, shown.support, strings) };
+  const result = isUsersTurn ? yourMove(view, overview, stateHeadline, strings) : stateHeadline;
+  return { ...result, support: withPosition(view, result.support, strings) };
 }
 
 /** Under the manual clock, the headline asks the user to choose, and the supporting line describes the state. */
@@ -72,21 +72,22 @@ function leaderNeeds(view: ClusterView, overview: Overview, leader: ServerView, 
   const progress = progressOfLeader(view, leader);
   return progress.needs === 'copies'
     ? strings.needsReplicas(leader.id, leader.currentTerm, progress.next, view.size)
-    : replication(view, overview, leader, strings);
+    : replicationText(view, overview, leader, strings);
 }
 
 /** Adds the branch that is shown and, when looking at the past, how far the run is recorded. */
-function withPosition({ branch, behind = 0, clock }: ClusterView, support: string, strings: StateMessages): string {
-  const placed = branch === undefined ? support : `${strings.branch(branch.number, branch.of)} ${support}`;
-  return behind > 0 ? `${placed} ${strings.recordedUpTo(clock + behind)}` : placed;
+function withPosition(view: ClusterView, detail: string, strings: StateMessages): string {
+  const { branch, behind: timeBehind = 0, clock } = view;
+  const prefixed = branch === undefined ? detail : `${strings.branch(branch.number, branch.of)} ${detail}`;
+  return timeBehind > 0 ? `${prefixed} ${strings.recordedUpTo(clock + timeBehind)}` : prefixed;
 }
 
 interface Overview {
   /** Whether each server votes once per term and votes count only in their own term, so that a rejection is final. */
   readonly votesAreFinal: boolean;
-  readonly all: readonly ServerView[];
-  readonly up: readonly ServerView[];
-  readonly highest: Term;
+  readonly allServers: readonly ServerView[];
+  readonly upServers: readonly ServerView[];
+  readonly highestTerm: Term;
   /** The running leaders and candidates, highest term first. */
   readonly leaders: readonly ServerView[];
   readonly candidates: readonly ServerView[];
@@ -94,10 +95,10 @@ interface Overview {
   readonly preCandidates: readonly ServerView[];
   /** Counts the voters that a server can exchange messages with, including itself. */
   readonly reach: (server: ServerView) => QuorumStatus;
-  readonly isHeard: (server: ServerView) => boolean;
+  readonly reachesQuorum: (server: ServerView) => boolean;
   /** Whether the candidate can still win, counting votes that are in flight despite cut links and crashes. */
   readonly mayStillWin: (candidate: ServerView) => boolean;
-  readonly answersOnTheWay: (to: ServerId) => boolean;
+  readonly hasRepliesInFlight: (to: ServerId) => boolean;
 }
 
 function overviewOf(view: ClusterView): Overview {
@@ -108,16 +109,16 @@ function overviewOf(view: ClusterView): Overview {
   const reach = ({ id }: ServerView) => quorumStatusForServer(view, id, serverReachability(view, id).responding);
   return {
     votesAreFinal: !isRuleOff(view, 'votesTwice', 'forgetsVote', 'forgetsTerm', 'countsLateVotes'),
-    all,
-    up,
-    highest: Math.max(0, ...all.map(({ currentTerm }) => currentTerm)),
+    allServers: all,
+    upServers: up,
+    highestTerm: Math.max(0, ...all.map(({ currentTerm }) => currentTerm)),
     leaders: byTerm('leader'),
     candidates: byTerm('candidate'),
     preCandidates: byTerm('preCandidate'),
     reach,
-    isHeard: (server) => hasQuorum(reach(server)),
+    reachesQuorum: (server) => hasQuorum(reach(server)),
     mayStillWin: (candidate) => mayStillWin(view, candidate),
-    answersOnTheWay: (to) =>
+    hasRepliesInFlight: (to) =>
       view.messages.some((m) => m.to === to && (m.kind === 'voteGranted' || m.kind === 'voteRefused')),
   };
 }
@@ -126,110 +127,106 @@ function overviewOf(view: ClusterView): Overview {
 function mayStillWin(view: ClusterView, { id, currentTerm, votes }: ServerView): boolean {
   // Assume that it can win if some messages are not listed, if votes from other terms count, or if a server has just
   // resumed and is about to process its queued messages.
-  const resumes = serversOf(view).some(({ status, since }) => status === 'up' && since === view.clock);
-  if (view.messagesLeftOut > 0 || resumes || isRuleOff(view, 'countsLateVotes')) return true;
+  const hasResumed = serversOf(view).some(({ status, since }) => status === 'up' && since === view.clock);
+  if (view.messagesLeftOut > 0 || hasResumed || isRuleOff(view, 'countsLateVotes')) return true;
   const isInFlight = (kind: MessageKind, from: ServerId, to: ServerId) =>
     view.messages.some((m) => m.kind === kind && m.from === from && m.to === to && m.term === currentTerm);
   const canGrantVote = (voter: ServerView) => {
     const votedFor = voter.currentTerm === currentTerm ? voter.votedFor : 0;
     const mayVote = votedFor === 0 || isRuleOff(view, 'votesTwice');
-    const hears = !isCut(view, id, voter.id) || isInFlight('voteRequest', id, voter.id);
-    return voter.status === 'up' && !isCut(view, voter.id, id) && (votedFor === id || (mayVote && hears));
+    const getsRequest = !isCut(view, id, voter.id) || isInFlight('voteRequest', id, voter.id);
+    return voter.status === 'up' && !isCut(view, voter.id, id) && (votedFor === id || (mayVote && getsRequest));
   };
-  const possible = serversOf(view).filter(
+  const possibleVoters = serversOf(view).filter(
     (voter) => votes[voter.id] === 1 || isInFlight('voteGranted', voter.id, id) || canGrantVote(voter),
   );
-  return hasQuorum(quorumStatusForServer(view, id, idsOf(possible)));
+  return hasQuorum(quorumStatusForServer(view, id, idsOf(possibleVoters)));
 }
 
-const headline = (term: Term, text: RichText, support: RichText): Headline => ({
+const headline = (term: Term, text: RichText, detail: RichText): Headline => ({
   term,
   text: plainText(text),
-  support: plainText(support),
+  support: plainText(detail),
   broken: false,
 });
 
 function violationHeadline(
   { violations }: ClusterView,
-  { highest }: Overview,
+  { highestTerm: highest }: Overview,
   strings: StateMessages,
 ): Headline | undefined {
-  const first = mainViolation(violations);
-  if (first === undefined) return undefined;
-  const name = isEarlyCheck(first.check) ? checkOf(first.check).label : undefined;
+  const violation = mainViolation(violations);
+  if (violation === undefined) return undefined;
+  const name = isEarlyCheck(violation.check) ? checkOf(violation.check).label : undefined;
   return {
-    term: first.check === 'electionSafety' ? first.term : highest,
-    text: plainText(strings.violationTitle(strings.violation(first), name)),
-    support: violationSentence(first),
+    term: violation.check === 'electionSafety' ? violation.term : highest,
+    text: plainText(strings.violationTitle(strings.violation(violation), name)),
+    support: violationSentence(violation),
     broken: true,
   };
 }
 
-function notLinearizableHeadline({ verdict }: ClusterView, { highest }: Overview): Headline | undefined {
+function notLinearizableHeadline({ verdict }: ClusterView, { highestTerm: highest }: Overview): Headline | undefined {
   if (verdict?.kind !== 'notLinearizable') return undefined;
   const { conflict } = verdict;
   return { term: highest, text: conflictHeadline(conflict), support: conflictDetail(conflict), broken: true };
 }
 
 /** The headline for when too few servers are up or can reach each other, and no vote in flight can change that. */
-function noMajority(view: ClusterView, overview: Overview, strings: StateMessages): Headline | undefined {
-  const { up, highest, leaders, candidates } = overview;
-  if (candidates.some(overview.mayStillWin) || up.some(overview.isHeard)) return undefined;
-  const running = quorumStatusForCluster(view, idsOf(up));
-  const text = hasQuorum(running) ? strings.tooFewConnected : strings.tooFewUp(running, view.size);
+function noMajorityHeadline(view: ClusterView, overview: Overview, strings: StateMessages): Headline | undefined {
+  const { upServers: up, highestTerm: highest, leaders, candidates } = overview;
+  if (candidates.some(overview.mayStillWin) || up.some(overview.reachesQuorum)) return undefined;
+  const upStatus = quorumStatusForCluster(view, idsOf(up));
+  const text = hasQuorum(upStatus) ? strings.tooFewConnected : strings.tooFewUp(upStatus, view.size);
   const [leader] = leaders;
-  const support =
+  const detail =
     leader === undefined ? strings.noServerCanWin : strings.noServerCanWinWithLeader(leader.id, leader.currentTerm);
   // The headline is about no particular server, so show the highest term among the running servers.
-  const newest = Math.max(0, ...up.map(({ currentTerm }) => currentTerm));
-  return headline(up.length === 0 ? highest : newest, text, support);
+  const newestTerm = Math.max(0, ...up.map(({ currentTerm }) => currentTerm));
+  return headline(up.length === 0 ? highest : newestTerm, text, detail);
 }
 
 /** The headline for a candidate whose term is higher than that of any running leader. */
-function election(view: ClusterView, overview: Overview, strings: StateMessages): Headline | undefined {
+function electionHeadline(view: ClusterView, overview: Overview, strings: StateMessages): Headline | undefined {
   const { candidates, leaders } = overview;
   const term = candidates[0]?.currentTerm ?? 0;
-  const running = candidates.filter(({ currentTerm }) => currentTerm === term);
-  const viable = running.filter((server) => overview.isHeard(server) || overview.mayStillWin(server));
+  const contenders = candidates.filter(({ currentTerm }) => currentTerm === term);
+  const viableRivals = contenders.filter((server) => overview.reachesQuorum(server) || overview.mayStillWin(server));
   const [leader] = leaders;
-  if (running.length === 0 || (leader !== undefined && leader.currentTerm >= term)) return undefined;
+  if (contenders.length === 0 || (leader !== undefined && leader.currentTerm >= term)) return undefined;
   // A leader with a majority matters more than a candidate that can't reach one.
-  if (viable.length === 0 && leader !== undefined && overview.isHeard(leader)) return undefined;
+  if (viableRivals.length === 0 && leader !== undefined && overview.reachesQuorum(leader)) return undefined;
 
   if (isSplit(view, overview, term))
-    return headline(term, strings.split(term), strings.votesEach(running.map((server) => tally(view, server))));
-  const [first, ...others] = viable.length > 0 ? viable : running;
-  const support = otherLeader(view, first!, leader, strings);
-  if (others.length > 0)
+    return headline(term, strings.split(term), strings.votesEach(contenders.map((server) => tally(view, server))));
+  const rivals = viableRivals.length > 0 ? viableRivals : contenders;
+  const candidate = rivals[0]!;
+  const detail = oldLeaderText(view, candidate, leader, strings);
+  if (rivals.length > 1)
     return headline(
       term,
-      strings.rivals(
-        [first!, ...others].map(({ id }) => id),
-        [first!, ...others].every(hasRequestedVotes),
-      ),
-      support ?? strings.votesEach(running.map((server) => tally(view, server))),
+      strings.rivals(idsOf(rivals), rivals.every(hasRequestedVotes)),
+      detail ?? strings.votesEach(contenders.map((server) => tally(view, server))),
     );
-  const candidateText = hasRequestedVotes(first!)
-    ? strings.requestingVotes(first!.id)
-    : strings.startingElection(first!.id);
-  if (viable.length === 0) return headline(term, candidateText, explainNoMajority(view, overview, first!, strings));
-  const votes = quorumStatusForServer(view, first!.id, votersFor(first!));
-  const voters = allVotersIn(configurationKnownTo(view, first!.id).configuration);
-  const rejecters = voters.filter((id) => first!.votes[id] === 2);
-  const left = quorumStatusForServer(
-    view,
-    first!.id,
-    voters.filter((id) => !rejecters.includes(id)),
-  );
-  if (overview.votesAreFinal && !hasQuorum(left))
+  const candidateText = hasRequestedVotes(candidate)
+    ? strings.requestingVotes(candidate.id)
+    : strings.startingElection(candidate.id);
+  if (viableRivals.length === 0)
+    return headline(term, candidateText, explainNoMajority(view, overview, candidate, strings));
+  const votes = quorumStatusForServer(view, candidate.id, votersFor(candidate));
+  const voters = allVotersIn(configurationKnownTo(view, candidate.id).configuration);
+  const rejecters = voters.filter((id) => candidate.votes[id] === 2);
+  const remainingVoters = voters.filter((id) => !rejecters.includes(id));
+  if (overview.votesAreFinal && !hasQuorum(quorumStatusForServer(view, candidate.id, remainingVoters)))
     return headline(
       term,
-      strings.cannotWin(first!.id, term),
-      strings.rejections(first!.id, rejecters.length, voters.length, view.size),
+      strings.cannotWin(candidate.id, term),
+      strings.rejections(candidate.id, rejecters.length, voters.length, view.size),
     );
-  const answered = first!.votes.filter((vote) => vote !== 0).length > 1 || overview.answersOnTheWay(first!.id);
-  const text = answered ? strings.needsMoreVotes(first!.id, votes) : candidateText;
-  return headline(term, text, support ?? strings.votesSoFar(first!.id, votes, voters.includes(first!.id)));
+  const hasReplies =
+    candidate.votes.filter((vote) => vote !== 0).length > 1 || overview.hasRepliesInFlight(candidate.id);
+  const text = hasReplies ? strings.needsMoreVotes(candidate.id, votes) : candidateText;
+  return headline(term, text, detail ?? strings.votesSoFar(candidate.id, votes, voters.includes(candidate.id)));
 }
 
 /** Whether a candidate has sent RequestVote. It does so when its own vote is on disk and starts to count (PS-1). */
@@ -245,7 +242,11 @@ function tally(view: ClusterView, server: ServerView) {
  * returns false if a server is in a higher term (its vote is unknown), if a log has an entry from this term (the term
  * had a leader), or if servers use different configurations (a candidate may gain other voters).
  */
-function isSplit(view: ClusterView, { all, highest, candidates, votesAreFinal }: Overview, term: Term): boolean {
+function isSplit(
+  view: ClusterView,
+  { allServers: all, highestTerm: highest, candidates, votesAreFinal }: Overview,
+  term: Term,
+): boolean {
   if (new Set(view.members?.configurationByServer.slice(1)).size > 1) return false;
   if (term !== highest || !votesAreFinal || all.some(({ lastTerm }) => lastTerm === term)) return false;
   const mayVote = (id: ServerId) =>
@@ -258,35 +259,36 @@ function isSplit(view: ClusterView, { all, highest, candidates, votesAreFinal }:
 /**
  * Explains why a server has no majority: either its messages reach too few servers, or their replies can't get back.
  */
-function explainNoMajority(view: ClusterView, { all }: Overview, server: ServerView, strings: StateMessages): RichText {
+function explainNoMajority(
+  view: ClusterView,
+  { allServers: all }: Overview,
+  server: ServerView,
+  strings: StateMessages,
+): RichText {
   const { reached: reachable, responding } = serverReachability(view, server.id);
   const reached = quorumStatusForServer(view, server.id, reachable);
   if (!hasQuorum(reached)) return strings.reaches(server.id, reached, view.size);
   const { id, currentTerm, role, votes } = server;
   const unheardServers = all.filter((other) => reachable.includes(other.id) && !responding.includes(other.id));
-  const voted = unheardServers.every((other) => {
-    return other.votedFor === id && other.currentTerm === currentTerm && votes[other.id] !== 1;
-  });
-  return strings.repliesBlocked(
-    id,
-    unheardServers.map((other) => other.id),
-    role === 'candidate' && voted,
+  const haveVoted = unheardServers.every(
+    (other) => other.votedFor === id && other.currentTerm === currentTerm && votes[other.id] !== 1,
   );
+  return strings.repliesBlocked(id, idsOf(unheardServers), role === 'candidate' && haveVoted);
 }
 
-function otherLeader(view: ClusterView, first: ServerView, leader: ServerView | undefined, strings: StateMessages) {
+function oldLeaderText(view: ClusterView, rival: ServerView, leader: ServerView | undefined, strings: StateMessages) {
   if (leader === undefined) return undefined;
-  if (leader.transferee === first.id) return strings.transferNote(leader.id, first.id);
-  const apart = sideOf(view, leader.id) !== sideOf(view, first.id);
+  if (leader.transferee === rival.id) return strings.transferNote(leader.id, rival.id);
+  const isApart = sideOf(view, leader.id) !== sideOf(view, rival.id);
   const { id, currentTerm, reads, lease } = leader;
   if (reads !== undefined) return strings.oldLeaderWithReads(id, currentTerm, reads);
   if (lease !== undefined && lease.ends > view.clock) return strings.oldLeaderWithLease(id, currentTerm);
-  return apart
+  return isApart
     ? strings.oldLeaderAcrossPartition(id, currentTerm, view.network.sides.length)
     : strings.oldLeader(id, currentTerm, !isRuleOff(view, 'ignoresTermOfReplies'));
 }
 
-function leading(view: ClusterView, overview: Overview, strings: StateMessages): Headline | undefined {
+function leaderHeadline(view: ClusterView, overview: Overview, strings: StateMessages): Headline | undefined {
   const { leaders, candidates, preCandidates } = overview;
   const leader = leaderOf(view);
   if (leader === undefined) return undefined;
@@ -303,19 +305,19 @@ function leading(view: ClusterView, overview: Overview, strings: StateMessages):
       ? (membershipActivityOf(view, leader, strings) ?? leaderActivityOf(view, leader, strings))
       : undefined;
   if (activity !== undefined) return headline(currentTerm, activity.text, activity.support);
-  const isolated = [...candidates, ...preCandidates].find(
-    (server) => (server.role === 'preCandidate' || server.currentTerm > currentTerm) && !overview.isHeard(server),
+  const isolatedRival = [...candidates, ...preCandidates].find(
+    (server) => (server.role === 'preCandidate' || server.currentTerm > currentTerm) && !overview.reachesQuorum(server),
   );
-  const support =
-    (rival && otherLeader(view, leader, rival, strings)) ??
-    (isolated && strings.isolatedCandidate(isolated.id, isolated.role === 'preCandidate')) ??
+  const detail =
+    (rival && oldLeaderText(view, leader, rival, strings)) ??
+    (isolatedRival && strings.isolatedCandidate(isolatedRival.id, isolatedRival.role === 'preCandidate')) ??
     waitingReads(overview, strings) ??
-    replication(view, overview, leader, strings);
-  return headline(currentTerm, strings.isLeaderOf(id, currentTerm), support);
+    replicationText(view, overview, leader, strings);
+  return headline(currentTerm, strings.isLeaderOf(id, currentTerm), detail);
 }
 
 /** Describes pending reads. The leader's come first, because a follower's read depends on the leader. */
-function waitingReads({ leaders, up }: Overview, strings: StateMessages): RichText | undefined {
+function waitingReads({ leaders, upServers: up }: Overview, strings: StateMessages): RichText | undefined {
   const server = [...leaders, ...up].find(({ reads }) => reads !== undefined);
   return server?.reads && strings.readsWait(server.id, server.reads);
 }
@@ -327,44 +329,46 @@ function explainStuckLeader(
   leader: ServerView,
   strings: StateMessages,
 ): RichText {
-  const blocked = rivalsBlockedBy(view, leader);
-  if (blocked !== undefined) return strings.rivalsBlocked(blocked.sticky, leader.id, blocked.rivals);
-  const why =
+  const blockage = rivalsBlockedBy(view, leader);
+  if (blockage !== undefined) return strings.rivalsBlocked(blockage.sticky, leader.id, blockage.rivals);
+  const reason =
     whyLeaderIsIsolated(view, leader) === 'overtaken'
       ? strings.higherTerms(leader.id)
       : explainNoMajority(view, overview, leader, strings);
-  const checks = view.network.options?.checkQuorum === true && !isRuleOff(view, 'leadsUnheard');
-  if (checks) return say`${why} ${strings.stepsDownSoon(leader.id)}`;
-  return leader.reads ? say`${why} ${strings.readsWait(leader.id, leader.reads)}` : why;
+  const checksQuorum = view.network.options?.checkQuorum === true && !isRuleOff(view, 'leadsUnheard');
+  if (checksQuorum) return say`${reason} ${strings.stepsDownSoon(leader.id)}`;
+  return leader.reads ? say`${reason} ${strings.readsWait(leader.id, leader.reads)}` : reason;
 }
 
 /** The headline for when there is no leader and servers are still requesting pre-votes (PV-1). */
-function preVoting(view: ClusterView, { preCandidates }: Overview, strings: StateMessages): Headline | undefined {
-  const [first] = preCandidates;
-  if (first === undefined) return undefined;
+function preVoteHeadline(view: ClusterView, { preCandidates }: Overview, strings: StateMessages): Headline | undefined {
+  const [preCandidate] = preCandidates;
+  if (preCandidate === undefined) return undefined;
   const ids = [...idsOf(preCandidates)].sort((a, b) => a - b);
-  const votes = quorumStatusForServer(view, first.id, votersFor(first));
-  const support =
-    ids.length === 1 ? strings.preVotesSoFar(first.id, votes, first.currentTerm + 1) : strings.preVotesNeeded(votes);
-  return headline(first.currentTerm, strings.requestingPreVotes(ids), support);
+  const votes = quorumStatusForServer(view, preCandidate.id, votersFor(preCandidate));
+  const detail =
+    ids.length === 1
+      ? strings.preVotesSoFar(preCandidate.id, votes, preCandidate.currentTerm + 1)
+      : strings.preVotesNeeded(votes);
+  return headline(preCandidate.currentTerm, strings.requestingPreVotes(ids), detail);
 }
 
 /** Says how far the leader's log is replicated, and what the leader needs to commit more. */
-function replication(view: ClusterView, overview: Overview, leader: ServerView, strings: StateMessages): RichText {
+function replicationText(view: ClusterView, overview: Overview, leader: ServerView, strings: StateMessages): RichText {
   const { size } = view;
   const { id, lastIndex, commitIndex } = leader;
-  if (overview.all.every((server) => server.lastIndex === 0)) return strings.noEntries;
+  if (overview.allServers.every((server) => server.lastIndex === 0)) return strings.noEntries;
   const progress = progressOfLeader(view, leader);
   switch (progress.needs) {
     case 'nothing':
-      return followers(view, leader, strings);
+      return followersText(view, leader, strings);
     case 'unknown':
       return strings.uncommitted(lastIndex - commitIndex);
     case 'ownEntry':
       return strings.needsOwnEntry(id, progress.inherited, size);
     case 'copies': {
-      const { next, inherited } = progress;
-      return inherited === null ? strings.copies(next, size) : strings.waitsFor(id, inherited, size, next);
+      const { next: nextEntry, inherited } = progress;
+      return inherited === null ? strings.copies(nextEntry, size) : strings.waitsFor(id, inherited, size, nextEntry);
     }
     case 'answers':
       return strings.awaitingAcknowledgments(progress.next, size, id);
@@ -372,28 +376,33 @@ function replication(view: ClusterView, overview: Overview, leader: ServerView, 
 }
 
 /** Says which followers don't have the leader's whole log yet. */
-function followers(view: ClusterView, leader: ServerView, strings: StateMessages): RichText {
+function followersText(view: ClusterView, leader: ServerView, strings: StateMessages): RichText {
   const { id, lastIndex, lastTerm } = leader;
   // The leader sends nothing to servers that are not members.
   const members = membersIn(configurationKnownTo(view, id).configuration);
   const all = serversOf(view).filter((server) => members.includes(server.id));
-  const different = all.filter((server) => server.lastIndex !== lastIndex || server.lastTerm !== lastTerm);
-  if (different.length > 0)
-    return different.every((server) => isBehind(view, leader, server))
-      ? strings.behind(different.map((server) => ({ id: server.id, missing: lastIndex - server.lastIndex })))
-      : strings.differ(idsOf(different), id);
-  const writing = all.filter(({ durable }) => durable.sameTo < lastIndex);
-  if (writing.length > 0) return strings.writing(idsOf(writing));
+  const mismatched = all.filter((server) => server.lastIndex !== lastIndex || server.lastTerm !== lastTerm);
+  if (mismatched.length > 0)
+    return mismatched.every((server) => isBehind(view, leader, server))
+      ? strings.behind(mismatched.map((server) => ({ id: server.id, missing: lastIndex - server.lastIndex })))
+      : strings.differ(idsOf(mismatched), id);
+  const stillWriting = all.filter(({ durable }) => durable.sameTo < lastIndex);
+  if (stillWriting.length > 0) return strings.writing(idsOf(stillWriting));
   return all.length === view.size ? strings.allServersStored : strings.membersStored;
 }
 const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.map(({ id }) => id);
 
-function waiting({ network }: ClusterView, { all, highest }: Overview, strings: StateMessages): Headline {
-  const next = strings.firstTimer(network.options?.preVote === true);
-  const [paused] = all
+function waitingHeadline(
+  { network }: ClusterView,
+  { allServers: all, highestTerm: highest }: Overview,
+  strings: StateMessages,
+): Headline {
+  const timerNote = strings.firstTimer(network.options?.preVote === true);
+  const [pausedLeader] = all
     .filter((server) => server.status === 'paused' && server.role === 'leader')
     .sort((a, b) => b.currentTerm - a.currentTerm);
-  if (paused !== undefined)
-    return headline(paused.currentTerm, strings.leaderPaused(paused.id, paused.currentTerm, paused.stalled), next);
-  return headline(highest, highest === 0 ? strings.waiting : strings.noLeader, next);
+  if (pausedLeader === undefined)
+    return headline(highest, highest === 0 ? strings.waiting : strings.noLeader, timerNote);
+  const { id, currentTerm, stalled } = pausedLeader;
+  return headline(currentTerm, strings.leaderPaused(id, currentTerm, stalled), timerNote);
 }

@@ -4,7 +4,7 @@ import { NO_EVENT } from '../../sim/state/types.ts';
 import { believedText, lastHeardText } from './knowledge.ts';
 import { plainText } from '../core/parts.ts';
 
-const heard: LastHeard = { server: 1, event: 7, at: 1_276_000, term: 3, role: 'leader', lastIndex: 5 };
+const lastMessage: LastHeard = { server: 1, event: 7, at: 1_276_000, term: 3, role: 'leader', lastIndex: 5 };
 const now = 1_288_000;
 
 test.each<[Partial<LastHeard>, string, string]>([
@@ -36,7 +36,7 @@ test.each<[Partial<LastHeard>, string, string]>([
     'in term 3',
   ],
   [{ event: NO_EVENT }, 'No message has arrived from S1.', 'no messages received'],
-])('describes the last message received from a server: %j', (changes, sentence, short) => {
-  expect(plainText(lastHeardText({ ...heard, ...changes }, now))).toBe(sentence);
-  expect(plainText(believedText({ ...heard, ...changes }))).toBe(short);
+])('describes the last message received from a server: %j', (changes, sentence, label) => {
+  expect(plainText(lastHeardText({ ...lastMessage, ...changes }, now))).toBe(sentence);
+  expect(plainText(believedText({ ...lastMessage, ...changes }))).toBe(label);
 });

@@ -5,9 +5,9 @@ import { formatSpan } from '../core/numbers.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
 
 export const KNOWLEDGE_TEXT = {
-  nothing: (from: number): RichText => say`No message has arrived from ${S(from)}.`,
-  heard: (from: number, ago: Micros, role: RichText, log: RichText): RichText =>
-    say`The last message from ${S(from)} arrived ${ago === 0 ? 'just now' : say`${formatSpan(ago)} ago`} (${role}${log}).`,
+  nothing: (sender: number): RichText => say`No message has arrived from ${S(sender)}.`,
+  heard: (sender: number, elapsed: Micros, role: RichText, log: RichText): RichText =>
+    say`The last message from ${S(sender)} arrived ${elapsed === 0 ? 'just now' : say`${formatSpan(elapsed)} ago`} (${role}${log}).`,
   never: say`no messages received`,
   logTo: (index: number): RichText => say`, last log index ${index}`,
   /**

@@ -20,9 +20,11 @@ export const leaderActivityOf = (
   leader: ServerView,
   strings: StateMessages,
 ): LeaderActivity | undefined =>
-  transfer(view, leader, strings) ?? snapshot(view, leader, strings) ?? rivalry(view, leader, strings);
+  transferActivity(view, leader, strings) ??
+  snapshotActivity(view, leader, strings) ??
+  preVoteActivity(view, leader, strings);
 
-function transfer(view: ClusterView, { id, lastIndex, transferee = 0 }: ServerView, strings: StateMessages) {
+function transferActivity(view: ClusterView, { id, lastIndex, transferee = 0 }: ServerView, strings: StateMessages) {
   const target = view.servers[transferee];
   if (transferee === 0 || target === undefined) return undefined;
   return {
@@ -31,26 +33,27 @@ function transfer(view: ClusterView, { id, lastIndex, transferee = 0 }: ServerVi
   };
 }
 
-function snapshot(
+function snapshotActivity(
   view: ClusterView,
-  { id, lastIndex, snapshotIndex = 0, sending = [] }: ServerView,
+  { id, lastIndex, snapshotIndex = 0, sending: snapshotTransfers = [] }: ServerView,
   strings: StateMessages,
 ) {
-  const reachable = serverReachability(view, id).responding;
-  const behind = sending.filter(
-    ({ to, last }) => reachable.includes(to) && (view.servers[to]?.lastIndex ?? last) < last,
+  const reachableServers = serverReachability(view, id).responding;
+  const pendingTransfers = snapshotTransfers.filter(
+    ({ to, last: lastIncludedIndex }) =>
+      reachableServers.includes(to) && (view.servers[to]?.lastIndex ?? lastIncludedIndex) < lastIncludedIndex,
   );
-  const [first] = behind;
-  if (first === undefined) return undefined;
-  const ids = behind.map(({ to }) => to).sort((a, b) => a - b);
+  const [firstTransfer] = pendingTransfers;
+  if (firstTransfer === undefined) return undefined;
+  const ids = pendingTransfers.map(({ to }) => to).sort((a, b) => a - b);
   return {
     text: strings.sendsSnapshot(id, ids),
-    support: strings.snapshotCovers(first.last, snapshotIndex + 1, lastIndex),
+    support: strings.snapshotCovers(firstTransfer.last, snapshotIndex + 1, lastIndex),
   };
 }
 
 /** Ignores a pre-candidate in a higher term, because the leader steps down as soon as it sees that term (TM-1). */
-function rivalry(view: ClusterView, { id, currentTerm }: ServerView, strings: StateMessages) {
+function preVoteActivity(view: ClusterView, { id, currentTerm }: ServerView, strings: StateMessages) {
   const rival = rivalsOf(view).find((server) => {
     return server.role === 'preCandidate' && server.currentTerm <= currentTerm && isBlocked(view, server);
   });
@@ -71,7 +74,7 @@ const rivalsOf = (view: ClusterView): readonly ServerView[] =>
  * being elected. Returns undefined if no rival is blocked.
  */
 export function rivalsBlockedBy(view: ClusterView, { id, currentTerm }: ServerView) {
-  const sticky = serversOf(view).filter((server) => {
+  const stickyFollowers = serversOf(view).filter((server) => {
     return (
       server.status === 'up' &&
       server.hearsLeader === true &&
@@ -80,7 +83,9 @@ export function rivalsBlockedBy(view: ClusterView, { id, currentTerm }: ServerVi
     );
   });
   const rivals = rivalsOf(view).filter((rival) => isBlocked(view, rival));
-  return sticky.length === 0 || rivals.length === 0 ? undefined : { sticky: idsOf(sticky), rivals: idsOf(rivals) };
+  return stickyFollowers.length === 0 || rivals.length === 0
+    ? undefined
+    : { sticky: idsOf(stickyFollowers), rivals: idsOf(rivals) };
 }
 const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.map(({ id }) => id);
 
@@ -90,9 +95,9 @@ const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.m
  */
 function isBlocked(view: ClusterView, rival: ServerView): boolean {
   if (rival.role !== 'preCandidate' && view.network.options?.stickiness !== true) return false;
-  const reachable = serverReachability(view, rival.id).responding;
+  const reachableServers = serverReachability(view, rival.id).responding;
   const possibleVoters = serversOf(view).filter(({ id, role, hearsLeader = false }) => {
-    return rival.votes[id] === 1 || (reachable.includes(id) && role !== 'leader' && !hearsLeader);
+    return rival.votes[id] === 1 || (reachableServers.includes(id) && role !== 'leader' && !hearsLeader);
   });
   return !hasQuorum(quorumStatusForServer(view, rival.id, idsOf(possibleVoters)));
 }

@@ -5,7 +5,7 @@ import { headlineOf } from './headline.ts';
 import { candidate, cluster, server } from '../testing/clusters.ts';
 import type { ClusterView, MembershipView } from './cluster-view.ts';
 
-const members = (voters: readonly ServerId[], changes: Partial<Configuration> = {}): Configuration => ({
+const configurationOf = (voters: readonly ServerId[], changes: Partial<Configuration> = {}): Configuration => ({
   voters,
   outgoing: [],
   learners: [],
@@ -29,14 +29,14 @@ const leader = (id: number, commitIndex = 0) =>
   server(id, { role: 'leader', currentTerm: 2, votedFor: id, commitIndex });
 const followers = (...ids: readonly number[]) => ids.map((id) => server(id, { currentTerm: 2 }));
 const headlineText = (view: ClusterView) => {
-  const { text, support } = headlineOf(view);
-  return `${text}. ${support}`;
+  const { text, support: detail } = headlineOf(view);
+  return `${text}. ${detail}`;
 };
 
 const JOINT_NOTE = 'During joint consensus, every decision needs a majority of C_old and a majority of C_new.';
 
-test('an entry needs two majorities, and the missing one is named', () => {
-  const configuration = members([3, 4, 5], { outgoing: [1, 2, 3] });
+test('in joint consensus, an entry needs two majorities, and the headline names the missing one', () => {
+  const configuration = configurationOf([3, 4, 5], { outgoing: [1, 2, 3] });
   const headlineFor = (...logs: readonly string[]) =>
     headlineText(
       cluster([leader(1, 1), ...followers(2, 3, 4, 5)], { members: sharedConfiguration(configuration, 5, 2), logs }),
@@ -52,7 +52,7 @@ test('an entry needs two majorities, and the missing one is named', () => {
 });
 
 test('learners and removed servers do not count toward a majority', () => {
-  const configuration = members([1, 2, 3], { learners: [4] });
+  const configuration = configurationOf([1, 2, 3], { learners: [4] });
   const servers = [leader(1), ...followers(2, 3, 4, 5)];
   const logs = ['2', '2', '', '2', '2'];
   expect(
@@ -70,23 +70,23 @@ test('learners and removed servers do not count toward a majority', () => {
 test('a removed leader remains leader until the change is committed', () => {
   const servers = [leader(1, 3), ...followers(2, 3, 4)];
   const logs = Array<string>(4).fill('2 2 2 2');
-  expect(headlineText(cluster(servers, { members: sharedConfiguration(members([2, 3, 4]), 4, 4), logs }))).toBe(
+  expect(headlineText(cluster(servers, { members: sharedConfiguration(configurationOf([2, 3, 4]), 4, 4), logs }))).toBe(
     'S1 is still the leader but is not in the new configuration. S1 will step down when its commitIndex reaches configuration entry 4.',
   );
-  const demoted = sharedConfiguration(members([2, 3, 4], { learners: [1] }), 4, 4);
-  expect(headlineText(cluster(servers, { members: demoted, logs }))).toMatch(
+  const demotedMembership = sharedConfiguration(configurationOf([2, 3, 4], { learners: [1] }), 4, 4);
+  expect(headlineText(cluster(servers, { members: demotedMembership, logs }))).toMatch(
     /^S1 is still the leader but is only a learner in the new configuration\./,
   );
 });
 
 test('names the servers that are catching up, and what a change is waiting for', () => {
-  const configuration = members([1, 2, 3]);
-  const wanted = [members([1, 2, 3, 4])];
+  const configuration = configurationOf([1, 2, 3]);
+  const targetConfigurations = [configurationOf([1, 2, 3, 4])];
   const headlineFor = (change: Partial<NonNullable<MembershipView['change']>>) => {
-    const pending = { leader: 1, wanted, catchUp: null, waitsFor: null, ...change };
+    const pendingChange = { leader: 1, wanted: targetConfigurations, catchUp: null, waitsFor: null, ...change };
     return headlineText(
       cluster([leader(1), ...followers(2, 3, 4)], {
-        members: sharedConfiguration(configuration, 4, 5, pending),
+        members: sharedConfiguration(configuration, 4, 5, pendingChange),
         logs: ['2', '2', '2'],
       }),
     );
@@ -102,7 +102,7 @@ test('names the servers that are catching up, and what a change is waiting for',
 
 test('a removed candidate cannot count its own vote', () => {
   const servers = [candidate(1, 3, [1, 1, 0]), ...followers(2, 3)];
-  expect(headlineText(cluster(servers, { members: sharedConfiguration(members([2, 3]), 3) }))).toBe(
+  expect(headlineText(cluster(servers, { members: sharedConfiguration(configurationOf([2, 3]), 3) }))).toBe(
     'Election: S1 needs 1 more vote. S1 has 1 of the 2 votes it needs. S1 is not a voter, so its own vote doesn’t count.',
   );
 });

@@ -12,10 +12,12 @@ export const membershipActivityOf = (
   leader: ServerView,
   strings: StateMessages,
 ): LeaderActivity | undefined =>
-  removal(view, leader, strings) ?? jointConsensus(view, leader, strings) ?? preparation(view, leader, strings);
+  selfRemovalActivity(view, leader, strings) ??
+  jointConsensusActivity(view, leader, strings) ??
+  pendingChangeActivity(view, leader, strings);
 
 /** Describes a leader that is removing itself. It remains the leader until the change is committed (MC-9). */
-function removal(
+function selfRemovalActivity(
   view: ClusterView,
   { id, commitIndex }: ServerView,
   strings: StateMessages,
@@ -29,20 +31,31 @@ function removal(
 }
 
 /** Says which of the two majorities of joint consensus the next entry still needs (JC-1). */
-function jointConsensus(view: ClusterView, leader: ServerView, strings: StateMessages): LeaderActivity | undefined {
+function jointConsensusActivity(
+  view: ClusterView,
+  leader: ServerView,
+  strings: StateMessages,
+): LeaderActivity | undefined {
   const { configuration } = configurationKnownTo(view, leader.id);
   const progress = progressOfLeader(view, leader);
   if (!isJoint(configuration) || progress.needs !== 'copies') return undefined;
   const { index } = progress.next;
-  const short = quorumRows(configuration, holdersAt(view, leader.id, index)).filter(
+  const rowsWithoutMajority = quorumRows(configuration, holdersAt(view, leader.id, index)).filter(
     (row) => row.agreed.length < row.needed,
   );
-  const group = short.length === 1 && short[0]!.group !== 'all' ? short[0]!.group : 'both';
+  const group =
+    rowsWithoutMajority.length === 1 && rowsWithoutMajority[0]!.group !== 'all'
+      ? rowsWithoutMajority[0]!.group
+      : 'both';
   return { text: strings.waitsForGroup(index, group), support: strings.jointConsensusNote };
 }
 
 /** Says what a requested change is waiting for before it can start. */
-function preparation({ members }: ClusterView, { id }: ServerView, strings: StateMessages): LeaderActivity | undefined {
+function pendingChangeActivity(
+  { members }: ClusterView,
+  { id }: ServerView,
+  strings: StateMessages,
+): LeaderActivity | undefined {
   const change = members?.change;
   if (!change || change.leader !== id) return undefined;
   const { catchUp, waitsFor } = change;

@@ -23,28 +23,28 @@ export const PERSPECTIVE_TEXT = {
 export type PerspectiveMessages = typeof PERSPECTIVE_TEXT;
 
 /**
- * `others` holds the last message from each other server. The term and the leader come from the server's own state,
- * because the last message from its leader may be a delayed RequestVote.
+ * `lastMessages` has one item for each other server. The term and the leader come from the server's own state, because
+ * the last message from its leader may be a delayed RequestVote.
  */
 export function perspectiveHeadline(
-  self: Pick<ServerView, 'id' | 'role' | 'status' | 'currentTerm'> & { readonly leaderId: ServerId },
-  others: readonly LastHeard[],
+  viewer: Pick<ServerView, 'id' | 'role' | 'status' | 'currentTerm'> & { readonly leaderId: ServerId },
+  lastMessages: readonly LastHeard[],
   now: Micros,
   strings: PerspectiveMessages = PERSPECTIVE_TEXT,
 ): Headline {
-  const { id, role, status, currentTerm, leaderId } = self;
-  const heard = others.filter(({ event }) => event !== NO_EVENT).sort((a, b) => b.event - a.event);
+  const { id, role, status, currentTerm, leaderId } = viewer;
+  const receivedMessages = lastMessages.filter(({ event }) => event !== NO_EVENT).sort((a, b) => b.event - a.event);
   const text = (): RichText => {
     if (status !== 'up') return strings.notRunning(id, status);
     if (role !== 'follower') return strings.viewOf(id, strings.itself[role](currentTerm));
     if (leaderId !== 0) return strings.viewOf(id, strings.isLeaderOf(leaderId, currentTerm));
-    return heard.length === 0 ? strings.heardNothing(id) : strings.viewOf(id, strings.noLeader(currentTerm));
+    return receivedMessages.length === 0 ? strings.heardNothing(id) : strings.viewOf(id, strings.noLeader(currentTerm));
   };
-  const [last] = heard;
+  const [newestMessage] = receivedMessages;
   return {
     term: currentTerm,
     text: plainText(text()),
-    support: last ? plainText(lastHeardText(last, now)) : '',
+    support: newestMessage ? plainText(lastHeardText(newestMessage, now)) : '',
     broken: false,
   };
 }

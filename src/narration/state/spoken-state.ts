@@ -11,15 +11,16 @@ import { whyLeaderIsIsolated } from './cluster-status.ts';
 import { quorumStatusForServer, type ClusterView, type ServerView, serversOf, votersFor } from './cluster-view.ts';
 
 /** Names the half of a joint configuration that a count is about (JC-1). Screen readers can't pronounce C_old. */
-const ofGroup = (group: QuorumStatus['group']): string => (group === undefined ? '' : ` in the ${group} configuration`);
+const groupSuffix = (group: QuorumStatus['group']): string =>
+  group === undefined ? '' : ` in the ${group} configuration`;
 
 const votesOf = ({ agreed, needed, group }: QuorumStatus, noun: 'vote' | 'pre-vote'): string =>
-  `${STATE_TEXT.votesNeeded({ agreed, needed }, noun)}${ofGroup(group)}`;
+  `${STATE_TEXT.votesNeeded({ agreed, needed }, noun)}${groupSuffix(group)}`;
 
 export const SPOKEN_TEXT = {
   servers: STATE_TEXT.servers,
-  time: (seconds: string, playing: boolean): string =>
-    `The simulation is ${playing ? 'playing' : 'paused'} at ${seconds} seconds.`,
+  time: (seconds: string, isPlaying: boolean): string =>
+    `The simulation is ${isPlaying ? 'playing' : 'paused'} at ${seconds} seconds.`,
   branch: (number: number, name: string): string => `Branch ${number}: ${name}.`,
   recordedUpTo: (seconds: string): string => `The run is recorded up to ${seconds} seconds.`,
   manualClock: 'The clock is manual, so you choose each event.',
@@ -28,17 +29,17 @@ export const SPOKEN_TEXT = {
   preCandidate: (id: ServerId, votes: QuorumStatus): string =>
     `S${id} is a pre-candidate and has ${votesOf(votes, 'pre-vote')}.`,
   heard: (id: ServerId, { agreed, of: total, needed, group }: QuorumStatus): string =>
-    `S${id} has recently heard from ${agreed} of ${total} ${plural(total, 'voter', 'voters')}${ofGroup(group)} and needs ${needed} for a quorum.`,
+    `S${id} has recently heard from ${agreed} of ${total} ${plural(total, 'voter', 'voters')}${groupSuffix(group)} and needs ${needed} for a quorum.`,
   transferring: (id: ServerId, to: ServerId): string => `S${id} is transferring leadership to S${to}.`,
-  sends: (id: ServerId, to: ServerId, part: number, total: number): string =>
-    `S${id} is sending snapshot chunk ${part} of ${total} to S${to}.`,
+  sends: (id: ServerId, to: ServerId, chunkNumber: number, total: number): string =>
+    `S${id} is sending snapshot chunk ${chunkNumber} of ${total} to S${to}.`,
   leader: (
     id: ServerId,
     term: Term,
-    stale: boolean,
+    isStale: boolean,
     limitation: '' | 'is paused' | 'can’t commit new entries',
   ): string =>
-    `S${id} is ${stale ? 'still acting as' : 'the'} leader of term ${term}${limitation && ` but ${limitation}`}.`,
+    `S${id} is ${isStale ? 'still acting as' : 'the'} leader of term ${term}${limitation && ` but ${limitation}`}.`,
   noLeader: 'There is no leader.',
   down: (ids: RichText, isSingle: boolean): RichText => say`${ids} ${isSingle ? 'is' : 'are'} down.`,
   paused: (ids: RichText, isSingle: boolean): RichText => say`${ids} ${isSingle ? 'is' : 'are'} paused.`,
@@ -54,43 +55,44 @@ export type SpokenMessages = typeof SPOKEN_TEXT;
 
 /** Describes the state of the cluster in a few sentences. */
 export function speakState(view: ClusterView, strings: SpokenMessages = SPOKEN_TEXT): string {
-  const all = serversOf(view);
-  const highest = Math.max(0, ...all.map(({ currentTerm }) => currentTerm));
-  const leaders = all.filter(({ status, role }) => status !== 'down' && role === 'leader');
-  const candidates = all.filter(({ status, role }) => status === 'up' && role === 'candidate');
-  const preCandidates = all.filter(({ status, role }) => status === 'up' && role === 'preCandidate');
-  const idsOf = (status: ServerView['status']) => all.filter((server) => server.status === status).map(({ id }) => id);
-  const [down, paused] = [idsOf('down'), idsOf('paused')];
+  const allServers = serversOf(view);
+  const highestTerm = Math.max(0, ...allServers.map(({ currentTerm }) => currentTerm));
+  const leaders = allServers.filter(({ status, role }) => status !== 'down' && role === 'leader');
+  const candidates = allServers.filter(({ status, role }) => status === 'up' && role === 'candidate');
+  const preCandidates = allServers.filter(({ status, role }) => status === 'up' && role === 'preCandidate');
+  const idsOf = (status: ServerView['status']) =>
+    allServers.filter((server) => server.status === status).map(({ id }) => id);
+  const [downIds, pausedIds] = [idsOf('down'), idsOf('paused')];
   const { sides, cuts } = view.network;
-  const { branch, behind = 0 } = view;
+  const { branch, behind: timeBehind = 0 } = view;
   const votesFor = (server: ServerView) => quorumStatusForServer(view, server.id, votersFor(server));
-  const inFlight = view.messages.length + view.messagesLeftOut;
+  const messageCount = view.messages.length + view.messagesLeftOut;
 
   return [
     strings.time(formatClock(view.clock), view.playing),
     ...(branch === undefined ? [] : [strings.branch(branch.number, branch.name)]),
-    ...(behind > 0 ? [strings.recordedUpTo(formatClock(view.clock + behind))] : []),
+    ...(timeBehind > 0 ? [strings.recordedUpTo(formatClock(view.clock + timeBehind))] : []),
     ...(view.manual === true ? [strings.manualClock] : []),
-    strings.highestTerm(highest),
+    strings.highestTerm(highestTerm),
     ...candidates.map((server) => strings.candidate(server.id, votesFor(server))),
     ...preCandidates.map((server) => strings.preCandidate(server.id, votesFor(server))),
     ...leaders.flatMap((server) => {
-      const { id, status, currentTerm, heard, transferee = 0, sending = [] } = server;
+      const { id, status, currentTerm, heard: heardServers, transferee = 0, sending: snapshotTransfers = [] } = server;
       const limitation =
         status === 'paused' ? 'is paused' : whyLeaderIsIsolated(view, server) === '' ? '' : 'can’t commit new entries';
       return [
-        strings.leader(id, currentTerm, currentTerm < highest, limitation),
-        ...(heard ? [strings.heard(id, quorumStatusForServer(view, id, heard))] : []),
+        strings.leader(id, currentTerm, currentTerm < highestTerm, limitation),
+        ...(heardServers ? [strings.heard(id, quorumStatusForServer(view, id, heardServers))] : []),
         ...(transferee === 0 ? [] : [strings.transferring(id, transferee)]),
-        ...sending.map(({ to, part, of: total }) => strings.sends(id, to, part, total)),
+        ...snapshotTransfers.map(({ to, part: chunkNumber, of: total }) => strings.sends(id, to, chunkNumber, total)),
       ];
     }),
     ...(leaders.length === 0 && candidates.length === 0 ? [strings.noLeader] : []),
-    ...(down.length > 0 ? [plainText(strings.down(strings.servers(down), down.length === 1))] : []),
-    ...(paused.length > 0 ? [plainText(strings.paused(strings.servers(paused), paused.length === 1))] : []),
+    ...(downIds.length > 0 ? [plainText(strings.down(strings.servers(downIds), downIds.length === 1))] : []),
+    ...(pausedIds.length > 0 ? [plainText(strings.paused(strings.servers(pausedIds), pausedIds.length === 1))] : []),
     ...(sides.length > 1 ? [plainText(strings.partition(sides.map(strings.servers)))] : []),
     ...(sides.length < 2 && cuts.length > 0 ? [strings.cuts(cuts.length)] : []),
-    strings.inFlight(inFlight),
+    strings.inFlight(messageCount),
     view.violations.length === 0
       ? strings.safe
       : strings.unsafe([...new Set(view.violations.map(({ check }) => checkName(check)))]),

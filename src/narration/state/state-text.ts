@@ -13,12 +13,13 @@ import { violationText } from '../safety/violation-text.ts';
 const MAX_NAMED_SERVERS = 4;
 
 const servers = (ids: readonly ServerId[]): RichText => listOf(ids.map(S), 'and');
-const named = (ids: readonly ServerId[]): RichText =>
+const namesOrCount = (ids: readonly ServerId[]): RichText =>
   ids.length <= MAX_NAMED_SERVERS ? servers(ids) : [`${ids.length} servers`];
 const isOrAre = (ids: readonly ServerId[]): string => plural(ids.length, 'is', 'are');
 const votes = (n: number): string => (n === 0 ? 'no votes' : pluralize(n, 'vote', 'votes'));
 const isLeaderOf = (id: ServerId, term: Term): RichText => say`${S(id)} is the leader of term ${T(term)}`;
-const stillLeads = (id: ServerId, term: Term): RichText => say`${S(id)} is still acting as leader of term ${T(term)}`;
+const stillLeaderText = (id: ServerId, term: Term): RichText =>
+  say`${S(id)} is still acting as leader of term ${T(term)}`;
 
 /** Returns a note that explains how a candidate that has voted for itself can have no votes, or '' if it has some. */
 const noVotesNote = (n: number): string => (n === 0 ? ' A candidate’s own vote counts only once it is on disk.' : '');
@@ -26,26 +27,26 @@ const noVotesNote = (n: number): string => (n === 0 ? ' A candidate’s own vote
 type VoteCount = Pick<QuorumStatus, 'agreed' | 'needed' | 'group'>;
 
 /**
- * Formats a count: "2 of the 3 votes it needs" or "1 of the 2 pre-votes it needs from C_old". `many` makes it "they
+ * Formats a count: "2 of the 3 votes it needs" or "1 of the 2 pre-votes it needs from C_old". `isPlural` makes it "they
  * need".
  */
-function votesNeeded({ agreed, needed, group }: VoteCount, noun: 'vote' | 'pre-vote', many = false): string {
+function votesNeeded({ agreed, needed, group }: VoteCount, noun: 'vote' | 'pre-vote', isPlural = false): string {
   const count =
     needed === 1
       ? `${agreed === 0 ? 'yet to get ' : ''}the one ${noun}`
       : `${agreed === 0 ? 'none' : agreed} of the ${needed} ${noun}s`;
-  return `${count} ${many ? 'they need' : 'it needs'}${group === undefined ? '' : ` from C_${group}`}`;
+  return `${count} ${isPlural ? 'they need' : 'it needs'}${group === undefined ? '' : ` from C_${group}`}`;
 }
 
 type Reads = NonNullable<ServerView['reads']>;
 function readsWait({ count, waitsFor, readIndex }: Reads): string {
-  const awaited = {
+  const waitDescriptions = {
     commit: 'an entry from the leader’s term to be committed',
     round: 'heartbeat replies from a majority',
     leader: 'the leader’s readIndex',
     apply: `entry ${readIndex} to be applied`,
   };
-  return `${count === 1 ? 'a read' : `the oldest of ${count} reads`} is waiting for ${awaited[waitsFor]}`;
+  return `${count === 1 ? 'a read' : `the oldest of ${count} reads`} is waiting for ${waitDescriptions[waitsFor]}`;
 }
 const readsWaitAt = (id: ServerId, reads: Reads): RichText => say`At ${S(id)}, ${readsWait(reads)}.`;
 
@@ -53,26 +54,30 @@ const readsWaitAt = (id: ServerId, reads: Reads): RichText => say`At ${S(id)}, $
  * Returns the noun for what a quorum is counted among: "servers", "voters", or "voters in C_old" during joint
  * consensus.
  */
-const quorumNoun = ({ of: total, group }: Pick<QuorumStatus, 'of' | 'group'>, size: number, count = total): string =>
-  group === undefined && total === size
+const quorumNoun = (
+  { of: total, group }: Pick<QuorumStatus, 'of' | 'group'>,
+  clusterSize: number,
+  count = total,
+): string =>
+  group === undefined && total === clusterSize
     ? plural(count, 'server', 'servers')
     : `${plural(count, 'voter', 'voters')}${group === undefined ? '' : ` in C_${group}`}`;
 /** Formats a count: "2 of 5 servers", "1 of 3 voters in C_old" or "the only server". */
-const formatShare = (count: Pick<QuorumStatus, 'agreed' | 'of' | 'group'>, size: number): string =>
-  `${count.agreed === 1 && count.of === 1 ? 'the only' : `${count.agreed} of ${count.of}`} ${quorumNoun(count, size)}`;
-const storedOn = (entry: EntryReplication, size: number): string =>
+const formatShare = (count: Pick<QuorumStatus, 'agreed' | 'of' | 'group'>, clusterSize: number): string =>
+  `${count.agreed === 1 && count.of === 1 ? 'the only' : `${count.agreed} of ${count.of}`} ${quorumNoun(count, clusterSize)}`;
+const storageText = (entry: EntryReplication, clusterSize: number): string =>
   entry.agreed === 0
-    ? `hasn’t been written to disk by any ${quorumNoun(entry, size, 1)} yet`
-    : `is stored on ${formatShare(entry, size)}`;
-const inheritedOn = (entry: EntryReplication, size: number): RichText =>
-  say`Entry ${entry.index} from term ${T(entry.term)} ${storedOn(entry, size)}`;
+    ? `hasn’t been written to disk by any ${quorumNoun(entry, clusterSize, 1)} yet`
+    : `is stored on ${formatShare(entry, clusterSize)}`;
+const olderEntryText = (entry: EntryReplication, clusterSize: number): RichText =>
+  say`Entry ${entry.index} from term ${T(entry.term)} ${storageText(entry, clusterSize)}`;
 const jointConsensusNote = say`During joint consensus, every decision needs a majority of C_old and a majority of C_new.`;
 
 interface Tally {
   readonly id: ServerId;
   readonly votes: number;
   /** Whether the candidate is a voter, so that its own vote counts as soon as it is on disk. */
-  readonly counts: boolean;
+  readonly isVoter: boolean;
 }
 const messageKinds: Readonly<Record<MessageKind, string>> = {
   voteRequest: 'RequestVote',
@@ -98,11 +103,12 @@ const messageKinds: Readonly<Record<MessageKind, string>> = {
 
 export const STATE_TEXT = {
   violation: violationText,
-  violationTitle: (what: RichText, name = 'Safety'): RichText => say`${name} violation: ${lowercaseFirst(what)}`,
-  tooFewUp: (up: QuorumStatus, size: number): RichText =>
-    up.agreed === 0
-      ? say`No majority: no ${quorumNoun(up, size, 1)} is up`
-      : say`No majority: only ${formatShare(up, size)} ${plural(up.agreed, 'is', 'are')} up`,
+  violationTitle: (description: RichText, name = 'Safety'): RichText =>
+    say`${name} violation: ${lowercaseFirst(description)}`,
+  tooFewUp: (upStatus: QuorumStatus, clusterSize: number): RichText =>
+    upStatus.agreed === 0
+      ? say`No majority: no ${quorumNoun(upStatus, clusterSize, 1)} is up`
+      : say`No majority: only ${formatShare(upStatus, clusterSize)} ${plural(upStatus.agreed, 'is', 'are')} up`,
   tooFewConnected: say`No majority: too few servers can reach each other`,
   noServerCanWin: say`No server can win an election.`,
   noServerCanWinWithLeader: (leader: ServerId, term: Term): RichText =>
@@ -115,40 +121,36 @@ export const STATE_TEXT = {
     say`Election: ${S(id)} needs ${needed - agreed} more ${plural(needed - agreed, 'vote', 'votes')}`,
   /** `haveRequested` is true if all the candidates have sent RequestVote, and none is waiting for its disk. */
   rivals: (ids: readonly ServerId[], haveRequested: boolean): RichText =>
-    say`Election: ${named(ids)} are ${haveRequested ? 'requesting votes' : 'candidates'}`,
+    say`Election: ${namesOrCount(ids)} are ${haveRequested ? 'requesting votes' : 'candidates'}`,
   cannotWin: (id: ServerId, term: Term): RichText => say`${S(id)} can’t win the election in term ${T(term)}`,
-  rejections: (id: ServerId, rejections: number, total: number, size: number): RichText =>
-    say`${S(id)}’s RequestVote was rejected by ${formatShare({ agreed: rejections, of: total }, size)}.`,
+  rejections: (id: ServerId, rejections: number, total: number, clusterSize: number): RichText =>
+    say`${S(id)}’s RequestVote was rejected by ${formatShare({ agreed: rejections, of: total }, clusterSize)}.`,
   split: (term: Term): RichText => say`Split vote in term ${T(term)}`,
   votesEach: (tallies: readonly Tally[]): RichText => {
     const [first, ...rest] = tallies;
     if (rest.length > 0 && rest.every((other) => other.votes === first!.votes))
-      return say`${servers(tallies.map(({ id }) => id))} have ${votes(first!.votes)} ${first!.votes === 0 ? 'yet' : 'each'}.${tallies.every(({ counts }) => counts) ? noVotesNote(first!.votes) : ''}`;
-    const each = tallies.map(
+      return say`${servers(tallies.map(({ id }) => id))} have ${votes(first!.votes)} ${first!.votes === 0 ? 'yet' : 'each'}.${tallies.every(({ isVoter }) => isVoter) ? noVotesNote(first!.votes) : ''}`;
+    const tallyTexts = tallies.map(
       (tally, i) => say`${S(tally.id)} has ${i === 0 ? votes(tally.votes) : tally.votes || 'none'}`,
     );
-    return say`${listOf(each, 'and')}.`;
+    return say`${listOf(tallyTexts, 'and')}.`;
   },
-  /**
-   * `counts` is false if the candidate has been removed from the configuration, so its own vote doesn't count (MC-10).
-   */
-  votesSoFar: (id: ServerId, votes: QuorumStatus, counts: boolean): RichText =>
-    counts
+  /** `isVoter` is false if the candidate was removed from the configuration, so its own vote doesn't count (MC-10). */
+  votesSoFar: (id: ServerId, votes: QuorumStatus, isVoter: boolean): RichText =>
+    isVoter
       ? say`${S(id)} has ${votesNeeded(votes, 'vote')}.${votes.group === undefined ? noVotesNote(votes.agreed) : ''}`
       : say`${S(id)} has ${votesNeeded(votes, 'vote')}. ${S(id)} is not a voter, so its own vote doesn’t count.`,
-  reaches: (id: ServerId, reach: QuorumStatus, size: number): RichText =>
-    reach.group === undefined && reach.of === size
+  reaches: (id: ServerId, reach: QuorumStatus, clusterSize: number): RichText =>
+    reach.group === undefined && reach.of === clusterSize
       ? reach.agreed === 1
-        ? say`${S(id)} can’t reach any other server, and a majority requires ${reach.needed} of the ${size} servers.`
-        : say`${S(id)} can reach only ${formatShare(reach, size)}, including itself, but it needs ${reach.needed}.`
+        ? say`${S(id)} can’t reach any other server, and a majority requires ${reach.needed} of the ${clusterSize} servers.`
+        : say`${S(id)} can reach only ${formatShare(reach, clusterSize)}, including itself, but it needs ${reach.needed}.`
       : reach.agreed === 0
-        ? say`${S(id)} can’t reach any ${quorumNoun(reach, size, 1)}.`
-        : say`${S(id)} can reach only ${formatShare(reach, size)}, but it needs ${reach.needed}.`,
-  /**
-   * The server's messages reach `ids`, but the links back are cut. `voted` is true if all of them have voted for it.
-   */
-  repliesBlocked: (id: ServerId, ids: readonly ServerId[], voted: boolean): RichText =>
-    say`${named(ids)} ${voted ? 'voted for' : 'can receive messages from'} ${S(id)}, but ${plural(ids.length, 'its', 'their')} ${voted && ids.length === 1 ? 'reply' : 'replies'} can’t reach ${S(id)}.`,
+        ? say`${S(id)} can’t reach any ${quorumNoun(reach, clusterSize, 1)}.`
+        : say`${S(id)} can reach only ${formatShare(reach, clusterSize)}, but it needs ${reach.needed}.`,
+  /** The server's messages reach `ids`, but the links back are cut. `haveVoted` is true if they all voted for it. */
+  repliesBlocked: (id: ServerId, ids: readonly ServerId[], haveVoted: boolean): RichText =>
+    say`${namesOrCount(ids)} ${haveVoted ? 'voted for' : 'can receive messages from'} ${S(id)}, but ${plural(ids.length, 'its', 'their')} ${haveVoted && ids.length === 1 ? 'reply' : 'replies'} can’t reach ${S(id)}.`,
 
   isLeaderOf,
   cannotCommit: (id: ServerId, term: Term): RichText => say`${isLeaderOf(id, term)} but can’t commit new entries`,
@@ -157,10 +159,11 @@ export const STATE_TEXT = {
   /** For a leader with CheckQuorum that doesn't hear from a majority (CQ-1). */
   stepsDownSoon: (id: ServerId): RichText => say`${S(id)} will step down unless it hears from a majority soon.`,
   /** Servers that still hear from a leader without a majority keep `rivals` from replacing it. */
-  rivalsBlocked: (sticky: readonly ServerId[], leader: ServerId, rivals: readonly ServerId[]): RichText =>
-    say`${named(sticky)} still ${plural(sticky.length, 'hears', 'hear')} from ${S(leader)} and won’t vote for another server, so ${named(rivals)} can’t be elected.`,
+  rivalsBlocked: (stickyFollowers: readonly ServerId[], leader: ServerId, rivals: readonly ServerId[]): RichText =>
+    say`${namesOrCount(stickyFollowers)} still ${plural(stickyFollowers.length, 'hears', 'hear')} from ${S(leader)} and won’t vote for another server, so ${namesOrCount(rivals)} can’t be elected.`,
 
-  requestingPreVotes: (ids: readonly ServerId[]): RichText => say`${named(ids)} ${isOrAre(ids)} requesting pre-votes`,
+  requestingPreVotes: (ids: readonly ServerId[]): RichText =>
+    say`${namesOrCount(ids)} ${isOrAre(ids)} requesting pre-votes`,
   preVotesSoFar: (id: ServerId, votes: QuorumStatus, term: Term): RichText =>
     say`${S(id)} has ${votesNeeded(votes, 'pre-vote')} to start an election for term ${T(term)}.`,
   preVotesNeeded: ({ needed, group }: QuorumStatus): RichText =>
@@ -169,65 +172,71 @@ export const STATE_TEXT = {
       : jointConsensusNote,
 
   transferring: (leader: ServerId, to: ServerId): RichText => say`${S(leader)} is transferring leadership to ${S(to)}`,
-  /** `behind` is true if the target doesn't have the whole log yet. */
-  waitsForTarget: (leader: ServerId, to: ServerId, behind: boolean): RichText =>
-    say`${S(leader)} accepts no new commands while it waits for ${S(to)} to ${behind ? 'catch up and ' : ''}start an election.`,
+  /** `isBehind` is true if the target doesn't have the whole log yet. */
+  waitsForTarget: (leader: ServerId, to: ServerId, isBehind: boolean): RichText =>
+    say`${S(leader)} accepts no new commands while it waits for ${S(to)} to ${isBehind ? 'catch up and ' : ''}start an election.`,
   transferNote: (leader: ServerId, to: ServerId): RichText => say`${S(leader)} is transferring leadership to ${S(to)}.`,
-  sendsSnapshot: (leader: ServerId, behind: readonly ServerId[]): RichText =>
-    say`${S(leader)} is sending a snapshot to ${named(behind)}, which ${isOrAre(behind)} too far behind`,
+  sendsSnapshot: (leader: ServerId, laggingServers: readonly ServerId[]): RichText =>
+    say`${S(leader)} is sending a snapshot to ${namesOrCount(laggingServers)}, which ${isOrAre(laggingServers)} too far behind`,
   /**
-   * `next` is the first index in the leader's log. It is past `covered + 1` if the leader has since taken a newer
-   * snapshot.
+   * `firstIndex` is the first index in the leader's log. It is past `snapshotIndex + 1` if the leader has since taken a
+   * newer snapshot.
    */
-  snapshotCovers: (covered: Index, next: Index, last: Index): RichText => {
-    const follows =
-      next > covered + 1
+  snapshotCovers: (snapshotIndex: Index, firstIndex: Index, lastIndex: Index): RichText => {
+    const followUpNote =
+      firstIndex > snapshotIndex + 1
         ? ' The leader will send a newer snapshot next.'
-        : last <= covered
+        : lastIndex <= snapshotIndex
           ? ''
-          : last === covered + 1
-            ? ` Entry ${last} will follow in AppendEntries.`
-            : ` Entries ${covered + 1} ${last === covered + 2 ? 'and' : 'to'} ${last} will follow in AppendEntries.`;
-    return say`The snapshot covers ${covered === 1 ? 'entry 1' : `entries 1 ${covered === 2 ? 'and' : 'to'} ${covered}`}.${follows}`;
+          : lastIndex === snapshotIndex + 1
+            ? ` Entry ${lastIndex} will follow in AppendEntries.`
+            : ` Entries ${snapshotIndex + 1} ${lastIndex === snapshotIndex + 2 ? 'and' : 'to'} ${lastIndex} will follow in AppendEntries.`;
+    return say`The snapshot covers ${snapshotIndex === 1 ? 'entry 1' : `entries 1 ${snapshotIndex === 2 ? 'and' : 'to'} ${snapshotIndex}`}.${followUpNote}`;
   },
   remainsLeader: (leader: ServerId, rival: ServerId): RichText =>
     say`${S(rival)} is requesting pre-votes, but ${S(leader)} remains the leader`,
   tooFewPreVotes: (rival: ServerId): RichText =>
     say`${S(rival)} can’t start an election, because too few servers would vote for it.`,
 
-  oldLeaderAcrossPartition: (id: ServerId, term: Term, sides: number): RichText =>
-    say`${stillLeads(id, term)} on ${sides > 2 ? 'another' : 'the other'} side of the partition.`,
+  oldLeaderAcrossPartition: (id: ServerId, term: Term, sideCount: number): RichText =>
+    say`${stillLeaderText(id, term)} on ${sideCount > 2 ? 'another' : 'the other'} side of the partition.`,
   /** `obeysHigherTerm` is true if the rule that makes a leader step down for a higher term is on. */
   oldLeader: (id: ServerId, term: Term, obeysHigherTerm: boolean): RichText =>
-    say`${stillLeads(id, term)}${obeysHigherTerm ? ', because it hasn’t seen a higher term yet' : ''}.`,
+    say`${stillLeaderText(id, term)}${obeysHigherTerm ? ', because it hasn’t seen a higher term yet' : ''}.`,
   isolatedCandidate: (id: ServerId, isPreVote: boolean): RichText =>
     say`${S(id)} is ${isPreVote ? 'requesting pre-votes' : 'a candidate'}, but it can’t exchange messages with a majority.`,
-  leaderPaused: (id: ServerId, term: Term, stalled = false): RichText =>
-    say`${S(id)}, the leader of term ${T(term)}, is ${stalled ? 'stalled' : 'paused'}`,
+  leaderPaused: (id: ServerId, term: Term, isStalled = false): RichText =>
+    say`${S(id)}, the leader of term ${T(term)}, is ${isStalled ? 'stalled' : 'paused'}`,
   readsWait: readsWaitAt,
   /** For a leader that has been replaced. */
   oldLeaderWithReads: (id: ServerId, term: Term, reads: Reads): RichText =>
-    say`${stillLeads(id, term)}. ${readsWaitAt(id, reads)}`,
+    say`${stillLeaderText(id, term)}. ${readsWaitAt(id, reads)}`,
   oldLeaderWithLease: (id: ServerId, term: Term): RichText =>
-    say`${stillLeads(id, term)}, and according to its own clock its lease is still valid.`,
+    say`${stillLeaderText(id, term)}, and according to its own clock its lease is still valid.`,
   noEntries: say`All logs are empty.`,
-  copies: (entry: EntryReplication, size: number): RichText => say`Entry ${entry.index} ${storedOn(entry, size)}.`,
-  needsOwnEntry: (leader: ServerId, inherited: EntryReplication, size: number): RichText =>
-    say`${inheritedOn(inherited, size)}. ${S(leader)} can’t advance commitIndex until it replicates an entry from its own term.`,
-  waitsFor: (leader: ServerId, inherited: EntryReplication, size: number, next: EntryReplication): RichText =>
-    say`${inheritedOn(inherited, size)}. ${S(leader)} can’t advance commitIndex until a majority stores entry ${next.index} from term ${T(next.term)}.`,
-  awaitingAcknowledgments: (entry: EntryReplication, size: number, leader: ServerId): RichText =>
-    say`Entry ${entry.index} is stored on ${entry.group === undefined ? formatShare(entry, size) : 'majorities of both C_old and C_new'}, but ${S(leader)} hasn’t ${entry.of === 1 && entry.group === undefined ? 'advanced commitIndex' : 'received enough acknowledgments'} yet.`,
+  copies: (entry: EntryReplication, clusterSize: number): RichText =>
+    say`Entry ${entry.index} ${storageText(entry, clusterSize)}.`,
+  needsOwnEntry: (leader: ServerId, olderEntry: EntryReplication, clusterSize: number): RichText =>
+    say`${olderEntryText(olderEntry, clusterSize)}. ${S(leader)} can’t advance commitIndex until it replicates an entry from its own term.`,
+  waitsFor: (
+    leader: ServerId,
+    olderEntry: EntryReplication,
+    clusterSize: number,
+    nextEntry: EntryReplication,
+  ): RichText =>
+    say`${olderEntryText(olderEntry, clusterSize)}. ${S(leader)} can’t advance commitIndex until a majority stores entry ${nextEntry.index} from term ${T(nextEntry.term)}.`,
+  awaitingAcknowledgments: (entry: EntryReplication, clusterSize: number, leader: ServerId): RichText =>
+    say`Entry ${entry.index} is stored on ${entry.group === undefined ? formatShare(entry, clusterSize) : 'majorities of both C_old and C_new'}, but ${S(leader)} hasn’t ${entry.of === 1 && entry.group === undefined ? 'advanced commitIndex' : 'received enough acknowledgments'} yet.`,
   uncommitted: (count: number): RichText =>
     say`${count} ${plural(count, 'entry is', 'entries are')} not yet known to be committed.`,
   writing: (ids: readonly ServerId[]): RichText => say`${servers(ids)} ${isOrAre(ids)} still writing to disk.`,
   allServersStored: say`Every server has stored every entry.`,
   membersStored: say`Every member of the cluster has stored every entry.`,
-  behind: (behind: readonly { readonly id: ServerId; readonly missing: number }[]): RichText => {
-    const [first, ...rest] = behind;
+  behind: (laggingServers: readonly { readonly id: ServerId; readonly missing: number }[]): RichText => {
+    const [first, ...rest] = laggingServers;
     return rest.length === 0
       ? say`${S(first!.id)} is ${pluralize(first!.missing, 'entry', 'entries')} behind the leader.`
-      : say`${servers(behind.map(({ id }) => id))} are behind the leader.`;
+      : say`${servers(laggingServers.map(({ id }) => id))} are behind the leader.`;
   },
   differ: (ids: readonly ServerId[], leader: ServerId): RichText =>
     ids.length === 1
@@ -248,25 +257,25 @@ export const STATE_TEXT = {
   untilCommitted: (id: ServerId, index: Index): RichText =>
     say`${S(id)} will step down when its commitIndex reaches configuration entry ${index}.`,
   catchesUp: (ids: readonly ServerId[]): RichText =>
-    say`${named(ids)} ${isOrAre(ids)} catching up before becoming ${plural(ids.length, 'a voter', 'voters')}`,
-  round: (leader: ServerId, round: number, upTo: Index): RichText =>
-    say`In catch-up round ${round}, ${S(leader)} is ${upTo === 0 ? 'waiting for the first reply' : `replicating its log up to index ${upTo}`}.`,
+    say`${namesOrCount(ids)} ${isOrAre(ids)} catching up before becoming ${plural(ids.length, 'a voter', 'voters')}`,
+  round: (leader: ServerId, round: number, targetIndex: Index): RichText =>
+    say`In catch-up round ${round}, ${S(leader)} is ${targetIndex === 0 ? 'waiting for the first reply' : `replicating its log up to index ${targetIndex}`}.`,
   changeWaits: say`The next membership change can’t start yet`,
   waitsForConfiguration: (index: Index): RichText =>
     say`The leader’s commitIndex must first reach configuration entry ${index}.`,
   waitsForOwnTermEntry: (leader: ServerId): RichText =>
     say`${S(leader)}’s commitIndex must first reach an entry from its own term.`,
 
-  yourMove: (choices: number | undefined): RichText =>
-    choices === undefined
+  yourMove: (choiceCount: number | undefined): RichText =>
+    choiceCount === undefined
       ? say`Your move: choose what happens next`
-      : choices === 0
+      : choiceCount === 0
         ? say`No event can happen next`
-        : say`Your move: ${pluralize(choices, 'event', 'events')} can happen next`,
+        : say`Your move: ${pluralize(choiceCount, 'event', 'events')} can happen next`,
   clockStopped: say`The clock is stopped.`,
   noChoices: say`Resume or restart a server to continue.`,
-  needsReplicas: (leader: ServerId, term: Term, entry: EntryReplication, size: number): RichText =>
-    say`${S(leader)}, the leader of term ${T(term)}, needs entry ${entry.index} to be stored on ${formatShare({ ...entry, agreed: entry.needed }, size)}.`,
+  needsReplicas: (leader: ServerId, term: Term, entry: EntryReplication, clusterSize: number): RichText =>
+    say`${S(leader)}, the leader of term ${T(term)}, needs entry ${entry.index} to be stored on ${formatShare({ ...entry, agreed: entry.needed }, clusterSize)}.`,
   branch: (number: number, total: number): string =>
     number <= total ? `Branch ${number} of ${total}.` : `Branch ${number}.`,
   recordedUpTo: (at: Micros): string => `The run is recorded up to ${formatClock(at)} s.`,
@@ -283,14 +292,15 @@ export const STATE_TEXT = {
     clockRate: (percent: number): string => `clock speed ${percent}%`,
     asks: { read: 'Client read', session: 'Session request' },
     term: (term: Term): string => `term ${term}`,
-    votes: (have: number, needed: number): string => `${have} of ${needed} required ${plural(needed, 'vote', 'votes')}`,
-    preVotes: (have: number, needed: number): string =>
-      `${have} of ${needed} required ${plural(needed, 'pre-vote', 'pre-votes')}`,
-    heard: (have: number, needed: number): string =>
-      `recently heard from ${pluralize(have, 'server', 'servers')} (needs ${needed})`,
+    votes: (count: number, needed: number): string =>
+      `${count} of ${needed} required ${plural(needed, 'vote', 'votes')}`,
+    preVotes: (count: number, needed: number): string =>
+      `${count} of ${needed} required ${plural(needed, 'pre-vote', 'pre-votes')}`,
+    heard: (count: number, needed: number): string =>
+      `recently heard from ${pluralize(count, 'server', 'servers')} (needs ${needed})`,
     transferring: (to: ServerId): string => `transferring leadership to S${to}`,
-    sends: (to: ServerId, part: number, total: number): string =>
-      `sending snapshot chunk ${part} of ${total} to S${to}`,
+    sends: (to: ServerId, chunkNumber: number, total: number): string =>
+      `sending snapshot chunk ${chunkNumber} of ${total} to S${to}`,
     votedFor: (id: ServerId): string => `voted for S${id}`,
     timer: (percent: number): string => `${percent}% of election timeout left`,
     logTo: (index: Index): string => (index === 0 ? 'empty log' : `last log index ${index}`),

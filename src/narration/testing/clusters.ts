@@ -1,7 +1,7 @@
 /** Builders for the cluster states that the narration tests describe. */
 import type { ClusterView, MessageView, ServerView } from '../state/cluster-view.ts';
 
-export function server(id: number, changes: Partial<ServerView> = {}): ServerView {
+export function server(id: number, overrides: Partial<ServerView> = {}): ServerView {
   return {
     id,
     status: 'up',
@@ -14,35 +14,37 @@ export function server(id: number, changes: Partial<ServerView> = {}): ServerVie
     lastTerm: 0,
     votes: [],
     durable: { sameTo: 0 },
-    ...changes,
+    ...overrides,
   };
 }
 
 export const candidate = (id: number, currentTerm: number, votes: readonly number[]): ServerView =>
   server(id, { role: 'candidate', currentTerm, votedFor: id, votes: [0, ...votes] });
 
-export function message(changes: Partial<MessageView>): MessageView {
-  return { id: 1, from: 1, to: 2, kind: 'heartbeat', term: 1, deliverAt: 5000, count: 0, fate: 'arrive', ...changes };
+export function message(overrides: Partial<MessageView>): MessageView {
+  return { id: 1, from: 1, to: 2, kind: 'heartbeat', term: 1, deliverAt: 5000, count: 0, fate: 'arrive', ...overrides };
 }
 
 /** `logs` has one string for each server, which lists the terms of its entries as in the paper's figures: '1 1 4'. */
 export function cluster(
   servers: readonly ServerView[],
-  changes: Partial<Omit<ClusterView, 'logs'>> & { readonly logs?: readonly string[] } = {},
+  overrides: Partial<Omit<ClusterView, 'logs'>> & { readonly logs?: readonly string[] } = {},
 ): ClusterView {
-  const terms = (changes.logs ?? []).map((log) => log.split(' ').filter(Boolean).map(Number));
-  const longest = Math.max(0, ...terms.map((log) => log.length));
+  const terms = (overrides.logs ?? []).map((log) => log.split(' ').filter(Boolean).map(Number));
+  const maxLogLength = Math.max(0, ...terms.map((log) => log.length));
   const entries: { index: number; term: number }[] = [];
-  const place = (index: number, term: number): number => {
-    const at = entries.findIndex((entry) => entry.index === index && entry.term === term);
-    return at === -1 ? entries.push({ index, term }) - 1 : at;
+  const positionOf = (index: number, term: number): number => {
+    const position = entries.findIndex((entry) => entry.index === index && entry.term === term);
+    return position === -1 ? entries.push({ index, term }) - 1 : position;
   };
-  const rows = terms.map((log) => Array.from({ length: longest }, (_, i) => (log[i] ? place(i + 1, log[i]) : -1)));
-  const withLogs = servers.map((s, i) => {
+  const rows = terms.map((log) =>
+    Array.from({ length: maxLogLength }, (_, i) => (log[i] ? positionOf(i + 1, log[i]) : -1)),
+  );
+  const serversWithLogs = servers.map((serverView, i) => {
     const log = terms[i];
     return log === undefined
-      ? s
-      : { ...s, lastIndex: log.length, lastTerm: log.at(-1) ?? 0, durable: { sameTo: log.length } };
+      ? serverView
+      : { ...serverView, lastIndex: log.length, lastTerm: log.at(-1) ?? 0, durable: { sameTo: log.length } };
   });
   return {
     size: servers.length,
@@ -52,16 +54,16 @@ export function cluster(
     violations: [],
     clock: 1_288_000,
     playing: false,
-    ...changes,
-    servers: [server(0), ...withLogs],
-    logs: { first: 1, last: longest, entries, rows: [[], ...rows] },
+    ...overrides,
+    servers: [server(0), ...serversWithLogs],
+    logs: { first: 1, last: maxLogLength, entries, rows: [[], ...rows] },
   };
 }
 
 /** Creates a partition: it cuts the links between servers in different groups, in both directions. */
 export function sides(...groups: readonly (readonly number[])[]): ClusterView['network'] {
-  const side = (id: number) => groups.findIndex((group) => group.includes(id));
+  const sideOf = (id: number) => groups.findIndex((group) => group.includes(id));
   const ids = groups.flat();
-  const cuts = ids.flatMap((a) => ids.filter((b) => side(a) !== side(b)).map((b) => [a, b] as const));
+  const cuts = ids.flatMap((a) => ids.filter((b) => sideOf(a) !== sideOf(b)).map((b) => [a, b] as const));
   return { cuts, sides: groups };
 }

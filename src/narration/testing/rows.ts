@@ -1,8 +1,11 @@
-/** A builder for the event rows that the narration tests describe. */
+/**
+ * A builder for the event rows that the narration tests describe. `happenings` are the things that the server did, and
+ * `fired` lists the rules that applied.
+ */
 import type { Happening } from '../../history/describe/happening.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 
-export const row = (happenings: readonly Happening[], changes: Partial<EventRow> = {}): EventRow => ({
+export const row = (happenings: readonly Happening[], overrides: Partial<EventRow> = {}): EventRow => ({
   id: 1,
   at: 0,
   kind: 'deliver',
@@ -13,5 +16,5 @@ export const row = (happenings: readonly Happening[], changes: Partial<EventRow>
   marks: 0,
   happenings,
   fired: [],
-  ...changes,
+  ...overrides,
 });

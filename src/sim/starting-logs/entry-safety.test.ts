@@ -52,10 +52,10 @@ test('an entry can be lost even if every server that can win now has it', () => 
   const { run } = runStandaloneSearch({
     start: { servers: 5, logs, maxEntries: 1 },
     // S1 replaces one entry at S2 and S3. Their logs then end in term 2, so they can vote for S5.
-    after: [...campaign(1, 4, 5), ...replicate(1, 2, 3), ...campaign(5), ...campaign(5, 2, 3, 4)],
+    setupSteps: [...campaign(1, 4, 5), ...replicate(1, 2, 3), ...campaign(5), ...campaign(5, 2, 3, 4)],
     bounds: { term: 7, entries: 4, steps: 1 },
     matchesStep: ({ after }) => after.ghost.leaders.at(-1) === 5 && after.servers[4]!.persistent.log.length === 2,
-    named: true,
+    dependsOnServerIds: true,
   });
   expect(run).not.toBeNull();
 });
@@ -122,9 +122,9 @@ test('the predicted winners are exactly the servers that the model checker can e
     const recordLeader = (after: readonly number[]) => void (after[term] && electedLeaders.add(after[term]));
     runStandaloneSearch({
       start: { servers: 5, logs },
-      bounds: { term, entries: 0, among: runningIds, steps: 4 },
+      bounds: { term, entries: 0, participants: runningIds, steps: 4 },
       matchesStep: (step) => (recordLeader(step.after.ghost.leaders), false),
-      named: true,
+      dependsOnServerIds: true,
     });
     expect([...electedLeaders].sort()).toEqual(winners);
   }

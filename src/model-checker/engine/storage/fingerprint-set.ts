@@ -23,9 +23,10 @@ export class FingerprintSet {
   }
 
   private grow(): void {
-    const old = this.slots;
-    this.slots = new Int32Array(2 * old.length);
-    for (let at = 0; at < old.length; at += 2) if (old[at] || old[at + 1]) put(this.slots, old[at]!, old[at + 1]!);
+    const oldSlots = this.slots;
+    this.slots = new Int32Array(2 * oldSlots.length);
+    for (let offset = 0; offset < oldSlots.length; offset += 2)
+      if (oldSlots[offset] || oldSlots[offset + 1]) put(this.slots, oldSlots[offset]!, oldSlots[offset + 1]!);
   }
 }
 
@@ -33,11 +34,11 @@ const MAX_LOAD_FACTOR = 0.75;
 
 function put(slots: Int32Array, low: number, high: number): boolean {
   const mask = slots.length - 1;
-  let at = (low << 1) & mask;
-  for (; slots[at] !== 0 || slots[at + 1] !== 0; at = (at + 2) & mask) {
-    if (slots[at] === low && slots[at + 1] === high) return false;
+  let offset = (low << 1) & mask;
+  for (; slots[offset] !== 0 || slots[offset + 1] !== 0; offset = (offset + 2) & mask) {
+    if (slots[offset] === low && slots[offset + 1] === high) return false;
   }
-  slots[at] = low;
-  slots[at + 1] = high;
+  slots[offset] = low;
+  slots[offset + 1] = high;
   return true;
 }

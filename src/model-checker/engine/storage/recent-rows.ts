@@ -6,7 +6,7 @@ export class RecentRows {
   private readonly rows: Int32Array;
 
   constructor(width: number) {
-    this.rows = new Int32Array(width << BITS);
+    this.rows = new Int32Array(width << INDEX_BITS);
   }
 
   /** Adds the row, possibly evicting another. Returns false if it was already cached. A row must not be all zeros. */
@@ -15,7 +15,7 @@ export class RecentRows {
     const width = row.length;
     let hash = 0;
     for (let i = 0; i < width; i++) hash = (Math.imul(hash ^ row[i]!, 0x9e3779b1) + (hash >>> 15)) | 0;
-    const start = (hash >>> (32 - BITS)) * width;
+    const start = (hash >>> (32 - INDEX_BITS)) * width;
     let i = 0;
     while (i < width && rows[start + i] === row[i]) i++;
     if (i === width) return false;
@@ -25,4 +25,4 @@ export class RecentRows {
 }
 
 /** 2^13 = 8,192 rows fit in the CPU cache. */
-const BITS = 13;
+const INDEX_BITS = 13;

@@ -60,15 +60,15 @@ const asFollower = (server: number): number => server & (put(ROLE, 1) - 1);
 function requestOf(server: number, from: number, peer: number): number {
   const isLeader = get(server, ROLE) === Role.leader;
   const index = isLeader ? get(server, nextOf(peer)) - 1 : lengthOf(server);
-  const head =
+  const header =
     get(server, TERM) |
     put(FROM, from) |
     put(TO, (from + peer) % 3) |
     put(INDEX, index) |
     put(INDEX_TERM, termAt(server, index));
-  if (!isLeader) return head | put(KIND, Kind.requestVote);
+  if (!isLeader) return header | put(KIND, Kind.requestVote);
   const entries = (get(server, LOG) >> (3 * index)) << (3 * index);
-  return head | put(KIND, Kind.appendEntries) | put(LOG, entries) | put(COMMIT, get(server, COMMIT));
+  return header | put(KIND, Kind.appendEntries) | put(LOG, entries) | put(COMMIT, get(server, COMMIT));
 }
 
 /** Updates the receiver in `state`, and returns its reply, or 0 if there is none. */
@@ -78,35 +78,35 @@ function receive(state: number[], message: number): number {
   const index = get(message, INDEX);
   if (term > get(state[to]!, TERM)) state[to] = set(set(asFollower(state[to]!), TERM, term), VOTE, 0);
   const server = state[to]!;
-  const isOld = term < get(server, TERM);
+  const hasStaleTerm = term < get(server, TERM);
   const reply = get(server, TERM) | put(FROM, to) | put(TO, from);
   if (kind === Kind.requestVote) {
     const isBehind = get(message, INDEX_TERM) * 4 + index < termAt(server, lengthOf(server)) * 4 + lengthOf(server);
-    if (isOld || isBehind || (get(server, VOTE) || peer) !== peer) return reply | put(KIND, Kind.voteDenied);
+    if (hasStaleTerm || isBehind || (get(server, VOTE) || peer) !== peer) return reply | put(KIND, Kind.voteDenied);
     state[to] = set(server, VOTE, peer);
     return reply | put(KIND, Kind.voteGranted);
   }
   if (kind === Kind.appendEntries) {
-    if (isOld) return reply | put(INDEX, index) | put(KIND, Kind.oldTerm);
+    if (hasStaleTerm) return reply | put(INDEX, index) | put(KIND, Kind.oldTerm);
     const logMatches = termAt(server, index) === get(message, INDEX_TERM);
-    const verified = Math.max(index, lengthOf(message));
-    state[to] = asFollower(logMatches ? appendEntries(server, message, verified) : server);
+    const lastNewIndex = Math.max(index, lengthOf(message));
+    state[to] = asFollower(logMatches ? appendEntries(server, message, lastNewIndex) : server);
     return (
       reply |
       put(INDEX, index) |
-      (logMatches ? put(KIND, Kind.success) | put(MATCH, verified) : put(KIND, Kind.mismatch))
+      (logMatches ? put(KIND, Kind.success) | put(MATCH, lastNewIndex) : put(KIND, Kind.mismatch))
     );
   }
-  if (!isOld) state[to] = handleReply(server, message, peer);
+  if (!hasStaleTerm) state[to] = handleReply(server, message, peer);
   return 0;
 }
 
-function appendEntries(server: number, message: number, verified: number): number {
-  for (let index = get(message, INDEX) + 1; index <= verified; index++) {
+function appendEntries(server: number, message: number, lastNewIndex: number): number {
+  for (let index = get(message, INDEX) + 1; index <= lastNewIndex; index++) {
     const term = termAt(message, index);
     if (termAt(server, index) !== term) server = set(server, LOG, index === 1 ? term : termAt(server, 1) | (term << 3));
   }
-  return set(server, COMMIT, Math.max(get(server, COMMIT), Math.min(get(message, COMMIT), verified)));
+  return set(server, COMMIT, Math.max(get(server, COMMIT), Math.min(get(message, COMMIT), lastNewIndex)));
 }
 
 /** Handles a reply. With three servers, a single successful reply completes a majority. */
@@ -118,16 +118,18 @@ function handleReply(server: number, message: number, peer: number): number {
   if (kind < Kind.success || get(server, ROLE) !== Role.leader) return server;
   const match = Math.max(get(server, matchOf(peer)), get(message, MATCH));
   if (kind !== Kind.success) {
-    const decremented = get(server, nextOf(peer)) - 1;
-    return get(message, INDEX) === decremented ? set(server, nextOf(peer), Math.max(match + 1, decremented)) : server;
+    const decrementedNextIndex = get(server, nextOf(peer)) - 1;
+    return get(message, INDEX) === decrementedNextIndex
+      ? set(server, nextOf(peer), Math.max(match + 1, decrementedNextIndex))
+      : server;
   }
-  const commits = match > get(server, COMMIT) && termAt(server, match) === get(server, TERM);
-  return set(set(commits ? set(server, COMMIT, match) : server, matchOf(peer), match), nextOf(peer), match + 1);
+  const advancesCommit = match > get(server, COMMIT) && termAt(server, match) === get(server, TERM);
+  return set(set(advancesCommit ? set(server, COMMIT, match) : server, matchOf(peer), match), nextOf(peer), match + 1);
 }
 
-function eachNext(state: Packed, bounds: PackedBounds, visit: (next: Packed) => void): void {
-  const delay = (now: Packed, message: number) => {
-    if (now.length < 3 + bounds.flights && !now.includes(message, 3)) visit([...now, message]);
+function visitNextStates(state: Packed, bounds: PackedBounds, visit: (next: Packed) => void): void {
+  const delay = (current: Packed, message: number) => {
+    if (current.length < 3 + bounds.flights && !current.includes(message, 3)) visit([...current, message]);
   };
   const deliver = (next: number[], message: number) => {
     const reply = receive(next, message);
@@ -158,22 +160,22 @@ function eachNext(state: Packed, bounds: PackedBounds, visit: (next: Packed) => 
 
 /** Returns the lexicographically smallest of the state's six server permutations. */
 export function canonical(state: Packed): Packed {
-  let smallest: Packed | null = null;
+  let smallestState: Packed | null = null;
   for (let permutation = 0; permutation < 6; permutation++) {
-    const mirrors = permutation >= 3;
-    const nameOf = (i: number) => (permutation + (mirrors ? -i : i)) % 3;
-    const renamed = [0, 0, 0];
-    for (let i = 0; i < 3; i++) renamed[nameOf(i)] = mirrors ? mirrored(state[i]!) : state[i]!;
-    if (smallest !== null && renamed[0]! > smallest[0]!) continue;
+    const isMirrored = permutation >= 3;
+    const newIndexOf = (i: number) => (permutation + (isMirrored ? -i : i)) % 3;
+    const permutedState = [0, 0, 0];
+    for (let i = 0; i < 3; i++) permutedState[newIndexOf(i)] = isMirrored ? withPeersSwapped(state[i]!) : state[i]!;
+    if (smallestState !== null && permutedState[0]! > smallestState[0]!) continue;
     if (state.length > 3) {
-      const flights = state
+      const messages = state
         .slice(3)
-        .map((message) => set(set(message, FROM, nameOf(get(message, FROM))), TO, nameOf(get(message, TO))));
-      renamed.push(...flights.sort((a, b) => a - b));
+        .map((message) => set(set(message, FROM, newIndexOf(get(message, FROM))), TO, newIndexOf(get(message, TO))));
+      permutedState.push(...messages.sort((a, b) => a - b));
     }
-    if (smallest === null || isLess(renamed, smallest)) smallest = renamed;
+    if (smallestState === null || isLess(permutedState, smallestState)) smallestState = permutedState;
   }
-  return smallest!;
+  return smallestState!;
 }
 
 function isLess(a: Packed, b: Packed): boolean {
@@ -183,21 +185,21 @@ function isLess(a: Packed, b: Packed): boolean {
 
 const [FIRST_PEER, SECOND_PEER] = [field(15, 4), field(19, 4)];
 
-function mirrored(server: number): number {
+function withPeersSwapped(server: number): number {
   const vote = get(server, VOTE);
-  const swapped = set(set(server, FIRST_PEER, get(server, SECOND_PEER)), SECOND_PEER, get(server, FIRST_PEER));
-  return vote === 1 || vote === 2 ? set(swapped, VOTE, 3 - vote) : swapped;
+  const swappedServer = set(set(server, FIRST_PEER, get(server, SECOND_PEER)), SECOND_PEER, get(server, FIRST_PEER));
+  return vote === 1 || vote === 2 ? set(swappedServer, VOTE, 3 - vote) : swappedServer;
 }
 
 /** Returns every state that three new servers can reach, with any number of crashes. */
 export function referenceStates(bounds: PackedBounds): readonly Packed[] {
   const states: Packed[] = [];
-  const seen = new FingerprintSet();
+  const seenStates = new FingerprintSet();
   const visit = (next: Packed) => {
     const state = canonical(next);
-    if (seen.add(state.reduce(mixLow, 1), state.reduce(mixHigh, 1))) states.push(state);
+    if (seenStates.add(state.reduce(mixLow, 1), state.reduce(mixHigh, 1))) states.push(state);
   };
   visit([0, 0, 0]);
-  for (const state of states) eachNext(state, bounds, visit);
+  for (const state of states) visitNextStates(state, bounds, visit);
   return states;
 }

@@ -7,6 +7,6 @@ export const runText = (run: readonly { readonly choice: ModelChoice }[]): strin
 function choiceText(choice: ModelChoice): string {
   if ('server' in choice) return `${choice.do} S${choice.server}`;
   const { from, to, message } = choice.flight;
-  const answer = 'answer' in choice && choice.answer !== 'arrives' ? ` (answer ${choice.answer})` : '';
-  return `${choice.do}${choice.do === 'request' ? '' : ` ${message.type}`} S${from} S${to}${answer}`;
+  const replySuffix = 'answer' in choice && choice.answer !== 'arrives' ? ` (answer ${choice.answer})` : '';
+  return `${choice.do}${choice.do === 'request' ? '' : ` ${message.type}`} S${from} S${to}${replySuffix}`;
 }
