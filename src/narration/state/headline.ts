@@ -102,16 +102,16 @@ interface Overview {
 }
 
 function overviewOf(view: ClusterView): Overview {
-  const all = serversOf(view);
-  const up = all.filter(({ status }) => status === 'up');
+  const allServers = serversOf(view);
+  const upServers = allServers.filter(({ status }) => status === 'up');
   const byTerm = (role: ServerView['role']) =>
-    up.filter((server) => server.role === role).sort((a, b) => b.currentTerm - a.currentTerm || a.id - b.id);
+    upServers.filter((server) => server.role === role).sort((a, b) => b.currentTerm - a.currentTerm || a.id - b.id);
   const reach = ({ id }: ServerView) => quorumStatusForServer(view, id, serverReachability(view, id).responding);
   return {
     votesAreFinal: !isRuleOff(view, 'votesTwice', 'forgetsVote', 'forgetsTerm', 'countsLateVotes'),
-    allServers: all,
-    upServers: up,
-    highestTerm: Math.max(0, ...all.map(({ currentTerm }) => currentTerm)),
+    allServers,
+    upServers,
+    highestTerm: Math.max(0, ...allServers.map(({ currentTerm }) => currentTerm)),
     leaders: byTerm('leader'),
     candidates: byTerm('candidate'),
     preCandidates: byTerm('preCandidate'),
@@ -152,38 +152,38 @@ const headline = (term: Term, text: RichText, detail: RichText): Headline => ({
 
 function violationHeadline(
   { violations }: ClusterView,
-  { highestTerm: highest }: Overview,
+  { highestTerm }: Overview,
   strings: StateMessages,
 ): Headline | undefined {
   const violation = mainViolation(violations);
   if (violation === undefined) return undefined;
   const name = isEarlyCheck(violation.check) ? checkOf(violation.check).label : undefined;
   return {
-    term: violation.check === 'electionSafety' ? violation.term : highest,
+    term: violation.check === 'electionSafety' ? violation.term : highestTerm,
     text: plainText(strings.violationTitle(strings.violation(violation), name)),
     support: violationSentence(violation),
     broken: true,
   };
 }
 
-function notLinearizableHeadline({ verdict }: ClusterView, { highestTerm: highest }: Overview): Headline | undefined {
+function notLinearizableHeadline({ verdict }: ClusterView, { highestTerm }: Overview): Headline | undefined {
   if (verdict?.kind !== 'notLinearizable') return undefined;
   const { conflict } = verdict;
-  return { term: highest, text: conflictHeadline(conflict), support: conflictDetail(conflict), broken: true };
+  return { term: highestTerm, text: conflictHeadline(conflict), support: conflictDetail(conflict), broken: true };
 }
 
 /** The headline for when too few servers are up or can reach each other, and no vote in flight can change that. */
 function noMajorityHeadline(view: ClusterView, overview: Overview, strings: StateMessages): Headline | undefined {
-  const { upServers: up, highestTerm: highest, leaders, candidates } = overview;
-  if (candidates.some(overview.mayStillWin) || up.some(overview.reachesQuorum)) return undefined;
-  const upStatus = quorumStatusForCluster(view, idsOf(up));
+  const { upServers, highestTerm, leaders, candidates } = overview;
+  if (candidates.some(overview.mayStillWin) || upServers.some(overview.reachesQuorum)) return undefined;
+  const upStatus = quorumStatusForCluster(view, idsOf(upServers));
   const text = hasQuorum(upStatus) ? strings.tooFewConnected : strings.tooFewUp(upStatus, view.size);
   const [leader] = leaders;
   const detail =
     leader === undefined ? strings.noServerCanWin : strings.noServerCanWinWithLeader(leader.id, leader.currentTerm);
   // The headline is about no particular server, so show the highest term among the running servers.
-  const newestTerm = Math.max(0, ...up.map(({ currentTerm }) => currentTerm));
-  return headline(up.length === 0 ? highest : newestTerm, text, detail);
+  const newestTerm = Math.max(0, ...upServers.map(({ currentTerm }) => currentTerm));
+  return headline(upServers.length === 0 ? highestTerm : newestTerm, text, detail);
 }
 
 /** The headline for a candidate whose term is higher than that of any running leader. */
@@ -211,8 +211,7 @@ function electionHeadline(view: ClusterView, overview: Overview, strings: StateM
   const candidateText = hasRequestedVotes(candidate)
     ? strings.requestingVotes(candidate.id)
     : strings.startingElection(candidate.id);
-  if (viableRivals.length === 0)
-    return headline(term, candidateText, explainNoMajority(view, overview, candidate, strings));
+  if (viableRivals.length === 0) return headline(term, candidateText, explainNoMajority(view, candidate, strings));
   const votes = quorumStatusForServer(view, candidate.id, votersFor(candidate));
   const voters = allVotersIn(configurationKnownTo(view, candidate.id).configuration);
   const rejecters = voters.filter((id) => candidate.votes[id] === 2);
@@ -234,7 +233,7 @@ const hasRequestedVotes = ({ id, votes }: ServerView): boolean => votes[id] === 
 function tally(view: ClusterView, server: ServerView) {
   const members = allVotersIn(configurationKnownTo(view, server.id).configuration);
   const votes = votersFor(server).filter((id) => members.includes(id)).length;
-  return { id: server.id, votes, counts: members.includes(server.id) };
+  return { id: server.id, votes, isVoter: members.includes(server.id) };
 }
 
 /**
@@ -244,32 +243,30 @@ function tally(view: ClusterView, server: ServerView) {
  */
 function isSplit(
   view: ClusterView,
-  { allServers: all, highestTerm: highest, candidates, votesAreFinal }: Overview,
+  { allServers, highestTerm, candidates, votesAreFinal }: Overview,
   term: Term,
 ): boolean {
   if (new Set(view.members?.configurationByServer.slice(1)).size > 1) return false;
-  if (term !== highest || !votesAreFinal || all.some(({ lastTerm }) => lastTerm === term)) return false;
+  if (term !== highestTerm || !votesAreFinal || allServers.some(({ lastTerm }) => lastTerm === term)) return false;
   const mayVote = (id: ServerId) =>
-    all.filter((s) => s.currentTerm < term || s.votedFor === 0 || (s.currentTerm === term && s.votedFor === id));
+    allServers.filter((s) => s.currentTerm < term || s.votedFor === 0 || (s.currentTerm === term && s.votedFor === id));
   return (
-    candidates.length > 0 && all.every(({ id }) => !hasQuorum(quorumStatusForServer(view, id, idsOf(mayVote(id)))))
+    candidates.length > 0 &&
+    allServers.every(({ id }) => !hasQuorum(quorumStatusForServer(view, id, idsOf(mayVote(id)))))
   );
 }
 
 /**
  * Explains why a server has no majority: either its messages reach too few servers, or their replies can't get back.
  */
-function explainNoMajority(
-  view: ClusterView,
-  { allServers: all }: Overview,
-  server: ServerView,
-  strings: StateMessages,
-): RichText {
+function explainNoMajority(view: ClusterView, server: ServerView, strings: StateMessages): RichText {
   const { reached: reachable, responding } = serverReachability(view, server.id);
   const reached = quorumStatusForServer(view, server.id, reachable);
   if (!hasQuorum(reached)) return strings.reaches(server.id, reached, view.size);
   const { id, currentTerm, role, votes } = server;
-  const unheardServers = all.filter((other) => reachable.includes(other.id) && !responding.includes(other.id));
+  const unheardServers = serversOf(view).filter(
+    (other) => reachable.includes(other.id) && !responding.includes(other.id),
+  );
   const haveVoted = unheardServers.every(
     (other) => other.votedFor === id && other.currentTerm === currentTerm && votes[other.id] !== 1,
   );
@@ -294,11 +291,7 @@ function leaderHeadline(view: ClusterView, overview: Overview, strings: StateMes
   if (leader === undefined) return undefined;
   const { id, currentTerm } = leader;
   if (whyLeaderIsIsolated(view, leader) !== '')
-    return headline(
-      currentTerm,
-      strings.cannotCommit(id, currentTerm),
-      explainStuckLeader(view, overview, leader, strings),
-    );
+    return headline(currentTerm, strings.cannotCommit(id, currentTerm), explainStuckLeader(view, leader, strings));
   const rival = leaders.find((server) => server !== leader);
   const activity =
     rival === undefined
@@ -317,24 +310,19 @@ function leaderHeadline(view: ClusterView, overview: Overview, strings: StateMes
 }
 
 /** Describes pending reads. The leader's come first, because a follower's read depends on the leader. */
-function waitingReads({ leaders, upServers: up }: Overview, strings: StateMessages): RichText | undefined {
-  const server = [...leaders, ...up].find(({ reads }) => reads !== undefined);
+function waitingReads({ leaders, upServers }: Overview, strings: StateMessages): RichText | undefined {
+  const server = [...leaders, ...upServers].find(({ reads }) => reads !== undefined);
   return server?.reads && strings.readsWait(server.id, server.reads);
 }
 
 /** Explains what keeps a leader from committing new entries, or what keeps other servers from replacing it. */
-function explainStuckLeader(
-  view: ClusterView,
-  overview: Overview,
-  leader: ServerView,
-  strings: StateMessages,
-): RichText {
+function explainStuckLeader(view: ClusterView, leader: ServerView, strings: StateMessages): RichText {
   const blockage = rivalsBlockedBy(view, leader);
   if (blockage !== undefined) return strings.rivalsBlocked(blockage.sticky, leader.id, blockage.rivals);
   const reason =
     whyLeaderIsIsolated(view, leader) === 'overtaken'
       ? strings.higherTerms(leader.id)
-      : explainNoMajority(view, overview, leader, strings);
+      : explainNoMajority(view, leader, strings);
   const checksQuorum = view.network.options?.checkQuorum === true && !isRuleOff(view, 'leadsUnheard');
   if (checksQuorum) return say`${reason} ${strings.stepsDownSoon(leader.id)}`;
   return leader.reads ? say`${reason} ${strings.readsWait(leader.id, leader.reads)}` : reason;
@@ -380,29 +368,29 @@ function followersText(view: ClusterView, leader: ServerView, strings: StateMess
   const { id, lastIndex, lastTerm } = leader;
   // The leader sends nothing to servers that are not members.
   const members = membersIn(configurationKnownTo(view, id).configuration);
-  const all = serversOf(view).filter((server) => members.includes(server.id));
-  const mismatched = all.filter((server) => server.lastIndex !== lastIndex || server.lastTerm !== lastTerm);
+  const memberViews = serversOf(view).filter((server) => members.includes(server.id));
+  const mismatched = memberViews.filter((server) => server.lastIndex !== lastIndex || server.lastTerm !== lastTerm);
   if (mismatched.length > 0)
     return mismatched.every((server) => isBehind(view, leader, server))
       ? strings.behind(mismatched.map((server) => ({ id: server.id, missing: lastIndex - server.lastIndex })))
       : strings.differ(idsOf(mismatched), id);
-  const stillWriting = all.filter(({ durable }) => durable.sameTo < lastIndex);
+  const stillWriting = memberViews.filter(({ durable }) => durable.sameTo < lastIndex);
   if (stillWriting.length > 0) return strings.writing(idsOf(stillWriting));
-  return all.length === view.size ? strings.allServersStored : strings.membersStored;
+  return memberViews.length === view.size ? strings.allServersStored : strings.membersStored;
 }
 const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.map(({ id }) => id);
 
 function waitingHeadline(
   { network }: ClusterView,
-  { allServers: all, highestTerm: highest }: Overview,
+  { allServers, highestTerm }: Overview,
   strings: StateMessages,
 ): Headline {
   const timerNote = strings.firstTimer(network.options?.preVote === true);
-  const [pausedLeader] = all
+  const [pausedLeader] = allServers
     .filter((server) => server.status === 'paused' && server.role === 'leader')
     .sort((a, b) => b.currentTerm - a.currentTerm);
   if (pausedLeader === undefined)
-    return headline(highest, highest === 0 ? strings.waiting : strings.noLeader, timerNote);
+    return headline(highestTerm, highestTerm === 0 ? strings.waiting : strings.noLeader, timerNote);
   const { id, currentTerm, stalled } = pausedLeader;
   return headline(currentTerm, strings.leaderPaused(id, currentTerm, stalled), timerNote);
 }
