@@ -31,7 +31,7 @@ describe('row heights', () => {
     [5, 'tablet', 30],
     [5, 'phone', 26],
   ] as const)('gives %i servers on a %s screen rows of %i px', (servers, screen, row) =>
-    expect(rowLayout(servers, screen).row).toBe(row),
+    expect(rowLayout(servers, screen).rowHeight).toBe(row),
   );
 
   test('makes the timeline 248 px high for five servers, and at most 284 px for more', () => {
@@ -50,20 +50,22 @@ describe('row heights', () => {
     (height, row, clusterHeight) => {
       const layout = rowLayout(5, 'desktop', availableTimelineHeight(height));
       const headlineHeight = height < 800 ? 56 : 80;
-      expect(layout.row).toBe(row);
-      expect(layout.visible).toBe(5);
-      expect(height - headlineHeight - 52 - layout.height - layout.overview).toBeGreaterThanOrEqual(clusterHeight);
+      expect(layout.rowHeight).toBe(row);
+      expect(layout.visibleRowCount).toBe(5);
+      expect(height - headlineHeight - 52 - layout.height - layout.overviewHeight).toBeGreaterThanOrEqual(
+        clusterHeight,
+      );
     },
   );
 
   test('shows at most nine rows', () => {
-    expect(rowLayout(9, 'desktop').visible).toBe(9);
-    expect(rowLayout(25, 'desktop').visible).toBe(9);
+    expect(rowLayout(9, 'desktop').visibleRowCount).toBe(9);
+    expect(rowLayout(25, 'desktop').visibleRowCount).toBe(9);
   });
 
   test('shows five rows and a touch-sized overview on a phone, and a single strip on a short screen', () => {
-    expect(rowLayout(5, 'phone')).toMatchObject({ visible: 5, height: 150, overview: 44 });
-    expect(rowLayout(9, 'phone')).toMatchObject({ visible: 5, height: 150 });
+    expect(rowLayout(5, 'phone')).toMatchObject({ visibleRowCount: 5, height: 150, overviewHeight: 44 });
+    expect(rowLayout(9, 'phone')).toMatchObject({ visibleRowCount: 5, height: 150 });
     expect(rowLayout(5, 'short').height).toBe(28);
     expect(rowLayout(5, 'low').height).toBe(40);
   });

@@ -13,21 +13,21 @@ export type ScreenClass = 'wide' | 'desktop' | 'low' | 'tablet' | 'phone' | 'sho
 export interface RowLayout {
   readonly screen: ScreenClass;
   /** The height of a row. All lengths here are in pixels. */
-  readonly row: number;
-  /** The height of the header above the rows. `axis` is the height of the time axis below them. */
-  readonly header: number;
-  readonly axis: number;
+  readonly rowHeight: number;
+  /** The height of the header above the rows. `axisHeight` is the height of the time axis below them. */
+  readonly headerHeight: number;
+  readonly axisHeight: number;
   /** The width of the column of row headers to the left of the timeline. */
-  readonly gutter: number;
+  readonly gutterWidth: number;
   /** The number of server rows that are visible at a time. */
-  readonly visible: number;
-  /** The number of client rows below the server rows. `clientRow` is the height of each. */
-  readonly clients: number;
-  readonly clientRow: number;
+  readonly visibleRowCount: number;
+  /** The number of client rows below the server rows. `clientRowHeight` is the height of each. */
+  readonly clientRowCount: number;
+  readonly clientRowHeight: number;
   /** The total height of the header, the visible server rows, the client rows and the axis. */
   readonly height: number;
   /** The height of the overview of the whole run, below the axis. */
-  readonly overview: number;
+  readonly overviewHeight: number;
 }
 
 const SMALLEST_ROW = 26;
@@ -89,15 +89,24 @@ export function availableTimelineHeight(height: number): number {
 /** Computes the rows for a cluster. `room` is the height that is available for the timeline. */
 export function rowLayout(servers: number, screen: ScreenClass, room = AMPLE_HEIGHT, clientCount = 0): RowLayout {
   const withoutClients = serverRows(servers, screen, room);
-  if (clientCount === 0) return { ...withoutClients, clients: 0, clientRow: 0 };
+  if (clientCount === 0) return { ...withoutClients, clientRowCount: 0, clientRowHeight: 0 };
   const isRoomy = (screen === 'desktop' || screen === 'wide') && room >= TIGHT_HEIGHT;
   const clients = clientCount <= MAX_CLIENTS_ALWAYS_SHOWN ? clientCount : isRoomy ? MAX_CLIENT_ROWS : TIGHT_CLIENT_ROWS;
   const clientRow = isRoomy && clients < MAX_CLIENT_ROWS ? CLIENT_ROW : SMALL_CLIENT_ROW;
   // Shrink the server rows before taking any height from the cluster view.
-  const { header, axis, visible } = withoutClients;
-  const minRow = Math.min(withoutClients.row, isRoomy || visible === 1 ? SMALLEST_ROW : SMALLEST_TIGHT_ROW);
-  const row = Math.max(minRow, withoutClients.row - Math.ceil((clients * clientRow) / visible));
-  return { ...withoutClients, row, clients, clientRow, height: header + visible * row + clients * clientRow + axis };
+  const { headerHeight, axisHeight, visibleRowCount } = withoutClients;
+  const minRow = Math.min(
+    withoutClients.rowHeight,
+    isRoomy || visibleRowCount === 1 ? SMALLEST_ROW : SMALLEST_TIGHT_ROW,
+  );
+  const rowHeight = Math.max(minRow, withoutClients.rowHeight - Math.ceil((clients * clientRow) / visibleRowCount));
+  return {
+    ...withoutClients,
+    rowHeight,
+    clientRowCount: clients,
+    clientRowHeight: clientRow,
+    height: headerHeight + visibleRowCount * rowHeight + clients * clientRow + axisHeight,
+  };
 }
 
 /**
@@ -111,17 +120,27 @@ const CLIENT_ROW = 36;
 const SMALL_CLIENT_ROW = 27;
 
 /** Returns the combined height of the server rows and the client rows. */
-export const allRowsHeight = ({ height, header, axis }: RowLayout): number => height - header - axis;
+export const allRowsHeight = ({ height, headerHeight, axisHeight }: RowLayout): number =>
+  height - headerHeight - axisHeight;
 
-type ServerRowSizes = Omit<RowLayout, 'clients' | 'clientRow'>;
+type ServerRowSizes = Omit<RowLayout, 'clientRowCount' | 'clientRowHeight'>;
 
 function serverRows(servers: number, screen: ScreenClass, room: number): ServerRowSizes {
   const count = Math.max(1, servers);
   switch (screen) {
     case 'short':
     case 'low': {
-      const row = screen === 'low' ? LOW_STRIP_HEIGHT : STRIP_HEIGHT;
-      return { screen, row, header: 0, axis: 0, gutter: 96, visible: 1, height: row, overview: 0 };
+      const rowHeight = screen === 'low' ? LOW_STRIP_HEIGHT : STRIP_HEIGHT;
+      return {
+        screen,
+        rowHeight,
+        headerHeight: 0,
+        axisHeight: 0,
+        gutterWidth: 96,
+        visibleRowCount: 1,
+        height: rowHeight,
+        overviewHeight: 0,
+      };
     }
     case 'phone':
       return fitRows(
@@ -129,7 +148,7 @@ function serverRows(servers: number, screen: ScreenClass, room: number): ServerR
         count,
         26,
         26,
-        { header: 20, axis: 0, gutter: 54, overview: TOUCH_OVERVIEW_HEIGHT },
+        { headerHeight: 20, axisHeight: 0, gutterWidth: 54, overviewHeight: TOUCH_OVERVIEW_HEIGHT },
         PHONE_HEIGHT,
       );
     case 'tablet':
@@ -138,7 +157,7 @@ function serverRows(servers: number, screen: ScreenClass, room: number): ServerR
         count,
         30,
         SMALLEST_ROW,
-        { header: 26, axis: 27, gutter: 92, overview: TOUCH_OVERVIEW_HEIGHT },
+        { headerHeight: 26, axisHeight: 27, gutterWidth: 92, overviewHeight: TOUCH_OVERVIEW_HEIGHT },
         TABLET_HEIGHT,
       );
     case 'presentation':
@@ -147,20 +166,26 @@ function serverRows(servers: number, screen: ScreenClass, room: number): ServerR
         count,
         count <= 5 ? 34 : 26,
         SMALLEST_PROJECTOR_ROW,
-        { header: 26, axis: 0, gutter: 92, overview: 0 },
+        { headerHeight: 26, axisHeight: 0, gutterWidth: 92, overviewHeight: 0 },
         count <= 5 ? PROJECTOR_TIMELINE : MAX_PROJECTOR_TIMELINE,
       );
     case 'desktop':
     case 'wide': {
       const maxRow = screen === 'wide' && count <= 5 ? 46 : 39;
-      const roomyMargins = { header: 26, axis: 27, gutter: 96, overview: 24 };
-      if (count <= 5 && 77 + count * maxRow <= room)
+      const roomyMargins = { headerHeight: 26, axisHeight: 27, gutterWidth: 96, overviewHeight: 24 };
+      const roomyMarginHeight = roomyMargins.headerHeight + roomyMargins.axisHeight + roomyMargins.overviewHeight;
+      if (count <= 5 && roomyMarginHeight + count * maxRow <= room)
         return fitRows(screen, count, maxRow, SMALLEST_ROW, roomyMargins, Infinity);
-      const tightMargins = { header: 22, axis: 22, gutter: count > 9 ? 112 : count > 5 ? 104 : 96, overview: 20 };
+      const tightMargins = {
+        headerHeight: 22,
+        axisHeight: 22,
+        gutterWidth: count > 9 ? 112 : count > 5 ? 104 : 96,
+        overviewHeight: 20,
+      };
       const minRow = room < TIGHT_HEIGHT ? SMALLEST_TIGHT_ROW : SMALLEST_ROW;
       const budget = Math.max(
-        tightMargins.header + tightMargins.axis + 5 * minRow,
-        Math.min(MAX_TIMELINE_HEIGHT, room - tightMargins.overview),
+        tightMargins.headerHeight + tightMargins.axisHeight + 5 * minRow,
+        Math.min(MAX_TIMELINE_HEIGHT, room - tightMargins.overviewHeight),
       );
       return fitRows(screen, count, maxRow, minRow, tightMargins, budget);
     }
@@ -172,13 +197,19 @@ function fitRows(
   count: number,
   maxRow: number,
   minRow: number,
-  margins: Pick<RowLayout, 'header' | 'axis' | 'gutter' | 'overview'>,
+  margins: Pick<RowLayout, 'headerHeight' | 'axisHeight' | 'gutterWidth' | 'overviewHeight'>,
   budget: number,
 ): ServerRowSizes {
-  const room = budget - margins.header - margins.axis;
-  const row = Math.max(minRow, Math.min(maxRow, Math.floor(room / count)));
-  const visible = Math.min(count, Math.floor(Math.max(room, row) / row));
-  return { screen, row, ...margins, visible, height: margins.header + visible * row + margins.axis };
+  const room = budget - margins.headerHeight - margins.axisHeight;
+  const rowHeight = Math.max(minRow, Math.min(maxRow, Math.floor(room / count)));
+  const visibleRowCount = Math.min(count, Math.floor(Math.max(room, rowHeight) / rowHeight));
+  return {
+    screen,
+    rowHeight,
+    ...margins,
+    visibleRowCount,
+    height: margins.headerHeight + visibleRowCount * rowHeight + margins.axisHeight,
+  };
 }
 
 /** The height of one branch in the list above the timeline. */
@@ -205,15 +236,15 @@ interface RowServer {
  */
 export function chooseVisibleRows(
   servers: readonly RowServer[],
-  visible: number,
+  visibleRowCount: number,
   scrollOffset: number,
 ): readonly ServerId[] {
   const ids = (list: readonly RowServer[]) => list.map(({ id }) => id);
-  if (servers.length <= visible) return ids(servers);
+  if (servers.length <= visibleRowCount) return ids(servers);
   // Keep some rows scrollable, even if every server is a candidate.
-  const pinned = ids(servers.filter((server) => server.pinned)).slice(0, Math.max(1, visible - 2));
+  const pinned = ids(servers.filter((server) => server.pinned)).slice(0, Math.max(1, visibleRowCount - 2));
   const scrollableIds = ids(servers).filter((id) => !pinned.includes(id));
-  const room = visible - pinned.length;
+  const room = visibleRowCount - pinned.length;
   const from = Math.max(0, Math.min(scrollOffset, scrollableIds.length - room));
   return [...pinned, ...scrollableIds.slice(from, from + room)];
 }

@@ -70,6 +70,6 @@ function termColumns(availableWidth: number, entries: LogWindow['entries']): Log
     pitch: columnSpacing,
     cell: cellWidth,
     termsOnly: true,
-    whole: false,
+    fitsFullCommands: false,
   };
 }

@@ -102,11 +102,7 @@ export function useRegionHeights(screen: ScreenClass): CSSProperties {
   const serverCount = useStore((state) => state.size || 5);
   const branchCount = useStore((state) => state.branches.length);
   const clientCount = useStore((state) => state.verdict.clients);
-  const {
-    height,
-    overview: overviewHeight,
-    visible: visibleRowCount,
-  } = rowLayout(serverCount, screen, useTimelineHeight(), clientCount);
+  const { height, overviewHeight, visibleRowCount } = rowLayout(serverCount, screen, useTimelineHeight(), clientCount);
   const branchRowsHeight = branchesHeight(branchCount, screen);
   return {
     '--branches-height': `${branchRowsHeight}px`,

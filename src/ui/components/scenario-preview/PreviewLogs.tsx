@@ -22,20 +22,20 @@ const MAX_CELL_WIDTH = 120;
 /** The logs at the end of a scenario, with terms only. They are SVG, because a preview scales with its card. */
 export function PreviewLogs({ preview }: { readonly preview: ScenarioPreview }) {
   const { logs, servers, size: serverCount } = preview;
-  const { left, room: plotWidth, row: rowHeight, first: firstRowY, fontScale } = previewLayout(serverCount);
-  const columns = columnLayout(plotWidth, logs.entries, true);
+  const { left, contentWidth, rowSpacing, firstRowY, fontScale } = previewLayout(serverCount);
+  const columns = columnLayout(contentWidth, logs.entries, true);
   const visibleRange = visibleIndexRange(logs, columns.columns);
-  const height = Math.min(MAX_CELL_HEIGHT, rowHeight - 4);
+  const height = Math.min(MAX_CELL_HEIGHT, rowSpacing - 4);
   const lastDrawnIndex = Math.min(visibleRange.last, logs.longest);
   const drawnRange = { first: visibleRange.first, last: lastDrawnIndex };
   // Short logs get wider cells, so that half of the preview isn't left empty.
   const columnSpacing = Math.max(
     columns.pitch,
-    Math.min(MAX_CELL_WIDTH, plotWidth / (lastDrawnIndex - visibleRange.first + 1)),
+    Math.min(MAX_CELL_WIDTH, contentWidth / (lastDrawnIndex - visibleRange.first + 1)),
   );
   const box = { y: -height / 2, width: columnSpacing - CELL_GAP, height, rx: 3 };
   return servers.slice(1, serverCount + 1).map(({ id, commitIndex, status, snapshotIndex }, i) => (
-    <g key={id} transform={`translate(${left} ${firstRowY + i * rowHeight})`}>
+    <g key={id} transform={`translate(${left} ${firstRowY + i * rowSpacing})`}>
       {snapshotIndex >= visibleRange.first && (
         <Snapshot
           last={snapshotIndex}

@@ -23,13 +23,13 @@ export const PreviewPicture = memo(function PreviewPicture(props: {
 }) {
   const { preview, showsLogs, servers } = props;
   const serverCount = preview?.size ?? servers;
-  const { width, height, left, row: rowHeight, first: firstRowY, fontScale } = previewLayout(preview ? serverCount : 5);
+  const { width, height, left, rowSpacing, firstRowY, fontScale } = previewLayout(preview ? serverCount : 5);
   return (
     <svg className={styles.preview} viewBox={`0 0 ${width} ${height}`} data-known={preview !== null} aria-hidden="true">
       {preview ? (
         <>
           {range(serverCount).map((i) => (
-            <text key={i} className={styles.id} x={12} y={firstRowY + i * rowHeight + 5} fontSize={13 * fontScale}>
+            <text key={i} className={styles.id} x={12} y={firstRowY + i * rowSpacing + 5} fontSize={13 * fontScale}>
               S{i + 1}
             </text>
           ))}
@@ -42,8 +42,8 @@ export const PreviewPicture = memo(function PreviewPicture(props: {
             className={styles.line}
             x1={left}
             x2={width - 12}
-            y1={firstRowY + i * rowHeight}
-            y2={firstRowY + i * rowHeight}
+            y1={firstRowY + i * rowSpacing}
+            y2={firstRowY + i * rowSpacing}
           />
         ))
       )}
@@ -54,22 +54,22 @@ export const PreviewPicture = memo(function PreviewPicture(props: {
 /** Draws the scenario's timeline as a single tile, without an axis or labels. */
 function Timeline({ preview }: { readonly preview: ScenarioPreview }) {
   const { timeline, end, size: serverCount } = preview;
-  const { left, room: plotWidth, row: rowHeight, first: firstRowY } = previewLayout(serverCount);
+  const { left, contentWidth, rowSpacing, firstRowY } = previewLayout(serverCount);
   const ids = range(1, serverCount + 1);
-  const timeRange = previewTimeRange(timeline, end, plotWidth);
+  const timeRange = previewTimeRange(timeline, end, contentWidth);
   const { from, to, scale } = timeRange;
   const tile: TimelineTile = { index: 0, from, to, timeline };
   const tracks = timeline.tracks.map(({ server, pieces }) => ({ server, pieces: previewPieces(pieces, timeRange) }));
   const simplifiedTile: TimelineTile = { ...tile, timeline: { ...timeline, tracks } };
-  const tileProps = { scale, x: 0, ids, row: rowHeight };
+  const tileProps = { scale, x: 0, ids, row: rowSpacing };
   return (
-    <g className={styles.timeline} transform={`translate(${left} ${firstRowY - rowHeight / 2})`}>
+    <g className={styles.timeline} transform={`translate(${left} ${firstRowY - rowSpacing / 2})`}>
       <PartitionBands
-        bands={partitionBandsOf(timeline.partitions, ids, rowHeight)}
+        bands={partitionBandsOf(timeline.partitions, ids, rowSpacing)}
         from={from}
         to={to}
         scale={scale}
-        row={rowHeight}
+        row={rowSpacing}
       />
       <TileLines tile={tile} {...tileProps} />
       <TileMarks tile={simplifiedTile} {...tileProps} />
@@ -78,7 +78,12 @@ function Timeline({ preview }: { readonly preview: ScenarioPreview }) {
           const segment = pieceAt(tilePieces(simplifiedTile, id), from);
           if (!segment || segment.status === 'down' || segment.at === from) return null;
           return (
-            <TermBulletShape key={id} term={segment.term} radius={bulletRadius(rowHeight)} y={(i + 0.5) * rowHeight} />
+            <TermBulletShape
+              key={id}
+              term={segment.term}
+              radius={bulletRadius(rowSpacing)}
+              y={(i + 0.5) * rowSpacing}
+            />
           );
         })}
     </g>

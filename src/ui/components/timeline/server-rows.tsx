@@ -41,7 +41,7 @@ export function useServerRows(screen: ScreenClass): ServerRows {
     const layout = rowLayout(serverCount || DEFAULT_SERVER_COUNT, screen, availableHeight, clientCount);
     const pinnedIds = new Set(pinnedIdList.split(' ').filter(Boolean).map(Number));
     const servers = range(1, serverCount + 1).map((id) => ({ id, pinned: pinnedIds.has(id) }));
-    const ids = chooseVisibleRows(servers, layout.visible, firstRow);
+    const ids = chooseVisibleRows(servers, layout.visibleRowCount, firstRow);
     const hiddenCount = serverCount - ids.length;
     const pinnedRows = hiddenCount > 0 ? ids.filter((id) => pinnedIds.has(id)).length : 0;
     return { layout, ids, hiddenCount, hiddenAboveCount: Math.min(firstRow, hiddenCount), pinned: pinnedRows };

@@ -30,9 +30,13 @@ test('uses wide cells with full commands for short logs', () => {
     pitch: 92,
     cell: 88,
     termsOnly: false,
-    whole: true,
+    fitsFullCommands: true,
   });
-  expect(logColumns(372, logs('1 1 1 1 1 1 1'), false)).toMatchObject({ columns: 7, cell: 49, whole: false });
+  expect(logColumns(372, logs('1 1 1 1 1 1 1'), false)).toMatchObject({
+    columns: 7,
+    cell: 49,
+    fitsFullCommands: false,
+  });
 });
 
 test('reserves space after the last entry until the cells need it', () => {

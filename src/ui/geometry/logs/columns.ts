@@ -18,7 +18,7 @@ export interface LogColumns extends LogColumnLayout {
   /** Whether cells show only the term, without the command. */
   readonly termsOnly: boolean;
   /** Whether there is room for unabbreviated commands. */
-  readonly whole: boolean;
+  readonly fitsFullCommands: boolean;
 }
 
 /** The narrowest cell in which a term is legible, in pixels. */
@@ -36,14 +36,14 @@ export function logColumns(
 ): LogColumns {
   const { entries, longest } = window;
   const standardLayout = columnLayout(room, entries, termsOnly);
-  if (termsOnly) return { ...standardLayout, termsOnly, whole: false };
+  if (termsOnly) return { ...standardLayout, termsOnly, fitsFullCommands: false };
   const narrowColumnCount = countFitting(
     room,
     Math.max(MIN_TERM_CELL_WIDTH, ...entries.map(({ term }) => cellWidth(term, 0))),
   );
   const importantIndex = hasSnapshot ? 1 : firstDifference(window);
   if (importantIndex < longest - standardLayout.columns + 1 && importantIndex >= longest - narrowColumnCount + 1)
-    return { ...stretchColumns(room, Math.min(narrowColumnCount, longest)), termsOnly: true, whole: false };
+    return { ...stretchColumns(room, Math.min(narrowColumnCount, longest)), termsOnly: true, fitsFullCommands: false };
   // Lay out at least as many columns as fit at the maximum cell width, so that the first few entries don't resize the
   // cells.
   const usableWidth = Math.max(room - beside, Math.min(room, longest * standardLayout.pitch));
@@ -52,7 +52,7 @@ export function logColumns(
   const fitsFullCommands = entries.every(
     (entry) => cellWidth(entry.term, widthInLetters(fullEntryText(entry))) <= wideLayout.cell,
   );
-  return { ...wideLayout, termsOnly: false, whole: fitsFullCommands };
+  return { ...wideLayout, termsOnly: false, fitsFullCommands };
 }
 
 const countFitting = (room: number, cell: number): number =>

@@ -32,7 +32,7 @@ test('draws terms at about 50 px and commands at about 38 px on a 1080p projecto
 test('shows commands for up to four entries, and only terms for five or more', () => {
   const rows = projectorRows(HEIGHT, 5);
   const fourEntryLayout = projectorColumns(AVAILABLE_WIDTH, log(4), rows);
-  expect(fourEntryLayout).toMatchObject({ columns: 4, termsOnly: false, whole: true });
+  expect(fourEntryLayout).toMatchObject({ columns: 4, termsOnly: false, fitsFullCommands: true });
   expect(4 * fourEntryLayout.pitch).toBeLessThanOrEqual(AVAILABLE_WIDTH + 4);
   expect(projectorColumns(AVAILABLE_WIDTH, log(1), rows)).toEqual(fourEntryLayout);
   expect(projectorColumns(AVAILABLE_WIDTH, log(5), rows)).toMatchObject({ columns: 5, termsOnly: true });
@@ -41,8 +41,8 @@ test('shows commands for up to four entries, and only terms for five or more', (
 
 test('abbreviates a command that doesn’t fit, and omits it instead of truncating it', () => {
   const rows = projectorRows(HEIGHT, 5);
-  expect(projectorColumns(270, log(4, 'x=10'), rows)).toMatchObject({ termsOnly: true, whole: false });
-  expect(projectorColumns(300, log(4, 'x=10'), rows)).toMatchObject({ termsOnly: false, whole: false });
+  expect(projectorColumns(270, log(4, 'x=10'), rows)).toMatchObject({ termsOnly: true, fitsFullCommands: false });
+  expect(projectorColumns(300, log(4, 'x=10'), rows)).toMatchObject({ termsOnly: false, fitsFullCommands: false });
   expect(projectorColumns(AVAILABLE_WIDTH, log(4, 'account=1000'), rows).termsOnly).toBe(true);
 });
 

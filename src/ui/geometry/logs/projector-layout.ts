@@ -85,6 +85,6 @@ export function projectorColumns(
     cell,
     // A truncated command would be useless, so omit the commands unless all of them fit.
     termsOnly: termsOnly || !entries.every((entry) => fits(shortEntryText(entry))),
-    whole: entries.every((entry) => fits(fullEntryText(entry))),
+    fitsFullCommands: entries.every((entry) => fits(fullEntryText(entry))),
   };
 }

@@ -7,19 +7,24 @@ const layout = { columns: 7, pitch: 53, cell: 49 };
 describe('a snapshot in the log table', () => {
   test('spans the columns that it covers if all of them are visible', () => {
     const visible = foldedColumns(logs(7), layout, [0, 1, 0], 88);
-    expect(visible).toEqual({ first: 1, last: 7, folded: 0, pitch: 53 });
+    expect(visible).toEqual({ first: 1, last: 7, mergedColumnCount: 0, pitch: 53 });
     expect(placeLogPrefix(visible, 1, 1)).toEqual({ left: 0, width: 49 });
     expect(placeLogPrefix(visible, 5, 1)).toEqual({ left: 0, width: 5 * 53 - 4 });
   });
 
   test('takes no extra columns if its visible part is wide enough for its label', () => {
-    expect(foldedColumns(logs(12), layout, [0, 7, 0], 88)).toEqual({ first: 6, last: 12, folded: 0, pitch: 53 });
+    expect(foldedColumns(logs(12), layout, [0, 7, 0], 88)).toEqual({
+      first: 6,
+      last: 12,
+      mergedColumnCount: 0,
+      pitch: 53,
+    });
   });
 
   test('takes extra columns for its label otherwise, without moving the remaining entries', () => {
     for (const snapshotIndex of [6, 3]) {
       const visible = foldedColumns(logs(12), layout, [0, snapshotIndex, 9], 88);
-      expect(visible).toEqual({ first: 8, last: 12, folded: 2, pitch: 53 });
+      expect(visible).toEqual({ first: 8, last: 12, mergedColumnCount: 2, pitch: 53 });
       expect(placeLogPrefix(visible, snapshotIndex, 1)).toEqual({ left: 5 * 53, width: 2 * 53 - 4 });
       expect(placeLogPrefix(visible, 9, 1)).toEqual({ left: 5 * 53, width: 4 * 53 - 4 });
     }
@@ -30,12 +35,12 @@ describe('a snapshot in the log table', () => {
     expect(foldedColumns(logs(50_000), narrowLayout, [49_000], 88)).toEqual({
       first: 50_000,
       last: 50_000,
-      folded: 2,
+      mergedColumnCount: 2,
       pitch: 20,
     });
   });
 
   test('has no position if it is scrolled out of view', () => {
-    expect(placeLogPrefix({ first: 6, last: 12, folded: 0, pitch: 53 }, 5, 1)).toBeNull();
+    expect(placeLogPrefix({ first: 6, last: 12, mergedColumnCount: 0, pitch: 53 }, 5, 1)).toBeNull();
   });
 });

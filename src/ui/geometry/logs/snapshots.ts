@@ -10,7 +10,7 @@ export interface VisibleColumns extends LogColumnRange {
   /**
    * The number of columns before `first` that are merged into one block for all earlier entries. This is usually 0.
    */
-  readonly folded: number;
+  readonly mergedColumnCount: number;
   /** The distance from one cell to the next, in pixels. */
   readonly pitch: number;
 }
@@ -28,10 +28,10 @@ export function foldedColumns(
   const visibleRange = visibleIndexRange(window, columns);
   const widthOf = (upTo: Index) => (Math.min(upTo, visibleRange.last) - visibleRange.first + 1) * pitch - CELL_GAP;
   if (visibleRange.first === 1 || snapshots.every((upTo) => upTo === 0 || widthOf(upTo) >= labelWidth))
-    return { ...visibleRange, folded: 0, pitch };
+    return { ...visibleRange, mergedColumnCount: 0, pitch };
   // Reserve whole columns, so that the remaining entries don't move.
   const mergedColumnCount = Math.min(Math.ceil((labelWidth + CELL_GAP) / pitch), columns - 1);
-  return { ...visibleRange, first: visibleRange.first + mergedColumnCount, folded: mergedColumnCount, pitch };
+  return { ...visibleRange, first: visibleRange.first + mergedColumnCount, mergedColumnCount, pitch };
 }
 
 /**
@@ -39,11 +39,11 @@ export function foldedColumns(
  * are out of view.
  */
 export function placeLogPrefix(
-  { first, last, folded, pitch }: VisibleColumns,
+  { first, last, mergedColumnCount, pitch }: VisibleColumns,
   upTo: Index,
   originIndex: Index,
 ): { readonly left: number; readonly width: number } | null {
-  const from = first - folded;
-  const to = folded > 0 ? Math.max(first - 1, Math.min(upTo, last)) : Math.min(upTo, last);
+  const from = first - mergedColumnCount;
+  const to = mergedColumnCount > 0 ? Math.max(first - 1, Math.min(upTo, last)) : Math.min(upTo, last);
   return to < from ? null : { left: (from - originIndex) * pitch, width: (to - from + 1) * pitch - CELL_GAP };
 }

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { clientLineY, diagramLayout } from './rows.ts';
 
 test('uses full-size rows for five servers on a desktop', () => {
-  const { row, token, bullet } = diagramLayout(5, 640, false);
-  expect([row, token, bullet]).toEqual([108, 22, 15]);
+  const { rowHeight, tokenRadius, bulletRadius } = diagramLayout(5, 640, false);
+  expect([rowHeight, tokenRadius, bulletRadius]).toEqual([108, 22, 15]);
 });
 
 test('fits all rows down to a minimum height, and overflows beyond that', () => {
   for (const servers of [1, 3, 5, 9]) expect(diagramLayout(servers, 640, false).height).toBeLessThanOrEqual(640);
   const largeClusterLayout = diagramLayout(51, 640, false);
-  expect(largeClusterLayout.row).toBe(24);
+  expect(largeClusterLayout.rowHeight).toBe(24);
   expect(largeClusterLayout.height).toBeGreaterThan(640);
 });
 
@@ -17,16 +17,16 @@ test('puts the client’s row below the servers and inside the diagram', () => {
   for (const compact of [false, true]) {
     const layout = diagramLayout(5, 640, compact);
     const y = clientLineY(layout, 5);
-    expect(y).toBeGreaterThan(5 * layout.row);
-    expect(layout.header + y).toBeLessThan(layout.height);
+    expect(y).toBeGreaterThan(5 * layout.rowHeight);
+    expect(layout.headerHeight + y).toBeLessThan(layout.height);
   }
 });
 
 test('draws leaders thicker than candidates, and candidates thicker than followers, at any row height', () => {
   for (const servers of [1, 5, 9, 25]) {
-    const { leader, candidate, follower, row } = diagramLayout(servers, 500, true);
-    expect(leader).toBeGreaterThan(candidate);
-    expect(candidate).toBeGreaterThan(follower);
-    expect(leader).toBeLessThan(row);
+    const { leaderThickness, candidateThickness, followerThickness, rowHeight } = diagramLayout(servers, 500, true);
+    expect(leaderThickness).toBeGreaterThan(candidateThickness);
+    expect(candidateThickness).toBeGreaterThan(followerThickness);
+    expect(leaderThickness).toBeLessThan(rowHeight);
   }
 });

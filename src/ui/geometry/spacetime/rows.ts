@@ -1,12 +1,12 @@
 /** The row heights and shape sizes of the space-time diagram, in pixels. */
 export interface DiagramLayout {
   /** The height above the first row, which holds the time labels and the playhead's flag. */
-  readonly header: number;
-  readonly row: number;
+  readonly headerHeight: number;
+  readonly rowHeight: number;
   /** The width of the column of servers to the left of the plot. */
-  readonly gutter: number;
+  readonly gutterWidth: number;
   /** The height of a client's row. One such row is always reserved at the bottom, even before a client appears. */
-  readonly clientRow: number;
+  readonly clientRowHeight: number;
   /**
    * The clients whose operations are drawn as bars, one row each. This is empty if there is only one client and it only
    * writes.
@@ -15,14 +15,14 @@ export interface DiagramLayout {
   /** The total height of the header and all rows. */
   readonly height: number;
   /** Half the height of a message's glyph. */
-  readonly unit: number;
+  readonly glyphHalfHeight: number;
   /** The radius of a term's bullet. */
-  readonly bullet: number;
+  readonly bulletRadius: number;
   /** The radius of a server's symbol in the gutter. */
-  readonly token: number;
-  readonly leader: number;
-  readonly candidate: number;
-  readonly follower: number;
+  readonly tokenRadius: number;
+  readonly leaderThickness: number;
+  readonly candidateThickness: number;
+  readonly followerThickness: number;
 }
 
 /** A placeholder server id for the client's row. */
@@ -58,25 +58,27 @@ export function diagramLayout(
   );
   const gutter = compact ? 52 : 112;
   return {
-    header,
-    row,
-    gutter,
-    clientRow,
+    headerHeight: header,
+    rowHeight: row,
+    gutterWidth: gutter,
+    clientRowHeight: clientRow,
     clients,
     height: header + row * Math.max(1, servers) + clientRowsHeight,
-    unit: Math.max(9, Math.min(13, row * 0.17)),
-    bullet: Math.max(9.5, Math.min(15, row * 0.2)),
+    glyphHalfHeight: Math.max(9, Math.min(13, row * 0.17)),
+    bulletRadius: Math.max(9.5, Math.min(15, row * 0.2)),
     // A candidate's outline is 1.45 times as wide as a follower's, and must still fit in the gutter.
-    token: Math.max(9, Math.min(22, row * 0.33, (gutter / 2 - 2) / 1.45)),
-    leader: Math.round(row * 0.34),
-    candidate: Math.round(row * 0.26),
-    follower: Math.max(2.6, Math.round(row * 0.9) / 10),
+    tokenRadius: Math.max(9, Math.min(22, row * 0.33, (gutter / 2 - 2) / 1.45)),
+    leaderThickness: Math.round(row * 0.34),
+    candidateThickness: Math.round(row * 0.26),
+    followerThickness: Math.max(2.6, Math.round(row * 0.9) / 10),
   };
 }
 
 /** Returns the y of the client's line, which is below the server rows and leaves room for labels underneath. */
-export const clientLineY = ({ row, clientRow }: Pick<DiagramLayout, 'row' | 'clientRow'>, servers: number): number =>
-  servers * row + clientRow / 3;
+export const clientLineY = (
+  { rowHeight, clientRowHeight }: Pick<DiagramLayout, 'rowHeight' | 'clientRowHeight'>,
+  servers: number,
+): number => servers * rowHeight + clientRowHeight / 3;
 
 /** Returns how many clients get a row. Client rows take up to a third of the height. */
 export const clientRowCount = (height: number, clients: number): number =>
@@ -87,9 +89,11 @@ export const clientRowCount = (height: number, clients: number): number =>
  * client has no row.
  */
 export function clientMessageY(layout: DiagramLayout, servers: number, client: number): number | undefined {
-  const { clients, clientRow, row } = layout;
+  const { clients, clientRowHeight, rowHeight } = layout;
   if (clients.length === 0) return clientLineY(layout, servers);
-  return clients.includes(client) ? servers * row + (clients.indexOf(client) + 1 / 6) * clientRow : undefined;
+  return clients.includes(client)
+    ? servers * rowHeight + (clients.indexOf(client) + 1 / 6) * clientRowHeight
+    : undefined;
 }
 
 /** Returns the y of the middle of the row at a zero-based position, measured from the bottom of the header. */

@@ -20,13 +20,13 @@ const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
 const place = (strokes: readonly TimelineMessage[], changes: Partial<StrokePlacementInput> = {}) =>
   placeStrokes({
     strokes,
-    base: 0,
+    originTime: 0,
     scale: 0.01,
     rowY: (server) => (server <= 3 ? (server - 0.5) * 100 : undefined),
     stopY: () => 97,
-    fold: false,
-    tick: 10,
-    next: null,
+    collapsesHeartbeats: false,
+    tickHalfHeight: 10,
+    nextDeliveryAt: null,
     ...changes,
   });
 
@@ -48,7 +48,7 @@ test('gives a held message a line of finite length', () => {
 });
 
 test('ends a held message at the earliest time at which the user can deliver it', () => {
-  const [placed] = place([stroke({ end: 'flying', endAt: Infinity })], { next: 40_000 }).strokes;
+  const [placed] = place([stroke({ end: 'flying', endAt: Infinity })], { nextDeliveryAt: 40_000 }).strokes;
   expect(placed!.b).toEqual({ x: 400, y: 150 });
 });
 
@@ -60,13 +60,13 @@ describe('collapsed heartbeats', () => {
   const heartbeatTraffic = [...round, stroke({ id: 7, kind: 'stored', from: 2, to: 1 })];
 
   test('become one tick per round on the sender’s row, without their replies', () => {
-    const { strokes, rounds } = place(heartbeatTraffic, { fold: true });
+    const { strokes, rounds } = place(heartbeatTraffic, { collapsesHeartbeats: true });
     expect(strokes).toEqual([]);
     expect(rounds).toEqual({ ticks: [{ term: 3, lines: 'M10,40L10,60' }], brackets: [] });
   });
 
   test('do not affect other messages', () =>
-    expect(place([stroke({}), ...heartbeatTraffic], { fold: true }).strokes).toHaveLength(1));
+    expect(place([stroke({}), ...heartbeatTraffic], { collapsesHeartbeats: true }).strokes).toHaveLength(1));
 
   test('are used automatically if the rounds are too close to tell apart', () => {
     const rounds = [0, 200, 400].map((sentAt, id) => stroke({ id, kind: 'heartbeat', sentAt }));

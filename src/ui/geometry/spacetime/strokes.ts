@@ -29,16 +29,16 @@ export interface PlacedStrokes {
 export interface StrokePlacementInput {
   readonly strokes: readonly TimelineMessage[];
   /** The time at x = 0. */
-  readonly base: Micros;
+  readonly originTime: Micros;
   readonly scale: number;
   readonly rowY: (server: number, client?: number) => number | undefined;
   readonly stopY: StopY;
   /** Whether the user has chosen to collapse heartbeats and their replies. */
-  readonly fold: boolean;
+  readonly collapsesHeartbeats: boolean;
   /** Half the height of a heartbeat tick. */
-  readonly tick: number;
+  readonly tickHalfHeight: number;
   /** The earliest time at which the user could deliver a held message, or null if no message is held. */
-  readonly next: Micros | null;
+  readonly nextDeliveryAt: Micros | null;
 }
 
 const CROSS_ARM_LENGTH = 4;
@@ -47,13 +47,13 @@ const HELD_LENGTH = 24;
 
 export function placeStrokes({
   strokes,
-  base: originTime,
+  originTime,
   scale,
   rowY,
   stopY,
-  fold: collapsesHeartbeats,
-  tick: tickHalfHeight,
-  next: nextDeliveryAt,
+  collapsesHeartbeats,
+  tickHalfHeight,
+  nextDeliveryAt,
 }: StrokePlacementInput): PlacedStrokes {
   const areRoundsClose = roundsAreClose(strokes, scale);
   const placed: PlacedStroke[] = [];

@@ -3,7 +3,7 @@ import { placeButtons } from './button-placement.ts';
 
 const ownerBox = { left: 100, top: 100, right: 250, bottom: 140 };
 const buttons = [80, 60, 100].map((width) => ({ width, height: 30 }));
-const problem = { home: ownerBox, anchor: 'start', buttons, gap: 6, isFree: () => true, penalty: () => 0 } as const;
+const problem = { ownerBox, anchor: 'start', buttons, gap: 6, isFree: () => true, penalty: () => 0 } as const;
 
 test('places the buttons in one row below their owner, aligned with it', () => {
   expect(placeButtons(problem)).toEqual({ left: 100, top: 146, right: 352, bottom: 176 });

@@ -1,4 +1,4 @@
-/** Finds a position for a few buttons next to `home`, the box of the item that they belong to. */
+/** Finds a position for a few buttons next to `ownerBox`, the box of the item that they belong to. */
 import { cumsum, max, range, sort } from 'd3';
 import { boxesOverlap, distanceBetweenBoxes, distanceToBox, type Box } from '../plane.ts';
 import type { LabelSlot } from './server-labels.ts';
@@ -9,23 +9,23 @@ interface Size {
 }
 
 interface ButtonPlacementProblem {
-  readonly home: Box;
-  /** The edge of `home` that the buttons align with. */
+  readonly ownerBox: Box;
+  /** The edge of `ownerBox` that the buttons align with. */
   readonly anchor: LabelSlot['anchor'];
   readonly buttons: readonly Size[];
-  /** The gap between buttons, and between the buttons and `home`. */
+  /** The gap between buttons, and between the buttons and `ownerBox`. */
   readonly gap: number;
   readonly isFree: (box: Box) => boolean;
   /** Returns a penalty for a free position, expressed as extra distance in pixels. */
   readonly penalty: (box: Box) => number;
 }
 
-/** The maximum distance from `home`. Any farther, and the buttons wouldn't seem to belong to it. */
+/** The maximum distance from `ownerBox`. Any farther, and the buttons wouldn't seem to belong to it. */
 const MAX_DISTANCE = 84;
-/** The maximum distance from `home` to the center of the buttons, so that a long row can't trail off to one side. */
+/** The maximum distance from `ownerBox` to the center of the buttons, so that a long row can't trail off to one side. */
 const MAX_CENTER_DISTANCE = 160;
 const STEP = 12;
-/** The penalties for an extra row and for a position above `home`, expressed as extra distance in pixels. */
+/** The penalties for an extra row and for a position above `ownerBox`, expressed as extra distance in pixels. */
 const EXTRA_ROW_COST = 30;
 const ABOVE_COST = 24;
 
@@ -48,25 +48,29 @@ interface Candidate {
   readonly cost: number;
 }
 
-function candidatesFor({ home, anchor, buttons, gap }: ButtonPlacementProblem): Candidate[] {
+function candidatesFor({ ownerBox, anchor, buttons, gap }: ButtonPlacementProblem): Candidate[] {
   return wrappedSizes(buttons, gap).flatMap(({ width, height }, extraRows) => {
-    const lefts = { start: home.left, middle: (home.left + home.right - width) / 2, end: home.right - width };
+    const lefts = {
+      start: ownerBox.left,
+      middle: (ownerBox.left + ownerBox.right - width) / 2,
+      end: ownerBox.right - width,
+    };
     const tops = [
-      ...range(home.bottom + gap, home.bottom + MAX_DISTANCE, STEP),
-      ...range(home.top - gap - height, home.top - MAX_DISTANCE - height, -STEP),
-      ...range(home.top, home.bottom - height, STEP),
+      ...range(ownerBox.bottom + gap, ownerBox.bottom + MAX_DISTANCE, STEP),
+      ...range(ownerBox.top - gap - height, ownerBox.top - MAX_DISTANCE - height, -STEP),
+      ...range(ownerBox.top, ownerBox.bottom - height, STEP),
     ];
-    const maxSteps = Math.ceil((width + home.right - home.left + MAX_DISTANCE) / STEP);
+    const maxSteps = Math.ceil((width + ownerBox.right - ownerBox.left + MAX_DISTANCE) / STEP);
     return tops.flatMap((top) =>
       range(-maxSteps, maxSteps + 1).flatMap((step) => {
         const left = lefts[anchor] + step * STEP;
         const box = { left, top, right: left + width, bottom: top + height };
-        const distanceFromHome = distanceBetweenBoxes(home, box);
+        const distanceFromHome = distanceBetweenBoxes(ownerBox, box);
         const middle = { x: left + width / 2, y: top + height / 2 };
         if (
           distanceFromHome > MAX_DISTANCE ||
-          distanceToBox(middle, home) > MAX_CENTER_DISTANCE ||
-          boxesOverlap(box, home)
+          distanceToBox(middle, ownerBox) > MAX_CENTER_DISTANCE ||
+          boxesOverlap(box, ownerBox)
         )
           return [];
         return [
@@ -75,7 +79,7 @@ function candidatesFor({ home, anchor, buttons, gap }: ButtonPlacementProblem): 
             cost:
               distanceFromHome +
               Math.abs(step * STEP) / 2 +
-              (top < home.top ? ABOVE_COST : 0) +
+              (top < ownerBox.top ? ABOVE_COST : 0) +
               extraRows * EXTRA_ROW_COST,
           },
         ];

@@ -27,7 +27,7 @@ test('moves a label to the other side of the route to avoid another label', () =
 
 test('limits a label’s travel, so that it covers neither the sender nor the receiver', () => {
   const [a, b] = [at(0, 0), at(400, 0)];
-  const { first: minDistance, last: maxDistance } = placeMessageLabel(createRoute(a, b, 50), 80, [a, b], 45, []);
+  const { minDistance, maxDistance } = placeMessageLabel(createRoute(a, b, 50), 80, [a, b], 45, []);
   const length = createRoute(a, b, 50).length;
   expect(minDistance).toBeGreaterThan(0);
   expect(maxDistance).toBeLessThan(length);

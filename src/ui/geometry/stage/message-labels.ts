@@ -15,11 +15,11 @@ export interface MessageLabelPlacement extends Spot {
   /**
    * The label follows the glyph only between these distances along the route. Beyond them, it would cover a server.
    */
-  readonly first: number;
-  readonly last: number;
+  readonly minDistance: number;
+  readonly maxDistance: number;
 }
 interface MovingLabelPlacement extends MessageLabelPlacement {
-  /** Whether the label avoids all servers and other labels between `first` and `last`. */
+  /** Whether the label avoids all servers and other labels between `minDistance` and `maxDistance`. */
   readonly isFree: boolean;
 }
 
@@ -77,7 +77,7 @@ export function placeMessageLabel(
   const isFree = range(startDistance, endDistance + STEP, STEP).every((routeDistance) =>
     isClearAt(Math.min(routeDistance, endDistance), boxes),
   );
-  return { ...spot, first: startDistance, last: endDistance, isFree };
+  return { ...spot, minDistance: startDistance, maxDistance: endDistance, isFree };
 }
 
 /** Returns the box of a label of the given width next to a glyph at `p`. */

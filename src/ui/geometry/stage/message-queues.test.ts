@@ -5,10 +5,7 @@ const queueOf = (from: number, to: number, ids: readonly number[], length: numbe
   ids.map((id) => ({ id, from, to, length }));
 
 test('spreads held messages along their route with the oldest in front, and centers a single message', () => {
-  const { fractions, folded: collapsedIds } = layOutQueues(
-    [...queueOf(1, 2, [1, 2], 300), ...queueOf(3, 4, [3], 300)],
-    0,
-  );
+  const { fractions, collapsedIds } = layOutQueues([...queueOf(1, 2, [1, 2], 300), ...queueOf(3, 4, [3], 300)], 0);
   expect(fractions.get(1)).toBeGreaterThan(fractions.get(2)!);
   expect(fractions.get(3)).toBe(0.5);
   expect(collapsedIds.size).toBe(0);
@@ -21,7 +18,7 @@ test('gives each direction of a link the half that is closer to its receiver', (
 
 test.each([60, 100, 180, 400])('on a route of %i px, keeps glyphs apart and counts every hidden message', (length) => {
   const ids = [1, 2, 3, 4, 5, 6, 7, 8, 9];
-  const { fractions, counts, folded: collapsedIds } = layOutQueues(queueOf(1, 2, ids, length), 0);
+  const { fractions, counts, collapsedIds } = layOutQueues(queueOf(1, 2, ids, length), 0);
   const positions = [...new Set(fractions.values())].map((fraction) => fraction * length).sort((a, b) => a - b);
   for (const [i, position] of positions.slice(1).entries()) expect(position - positions[i]!).toBeGreaterThan(19);
   const collapsedTotal = [...counts.values()].reduce((sum, count) => sum + count, 0);
@@ -33,7 +30,7 @@ test.each([60, 100, 180, 400])('on a route of %i px, keeps glyphs apart and coun
 test('keeps the selected message visible, and hides another one instead', () => {
   const withoutSelection = layOutQueues(queueOf(1, 2, [1, 2, 3, 4, 5, 6], 100), 0);
   const withSelection = layOutQueues(queueOf(1, 2, [1, 2, 3, 4, 5, 6], 100), 1);
-  expect(withoutSelection.folded.has(1)).toBe(true);
-  expect(withSelection.folded.has(1)).toBe(false);
-  expect(withSelection.folded.size).toBe(withoutSelection.folded.size);
+  expect(withoutSelection.collapsedIds.has(1)).toBe(true);
+  expect(withSelection.collapsedIds.has(1)).toBe(false);
+  expect(withSelection.collapsedIds.size).toBe(withoutSelection.collapsedIds.size);
 });

@@ -16,7 +16,7 @@ export interface MessageQueueLayout {
   /** The size of each collapsed group, by the id of its first message. The count is drawn behind the last glyph. */
   readonly counts: ReadonlyMap<number, number>;
   /** The ids of all collapsed messages. */
-  readonly folded: ReadonlySet<number>;
+  readonly collapsedIds: ReadonlySet<number>;
 }
 
 /** The distance from one glyph to the next, in pixels. */
@@ -50,5 +50,5 @@ export function layOutQueues(heldMessages: readonly WaitingMessage[], selectedId
     const [firstHiddenId] = hiddenIds;
     if (firstHiddenId !== undefined) counts.set(firstHiddenId, overflow);
   }
-  return { fractions, counts, folded: collapsedIds };
+  return { fractions, counts, collapsedIds };
 }

@@ -7,7 +7,7 @@ const subpathStarts = (path: string) =>
 const turnOf = ([x, y]: number[]) => (Math.atan2(x!, -y!) / (2 * Math.PI) + 1) % 1;
 
 test('draws an arc per server clockwise from the top, starting with the servers that replied', () => {
-  const { heard: repliedArcs, silent: remainingArcs } = quorumRingPaths(50, 3, 5, 3);
+  const { repliedArcs, remainingArcs } = quorumRingPaths(50, 3, 5, 3);
   expect([repliedArcs.arcs, remainingArcs.arcs]).toEqual([3, 2]);
   const turns = [...subpathStarts(repliedArcs.path), ...subpathStarts(remainingArcs.path)].map(turnOf);
   turns.forEach((turn, i) => expect(turn).toBeCloseTo(i / 5 + 3.5 / (50 * 2 * Math.PI), 2));
@@ -26,6 +26,9 @@ test('puts the bar after the number of arcs that make a majority', () => {
 });
 
 test('draws a full ring for one server, and merges arcs of the same kind in a large cluster', () => {
-  expect(quorumRingPaths(50, 1, 1, 1)).toMatchObject({ heard: { arcs: 1 }, silent: { arcs: 0, path: '' } });
-  expect(quorumRingPaths(20, 20, 51, 26)).toMatchObject({ heard: { arcs: 1 }, silent: { arcs: 1 } });
+  expect(quorumRingPaths(50, 1, 1, 1)).toMatchObject({
+    repliedArcs: { arcs: 1 },
+    remainingArcs: { arcs: 0, path: '' },
+  });
+  expect(quorumRingPaths(20, 20, 51, 26)).toMatchObject({ repliedArcs: { arcs: 1 }, remainingArcs: { arcs: 1 } });
 });

@@ -12,11 +12,11 @@ const BAR_OVERHANG = 7;
 
 interface QuorumRing {
   /**
-   * The arcs for the servers that replied, clockwise from the top. The arcs in `silent`, for the other servers, follow
+   * The arcs for the servers that replied, clockwise from the top. The arcs in `remainingArcs`, for the other servers, follow
    * them.
    */
-  readonly heard: { readonly path: string; readonly arcs: number };
-  readonly silent: { readonly path: string; readonly arcs: number };
+  readonly repliedArcs: { readonly path: string; readonly arcs: number };
+  readonly remainingArcs: { readonly path: string; readonly arcs: number };
   readonly bar: string;
 }
 
@@ -38,8 +38,8 @@ export function quorumRingPaths(radius: number, repliedCount: number, total: num
   const [x, y] = [Math.sin(majority * anglePerServer), -Math.cos(majority * anglePerServer)];
   const [inner, outer] = [radius - BAR_OVERHANG, radius + BAR_OVERHANG];
   return {
-    heard: arcs(0, repliedCount),
-    silent: arcs(repliedCount, total),
+    repliedArcs: arcs(0, repliedCount),
+    remainingArcs: arcs(repliedCount, total),
     bar: `M${roundToTenths(x * inner)},${roundToTenths(y * inner)}L${roundToTenths(x * outer)},${roundToTenths(y * outer)}`,
   };
 }

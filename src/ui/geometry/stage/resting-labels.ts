@@ -56,7 +56,7 @@ export function placeRestingLabels(
     if (!spot) continue;
     labeledGroups.add(group);
     occupiedBoxes.push(messageLabelBox(glyphCenters[i]!, spot, width));
-    placements.set(id, { ...spot, first: along, last: along });
+    placements.set(id, { ...spot, minDistance: along, maxDistance: along });
   }
   return placements;
 }

@@ -62,7 +62,7 @@ test('shows the selected client, then conflicting clients, then neighbors if not
 
 test('makes room for two clients by shrinking the server rows on a desktop', () => {
   const [withoutClients, withClients] = [0, 2].map((clients) => rowLayout(5, 'desktop', 298, clients));
-  expect(withClients).toMatchObject({ visible: 5, clients: 2 });
+  expect(withClients).toMatchObject({ visibleRowCount: 5, clientRowCount: 2 });
   expect(withClients!.height - withoutClients!.height).toBeLessThan(10);
 });
 

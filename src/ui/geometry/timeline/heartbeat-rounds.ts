@@ -91,7 +91,7 @@ interface Round {
   readonly x: number;
   readonly term: Term;
   /** A key that lists the round's receivers and marks the lost messages. Identical rounds have equal keys. */
-  reached: string;
+  receiverKey: string;
 }
 
 const bySendTime = (a: TimelineMessage, b: TimelineMessage): number => a.sentAt - b.sentAt || a.to - b.to;
@@ -104,8 +104,8 @@ function roundsBySender(heartbeats: readonly TimelineMessage[], x: (at: Micros) 
     const at = x(sentAt);
     const last = rounds.at(-1);
     const receiverKey = `${to}${end === 'arrived' || end === 'flying' ? '' : 'x'} `;
-    if (last !== undefined && last.x === at && last.term === term) last.reached += receiverKey;
-    else rounds.push({ x: at, term, reached: receiverKey });
+    if (last !== undefined && last.x === at && last.term === term) last.receiverKey += receiverKey;
+    else rounds.push({ x: at, term, receiverKey });
   }
   return senders;
 }
@@ -118,7 +118,7 @@ function splitIntoSeries(rounds: readonly Round[]): readonly (readonly Round[])[
     const series = allSeries.at(-1);
     const last = series?.at(-1);
     const gap = last ? round.x - last.x : Infinity;
-    const continuesSeries = last?.term === round.term && last.reached === round.reached && gap < CLOSE_ROUNDS;
+    const continuesSeries = last?.term === round.term && last.receiverKey === round.receiverKey && gap < CLOSE_ROUNDS;
     if (series && continuesSeries && (series.length === 1 || gap <= MAX_GAP_RATIO * gapBefore)) series.push(round);
     else allSeries.push([round]);
     gapBefore = gap;

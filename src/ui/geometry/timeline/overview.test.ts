@@ -22,9 +22,9 @@ describe('the overview’s bands', () => {
     expect(
       overviewBands([piece(0, 'follower', 0), piece(100, 'leader', 1), piece(300, 'follower', 2)], 400, 1),
     ).toEqual([
-      { x: 0, width: 100, term: 0, leads: false },
-      { x: 100, width: 200, term: 1, leads: true },
-      { x: 300, width: 100, term: 2, leads: false },
+      { x: 0, width: 100, term: 0, hasLeader: false },
+      { x: 100, width: 200, term: 1, hasLeader: true },
+      { x: 300, width: 100, term: 2, hasLeader: false },
     ]));
 
   test('leave no gaps, however many there are', () =>

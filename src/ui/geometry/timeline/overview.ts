@@ -17,7 +17,7 @@ interface OverviewBand {
   readonly x: number;
   readonly width: number;
   readonly term: Term;
-  readonly leads: boolean;
+  readonly hasLeader: boolean;
 }
 
 /**
@@ -31,10 +31,10 @@ export function overviewBands(pieces: readonly RolePiece[], end: Micros, scale: 
     const endX = Math.min(end, pieces[i + 1]?.at ?? end) * scale;
     const hasLeader = role === 'leader';
     const previousBand = bands.at(-1);
-    const isSame = previousBand !== undefined && previousBand.term === term && previousBand.leads === hasLeader;
+    const isSame = previousBand !== undefined && previousBand.term === term && previousBand.hasLeader === hasLeader;
     if (previousBand && (isSame || endX - x < 1))
       bands[bands.length - 1] = { ...previousBand, width: Math.max(previousBand.width, endX - previousBand.x) };
-    else bands.push({ x, width: Math.max(0, endX - x), term, leads: hasLeader });
+    else bands.push({ x, width: Math.max(0, endX - x), term, hasLeader });
   });
   return bands;
 }

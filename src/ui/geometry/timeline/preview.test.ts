@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { previewPieces, previewLayout } from './preview.ts';
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('fits %i rows inside the box without overlap', (servers) => {
-  const { first: firstRowY, row: rowSpacing, height, width, left, room: contentWidth } = previewLayout(servers);
+  const { firstRowY, rowSpacing, height, width, left, contentWidth } = previewLayout(servers);
   const lastRowY = firstRowY + (servers - 1) * rowSpacing;
   expect(firstRowY).toBeGreaterThanOrEqual(20);
   expect(lastRowY).toBeLessThanOrEqual(height - 20 + 1e-9);

@@ -9,10 +9,10 @@ export interface PreviewLayout {
   /** The x at which the timeline or the logs start. */
   readonly left: number;
   /** The width that is available for the timeline or the logs. */
-  readonly room: number;
-  /** The distance between rows. `first` is the y of the first row's middle. */
-  readonly row: number;
-  readonly first: number;
+  readonly contentWidth: number;
+  /** The distance between rows. `firstRowY` is the y of the first row's middle. */
+  readonly rowSpacing: number;
+  readonly firstRowY: number;
   /** The factor by which the thumbnail is scaled down. Font sizes are multiplied by it to compensate. */
   readonly fontScale: number;
 }
@@ -43,9 +43,9 @@ export function previewLayout(servers: number): PreviewLayout {
     width,
     height,
     left: LEFT_MARGIN,
-    room: width - LEFT_MARGIN - RIGHT_MARGIN,
-    row,
-    first: (height - gapCount * row) / 2,
+    contentWidth: width - LEFT_MARGIN - RIGHT_MARGIN,
+    rowSpacing: row,
+    firstRowY: (height - gapCount * row) / 2,
     fontScale: height / HEIGHT,
   };
 }

@@ -39,7 +39,7 @@ export const BranchStrip = memo(function BranchStrip({ layout, time }: { layout:
   return (
     <section className={styles.strip} style={{ height }} aria-label={branchStripText.strip}>
       <div className={styles.scroll} style={{ height: branches.length * BRANCH_HEIGHT }}>
-        <BranchLanes branches={branches} shown={currentBranchId} time={time} gutter={layout.gutter} />
+        <BranchLanes branches={branches} shown={currentBranchId} time={time} gutter={layout.gutterWidth} />
         <div {...gridProps} role="grid" aria-label={branchStripText.strip}>
           {branches.map((branch, i) => (
             <BranchRow

@@ -19,25 +19,29 @@ const DIGIT_WIDTH = 9;
 
 /** The log indexes above the columns. If the numbers are wider than the columns, only every nth one is visible. */
 export function IndexRow({ visible, drawnFirst, originIndex, cellWidth, height, cellProps }: IndexRowProps) {
-  const { first: firstIndex, last: lastIndex, folded: foldedColumns, pitch: columnPitch } = visible;
+  const { first: firstIndex, last: lastIndex, mergedColumnCount, pitch: columnPitch } = visible;
   const labelInterval = Math.ceil((String(lastIndex).length * DIGIT_WIDTH + CELL_GAP) / columnPitch);
   const xOfIndex = (index: number) => (index - originIndex) * columnPitch;
-  const firstColumn = foldedColumns > 0 ? 2 : 1;
+  const firstColumn = mergedColumnCount > 0 ? 2 : 1;
   return (
     <div role="row" className={styles.row} style={{ height }}>
       <span
         role="columnheader"
         className={styles.hiddenHead}
-        style={{ left: xOfIndex(firstIndex - foldedColumns) }}
+        style={{ left: xOfIndex(firstIndex - mergedColumnCount) }}
         {...cellProps(0, 0)}
       >
         <span className="visually-hidden">{logsText.index}</span>
       </span>
-      {foldedColumns > 0 && (
+      {mergedColumnCount > 0 && (
         <span
           role="columnheader"
           className={styles.index}
-          style={{ left: xOfIndex(firstIndex - foldedColumns), width: foldedColumns * columnPitch - CELL_GAP, height }}
+          style={{
+            left: xOfIndex(firstIndex - mergedColumnCount),
+            width: mergedColumnCount * columnPitch - CELL_GAP,
+            height,
+          }}
           aria-label={formatUpTo(firstIndex - 1)}
           {...cellProps(0, 1)}
         >

@@ -37,10 +37,10 @@ const MARGIN = CELL_GAP;
 /** The grid of log entries. It has one tab stop, and slides left when the logs outgrow the available width. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const { visible, ids, layout, rowHeight, headerHeight, left, availableWidth, leader = 0 } = props;
-  const { window, first, last, folded: foldedColumns, snapshots } = visible;
+  const { window, first, last, mergedColumnCount, snapshots } = visible;
   const { columns, pitch, cell: cellWidth } = layout;
   /** All folded entries together count as one cell at the start of the row. */
-  const prefixCells = foldedColumns > 0 ? 1 : 0;
+  const prefixCells = mergedColumnCount > 0 ? 1 : 0;
   const cellCount = Math.max(0, last - first + 1) + prefixCells;
   const view = useRef<HTMLDivElement>(null);
   const scrollHandlers = useLogScroll(view, pitch, columns);
@@ -48,7 +48,8 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   // A snapshot block stays fixed at the left, so the entries after it jump instead of sliding.
   const shouldSlide = !isFastPlayback && snapshots.every((snapshotIndex) => snapshotIndex === 0);
   const showsDiskStatus =
-    useStore(selectShowsDiskStatus) && availableWidth - (last - first + 1 + foldedColumns) * pitch > DISK_STATUS_WIDTH;
+    useStore(selectShowsDiskStatus) &&
+    availableWidth - (last - first + 1 + mergedColumnCount) * pitch > DISK_STATUS_WIDTH;
 
   const selectCell = (at: RovingCell) => {
     const server = ids[at.row - 1];
@@ -74,8 +75,8 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
 
   const originIndex = Math.floor(first / REBASE_INTERVAL) * REBASE_INTERVAL + 1;
   // Keep drawing the column that is sliding out of view, unless it would slide under the folded entries.
-  const drawnFirst = foldedColumns > 0 ? first : Math.max(window.first, first - 1);
-  const slideStyle = { transform: `translateX(${MARGIN - (first - foldedColumns - originIndex) * pitch}px)` };
+  const drawnFirst = mergedColumnCount > 0 ? first : Math.max(window.first, first - 1);
+  const slideStyle = { transform: `translateX(${MARGIN - (first - mergedColumnCount - originIndex) * pitch}px)` };
   const rowProps = {
     visible,
     drawnFirst,
@@ -123,14 +124,14 @@ function lastIndexAfterKey(
   key: string,
   at: RovingCell,
   cellCount: number,
-  { last, folded: foldedColumns }: VisibleLogs,
+  { last, mergedColumnCount }: VisibleLogs,
   columns: number,
 ): number | null {
   const lastIndexByKey: Readonly<Record<string, number | null>> = {
     ArrowLeft: at.column === 1 && last > columns ? last - 1 : null,
     ArrowRight: at.column === cellCount ? last + 1 : null,
-    PageUp: last - columns + foldedColumns,
-    PageDown: last + columns - foldedColumns,
+    PageUp: last - columns + mergedColumnCount,
+    PageDown: last + columns - mergedColumnCount,
     Home: 0,
     End: Infinity,
   };

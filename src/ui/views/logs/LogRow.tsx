@@ -58,7 +58,7 @@ const selectIsUnknown = (id: number) => (state: State) => state.viewAs > 0 && st
 /** One server's log: its entries, its commitIndex and the entries that it has applied. */
 export const LogRow = memo(function LogRow(props: LogRowProps) {
   const { visible, id, rowNumber, tabColumn, drawnFirst, originIndex, layout, height, leader } = props;
-  const { window, first, last, folded: foldedColumns, snapshots } = visible;
+  const { window, first, last, mergedColumnCount, snapshots } = visible;
   const progress = useLogProgress(id, window);
   const { commitIndex, lastApplied, status, danger: isCommitUnsafe } = progress;
   const [matchIndex, nextIndex] = useStore(useShallow(selectReplication(leader, id)));
@@ -87,7 +87,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         className={styles.hiddenHead}
         data-cell={`${rowNumber}:0`}
         tabIndex={tabIndexFor(0)}
-        style={{ left: xOfIndex(first - foldedColumns) }}
+        style={{ left: xOfIndex(first - mergedColumnCount) }}
       >
         <RowName id={id} progress={progress} snapshot={snapshot} diskStatus={showsDiskStatus ? diskStatus : ''} />
       </span>
@@ -97,7 +97,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         tabIndex={tabIndexFor(1)}
       />
       {cells.map(({ index, state, entry }) => {
-        const column = index - first + (foldedColumns > 0 ? 2 : 1);
+        const column = index - first + (mergedColumnCount > 0 ? 2 : 1);
         const cellProps = {
           left: xOfIndex(index),
           width: cellWidth,
@@ -202,7 +202,7 @@ const spokenContent = ({ kind, command, repeats, jointPhase }: LogEntryData): st
       : logsText.repeats(repeats);
 
 /** Returns the longest form of the entry's command that fits in a column. */
-function commandText(entry: LogEntryData, { termsOnly, whole: fitsFullCommand }: LogColumns): string {
+function commandText(entry: LogEntryData, { termsOnly, fitsFullCommands }: LogColumns): string {
   if (termsOnly) return '';
-  return fitsFullCommand && entry.command !== '' ? fullEntryText(entry) : shortEntryText(entry);
+  return fitsFullCommands && entry.command !== '' ? fullEntryText(entry) : shortEntryText(entry);
 }

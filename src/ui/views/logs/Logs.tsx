@@ -48,8 +48,8 @@ const MIN_WIDTH_FOR_COMMANDS = 370;
 const INDEX_COLUMNS_WIDTH = 176;
 /** Row sizes for layouts without a timeline next to the logs. On their own page, the rows are tall enough to tap. */
 const STANDALONE_ROWS = {
-  page: { row: 48, header: 30, axis: 34 },
-  foot: { row: 25, header: 18, axis: 0 },
+  page: { rowHeight: 48, headerHeight: 30, axisHeight: 34 },
+  foot: { rowHeight: 25, headerHeight: 18, axisHeight: 0 },
 };
 
 /**
@@ -64,9 +64,9 @@ export const Logs = memo(function Logs() {
   const allIds = useMemo(() => range(1, size + 1), [size]);
   const ids = placement ? allIds : dockRows.ids;
   const {
-    row: rowHeight,
-    header: headerHeight,
-    axis: legendHeight,
+    rowHeight,
+    headerHeight,
+    axisHeight: legendHeight,
   } = placement ? STANDALONE_ROWS[placement] : dockRows.layout;
 
   const element = useRef<HTMLElement>(null);
@@ -87,7 +87,7 @@ export const Logs = memo(function Logs() {
   const visible = useVisibleLogs(window, layout);
 
   const leader = useStore(selectInspectedLeader);
-  const rowsHeight = (placement ? ids.length : dockRows.layout.visible) * rowHeight;
+  const rowsHeight = (placement ? ids.length : dockRows.layout.visibleRowCount) * rowHeight;
   const height = headerHeight + rowsHeight + legendHeight;
   const separatorYs = range(1, Math.round(rowsHeight / rowHeight)).map((i) => headerHeight + i * rowHeight);
 
@@ -102,7 +102,7 @@ export const Logs = memo(function Logs() {
       <LogsHeader
         termsOnly={layout.termsOnly}
         columns={layout.columns}
-        folded={visible.folded}
+        folded={visible.mergedColumnCount}
         last={visible.last}
         longest={window.longest}
       />
@@ -132,7 +132,7 @@ export const Logs = memo(function Logs() {
           )
         )}
       </LogTable>
-      {!placement && dockRows.layout.clients > 0 && (
+      {!placement && dockRows.layout.clientRowCount > 0 && (
         <div className={styles.bars}>
           <BarLegend />
         </div>

@@ -41,10 +41,10 @@ interface LogPrefixProps extends RowPosition, Pick<GridCellProps, 'place' | 'tab
 
 /** Draws the start of a log as one block, if it is in a snapshot or has scrolled out of view. */
 export function LogPrefix({ id, visible, originIndex, progress, snapshot, ...cell }: LogPrefixProps) {
-  const { first, folded: foldedColumns } = visible;
+  const { first, mergedColumnCount } = visible;
   const { lastIndex, lastApplied, status } = progress;
   const block = snapshot > 0 ? placeLogPrefix(visible, snapshot, originIndex) : null;
-  if (foldedColumns === 0)
+  if (mergedColumnCount === 0)
     return block && <Block text={snapshotBlockText(snapshot, block.width, visible.size).text} {...block} />;
   const lastHidden = Math.min(first - 1, lastIndex);
   const bounds = placeLogPrefix(visible, first - 1, originIndex)!;

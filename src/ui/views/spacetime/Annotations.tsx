@@ -49,19 +49,19 @@ export const Annotations = memo(function Annotations(props: AnnotationsProps) {
   return (
     <g>
       <LifelineCommitFlags {...props} occupiedBoxes={occupiedBoxes} />
-      <IgnoredRequestMarks at={ignoredPoints} radius={layout.bullet * 0.45} />
+      <IgnoredRequestMarks at={ignoredPoints} radius={layout.bulletRadius * 0.45} />
       {glyphs.map(({ placed, at, angle }) => (
         <g key={placed.stroke.id} transform={`translate(${at.x} ${at.y})`}>
           <MessageShape
             kind={placed.stroke.kind}
             term={placed.stroke.term}
             count={placed.stroke.count}
-            unit={layout.unit}
+            unit={layout.glyphHalfHeight}
             direction={angle}
           />
         </g>
       ))}
-      {ring && <circle className={styles.ring} cx={ring.x} cy={ring.y} r={layout.bullet * 1.65} />}
+      {ring && <circle className={styles.ring} cx={ring.x} cy={ring.y} r={layout.bulletRadius * 1.65} />}
       {texts.map(({ key, text, position, strong }) => (
         <text
           key={key}
@@ -107,7 +107,7 @@ function arrange(props: AnnotationsProps, fontSize: number) {
     bare: hidesLabels,
     firstWrite,
   } = props;
-  const { unit: glyphSize, bullet: bulletRadius, row: rowHeight } = layout;
+  const { glyphHalfHeight: glyphSize, bulletRadius, rowHeight } = layout;
   const nowX = (at - baseTime) * scale;
   const frame: Box = {
     left: (visibleFrom - baseTime) * scale + 4,
@@ -143,7 +143,7 @@ function arrange(props: AnnotationsProps, fontSize: number) {
 
   if (!compact) occupiedBoxes.push({ left: nowX + 10, right: nowX + 210, top: -6, bottom: 36 });
 
-  const horizontalPlacement = { rise: layout.leader / 2, slope: 0 as const };
+  const horizontalPlacement = { rise: layout.leaderThickness / 2, slope: 0 as const };
   const rows = chain
     ? [...chain.events.values()].sort((a, b) => Number(b === chain.event) - Number(a === chain.event))
     : [];
@@ -257,13 +257,14 @@ const rowOf = ({ server, args }: TimelineMark): number => {
 
 /** Returns the positions of the bullets that mark a new term or a pre-vote. */
 function bulletsOf({ diagram, ids, layout, base: baseTime, scale }: AnnotationsProps): readonly Point[] {
-  const rowY = (server: number) => (ids.includes(server) ? diagramRowY(ids.indexOf(server), layout.row) : undefined);
+  const rowY = (server: number) =>
+    ids.includes(server) ? diagramRowY(ids.indexOf(server), layout.rowHeight) : undefined;
   const preVotes = preVoteSigns(diagram.strokes, (at) => (at - baseTime) * scale, rowY);
   const terms = ids.flatMap((id, i) => {
     const pieces = diagram.lifelines.get(id) ?? [];
     return pieces.flatMap((piece, j) =>
       j > 0 && pieces[j - 1]!.term !== piece.term && piece.status !== 'down'
-        ? [{ x: (piece.at - baseTime) * scale, y: diagramRowY(i, layout.row) }]
+        ? [{ x: (piece.at - baseTime) * scale, y: diagramRowY(i, layout.rowHeight) }]
         : [],
     );
   });

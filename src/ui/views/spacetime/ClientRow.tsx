@@ -57,8 +57,8 @@ export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
 export function ClientRowLabel({ layout }: { readonly layout: DiagramLayout }) {
   const name = useStore(selectClientName);
   const selected = useStore((state) => state.selection.kind === 'client');
-  const { gutter, clientRow: clientRowHeight, row: rowHeight } = layout;
-  const y = clientLineY({ row: rowHeight, clientRow: clientRowHeight }, 0);
+  const { gutterWidth: gutter, clientRowHeight, rowHeight } = layout;
+  const y = clientLineY({ rowHeight, clientRowHeight }, 0);
   return (
     <>
       <span className="visually-hidden">{name}</span>

@@ -82,14 +82,14 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, showsSi
       role="grid"
       aria-label={spaceTimeText.grid}
       className={lines.grid}
-      style={{ width: layout.gutter, paddingTop: layout.header }}
+      style={{ width: layout.gutterWidth, paddingTop: layout.headerHeight }}
     >
       {ids.map((id) => (
         <div
           key={id}
           role="row"
           className={lines.row}
-          style={{ height: id === CLIENT_ROW_ID ? layout.clientRow : layout.row }}
+          style={{ height: id === CLIENT_ROW_ID ? layout.clientRowHeight : layout.rowHeight }}
         >
           <span
             role="rowheader"
@@ -195,7 +195,7 @@ const ServerHeader = memo(function ServerHeader(props: {
 }) {
   const { id, layout, showsSideLetters } = props;
   const { role, standing, status, term, letter, selected, isUnknown } = useRowHeader(id);
-  const { token: tokenRadius, gutter, row } = layout;
+  const { tokenRadius, gutterWidth: gutter, rowHeight: row } = layout;
   return (
     <>
       <span className="visually-hidden">{timelineText.server(id, role, status, term, '')}</span>

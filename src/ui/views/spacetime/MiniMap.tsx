@@ -104,8 +104,13 @@ export const RunThumbnail = memo(function SmallRun({
 }: RunThumbnailProps) {
   const timeline = useWholeRunTimeline(MAX_STROKES);
   const diagram = useMemo(() => diagramOf(timeline ? [{ ...timeline, to: until }] : []), [timeline, until]);
-  const placement = { diagram, ids, row: rowHeight, base: 0, scale };
-  const { bands, placed } = useStrokePlacement({ ...placement, fold: false, tick: rowHeight * 0.3, next: null });
+  const placement = { diagram, ids, row: rowHeight, originTime: 0, scale };
+  const { bands, placed } = useStrokePlacement({
+    ...placement,
+    collapsesHeartbeats: false,
+    tickHalfHeight: rowHeight * 0.3,
+    nextDeliveryAt: null,
+  });
   return (
     <svg width={width} height={rowHeight * ids.length + 2 * top} aria-hidden="true">
       <g transform={`translate(0 ${top})`}>
@@ -131,8 +136,8 @@ export const RunThumbnail = memo(function SmallRun({
 });
 
 const thumbnailLayout = (rowHeight: number): LifelineLayout => ({
-  row: rowHeight,
-  leader: rowHeight * 0.4,
-  candidate: rowHeight * 0.32,
-  follower: Math.min(2.6, rowHeight * 0.22),
+  rowHeight,
+  leaderThickness: rowHeight * 0.4,
+  candidateThickness: rowHeight * 0.32,
+  followerThickness: Math.min(2.6, rowHeight * 0.22),
 });

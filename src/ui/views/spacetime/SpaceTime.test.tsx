@@ -120,18 +120,18 @@ function plot(changes: Partial<SpaceTimePlotProps> = {}): string {
   const [baseTime, scale] = [1250 * MS, 0.012];
   const placedStrokes = placeStrokes({
     strokes: diagram.strokes,
-    base: baseTime,
+    originTime: baseTime,
     scale,
-    rowY: (server) => (server - 0.5) * layout.row,
+    rowY: (server) => (server - 0.5) * layout.rowHeight,
     stopY: (a, b) => (a + b) / 2,
-    fold: false,
-    tick: 10,
-    next: null,
+    collapsesHeartbeats: false,
+    tickHalfHeight: 10,
+    nextDeliveryAt: null,
   });
   const props: SpaceTimePlotProps = {
     diagram,
     placed: placedStrokes,
-    bands: [{ at: 1104 * MS, until: Infinity, y: 2 * layout.row }],
+    bands: [{ at: 1104 * MS, until: Infinity, y: 2 * layout.rowHeight }],
     chain: null,
     ids: IDS,
     layout,

@@ -62,7 +62,7 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
   const rows = useMemo(() => (hasClient ? [...ids, CLIENT_ROW_ID] : ids), [ids, hasClient]);
   const clients = useVisibleClients(useStore((state) => clientRowCount(height, state.verdict.clients)));
   const layout = useMemo(() => diagramLayout(size, height - 8, compact, clients), [size, height, compact, clients]);
-  const width = Math.max(120, totalWidth - layout.gutter - (compact ? 8 : MARGIN));
+  const width = Math.max(120, totalWidth - layout.gutterWidth - (compact ? 8 : MARGIN));
 
   const defaultSpan = Math.max(MIN_DEFAULT_SPAN, WINDOW_STEPS[useAutomaticStep()]! / ZOOM_OVER_TIMELINE);
   useEffect(() => setAutomaticSpan(defaultSpan), [defaultSpan]);
@@ -79,7 +79,7 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
 
   const chain = useCausalChain();
   const foldsHeartbeats = areHeartbeatsCollapsed || diagram.strokes.length > MAX_UNCOLLAPSED_MESSAGES;
-  const [rowHeight, nextStepTime] = [layout.row, manual ? currentTime + MANUAL_STEP : null];
+  const [rowHeight, nextStepTime] = [layout.rowHeight, manual ? currentTime + MANUAL_STEP : null];
   const clientY = useCallback(
     (client: number) => (hasClient || layout.clients.length > 0 ? clientMessageY(layout, size, client) : undefined),
     [hasClient, layout, size],
@@ -89,11 +89,11 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
     ids,
     row: rowHeight,
     clientY,
-    base: baseTime,
+    originTime: baseTime,
     scale,
-    fold: foldsHeartbeats,
-    tick: rowHeight * 0.2,
-    next: nextStepTime,
+    collapsesHeartbeats: foldsHeartbeats,
+    tickHalfHeight: rowHeight * 0.2,
+    nextDeliveryAt: nextStepTime,
   });
   const sides = useStore((state) => state.network.sides);
   const showsSideLetters = sides.length > 0 && !bands.some(({ until }) => until === Infinity);
@@ -102,11 +102,11 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
   /** Finds what is under the pointer: an event, otherwise a message, otherwise a lifeline. */
   const hitTest = ({ x, y }: Point) => {
     const leftOffset = leftEdge(fixedOrigin ?? currentTime, axis) - baseTime;
-    const point = { x: x + leftOffset * scale, y: y - layout.header };
-    const server = rows[Math.min(size, Math.floor(point.y / layout.row))] ?? -1;
+    const point = { x: x + leftOffset * scale, y: y - layout.headerHeight };
+    const server = rows[Math.min(size, Math.floor(point.y / layout.rowHeight))] ?? -1;
     const time = baseTime + point.x / scale;
     const { y: rowCenterY } = diagramPointOf({ ids, layout, base: baseTime, scale }, { server, at: time });
-    const onRow = Math.abs(point.y - rowCenterY) < Math.max(HIT_RADIUS, layout.row * 0.2);
+    const onRow = Math.abs(point.y - rowCenterY) < Math.max(HIT_RADIUS, layout.rowHeight * 0.2);
     const nearbyEvents = diagram.dots.filter(
       (dot) => dot.server === server && Math.abs(dot.at - time) * scale < HIT_RADIUS,
     );
@@ -118,7 +118,7 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
     return { event: event ?? arrival, message, server, onRow, time };
   };
   const pointer = useDiagramPointer(scroller, {
-    gutter: layout.gutter,
+    gutter: layout.gutterWidth,
     width,
     onClick: (point) => {
       const { event, message, server, onRow } = hitTest(point);
@@ -179,9 +179,9 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
           {clients.length > 0 && (
             <ClientRows
               rows={clients.length}
-              row={layout.clientRow}
-              top={layout.header + size * rowHeight}
-              gutter={layout.gutter}
+              row={layout.clientRowHeight}
+              top={layout.headerHeight + size * rowHeight}
+              gutter={layout.gutterWidth}
               width={width}
               scale={scale}
               left={getLeftEdge}
@@ -189,7 +189,7 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
           )}
         </div>
       </div>
-      {!bare && <MiniMap ids={ids} gutter={layout.gutter} width={width} span={visibleSpan} />}
+      {!bare && <MiniMap ids={ids} gutter={layout.gutterWidth} width={width} span={visibleSpan} />}
       <p className={styles.hintLine} role="status">
         {diagram.messagesOmitted
           ? spaceTimeText.tooManyMessages

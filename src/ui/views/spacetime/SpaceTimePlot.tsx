@@ -39,7 +39,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
   const { placed, axis, fixedOrigin, focusRing } = props;
   const { width } = axis;
   const { diagram, bands, chain, ids, layout, base: baseTime, scale, at, viewAs, compact, bare, firstWrite } = props;
-  const { header: headerHeight, row: rowHeight } = layout;
+  const { headerHeight, rowHeight } = layout;
   const { ground, past, pastStrip, future, futureStrip, whole, line } = useStrips(props);
   const end = useStore((state) => state.end.now);
   const hasRecordedFuture = useStore((state) => !state.playing && state.events < state.end.events);
@@ -72,7 +72,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
     </>
   );
   return (
-    <div className={styles.plot} style={{ left: layout.gutter, width, height: layout.height }} aria-hidden="true">
+    <div className={styles.plot} style={{ left: layout.gutterWidth, width, height: layout.height }} aria-hidden="true">
       <SlidingStrip moving={ground} top={headerHeight}>
         <TimeTicks base={baseTime} from={diagram.from} to={drawnTo} scale={scale} rows={rowHeight * ids.length} />
       </SlidingStrip>
@@ -87,7 +87,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
               d={`M${(firstWrite - baseTime) * scale},${clientY}H${(drawnTo - baseTime) * scale}`}
             />
           )}
-          <HeartbeatRounds rounds={placed.rounds} rise={layout.leader / 2 + 2} />
+          <HeartbeatRounds rounds={placed.rounds} rise={layout.leaderThickness / 2 + 2} />
         </SlidingStrip>
       </div>
       <div className={styles.clip} ref={future} data-beyond="">
@@ -117,7 +117,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           visibleFrom={visibleFrom}
           visibleTo={visibleTo}
         />
-        {focus && <circle className={styles.focus} cx={focus.x} cy={focus.y} r={layout.bullet * 1.3} />}
+        {focus && <circle className={styles.focus} cx={focus.x} cy={focus.y} r={layout.bulletRadius * 1.3} />}
       </SlidingStrip>
       <div ref={line} className={styles.line}>
         <NowLine
@@ -190,7 +190,7 @@ interface NowLineProps extends Pick<SpaceTimePlotProps, 'layout' | 'ids' | 'comp
 
 /** Draws the playhead, the dotted rows after it, and a note that explains them. */
 function NowLine({ layout, ids, clientY, width, hasRecordedFuture, compact, hasRoomForNote }: NowLineProps) {
-  const { header: headerHeight, row: rowHeight, height } = layout;
+  const { headerHeight, rowHeight, height } = layout;
   const clock = useStore((state) => formatClock(state.clock));
   const manual = useStore((state) => state.manual);
   const flagWidth = compact ? 44 : Math.max(120, 9 * clock.length + 62);

@@ -57,8 +57,8 @@ export const diagramPointOf = (
   x: (at - baseTime) * scale,
   y:
     server === CLIENT_ROW_ID
-      ? (clientMessageY(layout, ids.length, atClient) ?? ids.length * layout.row)
-      : diagramRowY(ids.indexOf(server), layout.row),
+      ? (clientMessageY(layout, ids.length, atClient) ?? ids.length * layout.rowHeight)
+      : diagramRowY(ids.indexOf(server), layout.rowHeight),
 });
 export interface DiagramEvent {
   /** A server id, or `CLIENT_ROW_ID`. */
@@ -186,11 +186,11 @@ export function useStrokePlacement({
   ids,
   row: rowHeight,
   clientY,
-  base: baseTime,
+  originTime: baseTime,
   scale,
-  fold: foldsHeartbeats,
-  tick: tickHeight,
-  next: nextStepTime,
+  collapsesHeartbeats: foldsHeartbeats,
+  tickHalfHeight: tickHeight,
+  nextDeliveryAt: nextStepTime,
 }: PlacingInput) {
   const bands = useMemo(() => partitionBandsOf(diagram.cuts, ids, rowHeight), [diagram, ids, rowHeight]);
   const placed = useMemo(() => {
@@ -198,13 +198,13 @@ export function useStrokePlacement({
       server === CLIENT_ROW_ID ? clientY?.(client) : ids.includes(server) ? (server - 0.5) * rowHeight : undefined;
     return placeStrokes({
       strokes: diagram.strokes,
-      base: baseTime,
+      originTime: baseTime,
       scale,
       rowY,
       stopY: stopAtBands(bands, rowHeight),
-      fold: foldsHeartbeats,
-      tick: tickHeight,
-      next: nextStepTime,
+      collapsesHeartbeats: foldsHeartbeats,
+      tickHalfHeight: tickHeight,
+      nextDeliveryAt: nextStepTime,
     });
   }, [diagram, ids, rowHeight, clientY, bands, baseTime, scale, foldsHeartbeats, tickHeight, nextStepTime]);
   return { bands, placed };

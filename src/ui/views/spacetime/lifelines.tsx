@@ -19,7 +19,10 @@ import { spaceTimeText } from './text.ts';
 /** Returns the attribute that dims a server's row when the view shows another server's perspective. */
 const dimIfUnknown = (id: number, viewAs: number) => ({ 'data-unknown': (viewAs > 0 && viewAs !== id) || undefined });
 
-export type LifelineLayout = Pick<DiagramLayout, 'row' | 'leader' | 'candidate' | 'follower'>;
+export type LifelineLayout = Pick<
+  DiagramLayout,
+  'rowHeight' | 'leaderThickness' | 'candidateThickness' | 'followerThickness'
+>;
 interface LifelinesProps extends Omit<DiagramLayerProps, 'layout'> {
   readonly layout: LifelineLayout;
   /** The last known state of each server is drawn up to this time. */
@@ -30,13 +33,14 @@ interface LifelinesProps extends Omit<DiagramLayerProps, 'layout'> {
 export const Lifelines = memo(function Lifelines(props: LifelinesProps) {
   const { diagram, ids, layout, base: baseTime, scale, until, viewAs } = props;
   const { from, lifelines } = diagram;
-  const heights = { ...layout, paused: layout.candidate / 2 };
+  const { leaderThickness: leader, candidateThickness: candidate, followerThickness: follower } = layout;
+  const heights = { leader, candidate, follower, paused: candidate / 2 };
   return (
     <g className={styles.lifelines} transform={`translate(${(from - baseTime) * scale} 0)`}>
       {ids.map((id, i) => (
         <g key={id} {...dimIfUnknown(id, viewAs)}>
           {layOutRow(lifelines.get(id) ?? [], { from, to: until, scale }).bars.map((bar, j) => (
-            <Lifeline key={j} bar={bar} y={diagramRowY(i, layout.row)} heights={heights} />
+            <Lifeline key={j} bar={bar} y={diagramRowY(i, layout.rowHeight)} heights={heights} />
           ))}
         </g>
       ))}
@@ -54,7 +58,7 @@ export const LifelineMarks = memo(function LifelineMarks({
   viewAs,
 }: DiagramLayerProps) {
   const { from, to, lifelines, marks, strokes } = diagram;
-  const { bullet: bulletRadius, row: rowHeight } = layout;
+  const { bulletRadius, rowHeight } = layout;
   const x = (at: Micros) => (at - baseTime) * scale;
   const snapshots = marks.filter(isSnapshot);
   return ids.map((id, i) => (
@@ -108,12 +112,12 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
   const labeledCommits = commits.length <= MAX_LABELED_FLAGS ? commits : [];
   const rows = useEventRows(labeledCommits.map(({ event }) => event));
   // The flag starts at the edge of a leader's bar, so that it stays visible for every role.
-  const top = layout.leader / 2 - 4;
+  const top = layout.leaderThickness / 2 - 4;
   const baseline = top + 16;
   const flags = commits.map(({ event, server, at }) => {
     const row = rows.get(event);
     const index = row ? committedTo(row) : 0;
-    const y = diagramRowY(ids.indexOf(server), layout.row) + baseline;
+    const y = diagramRowY(ids.indexOf(server), layout.rowHeight) + baseline;
     return { event, server, x: (at - baseTime) * scale, y, text: index > 0 ? spaceTimeText.commit(index) : '' };
   });
   const hasRoomForLabel = chooseUnobstructedFlags(flags, FLAG_SIZE, occupiedBoxes);
@@ -122,11 +126,11 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
       <g
         key={event}
         className={styles.commit}
-        transform={`translate(${x} ${diagramRowY(ids.indexOf(server), layout.row)})`}
+        transform={`translate(${x} ${diagramRowY(ids.indexOf(server), layout.rowHeight)})`}
         {...dimIfUnknown(server, viewAs)}
       >
-        <path d={`M0,${top}v${layout.row * 0.14}`} />
-        {hasRoomForLabel[i] && layout.row >= 40 && (viewAs === 0 || viewAs === server) && (
+        <path d={`M0,${top}v${layout.rowHeight * 0.14}`} />
+        {hasRoomForLabel[i] && layout.rowHeight >= 40 && (viewAs === 0 || viewAs === server) && (
           <text x={FLAG_GAP} y={baseline}>
             {text}
           </text>
@@ -148,7 +152,7 @@ const EDGE_INSET = 21;
 /** Shows each row's term at the left edge, which is at time `left`, unless another bullet is nearby. */
 export const EdgeTerms = memo(function EdgeTerms(props: Omit<DiagramLayerProps, 'base'> & { readonly left: Micros }) {
   const { diagram, ids, layout, left, scale, viewAs } = props;
-  const { bullet: bulletRadius, header: headerHeight, height, row: rowHeight } = layout;
+  const { bulletRadius, headerHeight, height, rowHeight } = layout;
   const edgeTime = left + EDGE_INSET / scale;
   return (
     <svg className={lines.still} width={EDGE_INSET * 4} height={height}>

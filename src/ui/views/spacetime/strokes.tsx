@@ -45,10 +45,10 @@ export const CausalChainHalo = memo(function CausalChainHalo(
   );
   return (
     <>
-      <path className={styles.halo} strokeWidth={layout.unit * 1.25} d={segmentsPath(chainStrokes)} />
+      <path className={styles.halo} strokeWidth={layout.glyphHalfHeight * 1.25} d={segmentsPath(chainStrokes)} />
       {isolatedEvents.map((event) => {
         const { x, y } = diagramPointOf(props, event);
-        return <circle key={event.id} className={styles.haloDot} cx={x} cy={y} r={layout.bullet * 0.8} />;
+        return <circle key={event.id} className={styles.haloDot} cx={x} cy={y} r={layout.bulletRadius * 0.8} />;
       })}
     </>
   );
@@ -83,7 +83,7 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
   return timers
     .filter(({ server }) => ids.includes(server))
     .map(({ server, setAt, endsAt, expired }) => {
-      const y = diagramRowY(ids.indexOf(server), layout.row) + layout.row * 0.3;
+      const y = diagramRowY(ids.indexOf(server), layout.rowHeight) + layout.rowHeight * 0.3;
       const [x0, x1] = [(setAt - baseTime) * scale, (endsAt - baseTime) * scale];
       return (
         <g key={`${server} ${setAt}`} className={styles.timer}>
@@ -92,7 +92,7 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
             <path className={styles.timerAhead} d={`M${Math.max(x0, (at - baseTime) * scale)},${y}H${x1}`} />
           )}
           <path d={`M${x1},${y}v-7m-3,4l3,-4l3,4`} />
-          {layout.row >= 60 && chain === null && (
+          {layout.rowHeight >= 60 && chain === null && (
             <>
               <text x={x0 + 5} y={y + 14}>
                 {x1 - x0 > 160 ? spaceTimeText.timerSet : ''}

@@ -15,11 +15,11 @@ type MarkKind = 'halo' | 'pick';
 export function LessonMarks({ arrangement, messages, animator }: StageContent) {
   const highlights = useStore(selectHighlights);
   const pickedAnswer = useStore(selectPickedAnswer);
-  const { positions, ring, wide } = arrangement;
+  const { positions, ring, wideRingServers } = arrangement;
   const serverMark = (markKind: MarkKind, id: number) => {
     const { x, y } = positions[id] ?? ring.centre;
     // Large enough to clear the background circle that hides the links near a server.
-    const scale = timerRingRadius(wide.includes(id)) + (markKind === 'halo' ? 0.52 : 0.32);
+    const scale = timerRingRadius(wideRingServers.includes(id)) + (markKind === 'halo' ? 0.52 : 0.32);
     return <circle key={`${markKind} ${id}`} className={styles[markKind]} cx={x} cy={y} r={ring.radius * scale} />;
   };
   const messageMark = (markKind: MarkKind, ref: AnswerMessageRef) => {

@@ -9,7 +9,15 @@ import { Scene, type SceneProps } from './Scene.tsx';
 import { placeSnapshotNotes, snapshotTransfersKey } from './servers/snapshot-notes.ts';
 
 const { cuts, sides } = scene.network;
-const input: ArrangementInput = { width: 1020, height: 520, size: 5, cuts, sides, moved: new Map(), labelled: [] };
+const input: ArrangementInput = {
+  width: 1020,
+  height: 520,
+  size: 5,
+  cuts,
+  sides,
+  draggedPositions: new Map(),
+  labeledServers: [],
+};
 
 interface Changes extends Partial<SceneProps> {
   readonly input?: Partial<ArrangementInput>;
@@ -25,15 +33,15 @@ function draw({ state, ...changes }: Changes = {}): string {
     messages: sceneMessages,
     inFlight: sceneMessages,
     groups: [],
-    blocked: [],
-    unanswered: [],
+    blockedMessages: [],
+    unansweredRequests: [],
     snapshots: [],
     linkFaults: [],
     roles: (changes.cluster ?? scene).servers.map((item) => item?.role ?? 'follower'),
     selection: { kind: 'none' },
-    glyphs: true,
-    caught: [],
-    crossed: [],
+    showsGlyphs: true,
+    lassoedServers: [],
+    linksToCut: [],
     animator: createStageAnimator(),
     perspective: { viewAs: 0, beliefs: new Map(), diffLabels: new Map() },
   };
@@ -86,14 +94,16 @@ describe('servers', () => {
   });
 
   test('are ringed when selected or inside the partition lasso', () => {
-    const html = draw({ selection: { kind: 'server', server: 3 }, caught: [1, 2] });
+    const html = draw({ selection: { kind: 'server', server: 3 }, lassoedServers: [1, 2] });
     expect(html).toMatch(/class="[^"]*selected/);
     expect(html.match(/class="[^"]*caught/g)).toHaveLength(2);
   });
 });
 
 describe('protocol extensions', () => {
-  const withWideTimerRings = (...ids: readonly number[]) => ({ arrangement: { ...arrangeStage(input), wide: ids } });
+  const withWideTimerRings = (...ids: readonly number[]) => ({
+    arrangement: { ...arrangeStage(input), wideRingServers: ids },
+  });
 
   test('draws pre-votes as dashed boxes, with a check mark if granted and a cross if denied', () => {
     const html = draw(withServer(makeServer(5, { role: 'preCandidate', votes: [0, 1, 2, 0, 0, 1] })));
@@ -126,7 +136,10 @@ describe('protocol extensions', () => {
       ...{ id, to, from: 5, kind: 'preVoteRequest', term: 4, count: 0, end: 'arrived', ignored: true },
       ...timing,
     });
-    const html = draw({ unanswered: [ignoredRequest(1, 1), ignoredRequest(2, 2)], input: { cuts: [], sides: [] } });
+    const html = draw({
+      unansweredRequests: [ignoredRequest(1, 1), ignoredRequest(2, 2)],
+      input: { cuts: [], sides: [] },
+    });
     expect(html.match(/class="[^"]*dot/g)).toHaveLength(2);
     expect(count(html, '>no reply<')).toBe(1);
     expect(count(html, '>ignoring S5<')).toBe(1);
@@ -156,7 +169,7 @@ describe('messages', () => {
   });
 
   test('are lines without glyphs at high speed', () => {
-    const html = draw({ glyphs: false });
+    const html = draw({ showsGlyphs: false });
     expect(html).not.toContain('Vote granted');
     expect(html).toContain('data-kind="voteGranted"');
   });
@@ -228,7 +241,7 @@ describe('the network', () => {
       end: 'cut',
       ...timing,
     };
-    expect(countStopSigns(draw({ blocked: [blocked] }))).toBe(1);
+    expect(countStopSigns(draw({ blockedMessages: [blocked] }))).toBe(1);
   });
 });
 
@@ -274,7 +287,7 @@ test('labels a server whose state differs in the compared branch', () => {
 });
 
 test('keeps the compared branch’s label inside the server’s label slot on a phone', () => {
-  const phone = { width: 390, height: 300, cuts: [], sides: [], hasButton: true };
+  const phone = { width: 390, height: 300, cuts: [], sides: [], hasPartitionButton: true };
   const { slots } = arrangeStage({ ...input, ...phone });
   for (const id of [1, 2, 3, 4, 5]) {
     const { top, bottom } = slots[id]!;
@@ -289,7 +302,7 @@ test('keeps the compared branch’s label inside the server’s label slot on a 
 test('shortens the pre-candidate label on a phone', () => {
   const changes = withServer(makeServer(3, { role: 'preCandidate' }));
   expect(draw(changes)).toContain('>Pre-candidate<');
-  const phone = { width: 390, height: 300, cuts: [], sides: [], hasButton: true };
+  const phone = { width: 390, height: 300, cuts: [], sides: [], hasPartitionButton: true };
   expect(draw({ ...changes, input: phone })).toContain('>PreVote<');
 });
 

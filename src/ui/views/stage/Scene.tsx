@@ -40,16 +40,16 @@ export interface SceneProps extends StageContent {
   /** All messages in flight, including those that are collapsed into piles. */
   readonly inFlight: readonly MessageInFlight[];
   readonly groups: readonly ServerGroup[];
-  readonly blocked: readonly TimelineMessage[];
+  readonly blockedMessages: readonly TimelineMessage[];
   /** Vote requests that were ignored because of leader stickiness. */
-  readonly unanswered: readonly TimelineMessage[];
+  readonly unansweredRequests: readonly TimelineMessage[];
   readonly snapshots: readonly SnapshotNote[];
   readonly linkFaults: readonly LinkFaultArrow[];
   /** Whether messages have glyphs. At high speeds, they are drawn as plain lines. */
-  readonly glyphs: boolean;
-  /** The servers inside the partition lasso. `crossed` has the links that the cutting stroke crosses. */
-  readonly caught: readonly number[];
-  readonly crossed: readonly LinkShape[];
+  readonly showsGlyphs: boolean;
+  /** The servers inside the partition lasso. `linksToCut` has the links that the cutting stroke crosses. */
+  readonly lassoedServers: readonly number[];
+  readonly linksToCut: readonly LinkShape[];
 }
 
 /** Draws the cluster in three SVG layers: links and timers, servers and labels, and messages. */
@@ -61,19 +61,22 @@ export const Scene = memo(function Scene(props: SceneProps) {
     messages,
     inFlight,
     selection,
-    glyphs,
-    caught,
-    crossed,
+    showsGlyphs,
+    lassoedServers,
+    linksToCut,
     animator,
   } = props;
-  const { groups, blocked, unanswered, snapshots, linkFaults, perspective } = props;
+  const { groups, blockedMessages, unansweredRequests, snapshots, linkFaults, perspective } = props;
   const { playing, hint, lesson, presenting } = useStoreFields('playing', 'hint', 'lesson', 'presenting');
-  const unansweredLayout = useMemo(() => placeUnanswered(unanswered, baseArrangement), [unanswered, baseArrangement]);
+  const unansweredLayout = useMemo(
+    () => placeUnanswered(unansweredRequests, baseArrangement),
+    [unansweredRequests, baseArrangement],
+  );
   const { arrangement } = unansweredLayout;
-  const { ring, positions, wide, letters } = arrangement;
+  const { ring, positions, wideRingServers, letters } = arrangement;
   const hulls = useMemo(() => groupOutlinesOf(groups, arrangement), [groups, arrangement]);
   const servers = cluster.servers.slice(1);
-  const showsHint = hint === 'crashLeader' && glyphs && lesson === null && !presenting;
+  const showsHint = hint === 'crashLeader' && showsGlyphs && lesson === null && !presenting;
   const hintedLeader = showsHint ? servers.find(({ role, status }) => role === 'leader' && status === 'up') : undefined;
   const replyCounts = useQuorumResponses(cluster, playing);
   const { viewAs, diffLabels } = perspective;
@@ -82,15 +85,15 @@ export const Scene = memo(function Scene(props: SceneProps) {
     id: server.id,
     ...positions[server.id]!,
     radius: ring.radius,
-    isWide: wide.includes(server.id),
+    isWide: wideRingServers.includes(server.id),
     role: roles[server.id]!,
     status: server.status,
     look: tokenStyleOf(server),
-    unknown: isDimmed(server.id),
+    isDimmed: isDimmed(server.id),
   });
   const highlightOf = (id: number) => {
     if (selection.kind === 'server' && selection.server === id) return 'selected';
-    if (caught.includes(id)) return 'caught';
+    if (lassoedServers.includes(id)) return 'caught';
     return diffLabels.has(id) ? 'differs' : 'none';
   };
   return (
@@ -101,10 +104,10 @@ export const Scene = memo(function Scene(props: SceneProps) {
           <NetworkLinks
             arrangement={arrangement}
             selected={selection.kind === 'link' ? selection : null}
-            crossed={crossed}
+            linksToCut={linksToCut}
           />
           <LinkFaults linkFaults={linkFaults} />
-          <BlockedMessages blocked={blocked} arrangement={arrangement} />
+          <BlockedMessages blocked={blockedMessages} arrangement={arrangement} />
           <UnansweredRequests notes={unansweredLayout.notes} label={unansweredLayout.label} />
           <PendingRequestLines arrangement={arrangement} />
         </g>
@@ -114,7 +117,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
             {...tokenProps(server)}
             {...quorumRingCounts(server, replyCounts[server.id], quorumAt(cluster, server.id))}
             term={server.currentTerm}
-            inside={hulls.some((hull) => hull.servers.includes(server.id))}
+            isInsideOutline={hulls.some((hull) => hull.servers.includes(server.id))}
             ring={highlightOf(server.id)}
             animator={animator}
           />
@@ -136,10 +139,10 @@ export const Scene = memo(function Scene(props: SceneProps) {
           arrangement={arrangement}
           cluster={cluster}
           perspective={perspective}
-          heard={replyCounts}
+          replyCounts={replyCounts}
           snapshots={snapshots}
           unanswered={unansweredLayout.notes}
-          hinted={hintedLeader?.id ?? 0}
+          hintedLeader={hintedLeader?.id ?? 0}
         />
         <SnapshotTransfers snapshots={snapshots} cluster={cluster} viewAs={viewAs} />
         <DisjointMajorityLabels groups={groups} hulls={hulls} arrangement={arrangement} />
@@ -152,17 +155,17 @@ export const Scene = memo(function Scene(props: SceneProps) {
           snapshots={snapshots}
           selected={selection.kind === 'message' ? selection.message : 0}
           viewAs={viewAs}
-          glyphs={glyphs}
+          showsGlyphs={showsGlyphs}
           animator={animator}
         />
         {/* Clients are drawn above the messages, so that a message's line never crosses a client's name. */}
         <Clients
           arrangement={arrangement}
           selected={selection.kind === 'client' ? selection.client : 0}
-          unknown={viewAs !== 0}
+          isDimmed={viewAs !== 0}
         />
         {hintedLeader && <LeaderHint leader={hintedLeader.id} arrangement={arrangement} />}
-        <LostMessages arrangement={arrangement} messages={inFlight} glyphs={glyphs} />
+        <LostMessages arrangement={arrangement} messages={inFlight} showsGlyphs={showsGlyphs} />
       </svg>
     </>
   );
@@ -176,8 +179,8 @@ function quorumRingCounts(
   replyCount: number | undefined,
   { total, needed }: ReturnType<typeof quorumAt>,
 ) {
-  if (role === 'leader' && replyCount !== undefined) return { heard: replyCount, total, needed };
+  if (role === 'leader' && replyCount !== undefined) return { replyCount, total, needed };
   return transferee === undefined ? NO_RING : TIMER_ONLY;
 }
-const NO_RING = { heard: 0, total: 1, needed: 1 };
-const TIMER_ONLY = { heard: 1, total: 1, needed: 1 };
+const NO_RING = { replyCount: 0, total: 1, needed: 1 };
+const TIMER_ONLY = { replyCount: 1, total: 1, needed: 1 };

@@ -106,7 +106,7 @@ export function Stage() {
   );
   const groups = useServerGroups(clusterState);
   const cluster = useMemo(() => clusterForLabels(clusterState, groups), [clusterState, groups]);
-  const labelled = useStore(useShallow(selectLabeledServers));
+  const labeledServers = useStore(useShallow(selectLabeledServers));
   const pausedTime = useStore(selectPausedTime);
   const pace = useStore(selectStagePace);
   const allMessages = useVisibleMessages(pace);
@@ -128,10 +128,10 @@ export function Stage() {
   const isMembershipTool = tool === 'members';
 
   const draggedPositions = draggedServers.size === size ? draggedServers.places : NO_MOVED_SERVERS;
-  const chips = Number(cluster.unsafe.length > 0) + Number(useStore(selectUsesExtensions));
+  const chipCount = Number(cluster.unsafe.length > 0) + Number(useStore(selectUsesExtensions));
   // A client's first message can arrive in an animation frame before the store knows about the client.
   const clients = Math.max(useStore(selectStageClients), ...allMessages.map(({ client = 0 }) => client));
-  const numbered = useStore(selectClientsAreNumbered);
+  const numbersClients = useStore(selectClientsAreNumbered);
   const baseArrangement = useMemo(
     () =>
       arrangeStage({
@@ -140,17 +140,17 @@ export function Stage() {
         size,
         cuts,
         sides,
-        moved: draggedPositions,
+        draggedPositions,
         groups: groups.map(({ servers }) => servers),
-        counted: groups[0]?.look === 'old',
-        labelled,
-        chips,
+        hasGroupCaptions: groups[0]?.look === 'old',
+        labeledServers,
+        chipCount,
         clients,
-        numbered,
+        numbersClients,
         presentation: presenting,
-        hasButton: !embedded && !presenting && size > 1,
-        drawing: tool !== 'select' && tool !== 'members',
-        hasCard: tool === 'members',
+        hasPartitionButton: !embedded && !presenting && size > 1,
+        isDrawing: tool !== 'select' && tool !== 'members',
+        hasMembershipCard: tool === 'members',
       }),
     [
       width,
@@ -160,10 +160,10 @@ export function Stage() {
       sides,
       draggedPositions,
       groups,
-      labelled,
-      chips,
+      labeledServers,
+      chipCount,
       clients,
-      numbered,
+      numbersClients,
       presenting,
       embedded,
       tool,
@@ -187,7 +187,7 @@ export function Stage() {
   const context: StageActionContext = { ...cluster, messages };
   const [actionsBox, setActionsBox] = useState<Box | null>(null);
   const withActions = useMemo(
-    () => (actionsBox ? { ...arrangement, texts: [...arrangement.texts, actionsBox] } : arrangement),
+    () => (actionsBox ? { ...arrangement, occupiedBoxes: [...arrangement.occupiedBoxes, actionsBox] } : arrangement),
     [arrangement, actionsBox],
   );
   const currentPlan = useStore(selectPlannedConfiguration);
@@ -253,13 +253,13 @@ export function Stage() {
         arrangement={withActions}
         inFlight={inFlight}
         groups={perspective.viewAs === 0 ? groups : NO_GROUPS}
-        blocked={blocked}
-        unanswered={unanswered}
+        blockedMessages={blocked}
+        unansweredRequests={unanswered}
         snapshots={snapshots}
         linkFaults={linkFaults}
-        glyphs={pace !== 'lines' && pace !== 'votes'}
-        caught={gestures.caught}
-        crossed={gestures.crossed}
+        showsGlyphs={pace !== 'lines' && pace !== 'votes'}
+        lassoedServers={gestures.caught}
+        linksToCut={gestures.crossed}
       />
       {gestures.drawing && (
         <svg className={styles.layer} aria-hidden="true">
@@ -296,7 +296,9 @@ export function Stage() {
           <StageToolbar note={isBesideTools ? note : ''} />
         </div>
       )}
-      {isMembershipTool && <MembershipCard wanted={draftConfiguration} onWant={setDraftConfiguration} bare={bare} />}
+      {isMembershipTool && (
+        <MembershipCard draft={draftConfiguration} onDraftChange={setDraftConfiguration} bare={bare} />
+      )}
       {menu && (
         <ContextMenu
           key={`${menu.at.x} ${menu.at.y}`}

@@ -37,7 +37,7 @@ const selectSpan = ({ end, clock, manual }: State) =>
  * elections, faults, writes, commits, violations and bookmarks, with a frame around the timeline's viewport.
  */
 export const RunOverview = memo(function RunOverview({ layout, time }: Props) {
-  const height = layout.overview;
+  const height = layout.overviewHeight;
   const { width } = time;
   const timeline = useWholeRunTimeline();
   const span = useStore(selectSpan);
@@ -54,7 +54,7 @@ export const RunOverview = memo(function RunOverview({ layout, time }: Props) {
   const onDrag = useDrag(time, scale, frameWidth);
   return (
     <section className={styles.overview} style={{ height }} aria-label={timelineText.wholeRun}>
-      <span aria-hidden="true" className={styles.label} style={{ width: layout.gutter }}>
+      <span aria-hidden="true" className={styles.label} style={{ width: layout.gutterWidth }}>
         {layout.screen !== 'phone' && timelineText.wholeRun}
       </span>
       <OverviewSlider {...slider} {...{ width, frameWidth, places: getOffsets, onDrag }} coverable>
@@ -103,7 +103,7 @@ const OverviewPlot = memo(function OverviewPlot(props: {
   return (
     <svg width={width} height={height} aria-hidden="true">
       <path className={lines.dotted} d={`M0,${centerY}H${width}`} />
-      {bands.map(({ x, width, term, leads: hasLeader }) => (
+      {bands.map(({ x, width, term, hasLeader }) => (
         <rect
           key={x}
           data-term={termColorSlot(term)}

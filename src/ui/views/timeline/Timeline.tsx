@@ -72,7 +72,7 @@ function FullTimeline() {
   const width = useWidth(element, DEFAULT_WIDTH);
   const zoom = useTimelineViewport(selectZoom);
   const margin = screen === 'phone' ? 12 : MARGIN;
-  const plotWidth = Math.max(120, width - layout.gutter - margin);
+  const plotWidth = Math.max(120, width - layout.gutterWidth - margin);
   const automaticStep = useAutomaticStep() - (plotWidth < NARROW_WIDTH ? 1 : 0);
   const step = clampStep(automaticStep + zoom);
   const reservedWidth = screen === 'presentation' ? FLAG_WIDTH : 0;
@@ -95,12 +95,12 @@ function FullTimeline() {
     [step, automaticStep],
   );
   useTimelineWheel(element, {
-    gutter: layout.gutter,
+    gutter: layout.gutterWidth,
     onZoom: zoomBy,
     onPan: (pixels) => panTimeline(pixels, time),
     onScrollRows: (steps) => scrollRows(steps, rows),
   });
-  const dragHandlers = useRowDrag(layout.row, (steps) => scrollRows(steps, rows));
+  const dragHandlers = useRowDrag(layout.rowHeight, (steps) => scrollRows(steps, rows));
   const tiles = useTiles(time);
   const chain = useSelectedEventChain();
   const canFold = useCanFoldTimeline();
@@ -115,7 +115,7 @@ function FullTimeline() {
   // its side.
   const sides = useStore((state) => state.network.sides);
   const showsSideLetters =
-    sides.length > 0 && partitionBandsOf([{ at: 0, until: Infinity, sides }], ids, layout.row).length === 0;
+    sides.length > 0 && partitionBandsOf([{ at: 0, until: Infinity, sides }], ids, layout.rowHeight).length === 0;
 
   return (
     <div className={styles.dock} data-picture="timeline">
@@ -129,8 +129,8 @@ function FullTimeline() {
         {...dragHandlers}
       >
         <svg className={lines.still} aria-hidden="true" width="100%" height={layout.height}>
-          {range(1, layout.visible).map((rowIndex) => {
-            const y = layout.header + rowIndex * layout.row;
+          {range(1, layout.visibleRowCount).map((rowIndex) => {
+            const y = layout.headerHeight + rowIndex * layout.rowHeight;
             return <line key={rowIndex} className={styles.rules} x1={margin} x2="100%" y1={y} y2={y} />;
           })}
         </svg>
@@ -150,7 +150,7 @@ function FullTimeline() {
         )}
         <TimelineGrid rows={rows} tiles={tiles} showsSideLetters={showsSideLetters} onRing={setFocusRing} />
         <Clients layout={layout} time={time} />
-        {layout.axis >= 20 && (
+        {layout.axisHeight >= 20 && (
           <div className={styles.zoom}>
             <ZoomButton
               label={timelineText.widen}
@@ -175,8 +175,8 @@ function FullTimeline() {
           </div>
         )}
       </section>
-      {layout.overview > 0 && (
-        <div style={{ height: layout.overview }}>
+      {layout.overviewHeight > 0 && (
+        <div style={{ height: layout.overviewHeight }}>
           <Deferred>
             <RunOverview layout={layout} time={time} />
           </Deferred>
@@ -192,7 +192,14 @@ const ClientRows = lazyComponent(
 );
 
 function Clients({ layout, time }: { readonly layout: RowLayout; readonly time: TimelineScale }) {
-  const { clients, clientRow, header: headerHeight, visible: visibleRows, row: rowHeight, gutter } = layout;
+  const {
+    clientRowCount: clients,
+    clientRowHeight: clientRow,
+    headerHeight,
+    visibleRowCount: visibleRows,
+    rowHeight,
+    gutterWidth: gutter,
+  } = layout;
   const getLeftEdge = useCallback(() => leftEdge(getTimelineOrigin(time), time), [time]);
   if (clients === 0) return null;
   const placement = { top: headerHeight + visibleRows * rowHeight, gutter, width: time.width };
@@ -251,8 +258,11 @@ export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { rea
   const { layout } = useServerRows(screen);
   const element = useRef<HTMLElement>(null);
   const width = useWidth(element, 800);
-  const step = useAutomaticStep() - (layout.clients > 0 && width < NARROW_WIDTH ? 1 : 0);
-  const time = useMemo(() => timelineScale(step, Math.max(120, width - layout.gutter - 12)), [step, width, layout]);
+  const step = useAutomaticStep() - (layout.clientRowCount > 0 && width < NARROW_WIDTH ? 1 : 0);
+  const time = useMemo(
+    () => timelineScale(step, Math.max(120, width - layout.gutterWidth - 12)),
+    [step, width, layout],
+  );
   const tiles = useTiles(time);
   const leaderTiles = useMemo(() => tiles.map(onlyLeaders), [tiles]);
   const leader = useStore(selectLeader);
@@ -269,7 +279,7 @@ export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { rea
       data-screen={screen}
       aria-label={timelineText.timeline}
     >
-      <div className={styles.leads} style={{ width: layout.gutter, height: layout.row }}>
+      <div className={styles.leads} style={{ width: layout.gutterWidth, height: layout.rowHeight }}>
         <TermBullet term={term} size={20} />
         {leader === 0 ? timelineText.noLeader : timelineText.leader(leader)}
       </div>

@@ -81,9 +81,9 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideL
       aria-label={timelineText.timeline}
       className={lines.grid}
       data-picture="heads"
-      style={{ width: layout.gutter }}
+      style={{ width: layout.gutterWidth }}
     >
-      <div role="row" className={lines.row} style={{ height: layout.header }}>
+      <div role="row" className={lines.row} style={{ height: layout.headerHeight }}>
         <span role="rowheader" className={lines.rowHead} {...cellProps(0, 0)}>
           <span className="visually-hidden">{timelineText.marks}</span>
           {rows.hiddenCount > 0 && (
@@ -95,14 +95,14 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideL
         {renderCells(0)}
       </div>
       {ids.map((id, i) => (
-        <div key={id} role="row" className={lines.row} style={{ height: layout.row }}>
+        <div key={id} role="row" className={lines.row} style={{ height: layout.rowHeight }}>
           <span
             role="rowheader"
             className={lines.rowHead}
             onClick={() => actions.select({ kind: 'server', server: id })}
             {...cellProps(i + 1, 0)}
           >
-            <RowHeader id={id} small={layout.row < 30 || ids.length > 5} letters={showsSideLetters} />
+            <RowHeader id={id} small={layout.rowHeight < 30 || ids.length > 5} letters={showsSideLetters} />
           </span>
           {renderCells(i + 1)}
         </div>

@@ -79,8 +79,8 @@ export const TimelinePlot = memo(function TimelinePlot({
 }: Props) {
   const [, edgePassed] = useReducer((count: number) => count + 1, 0);
   const { scale, width, tile: tileDuration } = time;
-  const { row: rowHeight, header: headerHeight, axis: axisHeight } = layout;
-  const rowsHeight = layout.visible * rowHeight;
+  const { rowHeight, headerHeight, axisHeight } = layout;
+  const rowsHeight = layout.visibleRowCount * rowHeight;
   const bottom = headerHeight + allRowsHeight(layout);
 
   const from = tiles[0]?.from ?? 0;
@@ -142,7 +142,7 @@ export const TimelinePlot = memo(function TimelinePlot({
   return (
     <div
       className={styles.plot}
-      style={{ left: layout.gutter, width, height: layout.height }}
+      style={{ left: layout.gutterWidth, width, height: layout.height }}
       {...pointer}
       onDoubleClick={(event) => onRound(pointerPositionIn(event).x)}
       aria-hidden="true"

@@ -15,7 +15,7 @@ export const EdgeTermBullets = memo(function EdgeTermBullets({
   layout: RowLayout;
   edgeTerms: readonly number[];
 }) {
-  const { row: rowHeight, header: headerHeight } = layout;
+  const { rowHeight, headerHeight } = layout;
   const radius = bulletRadius(rowHeight);
   return (
     <svg className={lines.still} width="60" height={layout.height}>
@@ -42,7 +42,7 @@ export const DimmedRows = memo(function DimmedRows(props: {
   width: number;
 }) {
   const { layout, ids, width } = props;
-  const { row: rowHeight, header: headerHeight, height } = layout;
+  const { rowHeight, headerHeight, height } = layout;
   const viewAs = useStore((state) => state.viewAs);
   if (viewAs === 0) return null;
   return (
@@ -65,7 +65,7 @@ export const DimmedRows = memo(function DimmedRows(props: {
 
 /** Draws dotted rows for the time that has not been simulated yet. */
 export const FutureRows = memo(function FutureRows({ layout, width }: { layout: RowLayout; width: number }) {
-  const { row: rowHeight, header: headerHeight, visible: visibleRows, height } = layout;
+  const { rowHeight, headerHeight, visibleRowCount: visibleRows, height } = layout;
   return (
     <svg className={lines.still} width={width} height={height}>
       {Array.from({ length: visibleRows }, (_, i) => (
@@ -90,7 +90,7 @@ export const nowFlagWidth = ({ screen }: RowLayout): number => (screen === 'phon
 
 /** Draws the playhead at x = 0, as a vertical line with a flag. */
 export function NowLine({ layout, box, flagMovesAside }: Props) {
-  const { header: headerHeight, screen, axis: axisHeight, height } = layout;
+  const { headerHeight, screen, axisHeight, height } = layout;
   const bottom = headerHeight + allRowsHeight(layout) + (axisHeight > 0 ? 6 : 0);
   const gap = flagMovesAside ? FLAG_GAP : 0;
   const [x, width] = [nowFlagOffset(flagMovesAside), nowFlagWidth(layout)];

@@ -28,13 +28,13 @@ const labels = {
 const LOAD_MORE_THRESHOLD = 240;
 
 interface ListProps {
-  readonly feed: EventListState;
+  readonly eventList: EventListState;
   /** The id of the selected event, or -1 for none. */
   readonly selected: number;
 }
 
 /** The list of events, as a grid with one tab stop. Left and Right move between an event and its rule button. */
-export function EventList({ feed: eventList, selected: selectedEventId }: ListProps) {
+export function EventList({ eventList, selected: selectedEventId }: ListProps) {
   const lines = useMemo(() => groupRepeatedEvents(eventList.rows), [eventList.rows]);
   const scrollArea = useRef<HTMLDivElement>(null);
   const [focusedCell, setFocusedCell] = useState<{ row: number; column: number }>({ row: -1, column: 0 });

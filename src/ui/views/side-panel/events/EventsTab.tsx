@@ -50,7 +50,7 @@ export function EventsTab() {
         {eventList.rows.length === 0 ? (
           <EmptyState feed={eventList} />
         ) : (
-          <EventList feed={eventList} selected={selectedEventId} />
+          <EventList eventList={eventList} selected={selectedEventId} />
         )}
       </div>
     </>

@@ -70,7 +70,7 @@ const labels = {
     no: 'not recently, so it may support another server',
   },
   votes: (groups: readonly VoteCount[]) =>
-    groups.map(({ have: voteCount, needed, name }) => `has ${voteCount}${name}, needs ${needed}`).join('; '),
+    groups.map(({ voteCount, needed, name }) => `has ${voteCount}${name}, needs ${needed}`).join('; '),
   leaderLabel: 'leaderId',
   log: ({ snapshotIndex: lastIncludedIndex, lastIndex, lastTerm }: ServerState) => {
     const length = lastIndex - lastIncludedIndex;
@@ -96,7 +96,7 @@ const labels = {
 /** The votes within one configuration. Joint consensus has two groups, and each needs its own majority (JC-1). */
 interface VoteCount {
   readonly name: string;
-  readonly have: number;
+  readonly voteCount: number;
   readonly needed: number;
 }
 
@@ -213,7 +213,7 @@ function VolatileState(states: ServerWithPrevious) {
   const groups = (agreedIds: readonly number[]): readonly VoteCount[] =>
     quorumRows(members, agreedIds).map((row) => ({
       name: labels.groups[row.group],
-      have: row.agreed.length,
+      voteCount: row.agreed.length,
       needed: quorumOf({ size: row.members.length, unsafe }),
     }));
   const votesOf = ({ votes }: ServerState) =>

@@ -20,12 +20,12 @@ const labels = {
 export function PendingChange() {
   const change = useStore((state) => state.members.change);
   const firings = useWorkerQuery(actions.fetchRuleFirings, CATCH_UP_QUERY);
-  const { rounds, givenUp } = useMemo(() => lastCatchUp(firings ?? []), [firings]);
+  const { rounds, abortEvent } = useMemo(() => lastCatchUp(firings ?? []), [firings]);
   if (change === null) {
     return (
-      givenUp && (
-        <LineButton className={styles.givenUp} onClick={() => actions.seekEvent(givenUp.id)}>
-          {labels.givenUp(formatClock(givenUp.at))}
+      abortEvent && (
+        <LineButton className={styles.givenUp} onClick={() => actions.seekEvent(abortEvent.id)}>
+          {labels.givenUp(formatClock(abortEvent.at))}
         </LineButton>
       )
     );
@@ -43,7 +43,7 @@ export function PendingChange() {
 
 export const CatchUpRounds = ({ rounds }: { readonly rounds: readonly CatchUpRoundSummary[] }) => (
   <ol className={styles.rounds} aria-label={labels.rounds}>
-    {rounds.map(({ number, upTo, lasted: duration }) => (
+    {rounds.map(({ number, upTo, duration }) => (
       <li key={number}>
         <span>{labels.round(number, upTo)}</span>
         <span>{Number.isNaN(duration) ? labels.soFar : formatSpan(duration)}</span>

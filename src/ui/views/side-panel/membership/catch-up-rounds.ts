@@ -15,13 +15,13 @@ export interface CatchUpRoundSummary {
   /** The leader's last index when the round started. The round ends when the new voters have that entry. */
   readonly upTo: number;
   /** The duration of the round, or NaN while it is in progress. */
-  readonly lasted: Micros;
+  readonly duration: Micros;
 }
 
 export interface CatchUpSummary {
   readonly rounds: readonly CatchUpRoundSummary[];
   /** The event in which the leader aborted the change, or null if it didn't. */
-  readonly givenUp: EventRow | null;
+  readonly abortEvent: EventRow | null;
 }
 
 /** Summarizes the most recent catch-up. `rows` are the events that fired MC-7, newest first. */
@@ -31,13 +31,13 @@ export function lastCatchUp(rows: readonly EventRow[]): CatchUpSummary {
   for (const row of rows) {
     const facts = factsOf(row);
     if (startsRound(facts)) {
-      rounds.unshift({ number: facts['round']!, upTo: facts['upTo']!, lasted: roundEndedAt - row.at });
+      rounds.unshift({ number: facts['round']!, upTo: facts['upTo']!, duration: roundEndedAt - row.at });
       if (facts['round'] === 1) break;
     }
     roundEndedAt = row.at;
   }
   const [newestEvent] = rows;
-  return { rounds, givenUp: newestEvent && 'givenUp' in factsOf(newestEvent) ? newestEvent : null };
+  return { rounds, abortEvent: newestEvent && 'givenUp' in factsOf(newestEvent) ? newestEvent : null };
 }
 
 type Facts = Readonly<Record<string, number>>;

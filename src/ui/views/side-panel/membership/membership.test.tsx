@@ -119,19 +119,19 @@ describe('catch-up rounds (MC-7)', () => {
     row(5_000, 'refused', { round: 1, upTo: 3 }),
   ];
   test('last until the next round starts, and exclude the rounds of an earlier change', () => {
-    const { rounds, givenUp } = lastCatchUp(firings);
-    expect(givenUp).toBeNull();
+    const { rounds, abortEvent } = lastCatchUp(firings);
+    expect(abortEvent).toBeNull();
     expect(readText(<CatchUpRounds rounds={rounds} />)).toBe(
       'Round 1, up to entry 7 70 ms Round 2, up to entry 9 in progress',
     );
   });
   test('end when the new server has caught up or the leader aborts the change', () => {
     const completedCatchUp = lastCatchUp([row(95_000, 'acted', { round: 2, upTo: 9 }), ...firings]);
-    expect(completedCatchUp.rounds.at(-1)).toEqual({ number: 2, upTo: 9, lasted: 5_000 });
-    expect(completedCatchUp.givenUp).toBeNull();
+    expect(completedCatchUp.rounds.at(-1)).toEqual({ number: 2, upTo: 9, duration: 5_000 });
+    expect(completedCatchUp.abortEvent).toBeNull();
     const abortedCatchUp = lastCatchUp([row(99_000, 'refused', { round: 2, givenUp: 1 }), ...firings]);
-    expect(abortedCatchUp.rounds.at(-1)!.lasted).toBe(9_000);
-    expect(abortedCatchUp.givenUp?.at).toBe(99_000);
+    expect(abortedCatchUp.rounds.at(-1)!.duration).toBe(9_000);
+    expect(abortedCatchUp.abortEvent?.at).toBe(99_000);
   });
 });
 

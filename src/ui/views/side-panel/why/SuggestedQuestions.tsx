@@ -48,13 +48,13 @@ function selectWaitingClient({ playing, servers, clients }: State): number {
 
 interface Props {
   /** The question that is already being answered. */
-  readonly asked: ExplanationQuery | null;
+  readonly currentQuestion: ExplanationQuery | null;
   /** The diagnosis that is already shown, so that no question repeats it. */
   readonly diagnosis: Explanation['diagnosis'];
 }
 
 /** Buttons for the questions that users commonly have about the current state. */
-export function SuggestedQuestions({ asked: currentQuestion, diagnosis }: Props) {
+export function SuggestedQuestions({ currentQuestion, diagnosis }: Props) {
   const isLeaderless = useStore(selectIsLeaderless);
   const unsentEntry = useStore(selectUnsentEntry);
   const isMembershipChanging = useStore(selectIsChanging);

@@ -90,7 +90,7 @@ export function WhyTab() {
       {hasMembershipChanged && explanation?.decision && (
         <QuorumSection decision={explanation.decision} isSubsection isDone />
       )}
-      <SuggestedQuestions asked={userQuestion} diagnosis={explanation?.diagnosis ?? null} />
+      <SuggestedQuestions currentQuestion={userQuestion} diagnosis={explanation?.diagnosis ?? null} />
       <ModelCheckerSection />
     </TabScrollArea>
   );

@@ -12,7 +12,15 @@ const network = { ...scene.network, cuts: [], sides: [] };
 function draw(selection: Selection, state: Partial<State> = {}, width = 1020): HTMLElement {
   const sceneState = { ...scene, network, ...state, selection };
   const { cuts, sides } = sceneState.network;
-  const arrangement = arrangeStage({ width, height: 520, size: 5, cuts, sides, moved: new Map(), labelled: [] });
+  const arrangement = arrangeStage({
+    width,
+    height: 520,
+    size: 5,
+    cuts,
+    sides,
+    draggedPositions: new Map(),
+    labeledServers: [],
+  });
   const props = {
     arrangement,
     selection,

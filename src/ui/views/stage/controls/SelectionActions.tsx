@@ -84,7 +84,7 @@ function ActionButtons(
   const toolbar = useRef<HTMLDivElement>(null);
   const [buttons, setButtons] = useState(NO_BUTTONS);
   const { messages } = context;
-  const resting = Number.isNaN(useStore(selectPausedTime)) ? null : messages;
+  const pausedMessages = Number.isNaN(useStore(selectPausedTime)) ? null : messages;
   const [focusedId, setFocusedId] = useState('');
   /** The index of the last button pressed, and the ids of all buttons at that time. */
   const lastPress = useRef<{ readonly at: number; readonly among: readonly string[] } | null>(null);
@@ -93,8 +93,13 @@ function ActionButtons(
   const message = messages.find(({ id }) => target.kind === 'message' && id === target.message);
   const placement = useMemo(() => {
     if (buttons.length === 0) return null;
-    return placeActions(target, buttons, { arrangement, message, resting, taken: barriers.map(({ box }) => box) });
-  }, [target, buttons, arrangement, barriers, message, resting]);
+    return placeActions(target, buttons, {
+      arrangement,
+      message,
+      pausedMessages,
+      takenBoxes: barriers.map(({ box }) => box),
+    });
+  }, [target, buttons, arrangement, barriers, message, pausedMessages]);
   useEffect(() => {
     onPlace(placement);
     return () => onPlace(null);
@@ -103,9 +108,9 @@ function ActionButtons(
   useLayoutEffect(() => {
     setButtons(
       [...toolbar.current!.querySelectorAll('button')].map((button) => {
-        const cap = button.querySelector('kbd') ? SHORTCUT_WIDTH : 0;
-        const visibleHintWidth = 'caps' in toolbar.current!.dataset ? cap : 0;
-        return { width: button.offsetWidth - visibleHintWidth, height: button.offsetHeight, cap };
+        const hintWidth = button.querySelector('kbd') ? SHORTCUT_WIDTH : 0;
+        const visibleHintWidth = 'caps' in toolbar.current!.dataset ? hintWidth : 0;
+        return { width: button.offsetWidth - visibleHintWidth, height: button.offsetHeight, hintWidth };
       }),
     );
   }, [joinedIds]);
@@ -136,7 +141,7 @@ function ActionButtons(
       data-control=""
       className={styles.actions}
       data-anchor={placement?.anchor}
-      data-caps={placement?.caps ? '' : undefined}
+      data-caps={placement?.showsHints ? '' : undefined}
       style={
         placement
           ? { left: placement.left, top: placement.top, width: placement.right - placement.left + 1 }

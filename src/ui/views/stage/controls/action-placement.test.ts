@@ -5,7 +5,7 @@ import { arrangeStage } from '../layout/arrangement.ts';
 import { placeActions } from './action-placement.ts';
 import type { StageTarget } from './targets.ts';
 
-const buttons = [55, 56, 65, 87, 107].map((width) => ({ width, height: 34, cap: width === 65 ? 0 : 24 }));
+const buttons = [55, 56, 65, 87, 107].map((width) => ({ width, height: 34, hintWidth: width === 65 ? 0 : 24 }));
 const cutBetween = (side: number[], other: number[]) =>
   side.flatMap((a) => other.flatMap((b) => [[a, b] as const, [b, a] as const]));
 const sides = [
@@ -14,9 +14,18 @@ const sides = [
 ];
 const partition = { cuts: cutBetween([1, 2], [3, 4, 5]), sides };
 const arrangeWith = (changes: Partial<Parameters<typeof arrangeStage>[0]> = {}) =>
-  arrangeStage({ width: 1020, height: 520, size: 5, cuts: [], sides: [], moved: new Map(), labelled: [], ...changes });
+  arrangeStage({
+    width: 1020,
+    height: 520,
+    size: 5,
+    cuts: [],
+    sides: [],
+    draggedPositions: new Map(),
+    labeledServers: [],
+    ...changes,
+  });
 const server = (id: number): StageTarget => ({ kind: 'server', server: id });
-const noObstacles = { message: undefined, taken: [], resting: [] };
+const noObstacles = { message: undefined, takenBoxes: [], pausedMessages: [] };
 
 const sizes = [
   { width: 946, height: 513 },
@@ -28,11 +37,11 @@ describe('the selection’s action buttons', () => {
   test.each([1, 2, 3, 4, 5])('for S%i do not cover a server, label, caption, partition band or link', (id) => {
     for (const arrangement of sizes.flatMap((size) => [arrangeWith(size), arrangeWith({ ...size, ...partition })])) {
       const placement = placeActions(server(id), buttons, { arrangement, ...noObstacles })!;
-      const { positions, ring, texts, band, frame, links, clients } = arrangement;
+      const { positions, ring, occupiedBoxes, band, frame, links, clients } = arrangement;
       expect(boxContains(frame, placement)).toBe(true);
       const isToolbar = (text: Box) =>
         placement.anchor === 'foot' && text.left === 20 && text.bottom === frame.bottom - 14;
-      expect(texts.filter((text) => !isToolbar(text) && boxesOverlap(text, placement))).toEqual([]);
+      expect(occupiedBoxes.filter((text) => !isToolbar(text) && boxesOverlap(text, placement))).toEqual([]);
       expect(band && segmentMeetsBox(band.a, band.b, placement)).toBeFalsy();
       expect(clients).toEqual([]);
       expect(links.filter(({ a, b }) => segmentMeetsBox(a, b, placement, 15))).toEqual([]);
@@ -46,11 +55,13 @@ describe('the selection’s action buttons', () => {
     const arrangement = arrangeWith();
     const placement = placeActions(server(1), buttons, { arrangement, ...noObstacles });
     expect(placement).toMatchObject({ anchor: 'foot', bottom: 506 });
-    expect(placeActions(server(1), buttons, { arrangement, ...noObstacles, taken: [placement!] })).toMatchObject({
+    expect(placeActions(server(1), buttons, { arrangement, ...noObstacles, takenBoxes: [placement!] })).toMatchObject({
       anchor: 'start',
       count: 4,
     });
-    expect(placeActions(server(1), buttons, { arrangement, ...noObstacles, taken: [arrangement.frame] })).toBeNull();
+    expect(
+      placeActions(server(1), buttons, { arrangement, ...noObstacles, takenBoxes: [arrangement.frame] }),
+    ).toBeNull();
   });
 
   test('are placed next to a message’s route without covering it', () => {
@@ -63,14 +74,19 @@ describe('the selection’s action buttons', () => {
     expect(segmentMeetsBox(positions[3]!, positions[4]!, placement, 20)).toBe(false);
     // During playback, every link must stay clear, so only the toolbar row is left.
     expect(
-      placeActions(target, buttons, { arrangement, taken: [], message: selectedMessage, resting: null })?.anchor,
+      placeActions(target, buttons, { arrangement, takenBoxes: [], message: selectedMessage, pausedMessages: null })
+        ?.anchor,
     ).toBe('foot');
   });
 
   test('avoid occupied areas, and are not placed if there is no free space', () => {
     const arrangement = arrangeWith();
     const firstPlacement = placeActions(server(2), buttons, { arrangement, ...noObstacles })!;
-    const secondPlacement = placeActions(server(2), buttons, { arrangement, ...noObstacles, taken: [firstPlacement] })!;
+    const secondPlacement = placeActions(server(2), buttons, {
+      arrangement,
+      ...noObstacles,
+      takenBoxes: [firstPlacement],
+    })!;
     expect(boxesOverlap(firstPlacement, secondPlacement)).toBe(false);
     const shortArrangement = arrangeWith({ width: 620, height: 230 });
     expect(placeActions(server(2), buttons, { arrangement: shortArrangement, ...noObstacles })).toBeNull();

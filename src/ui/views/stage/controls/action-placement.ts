@@ -39,23 +39,23 @@ interface PlacementContext {
   /** The selected message, if any. */
   readonly message: MessageInFlight | undefined;
   /** Areas that other buttons already occupy. */
-  readonly taken: readonly Box[];
+  readonly takenBoxes: readonly Box[];
   /** All messages while paused. It is null during playback, when every possible route must stay clear. */
-  readonly resting: readonly MessageInFlight[] | null;
+  readonly pausedMessages: readonly MessageInFlight[] | null;
 }
 
-/** A button's size without its shortcut hint. `cap` is the width that the hint adds. */
+/** A button's size without its shortcut hint. `hintWidth` is the width that the hint adds. */
 export interface ActionButtonSize {
   readonly width: number;
   readonly height: number;
-  readonly cap: number;
+  readonly hintWidth: number;
 }
 
 /** The box that the buttons wrap in, and their alignment. 'foot' means a single row next to the main toolbar. */
 export interface ActionsPlacement extends Box {
   readonly anchor: LabelSlot['anchor'] | 'foot';
   /** Whether there is room for the shortcut hints. */
-  readonly caps: boolean;
+  readonly showsHints: boolean;
   /** How many of the buttons fit, counting from the first. */
   readonly count: number;
 }
@@ -68,8 +68,9 @@ export function placeActions(
   buttons: readonly ActionButtonSize[],
   placement: PlacementContext,
 ): ActionsPlacement | null {
-  const withHints = buttons.map(({ width, height, cap }) => ({ width: width + cap, height }));
-  const toPlacement = (caps: boolean, count: number, place: Place | null) => place && { ...place, caps, count };
+  const withHints = buttons.map(({ width, height, hintWidth }) => ({ width: width + hintWidth, height }));
+  const toPlacement = (showsHints: boolean, count: number, place: Place | null) =>
+    place && { ...place, showsHints, count };
   const buttonCount = buttons.length;
   const placeFewer = (count: number): ActionsPlacement | null => {
     if (count < MIN_BUTTONS) return null;
@@ -92,22 +93,22 @@ export function placeActions(
   );
 }
 
-type Place = Omit<ActionsPlacement, 'caps' | 'count'>;
-type Size = Omit<ActionButtonSize, 'cap'>;
+type Place = Omit<ActionsPlacement, 'showsHints' | 'count'>;
+type Size = Omit<ActionButtonSize, 'hintWidth'>;
 
 function placeAtTarget(target: StageTarget, buttons: readonly Size[], placement: PlacementContext): Place | null {
-  const { arrangement, taken } = placement;
-  const { frame, positions, ring, texts, band, links, clients } = arrangement;
+  const { arrangement, takenBoxes } = placement;
+  const { frame, positions, ring, occupiedBoxes, band, links, clients } = arrangement;
   const tokens = positions.slice(1);
   const serverPosition = target.kind === 'server' ? positions[target.server] : undefined;
   const line = serverPosition ? null : lineOf(target, placement);
   const anchorBoxes = serverPosition ? anchorBoxesOf(target, arrangement) : line ? [midpointAnchor(line)] : [];
   const bounds: Box = { left: GAP, top: GAP, right: frame.right - GAP, bottom: frame.bottom - GAP };
-  const boxes = [...texts, ...taken];
+  const boxes = [...occupiedBoxes, ...takenBoxes];
   // A server's buttons avoid all possible routes, so that they don't move whenever a message is sent.
   const lines =
-    placement.resting && !serverPosition
-      ? placement.resting.flatMap((message) => lineOfMessage(message, arrangement) ?? [])
+    placement.pausedMessages && !serverPosition
+      ? placement.pausedMessages.flatMap((message) => lineOfMessage(message, arrangement) ?? [])
       : [...links, ...clients.flatMap(({ token }) => tokens.map((b) => ({ a: boxCenter(token), b })))];
   const stopSigns = links.flatMap(({ stop }) => stop ?? []);
   const otherServerBoxes = serverPosition ? boxesOfOtherServers(target, arrangement) : [];
@@ -129,7 +130,7 @@ function placeAtTarget(target: StageTarget, buttons: readonly Size[], placement:
     penalty: (box: Box) => LINK_PENALTY * links.filter(({ a, b }) => segmentMeetsBox(a, b, box)).length,
   });
   for (const home of anchorBoxes) {
-    const box = placeButtons({ ...home, ...problemOf(home.home) });
+    const box = placeButtons({ ...home, ...problemOf(home.ownerBox) });
     if (box) return { ...box, anchor: home.anchor };
   }
   return null;
@@ -141,20 +142,20 @@ function placeAtTarget(target: StageTarget, buttons: readonly Size[], placement:
 function placeInToolbarRow(
   target: StageTarget,
   buttons: readonly Size[],
-  { arrangement: { foot, band }, taken }: PlacementContext,
+  { arrangement: { toolbarSpace, band }, takenBoxes }: PlacementContext,
 ): Place | null {
-  if (!foot) return null;
+  if (!toolbarSpace) return null;
   const width = NAME_WIDTH[target.kind] + sum(buttons, (button) => button.width + GAP);
-  const box = { ...foot, right: foot.left + width };
+  const box = { ...toolbarSpace, right: toolbarSpace.left + width };
   const isFree =
-    box.right <= foot.right &&
-    !taken.some((other) => boxesOverlap(box, other)) &&
+    box.right <= toolbarSpace.right &&
+    !takenBoxes.some((other) => boxesOverlap(box, other)) &&
     !(band && segmentMeetsBox(band.a, band.b, box, BAND_WIDTH / 2));
   return isFree ? { ...box, anchor: 'foot' } : null;
 }
 
 interface AnchorBox {
-  readonly home: Box;
+  readonly ownerBox: Box;
   readonly anchor: LabelSlot['anchor'];
 }
 
@@ -163,7 +164,7 @@ const boxesOfOtherServers = (target: StageTarget, arrangement: Arrangement): Box
   arrangement.positions.flatMap((_, server) =>
     server === 0 || (target.kind === 'server' && server === target.server)
       ? []
-      : anchorBoxesOf({ kind: 'server', server }, arrangement).map(({ home }) => home),
+      : anchorBoxesOf({ kind: 'server', server }, arrangement).map(({ ownerBox }) => ownerBox),
   );
 
 /** Returns the boxes to place a server's buttons next to, best first: its label, and then its token. */
@@ -174,10 +175,10 @@ function anchorBoxesOf(target: StageTarget, { positions, slots, ring }: Arrangem
   const { x, y } = positions[target.server]!;
   const reach = ring.radius * TOKEN_CLEARANCE_RADII;
   const token: AnchorBox = {
-    home: { left: x - reach, right: x + reach, top: y - reach, bottom: y + reach },
+    ownerBox: { left: x - reach, right: x + reach, top: y - reach, bottom: y + reach },
     anchor: 'middle',
   };
-  return slot && slot.lines > 0 ? [{ home: slot, anchor: slot.anchor }, token] : [token];
+  return slot && slot.lines > 0 ? [{ ownerBox: slot, anchor: slot.anchor }, token] : [token];
 }
 
 function lineOf(target: StageTarget, { arrangement, message }: PlacementContext): [Point, Point] | null {
@@ -196,5 +197,5 @@ function lineOfMessage(message: MessageInFlight, arrangement: Arrangement) {
 
 function midpointAnchor([a, b]: readonly [Point, Point]): AnchorBox {
   const { x, y } = pointBetween(a, b, 0.5);
-  return { home: { left: x, right: x, top: y, bottom: y }, anchor: 'middle' };
+  return { ownerBox: { left: x, right: x, top: y, bottom: y }, anchor: 'middle' };
 }

@@ -8,7 +8,7 @@ const bothWays = (...pairs: Cuts): Cuts => pairs.flatMap(([a, b]) => [[a, b] as 
 const size = { width: 54, height: 30 };
 
 function barriers(cuts: Cuts, sides: readonly (readonly number[])[] = [], servers = 5) {
-  const stage = { width: 1020, height: 500, size: servers, moved: new Map(), labelled: [] };
+  const stage = { width: 1020, height: 500, size: servers, draggedPositions: new Map(), labeledServers: [] };
   const arrangement = arrangeStage({ ...stage, cuts, sides });
   return { arrangement, found: barriersOf({ cuts, sides }, arrangement, size) };
 }
@@ -24,9 +24,9 @@ test('treats a partition as one fault, with its button on the band and clear of 
   expect(found).toHaveLength(1);
   expect(barrier).toMatchObject({ kind: 'partition', isOnlyFault: true });
   expect(barrier.cuts).toHaveLength(6);
-  const { band, texts, positions, ring } = arrangement;
+  const { band, occupiedBoxes, positions, ring } = arrangement;
   expect(segmentMeetsBox(band!.a, band!.b, box)).toBe(true);
-  expect(texts.some((text) => boxesOverlap(text, box))).toBe(false);
+  expect(occupiedBoxes.some((text) => boxesOverlap(text, box))).toBe(false);
   expect(Math.min(...positions.slice(1).map((p) => distanceToBox(p, box)))).toBeGreaterThan(ring.radius * 1.4);
 });
 

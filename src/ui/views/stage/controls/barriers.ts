@@ -123,7 +123,7 @@ function bestPosition(
   arrangement: Arrangement,
   taken: readonly Box[],
 ) {
-  const { frame, positions, ring, texts, links } = arrangement;
+  const { frame, positions, ring, occupiedBoxes, links } = arrangement;
   const boxes = centers.map(({ x, y }) => ({
     left: x - width / 2,
     right: x + width / 2,
@@ -133,7 +133,7 @@ function bestPosition(
   const freeBoxes = boxes.filter(
     (box) =>
       boxContains(frame, box) &&
-      [...texts, ...taken].every((other) => !boxesOverlap(box, other)) &&
+      [...occupiedBoxes, ...taken].every((other) => !boxesOverlap(box, other)) &&
       links.every(({ stop }) => !stop || distanceToBox(stop, box) > STOP_RADIUS) &&
       positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_CLEARANCE_RADII * 0.9),
   );

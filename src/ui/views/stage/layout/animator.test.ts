@@ -56,7 +56,7 @@ test('hides a label while another message passes over it', () => {
   const labeledFlight: AnimatedFlight = {
     ...sharedProps,
     route: createRoute(at(0, 100), at(400, 100), 0),
-    labelPlacement: { x: 0, y: -23, anchor: 'middle', first: 0, last: 400 },
+    labelPlacement: { x: 0, y: -23, anchor: 'middle', minDistance: 0, maxDistance: 400 },
   };
   // Crosses the label when both messages are halfway.
   const crossingFlight: AnimatedFlight = {

@@ -39,18 +39,18 @@ interface FlyingElements {
 }
 /** A timer ring has two arcs: the remaining time, and a thicker arc for the last fifth. */
 type Arc = 'rest' | 'last';
-/** `written` is the last distance along the route that was drawn: -1 if hidden, and NaN to force a redraw. */
+/** `lastDrawnValue` is the last distance along the route that was drawn: -1 if hidden, and NaN to force a redraw. */
 interface FlightEntry {
   readonly flight: AnimatedFlight;
   readonly elements: FlyingElements;
-  written: number;
+  lastDrawnValue: number;
   /** Whether the label is hidden because another message is passing over it. */
-  covered: boolean;
+  isLabelCovered: boolean;
 }
 interface TimerEntry {
   rest: SVGGeometryElement | null;
   last: SVGGeometryElement | null;
-  written: number;
+  lastDrawnValue: number;
 }
 
 export interface StageAnimator {
@@ -93,14 +93,15 @@ export function createStageAnimator(): StageAnimator {
     const now = live.playhead;
     const isHidden = now < sentAt || now >= deliverAt;
     const routeDistance = isHidden ? -1 : lengthAlong(flight, now);
-    if (Math.abs(routeDistance - entry.written) < MIN_CHANGE) return;
-    if (isHidden !== entry.written < 0 || Number.isNaN(entry.written)) orient(elements.root, route, isHidden);
-    entry.written = routeDistance;
+    if (Math.abs(routeDistance - entry.lastDrawnValue) < MIN_CHANGE) return;
+    if (isHidden !== entry.lastDrawnValue < 0 || Number.isNaN(entry.lastDrawnValue))
+      orient(elements.root, route, isHidden);
+    entry.lastDrawnValue = routeDistance;
     if (isHidden) return;
     elements.trail.setAttribute('transform', stretchedTo(route, routeDistance));
     elements.glyph.setAttribute('transform', movedTo(route, routeDistance));
     const labelTransform =
-      flight.labelPlacement && !entry.covered
+      flight.labelPlacement && !entry.isLabelCovered
         ? movedTo(route, labelAlong(flight.labelPlacement, routeDistance))
         : 'scale(0)';
     elements.label?.setAttribute('transform', labelTransform);
@@ -127,9 +128,9 @@ export function createStageAnimator(): StageAnimator {
       const box = messageLabelBox(labelPoint, flight.labelPlacement!, flight.width);
       const isOver = (at: Point | null) => at !== null && distanceToBox(at, box) < GLYPH_RADIUS;
       const covered = live.playing && places.some((other) => other.entry !== entry && isOver(other.at));
-      if (covered === entry.covered) continue;
-      entry.covered = covered;
-      entry.written = Number.NaN;
+      if (covered === entry.isLabelCovered) continue;
+      entry.isLabelCovered = covered;
+      entry.lastDrawnValue = Number.NaN;
     }
   }
 
@@ -144,15 +145,15 @@ export function createStageAnimator(): StageAnimator {
       ? (fixedFractions.get(server) ?? 0)
       : timerFractionLeft(setAt, deadline, live.playhead);
     const percentLeft = isVisible ? 100 * fractionLeft : 0;
-    if (Math.abs(percentLeft - entry.written) < MIN_CHANGE) return;
-    entry.written = percentLeft;
+    if (Math.abs(percentLeft - entry.lastDrawnValue) < MIN_CHANGE) return;
+    entry.lastDrawnValue = percentLeft;
     entry.rest?.setAttribute('stroke-dashoffset', (100 - percentLeft).toFixed(1));
     entry.last?.setAttribute('stroke-dashoffset', percentLeft >= 20 ? '20' : (20 - percentLeft).toFixed(1));
   }
 
   return {
     fly(id, flight, elements) {
-      const entry = { flight, elements, written: Number.NaN, covered: false };
+      const entry = { flight, elements, lastDrawnValue: Number.NaN, isLabelCovered: false };
       flights.set(id, entry);
       writeFlight(id, entry);
     },
@@ -162,13 +163,13 @@ export function createStageAnimator(): StageAnimator {
       keyboardButtons.set(id, element);
       const entry = flights.get(id);
       if (!entry) return;
-      entry.written = Number.NaN;
+      entry.lastDrawnValue = Number.NaN;
       writeFlight(id, entry);
     },
     timer(server, arc, element) {
-      const entry: TimerEntry = timers.get(server) ?? { rest: null, last: null, written: Number.NaN };
+      const entry: TimerEntry = timers.get(server) ?? { rest: null, last: null, lastDrawnValue: Number.NaN };
       entry[arc] = element;
-      entry.written = Number.NaN;
+      entry.lastDrawnValue = Number.NaN;
       if (!entry.rest && !entry.last) return void timers.delete(server);
       timers.set(server, entry);
       writeTimer(server, entry);
@@ -190,7 +191,7 @@ export function createStageAnimator(): StageAnimator {
   };
 }
 
-const labelAlong = ({ first: minDistance, last: maxDistance }: MessageLabelPlacement, routeDistance: number): number =>
+const labelAlong = ({ minDistance, maxDistance }: MessageLabelPlacement, routeDistance: number): number =>
   Math.min(maxDistance, Math.max(minDistance, routeDistance));
 
 const movedTo = (route: MessageRoute, routeDistance: number): string =>

@@ -18,7 +18,7 @@ const stages = {
   'a desktop': { width: 1020, height: 520 },
   'a phone': { width: 390, height: 336 },
 };
-const HEALTHY = { cuts: [], sides: [], moved: new Map(), labelled: [] };
+const HEALTHY = { cuts: [], sides: [], draggedPositions: new Map(), labeledServers: [] };
 
 /** Returns a partition that separates S1 and its neighbor from the other servers. */
 function partition(size: number): Pick<ArrangementInput, 'cuts' | 'sides'> {
@@ -35,7 +35,7 @@ describe.each(Object.entries(stages))('the client on %s', (name, stage) => {
         clients: [client],
         positions,
         ring,
-        texts,
+        occupiedBoxes,
         band,
         frame,
       } = withClient;
@@ -49,7 +49,7 @@ describe.each(Object.entries(stages))('the client on %s', (name, stage) => {
       if (name !== 'a phone' || size <= 5) expect(client).toBeDefined();
       if (!client) continue;
       expect(boxContains(frame, client) && boxContains(client, client.token)).toBe(true);
-      expect(texts.filter((text) => text !== client && boxesOverlap(text, client))).toEqual([]);
+      expect(occupiedBoxes.filter((text) => text !== client && boxesOverlap(text, client))).toEqual([]);
       expect(Math.min(...positions.slice(1).map((p) => distanceToBox(p, client)))).toBeGreaterThan(ring.radius * 1.6);
       expect(band && segmentMeetsBox(band.a, band.b, client)).toBeFalsy();
       expect(withClient.links.filter(({ a, b }) => segmentMeetsBox(a, b, client, 11))).toEqual([]);
@@ -65,7 +65,9 @@ test('the client keeps its position when the network is partitioned or a server 
     places,
   );
   const moved = new Map([[2, { x: 700, y: 200 }]]);
-  expect(arrangeStage({ ...stages['a desktop'], size, ...HEALTHY, moved, clients }).clients).toEqual(places);
+  expect(arrangeStage({ ...stages['a desktop'], size, ...HEALTHY, draggedPositions: moved, clients }).clients).toEqual(
+    places,
+  );
 });
 
 test('server labels do not cover their own links in a short presentation view', () => {
@@ -85,17 +87,17 @@ describe.each(Object.entries({ ...stages, 'a projector': { width: 1010, height: 
       (count) => {
         for (const size of [3, 5, 9]) {
           for (const network of [HEALTHY, { ...HEALTHY, ...partition(size) }]) {
-            const { clients, texts, positions, ring, frame } = arrangeStage({
+            const { clients, occupiedBoxes, positions, ring, frame } = arrangeStage({
               ...stage,
               size,
               ...network,
               clients: count,
-              numbered: true,
+              numbersClients: true,
             });
             expect(clients.map(({ id }) => id)).toEqual(range(1, count + 1));
             for (const client of clients) {
               expect(boxContains(frame, client) && boxContains(client, client.token)).toBe(true);
-              expect(texts.filter((text) => text !== client && boxesOverlap(text, client))).toEqual([]);
+              expect(occupiedBoxes.filter((text) => text !== client && boxesOverlap(text, client))).toEqual([]);
               expect(Math.min(...positions.slice(1).map((p) => distanceToBox(p, client)))).toBeGreaterThan(
                 ring.radius * 1.6,
               );
@@ -114,7 +116,7 @@ const shortStages = {
   'a projector with a question': { width: 601, height: 246, presentation: true },
   'a phone': { width: 390, height: 280 },
 };
-const CLIENTS = { size: 5, clients: 2, numbered: true };
+const CLIENTS = { size: 5, clients: 2, numbersClients: true };
 
 describe.each(Object.entries({ ...stages, ...shortStages }))('the caption of a partition side on %s', (_, stage) => {
   test.each(range(5))(

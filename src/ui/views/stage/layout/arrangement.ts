@@ -18,26 +18,26 @@ export interface ArrangementInput {
   readonly cuts: readonly (readonly [number, number])[];
   readonly sides: readonly (readonly number[])[];
   /** The positions of servers that the user has dragged, by id. */
-  readonly moved: ReadonlyMap<number, Point>;
+  readonly draggedPositions: ReadonlyMap<number, Point>;
   /** The servers that get a label in a cluster of 10 or more. In smaller clusters, all of them do. */
-  readonly labelled: readonly number[];
-  /** The server groups to outline. `counted` is whether each gets a caption with its count. */
+  readonly labeledServers: readonly number[];
+  /** The server groups to outline. `hasGroupCaptions` is whether each gets a caption with its count. */
   readonly groups?: readonly (readonly number[])[];
-  readonly counted?: boolean;
+  readonly hasGroupCaptions?: boolean;
   /** The number of chips for disabled rules and options, which take up space at the top left. */
-  readonly chips?: number;
+  readonly chipCount?: number;
   /** The number of clients to place. */
   readonly clients?: number;
   /** Whether clients are shown as C1, C2 and so on, with room for their status, even if there is only one. */
-  readonly numbered?: boolean;
+  readonly numbersClients?: boolean;
   /** Whether this is the projector view, which has no toolbar or run caption. */
   readonly presentation?: boolean;
   /** Whether to leave room for the Partition button on a phone. */
-  readonly hasButton?: boolean;
+  readonly hasPartitionButton?: boolean;
   /** Whether a drawing tool is active. On a phone, its instructions replace the labels and captions. */
-  readonly drawing?: boolean;
+  readonly isDrawing?: boolean;
   /** Whether to leave room for the membership card above the toolbar. */
-  readonly hasCard?: boolean;
+  readonly hasMembershipCard?: boolean;
 }
 
 export interface LinkShape {
@@ -59,14 +59,14 @@ export interface Arrangement {
   readonly ring: RingLayout;
   readonly positions: readonly Point[];
   /** The servers that need a wider timer ring: candidates, and leaders that have a timer. */
-  readonly wide: readonly number[];
+  readonly wideRingServers: readonly number[];
   readonly slots: readonly LabelSlot[];
   /** A single unnumbered client is omitted if there is no room for it. */
   readonly clients: readonly ClientPlacement[];
   /** The areas that labels, captions, the toolbar and clients occupy. */
-  readonly texts: readonly Box[];
+  readonly occupiedBoxes: readonly Box[];
   /** The unused part of the toolbar row, or null if there is no toolbar. */
-  readonly foot: Box | null;
+  readonly toolbarSpace: Box | null;
   /** The position of the Partition button on a phone. */
   readonly button: Box | null;
   readonly band: PartitionBand | null;
@@ -113,8 +113,10 @@ export const timerRingRadius = (isWide: boolean): number => (isWide ? 1.62 : 1.3
 const ROUTE_GAP = 0.2;
 
 /** Returns the distance in pixels from a server's center to the ends of its message routes. */
-export const serverClearance = ({ ring, wide }: Pick<Arrangement, 'ring' | 'wide'>, id: number): number =>
-  ring.radius * (timerRingRadius(wide.includes(id)) + ROUTE_GAP);
+export const serverClearance = (
+  { ring, wideRingServers }: Pick<Arrangement, 'ring' | 'wideRingServers'>,
+  id: number,
+): number => ring.radius * (timerRingRadius(wideRingServers.includes(id)) + ROUTE_GAP);
 
 /** The largest distance from a server's center to its group's outline, as a multiple of the server's radius. */
 export const MAX_HULL_RADIUS = 1.65;
@@ -126,12 +128,12 @@ export const sideLetter = (side: number): string => String.fromCharCode(65 + sid
  * list that partition bands don't reach.
  */
 export function arrangeStage(input: ArrangementInput): Arrangement {
-  const { width, height, clients = 0, numbered = false, hasCard = false } = input;
-  if (clients === 0 || (clients === 1 && !numbered)) return arrangeAround(input, defaultClientPlacement(input));
+  const { width, height, clients = 0, numbersClients = false, hasMembershipCard = false } = input;
+  if (clients === 0 || (clients === 1 && !numbersClients)) return arrangeAround(input, defaultClientPlacement(input));
   const compact = width < COMPACT_MAX_WIDTH;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
   // On a phone, the membership card takes the place of the client list.
-  if (compact && hasCard) return arrangeAround({ ...input, clients: 0 }, null);
+  if (compact && hasMembershipCard) return arrangeAround({ ...input, clients: 0 }, null);
   return arrangeAround(input, null, layOutClientList(clients, frame, compact));
 }
 
@@ -146,23 +148,23 @@ function arrangeAround(
     height,
     size,
     sides,
-    moved,
+    draggedPositions,
     groups = NO_GROUPS,
-    counted = false,
-    chips = 0,
+    hasGroupCaptions = false,
+    chipCount = 0,
     presentation = false,
-    hasButton = false,
-    drawing = false,
-    hasCard = false,
+    hasPartitionButton = false,
+    isDrawing = false,
+    hasMembershipCard = false,
   } = input;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
   const compact = width < COMPACT_MAX_WIDTH;
   const { places: listedClients = [], rest: ringArea = frame } = list ?? {};
   const isBare = compact || presentation;
   const cardHeight = compact && !presentation ? TOUCH_CARD_HEIGHT : CARD_HEIGHT;
-  const toolsHeight = (isBare ? 0 : TOOLS_HEIGHT) + (hasCard ? cardHeight : 0);
+  const toolsHeight = (isBare ? 0 : TOOLS_HEIGHT) + (hasMembershipCard ? cardHeight : 0);
   const ring = layOutRing(size, { ...ringArea, bottom: ringArea.bottom - toolsHeight - (compact ? LABELS_BELOW : 0) });
-  const positions = ring.positions.map((p, id) => moved.get(id) ?? p);
+  const positions = ring.positions.map((p, id) => draggedPositions.get(id) ?? p);
   const tokens = positions.slice(1);
   const { radius } = ring;
   const pointsOf = (side: readonly number[]) => side.flatMap((id) => positions[id] ?? []);
@@ -172,20 +174,25 @@ function arrangeAround(
       ? separatingBand(pointsOf(sides[0]!), pointsOf(sides[1]!), radius * 1.4 + BAND_WIDTH / 2, ringArea)
       : null;
 
-  const button = compact && hasButton && !hasCard ? placeButton(ring, tokens, ringArea) : null;
-  const tools = { left: 20, top: height - toolsHeight, right: hasCard ? CARD_WIDTH : 600, bottom: height - MARGIN };
+  const button = compact && hasPartitionButton && !hasMembershipCard ? placeButton(ring, tokens, ringArea) : null;
+  const tools = {
+    left: 20,
+    top: height - toolsHeight,
+    right: hasMembershipCard ? CARD_WIDTH : 600,
+    bottom: height - MARGIN,
+  };
   const fixedBoxes: Box[] = [
     ...listedClients,
     ...(button ? [button] : []),
-    ...(isBare ? [] : [{ left: 20, top: 14, right: 260, bottom: 60 + chips * CHIP_HEIGHT }]),
+    ...(isBare ? [] : [{ left: 20, top: 14, right: 260, bottom: 60 + chipCount * CHIP_HEIGHT }]),
     ...(toolsHeight > 0 ? [{ ...tools, right: Math.min(width - 20, tools.right) }] : []),
   ];
   const boxesWithClient = clientSpot ? [...fixedBoxes, clientSpot] : fixedBoxes;
-  const captionedGroups = counted ? [...sides, ...groups] : sides;
+  const captionedGroups = hasGroupCaptions ? [...sides, ...groups] : sides;
   const captionsClearOf = (obstacles: readonly Box[]) =>
     placeCaptions({
       sides: sides.map(pointsOf),
-      groups: counted ? groups.map(pointsOf) : [],
+      groups: hasGroupCaptions ? groups.map(pointsOf) : [],
       tokens,
       reach: radius * TOKEN_CLEARANCE_RADII,
       // If the client list reaches the corners, move the captions inward.
@@ -195,7 +202,7 @@ function arrangeAround(
       compact,
       ...(compact ? SHORT_CAPTION : CAPTION),
     });
-  const hidesText = compact && drawing;
+  const hidesText = compact && isDrawing;
   const captionsAroundClient = hidesText ? captionedGroups.map(() => null) : captionsClearOf(boxesWithClient);
   // The partition captions matter more than keeping the client in place.
   const captions =
@@ -205,7 +212,7 @@ function arrangeAround(
   const obstacles = [...fixedBoxes, ...captions.filter((box) => box !== null)];
   const scale = compact ? 0.82 : 1;
   const labelCandidates =
-    ring.mode === 'ring' ? tokens.map((_, i) => i + 1) : ring.mode === 'tokens' ? input.labelled : [];
+    ring.mode === 'ring' ? tokens.map((_, i) => i + 1) : ring.mode === 'tokens' ? input.labeledServers : [];
   const ids = hidesText ? [] : labelCandidates;
   const keepsClientSpot =
     clientSpot !== null && isFreeForClient({ ring, tokens, frame, texts: obstacles, band, compact }, clientSpot);
@@ -231,7 +238,7 @@ function arrangeAround(
   const client = input.clients === 1 && !list ? (keepsClientSpot ? clientSpot : findClientSpot()) : null;
   const clients = client ? [client] : listedClients;
   const texts = client ? [...occupiedBoxes, client] : occupiedBoxes;
-  const foot = !compact && !presentation ? freeToolbarSpace(frame, texts) : null;
+  const toolbarSpace = !compact && !presentation ? freeToolbarSpace(frame, texts) : null;
   const links = size > MAX_LINKED_SERVERS ? [] : linkShapes(input, positions, texts, band, radius);
   const letters = positions.map((_, id) => {
     const side = band ? -1 : sides.findIndex((members) => members.includes(id));
@@ -246,11 +253,11 @@ function arrangeAround(
     compact,
     ring,
     positions,
-    wide: [],
+    wideRingServers: [],
     slots,
     clients,
-    texts,
-    foot,
+    occupiedBoxes: texts,
+    toolbarSpace,
     button,
     band,
     captions: captions.slice(0, sides.length),
@@ -298,19 +305,20 @@ let defaultClientCache: { readonly stage: string; readonly client: ClientPlaceme
  * client from jumping. Returns null if the view is already in that state.
  */
 function defaultClientPlacement(input: ArrangementInput): ClientPlacement | null {
-  const { width, height, size, cuts, moved, labelled, chips, presentation, hasButton } = input;
-  if (cuts.length + moved.size + labelled.length === 0) return null;
-  const stage = [width, height, size, chips, presentation, hasButton].join();
+  const { width, height, size, cuts, draggedPositions, labeledServers, chipCount, presentation, hasPartitionButton } =
+    input;
+  if (cuts.length + draggedPositions.size + labeledServers.length === 0) return null;
+  const stage = [width, height, size, chipCount, presentation, hasPartitionButton].join();
   if (defaultClientCache.stage !== stage) {
     const undisturbedInput = {
       ...input,
       cuts: [],
       sides: [],
       groups: [],
-      moved: new Map(),
-      labelled: [],
+      draggedPositions: new Map(),
+      labeledServers: [],
       clients: 1,
-      drawing: false,
+      isDrawing: false,
     };
     defaultClientCache = { stage, client: arrangeAround(undisturbedInput, null).clients[0] ?? null };
   }

@@ -8,7 +8,7 @@ import type { ArrangementInput, LinkShape } from './arrangement.ts';
 export function linkShapes(
   { size, cuts, sides }: ArrangementInput,
   positions: readonly Point[],
-  texts: readonly Box[],
+  occupiedBoxes: readonly Box[],
   band: PartitionBand | null,
   radius: number,
 ): LinkShape[] {
@@ -33,7 +33,7 @@ export function linkShapes(
   const stopFractions = placeStopSigns(
     cutShapes.map(({ a, b }) => ({ from: a, to: b })),
     positions.slice(1),
-    texts,
+    occupiedBoxes,
     radius * TOKEN_CLEARANCE_RADII,
   );
   return shapes.map((shape) => {

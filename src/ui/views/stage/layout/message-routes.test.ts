@@ -5,7 +5,14 @@ import { routeSegments, pointOnRoute } from '../../../geometry/stage/routes.ts';
 import { arrangeStage, serverClearance } from './arrangement.ts';
 import { routeBetween } from './message-routes.ts';
 
-const HEALTHY_CLUSTER = { size: 5, cuts: [], sides: [], moved: new Map(), labelled: [], numbered: true };
+const HEALTHY_CLUSTER = {
+  size: 5,
+  cuts: [],
+  sides: [],
+  draggedPositions: new Map(),
+  labeledServers: [],
+  numbersClients: true,
+};
 const DELIVERED_MESSAGE = { fate: 'arrive', duplicate: false } as const;
 const stages = {
   'a desktop': { width: 1020, height: 454 },

@@ -66,7 +66,7 @@ function cachedDetour(
 }
 
 function detourTo(server: number, client: ClientPlacement, arrangement: Arrangement): MessageRoute | null {
-  const { positions, ring, slots, clients, foot, frame } = arrangement;
+  const { positions, ring, slots, clients, toolbarSpace, frame } = arrangement;
   // The grid layout has no space between its servers.
   if (ring.mode === 'grid') return null;
   const [center, to] = [client.port ?? boxCenter(client.token), positions[server]!];
@@ -77,7 +77,7 @@ function detourTo(server: number, client: ClientPlacement, arrangement: Arrangem
     tokens: positions.filter((_, id) => id > 0 && id !== server),
     radius: ring.radius,
     boxes: [
-      ...(foot ? [{ ...foot, left: 0 }] : []),
+      ...(toolbarSpace ? [{ ...toolbarSpace, left: 0 }] : []),
       ...slots.filter(({ lines }) => lines > 0),
       ...clients.filter((other) => other !== client).map(({ token }) => token),
     ],

@@ -17,8 +17,8 @@ import { membershipCardText } from './text.ts';
 
 interface MembershipCardProps {
   /** The configuration that the user is choosing and hasn't applied yet, or null if there is none. */
-  readonly wanted: PlannedConfiguration | null;
-  readonly onWant: (draft: PlannedConfiguration | null) => void;
+  readonly draft: PlannedConfiguration | null;
+  readonly onDraftChange: (draft: PlannedConfiguration | null) => void;
   /** Whether the toolbar is hidden, as on a phone. */
   readonly bare: boolean;
 }
@@ -58,7 +58,7 @@ function onlyRemovedServer(currentPlan: PlannedConfiguration, draft: PlannedConf
 /**
  * The Membership tool's card. It adds a server with one click, or applies several changes chosen by clicking servers.
  */
-export function MembershipCard({ wanted: draft, onWant, bare }: MembershipCardProps) {
+export function MembershipCard({ draft, onDraftChange, bare }: MembershipCardProps) {
   const card = useRef<HTMLDivElement>(null);
   const members = useStore((state) => state.members);
   const size = useStore((state) => state.size);
@@ -75,7 +75,7 @@ export function MembershipCard({ wanted: draft, onWant, bare }: MembershipCardPr
   const removedServer = draft ? onlyRemovedServer(currentPlan, draft) : 0;
 
   // Discard the chosen configuration when the user switches tools.
-  useEffect(() => () => onWant(null), [onWant]);
+  useEffect(() => () => onDraftChange(null), [onDraftChange]);
   // If the tool was opened with a keyboard shortcut, move the focus into the card, and restore it afterward.
   useEffect(() => {
     if (document.activeElement?.closest('[data-control]')) return;
@@ -94,7 +94,7 @@ export function MembershipCard({ wanted: draft, onWant, bare }: MembershipCardPr
   const run: CommandFunction<Promise<void>> = async (name, args) => {
     const errorMessage = await actions.command(name, args);
     setRejection({ sentence: errorMessage, wanted: draft, leader });
-    if (errorMessage === '') onWant(null);
+    if (errorMessage === '') onDraftChange(null);
   };
   return (
     <div
@@ -118,11 +118,11 @@ export function MembershipCard({ wanted: draft, onWant, bare }: MembershipCardPr
               {membershipCardText.replace(removedServer, nextServerId)}
             </Button>
           ) : (
-            <Button onClick={() => onWant(withMemberKind(draft, nextServerId, 'voter'))}>
+            <Button onClick={() => onDraftChange(withMemberKind(draft, nextServerId, 'voter'))}>
               {membershipCardText.alsoAdd(nextServerId)}
             </Button>
           )}
-          <Button look="quiet" onClick={() => onWant(null)}>
+          <Button look="quiet" onClick={() => onDraftChange(null)}>
             {membershipCardText.cancel}
           </Button>
         </Fragment>
@@ -134,7 +134,9 @@ export function MembershipCard({ wanted: draft, onWant, bare }: MembershipCardPr
           <Button onClick={() => void run('addServer', { as: 'learner' })}>{membershipCardText.addLearner}</Button>
           <Button
             onClick={() =>
-              onWant(withMemberKind(withMemberKind(currentPlan, nextServerId, 'voter'), nextServerId + 1, 'voter'))
+              onDraftChange(
+                withMemberKind(withMemberKind(currentPlan, nextServerId, 'voter'), nextServerId + 1, 'voter'),
+              )
             }
           >
             {membershipCardText.addTwo}

@@ -35,17 +35,17 @@ interface ClientsProps {
   /** The id of the selected client, or 0 for none. */
   readonly selected: number;
   /** Whether the user is viewing as one server, which can't know the clients' state. */
-  readonly unknown: boolean;
+  readonly isDimmed: boolean;
 }
 
 /** Draws the clients. They use a neutral color, because they have no term. */
-export const Clients = memo(function Clients({ arrangement, selected, unknown }: ClientsProps) {
+export const Clients = memo(function Clients({ arrangement, selected, isDimmed }: ClientsProps) {
   const clients = useStore((state) => state.clients);
   const isSingleClient = !useStore(selectClientsAreNumbered);
   const conflict = useStore(selectConflict);
   return arrangement.clients.map((place) => {
     const { id, token } = place;
-    const operation = unknown ? undefined : selectClient({ clients }, id);
+    const operation = isDimmed ? undefined : selectClient({ clients }, id);
     const wrongResponse = wrongResponseLine(conflict, operation);
     const isWrong = wrongResponse !== undefined;
     const { x, y } = boxCenter(token);
@@ -58,7 +58,7 @@ export const Clients = memo(function Clients({ arrangement, selected, unknown }:
         data-alone={isSingleClient || undefined}
         data-wrong={isWrong || undefined}
         data-outcome={operation?.outcome}
-        data-unknown={unknown || undefined}
+        data-unknown={isDimmed || undefined}
       >
         <rect className={styles.token} {...rectOf(token, 0)} />
         {selected === id && <rect className={styles.selected} {...rectOf(token, 4)} />}

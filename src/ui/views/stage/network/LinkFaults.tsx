@@ -16,7 +16,10 @@ export function useLinkFaults(
     const linkFaults = linkFaultArrows(network, baseArrangement);
     return {
       linkFaults,
-      arrangement: { ...baseArrangement, texts: [...baseArrangement.texts, ...linkFaults.map(({ box }) => box)] },
+      arrangement: {
+        ...baseArrangement,
+        occupiedBoxes: [...baseArrangement.occupiedBoxes, ...linkFaults.map(({ box }) => box)],
+      },
     };
   }, [network, baseArrangement]);
 }

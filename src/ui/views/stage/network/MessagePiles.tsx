@@ -39,7 +39,11 @@ export function useMessagePiles(inFlight: readonly MessageInFlight[], arrangemen
     if (oldMessages.length === 0) return { messages: inFlight, piles: NONE, arrangement };
     const messages = inFlight.filter((message) => !oldMessages.includes(message));
     const piles = placePiles(oldMessages, messages, arrangement);
-    return { messages, piles, arrangement: { ...arrangement, texts: [...arrangement.texts, ...piles.map(boxOfPile)] } };
+    return {
+      messages,
+      piles,
+      arrangement: { ...arrangement, occupiedBoxes: [...arrangement.occupiedBoxes, ...piles.map(boxOfPile)] },
+    };
   }, [inFlight, arrangement, cutoffTime, scenarioCommands, openLinkKeys, selectedMessageId]);
   const onOpen = ({ a, b }: MessagePile) =>
     setOpenedPiles({ until: cutoffTime, links: [...openLinkKeys, pileKey({ from: a, to: b })] });

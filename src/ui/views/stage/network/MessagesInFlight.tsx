@@ -35,20 +35,20 @@ interface MessagesInFlightProps {
   /** The server whose perspective is shown, or 0 for none. Messages from other servers are dimmed. */
   readonly viewAs: number;
   /** Whether messages have glyphs. At high speeds, they are drawn as plain lines. */
-  readonly glyphs: boolean;
+  readonly showsGlyphs: boolean;
   readonly animator: StageAnimator;
 }
 
 /** Draws each message in flight as a glyph, with a solid trail behind it and a dotted line ahead. */
 export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesInFlightProps) {
-  const { arrangement, messages, snapshots, selected, viewAs, glyphs, animator } = props;
+  const { arrangement, messages, snapshots, selected, viewAs, showsGlyphs, animator } = props;
   // Phones and large clusters have no room for message labels.
   const hasRoomForLabels = !arrangement.compact && arrangement.ring.mode === 'ring';
   // With the manual clock, every message waits, so none is marked as held.
   const { manual, reducedMotion } = useStoreFields('manual', 'reducedMotion');
   const pausedTime = useStore(selectPausedTime);
   const labeledIds = useMemo(() => chooseLabeledMessages(messages), [messages]);
-  const { fractions, counts, folded } = useMemo(() => {
+  const { fractions, counts, collapsedIds } = useMemo(() => {
     const parkedMessages = messages.filter(({ deliverAt }) => reducedMotion || !Number.isFinite(deliverAt));
     const list = parkedMessages.map((message) => {
       // Negative ids give each client its own queues.
@@ -59,40 +59,43 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
   }, [messages, arrangement, reducedMotion, selected]);
   // While paused, place all labels together, so that none overlaps a server, a route or another label.
   const pausedLabels = useMemo(() => {
-    if (Number.isNaN(pausedTime) || !glyphs || !hasRoomForLabels) return null;
+    if (Number.isNaN(pausedTime) || !showsGlyphs || !hasRoomForLabels) return null;
     const list = byLabelPriority(messages).flatMap((message) => {
       const { id, from, kind, sentAt, deliverAt } = message;
       const route = routeBetween(message, arrangement);
       // Of the messages that are collapsed into a count, only the one that shows the count takes up space.
-      if (!route || (folded.has(id) && !counts.has(id))) return [];
+      if (!route || (collapsedIds.has(id) && !counts.has(id))) return [];
       const routeDistance = route.length * (fractions.get(id) ?? flightProgress(sentAt, deliverAt, pausedTime));
       const width =
-        folded.has(id) || hasSnapshotNote(message, snapshots)
+        collapsedIds.has(id) || hasSnapshotNote(message, snapshots)
           ? 0
           : textWidth(inFlightMessageLabel(message), LABEL_SIZE, true);
       return [{ id, group: `${from} ${kind}`, route, along: routeDistance, width }];
     });
-    const { positions, ring, texts } = arrangement;
+    const { positions, ring, occupiedBoxes } = arrangement;
     return placeRestingLabels(list, {
       tokens: positions.slice(1),
       reach: ring.radius * TOKEN_CLEARANCE_RADII,
-      boxes: texts,
+      boxes: occupiedBoxes,
     });
-  }, [messages, snapshots, arrangement, glyphs, hasRoomForLabels, fractions, counts, folded, pausedTime]);
+  }, [messages, snapshots, arrangement, showsGlyphs, hasRoomForLabels, fractions, counts, collapsedIds, pausedTime]);
   // Draw the counts last, so that they are above the other messages' lines.
-  const drawOrder = [...messages.filter(({ id }) => !folded.has(id)), ...messages.filter(({ id }) => folded.has(id))];
+  const drawOrder = [
+    ...messages.filter(({ id }) => !collapsedIds.has(id)),
+    ...messages.filter(({ id }) => collapsedIds.has(id)),
+  ];
   return drawOrder.map((message) => {
     const { id, from } = message;
     if (!routeBetween(message, arrangement)) return null;
-    const sharedProps = { arrangement, message, unknown: viewAs !== 0 && from !== viewAs };
-    if (!glyphs) return <LineView key={id} {...sharedProps} />;
+    const sharedProps = { arrangement, message, isDimmed: viewAs !== 0 && from !== viewAs };
+    if (!showsGlyphs) return <LineView key={id} {...sharedProps} />;
     return (
       <FlightView
         key={id}
         {...sharedProps}
-        folded={folded.has(id) ? (counts.get(id) ?? 0) : null}
+        collapsedCount={collapsedIds.has(id) ? (counts.get(id) ?? 0) : null}
         isLabeled={
-          !folded.has(id) &&
+          !collapsedIds.has(id) &&
           !hasSnapshotNote(message, snapshots) &&
           ((pausedLabels ? pausedLabels.has(id) : hasRoomForLabels && labeledIds.has(id)) ||
             (id === selected && !arrangement.compact))
@@ -117,7 +120,7 @@ const colorSlotOf = (message: MessageInFlight) =>
 interface RouteProps {
   readonly arrangement: Arrangement;
   readonly message: MessageInFlight;
-  readonly unknown: boolean;
+  readonly isDimmed: boolean;
 }
 
 function useRoute({ arrangement, message: { from, to, fate, duplicate, client } }: RouteProps): MessageRoute {
@@ -129,14 +132,14 @@ function useRoute({ arrangement, message: { from, to, fate, duplicate, client } 
 
 /** Draws only a message's route. At high speeds, a moving glyph would be gone before anyone could see it. */
 const LineView = memo(function LineView(props: RouteProps) {
-  const { message, unknown } = props;
+  const { message, isDimmed } = props;
   const route = useRoute(props);
   return (
     <g
       className={styles.flight}
       data-kind={message.kind}
       data-term={colorSlotOf(message)}
-      data-unknown={unknown || undefined}
+      data-unknown={isDimmed || undefined}
     >
       <path className={styles.behind} d={routePath(route)} />
     </g>
@@ -145,7 +148,7 @@ const LineView = memo(function LineView(props: RouteProps) {
 
 interface FlightProps extends RouteProps {
   /** Null if the message has a glyph. Otherwise, the count to show, or 0 if another message shows the count. */
-  readonly folded: number | null;
+  readonly collapsedCount: number | null;
   readonly isLabeled: boolean;
   /** The label's placement while paused. */
   readonly pausedLabel: MessageLabelPlacement | null;
@@ -161,8 +164,8 @@ const FlightView = memo(function FlightView(props: FlightProps) {
   const {
     arrangement,
     message,
-    unknown,
-    folded,
+    isDimmed,
+    collapsedCount,
     isLabeled,
     pausedLabel,
     selected,
@@ -172,15 +175,21 @@ const FlightView = memo(function FlightView(props: FlightProps) {
     animator,
   } = props;
   const { id, kind, term, sentAt, deliverAt, count, fate } = message;
-  const isFolded = folded !== null;
+  const isFolded = collapsedCount !== null;
   const route = useRoute(props);
   const text = isLabeled ? inFlightMessageLabel(message) : '';
   const width = useMemo(() => textWidth(text, LABEL_SIZE, true), [text]);
   const labelPlacement = useMemo(() => {
     if (text === '' || pausedLabel) return pausedLabel;
-    const { positions, ring, texts } = arrangement;
+    const { positions, ring, occupiedBoxes } = arrangement;
     // The clearance also keeps labels off a candidate's timer ring and term.
-    const placement = placeMessageLabel(route, width, positions.slice(1), ring.radius * TOKEN_CLEARANCE_RADII, texts);
+    const placement = placeMessageLabel(
+      route,
+      width,
+      positions.slice(1),
+      ring.radius * TOKEN_CLEARANCE_RADII,
+      occupiedBoxes,
+    );
     // If the label would overlap other text, show it only when the message is selected.
     return placement.isFree || selected ? placement : null;
   }, [text, width, pausedLabel, route, arrangement, selected]);
@@ -207,7 +216,7 @@ const FlightView = memo(function FlightView(props: FlightProps) {
       className={styles.flight}
       data-kind={kind}
       data-term={colorSlotOf(message)}
-      data-unknown={unknown || undefined}
+      data-unknown={isDimmed || undefined}
     >
       {!isFolded && <path className={reducedMotion ? styles.behind : styles.ahead} d={localRoutePath(route)} />}
       <g ref={trail}>
@@ -227,7 +236,7 @@ const FlightView = memo(function FlightView(props: FlightProps) {
               direction={route.angle}
             />
           )}
-          {isFolded && folded > 0 && <CountBadge count={folded} />}
+          {isFolded && collapsedCount > 0 && <CountBadge count={collapsedCount} />}
           {!isFolded && fate === 'held' && !manual && <HeldIcon />}
         </g>
       </g>

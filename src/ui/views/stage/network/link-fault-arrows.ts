@@ -29,7 +29,7 @@ export function linkFaultArrows(
   { degradedLinks, clients, cuts }: NetworkState,
   arrangement: Arrangement,
 ): readonly LinkFaultArrow[] {
-  const { texts, positions, ring } = arrangement;
+  const { occupiedBoxes, positions, ring } = arrangement;
   const faultyLinks = [
     ...degradedLinks
       .filter(({ from, to }) => !isDirectionCut(cuts, from, to))
@@ -38,7 +38,7 @@ export function linkFaultArrows(
   ];
   const linkFaults: LinkFaultArrow[] = [];
   const isFree = (box: Box) =>
-    ![...texts, ...linkFaults.map((fault) => fault.box)].some((other) => boxesOverlap(box, other)) &&
+    ![...occupiedBoxes, ...linkFaults.map((fault) => fault.box)].some((other) => boxesOverlap(box, other)) &&
     positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_CLEARANCE_RADII);
   for (const link of faultyLinks) {
     const route = routeBetween({ ...link, fate: 'arrive', duplicate: false }, arrangement);

@@ -30,13 +30,13 @@ interface LinksProps {
   readonly arrangement: Arrangement;
   readonly selected: { readonly from: number; readonly to: number } | null;
   /** The links that the Cut tool's current stroke crosses. */
-  readonly crossed: readonly LinkShape[];
+  readonly linksToCut: readonly LinkShape[];
 }
 
 const linkKey = (a: number, b: number): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
 
 /** Draws working links as thin lines, cut links with stop signs, and a partition as a hatched band. */
-export const NetworkLinks = memo(function NetworkLinks({ arrangement, selected, crossed }: LinksProps) {
+export const NetworkLinks = memo(function NetworkLinks({ arrangement, selected, linksToCut }: LinksProps) {
   const { ring, links, band } = arrangement;
   const { centre, rx, ry } = ring;
   const linksWithState = (state: LinkShape['state']) => links.filter((link) => link.state === state);
@@ -44,7 +44,7 @@ export const NetworkLinks = memo(function NetworkLinks({ arrangement, selected, 
   const hasManyCuts = cuts.length > 4;
   const highlightedLinks = links.filter(
     (link) =>
-      crossed.includes(link) ||
+      linksToCut.includes(link) ||
       (selected !== null && linkKey(link.from, link.to) === linkKey(selected.from, selected.to)),
   );
   return (
@@ -176,11 +176,11 @@ interface LossesProps {
   readonly arrangement: Arrangement;
   readonly messages: readonly MessageInFlight[];
   /** Whether messages have glyphs. Losses aren't shown for plain lines, which can't be told apart. */
-  readonly glyphs: boolean;
+  readonly showsGlyphs: boolean;
 }
 
 /** Draws a cross where a message was lost. The cross fades out over 600 ms of real time. */
-export const LostMessages = memo(function LostMessages({ arrangement, messages, glyphs }: LossesProps) {
+export const LostMessages = memo(function LostMessages({ arrangement, messages, showsGlyphs }: LossesProps) {
   const { servers, run, jumps } = useStoreFields('servers', 'run', 'jumps');
   const [losses, setLosses] = useState<readonly Loss[]>([]);
   const [seenJumps, setSeenJumps] = useState(jumps);
@@ -188,11 +188,11 @@ export const LostMessages = memo(function LostMessages({ arrangement, messages, 
     setSeenJumps(jumps);
     setLosses([]);
   }
-  const previousRender = useRef({ messages, jumps, glyphs });
+  const previousRender = useRef({ messages, jumps, glyphs: showsGlyphs });
 
   useEffect(() => {
     const previous = previousRender.current;
-    previousRender.current = { messages, jumps, glyphs };
+    previousRender.current = { messages, jumps, glyphs: showsGlyphs };
     // Messages that disappear because of a jump in time weren't lost.
     if (previous.jumps !== jumps || !previous.glyphs) return;
     const stillInFlight = new Set(messages.map(({ id }) => id));
@@ -205,7 +205,7 @@ export const LostMessages = memo(function LostMessages({ arrangement, messages, 
         : [];
     });
     if (newLosses.length > 0) setLosses((currentLosses) => [...currentLosses, ...newLosses].slice(-MAX_LOSSES));
-  }, [arrangement, messages, glyphs, servers, run, jumps]);
+  }, [arrangement, messages, showsGlyphs, servers, run, jumps]);
 
   return losses.map(({ id, at }) => (
     <g

@@ -27,8 +27,8 @@ test('both directions of a link share one pile, which avoids the link’s curren
     size: 5,
     cuts: [],
     sides: [],
-    moved: new Map(),
-    labelled: [],
+    draggedPositions: new Map(),
+    labeledServers: [],
   });
   const oldMessages = [heldMessage(1, 1, 4), heldMessage(2, 4, 1), heldMessage(3, 1, 4), heldMessage(4, 2, 3)];
   const piles = placePiles(oldMessages, [heldMessage(5, 1, 4, 30)], arrangement);

@@ -66,7 +66,7 @@ export function placePiles(
   otherMessages: readonly MessageInFlight[],
   arrangement: Arrangement,
 ): readonly MessagePile[] {
-  const { positions, ring, texts } = arrangement;
+  const { positions, ring, occupiedBoxes } = arrangement;
   const routes = otherMessages.flatMap((message) => {
     const route = Number.isFinite(message.deliverAt) ? null : routeBetween(message, arrangement);
     return route ? [{ ...message, way: route, length: route.length }] : [];
@@ -93,7 +93,7 @@ export function placePiles(
       COVER_COST *
         positions.slice(1).filter((token) => distance(token, at) < ring.radius * TOKEN_CLEARANCE_RADII + HALF_SIZE.y)
           .length +
-      COVER_COST * texts.filter((box) => distanceToBox(at, box) < HALF_SIZE.x).length +
+      COVER_COST * occupiedBoxes.filter((box) => distanceToBox(at, box) < HALF_SIZE.x).length +
       sum(occupiedPoints, (glyph) => Math.max(0, MIN_DISTANCE - distance(glyph, at)));
     const at = least(spots, costOf)!;
     occupiedPoints.push(at);

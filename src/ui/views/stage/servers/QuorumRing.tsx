@@ -11,7 +11,7 @@ interface Props {
   readonly radius: number;
   readonly width: number;
   /** The number of servers that have replied since the last check. 1 of 1 draws a plain timer ring. */
-  readonly heard: number;
+  readonly replyCount: number;
   readonly total: number;
   readonly needed: number;
   readonly animator: StageAnimator;
@@ -20,19 +20,19 @@ interface Props {
 /**
  * Draws an arc for each server, solid if it has replied, and a bar at the majority. The arcs shrink with the timer.
  */
-export const QuorumRing = memo(function QuorumRing({ id, radius, width, heard, total, needed, animator }: Props) {
-  const ring = useMemo(() => quorumRingPaths(radius, heard, total, needed), [radius, heard, total, needed]);
+export const QuorumRing = memo(function QuorumRing({ id, radius, width, replyCount, total, needed, animator }: Props) {
+  const ring = useMemo(() => quorumRingPaths(radius, replyCount, total, needed), [radius, replyCount, total, needed]);
   return (
     <>
-      <path className={styles.heard} d={ring.heard.path} />
-      <path className={styles.silent} d={ring.silent.path} />
+      <path className={styles.heard} d={ring.repliedArcs.path} />
+      <path className={styles.silent} d={ring.remainingArcs.path} />
       {/* The dash pattern restarts on each arc, so one offset animates all of them. */}
       <path
         ref={(element) => animator.timer(id, 'rest', element)}
         className={styles.timer}
-        d={ring.heard.path}
+        d={ring.repliedArcs.path}
         strokeWidth={width}
-        pathLength={100 * ring.heard.arcs}
+        pathLength={100 * ring.repliedArcs.arcs}
         strokeDasharray="100 200"
         strokeDashoffset="100"
       />

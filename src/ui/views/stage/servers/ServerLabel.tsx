@@ -18,7 +18,7 @@ interface LabelProps {
   /** Alternative texts for the status line, in the same format. */
   readonly line: string;
   /** A second status line, shown unless the vote boxes or `diffLabel` need its space. */
-  readonly more?: string;
+  readonly secondLine?: string;
   /** Whether to hide the status lines during a lesson question, because they could give away the answer. */
   readonly hideInQuestion: boolean;
   readonly term: number;
@@ -27,7 +27,7 @@ interface LabelProps {
   /** Whether the ballots are pre-votes. */
   readonly isPreVote?: boolean;
   /** The number of snapshot chunks received, out of `totalChunks`. If that is 0, no progress is shown. */
-  readonly arrived?: number | undefined;
+  readonly receivedChunks?: number | undefined;
   readonly totalChunks?: number | undefined;
   /** The number of votes needed to win. */
   readonly needed: number;
@@ -38,13 +38,13 @@ interface LabelProps {
 /** Draws a server's role, status lines and votes in its label slot. */
 export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
   const { slot, scale, role, line, hideInQuestion, term, needed, diffLabel } = props;
-  const { more = '', ballots = '', isPreVote = false, arrived = 0, totalChunks = 0 } = props;
+  const { secondLine = '', ballots = '', isPreVote = false, receivedChunks = 0, totalChunks = 0 } = props;
   if (slot.lines === 0) return null;
   const width = slot.right - slot.left;
   const x = leftEdgeIn(slot, 0);
   const roleSize = Math.max(14, 17.4 * scale);
   const lineSize = Math.max(13, 14.5 * scale);
-  const [text, secondLineText] = [line, more].map((texts) => firstThatFits(texts.split('\n'), width, lineSize));
+  const [text, secondLineText] = [line, secondLine].map((texts) => firstThatFits(texts.split('\n'), width, lineSize));
   // `diffLabel` replaces the last line, even if that is the role, because the token's shape shows the role too.
   const lastLine = slot.lines === 3 && ballots !== '' ? 2 : slot.lines;
   const isTaken = (row: number) => diffLabel !== '' && row === lastLine;
@@ -74,7 +74,7 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
           data-term={termColorSlot(term)}
           transform={`translate(${leftEdgeIn(slot, chunksWidth(totalChunks))} ${rowTop})`}
         >
-          <SnapshotChunks arrived={arrived} totalChunks={totalChunks} />
+          <SnapshotChunks arrived={receivedChunks} totalChunks={totalChunks} />
         </g>
       )}
       {secondLineText !== '' && hasSecondLine(slot, ballots, diffLabel) && (
@@ -170,7 +170,7 @@ const GLYPH_RADIUS = 11;
 
 /** The first-visit hint: a ring around the leader, and a note that double-clicking crashes it. */
 export function LeaderHint({ leader, arrangement }: { readonly leader: number; readonly arrangement: Arrangement }) {
-  const { frame, positions, ring, slots, texts, links } = arrangement;
+  const { frame, positions, ring, slots, occupiedBoxes, links } = arrangement;
   const at = positions[leader]!;
   const slot = slots[leader]!;
   const isTouch = typeof matchMedia === 'function' && matchMedia('(pointer: coarse)').matches;
@@ -182,7 +182,7 @@ export function LeaderHint({ leader, arrangement }: { readonly leader: number; r
   const isFree =
     slot.lines === 3 &&
     boxContains(frame, box) &&
-    !texts.some((other) => other !== slot && boxesOverlap(other, box)) &&
+    !occupiedBoxes.some((other) => other !== slot && boxesOverlap(other, box)) &&
     !links.some(({ a, b }) => segmentMeetsBox(a, b, box, GLYPH_RADIUS));
   if (!isFree) return null;
   return (

@@ -14,15 +14,23 @@ interface Props {
   readonly cluster: StageCluster;
   readonly perspective: ServerPerspective;
   /** How many servers have recently replied to each leader, indexed by id. */
-  readonly heard: readonly (number | undefined)[];
+  readonly replyCounts: readonly (number | undefined)[];
   /** The snapshot transfers that already have a label on their link. */
   readonly snapshots: readonly SnapshotNote[];
   readonly unanswered: readonly UnansweredNote[];
   /** The leader whose second line is taken by the first-visit hint, or 0 for none. */
-  readonly hinted: number;
+  readonly hintedLeader: number;
 }
 
-export function ServerLabels({ arrangement, cluster, perspective, heard, snapshots, unanswered, hinted }: Props) {
+export function ServerLabels({
+  arrangement,
+  cluster,
+  perspective,
+  replyCounts,
+  snapshots,
+  unanswered,
+  hintedLeader,
+}: Props) {
   const { slots, scale } = arrangement;
   const { viewAs, beliefs, diffLabels } = perspective;
   const now = useStore(({ clock, network }) => (network.options.leases ? clock : 0));
@@ -44,7 +52,7 @@ export function ServerLabels({ arrangement, cluster, perspective, heard, snapsho
     const [line, more] = serverStatusLines(server, cluster, {
       now,
       lines,
-      heard: heard[id],
+      heard: replyCounts[id],
       ignores: ignoredCandidates,
       note,
     });
@@ -55,10 +63,10 @@ export function ServerLabels({ arrangement, cluster, perspective, heard, snapsho
         {...sharedProps}
         role={roleLabel(server, cluster, slot.lines)}
         line={line.join('\n')}
-        more={incomingSnapshot || id === hinted ? '' : more.join('\n')}
+        secondLine={incomingSnapshot || id === hintedLeader ? '' : more.join('\n')}
         ballots={ballots}
         isPreVote={role === 'preCandidate'}
-        arrived={incomingSnapshot?.arrived}
+        receivedChunks={incomingSnapshot?.arrived}
         totalChunks={incomingSnapshot?.total}
       />
     );

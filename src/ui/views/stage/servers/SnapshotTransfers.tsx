@@ -26,7 +26,7 @@ export function useSnapshotNotes(arrangement: Arrangement, cluster: StageCluster
     if (notes.length === 0) return { snapshots: NONE, arrangement };
     return {
       snapshots: notes,
-      arrangement: { ...arrangement, texts: [...arrangement.texts, ...notes.map(({ box }) => box)] },
+      arrangement: { ...arrangement, occupiedBoxes: [...arrangement.occupiedBoxes, ...notes.map(({ box }) => box)] },
     };
   }, [transfersKey, arrangement]);
 }

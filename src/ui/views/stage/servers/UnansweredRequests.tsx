@@ -118,13 +118,13 @@ export function placeUnanswered(requests: readonly TimelineMessage[], arrangemen
     top: y - DOT_RADIUS,
     bottom: y + DOT_RADIUS,
   }));
-  const texts = [...arrangement.texts, ...dotBoxes, ...(label ? [label.box] : [])];
-  return { notes, label, arrangement: { ...arrangement, texts } };
+  const occupiedBoxes = [...arrangement.occupiedBoxes, ...dotBoxes, ...(label ? [label.box] : [])];
+  return { notes, label, arrangement: { ...arrangement, occupiedBoxes } };
 }
 const NO_NOTES: readonly UnansweredNote[] = [];
 
 function placeLabel({ x, y }: Point, notes: readonly UnansweredNote[], arrangement: Arrangement): NoReplyLabel | null {
-  const { compact, frame, positions, ring, texts, links } = arrangement;
+  const { compact, frame, positions, ring, occupiedBoxes, links } = arrangement;
   if (compact || ring.mode !== 'ring') return null;
   const halfWidth = textWidth(stageText.noAnswer, FONT_SIZE, true) / 2;
   const offset = halfWidth + DOT_RADIUS + 6;
@@ -140,7 +140,7 @@ function placeLabel({ x, y }: Point, notes: readonly UnansweredNote[], arrangeme
     const box = { left: at.x - halfWidth, right: at.x + halfWidth, top: at.y - FONT_SIZE, bottom: at.y + 3 };
     const isFree =
       boxContains(frame, box) &&
-      texts.every((text) => !boxesOverlap(text, box)) &&
+      occupiedBoxes.every((text) => !boxesOverlap(text, box)) &&
       positions.slice(1).every((token) => distanceToBox(token, box) >= ring.radius * TOKEN_CLEARANCE_RADII) &&
       notes.every(
         ({ start, dot }) => distanceToBox(dot, box) >= DOT_RADIUS && !(start && segmentMeetsBox(start, dot, box)),

@@ -56,7 +56,7 @@ const readSnapshot = (line: string): StageSnapshotTransfer => {
 
 /** Places the transfers in a key from `snapshotTransfersKey`, omitting those that don't fit. */
 export function placeSnapshotNotes(snapshots: string, arrangement: Arrangement): readonly SnapshotNote[] {
-  const { frame, ring, positions, texts, links } = arrangement;
+  const { frame, ring, positions, occupiedBoxes, links } = arrangement;
   const notes: SnapshotNote[] = [];
   const stage = {
     frame,
@@ -67,14 +67,14 @@ export function placeSnapshotNotes(snapshots: string, arrangement: Arrangement):
   };
   for (const snapshot of snapshots.split('\n').filter(Boolean).map(readSnapshot)) {
     const endpoints = { a: positions[snapshot.from]!, b: positions[snapshot.to]! };
-    const occupiedBoxes = [...texts, ...notes.map(({ box }) => box)];
+    const obstacles = [...occupiedBoxes, ...notes.map(({ box }) => box)];
     for (const isBrief of [false, true]) {
       const box = placeLinkLabel({
         ...stage,
         ...endpoints,
         width: widthOf(snapshot, isBrief),
         height: HEIGHT,
-        texts: occupiedBoxes,
+        texts: obstacles,
       });
       if (!box) continue;
       notes.push({ ...snapshot, box, isBrief });

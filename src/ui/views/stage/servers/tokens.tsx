@@ -28,7 +28,7 @@ interface PlaceProps {
   /** The style for a learner or a non-member. */
   readonly look: TokenStyle;
   /** Whether to dim the server, because the user is viewing as a different one. */
-  readonly unknown: boolean;
+  readonly isDimmed: boolean;
 }
 
 interface TokenProps extends PlaceProps {
@@ -38,7 +38,7 @@ interface TokenProps extends PlaceProps {
 
 /** Draws a server. The shape shows its role, and the bullet shows its term. */
 export const ServerToken = memo(function ServerToken(props: TokenProps) {
-  const { id, x, y, radius: r, isWide, role, status, term, letter, look, unknown } = props;
+  const { id, x, y, radius: r, isWide, role, status, term, letter, look, isDimmed } = props;
   const isDown = status === 'down';
   // Shrink the leader's crown slightly so that it fits inside the timer ring.
   const outlineScale = role === 'leader' && isWide ? 0.92 : 1;
@@ -52,7 +52,7 @@ export const ServerToken = memo(function ServerToken(props: TokenProps) {
       data-role={role}
       data-status={status}
       data-look={look}
-      data-unknown={unknown || undefined}
+      data-unknown={isDimmed || undefined}
       transform={`translate(${x} ${y})`}
     >
       {/* A crashed server is always a circle, because it has no role. */}
@@ -99,11 +99,11 @@ export const ServerToken = memo(function ServerToken(props: TokenProps) {
 interface TokenBackdropProps extends PlaceProps {
   readonly term: number;
   /** Whether the server is inside a group outline. */
-  readonly inside: boolean;
+  readonly isInsideOutline: boolean;
   /** The highlight: selected by the user, caught in the partition lasso, or different in the compared branch. */
   readonly ring: 'none' | 'selected' | 'caught' | 'differs';
   /** How many of the `total` voters have recently replied to this leader. 0 means that the leader has no timer. */
-  readonly heard: number;
+  readonly replyCount: number;
   readonly total: number;
   readonly needed: number;
   readonly animator: StageAnimator;
@@ -123,11 +123,11 @@ export const TokenBackdrop = memo(function TokenBackdrop(props: TokenBackdropPro
     role,
     status,
     term,
-    inside,
+    isInsideOutline,
     ring,
     look,
-    unknown,
-    heard,
+    isDimmed,
+    replyCount,
     total,
     needed,
     animator,
@@ -138,17 +138,17 @@ export const TokenBackdrop = memo(function TokenBackdrop(props: TokenBackdropPro
     <g
       className={styles.ground}
       data-status={status}
-      data-unknown={unknown || undefined}
+      data-unknown={isDimmed || undefined}
       transform={`translate(${x} ${y})`}
     >
-      <circle className={styles.plate} data-inside={inside || undefined} r={r * (reach + 0.2)} />
+      <circle className={styles.plate} data-inside={isInsideOutline || undefined} r={r * (reach + 0.2)} />
       {ring !== 'none' && <circle className={styles[ring]} r={r * (reach + 0.32)} />}
       {status !== 'down' && role !== 'leader' && look !== 'learner' && <Timer {...timer} />}
       {look === 'learner' && <circle className={styles.learner} r={timer.radius} data-term={termColorSlot(term)} />}
-      {status !== 'down' && role === 'leader' && heard > 0 && (
+      {status !== 'down' && role === 'leader' && replyCount > 0 && (
         // Center the ring on the crown.
         <g transform={`translate(0 ${-0.13 * r})`}>
-          <QuorumRing {...timer} heard={heard} total={total} needed={needed} />
+          <QuorumRing {...timer} replyCount={replyCount} total={total} needed={needed} />
         </g>
       )}
     </g>
@@ -242,7 +242,8 @@ export function useTimerRingLayout(
     return servers.flatMap((server) => (server && isWide(server) ? [server.id] : [])).join(' ');
   }, [servers, roles]);
   return useMemo(
-    () => (wideServerIds === '' ? arrangement : { ...arrangement, wide: wideServerIds.split(' ').map(Number) }),
+    () =>
+      wideServerIds === '' ? arrangement : { ...arrangement, wideRingServers: wideServerIds.split(' ').map(Number) },
     [arrangement, wideServerIds],
   );
 }
