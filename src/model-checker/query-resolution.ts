@@ -30,7 +30,7 @@ export function resolveQuery(world: World, query: ModelCheckQuery): ResolvedQuer
     case 'committedLost':
     case 'committedOverwritten': {
       const note =
-        'Because a rule was turned off or a disk lost data, an uncommitted entry is treated as committed once any server’s commitIndex has covered it.';
+        'Because a rule was turned off or a disk lost data, the model checker treats an entry as committed once any server’s commitIndex has reached it, even if the entry was never actually committed.';
       return { query, notes: world.guaranteesVoid ? [note] : [] };
     }
     default:
@@ -45,7 +45,9 @@ function resolveEntry(world: World, query: ModelCheckQuery & EntryQuery): Resolv
     const name = kind === 'entryCommitted' ? 'commits' : 'applies';
     return {
       query: { ...modifiers, kind: 'condition', condition: { name, args: { server: server ?? 0, index } } },
-      notes: [`No server has an entry at index ${index} yet, so any entry at that index counts.`],
+      notes: [
+        `No server has an entry at index ${index} yet, so the question applies to any entry that is later stored at that index.`,
+      ],
     };
   }
   const term = givenTerm ?? defaultTermAt(world, index, server);

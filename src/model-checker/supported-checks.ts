@@ -53,7 +53,7 @@ const LEASES_UNSUPPORTED_TEXT =
 export function whyUnsupported(query: ModelCheckQuery): string | null {
   const { without: excludedCondition } = query;
   if (excludedCondition?.name === 'violation')
-    return 'To exclude runs that violate a safety property, ask about an expectation that lists the property under “holds”.';
+    return 'To exclude runs that violate a safety property, write your question as a scenario expectation in JSON, and list the property in its “holds” field.';
   return (excludedCondition && whyConditionUnsupported(excludedCondition)) ?? whyGoalUnsupported(query);
 }
 

@@ -22,7 +22,7 @@ export const DEPOSED_LEADER_CLAIMS = {
   },
   'two-leaders-can-commit': {
     statement:
-      'Two servers that are leaders at the same time can both advance commitIndex, but never over different entries at the same index.',
+      'Two servers that are leaders at the same time can both advance commitIndex, but they never treat different entries at the same index as committed.',
     kind: 'can',
     start: { servers: 5 },
     setupSteps: [...STEPS_THAT_DEPOSE_S1, ...clientWrite(2), ...replicate(2, 4, 5)],

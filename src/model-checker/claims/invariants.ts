@@ -92,7 +92,7 @@ export const INVARIANT_CLAIMS = {
     },
   },
   'committed-entries-never-conflict': {
-    statement: 'No two servers ever advance commitIndex over different entries at the same index.',
+    statement: 'No two servers ever treat different entries at the same index as committed.',
     isViolatedBy: ({ after }) =>
       after.servers.some(
         ({ persistent, volatile }) => !sharePrefix(persistent.log, after.ghost.committed, volatile.commitIndex),
@@ -168,7 +168,8 @@ export const INVARIANT_CLAIMS = {
     },
   },
   'removes-only-by-replacing': {
-    statement: 'Without snapshots, a server deletes entries only when a conflicting entry replaces the first of them.',
+    statement:
+      'Without snapshots, a server deletes an entry only when a conflicting entry replaces that entry or an earlier one.',
     isViolatedBy: (step) =>
       someChangedServer(step, ({ persistent: { log: previous } }, { persistent: { log } }) => {
         return lastIndex(log) < lastIndex(previous) && sharePrefix(log, previous, lastIndex(log));

@@ -65,7 +65,7 @@ export function prepareWorld(originalWorld: World, downServers: readonly ServerI
   if (world.dials.compactAfter > 0) {
     applyManualCommand(world, 'setDial', { dial: 'compactAfter', value: 0 });
     assumptions.push(
-      'Automatic log compaction is turned off, so servers take only the snapshots that the bounds allow.',
+      'Automatic log compaction is turned off, so the search bounds determine how many snapshots the servers can take.',
     );
   }
   if (world.dials.diskLatency > 0 || world.nodes.some(({ writes }) => writes.length > 0)) {

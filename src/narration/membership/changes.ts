@@ -246,7 +246,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     broken: template(
       ['index'],
       (me, index) =>
-        say`${S(me)} gives up leadership before its commitIndex reaches entry ${index}, which removes it as a voter. ${ruleIsOff('resignsEarly')}`,
+        say`${S(me)} gives up leadership before its commitIndex reaches entry ${index}, the entry that removes ${S(me)} as a voter. ${ruleIsOff('resignsEarly')}`,
     ),
     decidedHappenings: ['stepsDownAfterRemoval'],
   },

@@ -17,7 +17,7 @@ export const MEMBERSHIP_RULES = {
     'Commit under the new configuration',
     'diss. §4.1',
     'A configuration entry is committed by a majority of the configuration that it introduces.',
-    'A configuration takes effect as soon as it is appended, so the commit rule (CM-1) already uses it for its own entry.',
+    'A configuration takes effect as soon as it is appended, so the commit rule (CM-1) uses the new configuration to decide whether the configuration entry itself is committed.',
   ),
   'MC-4': defineMembershipRule(
     'One change at a time',
@@ -53,7 +53,7 @@ export const MEMBERSHIP_RULES = {
     'Removed server as candidate',
     'diss. §4.2.2',
     'A voter that is being removed may still start elections until it knows that its removal is committed.',
-    'The same applies to a voter that is being demoted to learner. The candidate requests votes from its latest configuration and does not count its own vote.',
+    'The same applies to a voter that is being demoted to learner. The candidate requests votes from the voters in its latest configuration and does not count its own vote.',
   ),
   'MC-11': defineMembershipRule(
     'RPCs from non-members',

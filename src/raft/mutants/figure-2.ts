@@ -109,7 +109,7 @@ export const FIGURE_2_MUTANTS = {
     number: 'M07',
     short: 'acceptance of equally up-to-date logs',
     label: 'A voter requires a log that is more up-to-date than its own',
-    help: 'A candidate’s log only needs to be as up-to-date as the voter’s. Otherwise, no candidate can win when all logs are identical.',
+    help: 'A candidate’s log does not have to be more up-to-date than the voter’s: an equally up-to-date log is enough. Otherwise, no candidate can win when all logs are identical.',
     change: {
       upToDate: (lastLogTerm, lastLogIndex, ownLastTerm, ownLastIndex) =>
         lastLogTerm > ownLastTerm || (lastLogTerm === ownLastTerm && lastLogIndex > ownLastIndex),
@@ -136,7 +136,7 @@ export const FIGURE_2_MUTANTS = {
     number: 'M03',
     short: 'strict majority requirement',
     label: 'Half of the servers count as a majority',
-    help: 'A decision needs more than half of the servers. Two halves can be disjoint, so each half could decide independently.',
+    help: 'A decision needs more than half of the servers. If exactly half were enough, two groups with no server in common could make conflicting decisions.',
     change: { quorum: (voters) => Math.max(1, voters.length >>> 1) },
   },
   acceptsOldLeader: {
@@ -152,7 +152,7 @@ export const FIGURE_2_MUTANTS = {
     number: 'M11',
     short: 'consistency check for heartbeats',
     label: 'Heartbeats skip the consistency check',
-    help: 'The consistency check applies to heartbeats too. Otherwise, a follower can advance commitIndex over entries that do not match the leader’s log.',
+    help: 'The consistency check applies to heartbeats too. Otherwise, a follower can treat entries as committed even though they do not match the leader’s log.',
     change: { consistent: (log, request) => request.entries.length === 0 || rules.consistent(log, request) },
   },
   appendsUnchecked: {
@@ -184,7 +184,7 @@ export const FIGURE_2_MUTANTS = {
     number: 'M12',
     short: 'rule that a follower’s commitIndex stops at the last new entry',
     label: 'A follower advances commitIndex over unchecked entries',
-    help: 'A follower advances commitIndex only over entries that the current AppendEntries has confirmed to match the leader’s log.',
+    help: 'A follower advances commitIndex only as far as the current AppendEntries confirms that its log matches the leader’s.',
     change: {
       followerCommitIndex: (commitIndex, leaderCommit, _verified, lastLogIndex) =>
         Math.max(commitIndex, Math.min(leaderCommit, lastLogIndex)),

@@ -68,7 +68,7 @@ export const MEMBERSHIP_MUTANTS = {
     number: 'M40',
     short: 'catch-up phase for new servers',
     label: 'A new server becomes a voter before it has caught up',
-    help: 'A new server catches up before it becomes a voter. Otherwise, it can block commits until it has received the whole log.',
+    help: 'A new server catches up before it becomes a voter. Otherwise, the cluster may be unable to commit entries until the new server has received the whole log.',
     change: { mustCatchUp: () => false },
   },
 } as const satisfies Record<string, Mutant>;

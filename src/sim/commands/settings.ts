@@ -85,7 +85,7 @@ export const SETTING_COMMANDS = [
       { name: 'option', type: 'choice', label: 'Option', choices: OPTION_IDS, default: OPTION_IDS[0]! },
       { name: 'state', type: 'choice', label: 'State', choices: ['on', 'off'], default: 'on' },
     ],
-    help: 'Turns a protocol option on or off at every server. The five safety properties never depend on an option, but availability and the guarantees for clients can.',
+    help: 'Turns a protocol option on or off at every server. The five safety properties never depend on an option, but options can affect availability and the guarantees that clients get.',
     sentence: ({ option, state }) => `You turn ${state} the ${optionOf(option).label} option.`,
     summary: ({ option, state }) => `${optionOf(option).label} ${state}`,
     consequence: '',

@@ -36,9 +36,10 @@ Options:
 Grading:
   A submission must start from the task's cluster, follow the task's opening steps (up
   to its last question, if it has one), and end in a state that meets the task's
-  "expect" field. It must not turn rules on or off, change options or settings that the
-  task specifies, or restart a server without its persistent state. A task that has no
-  cluster and no steps accepts any cluster and any options.
+  "expect" field. It must not turn rules on or off or restart a server without its
+  persistent state, and it must keep the options and settings that the task specifies.
+  If the task specifies no cluster and no steps, a submission can use any cluster and
+  any options.
 
 Examples:
   raftarium check lessons/*.json

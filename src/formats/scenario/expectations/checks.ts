@@ -28,7 +28,7 @@ export const breaks = defineExpectation({
   id: 'breaks',
   schema: checkListSchema(
     'breaks',
-    'Safety properties and stricter checks that must have been violated by this point. If the list contains neither commitRule nor applyOrder, stateMachineSafety also covers those two.',
+    'Safety properties and stricter checks that must have been violated by this point. If the list contains neither commitRule nor applyOrder, a violation of either one counts as a violation of stateMachineSafety.',
   ),
   check: ({ world }, expected) => {
     const isExact = expected.some(isEarlyCheck);

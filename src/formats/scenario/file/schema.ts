@@ -151,7 +151,7 @@ const waitFields = {
   ),
   n: optional(
     withDescription(
-      'The number of events that happen at exactly the time “at” before this step runs.',
+      'If several events happen at exactly the time given in “at”, the number of them that come before this step.',
       integerSchema('“n”', 0, MAX_NUMBER),
     ),
   ),
@@ -273,7 +273,7 @@ export const clusterSchema = objectSchema('“cluster”', {
   // Files call this field `requestVoteWithin`.
   askWithin: optional(
     withDescription(
-      'A candidate sends RequestVote within this many microseconds, while it is still writing its new term to disk.',
+      'The maximum delay, in microseconds, before a candidate sends RequestVote. If this is set, the candidate does not wait until its new term is on disk.',
       integerSchema('“requestVoteWithin”', 0, 1_000_000),
     ),
   ),

@@ -4,6 +4,6 @@ import type { ScenarioVerb } from './define.ts';
 export const campaign: ScenarioVerb = {
   id: 'campaign',
   params: CANDIDACY_PARAMS,
-  help: 'The server times out once and exchanges RequestVote with only the listed voters, whether or not it wins. All other messages stay in flight.',
+  help: 'The server times out once and may or may not win the election. Only the listed voters receive its RequestVote and reply. All other messages stay in flight.',
   perform: (context, args) => runCandidacy(context, args, requestVotes),
 };

@@ -28,8 +28,8 @@ test.each([
   ['12,', [12], ''],
   ['10', [10], ''],
   ['9 12 99', [9, 12, 99], ''],
-  ['1 1, 2', [1, 1, 2], 'The text mixes separators. It is read as one log with 3 entries.'],
-  ['1\t1 2', [1, 1, 2], 'The text mixes separators. It is read as one log with 3 entries.'],
+  ['1 1, 2', [1, 1, 2], 'The text uses more than one kind of separator. It is read as one log with 3 entries.'],
+  ['1\t1 2', [1, 1, 2], 'The text uses more than one kind of separator. It is read as one log with 3 entries.'],
   ['S2 (term 3): 1', [1], '“S2 (term 3)” is treated as a label and has no effect on the server’s state.'],
   ['(a) 1 2', [1, 2], '“(a)” is treated as a label and has no effect on the server’s state.'],
 ])('%j is read as %j, with a note only if it is ambiguous', (text, log, note) => {

@@ -88,7 +88,10 @@ function splitCells(line: string): Cells {
   const separators = new Set(cells.slice(1).map((_, i) => parts[2 * i + 1]!.replaceAll(' ', '')));
   if (separators.size < 2) return { cells, note: '' };
   if (separators.has(';') || separators.has('|')) return { cells, note: '', mixed: true };
-  return { cells, note: `The text mixes separators. It is read as one log with ${cells.length} entries.` };
+  return {
+    cells,
+    note: `The text uses more than one kind of separator. It is read as one log with ${cells.length} entries.`,
+  };
 }
 
 /** Uses a loop, because a regular expression that is anchored only at the end takes quadratic time. */

@@ -4,7 +4,8 @@ const UNCHANGED_NOTE = 'Your scenario was not changed.';
 
 export const editorText = {
   title: 'Editor',
-  intro: 'A scenario is a JSON file. Record one from the current run or write it by hand, then open, check or save it.',
+  intro:
+    'A scenario is a JSON file. Record a scenario from the current run, or write one by hand. You can then open, check or save it.',
   text: 'Scenario JSON',
   loading: 'Loading your draft…',
 

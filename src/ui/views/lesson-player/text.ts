@@ -37,7 +37,7 @@ export const lessonPlayerText = {
   back: 'Back',
   finish: 'Finish',
 
-  approaching: 'The simulation is running to the next step.',
+  approaching: 'The simulation will run until it reaches the next step.',
   skipAhead: 'Skip ahead',
   watching: 'Your answer has been submitted. Watch what happens.',
   replaying: 'That is not what happened. Watch it again in slow motion.',

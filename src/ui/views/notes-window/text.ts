@@ -5,7 +5,7 @@ export const notesWindowText = {
   documentTitle: (title: string) => (title === '' ? 'Speaker notes' : `Speaker notes: ${title}`),
   waiting: 'Waiting for the presentation to start. Press F in the main window to present.',
   closed:
-    'The presentation has closed, so these notes are no longer updating. Present again from the same tab, or reopen the speaker notes.',
+    'The presentation has closed, so these notes are no longer updating. Restart the presentation in the same tab, or reopen the speaker notes.',
   broken: 'This link does not belong to a presentation. To open the speaker notes, press Shift + N while presenting.',
   presentation: 'On screen',
   blank: 'The screen is blank.',
@@ -29,7 +29,7 @@ export const notesWindowText = {
   reveal: 'Reveal',
   phase: {
     free: '',
-    going: 'The simulation is running to the next step.',
+    going: 'The simulation will run until it reaches the next step.',
     reading: '',
     doing: '',
     asking: '',

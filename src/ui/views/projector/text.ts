@@ -32,7 +32,7 @@ export const projectorText = {
   type: 'Type counts',
   typed: (answer: string) => `Votes for ${answer}`,
   typedThen: 'then press Enter',
-  several: 'The answer may include several servers. Raise your hand for every server that you think is part of it.',
+  several: 'The answer may include several servers. Raise your hand for each server that you would choose.',
   total: (n: number) => pluralize(n, 'vote', 'votes'),
   undoVote: 'Undo last vote',
   reveal: 'Reveal',

@@ -58,7 +58,7 @@ export function describeRound(round: GameRound): { readonly title: string; reado
   if (getStepsLeft(round) === 0 || nextSteps.length === 0)
     return {
       title: `You did not break ${targetOf(level)}.`,
-      detail: 'No steps are left within the bounds of this level. Undo some steps, or start over.',
+      detail: 'The limits of this level don’t allow any more steps. Undo some steps, or start over.',
     };
   const statement = catalog.checks.find((check) => check.label === level.property)?.statement;
   const guarantee = statement === undefined ? '' : `Raft’s guarantee: ${statement} `;

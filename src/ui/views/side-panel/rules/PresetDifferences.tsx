@@ -15,7 +15,7 @@ const DIFFERENCES: Readonly<Record<RealSystem, readonly string[]>> = {
     'In hashicorp/raft, a follower that rejects AppendEntries reports its last index, so the leader skips all the missing entries after one rejection. In the simulator, this preset needs one rejection per missing entry.',
     'In hashicorp/raft, a removed server normally learns of its removal. In the simulator, a removed server isn’t notified and keeps trying to start elections.',
     'hashicorp/raft has no joint consensus and no catch-up phase for a new voter. The simulator supports joint consensus and catch-up with every preset.',
-    'hashicorp/raft rejects a candidate that is not in the voter’s own configuration. In the simulator, a voter does not check membership.',
+    'hashicorp/raft rejects a candidate that is not in the voter’s own configuration. In the simulator, a voter does not check whether the candidate is in its configuration.',
     'While a voter has a leader, hashicorp/raft rejects RequestVote. In the simulator, the voter ignores the request.',
     'hashicorp/raft enables PreVote by default only since version 1.7.',
   ],

@@ -16,7 +16,7 @@ const labels = {
   customHelp: 'This combination of options doesn’t match any preset.',
 
   whyStuck:
-    'With these options, the cluster can get stuck when some links are cut. A leader may reach too few servers to commit anything, yet those servers won’t help elect another leader. Without CheckQuorum, such a leader does not step down.',
+    'With these options, the cluster can get stuck when some links are cut. A leader that can’t reach a majority can’t commit anything, but the followers that still hear from it won’t help elect another leader. Without CheckQuorum, such a leader does not step down.',
   undo: 'You can undo an option change like any other action.',
 } as const;
 
