@@ -130,7 +130,7 @@ export const availability: readonly QuizItem[] = [
             text: 'S4 steps down after an election timeout',
             misconception: 'PreVote makes a leader check that it can still reach a majority.',
             because:
-              'CheckQuorum, not PreVote, makes a leader check for a majority. PreVote applies to servers that are about to start an election, not to the leader.',
+              'It is CheckQuorum, not PreVote, that makes a leader check whether it can reach a majority. PreVote applies to servers that are about to start an election, not to the leader.',
           },
         ],
       },
@@ -152,7 +152,7 @@ export const availability: readonly QuizItem[] = [
             text: 'Nothing prevents it',
             misconception: 'Three connected servers out of five are guaranteed to elect a leader.',
             because:
-              'S5 still hears from S1 and denies its pre-vote, which leaves S2 short of the three pre-votes that it needs.',
+              'S5 still hears from S1, so it denies S2’s PreVote request. S2 therefore does not get the three pre-votes that it needs.',
           },
         ],
       },

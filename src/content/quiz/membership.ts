@@ -184,13 +184,13 @@ export const membership: readonly QuizItem[] = [
             text: 'It denies the vote, because it is not a voter',
             misconception: 'Each server decides for itself whether its vote counts.',
             because:
-              'The learner may have been promoted without knowing it yet. If it denied the vote, the cluster might be unable to elect a leader.',
+              'The learner may already have been promoted to a voter and not know it yet. If it denied the vote, the cluster might be unable to elect a leader.',
           },
           {
             text: 'It applies the same voting rules as any server',
             right: true,
             because:
-              'Servers process RequestVote without checking their own configuration. The candidate uses its configuration to decide which votes count (dissertation §4.1).',
+              'Servers process RequestVote without consulting the configuration in their own logs. The candidate uses its configuration to decide which votes count (dissertation §4.1).',
           },
           {
             text: 'It asks the leader for permission to vote',
@@ -311,7 +311,7 @@ export const membership: readonly QuizItem[] = [
             text: 'Both S2 and S3',
             right: true,
             because:
-              'The entry is committed by a majority of the new configuration, {S2, S3}, and a majority of two servers is two.',
+              'The entry must be stored on a majority of the new configuration, {S2, S3}, which means both servers.',
           },
           {
             text: 'All three servers',

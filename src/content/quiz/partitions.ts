@@ -76,7 +76,8 @@ export const partitions: readonly QuizItem[] = [
           },
           {
             text: 'Entry 8 is not committed, because S2 left term 3',
-            misconception: 'A replica stops counting when its server moves to a new term.',
+            misconception:
+              'A server’s copy of an entry no longer counts toward the majority once that server moves to a new term.',
             because: 'S2 acknowledged entry 8 during term 3, and that acknowledgment still counts toward the majority.',
           },
           {

@@ -75,7 +75,8 @@ export const replication: readonly QuizItem[] = [
           {
             text: 'No, two more replicas are needed',
             misconception: 'The leader’s own copy of an entry does not count toward the majority.',
-            because: 'The leader’s copy counts, so one more follower brings the total to four of seven.',
+            because:
+              'The leader’s own copy counts toward the majority, so a copy on one more follower makes four out of seven.',
           },
         ],
       },

@@ -62,7 +62,7 @@ export const sessions: readonly QuizItem[] = [
           {
             text: 'Yes, the write was executed',
             misconception: 'A session does not expire until all of its commands have been executed.',
-            because: 'A session can also expire after the original request was lost in the network.',
+            because: 'The original request may have been lost in the network, and the session can expire anyway.',
           },
           {
             text: 'The client has no way to tell',

@@ -147,7 +147,7 @@ export const deafLeader: Lesson = {
           text: 'Why did S3 step down?',
           answers: [
             { text: 'S1 sent RequestVote to S3 with a higher term.' },
-            { text: 'S1 rejected S3’s heartbeat with a higher term.', right: true },
+            { text: 'S1’s reply to S3’s heartbeat had a higher term.', right: true },
             { text: 'A majority stopped replying to S3’s heartbeats.' },
           ],
         },

@@ -48,7 +48,7 @@ export const askAMajority: Lesson = {
           otherwise: {
             misconception: 'Any server that has the value can respond.',
             because:
-              'A leader responds after the read’s entry is committed. S3 can reach the majority that this requires, ' +
+              'A leader responds to a read after the log entry for that read is committed. S3 can reach the majority that this requires, ' +
               'but S1 is on the minority side.',
           },
         },

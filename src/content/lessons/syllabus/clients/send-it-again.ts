@@ -9,7 +9,7 @@ export const sendItAgain: Lesson = {
   minutes: 8,
   sections: ['§8', 'diss. §6.3'],
   teacher:
-    'Present x as a bank balance. If a student says that a write such as x=1 is safe to repeat, ask what ' +
+    'Have students think of x as a bank balance. If a student says that a write such as x=1 is safe to repeat, ask what ' +
     'happens when another client writes x=2 between the original request and the retry. Allow 8 minutes. ' +
     'Next: Leader leases and clock drift.',
   runs: {

@@ -9,7 +9,7 @@ export const staleRead: Lesson = {
   minutes: 8,
   sections: ['§8', 'diss. §6.4'],
   teacher:
-    'Two reads in this lesson miss a write, and one of the two is still correct. Draw each operation as a ' +
+    'Two reads in this lesson do not reflect the latest write, but one of them is correct anyway. Draw each operation as a ' +
     'bar on the board, and have the class mark a linearization point on each bar. Collect ideas for ' +
     'preventing stale reads before you continue. Allow 8 minutes. Next: ReadIndex and reads through the log.',
   runs: { main: { scenario: 'stale-read' } },

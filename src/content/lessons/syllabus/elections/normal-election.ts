@@ -89,7 +89,7 @@ export const normalElection: Lesson = {
           otherwise: {
             misconception: 'A candidate needs just two votes, or needs every vote, or cannot count its own vote.',
             because:
-              'A majority of five is three. S4’s own vote is the first, S5’s is the second and S2’s is the third.',
+              'A majority of five is three. S4 votes for itself, then receives a second vote from S5 and a third from S2.',
             proof: 'third-vote',
           },
         },

@@ -10,7 +10,7 @@ export const randomTimeouts: Lesson = {
   minutes: 6,
   sections: ['§5.2', '§9.3', 'diss. §9.2', 'diss. §9.4'],
   teacher:
-    'Before you continue the run, ask how long the tie will last. The simulated network has no jitter here, so the ' +
+    'Before you continue the run, ask how long the tie will last. Message delays do not vary in this run, so the ' +
     'tie repeats exactly. In the paper’s experiment, elections with a fixed 150 ms timeout took more than 10 ' +
     'seconds, and they probably ended only because timing on real machines varies slightly. The experiment at the end compares six ' +
     'timeout ranges, so ask students first which range will have the lowest median election time. Allow six ' +
@@ -52,7 +52,8 @@ export const randomTimeouts: Lesson = {
             },
           ],
           otherwise: {
-            misconception: 'One server always times out first, or a crashed server can also become a candidate.',
+            misconception:
+              'One server always times out before the others, or even a crashed server can become a candidate.',
             because:
               'Timers that have the same length and start together also expire together. All four running servers became candidates at the same instant.',
           },

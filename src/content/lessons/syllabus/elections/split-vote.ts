@@ -83,7 +83,8 @@ export const splitVote: Lesson = {
         because:
           'Each candidate has two of the four votes, and every server has voted, so term 1 will never have a leader. An election in which the votes are divided and no candidate wins a majority is called a split vote (§5.2).',
       },
-      speakerNotes: 'Use the answer “both” to show why a candidate needs more than half of the votes.',
+      speakerNotes:
+        'If students answer that both candidates win, show why a candidate needs more than half of the votes.',
       claims: ['a-tie-has-no-leader', 'half-is-not-a-majority', 'one-vote-per-term'],
     },
     {

@@ -109,7 +109,7 @@ export const anOrderedLog: Lesson = {
               answer: '1 1 1',
               misconception: 'An entry that arrives twice is stored twice.',
               because:
-                'The message says that its entry belongs at index 1. S3 already has that entry at index 1, so S3 appends nothing.',
+                'The entry in the message is for index 1. S3 already has that entry at index 1, so S3 appends nothing.',
             },
             {
               answer: '1',

@@ -121,7 +121,7 @@ export const commitIndex: Lesson = {
       at: 's2-leads',
       text: 'S2 becomes the leader of term 2 and immediately appends a no-op. S2 does not know yet which entries are committed.',
       question: {
-        text: 'Select the entry in S2’s log whose replicas S2 will count in order to advance commitIndex.',
+        text: 'To advance commitIndex, S2 will count the replicas of one entry in its log. Select that entry.',
         prompt: {
           kind: 'entry',
           right: [{ server: 2, index: 3 }],

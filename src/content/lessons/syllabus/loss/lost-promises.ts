@@ -108,7 +108,7 @@ export const lostPromises: Lesson = {
               text: 'No',
               detail: 'S1 will send the entry to S2 again.',
               misconception: 'The leader always restores a lost entry in time.',
-              because: 'S2 does not wait for S1 before it votes, so S3’s RequestVote can reach S2 first.',
+              because: 'S2 can vote without waiting to hear from S1, so S3’s RequestVote can reach S2 first.',
               proof: 's2-votes',
             },
             {

@@ -50,7 +50,7 @@ export const sizes: Lesson = {
             },
             {
               text: 'No',
-              detail: 'A majority of two servers is both servers.',
+              detail: 'In a two-server cluster, a majority requires both servers.',
               right: true,
             },
             {

@@ -52,7 +52,7 @@ export const bothMustAgree: Lesson = {
               'A majority of each configuration is enough. S3 and either S4 or S5 form a majority of {S3, S4, S5}.',
           },
         },
-        hint: 'Count the servers in C_new separately: S3, S4 and S5.',
+        hint: 'Make a separate count for the servers in C_new, which are S3, S4 and S5.',
         until: 'agreed',
         observation: {
           text: 'What did S1 do as soon as S4 acknowledged entry 2?',

@@ -4,7 +4,7 @@ export const removingTheLeader: Lesson = {
   id: 'removing-the-leader',
   part: 'membership',
   title: 'Removed leaders and disruptive servers',
-  goal: 'Explain when a leader that removes itself steps down, and how a removed server can disrupt the cluster.',
+  goal: 'Explain when a leader steps down after removing itself, and how a removed server can disrupt the cluster.',
   misconception: 'a server stops participating as soon as it is removed.',
   minutes: 7,
   sections: ['§6', 'diss. §4.2.2', 'diss. §4.2.3'],

@@ -19,7 +19,7 @@ export const twoMajorities: Lesson = {
       at: 'three',
       jump: true,
       shows: 'logs',
-      text: 'A cluster’s configuration is the set of servers that belong to it (§6). S1 is the leader of the configuration {S1, S2, S3}, x=1 is committed, and we want to add S4 and S5. Raft has two safe ways to change the configuration: single-server changes and joint consensus. In this run, S1 uses neither and adds both servers in a single step.',
+      text: 'A cluster’s configuration is the set of servers that belong to it (§6). S1 is the leader of the configuration {S1, S2, S3}, x=1 is committed, and we want to add S4 and S5. Raft has two safe ways to change the configuration: single-server changes and joint consensus. In this run, S1 uses neither method and adds both servers in a single step.',
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
@@ -119,7 +119,7 @@ export const twoMajorities: Lesson = {
       at: 'two-leaders',
       jump: true,
       compare: 'rule',
-      text: 'Compare the same run with joint consensus (§6), shown side by side. With joint consensus, S1 appends the joint configuration C_old,new, which requires both a majority of C_old and a majority of C_new. S4 receives the same votes but does not win, because it lacks a majority of C_old.',
+      text: 'The two runs shown side by side are the same, except that one uses joint consensus (§6). With joint consensus, S1 appends the joint configuration C_old,new, which requires both a majority of C_old and a majority of C_new. S4 receives the same votes but does not win, because it lacks a majority of C_old.',
     },
     {
       id: 'summary',

@@ -77,7 +77,7 @@ export const logReplication: Lesson = {
           'An entry is committed once the leader that created it has replicated it on a majority (§5.3, rule CM-1), so entry 1 is committed when S3 stores it. S1 uses matchIndex to track the last entry that each follower has acknowledged. When S3’s reply arrives, S1 knows of three copies and advances commitIndex to 1.',
       },
       speakerNotes:
-        'Students who answer “two” have overlooked that S3, S4 and S5 form a majority without x=1. With only two copies, a crash of S1 is enough to put x=1 at risk.',
+        'Students who answer “two” have overlooked that S3, S4 and S5 form a majority without x=1. If only two servers have x=1, the entry could be lost when S1 crashes.',
       claims: ['commits-with-a-majority', 'commit-needs-only-a-majority'],
     },
     {

@@ -103,7 +103,7 @@ export const slowFollower: Lesson = {
     },
     {
       id: 'summary',
-      text: 'A write waits only until the leader and its fastest followers, which together form a majority, have stored it. Slow or crashed followers receive the entry later.',
+      text: 'A write waits only until a majority has stored it: the leader and its fastest followers. Slow or crashed followers receive the entry later.',
       claims: ['commit-needs-only-a-majority'],
     },
   ],

@@ -162,7 +162,7 @@ export const logRepair: Lesson = {
               answer: 4,
               misconception: 'S5’s extra entries are safe because they are from term 7, which the leader’s log skips.',
               because:
-                'S5’s entries from term 7 were never committed. S1’s entry 11 conflicts with the first of them, so S5 deleted both.',
+                'S5’s entries from term 7 were never committed. S1’s entry 11 conflicts with the first of those two entries, so S5 deleted both of them.',
             },
             {
               answer: [2, 3, 4, 5, 6, 7],

@@ -63,7 +63,7 @@ export const whatMayGo: Lesson = {
           'S3 discards entries 1 to 4 and keeps entry 5 (SN-2).',
       },
       speakerNotes:
-        'If students pick entry 5, ask for the value of a in S3’s state machine. The value is still 2, so ' +
+        'If students pick entry 5, ask for the value of key a in S3’s state machine. The value is still 2, so ' +
         'discarding entry 5 would lose the write a=3.',
     },
     {
