@@ -180,7 +180,7 @@ const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
   ),
   refusesBelowSnapshot: notSearchable(
     'progress',
-    'A follower rejects entries that match its snapshot, so the leader backtracks without making progress.',
+    'A follower rejects entries that its snapshot covers, so the leader backtracks without making progress.',
     AVAILABILITY_COUNTEREXAMPLES,
   ),
   preVoteNamesOwnTerm: notSearchable(

@@ -120,7 +120,7 @@ test('points out when a Jepsen history may assume another initial value or anoth
   const lostWriteFile = files.file('lost', `0 :invoke :write 1\n0 :ok :write 1\n${read('nil')}`);
   expect(await callCli('history', lostWriteFile)).toMatchObject({
     code: 1,
-    out: expect.stringContaining('Knossos differs'),
+    out: expect.stringContaining('In the Knossos checker'),
   });
 });
 

@@ -41,7 +41,9 @@ export function explainConflict(file: HistoryFile, conflict: HistoryConflict): s
     return operation.op === 'get' && operation.result === null;
   });
   if (file.format === 'jepsen' && readsNil) {
-    sentences.push('A read of nil means that the key had no value. Knossos differs: it lets nil match any value.');
+    sentences.push(
+      'A read of nil means that the key had no value. In the Knossos checker, by contrast, a read of nil matches any value.',
+    );
   }
   return sentences;
 }

@@ -96,7 +96,7 @@ export const COMMIT_CLAIMS = {
   },
   'counting-fails-after-four-elections': {
     statement:
-      'If leaders advance commitIndex just by counting replicas, a three-server cluster cannot lose an applied entry within its first three successful elections.',
+      'If leaders advance commitIndex just by counting replicas, a three-server cluster needs more than three successful elections to lose an applied entry.',
     kind: 'never',
     start: { servers: 3, unsafe: ['commitsByCount'] },
     setupSteps: [...campaign(1, 3), ...clientWrite(1)],

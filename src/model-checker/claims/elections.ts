@@ -7,7 +7,7 @@ const SPLIT_VOTE = [...campaign(1), ...campaign(3), ...campaign(1, 2).slice(1), 
 
 export const ELECTION_CLAIMS = {
   'half-is-not-a-majority': {
-    statement: 'Exactly half of the servers cannot elect a leader or commit a new entry by themselves.',
+    statement: 'A group of exactly half the servers is too small to elect a leader or commit a new entry.',
     kind: 'never',
     start: { servers: 4 },
     setupSteps: campaign(1, 2, 3),
@@ -78,7 +78,8 @@ export const ELECTION_CLAIMS = {
       ),
   },
   'voter-can-commit-past-its-candidate': {
-    statement: 'A server’s commitIndex can cover an entry that is missing from the log of the candidate it voted for.',
+    statement:
+      'A server can learn that an entry is committed, even though the candidate it voted for does not have that entry.',
     kind: 'can',
     start: { servers: 5 },
     setupSteps: [...campaign(2, 1), ...campaign(3, 4, 5)],

@@ -263,7 +263,11 @@ describe('client rules that are turned off', () => {
       [enableOption('sessions'), set('1', 1), 90],
       'S1 leaves the session ID (2) and the sequence number (1) out of the log entry.',
     ],
-    ['readsBeforeCommit', NEW_LEADER, 'S2 relies on a commitIndex that has not reached an entry from term 2.'],
+    [
+      'readsBeforeCommit',
+      NEW_LEADER,
+      'S2 uses its commitIndex for the read, although that index has not reached an entry from term 2.',
+    ],
     [
       'readsUnconfirmed',
       [get('readIndex', 1), 50],

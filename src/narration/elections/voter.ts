@@ -90,7 +90,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
       ...template(
         ['candidateId'],
         (me, candidate) =>
-          say`${S(candidate)}'s log is at least as up-to-date as ${S(me)}'s, but ${S(me)} denies its vote. Part of the rule for comparing logs is turned off.`,
+          say`${S(candidate)}'s log is at least as up-to-date as ${S(me)}'s, but ${S(me)} denies its vote. The standard rule for comparing logs is turned off.`,
       ),
     ],
     decidedHappenings: ['votes', 'deniesVote', 'wouldVote', 'deniesPreVote'],

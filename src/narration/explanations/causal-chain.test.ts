@@ -531,7 +531,7 @@ describe('the explanation of why there is no leader', () => {
       /S1 will step down when it sees the higher term\.$/,
     );
     expect(diagnosisLines({ ...blockedElection, checksQuorum: 'ruleOff' })[0]).toMatch(
-      /S1 checks its quorum, but the rule that would make it step down is turned off\.$/,
+      /S1 should step down for lack of a quorum, but its quorum check is turned off\.$/,
     );
   });
   test('uses one line for identical reasons when every server is a candidate', () => {

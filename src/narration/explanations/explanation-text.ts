@@ -286,7 +286,7 @@ export const EXPLANATION_TEXT = {
     off: (leader: ServerId): RichText => say`${S(leader)} does not step down, because CheckQuorum is off.`,
     newerTerm: (leader: ServerId): RichText => say`${S(leader)} will step down when it sees the higher term.`,
     ruleOff: (leader: ServerId): RichText =>
-      say`${S(leader)} checks its quorum, but the rule that would make it step down is turned off.`,
+      say`${S(leader)} should step down for lack of a quorum, but its quorum check is turned off.`,
   },
   /** Describes candidates that are in the same term and have the same number of votes. */
   candidates: (peers: readonly Candidacy[]): RichText => {

@@ -76,7 +76,7 @@ export const CLIENT_RULES = {
   'LL-2': defineClientRule(
     'Lease assumptions',
     'diss. §6.4.1',
-    'A lease is safe only if clock drift is bounded and every voter observes leader stickiness, even right after a restart.',
+    'A lease is safe only if clock drift is bounded and every voter enforces leader stickiness, even right after a restart.',
   ),
   'LL-3': defineClientRule(
     'Lease read',

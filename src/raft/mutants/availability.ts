@@ -9,7 +9,7 @@ export const AVAILABILITY_MUTANTS = {
   preVoteNamesOwnTerm: {
     rule: 'PV-3',
     number: 'M36',
-    short: 'use of the proposed term in granted pre-votes',
+    short: 'use of the proposed term in pre-votes',
     label: 'A granted pre-vote carries the voter’s own term',
     help: 'A granted pre-vote carries the proposed term. If it carried the voter’s own term, it could look stale and would not be counted.',
     change: { termOfPreVote: (_proposedTerm, currentTerm) => currentTerm },
@@ -17,7 +17,7 @@ export const AVAILABILITY_MUTANTS = {
   timerHearsPreVotes: {
     rule: 'PV-4',
     number: 'M37',
-    short: 'rule that PreVote does not reset the election timer',
+    short: 'restriction on timer resets during PreVote',
     label: 'Replying to PreVote resets the election timer',
     help: 'A PreVote request does not reset the receiver’s election timer. Otherwise, a server that cannot win can keep the other servers from timing out.',
     change: { restartsTimerOnPreVote: () => true },
@@ -33,7 +33,7 @@ export const AVAILABILITY_MUTANTS = {
   ignoresSuccessor: {
     rule: 'CQ-3',
     number: 'M38',
-    short: 'rule that leadership transfers bypass leader stickiness',
+    short: 'stickiness exception for leadership transfers',
     label: 'Leader stickiness blocks even the target of a leadership transfer',
     help: 'Leader stickiness does not apply to an election started by TimeoutNow. Otherwise, a leadership transfer is as disruptive as a leader crash.',
     change: { staysLoyal: () => true },

@@ -17,7 +17,7 @@ export const CLIENT_MUTANTS = {
   readsBeforeCommit: {
     rule: 'RI-1',
     number: 'M26',
-    short: 'rule that a new leader commits an entry before serving reads',
+    short: 'restriction on reads at a new leader',
     label: 'A new leader serves reads before committing an entry from its term',
     help: 'A leader must commit an entry from its current term before it serves reads. Until then, it may not have applied a write that the previous leader acknowledged.',
     change: { mayReadIn: () => true },
@@ -33,7 +33,7 @@ export const CLIENT_MUTANTS = {
   leasesWithoutLoyalty: {
     rule: 'LL-2',
     number: 'M27',
-    short: 'rule that leases require leader stickiness',
+    short: 'stickiness requirement for leases',
     label: 'A leader relies on its lease without leader stickiness',
     help: 'A lease needs leader stickiness. Otherwise, a server can acknowledge a heartbeat and then immediately vote for another candidate.',
     change: { mayLease: () => true },

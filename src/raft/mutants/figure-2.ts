@@ -40,7 +40,7 @@ export const FIGURE_2_MUTANTS = {
   countsUnwrittenCopy: {
     rule: 'PS-3',
     number: 'M18',
-    short: 'rule that a leader counts its own replica only once it is on disk',
+    short: 'durability check for the leader’s replica',
     label: 'A leader counts its own replica before writing it to disk',
     help: 'A leader counts its own replica only after the entry is on its disk. Otherwise, a crash can destroy a replica that was already counted.',
     change: { ownCopy: (_durableIndex, lastLogIndex) => lastLogIndex },
@@ -118,7 +118,7 @@ export const FIGURE_2_MUTANTS = {
   timerHearsRefusals: {
     rule: 'RV-5',
     number: 'M31',
-    short: 'rule that denying a vote does not reset the election timer',
+    short: 'restriction on election timer resets',
     label: 'Denying a vote resets the election timer',
     help: 'A server does not reset its election timer when it denies a vote. Otherwise, a candidate that cannot win can keep the other servers from timing out.',
     change: { restartsTimerOnVote: () => true },
@@ -142,7 +142,7 @@ export const FIGURE_2_MUTANTS = {
   acceptsOldLeader: {
     rule: 'AE-1',
     number: 'M14',
-    short: 'rejection of AppendEntries from earlier terms',
+    short: 'rejection of stale AppendEntries',
     label: 'A follower accepts entries from the leader of an earlier term',
     help: 'A follower rejects AppendEntries from an earlier term. Otherwise, a stale leader can overwrite a newer leader’s entries.',
     change: { refusesOldLeader: () => false },
@@ -174,7 +174,7 @@ export const FIGURE_2_MUTANTS = {
   truncatesAlways: {
     rule: 'AE-4',
     number: 'M15',
-    short: 'rule that a follower keeps matching entries',
+    short: 'conflict check before log truncation',
     label: 'A follower truncates its log even when there is no conflict',
     help: 'A follower truncates its log only at a conflict. Otherwise, a delayed AppendEntries can delete entries that the follower has already acknowledged.',
     change: { conflict: (log, { prevLogIndex }) => (prevLogIndex < lastIndex(log) ? prevLogIndex + 1 : 0) },
@@ -182,7 +182,7 @@ export const FIGURE_2_MUTANTS = {
   commitsOwnEnd: {
     rule: 'AE-5',
     number: 'M12',
-    short: 'rule that a follower’s commitIndex stops at the last new entry',
+    short: 'limit on a follower’s commitIndex',
     label: 'A follower advances commitIndex over unchecked entries',
     help: 'A follower advances commitIndex only as far as the current AppendEntries confirms that its log matches the leader’s.',
     change: {

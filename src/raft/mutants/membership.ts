@@ -42,7 +42,7 @@ export const MEMBERSHIP_MUTANTS = {
   changesBeforeCommit: {
     rule: 'MC-5',
     number: 'M23',
-    short: 'rule that a new leader commits an entry before changing membership',
+    short: 'restriction on membership changes by new leaders',
     label: 'A new leader changes the configuration before committing an entry from its term',
     help: 'A leader must commit an entry from its current term before it changes the configuration. Otherwise, an earlier leader’s uncommitted change can still take effect.',
     change: { mayChangeIn: () => true },
@@ -50,7 +50,7 @@ export const MEMBERSHIP_MUTANTS = {
   countsRemovedLeader: {
     rule: 'MC-9',
     number: 'M24',
-    short: 'rule that a removed leader does not count itself',
+    short: 'exclusion of a removed leader from majorities',
     label: 'A removed leader counts itself toward a majority',
     help: 'A leader that removes itself continues to lead until C_new is committed, but its own replica does not count toward a majority.',
     change: { counted: (group, self) => (group.includes(self) ? group : [...group, self]) },
@@ -58,7 +58,7 @@ export const MEMBERSHIP_MUTANTS = {
   resignsEarly: {
     rule: 'MC-8',
     number: 'M39',
-    short: 'rule that a leader stays until its removal is committed',
+    short: 'step-down delay for a removed leader',
     label: 'A removed leader steps down before its removal is committed',
     help: 'A removed leader continues to lead until its removal is committed. Otherwise, it can be reelected and step down again indefinitely.',
     change: { leadsOnRemoved: () => false },

@@ -18,7 +18,7 @@ export const SNAPSHOT_MUTANTS = {
   dropsLogForSnapshot: {
     rule: 'SN-7',
     number: 'M29b',
-    short: 'rule that a follower keeps the entries after a snapshot',
+    short: 'retention of entries after a snapshot',
     label: 'A snapshot replaces the entire log, even if the log matches',
     help: 'If a follower has a snapshot’s last entry, it keeps the later entries, because the leader may have counted them toward a majority.',
     change: { keepsLog: () => false },
@@ -26,7 +26,7 @@ export const SNAPSHOT_MUTANTS = {
   refusesBelowSnapshot: {
     rule: 'SN-9',
     number: 'M35',
-    short: 'rule that compacted entries pass the consistency check',
+    short: 'special handling of compacted entries',
     label: 'A follower rejects AppendEntries that overlaps its snapshot',
     help: 'The entries in a snapshot are committed, so they match the leader’s log. Rejecting them makes the leader decrease nextIndex for no reason.',
     change: { consistent: (log, { prevLogIndex, prevLogTerm }) => termAt(log, prevLogIndex) === prevLogTerm },

@@ -62,7 +62,7 @@ const DEFINITIONS: Readonly<Record<CheckId, Omit<CheckDefinition, 'id'>>> = {
       facts['snapshot'] === 1 ? `Different states after entry ${index}` : `Different entries applied at index ${index}`,
     sentence: ({ servers: [server, other], index, facts }) => {
       if (facts['snapshot'] === 1 && other === server)
-        return `S${server}’s snapshot differs from the state that it had earlier after applying entry ${index}.`;
+        return `S${server}’s snapshot does not match the state that the server had when it applied entry ${index}.`;
       if (facts['snapshot'] === 1) return `The state machines of S${server} and S${other} differ after entry ${index}.`;
       return `S${server} applies a different entry at index ${index} than ${other === server ? 'it did before' : `S${other} did`}.`;
     },
@@ -70,7 +70,8 @@ const DEFINITIONS: Readonly<Record<CheckId, Omit<CheckDefinition, 'id'>>> = {
   commitRule: {
     label: 'Commit rule',
     section: '§5.3, §5.4.2',
-    statement: 'Servers advance commitIndex only over committed entries, and they agree on which entries those are.',
+    statement:
+      'A server’s commitIndex covers only committed entries, and all servers agree on which entries those are.',
     headline: ({ index, facts }) =>
       facts['unacknowledged'] === 1 ? `Premature commit of entry ${index}` : `Conflict at index ${index}`,
     sentence: (violation) => {

@@ -172,10 +172,10 @@ export const SERVER_COMMANDS = [
     key: '',
     params: [SERVER_PARAM],
     help: 'The server acts as if the minimum election timeout had passed. A follower can then vote for a candidate again, and a leader treats a new server’s current catch-up round as too slow.',
-    sentence: ({ server }) => `You make the minimum election timeout expire at S${server}.`,
+    sentence: ({ server }) => `You make S${server}’s minimum election timeout expire.`,
     summary: ({ server }) => `S${server}’s minimum timeout expires`,
     consequence:
-      'A follower can now vote for a candidate. A leader that is adding a server treats the current catch-up round as too slow.',
+      'A follower can now vote for a candidate. If a leader is adding a server, it concludes that the current catch-up round has taken too long.',
     verb: 'Expire',
     isOffered: ({ server }) => server?.status === 'up' && server.hearsLeader === true,
   }),

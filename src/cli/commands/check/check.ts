@@ -25,7 +25,7 @@ history, add "linearizable": true to the scenario's expectations.
 Arguments:
   <scenario>        A scenario file, a link, or the name of a built-in scenario
   <submission>      A link, a file that contains links, or a directory of such files.
-                    The run is graded only up to the point at which the link opens it.
+                    A link opens its run at a given time. Later events are not graded.
 
   Put links in quotes, because the shell treats # as the start of a comment.
 

@@ -112,7 +112,7 @@ const otherActions: readonly SearchableAction[] = [
   {
     id: 'lost',
     title: 'Can a committed entry be lost?',
-    help: 'Use the model checker to search the runs that can follow from the current state.',
+    help: 'Use the model checker to search the possible runs that start from the current state.',
     run: openModelChecker({ question: { kind: 'committedLost' } }),
   },
   {
