@@ -63,7 +63,7 @@ function otherEntryNotes(world: World, index: Index, term: Term): string[] {
   const otherTerms = termsAt(world, index).flatMap((otherTerm) => (otherTerm === term ? [] : `term ${otherTerm}`));
   if (otherTerms.length === 0) return [];
   return [
-    `The logs differ at index ${index}. The answer is about the entry of term ${term}, not ${formatList(otherTerms, 'or')}.`,
+    `The logs differ at index ${index}. The answer refers to the entry from term ${term}, not from ${formatList(otherTerms, 'or')}.`,
   ];
 }
 

@@ -83,7 +83,7 @@ function whyGoalUnsupported(query: ModelCheckQuery): string | null {
 
 function whyConditionUnsupported({ name, args }: NamedCondition): string | null {
   if (name === 'networkParts' || name === 'networkHeals') {
-    return 'The model checker does not model partitions directly. It can drop any message, which covers every possible partition.';
+    return 'The model checker does not model partitions directly. It can drop any message, so it can reproduce the effect of any partition.';
   }
   if (name === 'clientWrites' || name === 'clientReads' || args['kind'] === 'clientRequest') {
     return 'A client can send a request at any time, so ask about the effect of the request instead.';

@@ -25,7 +25,7 @@ export function* readLogEvents(text: string, warn: WarningHandler): Generator<Re
         span,
         'Expected a process number, then :invoke, :ok, :fail or :info, then a function and a value.',
       );
-    } else warn('Lines that are not Jepsen operations are skipped, starting with this one.', span.line);
+    } else warn('This line is not a Jepsen operation. All such lines are skipped.', span.line);
   }
 }
 

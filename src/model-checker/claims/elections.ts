@@ -55,7 +55,7 @@ export const ELECTION_CLAIMS = {
     matchesState: (after) => after.servers.filter(isLeading).length > 1,
   },
   'voter-can-have-extra-entries': {
-    statement: 'A server can vote for a candidate that is missing one of the voter’s entries.',
+    statement: 'A server can vote for a candidate whose log lacks one of that server’s entries.',
     kind: 'can',
     start: { servers: 3 },
     bounds: { term: 3, entries: 1 },

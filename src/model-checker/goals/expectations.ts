@@ -27,7 +27,7 @@ export function expectationTarget(
   } = parseExpectations(rawExpectations) as Expectations & { holds?: CheckId[]; breaks?: CheckId[] };
   if ('store' in stateExpectations && bounds.writes > 0) {
     throw new UnsupportedQueryError(
-      'The model checker does not try every value that a client could write. To ask about the key-value store, set the bound on client writes to 0.',
+      'The model checker does not try every value that a client could write. It can answer questions about the key-value store only if you set the bound on client writes to 0.',
     );
   }
   const text = JSON.stringify({ ...stateExpectations, store: Object.keys(stateExpectations['store'] ?? {}) });

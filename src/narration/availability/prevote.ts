@@ -110,7 +110,7 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
     broken: template(
       ['candidateId', 'askedTerm', 'term'],
       (me, candidate, requestedTerm, term) =>
-        say`${S(candidate)}'s PreVote request is for term ${T(requestedTerm)}, but ${S(me)}'s reply carries term ${T(term)}. ${ruleIsOff('preVoteNamesOwnTerm')}`,
+        say`${S(candidate)} requested a pre-vote for term ${T(requestedTerm)}, but ${S(me)} replies with term ${T(term)}. ${ruleIsOff('preVoteNamesOwnTerm')}`,
     ),
     decidedHappenings: ['wouldVote'],
   },

@@ -276,7 +276,7 @@ describe('client rules that are turned off', () => {
     [
       'leasesWithoutLoyalty',
       [enableOption('leases'), 100],
-      'S1 relies on a lease, although its followers do not use leader stickiness.',
+      'S1 treats its lease as safe even though its followers do not use leader stickiness.',
     ],
     ['votesAfterRestart', RESTART_VOTER, "S2 can vote immediately, although a leader's lease may still depend on it."],
   ];

@@ -61,7 +61,7 @@ export const LEASE_RULE_TEXT: RuleNarrations = {
       ...template(
         [],
         (me) =>
-          say`${S(me)} relies on a lease, although its followers do not use leader stickiness. ${ruleIsOff('leasesWithoutLoyalty')}`,
+          say`${S(me)} treats its lease as safe even though its followers do not use leader stickiness. ${ruleIsOff('leasesWithoutLoyalty')}`,
       ),
     ],
     decidedHappenings: ['commanded', 'answersRead', 'renewsLease'],

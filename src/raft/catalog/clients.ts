@@ -66,7 +66,7 @@ export const CLIENT_RULES = {
   'RI-6': defineClientRule(
     'Monotonic reads',
     'diss. §6.4.1',
-    'A client includes the highest index it has seen in each read, and the server waits until lastApplied reaches that index.',
+    'With each read, a client sends the highest index that it has seen. The server waits until lastApplied reaches that index.',
   ),
   'LL-1': defineClientRule(
     'Leader lease',

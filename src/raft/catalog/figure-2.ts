@@ -32,7 +32,7 @@ export const FIGURE_2_RULES = {
     'Persistent state machine',
     'diss. §3.8',
     'If the state machine is persistent, lastApplied must be persistent too, or a restarted server would apply commands twice.',
-    'The simulated state machines are kept in memory and rebuilt from the snapshot and the log, so a restart resets lastApplied along with them.',
+    'In the simulator, the state machine is kept in memory, so a restart also resets lastApplied. The server rebuilds its state machine from the snapshot and the log.',
   ),
   'PS-6': defineStateRule(
     'New identity after data loss',
@@ -55,7 +55,7 @@ export const FIGURE_2_RULES = {
   'TM-3': defineServerRule(
     'Stale reply',
     '§5.1, diss. §B.2',
-    'A server ignores a reply from an earlier term, or a reply to a request that it sent in a role it no longer has.',
+    'A server ignores a reply from an earlier term. It also ignores a reply if its own role has changed since it sent the request.',
   ),
   'TM-4': defineServerRule(
     'Terms as a logical clock',

@@ -127,7 +127,7 @@ export const MEMBERSHIP_RULES = {
   'LN-4': defineMembershipRule(
     'Apply before campaigning',
     'etcd, issue 7280',
-    'If configurations take effect at apply time, a server must apply all committed configuration entries before it starts an election.',
+    'If a configuration takes effect only when it is applied, a server must apply all committed configuration entries before it starts an election.',
     'A simulated server applies entries in the same step in which it advances commitIndex.',
   ),
 } as const satisfies Record<string, RuleEntry>;

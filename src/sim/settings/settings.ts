@@ -216,7 +216,7 @@ export const SETTINGS = [
     step: 10,
     default: 100,
     description:
-      'The leader shortens its lease so that the lease is safe as long as no clock runs faster than the leader’s by more than this percentage.',
+      'The leader shortens its lease to allow for clock drift. The lease is safe as long as no clock runs faster than the leader’s by more than this percentage.',
     later: true,
     of: 'clients',
   },

@@ -53,7 +53,7 @@ Options:
 Starting state:
   --at <time>           Start from this time in the run, such as 1.5s
   --logs <logs>         Start from servers with these logs and with no-op entries turned off.
-                        Without a question, check whether Raft can produce the logs.
+                        If you ask no question, check whether Raft can produce the logs.
                         Write the term of each entry, as in "1 1, 1," or "1,1; 1; -". You
                         can also repeat --logs for each server, or paste a table with
                         labels ("S1:") and an index row ("index: 7 8 9").
@@ -90,9 +90,9 @@ Questions:
 
   "Entry 2" means one specific entry, and "index 2" means any entry at that index. "While S1
   is down" means that S1 crashes first and never restarts. "A safety property" includes the
-  commit rule, which is stricter than the properties in Figure 3. Braces contain an
-  expectation, as in a scenario file. Any "Run until" condition from the web app also works,
-  by itself or after "before".
+  commit rule, which is stricter than the properties in Figure 3. A JSON object in a
+  question has the same format as "expect" in a scenario file. Any "Run until" condition
+  from the web app also works, by itself or after "before".
 
   You can omit "Can" and use common synonyms, as in "node 3 become leader". The output
   restates the question as it was understood. Unsupported questions are rejected.

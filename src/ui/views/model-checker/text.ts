@@ -45,7 +45,8 @@ export const modelCheckerText = {
   needed: (rule: MutantId) => `Is the ${ruleName(rule)} needed?`,
   need: {
     progress: 'Yes. The five safety properties hold without this rule, but turning it off causes other problems.',
-    beyond: 'Yes. The rule is needed for safety, but only in runs that the model checker does not cover.',
+    beyond:
+      'Yes. Turning off this rule can violate safety, but the model checker does not cover the runs in which that happens.',
   },
   withoutIt: (reason: string) => `Without this rule: ${reason}`,
   scenario: 'Play an example scenario',

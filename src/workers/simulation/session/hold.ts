@@ -42,7 +42,7 @@ export function setHold(session: SimulationSession, at: Moment | null, isOutOfTi
 const isMoment = ({ events, now }: Moment): boolean =>
   [events, now].every((number) => Number.isSafeInteger(number) && number >= 0);
 const INVALID_MOMENT =
-  'The point at which playback stops must have an event count and a time in microseconds, both 0 or more.';
+  'To set where playback stops, give an event count and a time in microseconds. Both must be whole numbers, 0 or greater.';
 
 function simulateTo(history: History, { events, now }: Moment, isOutOfTime: () => boolean): void {
   const at = { events, now: Math.min(now, latestReachableTime(history)) };
