@@ -23,7 +23,7 @@ export const faults: GlossarySection = {
       name: 'Stale leader',
       aliases: ['deposed leader', 'two leaders', 'split brain', 'former leader', 'old leader'],
       definition:
-        'A stale leader is a leader that has not yet learned that a newer leader has been elected. An entry that it creates after that election cannot be committed in its own term.',
+        'A stale leader is a leader that has not yet learned that a newer leader has been elected. If the stale leader creates an entry after that election, the entry cannot be committed in the stale leader’s term.',
       section: '§5.1, diss. §6.2',
       links: [
         'lesson/losing-a-leader',

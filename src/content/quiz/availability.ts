@@ -118,7 +118,7 @@ export const availability: readonly QuizItem[] = [
             text: 'S1, S2 and S3 elect a new leader',
             misconception: 'A connected majority is guaranteed to elect a leader.',
             because:
-              'S2 still hears from S4, so it denies its pre-vote to S1 and S3. Without S2, neither S1 nor S3 can get the three pre-votes that it needs.',
+              'S2 still hears from S4, so it rejects the PreVote requests from S1 and S3. Without S2, neither S1 nor S3 can get the three pre-votes that it needs.',
           },
           {
             text: 'S4 stays leader but makes no progress',
@@ -146,7 +146,7 @@ export const availability: readonly QuizItem[] = [
             text: 'S5 denies its pre-vote',
             right: true,
             because:
-              'S5 still receives heartbeats from S1, so it denies its pre-vote to S2. With CheckQuorum, S1 would step down, and the other servers could then elect a leader.',
+              'S5 still receives heartbeats from S1, so it rejects the PreVote request from S2. With CheckQuorum, S1 would step down, and the other servers could then elect a leader.',
           },
           {
             text: 'Nothing prevents it',

@@ -198,7 +198,7 @@ export const reads: readonly QuizItem[] = [
             text: 'Yes, from a server that is lagging',
             right: true,
             because:
-              'Monotonic reads keep each client from seeing older state than it has already seen itself. C2 has not seen the new state, and the cluster knows nothing about the phone call.',
+              'Monotonic reads guarantee that once a client has seen a state, that same client will not see an older one. C2 has not seen the new state, and the cluster knows nothing about the phone call.',
           },
           {
             text: 'No, not after C1 has read the new value',

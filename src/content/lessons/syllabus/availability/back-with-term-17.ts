@@ -157,7 +157,7 @@ export const backWithTerm17: Lesson = {
               answer: 2,
               misconception: 'A server increments its term when it sends PreVote requests.',
               because:
-                'S5’s PreVote requests ask about term 2, but S5 does not enter term 2 until a majority grants a pre-vote (dissertation §9.6, PV-1).',
+                'S5 requests pre-votes for term 2, but S5 does not enter term 2 until a majority grants a pre-vote (dissertation §9.6, PV-1).',
             },
           ],
           otherwise: {

@@ -160,7 +160,7 @@ export const halfOfTheLinks: Lesson = {
       id: 'stuck',
       at: 'no-progress',
       jump: true,
-      text: 'More than three seconds later, S4 is still the leader, and no entry has been committed. As long as S2 keeps hearing from S4 and S5 is down, no server can collect three pre-votes.',
+      text: 'More than three seconds later, S4 is still the leader, and no entry has been committed. As long as S5 is down and S2 keeps hearing from S4, no server can collect three pre-votes.',
       highlight: [{ kind: 'server', server: 4 }],
     },
     {

@@ -66,7 +66,7 @@ export const aMajority: Lesson = {
             },
           ],
           otherwise: {
-            misconception: 'One copy is enough, or a crashed server can still store an entry.',
+            misconception: 'A write can be committed without being stored on three running servers.',
             because: 'Three of the five servers must store x=2, and only S1, S2 and S3 are up.',
           },
         },

@@ -76,7 +76,7 @@ export const anOrderedLog: Lesson = {
             { server: 3, index: 2 },
           ],
           otherwise: {
-            misconception: 'The final value of x comes from the first entry, or from the entry with the larger value.',
+            misconception: 'The first entry, which has the larger value, determines the final value of x.',
             because: 'On every server, entry 1 sets x to 2, and then entry 2 sets x to 1.',
           },
         },

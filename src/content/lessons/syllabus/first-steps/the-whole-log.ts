@@ -110,7 +110,7 @@ export const theWholeLog: Lesson = {
             {
               answer: 3,
               misconception:
-                'A server cannot vote in two consecutive terms, or can vote only for a candidate whose log is identical to its own.',
+                'A server cannot vote if it voted in the previous term or if its log differs from the candidate’s.',
               because:
                 'S4 and S5 can vote again in term 3. Their logs are empty, so S2’s log is more up-to-date than theirs.',
             },
@@ -123,7 +123,7 @@ export const theWholeLog: Lesson = {
             {
               answer: [3, 5],
               misconception: 'A vote for a candidate remains binding in later terms.',
-              because: 'S4’s vote for S5 applied only to term 2, so S4 can vote again in term 3.',
+              because: 'S4’s vote for S5 was valid only in term 2, so S4 can vote again in term 3.',
             },
           ],
           otherwise: {

@@ -177,7 +177,7 @@ export const bothMustAgree: Lesson = {
           answers: [{ text: 'Three.', right: true }, { text: 'Five.' }],
         },
         because:
-          'C_old,new conflicts with S2’s entry 2, so S1 deletes it. A server uses the latest configuration in its log (§6, MC-2), so S1 falls back to C_old.',
+          'S1 deletes the C_old,new entry because it conflicts with S2’s entry 2. A server uses the latest configuration in its log (§6, MC-2), so S1 falls back to C_old.',
       },
       claims: [],
     },

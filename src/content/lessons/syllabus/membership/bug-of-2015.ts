@@ -75,7 +75,7 @@ export const bugOf2015: Lesson = {
     {
       id: 'overwrites',
       shows: 'logs',
-      text: 'S1 is now the leader of term 3. A client is about to send it the write x=3, and S1 will replicate its log to S3 and S4 with AppendEntries.',
+      text: 'S1 is now the leader of term 3. A client is about to send the write x=3 to S1, which will then replicate its log to S3 and S4 with AppendEntries.',
       highlight: [{ kind: 'log', server: 4 }],
       question: {
         text: 'S4’s log has two entries, both from term 2. What will S4’s log be after S1 replicates x=3? Enter the term of each entry.',

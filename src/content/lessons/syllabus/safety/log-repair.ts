@@ -160,7 +160,8 @@ export const logRepair: Lesson = {
             },
             {
               answer: 4,
-              misconception: 'S5’s extra entries are safe because they are from term 7, which the leader’s log skips.',
+              misconception:
+                'S5’s extra entries are safe because they are from term 7, and the leader has no entries from that term.',
               because:
                 'S5’s entries from term 7 were never committed. S1’s entry 11 conflicts with the first of those two entries, so S5 deleted both of them.',
             },
