@@ -124,7 +124,7 @@ export const availability: readonly QuizItem[] = [
             text: 'S4 stays leader but makes no progress',
             right: true,
             because:
-              'S4 is not connected to a majority, but its heartbeats keep S2 from granting pre-votes to the other servers. With CheckQuorum, S4 would step down.',
+              'S4 is not connected to a majority. But S2 still receives S4’s heartbeats, so S2 denies the other servers’ PreVote requests. With CheckQuorum, S4 would step down.',
           },
           {
             text: 'S4 steps down after an election timeout',

@@ -24,7 +24,7 @@ export const leases: readonly QuizItem[] = [
         ],
       },
       {
-        text: 'A leader’s lease depends on S2’s reply to a heartbeat. What must S2 do until the lease expires?',
+        text: 'A leader holds a lease because a majority, including S2, acknowledged its heartbeat. What must S2 do until the lease expires?',
         answers: [
           {
             text: 'Not start an election, although it may vote',
@@ -36,7 +36,7 @@ export const leases: readonly QuizItem[] = [
             text: 'Neither start an election nor grant a vote',
             right: true,
             because:
-              'A new leader would need a vote from the majority that acknowledged the heartbeat, so the lease is safe as long as none of those servers votes (rule LL-2).',
+              'A majority of the servers acknowledged the heartbeat, and a new leader would need a vote from at least one of them. The lease is safe as long as none of them votes (rule LL-2).',
           },
           {
             text: 'Keep running without crashing',

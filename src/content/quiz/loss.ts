@@ -116,7 +116,7 @@ export const loss: readonly QuizItem[] = [
             text: 'No, because committed entries can be overwritten',
             misconception: 'commitIndex is what protects committed entries.',
             because:
-              'Committed entries are protected by the logs on a majority of disks. A candidate that is missing a committed entry cannot win an election.',
+              'Committed entries are safe because a majority of the servers have stored them on disk. A candidate that is missing a committed entry cannot win an election.',
           },
           {
             text: 'No, because every write takes effect twice',
@@ -139,7 +139,7 @@ export const loss: readonly QuizItem[] = [
             text: 'It keeps committed entries from being lost',
             misconception: 'Raft is safe only if commitIndex is persisted.',
             because:
-              'Committed entries are already protected by the logs on a majority of disks, so persisting commitIndex adds no protection.',
+              'A majority of the servers have already stored each committed entry on disk, so persisting commitIndex adds no protection.',
           },
           {
             text: 'It makes no difference to safety',

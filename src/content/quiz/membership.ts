@@ -145,7 +145,8 @@ export const membership: readonly QuizItem[] = [
           {
             text: 'There are no disjoint majorities',
             misconception: 'Any two majorities overlap, even majorities of different configurations.',
-            because: 'Two servers from {S1, S3, S4} and two servers from {S2, S3, S4} can be four different servers.',
+            because:
+              '{S1, S3} is a majority of {S1, S3, S4}, and {S2, S4} is a majority of {S2, S3, S4}. These majorities do not overlap.',
           },
         ],
       },

@@ -106,7 +106,7 @@ export const snapshots: readonly QuizItem[] = [
     proof: { run: { scenario: 'snapshot-keeps-suffix' }, at: 'kept' },
     variants: [
       {
-        text: 'A follower has entries 1 through 20, which match the leader’s log. Because its acknowledgment was delayed, the follower receives a snapshot that covers entries 1 through 15. What does the follower do with entries 16 through 20?',
+        text: 'A follower has entries 1 through 20, which match the leader’s log. The follower’s acknowledgment is delayed, so the leader sends it a snapshot that covers entries 1 through 15. What does the follower do with entries 16 through 20?',
         answers: [
           {
             text: 'It discards all of them',

@@ -45,7 +45,7 @@ export const countingLeader: Lesson = {
             {
               text: 'Start an election',
               detail: 'S1 tests which servers it can reach.',
-              misconception: 'A leader that stops receiving replies runs for reelection.',
+              misconception: 'A leader that stops receiving replies starts a new election.',
               because: 'A leader does not start elections. S1 first steps down and becomes an ordinary follower.',
             },
             {

@@ -107,7 +107,7 @@ export const deafLeader: Lesson = {
       id: 'restless',
       at: 'more-leaders',
       jump: true,
-      text: 'The cycle keeps repeating. In two and a half seconds, S1 has deposed five leaders, and S4 will be the sixth. CheckQuorum by itself got rid of a leader that could not make progress, but it turned S1 into a disruptive server.',
+      text: 'The cycle keeps repeating. In two and a half seconds, S1 has deposed five leaders, and S4 will be the sixth. CheckQuorum made S1 step down when it could not make progress. But with no other option turned on, S1 now keeps disrupting the cluster.',
     },
     {
       id: 'loyal-voters',

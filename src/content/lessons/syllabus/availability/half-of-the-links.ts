@@ -48,7 +48,7 @@ export const halfOfTheLinks: Lesson = {
           otherwise: {
             misconception: 'Every server learns about a new term at the same time.',
             because:
-              'A term spreads through the messages that carry it. S2 learns about term 2 from S4, and S3 then learns about it from S2.',
+              'A server learns about a new term when it receives a message from that term. S2 learns about term 2 from S4, and S3 then learns about it from S2.',
           },
         },
         hint: 'Which server can S4 reach, and does that server exchange messages with S3?',

@@ -87,7 +87,7 @@ export const readingAtFollowers: Lesson = {
               text: 'C1 gets 2, and C3 gets 2',
               misconception: 'Monotonic reads are linearizable.',
               because:
-                'C3 has not received a log index in any response yet, so S3 serves its read immediately and returns the old value.',
+                'C3 is a new client and has not seen any log index yet, so S3 serves its read immediately and returns the old value.',
             },
           ],
         },

@@ -50,7 +50,7 @@ export const sendItAgain: Lesson = {
             },
           ],
           otherwise: {
-            misconception: 'The first request was lost when the leader crashed, or was applied more than once.',
+            misconception: 'The leader’s crash caused the first request to be lost or to be applied more than once.',
             because: 'The log contains two x+1 entries, and each entry adds 1 to x.',
           },
         },

@@ -87,7 +87,8 @@ export const normalElection: Lesson = {
           kind: 'message',
           right: [{ type: 'RequestVoteResponse', from: 2, to: 4 }],
           otherwise: {
-            misconception: 'A candidate needs just two votes, or needs every vote, or cannot count its own vote.',
+            misconception:
+              'A candidate does not win at the moment when it has three of the five votes, including its own.',
             because:
               'A majority of five is three. S4 votes for itself, then receives a second vote from S5 and a third from S2.',
             proof: 'third-vote',
@@ -153,7 +154,7 @@ export const normalElection: Lesson = {
           ],
         },
         because:
-          'S4’s heartbeats reset each follower’s election timer before it could expire, so the cluster stays in term 1.',
+          'S4’s heartbeats reset each follower’s election timer before it expires, so the cluster stays in term 1.',
         proof: 'heartbeat',
       },
     },

@@ -113,7 +113,7 @@ export const splitVote: Lesson = {
             },
             {
               answer: [1, 3],
-              misconception: 'Candidates that tied always start their next elections at the same time.',
+              misconception: 'After a split vote, the candidates always start their next elections at the same time.',
               because: 'Each candidate picked its own random timeout, and S1’s timer expired before S3’s.',
             },
           ],

@@ -53,7 +53,7 @@ export const losingALeaderLesson: Lesson = {
             },
           ],
           otherwise: {
-            misconception: 'Some heartbeats still cross the partition, or S2 stops receiving them too.',
+            misconception: 'A partition does not determine which followers receive heartbeats.',
             because:
               'No heartbeat crosses the partition to S3, S4 or S5. S2 is on the same side as S1, so S2 receives every heartbeat.',
           },

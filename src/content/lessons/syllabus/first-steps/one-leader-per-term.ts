@@ -58,7 +58,7 @@ export const oneLeaderPerTerm: Lesson = {
             },
             {
               text: 'Not until S3 has compared the candidates',
-              detail: 'The better candidate gets the vote.',
+              detail: 'S3 votes for the candidate that it prefers.',
               misconception: 'Voters compare the candidates with each other.',
               because: 'S3 voted for S5 immediately, before it knew that S1 was a candidate.',
               proof: 's3-votes',

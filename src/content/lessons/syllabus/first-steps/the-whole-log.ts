@@ -96,7 +96,7 @@ export const theWholeLog: Lesson = {
       highlight: [{ kind: 'log', server: 2 }],
       question: {
         text: 'Which of the other servers will vote for S2? Select all that apply.',
-        hint: 'A log that is identical to the voter’s counts as up-to-date, and term 3 is a new term.',
+        hint: 'A candidate’s log is up-to-date enough if it is identical to the voter’s log. Votes from earlier terms do not carry over to term 3.',
         prompt: {
           kind: 'server',
           right: [3, 4, 5],

@@ -11,9 +11,9 @@ export const bugOf2015: Lesson = {
   teacher:
     'The rule that prevents this bug was missing from the 2014 dissertation. ' +
     'Huanchen Zhang and Brandon Amos found the bug during a class project, and Diego Ongaro announced it in July 2015. ' +
-    'Joint consensus does not have this bug. Write {S1, S2, S3, S4} on the board, and draw the two new configurations below it as children of that parent. ' +
-    'Show that every majority of a child overlaps every majority of the parent, but that majorities of the two children can be disjoint. ' +
-    'If the parent had an odd number of servers, the majorities of the children would overlap. Allow 8 minutes. ' +
+    'Joint consensus does not have this bug. Write {S1, S2, S3, S4} on the board, and draw the two new configurations below it. ' +
+    'Show that a majority of either new configuration overlaps every majority of the original. Then show that majorities of the two new configurations can be disjoint. ' +
+    'If the original configuration had an odd number of servers, those two majorities would overlap. Allow 8 minutes. ' +
     'Next: Adding a server: catch-up and learners.',
   runs: { main: { scenario: 'bug-of-2015' }, cured: { scenario: 'bug-of-2015-cured' } },
   steps: [
@@ -29,7 +29,7 @@ export const bugOf2015: Lesson = {
     {
       id: 'second-change',
       at: 'x-committed',
-      text: 'S2 then won term 2 with votes from S3 and S4, and removed S1 by appending the configuration {S2, S3, S4}. That entry and the write x=1 are committed, because S2 and S4 have both entries. The client has received a success response for x=1.',
+      text: 'S2 then won term 2 with votes from S3 and S4, and removed S1 by appending the configuration {S2, S3, S4}. S2 and S4 have each stored that configuration entry and the write x=1, so both entries are committed. The client has received a success response for x=1.',
       highlight: [
         { kind: 'log', server: 2 },
         { kind: 'log', server: 4 },

@@ -108,7 +108,8 @@ export const inTwoMinutes: Lesson = {
           ],
           otherwise: {
             misconception: 'Term 2 will have either no leader or more than two leaders.',
-            because: 'S2 is already a leader in term 2, and S4 becomes a second leader with three of five votes.',
+            because:
+              'S2 is already the leader of term 2. S4 gets three of five votes and becomes a second leader in the same term.',
           },
         },
         hint: 'Have S1 and S5 voted in term 2?',

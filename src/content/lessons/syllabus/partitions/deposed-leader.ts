@@ -58,7 +58,7 @@ export const deposedLeader: Lesson = {
             {
               text: 'x=1 is committed, but S2 may overwrite it',
               detail: 'S2 is the new leader.',
-              misconception: 'A new leader might be missing an entry that is committed in the old leader’s term.',
+              misconception: 'A new leader might be missing an entry that was committed in an earlier term.',
               because:
                 'S2 stored x=1 before it was elected, and a leader never deletes or overwrites entries in its own log.',
               proof: 'two-copies',
@@ -206,7 +206,7 @@ export const deposedLeader: Lesson = {
     {
       id: 'summary',
       at: 'all-agree',
-      text: 'A deposed leader’s entry is still committed in the old term if a majority acknowledges the entry in that term, and the new leader is then certain to have the entry. An entry that the deposed leader accepts after the new election cannot be committed in the old term.',
+      text: 'A deposed leader’s entry can still be committed in the old term, if a majority of the servers acknowledge it while they are in that term. In that case, the new leader is certain to have the entry. An entry that the deposed leader accepts after the new election cannot be committed in the old term.',
       claims: ['a-deposed-leader-can-commit', 'stale-leader-cannot-commit-new-entries'],
     },
   ],

@@ -141,7 +141,7 @@ export const leaderCrashes: Lesson = {
       id: 'third-ending',
       run: 'dies',
       at: 's3-leads',
-      text: 'In the third case, S2 again stores x=1 before S1 crashes, but S3 wins the election for term 2. S3 and its voters, S4 and S5, do not have x=1.',
+      text: 'In the third case, S2 again stores x=1 before S1 crashes, but S3 wins the election for term 2. S4 and S5 voted for S3, and none of these three servers has x=1.',
       highlight: [{ kind: 'entry', server: 2, index: 1 }],
     },
     {

@@ -179,7 +179,7 @@ export const figure8: Lesson = {
           ],
           otherwise: {
             misconception: 'A follower chooses which entries to keep.',
-            because: 'A follower makes its log match the leader’s log, in which the entries have terms 1 and 3.',
+            because: 'A follower makes its log match the leader’s log. The leader’s entries are from terms 1 and 3.',
           },
         },
         hint: 'What does a follower do when its entry conflicts with the leader’s entry at the same index?',

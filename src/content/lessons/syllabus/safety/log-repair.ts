@@ -59,7 +59,7 @@ export const logRepair: Lesson = {
               answer: 0,
               misconception: 'A new leader already knows what is in its followers’ logs.',
               because:
-                'Like every new leader, S1 started at the end of its own log. S3 has no entry at index 10, so it had to reject the first RPC.',
+                'Like every new leader, S1 initialized nextIndex to the index just after its own last entry. S3 has no entry at index 10, so it had to reject the first RPC.',
             },
           ],
           otherwise: {

@@ -43,7 +43,7 @@ export const snapshotMeetsLog: Lesson = {
               answer: 3,
               misconception: 'A server keeps the entries that it created and places them after the snapshot.',
               because:
-                'The snapshot covers indexes 1 to 8, which include the indexes of S3’s entries 5 to 7. Those three ' +
+                'The snapshot covers indexes 1 to 8, and S3’s entries 5 to 7 are in that range. Those three ' +
                 'entries were not committed, so S3 discards them.',
             },
             {
