@@ -37,7 +37,7 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
   const afterPartition = await pressAndListen(['Enter'], /Predict\./);
   expect(afterPartition).toMatch(/You partition S1 and S2 from the rest of the cluster/);
   expect(afterPartition).toMatch(
-    /Which followers no longer have their election timers reset by heartbeats\? Select all that apply\./,
+    /Which followers no longer receive the heartbeats that reset their election timers\? Select all that apply\./,
   );
   // After a wrong answer, the events are announced and the observation question follows.
   const afterPrediction = await pressAndListen(['3', 'Enter'], /Events since you submitted/);

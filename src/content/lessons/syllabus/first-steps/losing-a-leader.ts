@@ -25,7 +25,7 @@ export const losingALeaderLesson: Lesson = {
       text: 'A network failure splits the cluster into two groups that cannot reach each other. This kind of failure is called a network partition. S1 and S2 are on one side, and S3, S4 and S5 are on the other.',
       at: 'cut',
       question: {
-        text: 'Which followers no longer have their election timers reset by heartbeats? Select all that apply.',
+        text: 'Which followers no longer receive the heartbeats that reset their election timers? Select all that apply.',
         hint: 'A follower resets its election timer whenever a heartbeat from S1 reaches it.',
         prompt: {
           kind: 'server',
