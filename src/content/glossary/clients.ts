@@ -65,7 +65,7 @@ export const clients: GlossarySection = {
       name: 'Session expiry',
       aliases: ['expired session', 'session timeout', 'session expiration'],
       definition:
-        'Session expiry is the removal of old client sessions, which every server must do at the same point in the log. A command from an expired session is rejected, because it could be a duplicate.',
+        'Session expiry is the removal of old client sessions. Every server must remove a session at the same point in the log. A command from an expired session is rejected, because it could be a duplicate.',
       section: 'diss. §6.3',
       links: [
         'lesson/send-it-again/expired',

@@ -198,7 +198,7 @@ export const elections: readonly QuizItem[] = [
             text: 'The election timeouts, to keep a stable leader',
             right: true,
             because:
-              'Election timeouts must be much longer than a network round trip (§5.6, rule EL-7). Raft needs this timing to make progress, but never for safety.',
+              'Election timeouts must be much longer than a network round trip (§5.6, rule EL-7). Raft needs this timing to make progress, but safety never depends on timing.',
           },
           {
             text: 'The election timeouts, to keep the data safe',

@@ -119,7 +119,7 @@ export const membership: readonly QuizItem[] = [
             text: 'Two leaders could start competing changes',
             right: true,
             because:
-              'The majorities of each new configuration overlap those of the configuration that it came from. But when two leaders start from the same configuration, their two new configurations can have disjoint majorities.',
+              'After a single-server change, every majority of the new configuration overlaps every majority of the old one. But when two leaders start from the same configuration, their two new configurations can have disjoint majorities.',
           },
           {
             text: 'A removed server could vote for a candidate',

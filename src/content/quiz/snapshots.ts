@@ -146,7 +146,7 @@ export const snapshots: readonly QuizItem[] = [
             text: 'No, because the leader may count those replicas',
             right: true,
             because:
-              'S5 has told the leader that it stores entries 31 through 33, so the majority that commits those entries may include S5.',
+              'S5 has told the leader that it stores entries 31 through 33, so the leader may count S5 toward the majority for those entries.',
           },
         ],
       },

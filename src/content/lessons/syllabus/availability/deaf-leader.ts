@@ -137,7 +137,7 @@ export const deafLeader: Lesson = {
               detail: 'S1 keeps starting elections.',
               misconception: 'A disruptive server stays disruptive after the partition heals.',
               because:
-                'S1 kept starting elections because it received no messages. After the partition heals, S1 receives votes and heartbeats like any other server.',
+                'S1 kept starting elections because it received no messages. After the partition heals, messages reach S1 again, so it behaves like any other server.',
             },
           ],
         },

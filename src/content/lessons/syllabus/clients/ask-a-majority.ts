@@ -124,7 +124,7 @@ export const askAMajority: Lesson = {
               answer: '1 1 2 2 2',
               misconception: 'A linearizable read needs a log entry.',
               because:
-                'The purpose of a log entry for a read is to prove that the leader has not been replaced. A round of ' +
+                'A leader puts a read in the log to prove that no newer leader has replaced it. A round of ' +
                 'heartbeats proves the same thing.',
             },
           ],

@@ -62,7 +62,7 @@ export const newLeaderWaits: Lesson = {
       run: 'waits',
       at: 'held',
       jump: true,
-      text: 'This is the same run with the rule for new leaders (RI-1) turned on. C1’s read has reached S2, and S2 is delaying it.',
+      text: 'This is the same run, but now a new leader delays reads until an entry from its own term is committed (RI-1). C1’s read has reached S2, and S2 is delaying it.',
       highlight: [{ kind: 'server', server: 2 }],
       claims: ['earlier-entries-commit-indirectly'],
       question: {

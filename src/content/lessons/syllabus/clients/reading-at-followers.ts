@@ -138,7 +138,7 @@ export const readingAtFollowers: Lesson = {
           otherwise: {
             misconception: 'Follower reads work on both sides of a partition.',
             because:
-              'A follower read needs a leader that can reach a majority. S3 is such a leader, so its follower S4 can respond.',
+              'A follower read needs a leader that can reach a majority. S3 can reach a majority, so its follower S4 can respond.',
           },
         },
         hint: 'What must a leader do before it provides a readIndex?',

@@ -99,7 +99,7 @@ export const anOrderedLog: Lesson = {
       highlight: [{ kind: 'message', message: { type: 'AppendEntries', from: 1, to: 3 } }],
       question: {
         text: 'What will S3’s log be after the duplicate message arrives? Enter the term of each entry.',
-        hint: 'S3 already has entry 1, and both of its entries have term 1.',
+        hint: 'S3 has two entries, both from term 1. The duplicate message contains entry 1, which S3 already has.',
         prompt: {
           kind: 'log',
           server: 3,

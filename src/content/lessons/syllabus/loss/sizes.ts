@@ -171,7 +171,7 @@ export const sizes: Lesson = {
             },
             {
               text: 'Neither half',
-              detail: 'Each half would need three servers.',
+              detail: 'Each half is too small.',
               right: true,
             },
           ],

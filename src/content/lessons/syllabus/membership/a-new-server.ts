@@ -73,7 +73,7 @@ export const aNewServer: Lesson = {
       run: 'atOnce',
       at: 'waits',
       jump: true,
-      text: 'In this run, the catch-up rule is turned off, so S1 added S4 to the configuration while S4’s log was still empty. S3 has crashed, as in the previous run. S1 and S2 have stored y=1 as entry 11, but they are only two of the four voters.',
+      text: 'In this run, the leader does not wait for a new server to catch up, so S1 added S4 to the configuration while S4’s log was still empty. S3 has crashed, as in the previous run. S1 and S2 have stored y=1 as entry 11, but they are only two of the four voters.',
       highlight: [{ kind: 'log', server: 4 }],
       question: {
         text: 'How many entries must S4 store before y=1 is committed?',
@@ -131,7 +131,7 @@ export const aNewServer: Lesson = {
             },
           ],
           otherwise: {
-            misconception: 'Either every voter needs the entry, or the leader can commit it by itself.',
+            misconception: 'Committing an entry takes either all of the voters or just the leader.',
             because:
               'Two of the three voters must store x=1. The learner has it too, which makes three servers in total.',
           },

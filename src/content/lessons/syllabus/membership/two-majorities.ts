@@ -102,7 +102,7 @@ export const twoMajorities: Lesson = {
         { kind: 'server', server: 4 },
       ],
       speakerNotes:
-        'Ask the class to find another majority of C_old and majority of C_new that are disjoint. Then ask the class to try again with just one added server. After a single-server change, no pair of disjoint majorities exists.',
+        'Ask the class to find another pair of disjoint majorities, one from C_old and one from C_new. Then ask the class to try again with just one added server. After a single-server change, no pair of disjoint majorities exists.',
     },
     {
       id: 'two-histories',

@@ -4,7 +4,7 @@ export const deposedLeader: Lesson = {
   id: 'deposed-leader',
   part: 'partitions',
   title: 'A deposed leader',
-  goal: 'Determine which of an old leader’s entries can still be committed in its term, and explain why those entries are never lost.',
+  goal: 'Determine which entries an old leader can still get committed after a new leader is elected, and explain why those entries are never lost.',
   misconception: 'once a new leader is elected, the old leader can no longer get any entry committed.',
   minutes: 8,
   sections: ['§5.4.1', '§5.4.3'],

@@ -45,7 +45,7 @@ export const figure7: Lesson = {
               answer: [2, 3],
               misconception: 'A server votes for a candidate only if its own log is a prefix of the candidate’s log.',
               because:
-                'S6 and S7 have entries that S1 does not have, but a voter compares only the last entry of each log.',
+                'S6 and S7 have entries that S1 does not have, but a voter compares only its own last entry with the candidate’s last entry.',
             },
             {
               answer: [2, 3, 4, 5, 6, 7],

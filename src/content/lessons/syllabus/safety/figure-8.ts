@@ -94,7 +94,7 @@ export const figure8: Lesson = {
           ],
         },
         because:
-          'Without the current-term check, S1 treats any entry on a majority as committed. S1 advanced commitIndex to 2 and applied x=A.',
+          'S1 does not check which term an entry is from, so it treats any entry that a majority stores as committed. S1 advanced commitIndex to 2 and applied x=A.',
       },
       claims: ['entry-on-four-of-five-can-be-lost'],
     },

@@ -116,7 +116,7 @@ export const entry3IsGone: Lesson = {
             },
           ],
           otherwise: {
-            misconception: 'A snapshot ends where the follower’s log used to end.',
+            misconception: 'The leader’s snapshot stops at the last entry that the follower already had.',
             because: 'The snapshot ends at entry 8 and S1’s log ends at entry 10, so S3 is missing two entries.',
           },
         },
