@@ -99,7 +99,7 @@ export const elections: readonly QuizItem[] = [
         ],
       },
       {
-        text: 'Five servers have identical logs, and S5 is down. In term 6, candidates S1 and S2 have two votes each. S5 restarts in term 5 and receives S1’s RequestVote first, and its reply arrives before any server times out. Which server becomes the leader of term 6?',
+        text: 'Five servers have identical logs, and S5 is down. In term 6, candidates S1 and S2 have two votes each. S5 restarts in term 5 and receives S1’s RequestVote first. S5’s reply reaches S1 before any server times out. Which server becomes the leader of term 6?',
         answers: [
           {
             text: 'No server, because the vote is tied',

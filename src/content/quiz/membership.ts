@@ -235,7 +235,7 @@ export const membership: readonly QuizItem[] = [
             text: 'Remove the old server first',
             misconception: 'The old server must be removed to make room for the new one.',
             because:
-              'Removing a server first leaves a two-server cluster, which stops making progress if either server crashes.',
+              'If the old server is removed first, the cluster has two servers, and it stops making progress if either server crashes.',
           },
           {
             text: 'Add the new server first',

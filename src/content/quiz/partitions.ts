@@ -176,7 +176,7 @@ export const partitions: readonly QuizItem[] = [
             text: 'Yes, because x=1 is committed',
             misconception: 'A committed entry is stored on every server.',
             because:
-              'A committed entry is guaranteed to be stored only on a majority, and S2 might not be part of that majority.',
+              'Raft guarantees only that a majority stores a committed entry, and S2 might not be part of that majority.',
           },
           {
             text: 'No, S2 may have lost the election',

@@ -23,7 +23,7 @@ export const PROOF_CAPTIONS: Readonly<Record<string, string>> = {
   q21: 'S3 does not know that it was promoted, but it votes, and S2 counts the vote.',
   q22: 'Each side of the partition has two of four servers, so neither has a majority.',
   q23: 'S2 and S3 have stored the new configuration, so S1 has stepped down.',
-  q24: 'S1 voted for S2, which does not have x=1, and then received x=1 from the winner, S3.',
+  q24: 'S1 voted for S2, which does not have x=1. S3 won the election and then sent x=1 to S1.',
   q25: 'With election timeouts of 2 to 4 seconds, S2 remains the leader.',
   q26: 'S2 still hears from S4 and denies its pre-vote, so no server can replace S4.',
   q27: 'S2 became leader about 10 ms after S1 stepped down.',

@@ -212,7 +212,7 @@ export const reads: readonly QuizItem[] = [
         answers: [
           {
             text: 'Up to its own current commitIndex',
-            misconception: 'A follower’s commitIndex covers every committed entry.',
+            misconception: 'A follower’s commitIndex is the index of the latest committed entry in the cluster.',
             because:
               'The leader is the first to learn that an entry is committed, so a follower’s commitIndex can be out of date.',
           },

@@ -77,7 +77,7 @@ export const safety: readonly QuizItem[] = [
             text: 'Responding to the client that sent the command',
             misconception: 'An entry cannot be overwritten once the leader has responded to the client.',
             because:
-              'A response does not make an entry safe. The leader must wait until the entry is committed before it responds.',
+              'Responding to the client does not protect an entry from being overwritten. The leader must wait until the entry is committed before it responds.',
           },
         ],
       },
@@ -133,7 +133,8 @@ export const safety: readonly QuizItem[] = [
           {
             text: 'S1 or S2',
             right: true,
-            because: 'S1 can get all three votes. S2 can get its own vote and S3’s, which is a majority of three.',
+            because:
+              'S1 can get all three votes. S2 can get its own vote and S3’s, and two of three votes are a majority.',
           },
           {
             text: 'S1, S2 or S3',

@@ -19,7 +19,7 @@ export const backWithTerm17: Lesson = {
       run: 'off',
       at: 's5-misses',
       jump: true,
-      text: 'S1 is the leader of term 1, and a network partition has isolated S5. The write x=1 is committed on the other four servers.',
+      text: 'S1 is the leader of term 1, and a network partition has isolated S5. The write x=1 is committed, and the other four servers have stored it.',
       highlight: [{ kind: 'server', server: 5 }],
     },
     {

@@ -171,7 +171,7 @@ export const halfOfTheLinks: Lesson = {
     },
     {
       id: 'summary',
-      text: 'PreVote keeps a leader in place as long as a majority still hears from that leader. If the leader is completely isolated, the other servers can still replace it. But with S5 down, a single follower that heard from S4 was enough to block every election. CheckQuorum fixes that problem by making a leader step down when it loses contact with a majority.',
+      text: 'PreVote keeps a leader in place as long as a majority still hears from that leader. If the leader is completely isolated, the other servers can still replace it. But while S5 was down, every election was blocked because one follower still received S4’s heartbeats. CheckQuorum fixes that problem by making a leader step down when it loses contact with a majority.',
     },
   ],
   quiz: ['q26', 'q17'],

@@ -45,7 +45,7 @@ export const handingOver: Lesson = {
             },
             {
               answer: '1',
-              misconception: 'The target needs only the leader’s newest entry.',
+              misconception: 'The target of a leadership transfer needs only the leader’s newest entry.',
               because: 'A log has no gaps, so S1 sent S2 both of the missing entries.',
             },
           ],

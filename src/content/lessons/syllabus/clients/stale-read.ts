@@ -40,7 +40,7 @@ export const staleRead: Lesson = {
               text: 'The read must return “no value”',
               misconception: 'A write takes effect when the client receives the response.',
               because:
-                'The response marks the latest point at which a write can take effect. The write may take effect ' +
+                'A write takes effect no later than the moment when the client receives the response. The write may take effect ' +
                 'earlier, and then an overlapping read can return the new value.',
             },
             { text: 'Either result is correct', right: true },

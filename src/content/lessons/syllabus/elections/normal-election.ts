@@ -36,13 +36,14 @@ export const normalElection: Lesson = {
             {
               answer: 1,
               misconception: 'The server with the lowest number goes first.',
-              because: 'Server numbers are only names. S1 is still waiting when S4 starts its election.',
+              because:
+                'A server’s number is only an identifier. S1’s election timer has not expired yet when S4 starts its election.',
             },
           ],
           otherwise: {
             misconception: 'The servers take turns, or they nominate a candidate.',
             because:
-              'Raft has no turns or nominations. S4 picked the shortest election timeout, so its timer expires first.',
+              'Raft servers do not take turns or nominate each other. S4 picked the shortest election timeout, so its timer expires first.',
           },
         },
         hint: 'The ring around each server shows how much time is left on its election timer.',

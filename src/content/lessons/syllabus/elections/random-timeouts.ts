@@ -91,7 +91,7 @@ export const randomTimeouts: Lesson = {
             },
             {
               text: 'In term 3',
-              detail: 'After one split vote, some server will be faster.',
+              detail: 'After one split vote, one server will time out before the others.',
               misconception: 'After a split vote, one server times out first even if the timeouts are equal.',
               because:
                 'The four election timers were reset at the same instant again, so term 3 starts exactly as term 2 did.',
@@ -104,7 +104,7 @@ export const randomTimeouts: Lesson = {
             },
             {
               text: 'Never',
-              detail: 'An election needs the old leader, S3.',
+              detail: 'The old leader, S3, has to take part in the election.',
               misconception: 'A cluster cannot hold an election without its old leader.',
               because:
                 'Four of the five servers are up, and a candidate needs only three votes. The elections fail because the votes keep splitting.',

@@ -118,7 +118,7 @@ export const splitVote: Lesson = {
             },
           ],
           otherwise: {
-            misconception: 'Candidates that tied let the other servers go first.',
+            misconception: 'After a split vote, the candidates wait for another server to start the next election.',
             because: 'S1’s election timer expired first, so S1 was the only candidate in term 2.',
           },
         },

@@ -48,7 +48,7 @@ export const losingALeaderLesson: Lesson = {
             },
             {
               answer: [1, 3, 4, 5],
-              misconception: 'A leader also waits for heartbeats.',
+              misconception: 'Like a follower, a leader expects to receive heartbeats.',
               because: 'S1 is the server that sends the heartbeats. A leader does not expect to receive any.',
             },
           ],

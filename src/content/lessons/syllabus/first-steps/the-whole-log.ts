@@ -127,7 +127,8 @@ export const theWholeLog: Lesson = {
             },
           ],
           otherwise: {
-            misconception: 'A crashed server can vote, or a voter turns down a candidate with an identical log.',
+            misconception:
+              'A server can vote while it is down, or a voter rejects a candidate whose log is the same as its own.',
             because:
               'S1 is down, so it cannot receive S2’s RequestVote. S3 votes for S2 because an identical log counts as up-to-date.',
           },

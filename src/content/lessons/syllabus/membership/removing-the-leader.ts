@@ -80,7 +80,7 @@ export const removingTheLeader: Lesson = {
               text: 'S1 wins and remains the leader',
               detail: 'S1 completes the membership change.',
               misconception:
-                'Even with the rule turned off, a removed leader keeps its role until the other servers have C_new.',
+                'Even with the rule turned off, a leader that removes itself stays the leader until the other servers have C_new.',
               because:
                 'S1 would complete the change if the rule were turned on. In this run, S1 steps down immediately after every election that it wins.',
             },

@@ -100,7 +100,7 @@ export const replacingAServer: Lesson = {
               detail: 'S2 is the last member that is running.',
               misconception: 'Servers that are down do not count toward the size of a majority.',
               because:
-                'A majority is based on the whole configuration, including servers that are down. A majority of {S1, S2} requires both servers.',
+                'The size of a majority depends on the number of servers in the configuration, including servers that are down. A majority of {S1, S2} requires both servers.',
             },
           ],
         },

@@ -45,7 +45,7 @@ export const twoMajorities: Lesson = {
             },
           ],
           otherwise: {
-            misconception: 'A candidate needs either every server’s vote or just its own.',
+            misconception: 'A candidate needs a vote from every server, or it can win with just its own vote.',
             because: 'A candidate needs a majority of its configuration, and S2’s configuration has three servers.',
           },
         },

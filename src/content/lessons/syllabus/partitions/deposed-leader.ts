@@ -206,7 +206,7 @@ export const deposedLeader: Lesson = {
     {
       id: 'summary',
       at: 'all-agree',
-      text: 'A deposed leader’s entry can still be committed in the old term, if a majority of the servers acknowledge it while they are in that term. In that case, the new leader is certain to have the entry. An entry that the deposed leader accepts after the new election cannot be committed in the old term.',
+      text: 'A deposed leader’s entry can still be committed in the old term, if a majority of the servers acknowledge it while they are in that term. In that case, the new leader is certain to have the entry. If the deposed leader appends an entry after a new leader is elected, that entry cannot be committed in the old term.',
       claims: ['a-deposed-leader-can-commit', 'stale-leader-cannot-commit-new-entries'],
     },
   ],

@@ -91,7 +91,7 @@ export const logRepair: Lesson = {
     },
     {
       id: 'what-remains',
-      text: 'The last follower to repair is S7, which has eleven entries, one more than S1. The two logs differ starting at index 4.',
+      text: 'S1 repairs S7’s log last. S7 has eleven entries, one more than S1. The two logs differ starting at index 4.',
       highlight: [
         { kind: 'log', server: 1 },
         { kind: 'log', server: 7 },
