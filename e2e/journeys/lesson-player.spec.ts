@@ -98,7 +98,7 @@ test('by keyboard only: the lesson from its first step to its last', async ({ pa
   await keyboard.press('Enter');
   await lesson.expectPhase('Explanation');
   await expect(lesson.panel.getByRole('heading', { name: 'Explanation' })).toBeFocused();
-  await keyboard.moveFocusTo(lesson.button('Show the deciding event'));
+  await keyboard.moveFocusTo(lesson.button('Show the event that proves it'));
   await keyboard.press('Enter');
   await expect(lesson.panel.getByRole('region', { name: 'Event details' })).toBeVisible();
   await keyboard.moveFocusTo(lesson.button('Continue'));

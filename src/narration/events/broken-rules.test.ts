@@ -196,7 +196,7 @@ test.each(RUNS)(
       if (actualStep === publishedStep) continue;
       deviationCount++;
       for (const text of brokenRuleTexts) {
-        expect(text).toMatch(/\. (The|Part of the) [^.]* is turned off\.$/);
+        expect(text).toMatch(/\. The [^.]* is turned off\.$/);
         expect(text).not.toMatch(/undefined|NaN|S0/);
       }
       // The event's reason doesn't mention the broken rule in these cases: a denied vote is explained by why it was

@@ -99,7 +99,7 @@ describe('the lesson panel', () => {
   });
   test('offers no counterevidence after a correct answer', () => {
     const view = renderPanel(lessonInPhase('explaining', { kind: 'choice', option: 0 }));
-    expect(screen.getByRole('button', { name: 'Show the deciding event' })).toBeVisible();
+    expect(screen.getByRole('button', { name: 'Show the event that proves it' })).toBeVisible();
     expect(view.innerHTML).not.toContain('Show why my answer is wrong');
   });
   test('shows the results of a class poll', () => {

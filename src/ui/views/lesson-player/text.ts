@@ -86,7 +86,7 @@ export const lessonPlayerText = {
   yourAnswer: 'Your answer',
   correctAnswer: 'Correct answer',
   happened: 'What happened',
-  proves: 'Show the deciding event',
+  proves: 'Show the event that proves it',
   disproves: 'Show why my answer is wrong',
   proof: 'Event details',
   quizProof: 'Show an example run',

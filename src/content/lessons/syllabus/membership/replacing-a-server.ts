@@ -128,7 +128,7 @@ export const replacingAServer: Lesson = {
       run: 'oldName',
       at: 'empty',
       jump: true,
-      text: 'Why not give the old server a new disk instead? In this run, x=1 was committed on S1 and S3. Then S3 lost its disk and restarted under the same ID, with an empty log. S2, which does not have x=1, is about to start an election.',
+      text: 'Why not give the old server a new disk instead? In this run, S1 and S3 stored x=1, so it was committed. Then S3 lost its disk and restarted under the same ID, with an empty log. S2, which does not have x=1, is about to start an election.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
         text: 'Which other server will vote for S2? Click that server.',
