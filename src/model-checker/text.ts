@@ -69,7 +69,7 @@ function goalText(goal: Exclude<QueryGoal, { kind: 'claim' | 'condition' }>): st
 /** Keyed by query kind or condition name. */
 const DEFINITIONS: Readonly<Partial<Record<QueryGoal['kind'] | ConditionName, string>>> = {
   entryLost:
-    'An entry is lost when no server stores it anymore, or when a server’s commitIndex covers a different entry at the same index.',
+    'An entry is lost when no server stores it anymore, or when a server treats a different entry at the same index as committed.',
   entryOverwritten:
     'An entry is overwritten when a follower deletes it because the follower’s log conflicts with the leader’s (§5.3).',
   entryCommitted:

@@ -26,7 +26,7 @@ export const safety: readonly QuizItem[] = [
             text: 'No, because it is stored on a majority',
             misconception: 'Any entry that is stored on a majority is safe.',
             because:
-              'The fifth server’s log may end in a later term. The other four servers would then vote for that server, and it would overwrite their entry.',
+              'The fifth server’s log may end in a later term. The other four servers would then vote for the fifth server, which would overwrite the entry that they store.',
           },
           {
             text: 'Yes, but only if several disks fail',

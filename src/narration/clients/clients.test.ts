@@ -278,7 +278,11 @@ describe('client rules that are turned off', () => {
       [enableOption('leases'), 100],
       'S1 treats its lease as safe even though its followers do not use leader stickiness.',
     ],
-    ['votesAfterRestart', RESTART_VOTER, "S2 can vote immediately, although a leader's lease may still depend on it."],
+    [
+      'votesAfterRestart',
+      RESTART_VOTER,
+      "S2 can vote immediately, although a leader's lease may still depend on this server not voting.",
+    ],
   ];
 
   test('each have a test case', () => {

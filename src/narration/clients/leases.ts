@@ -56,7 +56,7 @@ export const LEASE_RULE_TEXT: RuleNarrations = {
       ...template(
         ['restarted'],
         (me) =>
-          say`${S(me)} can vote immediately, although a leader's lease may still depend on it. ${ruleIsOff('votesAfterRestart')}`,
+          say`${S(me)} can vote immediately, although a leader's lease may still depend on this server not voting. ${ruleIsOff('votesAfterRestart')}`,
       ),
       ...template(
         [],

@@ -776,7 +776,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     [
       { what: 'ignores', from: 2, rule: 'LR-5', facts: { prevLogIndex: 3, nextIndex: 4 } },
       'S3 ignores a message from S2',
-      'S2 rejected the request, but it acknowledged entry 3 earlier, so its nextIndex does not change.',
+      'S2 rejected the request but had already acknowledged entry 3, so the leader does not change nextIndex.',
       'LR-5',
       'hollow',
     ],

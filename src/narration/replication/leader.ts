@@ -84,7 +84,7 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
           ? STALE_RESPONSE
           : nextIndex === 1
             ? say`${S(sender)}'s nextIndex is already 1 and cannot decrease.`
-            : say`${S(sender)} rejected the request, but it acknowledged entry ${prevLogIndex} earlier, so its nextIndex does not change.`,
+            : say`${S(sender)} rejected the request but had already acknowledged entry ${prevLogIndex}, so the leader does not change nextIndex.`,
       ),
       ...template([], () => STALE_RESPONSE),
     ],

@@ -147,7 +147,7 @@ export const FIGURE_2_RULES = {
     'Timing requirement',
     '§5.6, diss. §3.9',
     'The broadcast time should be much shorter than the election timeout, which should be much shorter than the mean time between failures.',
-    'This is a requirement on the environment, which you control through the simulation’s settings.',
+    'This requirement applies to the environment, not to the servers. You control the environment through the simulation’s settings.',
   ),
   'EL-8': defineServerRule(
     'Leader hint reset',

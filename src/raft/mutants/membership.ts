@@ -20,7 +20,7 @@ export const MEMBERSHIP_MUTANTS = {
     number: 'M20',
     short: 'requirement for two separate majorities',
     label: 'Joint consensus counts C_old and C_new as one group',
-    help: 'Joint consensus needs separate majorities of C_old and C_new. A majority of all their servers combined might lack a majority in one of the two configurations.',
+    help: 'Joint consensus needs separate majorities of C_old and C_new. A majority of the combined set of servers might not include a majority of each configuration.',
     change: { groups: ({ voters, outgoing }) => [union(voters, outgoing)] },
   },
   newMembersDecide: {

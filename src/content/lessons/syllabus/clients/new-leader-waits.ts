@@ -21,7 +21,7 @@ export const newLeaderWaits: Lesson = {
       jump: true,
       shows: 'logs',
       text:
-        'The link between S1 and S3 is down. The write x=2 is committed on S1 and S2, and S1 has reported ' +
+        'The link between S1 and S3 is down. S1 and S2 store the write x=2, so it is committed. S1 has reported ' +
         'success to client C2. S1 then crashed before it could send its next heartbeat.',
       highlight: [{ kind: 'entry', server: 2, index: 3 }],
     },

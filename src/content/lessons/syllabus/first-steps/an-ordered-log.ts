@@ -94,7 +94,7 @@ export const anOrderedLog: Lesson = {
     },
     {
       id: 'old-message',
-      text: 'The network has duplicated an old AppendEntries message from S1 to S3, which carries only entry 1, x=2. Every entry is labeled with a number called its term, which the next lesson explains. Both entries in S3’s log have term 1, so we write that log as 1 1.',
+      text: 'The network has duplicated an old AppendEntries message from S1 to S3. The message carries only entry 1, x=2. Every entry is labeled with a number called its term, which the next lesson explains. Both entries in S3’s log have term 1, so we write that log as 1 1.',
       at: 'quiet',
       highlight: [{ kind: 'message', message: { type: 'AppendEntries', from: 1, to: 3 } }],
       question: {

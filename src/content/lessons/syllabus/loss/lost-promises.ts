@@ -70,7 +70,7 @@ export const lostPromises: Lesson = {
     {
       id: 'two-values',
       at: 's3-applies',
-      text: 'Each leader appends a different command at index 1 in term 1. S2 stores S1’s entry, and then acknowledges S3’s entry too because the index and the term match. S1 applies x=1 while S3 applies x=2, which violates State Machine Safety.',
+      text: 'Each leader appends a different command at index 1 in term 1. S2 stores S1’s entry. S2 then acknowledges S3’s entry too, because the two entries have the same index and term. S1 applies x=1 while S3 applies x=2, which violates State Machine Safety.',
       highlight: [
         { kind: 'entry', server: 1, index: 1 },
         { kind: 'entry', server: 3, index: 1 },

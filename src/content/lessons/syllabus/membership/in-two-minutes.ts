@@ -87,7 +87,7 @@ export const inTwoMinutes: Lesson = {
       run: 'broken',
       at: 's2-leads',
       jump: true,
-      text: 'In this last run, joint consensus is turned off, and S1 has added S4 and S5 in a single step. S2 has not received the new configuration, and it has won term 2 with a vote from S3. S4 has the new configuration and is about to send RequestVote to S1 and S5, also for term 2.',
+      text: 'In this last run, joint consensus is turned off, and S1 has added S4 and S5 in a single step. S2 has not received the new configuration, and it has won term 2 with a vote from S3. S4 has the new configuration and is about to ask S1 and S5 for their votes in the same term.',
       highlight: [
         { kind: 'server', server: 2 },
         { kind: 'server', server: 4 },

@@ -124,7 +124,7 @@ export const threeServers: Lesson = {
       id: 'fewest',
       at: 'end',
       text:
-        'This run lost an applied entry with three servers and four successful elections. The first of those elections chose the leader that created x=A. The model checker found no ' +
+        'In this run, a three-server cluster lost an applied entry after four successful elections. The first of those elections chose the leader that created x=A. The model checker found no ' +
         'run that does it with fewer elections.',
       claims: ['counting-fails-with-three-servers', 'counting-fails-after-four-elections'],
     },

@@ -22,7 +22,7 @@ export const entry3IsGone: Lesson = {
       shows: 'logs',
       text:
         'S3 is isolated from the other two servers, and its log is empty. Meanwhile, ten writes that alternate ' +
-        'between the keys a and b have been committed on S1 and S2.',
+        'between the keys a and b have been committed, and S1 and S2 store them.',
       highlight: [{ kind: 'log', server: 3 }],
     },
     {

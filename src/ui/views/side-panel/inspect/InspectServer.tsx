@@ -39,7 +39,7 @@ const labels = {
   status: { up: '', down: 'Down', paused: 'Paused', stalled: 'Stalled' },
   since: (status: string, clock: string) => `${status} since ${clock} s`,
   persistent: 'Persistent state',
-  persistentNote: 'The server writes this state to disk before replying to RPCs, so it survives a crash.',
+  persistentNote: 'The server writes this state to disk before replying to RPCs, so the state survives a crash.',
   volatile: 'Volatile state',
   volatileNote: 'This state is lost in a crash.',
   volatileLost: 'This state was lost in the crash.',

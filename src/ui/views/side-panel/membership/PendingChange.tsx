@@ -13,7 +13,7 @@ const labels = {
   round: (number: number, upTo: number) => `Round ${number}, up to entry ${upTo}`,
   soFar: 'in progress',
   givenUp: (clock: string) =>
-    `The leader aborted the change at ${clock} s, because a new server didn’t catch up with its log (dissertation §4.2.1).`,
+    `The leader aborted the change at ${clock} s, because a new server didn’t catch up with the leader’s log (dissertation §4.2.1).`,
 } as const;
 
 /** The membership change that the leader has queued, and what the change is waiting for. */

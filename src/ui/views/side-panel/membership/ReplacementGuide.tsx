@@ -25,7 +25,7 @@ const labels = {
   isDone: 'Done: ',
   noLeader: 'There is no leader right now. Continue the replacement once a leader is elected.',
   dropped:
-    'The replacement has stopped, because the leader either aborted it or was replaced by a leader that never received the request.',
+    'The replacement has stopped. Either the leader aborted it, or a new leader took over and never received the request.',
   resume: 'Continue',
   pitfalls: 'See what goes wrong:',
   removeFirst: 'if the old server is removed first',
