@@ -48,7 +48,7 @@ export const membership: GlossarySection = {
       name: 'Single-server change bug',
       aliases: ['raft-dev 2015', 'single-server changes', 'bug of 2015'],
       definition:
-        'The single-server change bug, found in 2015, allowed two leaders to start competing changes from the same configuration and lose a committed entry. The fix, which was published after the dissertation, is that a leader must wait until an entry from its own term is committed before it starts a change.',
+        'The single-server change bug, found in 2015, allowed two leaders to start competing changes from the same configuration. As a result, a committed entry could be lost. The fix, which was published after the dissertation, is that a leader must wait until an entry from its own term is committed before it starts a change.',
       section: 'diss. §4.1',
       links: ['lesson/bug-of-2015', 'scenario/bug-of-2015', 'scenario/bug-of-2015-cured', 'question/q19', 'rule/MC-5'],
     },

@@ -73,7 +73,7 @@ export const availability: readonly QuizItem[] = [
             text: 'The leader steps down after an election timeout',
             misconception: 'In basic Raft, a leader checks that its followers are still replying.',
             because:
-              'The CheckQuorum extension makes a leader check that a majority is still replying, but it is not part of Figure 2 (dissertation §6.2).',
+              'The CheckQuorum extension makes a leader check that a majority is still replying (dissertation §6.2). This check is not part of Figure 2.',
           },
           {
             text: 'The leader keeps its role, but writes hang',

@@ -201,7 +201,7 @@ export const membership: readonly QuizItem[] = [
         ],
       },
       {
-        text: 'S1 and S2 are voters, and S3 is a learner. A configuration entry that promotes S3 to voter is stored on S1 and S2 and is committed, but S3 has not received it. If S1 crashes, can S2 be elected?',
+        text: 'S1 and S2 are voters, and S3 is a learner. S1 and S2 store a configuration entry that promotes S3 to voter. The entry is committed, but S3 has not received it. If S1 crashes, can S2 be elected?',
         answers: [
           {
             text: 'No, because S3 still considers itself a learner',
@@ -341,7 +341,7 @@ export const membership: readonly QuizItem[] = [
             text: 'It starts elections',
             right: true,
             because:
-              'The removed server stops receiving heartbeats, so it times out and starts elections. Its higher terms can force the leader to step down, which is the problem that leader stickiness solves (§6).',
+              'The removed server stops receiving heartbeats, so it times out and starts elections. Each election increases its term, and a higher term can force the leader to step down. Leader stickiness solves this problem (§6).',
           },
           {
             text: 'It keeps following the leader',

@@ -129,7 +129,7 @@ export const reads: readonly QuizItem[] = [
             text: 'No, it needs a new round of heartbeats',
             right: true,
             because:
-              'ReadIndex requires heartbeats that are sent after the read arrives (dissertation §6.4, rule RI-3). A leader needs a lease to rely on heartbeats that it sent before the read arrived.',
+              'ReadIndex requires heartbeats that are sent after the read arrives (dissertation §6.4, rule RI-3). Relying on earlier heartbeats would require a lease.',
           },
         ],
       },

@@ -149,7 +149,7 @@ export const COMMIT_CLAIMS = {
   },
   'current-term-entry-protects-earlier-ones': {
     statement:
-      'Once a leader has replicated an entry from its own term on a majority, no server that is missing the preceding entries can win a later term.',
+      'Once a leader has replicated an entry from its own term on a majority, no server that is missing an earlier entry from that leader’s log can be elected in a later term.',
     kind: 'never',
     start: { servers: 5 },
     setupSteps: [...FIGURE_8_STEPS, ...clientWrite(1), ...replicate(1, 2, 3)],

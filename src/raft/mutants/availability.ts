@@ -11,7 +11,7 @@ export const AVAILABILITY_MUTANTS = {
     number: 'M36',
     short: 'use of the proposed term in pre-votes',
     label: 'A granted pre-vote carries the voter’s own term',
-    help: 'A granted pre-vote carries the proposed term. If it carried the voter’s own term, it could look stale and would not be counted.',
+    help: 'A granted pre-vote carries the proposed term. If the reply carried the voter’s own term instead, the pre-candidate could discard the reply as stale.',
     change: { termOfPreVote: (_proposedTerm, currentTerm) => currentTerm },
   },
   timerHearsPreVotes: {

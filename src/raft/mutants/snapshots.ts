@@ -12,7 +12,7 @@ export const SNAPSHOT_MUTANTS = {
     number: 'M29',
     short: 'stale snapshot check',
     label: 'A follower installs a snapshot that is older than its own state',
-    help: 'A follower ignores a snapshot that ends at or before its commitIndex. Otherwise, its state machine can roll back, and it can lose acknowledged entries.',
+    help: 'A follower ignores a snapshot that ends at or before its commitIndex. Otherwise, the follower can roll back its state machine and lose entries that it has acknowledged.',
     change: { installs: () => true },
   },
   dropsLogForSnapshot: {

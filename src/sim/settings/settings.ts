@@ -109,7 +109,7 @@ export const SETTINGS = [
     step: 500,
     default: 0,
     description:
-      'The time that a disk write takes. Messages that depend on a write are sent only after it finishes, and a crash loses unfinished writes.',
+      'The time that a disk write takes. A message that depends on a write is not sent until the write finishes. If the server crashes, its unfinished writes are lost.',
   },
   {
     id: 'timerJitter',

@@ -13,7 +13,7 @@ const MAX_TRIES = 3;
 export const elect: ScenarioVerb = {
   id: 'elect',
   params: CANDIDACY_PARAMS,
-  help: 'The server wins an election with the votes of only the listed voters. If those voters have already reached the term of the election, the server tries again in a higher term. All other messages stay in flight.',
+  help: 'The server wins an election, and only the listed servers vote for it. If they have already reached the term of that election, the candidate tries again in a higher term. All other messages stay in flight.',
   perform: (context, args) => runCandidacy(context, args, campaign),
 };
 

@@ -23,7 +23,7 @@ export const experimentText = {
   sentence: 'After the leader crashes, how long does the cluster take to elect a new one?',
   about: 'Setup',
   measured:
-    'The cluster has five servers. The leader, S1, crashes at a random time between two heartbeats, and its last heartbeat has reset all four followers’ election timers at the same time. ' +
+    'The cluster has five servers. The leader, S1, crashes at a random time between two heartbeats. Its last heartbeat resets the election timers of all four followers at the same time. ' +
     'S2 and S3 have shorter logs, so only S4 and S5 can win an election. A trial ends when the other three running servers have heard from the new leader.',
   settings:
     'Each curve uses a different range of election timeouts, with the same random seeds. The Raft paper reports the same experiment on real machines (§9.3, Figure 16).',

@@ -152,7 +152,7 @@ export const handingOver: Lesson = {
       run: 'ignored',
       at: 'ignored',
       jump: true,
-      text: 'Leadership transfer can conflict with leader stickiness, which makes a server ignore RequestVote if it has recently heard from a leader (dissertation §4.2.3). Normally, the target’s RequestVote is exempt from that rule. In this run, it is not exempt, so the other servers ignore S2’s RequestVote even though S1 chose S2 as the next leader.',
+      text: 'Leadership transfer can conflict with leader stickiness, which makes a server ignore RequestVote if it has recently heard from a leader (dissertation §4.2.3). Normally, the target’s RequestVote is exempt from that rule. In this run, there is no such exemption. The other servers ignore S2’s RequestVote, even though S1 chose S2 as the next leader.',
       highlight: [{ kind: 'server', server: 2 }],
     },
     {

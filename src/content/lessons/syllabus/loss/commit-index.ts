@@ -138,7 +138,7 @@ export const commitIndex: Lesson = {
           answers: [{ text: 'From 0 to 1.' }, { text: 'From 0 to 3.', right: true }, { text: 'From 2 to 3.' }],
         },
         because:
-          'Entry 3 is from term 2 and is stored on two of the three servers, so it is committed. S2 therefore knows that entries 1 and 2, which come before it, are committed too (§5.4.2, rule CM-2).',
+          'Entry 3 is from term 2 and is stored on two of the three servers, so it is committed. S2 therefore knows that the earlier entries, 1 and 2, are committed too (§5.4.2, rule CM-2).',
       },
       claims: [
         'commits-need-current-term-entry',

@@ -168,7 +168,7 @@ export const bugOf2015: Lesson = {
     },
     {
       id: 'summary',
-      text: 'The bug arose when two leaders made different single-server changes to the same configuration. With the fix, the second leader must first replicate an entry from its own term to a majority of that configuration. The servers in that majority then deny their votes to the first leader, so it cannot win an election, even under its own configuration.',
+      text: 'The bug arose when two leaders made different single-server changes to the same configuration. With the fix, the second leader must first replicate an entry from its own term to a majority of that configuration. The servers in that majority then deny their votes to the first leader. As a result, the first leader cannot win another election, even under its own configuration.',
       claims: [],
     },
   ],
