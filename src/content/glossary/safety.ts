@@ -23,7 +23,7 @@ export const safety: GlossarySection = {
       name: 'Liveness',
       aliases: ['progress', 'availability', 'available'],
       definition:
-        'A liveness property states that something good eventually happens, such as a leader being elected or a write being committed. For liveness, Raft needs a majority of servers that are running and connected, and message delays that are much shorter than the election timeout.',
+        'A liveness property states that something good eventually happens, such as a leader being elected or a write being committed. For liveness, a majority of the servers must be running and connected. Message delays must also be much shorter than the election timeout.',
       section: '§5.6, diss. §3.9',
       links: [
         'lesson/random-timeouts',

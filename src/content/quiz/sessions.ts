@@ -62,7 +62,8 @@ export const sessions: readonly QuizItem[] = [
           {
             text: 'Yes, the write was executed',
             misconception: 'A session does not expire until all of its commands have been executed.',
-            because: 'The original request may have been lost in the network, and the session can expire anyway.',
+            because:
+              'The original request may have been lost in the network. The session can expire whether or not that request arrived.',
           },
           {
             text: 'The client has no way to tell',

@@ -84,7 +84,7 @@ export const snapshots: readonly QuizItem[] = [
             text: 'The snapshot and 100 entries',
             right: true,
             because:
-              'The snapshot replaces entries 1 through 9000, which leaves the 100 entries that are still in the leader’s log.',
+              'The snapshot replaces entries 1 through 9000. The remaining 100 entries are still in the leader’s log.',
           },
           {
             text: 'No snapshot and 7100 entries',

@@ -266,7 +266,7 @@ describe('client rules that are turned off', () => {
     [
       'readsBeforeCommit',
       NEW_LEADER,
-      'S2 uses its commitIndex for the read, although that index has not reached an entry from term 2.',
+      'S2 uses its commitIndex for the read, although its commitIndex has not yet reached an entry from term 2.',
     ],
     [
       'readsUnconfirmed',

@@ -106,7 +106,7 @@ export const READ_RULE_TEXT: RuleNarrations = {
     broken: template(
       ['currentTerm'],
       (me, term) =>
-        say`${S(me)} uses its commitIndex for the read, although that index has not reached an entry from term ${T(term)}. ${ruleIsOff('readsBeforeCommit')}`,
+        say`${S(me)} uses its commitIndex for the read, although its commitIndex has not yet reached an entry from term ${T(term)}. ${ruleIsOff('readsBeforeCommit')}`,
     ),
     decidedHappenings: ['holdsRead', 'answersRead', 'answersFollower'],
   },

@@ -333,12 +333,12 @@ describe('the explanation of an uncommitted entry', () => {
   test('says that no leader can announce that the entry is committed', () => {
     const uninformedServer = { server: 3, because: 'untold', at: Infinity } as const;
     expect(diagnosisLines({ ...commitUnknown, leader: 0, blocked: 'noLeader', missing: [uninformedServer] })).toEqual([
-      `${committedSentence} Followers learn that an entry is committed from the leader, and there is no leader right now.`,
+      `${committedSentence} Followers rely on the leader to tell them that an entry is committed, and there is no leader right now.`,
       'S3: stored the entry but never received a leaderCommit that covers it',
     ]);
     const lostUpdate = { ...uninformedServer, because: 'newsLost' } as const;
     expect(diagnosisLines({ ...commitUnknown, blocked: 'leaderLacksIt', missing: [lostUpdate] })).toEqual([
-      `${committedSentence} S1, the leader of term 4, doesn’t have the entry and can’t announce that it is committed.`,
+      `${committedSentence} S1, the leader of term 4, doesn’t have the entry, so it can’t announce that the entry is committed.`,
       'S3: stored the entry, but the message with the new leaderCommit was lost',
     ]);
     const lostInCrash = { ...uninformedServer, because: 'forgotten' } as const;

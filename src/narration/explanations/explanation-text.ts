@@ -176,9 +176,9 @@ export const EXPLANATION_TEXT = {
   notKnown: (server: ServerId, index: Index): RichText =>
     say`${S(server)} does not know that entry ${index} is committed`,
   isCommitted: (index: Index): RichText => say`Entry ${index} is committed, so every future leader will have it.`,
-  noLeaderToAnnounce: say`Followers learn that an entry is committed from the leader, and there is no leader right now.`,
+  noLeaderToAnnounce: say`Followers rely on the leader to tell them that an entry is committed, and there is no leader right now.`,
   leaderMissingEntry: (leader: ServerId, leaderTerm: Term): RichText =>
-    say`${S(leader)}, the leader of term ${T(leaderTerm)}, doesn’t have the entry and can’t announce that it is committed.`,
+    say`${S(leader)}, the leader of term ${T(leaderTerm)}, doesn’t have the entry, so it can’t announce that the entry is committed.`,
   awaitingAcknowledgments: (leader: ServerId): RichText =>
     say`${S(leader)} hasn’t yet received acknowledgments of the entry from a majority.`,
   willInform: (leader: ServerId, server: ServerId): RichText =>

@@ -16,7 +16,7 @@ export const AVAILABILITY_RULES = {
     'No term change on PreVote',
     'diss. §9.6',
     'A server does not adopt the proposed term when it receives a PreVote request or a granted pre-vote.',
-    'Both messages carry the proposed term and are exempt from Term update (TM-1), as in etcd.',
+    'Both messages carry the proposed term and are exempt from the term update rule (TM-1), as in etcd.',
   ),
   'PV-4': defineAvailabilityRule(
     'Pre-vote majority',

@@ -78,7 +78,7 @@ export const FIGURE_2_RULES = {
     'One role at a time',
     '§5.1, diss. §3.3',
     'A server has one role at a time. In basic Raft, a leader remains leader until it sees a higher term or crashes.',
-    'The simulator keeps each server’s role in one variable. A leader loses its role only when it sees a higher term, fails CheckQuorum, is removed as a voter or crashes.',
+    'The simulator keeps each server’s role in one variable. A leader loses its role only when it crashes, sees a higher term, fails the CheckQuorum check, or is removed as a voter.',
   ),
 
   'RV-1': defineRequestVoteRule(

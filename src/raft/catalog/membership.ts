@@ -65,7 +65,7 @@ export const MEMBERSHIP_RULES = {
     'Disruptive servers',
     'diss. §4.2.3',
     'A removed server no longer receives heartbeats, so it may time out and disrupt the cluster. Leader stickiness prevents the disruption.',
-    'The server may never learn that it was removed. Leader stickiness or PreVote keeps it from deposing a leader that the other servers still hear from.',
+    'The server may never learn that it was removed. Leader stickiness or PreVote keeps the removed server from deposing the leader, as long as the other servers still hear from that leader.',
   ),
   'MC-13': defineMembershipRule(
     'New server startup',

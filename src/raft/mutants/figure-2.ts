@@ -184,7 +184,7 @@ export const FIGURE_2_MUTANTS = {
     number: 'M12',
     short: 'limit on a follower’s commitIndex',
     label: 'A follower advances commitIndex over unchecked entries',
-    help: 'A follower advances commitIndex only as far as the current AppendEntries confirms that its log matches the leader’s.',
+    help: 'A follower advances commitIndex only over entries that match the leader’s log, as confirmed by the current AppendEntries.',
     change: {
       followerCommitIndex: (commitIndex, leaderCommit, _verified, lastLogIndex) =>
         Math.max(commitIndex, Math.min(leaderCommit, lastLogIndex)),

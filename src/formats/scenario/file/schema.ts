@@ -151,7 +151,7 @@ const waitFields = {
   ),
   n: optional(
     withDescription(
-      'If several events happen at exactly the time given in “at”, the number of them that come before this step.',
+      'The number of events that come before this step, among those that happen at exactly the time given in “at”.',
       integerSchema('“n”', 0, MAX_NUMBER),
     ),
   ),

@@ -8,7 +8,7 @@ const MAX_MESSAGES = 5000;
 export const deliverAll: ScenarioVerb = {
   id: 'deliverAll',
   params: [],
-  help: 'Delivers all messages in flight in the order they were sent, and all the messages that they cause, until none are left.',
+  help: 'Delivers all in-flight messages in the order they were sent. Also delivers any resulting messages, until none are left.',
   perform(context) {
     for (let deliveries = 0; deliveries < MAX_MESSAGES; deliveries++) {
       const writeProblem = firstProblem(context.world.nodes, ({ id }) => finishWrites(context, id));

@@ -53,7 +53,7 @@ export const randomTimeouts: Lesson = {
           ],
           otherwise: {
             misconception:
-              'One server always times out before the others, or even a crashed server can become a candidate.',
+              'One server always times out before the others, or a crashed server can still become a candidate.',
             because:
               'Timers that have the same length and start together also expire together. All four running servers became candidates at the same instant.',
           },

@@ -46,7 +46,7 @@ export const sizes: Lesson = {
               detail: 'S1 is the only server that is up.',
               misconception: 'A majority means more than half of the servers that are up.',
               because:
-                'A majority is more than half of the whole cluster, because S1 cannot tell whether S2 has crashed or is just unreachable.',
+                'S1 cannot tell whether S2 has crashed or is just unreachable, so a majority means more than half of the whole cluster.',
             },
             {
               text: 'No',

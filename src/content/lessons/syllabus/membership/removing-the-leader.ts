@@ -11,7 +11,7 @@ export const removingTheLeader: Lesson = {
   teacher:
     'Ask which server could complete the membership change if S1 stepped down immediately. ' +
     'Then ask how a removed follower finds out that it has been removed. ' +
-    'The leader does not notify the follower, so in practice an operator shuts it down. Allow 7 minutes. This is the last lesson on membership changes.',
+    'The leader does not notify the removed follower, so in practice an operator shuts that follower down. Allow 7 minutes. This is the last lesson on membership changes.',
   runs: {
     main: { scenario: 'remove-leader' },
     tooEarly: { scenario: 'remove-leader-too-early' },

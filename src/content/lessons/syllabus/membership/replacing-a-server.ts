@@ -4,7 +4,7 @@ export const replacingAServer: Lesson = {
   id: 'replacing-a-server',
   part: 'membership',
   title: 'Replacing a server',
-  goal: 'Explain when it matters whether you add or remove a server first, and why a replacement server needs a new ID.',
+  goal: 'Explain when the order of adding and removing servers matters, and why a replacement server needs a new ID.',
   misconception: 'a server that has lost its disk can rejoin under its old ID and copy the missing entries.',
   minutes: 7,
   sections: ['§5.1', 'diss. §4.4'],

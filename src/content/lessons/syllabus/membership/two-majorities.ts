@@ -45,7 +45,7 @@ export const twoMajorities: Lesson = {
             },
           ],
           otherwise: {
-            misconception: 'A candidate needs a vote from every server, or it can win with just its own vote.',
+            misconception: 'A candidate needs a vote from every server, or a candidate’s own vote is enough to win.',
             because: 'A candidate needs a majority of its configuration, and S2’s configuration has three servers.',
           },
         },

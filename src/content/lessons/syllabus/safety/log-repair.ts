@@ -163,7 +163,7 @@ export const logRepair: Lesson = {
               misconception:
                 'S5’s extra entries are safe because they are from term 7, and the leader has no entries from that term.',
               because:
-                'S5’s entries from term 7 were never committed. S1’s entry 11 conflicts with the first of those two entries, so S5 deleted both of them.',
+                'S5’s entries from term 7 were never committed. The first of those two entries conflicted with S1’s entry 11, so S5 deleted that entry and the one after it.',
             },
             {
               answer: [2, 3, 4, 5, 6, 7],

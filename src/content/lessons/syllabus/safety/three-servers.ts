@@ -85,7 +85,7 @@ export const threeServers: Lesson = {
     },
     {
       id: 'fourth-election',
-      text: 'Four elections have produced a leader since entry 1 was committed, and S2 won the latest one. As the leader of term 5, S2 now sends its own entry 2 to S3.',
+      text: 'Since entry 1 was committed, there have been four successful elections, and S2 won the latest one. As the leader of term 5, S2 now sends its own entry 2 to S3.',
       question: {
         text: 'What will S3’s log be afterward? Enter the term of each entry.',
         prompt: {
