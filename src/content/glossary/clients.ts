@@ -111,7 +111,7 @@ export const clients: GlossarySection = {
       name: 'ReadIndex',
       aliases: ['quorum read', 'linearizable read', 'read index'],
       definition:
-        'ReadIndex is a way to serve linearizable reads without appending to the log. Once an entry from its term is committed, the leader records its commitIndex, confirms its leadership with a majority, and responds after it has applied the log up to the recorded index.',
+        'ReadIndex is a way to serve linearizable reads without appending to the log. The leader first waits until an entry from its own term is committed. It then records its commitIndex and confirms its leadership with a majority. It responds after it has applied the log up to the recorded index.',
       section: '§8, diss. §6.4',
       links: [
         'lesson/ask-a-majority',

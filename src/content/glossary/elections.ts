@@ -7,7 +7,7 @@ export const elections: GlossarySection = {
       name: 'Leader election',
       aliases: ['election', 'RequestVote', 'campaign', 'vote', 'voting', 'votedFor'],
       definition:
-        'Leader election is the process by which the servers choose a leader. A follower whose election timer expires becomes a candidate in a new term and sends RequestVote RPCs, and it becomes leader if a majority votes for it.',
+        'Leader election is the process by which the servers choose a leader. A follower whose election timer expires becomes a candidate in a new term and sends RequestVote RPCs. The candidate becomes leader if a majority votes for it.',
       section: '§5.2, diss. §3.4',
       links: [
         'lesson/normal-election',

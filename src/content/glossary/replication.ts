@@ -31,7 +31,7 @@ export const replication: GlossarySection = {
       name: 'Committed',
       aliases: ['commit', 'commitment', 'commitIndex', 'commit index', 'uncommitted'],
       definition:
-        'An entry is committed once the leader that created it has replicated it on a majority of the servers, which also commits all earlier entries in that leader’s log. A server’s commitIndex is the highest index that the server knows to be committed.',
+        'An entry is committed once the leader that created it has replicated it on a majority of the servers. All earlier entries in that leader’s log are then committed too. A server’s commitIndex is the highest index that the server knows to be committed.',
       section: '§5.3, §5.4.2, diss. §3.6.2',
       links: [
         'lesson/log-replication',

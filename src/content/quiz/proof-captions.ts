@@ -25,7 +25,7 @@ export const PROOF_CAPTIONS: Readonly<Record<string, string>> = {
   q23: 'S2 and S3 have stored the new configuration, so S1 has stepped down.',
   q24: 'S1 voted for S2, which does not have x=1. S3 won the election and then sent x=1 to S1.',
   q25: 'With election timeouts of 2 to 4 seconds, S2 remains the leader.',
-  q26: 'S2 still hears from S4 and denies its pre-vote, so no server can replace S4.',
+  q26: 'S2 denies pre-votes because it still hears from S4, so no server can replace S4.',
   q27: 'S2 became leader about 10 ms after S1 stepped down.',
   q28: 'S3 has compacted the entries that it had applied, 1 through 4.',
   q29: 'S3 installed a snapshot of the first eight entries instead of receiving them.',

@@ -59,7 +59,7 @@ function describeAnomaly(file: HistoryFile, conflict: Exclude<HistoryConflict, {
     case 'executedTwice':
       return `The result of ${read} would be correct if the write on ${line(conflict.write)} had been executed twice.`;
     case 'neverWritten':
-      return `No combination of the writes that started before ${read} completed can produce its result.`;
+      return `The result of ${read} cannot be produced by any combination of the writes that started before that result was returned.`;
   }
 }
 

@@ -79,7 +79,7 @@ export const ELECTION_CLAIMS = {
   },
   'voter-can-commit-past-its-candidate': {
     statement:
-      'A server can learn that an entry is committed, even though the candidate it voted for does not have that entry.',
+      'A server can learn that an entry is committed even if the candidate it voted for does not have that entry.',
     kind: 'can',
     start: { servers: 5 },
     setupSteps: [...campaign(2, 1), ...campaign(3, 4, 5)],

@@ -71,7 +71,7 @@ export const CLIENT_RULES = {
   'LL-1': defineClientRule(
     'Leader lease',
     'diss. §6.4.1',
-    'When a majority acknowledges a round of heartbeats, the leader gets a lease that is measured from the time it sent them.',
+    'When a majority acknowledges a round of heartbeats, the leader gets a lease. The lease starts at the time the heartbeats were sent.',
   ),
   'LL-2': defineClientRule(
     'Lease assumptions',

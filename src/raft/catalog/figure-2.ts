@@ -178,7 +178,7 @@ export const FIGURE_2_RULES = {
   'AE-5': defineAppendEntriesRule(
     'Follower commitIndex update',
     '§5.3, diss. §3.5',
-    'A follower advances commitIndex to leaderCommit, but not past the last entry that this AppendEntries confirmed to match the leader’s log.',
+    'A follower advances commitIndex to leaderCommit, but not past the last entry that this AppendEntries shows to be the same as the leader’s.',
   ),
   'AE-6': defineAppendEntriesRule(
     'Heartbeats',

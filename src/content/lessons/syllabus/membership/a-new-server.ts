@@ -115,7 +115,7 @@ export const aNewServer: Lesson = {
       run: 'learner',
       at: 'two-copies',
       jump: true,
-      text: 'A server can also stay in the cluster as a learner, or non-voting member (dissertation §4.2.1). In this run, S1, S2 and S3 are voters, and S4 is a learner that receives every entry through AppendEntries. So far, S1 and S4 have stored x=1.',
+      text: 'A server can also stay in the cluster as a non-voting member, called a learner (dissertation §4.2.1). In this run, S1, S2 and S3 are voters, and S4 is a learner that receives every entry through AppendEntries. So far, S1 and S4 have stored x=1.',
       highlight: [{ kind: 'server', server: 4 }],
       question: {
         text: 'How many servers will have x=1 when it becomes committed?',

@@ -66,7 +66,7 @@ export const bugOf2015: Lesson = {
     {
       id: 'siblings',
       shows: 'timeline',
-      text: 'The write x=1 was committed on {S2, S4}, a majority of {S2, S3, S4}. S1 was elected by {S1, S3}, a majority of {S1, S3, S4}. These two majorities are disjoint. Each new configuration differs from the original by one server, but the two new configurations differ from each other by two servers.',
+      text: 'The write x=1 was committed because it was stored on {S2, S4}, a majority of {S2, S3, S4}. S1 was elected by {S1, S3}, a majority of {S1, S3, S4}. These two majorities are disjoint. Each new configuration differs from the original by one server, but the two new configurations differ from each other by two servers.',
       highlight: [
         { kind: 'server', server: 1 },
         { kind: 'server', server: 2 },

@@ -12,7 +12,7 @@ export const replacingAServer: Lesson = {
     'Replacing a server is the membership change that operators perform most often. Ask what the class would do with a server whose disk has failed. ' +
     'Most students will suggest installing a new disk and restarting the server. ' +
     'Point out that a three-server cluster with one failed server has no fault tolerance left until the replacement is complete. ' +
-    'The etcd manual recommends removing a failed member first, because a new etcd member can count toward the quorum before it has the log, and it may turn out to be unreachable. ' +
+    'The etcd manual recommends removing a failed member first. The reason is that a new etcd member can count toward the quorum before it has the log, and the new member may turn out to be unreachable. ' +
     'Allow 7 minutes. Next: Removed leaders and disruptive servers.',
   runs: {
     main: { scenario: 'replace-server' },
@@ -155,7 +155,7 @@ export const replacingAServer: Lesson = {
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
         because:
-          'S3 acknowledged x=1 and then lost it, so S2 is elected without a committed entry, which violates Leader Completeness. A server that loses its persistent state must not rejoin under its old ID (dissertation §3.8, PS-6).',
+          'S3 acknowledged x=1 and then lost it. As a result, S2 is elected even though it is missing that committed entry. This violates Leader Completeness. A server that loses its persistent state must not rejoin under its old ID (dissertation §3.8, PS-6).',
       },
     },
     {
