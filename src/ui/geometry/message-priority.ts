@@ -18,6 +18,10 @@ export const byLabelPriority = <M extends LabelCandidate>(messages: readonly M[]
 /** A lower number means a higher priority. */
 export const labelPriorityOf = ({ kind }: { readonly kind: string }): number => PRIORITY_BY_KIND[kind] ?? 9;
 
+/**
+ * 'stored', 'mismatch' and 'oldTerm' are AppendEntries replies: a success, a log mismatch and a stale term.
+ * 'snapshotPart' acknowledges a snapshot chunk.
+ */
 const PRIORITY_BY_KIND: Readonly<Record<string, number>> = {
   voteRequest: 0,
   voteGranted: 0,

@@ -15,6 +15,7 @@ export interface ChartOperation {
   readonly id: number;
   readonly client: string;
   readonly label: string;
+  /** The time at which the operation was invoked. */
   readonly call: number;
   /** Null if the outcome is unknown. */
   readonly return: number | null;
@@ -47,6 +48,7 @@ const MAX_STRETCH = 6;
 /** The chart is at least `minWidth` wide, and as much wider as its labels need. */
 export function layOutHistory(operations: readonly ChartOperation[], minWidth: number): HistoryChartLayout {
   const { spans, width } = placeOnAxis(operations, minWidth);
+  // The spans are already in pixels, so the area starts at 0 and has a scale of 1.
   const barArea = { base: 0, scale: 1, width, now: width, playing: false, row: LANE_HEIGHT };
   const byClient = group(operations, ({ client }) => client);
   const bars = new Map<number, PlacedClientBar>();
@@ -77,12 +79,14 @@ export function layOutHistory(operations: readonly ChartOperation[], minWidth: n
  */
 function labelInside({ label, texts, left, right }: PlacedClientBar): PlacedClientBar['label'] {
   if (label !== null && label.x > left && label.x < right) return label;
+  // `across` allows the label to cross the linearization point.
   return { text: texts[0]!, x: left + LABEL_INSET, anchor: 'start', across: true };
 }
 
 /** "c2" comes before "c10". */
 const compareClients = (a: string, b: string): number => a.length - b.length || ascending(a, b);
 
+/** The width that a bar needs for its bold label and its conflict badge. */
 const widthFor = ({ label, conflictNumber }: ChartOperation): number =>
   textWidth(label, BAR_FONT_SIZE, true) + LABEL_PADDING + (conflictNumber > 0 ? BAR_BADGE_SIZE + 4 : 0);
 

@@ -12,8 +12,11 @@ export interface LogEntryData {
   /** Set on the two entries of a change by joint consensus. */
   readonly jointPhase?: 'joint' | 'new';
   readonly committed: boolean;
+  /** Set for an entry from the starting logs, which may or may not have been committed before the run. */
   readonly historyUnknown?: true;
+  /** Whether the entry is stored on a majority of the voters. */
   readonly majority: boolean;
+  /** Whether the entry will be overwritten, because its log conflicts with a committed entry. */
   readonly doomed: boolean;
 }
 /**
@@ -23,6 +26,7 @@ export interface LogEntryData {
 export interface LogWindowData {
   readonly first: Index;
   readonly last: Index;
+  /** The last index of the longest log. */
   readonly longest: Index;
   readonly entries: readonly LogEntryData[];
   readonly rows: readonly ArrayLike<number>[];
@@ -119,6 +123,7 @@ export const fullEntryText = (entry: EntryContent): string =>
 export const shortEntryText = (entry: EntryContent): string =>
   entry.kind === 'configuration' ? fullEntryText(entry) : withDuplicateMark(shortCommand(entry.command), entry);
 
+/** 'removed' will be overwritten. 'majority' is uncommitted but on a majority, and 'open' is on fewer servers. */
 export type EntryState = 'committed' | 'removed' | 'majority' | 'open';
 /** How safe an entry is. Without `showsVerdicts`, an entry that will be overwritten is not marked. */
 export function entryState({ committed, majority, doomed }: LogEntryData, showsVerdicts = true): EntryState {

@@ -34,6 +34,7 @@ export function logColumns(
   termsOnly: boolean,
   { beside = 0, hasSnapshot = false } = {},
 ): LogColumns {
+  // `longest` is the last index of the longest log.
   const { entries, longest } = window;
   const standardLayout = columnLayout(room, entries, termsOnly);
   if (termsOnly) return { ...standardLayout, termsOnly, fitsFullCommands: false };
@@ -41,6 +42,7 @@ export function logColumns(
     room,
     Math.max(MIN_TERM_CELL_WIDTH, ...entries.map(({ term }) => cellWidth(term, 0))),
   );
+  // Switch to narrow columns if only they reach back to the snapshot or to the first conflict.
   const importantIndex = hasSnapshot ? 1 : firstDifference(window);
   if (importantIndex < longest - standardLayout.columns + 1 && importantIndex >= longest - narrowColumnCount + 1)
     return { ...stretchColumns(room, Math.min(narrowColumnCount, longest)), termsOnly: true, fitsFullCommands: false };

@@ -26,6 +26,7 @@ const ROW_HEIGHT = { most: 52, least: 26 };
  * a room.
  */
 const TERM_FONT_SIZE = { most: 25, least: 15 };
+/** `share` is the command's font size as a fraction of the term's. */
 const COMMAND_FONT_SIZE = { share: 0.76, least: 13 };
 
 /** Returns the row height and the font sizes that fit all servers in the given height. */
@@ -69,6 +70,7 @@ export function projectorColumns(
   window: LogWindowData,
   { term, command, newest }: ProjectorLogLayout,
 ): LogColumns {
+  // `longest` is the last index of the longest log.
   const { entries, longest } = window;
   const termWidth =
     Math.max(1, ...entries.map((entry) => String(entry.term).length)) * term * LETTER_WIDTH_RATIO + PADDING;

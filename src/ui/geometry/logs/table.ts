@@ -56,6 +56,7 @@ export function logRowCells(log: LogRowSource, columns: LogColumnRange, showsVer
     return {
       index,
       state: entryState(entry, showsVerdicts),
+      // `repeats` is the field that marks an entry as a duplicate.
       entry: showsVerdicts ? entry : { ...entry, repeats: undefined },
     };
   });

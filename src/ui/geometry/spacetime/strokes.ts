@@ -30,8 +30,10 @@ export interface StrokePlacementInput {
   readonly strokes: readonly TimelineMessage[];
   /** The time at x = 0. */
   readonly originTime: Micros;
+  /** Pixels per microsecond. */
   readonly scale: number;
   readonly rowY: (server: number, client?: number) => number | undefined;
+  /** Returns the y at which a message over a cut link ends. */
   readonly stopY: StopY;
   /** Whether the user has chosen to collapse heartbeats and their replies. */
   readonly collapsesHeartbeats: boolean;
@@ -67,6 +69,7 @@ export function placeStrokes({
       if (stroke.kind === 'heartbeat') heartbeats.push(stroke);
       continue;
     }
+    // `end` is 'arrived', 'flying' (still in flight), or the reason that the message was lost.
     const lossCause = stroke.end !== 'arrived' && stroke.end !== 'flying' ? stroke.end : null;
     const x1 = Number.isFinite(stroke.endAt)
       ? (stroke.endAt - originTime) * scale

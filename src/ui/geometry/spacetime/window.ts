@@ -14,6 +14,7 @@ import { WINDOW_STEPS } from '../time-axis/zoom-steps.ts';
 
 /** The position of the axis and how much time it shows, whatever the width of the plot. */
 export interface DiagramWindow {
+  /** The time at `NOW_FRACTION` of the plot's width. */
   readonly origin: Micros;
   readonly span: Micros;
 }

@@ -11,11 +11,14 @@ interface CaptionProblem {
    * any corner will do.
    */
   readonly groups?: readonly (readonly Point[])[];
+  /** The positions of all servers. */
   readonly tokens: readonly Point[];
+  /** The distance to keep from a server's center. */
   readonly reach: number;
   readonly frame: Box;
   /** Boxes that already occupy the corners. */
   readonly obstacles: readonly Box[];
+  /** The strip that is drawn between the two sides, or null if there is none. */
   readonly band: PartitionBand | null;
   readonly width: number;
   readonly height: number;

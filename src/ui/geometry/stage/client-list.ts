@@ -44,6 +44,7 @@ function layOutAtBottom(count: number, frame: Box): ClientListLayout {
       width,
       BOTTOM_ROW_HEIGHT,
     );
+    // `port` is where the client's messages start and end.
     return { ...place, port: { x: boxCenter(place.token).x, y: place.token.top } };
   });
   return { places, rest: { ...frame, bottom: top } };
@@ -75,6 +76,7 @@ function layOutAtRight(count: number, frame: Box): ClientListLayout {
 }
 
 function placeAt(id: number, left: number, top: number, width: number, height: number): ClientPlacement {
+  // The number of status lines that fit next to the token, which is the box with the client's name.
   const lines = width < MIN_LABELED_WIDTH ? 0 : height < TWO_LINE_HEIGHT ? 1 : 2;
   const inset = Math.max(2, (height - 30) / 2);
   const token = {

@@ -9,6 +9,7 @@ import { TOKEN_CLEARANCE_RADII, type RingLayout } from './ring.ts';
 
 export interface ClientPlacement extends Box {
   readonly id: number;
+  /** The box that shows the client's name. */
   readonly token: Box;
   /** How many lines of status text fit. They go below the token, or next to it in a list. */
   readonly lines: 0 | 1 | 2;
@@ -26,6 +27,7 @@ interface ClientProblem {
   readonly frame: Box;
   /** The boxes of labels, captions and tools. */
   readonly texts: readonly Box[];
+  /** The strip that is drawn between the sides of a partition, or null if there is none. */
   readonly band: PartitionBand | null;
   /** Whether to use only the smallest size. */
   readonly compact: boolean;

@@ -40,6 +40,7 @@ export function detour(problem: DetourProblem): MessageRoute | null {
   for (const fraction of CURVE_HEIGHTS) {
     const route = curvedRoute(problem, fraction);
     // The remaining curves are even higher, so none of them can cost less.
+    // `bow.height` is how far the curve bends away from the straight line.
     if (Math.abs(route.bow!.height) >= best.cost) break;
     const cost = costOf(route, problem);
     if (cost < best.cost) best = { way: route, cost };

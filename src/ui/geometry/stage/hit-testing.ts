@@ -30,6 +30,7 @@ export function targetsAt(
   p: Point,
   { servers, radius, clients, messages, links, slack }: StageHitAreas,
 ): StageTarget[] {
+  // `away` is the distance from the pointer to the shape's edge, which is negative or 0 inside the shape.
   const glyphs = messages
     .map((message) => ({ message, away: distance(p, message.at) - GLYPH_RADIUS }))
     .filter(({ away }) => away <= slack)

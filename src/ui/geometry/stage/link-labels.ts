@@ -12,6 +12,7 @@ interface LinkProblem {
    * inside.
    */
   readonly centre: Point;
+  /** The positions of all servers. */
   readonly tokens: readonly Point[];
   /** The distance to keep from a server's center. */
   readonly reach: number;

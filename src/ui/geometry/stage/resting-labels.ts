@@ -17,6 +17,7 @@ export interface RestingMessage {
   readonly width: number;
 }
 interface Obstacles {
+  /** The positions of all servers. */
   readonly tokens: readonly Point[];
   /** The distance to keep from a server's center. */
   readonly reach: number;
@@ -56,6 +57,7 @@ export function placeRestingLabels(
     if (!spot) continue;
     labeledGroups.add(group);
     occupiedBoxes.push(messageLabelBox(glyphCenters[i]!, spot, width));
+    // Equal distances pin the label to one point on the route.
     placements.set(id, { ...spot, minDistance: along, maxDistance: along });
   }
   return placements;

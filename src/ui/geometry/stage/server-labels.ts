@@ -38,6 +38,7 @@ interface LabelProblem {
   readonly frame: Box;
   /** The boxes of captions and tools. */
   readonly obstacles: readonly Box[];
+  /** The strip that is drawn between the sides of a partition, or null if there is none. */
   readonly band: PartitionBand | null;
   /** The font scale, which is 1 on a desktop and less on a small screen. */
   readonly scale: number;

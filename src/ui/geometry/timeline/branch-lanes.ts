@@ -37,6 +37,7 @@ export function layOutBranchLanes(
 ): readonly BranchLane[] {
   const laneY = (i: number) => (i + 0.5) * height;
   const ifVisible = (x: number) => (x >= minX && x <= maxX ? x : null);
+  // `fork.now` and `end.now` are the times at which a branch starts and ends.
   return branches.map(({ id, parent, fork: { now: forkAt }, end, leader }, i) => {
     const y = laneY(i);
     const parentIndex = branches.findIndex((other) => other.id === parent);

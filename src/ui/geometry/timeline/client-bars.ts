@@ -15,6 +15,7 @@ export interface ClientBarArea {
   readonly now: Micros;
   /** During playback, pending bars extend past the playhead and the view clips them, so no labels are placed there. */
   readonly playing: boolean;
+  /** The height of the client's row, in pixels. */
   readonly row: number;
 }
 
@@ -35,6 +36,7 @@ export interface PlacedClientBar<B extends ClientBarSpan = ClientBarSpan> extend
   /** The y of the bar's middle, measured from the top of the row. */
   readonly y: number;
   readonly height: number;
+  /** The x of the operation's linearization point, or null if it has none. */
   readonly point: number | null;
   /** The x of the center of the badge that shows `number`. */
   readonly badge: number;
@@ -182,9 +184,11 @@ export function chooseVisibleClients(
   conflicting: readonly number[],
 ): number[] {
   if (rows === 0) return [];
-  const innerLeft = Math.min(count - rows, Math.floor(Math.max(0, selectedClient - 1) / rows) * rows) + 1;
+  const firstIdOnPage = Math.min(count - rows, Math.floor(Math.max(0, selectedClient - 1) / rows) * rows) + 1;
   const preferredIds = new Set(
-    [selectedClient, ...conflicting, ...range(innerLeft, innerLeft + rows)].filter((id) => id >= 1 && id <= count),
+    [selectedClient, ...conflicting, ...range(firstIdOnPage, firstIdOnPage + rows)].filter(
+      (id) => id >= 1 && id <= count,
+    ),
   );
   return [...preferredIds].slice(0, rows).sort((a, b) => a - b);
 }

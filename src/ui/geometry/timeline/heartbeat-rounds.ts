@@ -103,6 +103,7 @@ function roundsBySender(heartbeats: readonly TimelineMessage[], x: (at: Micros) 
     senders.set(from, rounds);
     const at = x(sentAt);
     const last = rounds.at(-1);
+    // An x marks a lost message, which has neither arrived nor is still in flight.
     const receiverKey = `${to}${end === 'arrived' || end === 'flying' ? '' : 'x'} `;
     if (last !== undefined && last.x === at && last.term === term) last.receiverKey += receiverKey;
     else rounds.push({ x: at, term, receiverKey });

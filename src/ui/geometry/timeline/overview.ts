@@ -57,6 +57,7 @@ interface OverviewMark {
 const MARK_SPACING = 3;
 const COMMAND_SPACING = 7;
 
+/** Positions the marks and drops those that are too close together. `scale` is in pixels per microsecond. */
 export function overviewMarks(
   marks: readonly { readonly at: Micros; readonly kind: OverviewMarkKind }[],
   scale: number,

@@ -12,6 +12,7 @@ export interface LinkCutInterval {
   readonly at: Micros;
   /** The end time, or Infinity if the links are still cut. */
   readonly until: Micros;
+  /** The servers on each side of the partition. */
   readonly sides: readonly (readonly ServerId[])[];
 }
 export interface TimelineBand {

@@ -69,10 +69,12 @@ export function layOutTileStrokes(
       continue;
     }
     if (y1 === undefined) continue;
+    // `end` is 'arrived', 'flying' (still in flight), or the reason that the message was lost.
     const isLost = stroke.end !== 'arrived' && stroke.end !== 'flying';
     const stop = isLost ? lostMessageEndY(stroke.end as LossReason, y0, y1, stopY(y0, y1, stroke.sentAt)) : y1;
     // A held message has no arrival time, so its line has a short, fixed width.
     const x1 = Number.isFinite(stroke.endAt) ? (stroke.endAt - from) * scale : x0 + 12;
+    // 'stored' is a successful AppendEntries reply.
     if (stroke.kind === 'stored' && !isLost && x1 - x0 < MIN_REPLY_WIDTH) continue;
     const look = isLost ? 'lost' : strokeStyleOf(stroke.kind);
     paths.add(stroke, look, { x: x0, y: y0 }, { x: x1, y: stop }, !isLost && Number.isFinite(stroke.endAt));
@@ -152,6 +154,7 @@ export function preVoteSigns(
   return dropOverlappingSigns(signs, PRE_VOTE_MARK_SPACING);
 }
 
+/** A message to a crashed server reaches its row, one over a cut link ends at `stop`, and any other ends partway. */
 export function lostMessageEndY(reason: LossReason, y0: number, y1: number, stop: number): number {
   if (reason === 'down') return y1;
   if (reason === 'cut') return stop;

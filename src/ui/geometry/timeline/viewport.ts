@@ -17,6 +17,7 @@ const INSET = 16;
 
 /** Tiles start at whole pixels, so that there is no seam between them. */
 export interface TimelineScale extends AxisScale {
+  /** The zoom level, as an index in `WINDOW_STEPS`. */
   readonly step: number;
   /** The length of a tile, in microseconds and in pixels. */
   readonly tile: Micros;

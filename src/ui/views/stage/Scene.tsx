@@ -73,12 +73,15 @@ export const Scene = memo(function Scene(props: SceneProps) {
     [unansweredRequests, baseArrangement],
   );
   const { arrangement } = unansweredLayout;
+  // `letters` has the letter of each server's partition side.
   const { ring, positions, wideRingServers, letters } = arrangement;
   const hulls = useMemo(() => groupOutlinesOf(groups, arrangement), [groups, arrangement]);
   const servers = cluster.servers.slice(1);
   const showsHint = hint === 'crashLeader' && showsGlyphs && lesson === null && !presenting;
   const hintedLeader = showsHint ? servers.find(({ role, status }) => role === 'leader' && status === 'up') : undefined;
   const replyCounts = useQuorumResponses(cluster, playing);
+  // `viewAs` is the server whose perspective is shown, or 0. `diffLabels` has the servers that differ in the compared
+  // branch or the planned configuration.
   const { viewAs, diffLabels } = perspective;
   const isDimmed = (id: number) => viewAs !== 0 && viewAs !== id;
   const tokenProps = (server: ServerState) => ({
@@ -180,6 +183,7 @@ function quorumRingCounts(
   { total, needed }: ReturnType<typeof quorumAt>,
 ) {
   if (role === 'leader' && replyCount !== undefined) return { replyCount, total, needed };
+  // `transferee` is the target of a leadership transfer in progress.
   return transferee === undefined ? NO_RING : TIMER_ONLY;
 }
 const NO_RING = { replyCount: 0, total: 1, needed: 1 };

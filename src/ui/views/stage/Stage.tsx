@@ -71,6 +71,7 @@ const LARGE_CLUSTER = 26;
  */
 const selectLabeledServers = ({ servers, size, selection }: State): readonly number[] =>
   servers.slice(1).flatMap(({ id, role, status, standing, clockRate }) => {
+    // `standing` is the membership status, where 'none' is a non-member. `clockRate` is set for a drifting clock.
     const isNonVoter = standing === 'learner' || standing === 'none';
     const isNotable =
       role !== 'follower' ||
@@ -108,6 +109,7 @@ export function Stage() {
   const cluster = useMemo(() => clusterForLabels(clusterState, groups), [clusterState, groups]);
   const labeledServers = useStore(useShallow(selectLabeledServers));
   const pausedTime = useStore(selectPausedTime);
+  // How messages are drawn at the current speed. 'lines' and 'votes' are too fast for glyphs.
   const pace = useStore(selectStagePace);
   const allMessages = useVisibleMessages(pace);
   const blocked = useBlockedMessages();
@@ -128,6 +130,7 @@ export function Stage() {
   const isMembershipTool = tool === 'members';
 
   const draggedPositions = draggedServers.size === size ? draggedServers.places : NO_MOVED_SERVERS;
+  // One chip shows that rules are turned off (`unsafe`), and another that protocol options are on.
   const chipCount = Number(cluster.unsafe.length > 0) + Number(useStore(selectUsesExtensions));
   // A client's first message can arrive in an animation frame before the store knows about the client.
   const clients = Math.max(useStore(selectStageClients), ...allMessages.map(({ client = 0 }) => client));
@@ -142,6 +145,7 @@ export function Stage() {
         sides,
         draggedPositions,
         groups: groups.map(({ servers }) => servers),
+        // The first group is C_old during joint consensus.
         hasGroupCaptions: groups[0]?.look === 'old',
         labeledServers,
         chipCount,
@@ -231,6 +235,7 @@ export function Stage() {
     setMenu({ target, at: { x: left + width * 0.8, y: top + height * 0.8 }, chosen: chosenAction });
   };
 
+  // Phones and presentations have no toolbar or title.
   const bare = arrangement.compact || presenting;
   const instructions = stageText.instructions[tool];
   const note =

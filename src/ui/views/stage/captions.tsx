@@ -51,6 +51,7 @@ interface RunCaptionProps {
  * The title and details of the run, at the top left. `bare` hides everything but the note and the "Viewing as" box.
  */
 export const RunCaption = memo(function RunCaption({ note, isError, bare }: RunCaptionProps) {
+  // The server whose perspective is shown, or 0 for none.
   const { viewAs } = useStoreFields('viewAs');
   const title = useStore(selectTitle);
   const subtitle = useStore(selectSubtitle);

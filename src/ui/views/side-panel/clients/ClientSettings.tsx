@@ -25,10 +25,13 @@ const OPTIONS = catalog.options.filter(({ group }) => group === 'clients');
 /** The client settings and options. Some settings can be overridden for the given client. */
 export function ClientSettings({ client }: { readonly client: number }) {
   const network = useStore((state) => state.network);
+  // The rules that are turned off.
   const unsafe = useStore((state) => state.unsafe);
   const [scope, setScope] = useState<'all' | 'only'>('all');
   const hasSeveralClients = network.clients.length > 1;
+  // 0 stands for all clients.
   const targetClient = hasSeveralClients && scope === 'only' ? client : 0;
+  // `dials` holds the settings. A client's own values override the shared ones.
   const values = { ...network.dials, ...network.clients[targetClient - 1]?.dials };
   const notes = settingNotes(network);
   const renderRow = (setting: SettingDefinition) => (

@@ -49,10 +49,12 @@ export function InspectClient({ id }: { readonly id: number }) {
 
 function ClientStatus({ id }: { readonly id: number }) {
   const client = useStore((state) => selectClient(state, id));
+  // The first alternative is the longest text.
   return client ? clientStatusLine(client)[0] : labels.idle;
 }
 
 function ClientPicker({ id }: { readonly id: number }) {
+  // `dials` holds the run's settings, and the `setDial` command changes one. `run` resolves to '' on success.
   const count = useStore(({ network }) => network.dials.clients);
   const { run, problem } = useCommand();
   const add = async () => {
@@ -80,6 +82,7 @@ function ReadModeForm() {
     <form
       onSubmit={(event) => {
         event.preventDefault();
+        // `way` is the command's name for the read mode.
         void run('setReads', { way: readMode.id }).then(() => setPendingMode(null));
       }}
     >
@@ -95,6 +98,7 @@ function ReadModeForm() {
 function ClientLinks({ id }: { readonly id: number }) {
   const { network, size } = useStoreFields('network', 'size');
   const { run, problem } = useCommand();
+  // The servers that this client can't reach.
   const { cutFrom = [] } = network.clients[id - 1] ?? {};
   return (
     <PanelSection title={labels.links(id)} note={labels.linksNote}>

@@ -8,6 +8,7 @@ const labels = {
   recent: 'Recent operations',
   none: 'No client has sent a request yet.',
   outcome: { pending: 'waiting', done: 'done', unknown: 'unknown', gaveUp: 'gave up' },
+  /** Special results, which are shown instead of the returned value. */
   remark: { noValue: 'no value', repeated: 'saved response', expired: 'session expired' },
   sentTo: (target: number, attempts: number) =>
     `${target === 0 ? 'looking for the leader' : `sent to S${target}`}${attempts > 1 ? `, attempt ${attempts}` : ''}`,

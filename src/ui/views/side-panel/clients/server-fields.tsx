@@ -29,6 +29,7 @@ const labels = {
 
 /** The read-related fields of a server's volatile state. Most servers have none. */
 export function ReadStateFields({ server: { reads, lease, clockRate } }: { readonly server: ServerState }) {
+  // `lease.ends` is the lease's expiry time. Without a lease, don't rerender as the clock advances.
   const now = useStore(({ clock }) => (lease ? clock : 0));
   return (
     <>

@@ -17,6 +17,7 @@ const labels = {
 
 /** The notes that are shown next to settings. */
 export function settingNotes({ dials, options, clients }: NetworkState): Partial<Record<SettingId, string>> {
+  // `dials` holds the shared settings, and `client.dials` holds one client's overrides.
   const notes: Partial<Record<SettingId, string>> = {};
   for (const id of clients.flatMap((client) => Object.keys(client.dials ?? {}) as SettingId[])) {
     notes[id] = labels.overridden(
@@ -25,6 +26,7 @@ export function settingNotes({ dials, options, clients }: NetworkState): Partial
   }
   const anyClientRetries = clients.some((client) => (client.dials?.retries ?? dials.retries) > 0);
   if (anyClientRetries && !options.sessions) notes.retries = `${labels.twice} ${notes.retries ?? ''}`.trim();
+  // `mostSessions` is the session limit.
   if (options.sessions && dials.clients > dials.mostSessions) notes.mostSessions = labels.tooManyClients;
   return notes;
 }
@@ -33,5 +35,6 @@ export function settingNotes({ dials, options, clients }: NetworkState): Partial
 export function leaseWarning({ options, reads }: NetworkState, unsafe: readonly MutantId[]): string {
   if (!options.leases) return reads === 'lease' ? labels.noLeases : '';
   if (options.stickiness) return '';
+  // `unsafe` lists the rules that are turned off. This id is the rule that leases require leader stickiness.
   return unsafe.includes('leasesWithoutLoyalty') ? labels.unsafe : labels.noStickiness;
 }

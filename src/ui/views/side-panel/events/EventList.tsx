@@ -21,7 +21,9 @@ const labels = {
   list: 'Events, newest first',
   times: (count: number) => `, ${count} times`,
 
+  /** Labels for events that the user or the network caused, rather than a rule. */
   by: { you: 'you', cut: 'cut', lost: 'lost', slow: 'slow' },
+  /** What screen readers announce for each kind of marker. 'act' is a user action. */
   mark: { solid: '', hollow: 'Rejected: ', fault: 'Fault: ', act: '' },
 } as const;
 /** Older rows are loaded when the list is scrolled to within this many pixels of its end. */
@@ -38,6 +40,7 @@ export function EventList({ eventList, selected: selectedEventId }: ListProps) {
   const lines = useMemo(() => groupRepeatedEvents(eventList.rows), [eventList.rows]);
   const scrollArea = useRef<HTMLDivElement>(null);
   const [focusedCell, setFocusedCell] = useState<{ row: number; column: number }>({ row: -1, column: 0 });
+  // `matching` counts all events that pass the filter, including those that aren't loaded yet.
   const hasOlder = eventList.rows.length < eventList.matching;
   const loadOlder = () => {
     const { scrollTop, scrollHeight, clientHeight } = scrollArea.current!;

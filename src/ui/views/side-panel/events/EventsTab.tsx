@@ -7,6 +7,7 @@ import styles from './EventsTab.module.css';
 
 const labels = {
   filters: 'Filter events',
+  /** 'key' selects the key events, which are the important ones, such as role changes. */
   filter: { key: 'Key', all: 'All', faults: 'Faults', refused: 'Rejected' },
   only: (id: number) => `Only S${id}`,
   count: (matching: string, total: string) => `${matching} of ${total}`,
@@ -27,6 +28,7 @@ const labels = {
  * events.
  */
 export function EventsTab() {
+  // `eventList.waiting` counts the newer events that aren't listed yet.
   const eventList = useStore((state) => state.eventList);
   const selectedEventId = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   return (

@@ -64,6 +64,7 @@ const Value = ({ cell }: { cell: Cell }) =>
 
 /** Lists the terms of the entries that an event deleted and appended. */
 export function LogChange({ detail: { logFirst, logBefore, logAfter } }: { detail: EventDetail }) {
+  // `logBefore` and `logAfter` list the terms of the entries from index `logFirst` on.
   const firstDifference = logBefore.findIndex((term, i) => term !== logAfter[i]);
   const from = firstDifference === -1 ? logBefore.length : firstDifference;
   const [removedTerms, addedTerms] = [logBefore.slice(from), logAfter.slice(from)];
@@ -114,12 +115,14 @@ export function serverChangesOf({ before, after, timerBefore, timerAfter }: Even
     const changed = textOf(oldValue) !== textOf(newValue);
     return isAlwaysShown || changed ? [{ name, before: oldValue, after: newValue, changed }] : [];
   };
+  // Only a leader has a nextIndex. Element 0 is unused.
   const serverIds = (after.nextIndex.length > 0 ? after : before).nextIndex.map((_, id) => id).slice(1);
   return [
     ...row(labels.status, ({ status }) => labels.statusOf[status]),
     ...row(labels.term, ({ currentTerm }) => ({ term: currentTerm }), true),
     ...row(labels.votedFor, ({ votedFor }) => sidePanelText.serverOrNone(votedFor), true),
     ...row(labels.role, ({ role }) => sidePanelText.role[role], true),
+    // A vote of 1 means granted.
     ...row(labels.votes, ({ votes }) => String(votes.filter((vote) => vote === 1).length)),
     ...timerRow(timerBefore, timerAfter),
     ...row(labels.log, ({ lastIndex }) => labels.entries(lastIndex), true),
@@ -127,6 +130,7 @@ export function serverChangesOf({ before, after, timerBefore, timerAfter }: Even
     ...row('commitIndex', ({ commitIndex }) => String(commitIndex)),
     ...row('lastApplied', ({ lastApplied }) => String(lastApplied)),
     ...row('leaderId', ({ leaderId }) => sidePanelText.serverOrNone(leaderId)),
+    // `heard` lists the servers that have replied to a leader since its last quorum check.
     ...row(labels.heard, ({ heard }) => (heard ? sidePanelText.servers(heard) : labels.none)),
     ...row(labels.transferee, ({ transferee = 0 }) => sidePanelText.serverOrNone(transferee)),
     ...row(labels.disk, ({ durable }) => labels.onDisk(durable.currentTerm, durable.lastIndex)),

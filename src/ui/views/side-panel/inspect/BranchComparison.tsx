@@ -61,6 +61,8 @@ interface Props {
 }
 
 export function BranchDifferences({ comparison, branches, shown: currentBranch }: Props) {
+  // `a` and `b` are branch ids. `aEndsAt` and `bEndsAt` are null unless that branch ends before the time `at`. `atEnds`
+  // lists the differences between the final states.
   const { a, b, at, aEndsAt, bEndsAt, differences, atEnds, divergesAt } = comparison;
   // The current branch goes in the second column.
   const bothBranches = [
@@ -144,6 +146,7 @@ function ComparisonActions({ other }: { other: number }) {
     <div className={styles.actions}>
       <Button
         onClick={() => {
+          // 0 ends the comparison.
           actions.compareWith(0);
           actions.showBranch(other);
         }}

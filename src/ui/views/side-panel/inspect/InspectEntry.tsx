@@ -58,10 +58,12 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
   const size = useStore((state) => state.size);
   const leader = useStore((state) => leaderOf(state)?.id);
   const matches = (cell: State['logs']['entries'][number] | undefined) => cell?.index === index && cell.term === term;
+  // `logs.rows` holds each server's positions in `logs.entries`, starting at index `logs.first`.
   const ownPosition = logs.rows[server]?.[index - logs.first] ?? -1;
   const position = matches(logs.entries[ownPosition]) ? ownPosition : logs.entries.findIndex(matches);
   const entry = logs.entries[position];
   const holders = holdersOf({ logs, servers, size }, position);
+  // `historyUnknown` marks an entry from the initial logs, and `doomed` marks one that will be overwritten.
   const isFromInitialLogs = entry?.historyUnknown === true && !entry.doomed;
   const diagnosis = useNotCommitted(index, term, isFromInitialLogs || holders.length === size);
   const replicationStatus = diagnosis?.isOnEveryServer ? 'everywhere' : 'majority';
@@ -125,6 +127,7 @@ function CommitQuorum({ index, term }: { index: number; term: number }) {
   const state = useStoreFields('size', 'servers', 'members', 'network', 'logs', 'unsafe');
   const leader = state.servers[leaderOf(state)?.id ?? 0];
   if (leader === undefined || entryAt(state.logs, leader.id, index)?.term !== term) return null;
+  // `unsafe` lists the rules that are turned off. With 'commitsByCount', a majority commits an entry from any term.
   const canCommitDirectly = term === leader.currentTerm || state.unsafe.includes('commitsByCount');
   return (
     <>

@@ -36,6 +36,7 @@ export function InspectEvent({ id }: { id: EventId }) {
   const detail = useWorkerQuery(actions.fetchEventDetail, id);
   const question = useMemo(() => ({ about: 'event', event: id }) as const, [id]);
   const explanation = useWorkerQuery(actions.fetchExplanation, question);
+  // Event ids start at 0, and `state.events` counts the events up to the current time.
   const isInFuture = id >= useStore(selectEvents);
   if (row) return <EventCard row={row} detail={detail ?? null} explanation={explanation ?? null} />;
   if (isInFuture) return <FutureEvent id={id} />;

@@ -28,6 +28,7 @@ const labels = {
 export function InspectLink({ from, to }: { from: number; to: number }) {
   const network = useStore((state) => state.network);
   const { cuts } = network;
+  // `dials` holds the run's settings. Times are in microseconds.
   const { latency, jitter } = network.dials;
   const { run, problem } = useCommand();
   const [a, b] = from < to ? [from, to] : [to, from];
@@ -36,6 +37,7 @@ export function InspectLink({ from, to }: { from: number; to: number }) {
     [b, a],
   ] as const;
   const commands = commandsForLink(network, a, b);
+  // The label of the command whose form is open, or ''. A command has a form if it needs another argument.
   const [openLabel, setOpenLabel] = useState('');
   const openCommand = commands.find(({ label }) => label === openLabel);
   const stateOf = (source: number, target: number) => {

@@ -91,10 +91,12 @@ function fieldText(name: string, value: MessageField[1]): string {
   return String(value);
 }
 
+/** The id 0 stands for the message's client. */
 const endpointName = (id: number, { client = 1 }: MessageInFlight) =>
   id === 0 ? sidePanelText.client(client) : sidePanelText.server(id);
 
 function arrivalText({ fate, deliverAt }: MessageInFlight): string {
+  // `fate` says whether the message will arrive, will be lost, or is held by the user.
   if (fate === 'held') return labels.held;
   return fate === 'lose' ? labels.lost(formatClock(deliverAt)) : labels.clock(formatClock(deliverAt));
 }

@@ -108,6 +108,7 @@ export function InspectServer({ id }: { id: number }) {
 
 function Server({ server }: { server: ServerState }) {
   const before = usePreviousState(server);
+  // `since` is when the status last changed. A stalled server is paused, but its clock keeps running.
   const { id, status, role, currentTerm, since } = server;
   const name =
     status === 'up'
@@ -208,6 +209,7 @@ function VolatileState(states: ServerWithPrevious) {
   const members = useStore(
     useMemo(() => (state: State) => configurationKnownTo(state, server.id).configuration, [server.id]),
   );
+  // The rules that are turned off, which can change the quorum size.
   const unsafe = useStore((state) => state.unsafe);
   const hasStickiness = useStore(({ network }) => preventsDisruptiveServers(network.options));
   const groups = (agreedIds: readonly number[]): readonly VoteCount[] =>
@@ -216,6 +218,7 @@ function VolatileState(states: ServerWithPrevious) {
       voteCount: row.agreed.length,
       needed: quorumOf({ size: row.members.length, unsafe }),
     }));
+  // `votes` is indexed by server id, and 1 means granted.
   const votesOf = ({ votes }: ServerState) =>
     labels.votes(groups(votes.flatMap((vote, voter) => (vote === 1 ? [voter] : []))));
   return (
@@ -272,6 +275,7 @@ function TimerField({ server }: { server: ServerState }) {
 }
 
 function timerPurpose({ transferee, heard }: ServerState): readonly string[] {
+  // `transferee` is set during a leadership transfer, and `heard` is set on a leader with CheckQuorum.
   if (transferee !== undefined) return [labels.thenGivesUp];
   return heard ? [labels.thenChecks] : [];
 }
@@ -298,6 +302,7 @@ function useTimer(server: number): { readonly left: number; readonly duration: n
 /** Shows the state that the server would recover if it crashed now. */
 function Disk({ server }: { server: ServerState }) {
   const { durable, currentTerm, votedFor, lastIndex, writesUnderWay } = server;
+  // `durable` is the state on disk. `sameTo` is the last index up to which its log matches the log in memory.
   const isLogOnDisk = durable.lastIndex === lastIndex && durable.sameTo === lastIndex;
   const isAllOnDisk = durable.currentTerm === currentTerm && durable.votedFor === votedFor && isLogOnDisk;
   return (

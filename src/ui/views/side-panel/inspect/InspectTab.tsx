@@ -32,6 +32,7 @@ const labels = {
 export function InspectTab() {
   const selection = useStore((state) => state.selection);
   const size = useStore((state) => state.size);
+  // 0 if no comparison is open.
   const comparedBranch = useStore((state) => state.comparedBranch);
   return (
     <TabScrollArea className={styles.scroll}>
@@ -99,6 +100,7 @@ function ClusterOverview() {
 
 /** Replaces the message list during playback, when the list would change too fast to pick from. */
 function MessageCount() {
+  // `messagesLeftOut` counts the messages in flight that the worker didn't send to the page.
   const count = useStore((state) => state.messages.length + state.messagesLeftOut);
   return <PanelNote>{count === 0 ? labels.noMessages : labels.pauseToChoose(count)}</PanelNote>;
 }

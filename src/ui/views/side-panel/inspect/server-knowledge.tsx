@@ -35,6 +35,7 @@ function LoadedKnowledgeList({ id }: { id: number }) {
 
 /** Lists what a server last heard from each other server, which is all that it knows about them. */
 export function KnowledgeList({ knowledge }: { knowledge: ServerKnowledge }) {
+  // In the list below, a negative `event` means that the server has never heard from that peer.
   const clock = useStore((state) => state.clock);
   return (
     <PanelSection title={labels.title(knowledge.server)}>

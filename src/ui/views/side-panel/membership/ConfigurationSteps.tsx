@@ -14,6 +14,7 @@ const SINGLE_SERVER_PHASES = ['old', 'new'] as const;
 
 /** The phases of the current membership change, with the quorum that each phase needs. */
 export function ConfigurationSteps() {
+  // Null if no change is in progress. `step.now` is the current phase.
   const step = useStore((state) => state.members.step);
   if (step === null) return null;
   return (

@@ -33,6 +33,7 @@ export const MembershipSection = () => (
 
 /** "Add a server" stays available during a change, because the leader queues it. The other actions are disabled. */
 function MembershipActions() {
+  // `step` is the phase of the change in progress, or null if there is none.
   const { now: configuration, step } = useStore((state) => state.members);
   const hasLeader = useStore((state) => leaderOf(state) !== undefined);
   const isMajorityUp = useStore(hasMajority);

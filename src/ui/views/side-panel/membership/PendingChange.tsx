@@ -30,6 +30,7 @@ export function PendingChange() {
       )
     );
   }
+  // `catchUp` is set while new servers catch up. `change.waitsFor` is set while something blocks the change.
   const { wanted: requestedConfigurations, catchUp } = change;
   const [firstConfiguration, ...laterConfigurations] = requestedConfigurations.map(configurationText);
   return (

@@ -26,6 +26,7 @@ const labels = {
   needsEach: (outcomePhrase: string, groupRequirements: readonly string[], verbPhrase: string) =>
     `${outcomePhrase} once ${groupRequirements.join(' and ')} ${verbPhrase}.`,
   ofGroup: (needed: number, group: string) => `${pluralize(needed, 'server', 'servers')} in ${group}`,
+  /** Sentence fragments: what the servers have done, what more of them must do, and the outcome. */
   acknowledge: (index: number) => ({
     they: `have acknowledged entry ${index}`,
     must: 'acknowledge it',
@@ -51,6 +52,7 @@ export function QuorumSection({ decision, isSubsection = false, isDone = false }
   const { kind, server, term, index, configuration, agreed } = decision;
   const titles = isDone ? labels.agreed : labels;
   const title = kind === 'commit' ? titles.entry(index) : titles.election(server, term);
+  // `outgoing` holds the voters of C_old during joint consensus, and is empty otherwise.
   const isJoint = configuration.outgoing.length > 0;
   const lead = isJoint ? labels.both : labels.majority;
   const grid = (

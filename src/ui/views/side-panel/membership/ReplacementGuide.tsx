@@ -46,6 +46,7 @@ export function ReplacementGuide({ server }: ReplacementGuideProps) {
     ({ servers }) => replacement !== null && servers[replacement.old]?.status === 'down',
   );
   if (replacement === null) return null;
+  // `isDropped` means that no leader is working on the replacement anymore.
   const { old: oldServer, added: newServer, step, isDropped } = replacement;
   if (server !== undefined && server !== oldServer && server !== newServer) return null;
   const currentStep = STEPS.indexOf(step);
@@ -81,6 +82,7 @@ function ContinueButton({ old: oldServer, added: newServer, step }: ServerReplac
   const isLearner = useStore(({ servers }) => servers[oldServer]?.standing === 'learner');
   const { run, problem } = useCommand();
   const continueReplacement = async () => {
+    // The new server gets the old one's status: 'demote' makes it a learner, and 'promote' a voter.
     if (step === 'catchesUp' && (await run(isLearner ? 'demote' : 'promote', { server: newServer })) !== '') return;
     await run('removeServer', { server: oldServer });
   };

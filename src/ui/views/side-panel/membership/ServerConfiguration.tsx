@@ -33,6 +33,7 @@ const labels = {
 export function ServerConfiguration({ server }: { readonly server: ServerState }) {
   const members = useStore((state) => state.members);
   const hasChanged = useStore(selectHasMembershipChanged);
+  // `members.known` lists the configurations in use, and `configurationByServer` holds positions in that list.
   const ownPosition = members.configurationByServer[server.id] ?? -1;
   const ownConfiguration = members.known[ownPosition];
   if (!hasChanged || ownConfiguration === undefined) return null;
@@ -71,6 +72,7 @@ function WhyButton(question: Extract<ExplanationQuery, { about: 'voter' | 'membe
 
 /** Returns the server's membership status in the newest leader's configuration. */
 function membershipStatus({ role, standing }: ServerState, isNew: boolean): keyof typeof labels.statuses {
+  // `standing` is undefined for a voter, and 'none' for a server that is not a member.
   if (standing !== 'none') return standing ?? 'voter';
   if (role === 'leader') return 'leads';
   return isNew ? 'new' : 'removed';

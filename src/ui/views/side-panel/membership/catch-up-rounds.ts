@@ -37,10 +37,12 @@ export function lastCatchUp(rows: readonly EventRow[]): CatchUpSummary {
     roundEndedAt = row.at;
   }
   const [newestEvent] = rows;
+  // The rule reports `givenUp` when the leader aborts the change.
   return { rounds, abortEvent: newestEvent && 'givenUp' in factsOf(newestEvent) ? newestEvent : null };
 }
 
 type Facts = Readonly<Record<string, number>>;
+/** Returns the values that the rule reported with a rejection, such as the round number. */
 const factsOf = ({ fired }: EventRow): Facts => {
   const firing = fired.find(({ rule }) => rule === CATCH_UP_QUERY.rule)!;
   return firing.verdict === 'refused' ? (firing.facts as Facts) : {};

@@ -54,6 +54,7 @@ const faultsOf = ({ cuts, degradedLinks, clients }: NetworkState): readonly Faul
     };
   }),
   ...clients.flatMap(({ cutFrom }, i): Fault[] => {
+    // `cutFrom` lists the servers that the client can't reach. Setting an empty list heals its links.
     if (!cutFrom) return [];
     const [client, state] = [i + 1, labels.cutFrom(sidePanelText.servers(cutFrom))];
     return [

@@ -30,6 +30,7 @@ const selectSeed = (state: State) => state.run?.seed ?? 0;
 
 /** The Network tab: network and timing settings, link faults, partitions, and controls for starting a new run. */
 export function NetworkTab() {
+  // Only settings without a scope are listed here. The others are client settings.
   const settings = useStore((state) => state.network.dials);
   const size = useStore((state) => state.size);
   const seed = useStore(selectSeed);

@@ -30,7 +30,9 @@ interface Props {
 
 /** One possible next event, with its outcome and its actions. Focusing the row also selects it in the cluster view. */
 export function ChoiceRow({ choice, message, selected, tabStop, onAction }: Props) {
+  // `text.then` describes the outcome, and `text.verbs` has a button label for each action.
   const text = choiceText(choice, message);
+  // `acts` lists the commands for this choice, with the default first.
   const [primaryAction] = choice.acts;
   const select = () => {
     if (!selected) actions.select(selectionForChoice(choice));
@@ -84,6 +86,7 @@ export function ChoiceRow({ choice, message, selected, tabStop, onAction }: Prop
 const isDrop = ({ name }: NextEventChoice['acts'][number]) => name === 'drop';
 
 function Glyph({ choice: { what }, message }: { choice: NextEventChoice; message: MessageInFlight | undefined }) {
+  // `share` is the fraction of the timer that remains, and 'write' is a pending disk write.
   if (what.kind === 'timer') return <TimerRing share={what.share} />;
   if (what.kind === 'write') return <DiskWriteIcon />;
   return message ? <MessageGlyph kind={message.kind} term={message.term} count={message.count} size={30} /> : <span />;

@@ -85,6 +85,7 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
 
   if (choices.length === 0) return <p className={styles.empty}>{allDown ? labels.empty : labels.quiet}</p>;
 
+  // `acts` lists the commands that a choice offers, such as deliver and drop.
   const perform = (choice: NextEventChoice, { name, args }: NextEventChoice['acts'][number]) => {
     const focusedElement = document.activeElement;
     activatedRow.current = rowsOf(listElement.current).findIndex(
@@ -97,6 +98,7 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
   const listedChoices = [...listedMessages, ...writes, ...timers];
   const tabStopChoice = listedChoices.find((choice) => isChoiceSelected(choice, selection)) ?? listedChoices[0];
   const renderRow = (choice: NextEventChoice) => {
+    // `what` is the message, disk write or timer that the choice is about.
     const { what } = choice;
     return (
       <ChoiceRow

@@ -15,11 +15,15 @@ interface Groups {
 
 /** The number of timers of one kind at which they start to share a row. */
 const MIN_GROUPED_TIMERS = 4;
-/** The commands that make a timer expire. On a leader, the election timer's command is `checkQuorum`. */
+/**
+ * The commands that make a timer expire. On a leader, the election timer's command is `checkQuorum`. `silence` expires
+ * a follower's leader contact timer.
+ */
 const TIMER_COMMANDS = ['heartbeat', 'checkQuorum', 'timeout', 'silence'] as const;
 export type TimerCommandName = (typeof TIMER_COMMANDS)[number];
 
 export function groupChoices(choices: readonly NextEventChoice[]): Groups {
+  // `what` is the message, disk write or timer that a choice is about. `acts` lists its commands, default first.
   const ofKind = (kind: NextEventChoice['what']['kind']) => choices.filter(({ what }) => what.kind === kind);
   const byCommand = TIMER_COMMANDS.map((commandName) => ({
     commandName,

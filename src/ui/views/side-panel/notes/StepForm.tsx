@@ -100,6 +100,7 @@ export function StepForm({ step, stepIndex }: { readonly step: StoryStep; readon
 function StudentLink({ missing: incompleteReason }: { readonly missing: string }) {
   const field = useRef<HTMLInputElement>(null);
   const { copied, copy } = useCopy(field);
+  // `link.local` is set if the link works only on this computer.
   const { link } = useShareLink('question');
   const text = link?.link ?? '';
   return (

@@ -56,11 +56,13 @@ export function RuleFirings({
   const selectedEvent = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   const [verdict, setVerdict] = useState<Verdict>('both');
   const [limit, setLimit] = useState(PAGE_SIZE);
+  // `byConstruction` explains why no event reports this rule. It is '' for rules that have firings to list.
   const query = useMemo(
     () => (byConstruction ? null : { rule: id, verdict, before: Infinity, limit }),
     [byConstruction, id, verdict, limit],
   );
   const fetchedRows = useWorkerQuery(actions.fetchRuleFirings, query);
+  // `epoch` changes when another run or branch is shown.
   const rows = useRetainedFirings(fetchedRows, `${useStore((state) => state.epoch)} ${id} ${verdict}`);
 
   // Another view may have opened the tab at this rule, so scroll to it.

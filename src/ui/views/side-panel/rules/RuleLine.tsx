@@ -24,6 +24,7 @@ const labels = {
       : `allowed ${pluralize(allowedCount, 'time', 'times')}, rejected ${pluralize(rejectedCount, 'time', 'times')}`,
   byConstruction: 'not counted',
   dash: '–',
+  /** What screen readers announce for a highlighted rule. */
   lit: { acted: 'fired in this event', refused: 'caused a rejection in this event', off: 'not enforced in this event' },
   litAt: (clock: string) => ` at ${clock}: `,
   off: 'off',
@@ -47,6 +48,7 @@ interface Props {
 
 /** A rule's name, id, statement and count, highlighted if it fired in the current event. It expands to list its firings. */
 export function RuleLine({ rule, count, fired: firings, row, open: isOpen, unsafe }: Props) {
+  // `line` is the rule's statement. `byConstruction` is set for a rule that no event reports, so it has no count.
   const { id, name, line, byConstruction } = rule;
   const verdict = firings.some(({ verdict }) => verdict === 'refused')
     ? 'refused'

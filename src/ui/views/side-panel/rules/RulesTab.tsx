@@ -30,9 +30,11 @@ export function RulesTab() {
   const counts = useWorkerQuery(actions.fetchRuleCounts, 'run') ?? [];
   const row = useHighlightedEvent();
   const openRuleId = useStore((state) => state.selectedRule);
+  // The rules that are turned off.
   const unsafe = useStore((state) => state.unsafe);
   const [onlyFired, setOnlyFired] = useState(false);
   const areOptionsExpanded = useStore((state) => state.optionsExpanded);
+  // Increases with each request to show the options, so that the tab scrolls to them even if they are expanded.
   const optionsRequests = useStore((state) => state.optionsRequests);
   const panel = useScrollToHighlight(row, openRuleId !== '' || areOptionsExpanded);
   useEffect(() => {

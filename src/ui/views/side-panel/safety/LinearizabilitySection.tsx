@@ -60,6 +60,7 @@ function keepFocus({ target, currentTarget }: MouseEvent): void {
 }
 
 function LinearizationOrder() {
+  // This query has no arguments. Any value but null enables it.
   const order = useWorkerQuery(actions.fetchLinearization, true);
   if (!order) return null;
   const { last: latestOperations, length: operationCount, waiting: pendingOperations, nextViolation } = order;

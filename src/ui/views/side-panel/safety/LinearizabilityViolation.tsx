@@ -85,6 +85,7 @@ function CauseCard({ cause }: { readonly cause: AnomalyCause }) {
 }
 
 function SuggestedFix({ reason }: { readonly reason: AnomalyReason }) {
+  // The rule, option or read mode that the replay turns on. Passing `true` to `replayWith` also compares the runs.
   const fix = reason.kind === 'rule' ? reason.rule : reason.kind === 'noSession' ? 'sessions' : 'readIndex';
   return (
     <div className={styles.actions}>

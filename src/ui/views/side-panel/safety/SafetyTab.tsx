@@ -47,6 +47,7 @@ const labels = {
 /** The Safety tab: the status of each property and, after a violation, the two events that conflict. */
 export function SafetyTab() {
   const violations = useStore((state) => state.violations);
+  // The rules that are turned off.
   const unsafe = useStore((state) => state.unsafe);
   // Used as a key, so that switching branches scrolls back to the verdict at the top.
   const branch = useStore((state) => state.branch);
@@ -134,6 +135,7 @@ function Conflict({ violation }: { violation: Violation }) {
     (candidate) => candidate.violation.check === check && candidate.violation.index === index,
   );
   const property = catalog.checks.find(({ id }) => id === check)!;
+  // `conflictingEvent` is negative if one event is a violation by itself.
   const events = [conflictingEvent, event].filter((id) => id >= 0);
   if (conflict) return <ConflictingDecisions conflict={conflict} />;
   return (
@@ -183,6 +185,7 @@ function Card({ event, number }: { event: EventId; number: number }) {
  * title.
  */
 function withoutViolation<Row extends { readonly happenings: readonly { readonly what: string }[] }>(row: Row): Row {
+  // `happenings` lists what happened in the event, and `what` is the kind of each item.
   const causes = row.happenings.filter(({ what }) => what !== 'violates');
   return causes.length === 0 ? row : { ...row, happenings: causes };
 }
@@ -198,6 +201,7 @@ const replayOf = (branches: readonly BranchInfo[], rule: MutantId): BranchInfo |
 function RuleOffCard({ id }: { id: MutantId }) {
   const branches = useStore((state) => state.branches);
   const { rule, short: shortName, help } = brokenRuleText(id);
+  // Without such a branch, `replayWith` creates one. Passing `true` also compares the two runs.
   const replayBranch = replayOf(branches, id);
   return (
     <section>

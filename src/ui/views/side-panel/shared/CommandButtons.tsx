@@ -35,6 +35,7 @@ export function CommandButtons({ label, commands, args, extraActions = NO_EXTRA_
   const size = useStore((state) => state.size);
   const [openCommandId, setOpenCommandId] = useState('');
   const openCommand = commands.find(({ id }) => id === openCommandId);
+  // The parameter that the user must still provide, if any.
   const param = openCommand && extraParameterOf(openCommand, args);
   const send = (command: CatalogCommand, extraArgs: CommandArgs) =>
     run(command.id, { ...argsFor(command, args), ...extraArgs });

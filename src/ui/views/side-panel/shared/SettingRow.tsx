@@ -54,6 +54,7 @@ export const SettingRow = memo(function SettingRow({ setting, value, verdict, cl
 
   const save = async (newValue: number): Promise<string> => {
     if (newValue === value) return '';
+    // `setting.of` is the setting's scope. `setClientDial` overrides a setting for one client.
     return client === 0 || setting.of !== 'eachClient'
       ? actions.changeSetting(setting.id, newValue)
       : actions.command('setClientDial', { client, dial: setting.id, value: newValue });
@@ -132,6 +133,7 @@ export function settingVerdicts(settings: Settings): Readonly<Partial<Record<Set
   const notes: Partial<Record<SettingId, string>> = { jitter: roundTripVerdict(settings) };
   const { verdict } = labels;
   const { loss, electionTimeoutMin, electionTimeoutMax, heartbeatInterval, jitter, timerJitter } = settings;
+  // `loss` is in thousandths.
   if (loss > 0) notes.loss = loss === 1000 ? verdict.allLost : verdict.loss(formatPerMille(loss));
   if (electionTimeoutMin === electionTimeoutMax && timerJitter === 0) notes.electionTimeoutMax = verdict.noSpread;
   // Latency delays every heartbeat equally, so it doesn't widen the gap between them.

@@ -20,6 +20,7 @@ function suggestionsFor(selection: Selection, explanation?: Explanation): readon
   if (selection.kind === 'server')
     return [[`Can S${selection.server} win an election?`, { kind: 'wins', server: selection.server }]];
   if (explanation?.diagnosis?.kind === 'notCommitted') return [entryLostSuggestion(explanation.diagnosis)];
+  // `server: 0` accepts any server as the leader.
   if (explanation?.diagnosis?.kind === 'noLeader')
     return [
       ['Can a leader be elected?', { kind: 'condition', condition: { name: 'leaderElected', args: { server: 0 } } }],

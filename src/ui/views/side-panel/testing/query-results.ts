@@ -39,6 +39,7 @@ const partitionEvent = makeEventRow(100, 1104, 0, {
 const timeoutEvent = scene.eventList.rows[1]!;
 /** S3's vote for S4, which is the latest event in the scene. */
 export const voteEvent = scene.eventList.rows[0]!;
+/** Creates a step of a causal chain. `linkKind` says how the step led to the next one. */
 const link = (row: EventRow, linkKind: CausalLink['by']): CausalLink => ({ row, by: linkKind });
 
 export const voteExplanation: Explanation = {
@@ -131,6 +132,7 @@ export const voteDetail: EventDetail = {
   ...{ logFirst: 1, logBefore: [1, 1, 2, 3, 3], logAfter: [1, 1, 2, 3, 3] },
 };
 
+/** How often each rule allowed something (`acted`) and rejected something (`refused`). */
 export const sampleRuleCounts: readonly RuleCount[] = [
   { rule: 'RV-3', acted: 4, refused: 2 },
   { rule: 'EL-1', acted: 1, refused: 0 },
@@ -159,6 +161,7 @@ const timerChoice = (
 });
 const startsElection = { what: 'startsElection', term: 5, waited: 0, again: false } as const;
 
+/** Possible next events. `what` is the subject, `acts` lists the commands on offer, and `preview` is the outcome. */
 export const sampleChoices: readonly NextEventChoice[] = [
   deliveryChoice(77, { what: 'countsVote', from: 3, granted: true, votes: 2, needed: 3, of: 5, term: 4 }, 4),
   deliveryChoice(76, { what: 'votes', candidate: 4, term: 4, again: false }, 5),

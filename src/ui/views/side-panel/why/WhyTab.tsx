@@ -55,6 +55,7 @@ export function WhyTab() {
   const playing = useStore((state) => state.playing);
   const { isBeingRead, handlers } = useIsBeingRead();
   const query = useMemo(() => userQuestion ?? whyQueryFor(selection) ?? LATEST_KEY_EVENT, [userQuestion, selection]);
+  // The third argument freezes the latest key event while the user reads it during playback.
   const answer = useLastLoaded(
     useWorkerQuery(loadExplanation, query, isBeingRead && playing && query === LATEST_KEY_EVENT),
   );
@@ -142,6 +143,7 @@ interface DiagnosisProps {
 
 /** Explains why something hasn't happened, and which servers it is waiting for. */
 function Diagnosis({ diagnosis, now }: DiagnosisProps) {
+  // `sentences` explain what is missing, and each of the `lines` describes a group of servers.
   const { sentences, lines } = absenceText(diagnosis, now);
   const title = diagnosis.kind === 'noAnswer' ? labels.noAnswer : 'safety' in diagnosis ? labels.at : labels.whyNot;
   return (

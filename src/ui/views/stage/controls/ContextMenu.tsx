@@ -23,6 +23,7 @@ interface ContextMenuProps {
 
 /** The context menu of a server, client, message or link. The side panel has a button for each of its actions too. */
 export function ContextMenu({ target, context, at, chosen, onClose, showError }: ContextMenuProps) {
+  // An 'ask' effect is a command that needs another argument from the user.
   const [prompt, setPrompt] = useState(chosen?.effect.kind === 'ask' ? chosen.effect : null);
   const canOpenPages = useStore(selectCanOpenPages);
   const entries = [...menuActionsFor(target, context), ...(canOpenPages ? modelCheckQueriesFor(target) : [])];
@@ -87,6 +88,7 @@ export function runStageAction(
   showError: (sentence: string) => void,
 ) {
   if (effect.kind === 'command') return void actions.command(effect.name, effect.args).then(showError);
+  // `effect.ask` is the question for the model checker.
   if (effect.kind === 'search') return actions.openModelChecker(effect.ask);
   actions.select(target);
   if (effect.kind === 'inspect') actions.openPanel('inspect');

@@ -50,8 +50,11 @@ function HealButton({ barrier, showError }: { readonly barrier: Barrier; readonl
 /** Heals only this fault. Resolves to the last error message, or to '' on success. */
 async function heal({ kind, isOnlyFault, cuts }: Barrier): Promise<string> {
   if (isOnlyFault) return actions.command('healAll', {});
+  // `cuts` lists the affected links. For a client, each pair is the client id and a server id.
   const [from, to] = cuts[0]!;
+  // A degraded link is flaky or slow in one direction.
   if (kind === 'degraded') return actions.command('healOneWay', { from, to });
+  // Cutting a client from no servers heals its links.
   if (kind === 'client') return actions.command('cutClient', { client: from, servers: [] });
   let error = '';
   for (const [a, b] of cuts) error = (await actions.command('healLink', { a, b })) || error;

@@ -130,6 +130,7 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
       return { target, name, at: positions[id] ?? ORIGIN, width: size, height: size };
     });
     for (const [i, client] of clients.entries()) {
+      // Only clients in a list have a `port`. Their buttons aren't enlarged, because they would overlap.
       const { id, port, left, right, top, bottom } = client;
       targets.push({
         target: { kind: 'client', client: id },
@@ -142,6 +143,7 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
     const visibleMessages = viewAs === 0 ? messages : messages.filter(({ from }) => from === viewAs);
     for (const message of sort(visibleMessages, ({ deliverAt }) => deliverAt)) {
       const target: StageTarget = { kind: 'message', message: message.id };
+      // 'reachable' means that playback is paused or slow enough to click a message.
       if (pace === 'reachable' || isSelected(target, selection))
         targets.push({ target, name: nameOfMessage(message, pausedTime || 0), at: ORIGIN, ...MESSAGE_BUTTON });
     }

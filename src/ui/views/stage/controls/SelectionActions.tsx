@@ -109,6 +109,7 @@ function ActionButtons(
     setButtons(
       [...toolbar.current!.querySelectorAll('button')].map((button) => {
         const hintWidth = button.querySelector('kbd') ? SHORTCUT_WIDTH : 0;
+        // `data-caps` is set while the shortcut hints are shown.
         const visibleHintWidth = 'caps' in toolbar.current!.dataset ? hintWidth : 0;
         return { width: button.offsetWidth - visibleHintWidth, height: button.offsetHeight, hintWidth };
       }),
@@ -128,6 +129,7 @@ function ActionButtons(
   useEffect(() => () => void (lastPress.current && recoverFocus()), []);
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
+    // `data-spare` marks the buttons that are hidden because they don't fit.
     if (moveRovingFocus(event, 'button:not([data-spare])', 'horizontal') || event.key !== 'Escape') return;
     event.preventDefault();
     event.stopPropagation();

@@ -98,8 +98,9 @@ type Size = Omit<ActionButtonSize, 'hintWidth'>;
 
 function placeAtTarget(target: StageTarget, buttons: readonly Size[], placement: PlacementContext): Place | null {
   const { arrangement, takenBoxes } = placement;
+  // `band` is the strip that is drawn between the sides of a partition.
   const { frame, positions, ring, occupiedBoxes, band, links, clients } = arrangement;
-  const tokens = positions.slice(1);
+  const serverPositions = positions.slice(1);
   const serverPosition = target.kind === 'server' ? positions[target.server] : undefined;
   const line = serverPosition ? null : lineOf(target, placement);
   const anchorBoxes = serverPosition ? anchorBoxesOf(target, arrangement) : line ? [midpointAnchor(line)] : [];
@@ -109,7 +110,7 @@ function placeAtTarget(target: StageTarget, buttons: readonly Size[], placement:
   const lines =
     placement.pausedMessages && !serverPosition
       ? placement.pausedMessages.flatMap((message) => lineOfMessage(message, arrangement) ?? [])
-      : [...links, ...clients.flatMap(({ token }) => tokens.map((b) => ({ a: boxCenter(token), b })))];
+      : [...links, ...clients.flatMap(({ token }) => serverPositions.map((b) => ({ a: boxCenter(token), b })))];
   const stopSigns = links.flatMap(({ stop }) => stop ?? []);
   const otherServerBoxes = serverPosition ? boxesOfOtherServers(target, arrangement) : [];
   const problemOf = (home: Box) => ({
@@ -118,7 +119,7 @@ function placeAtTarget(target: StageTarget, buttons: readonly Size[], placement:
     isFree: (box: Box) =>
       boxContains(bounds, box) &&
       !boxes.some((other) => boxesOverlap(box, other)) &&
-      tokens.every((p) => distanceToBox(p, box) >= ring.radius * TOKEN_CLEARANCE_RADII) &&
+      serverPositions.every((p) => distanceToBox(p, box) >= ring.radius * TOKEN_CLEARANCE_RADII) &&
       stopSigns.every((p) => distanceToBox(p, box) > STOP_RADIUS + GAP) &&
       !(band && segmentMeetsBox(band.a, band.b, box, BAND_WIDTH / 2 + GAP)) &&
       !(line && segmentMeetsBox(...line, box, LABELED_MESSAGE_CLEARANCE)) &&

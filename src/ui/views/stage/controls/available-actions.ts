@@ -25,6 +25,7 @@ import { stageText } from '../text.ts';
 export interface StageAction {
   readonly id: string;
   readonly label: string;
+  /** The keyboard shortcut, or '' for none. */
   readonly key: string;
   /** What the action does: run a command, prompt for a command's missing argument, or open a page, dialog or tab. */
   readonly effect:
@@ -113,6 +114,7 @@ function extraServerActions(server: number, { size }: StageActionContext): Stage
 
 function clientActions({ network }: StageActionContext): StageAction[] {
   const { add, settings } = stageText.clientActions;
+  // `dials` holds the run's settings, and the `setDial` command changes one.
   const args = { dial: 'clients', value: network.dials.clients + 1 } as const;
   const items: StageAction[] = [
     { id: 'write', label: stageText.write, key: 'W', effect: { kind: 'write' } },

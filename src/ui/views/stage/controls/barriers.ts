@@ -67,6 +67,7 @@ export function barriersOf(
   if (partitionLinks.length > 0) add('partition', partitionLinks, placesOnPartition(partitionLinks, arrangement, size));
   if (otherCutLinks.length <= MAX_LINK_BUTTONS)
     for (const pair of otherCutLinks) add('link', [pair], placesAtLink(pair, arrangement, size));
+  // Faults between servers have the client id 0. They are flaky or slow links.
   const degradedLinks = linkFaults.filter(({ client }) => client === 0);
   for (const { from, to, box } of degradedLinks.slice(0, MAX_LINK_BUTTONS))
     add('degraded', [[from, to]], placesAround(box, size));

@@ -29,6 +29,7 @@ interface GestureInput extends StageContent {
 /** A press that moves less than this many pixels counts as a click. */
 const CLICK_TOLERANCE = 5;
 const LONG_PRESS_MS = 500;
+/** How far a hit area extends beyond its shape, in pixels. */
 const MOUSE_SLACK = 24;
 const TOUCH_SLACK = 46;
 
@@ -39,9 +40,12 @@ interface Press {
   readonly start: Point;
   readonly id: number;
   readonly drawing: 'partition' | 'cut' | null;
+  /** The server under the pointer, or 0 for none. */
   readonly server: number;
+  /** The offset from the pointer to that server's center. */
   readonly grip: Point;
   moved: boolean;
+  /** The id of the long-press timeout, or 0 for none. */
   timer: number;
 }
 
@@ -76,6 +80,7 @@ export function useGestures(input: GestureInput) {
     if (tool === 'members' && target?.kind === 'server') input.onToggleMember(target.server);
     else actions.select(target ?? { kind: 'none' });
   };
+  // Each invisible keyboard button stores its target in `data-thing`.
   const buttonTarget = (event: MouseEvent): StageTarget | null =>
     event.target instanceof HTMLElement ? targetFromKey(event.target.dataset['thing']) : null;
 

@@ -54,10 +54,12 @@ interface TimerEntry {
 }
 
 export interface StageAnimator {
+  /** Starts animating a message. `land` stops it. */
   fly(id: number, flight: AnimatedFlight, elements: FlyingElements): void;
   land(id: number): void;
   /** Registers a message's keyboard button, which then follows the glyph. */
   follower(id: number, element: HTMLElement | null): void;
+  /** Registers one arc of a server's timer ring, or removes it if `element` is null. */
   timer(server: number, arc: Arc, element: SVGGeometryElement | null): void;
   /** Fixes each server's timer ring at a fraction from 0 to 1, for the manual clock. Null restores the animation. */
   setFixedTimers(fixedFractions: ReadonlyMap<number, number> | null): void;
@@ -203,6 +205,7 @@ const movedTo = (route: MessageRoute, routeDistance: number): string =>
 function stretchedTo(route: MessageRoute, traveled: number): string {
   // After a transform that cannot be inverted, such as a scale of 0, WebKit never draws a non-scaling stroke again.
   const routeDistance = Math.max(SHORTEST_TRAIL, traveled);
+  // `bow` is set only for a curved route.
   if (!route.bow) return `scale(${routeDistance.toFixed(1)} 1)`;
   const tangentOffset = (4 * route.bow.height * routeDistance) / route.bow.span;
   return `matrix(${routeDistance.toFixed(1)} ${tangentOffset.toFixed(2)} 0 ${(routeOffsetAt(route, routeDistance) - tangentOffset).toPrecision(6)} 0 0)`;
@@ -223,6 +226,7 @@ function positionOn(route: MessageRoute, routeDistance: number): string {
 
 const NO_ARGUMENTS = {};
 const fetchTimerFractions = async (): Promise<ReadonlyMap<number, number> | null> => {
+  // For a timer, `what.share` is the fraction that remains.
   const choices = await actions.fetchNextEventChoices();
   return choices && new Map(choices.flatMap(({ what }) => (what.kind === 'timer' ? [[what.server, what.share]] : [])));
 };

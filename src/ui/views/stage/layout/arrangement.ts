@@ -14,6 +14,7 @@ import { linkShapes } from './link-shapes.ts';
 export interface ArrangementInput {
   readonly width: number;
   readonly height: number;
+  /** The number of servers. */
   readonly size: number;
   readonly cuts: readonly (readonly [number, number])[];
   readonly sides: readonly (readonly number[])[];
@@ -60,6 +61,7 @@ export interface Arrangement {
   readonly positions: readonly Point[];
   /** The servers that need a wider timer ring: candidates, and leaders that have a timer. */
   readonly wideRingServers: readonly number[];
+  /** The space for each server's label, indexed by id. */
   readonly slots: readonly LabelSlot[];
   /** A single unnumbered client is omitted if there is no room for it. */
   readonly clients: readonly ClientPlacement[];
@@ -69,6 +71,7 @@ export interface Arrangement {
   readonly toolbarSpace: Box | null;
   /** The position of the Partition button on a phone. */
   readonly button: Box | null;
+  /** The strip that is drawn between the two sides of a partition, or null if there is none. */
   readonly band: PartitionBand | null;
   readonly captions: readonly (Box | null)[];
   /** The caption of each outlined group, or null if it has no room. */
@@ -217,9 +220,11 @@ function arrangeAround(
   const keepsClientSpot =
     clientSpot !== null && isFreeForClient({ ring, tokens, frame, texts: obstacles, band, compact }, clientSpot);
   const reservedBoxes = keepsClientSpot ? [...obstacles, clientSpot] : obstacles;
+  // The segments that the group outlines follow, which labels avoid.
   const fences = groups.map((ids) => spineOf(positions, ids, ring.centre)).flat();
   // A label may overlap an outline slightly, because text doesn't fill its line box.
   const fenceReach = MAX_HULL_RADIUS * radius - 4;
+  // In a small view, messages would cover labels that are close to a link.
   const offLinks = compact;
   const slots = placeServerLabels({
     ...ring,

@@ -18,6 +18,7 @@ export function linkShapes(
     for (let j = i + 1; j <= size; j++) {
       const [forwardCut, backwardCut] = [isDirectionCut(cuts, i, j), isDirectionCut(cuts, j, i)];
       const [from, to] = backwardCut && !forwardCut ? [j, i] : [i, j];
+      // 'crossing' is a cut link that the partition band crosses, so it needs no stop sign.
       const state =
         forwardCut && backwardCut
           ? band && sideOf(i) !== sideOf(j)

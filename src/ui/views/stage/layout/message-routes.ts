@@ -44,6 +44,7 @@ export function routeBetween(
           from === 0 ? 0 : fromClearance + MESSAGE_GLYPH_HALF_HEIGHT,
           to === 0 ? 0 : toClearance + MESSAGE_GLYPH_HALF_HEIGHT,
         );
+  // A message that will be lost ends halfway.
   return fate === 'lose' ? { ...fullRoute, length: fullRoute.length * ROUTE_MIDPOINT } : fullRoute;
 }
 
@@ -87,6 +88,7 @@ function detourTo(server: number, client: ClientPlacement, arrangement: Arrangem
 
 /** Returns the distance from a client's center to its edge toward a server, including the status line below it. */
 function edgeOfClient({ token, ...clientBox }: ClientPlacement, center: Point, to: Point): number {
+  // A client in a list has a `port`, a fixed point where its messages start and end.
   if (clientBox.port) return 0;
   const [dx, dy] = [to.x - center.x, to.y - center.y];
   const { left, right, top, bottom } = dy > 0.15 * Math.abs(dx) ? clientBox : token;

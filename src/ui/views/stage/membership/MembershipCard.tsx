@@ -30,6 +30,7 @@ const selectStatus = (state: State): string => {
     const { servers, round, upTo } = change.catchUp;
     return membershipCardText.catchUp(servers, round, upTo);
   }
+  // 'both' is the C_old,new phase.
   if (step?.now === 'both') return membershipCardText.joint;
   const [runningRemovedServer] = unawareRemovedServers(state);
   if (runningRemovedServer !== undefined)
@@ -62,6 +63,7 @@ export function MembershipCard({ draft, onDraftChange, bare }: MembershipCardPro
   const card = useRef<HTMLDivElement>(null);
   const members = useStore((state) => state.members);
   const size = useStore((state) => state.size);
+  // `unsafe` lists the rules that are turned off.
   const skipsJointConsensus = useStore((state) => state.unsafe.includes('switchesDirectly'));
   const status = useStore(selectStatus);
   const leader = useStore(selectLeader);

@@ -17,6 +17,7 @@ const CENTER_LABEL_OFFSET = 40;
 
 interface Hull extends ServerGroup {
   readonly path: string;
+  /** The segments between consecutive members, which the outline follows. */
   readonly spine: ReturnType<typeof hullSpine>;
 }
 
@@ -57,6 +58,7 @@ export const DisjointMajorityLabels = memo(function DisjointMajorityLabels(props
 }) {
   const { groups, hulls, arrangement } = props;
   const { positions, ring } = arrangement;
+  // Disjoint majorities have the looks 'first' and 'second'. C_old and C_new have 'old' and 'new'.
   if (groups[0]?.look !== 'first') return null;
   const upperLeftOf = ({ x, y }: Point) => ({ x: x - ring.radius, y: y - ring.radius });
   return (

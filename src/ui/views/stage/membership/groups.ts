@@ -23,6 +23,7 @@ const fetchConflict = async (event: number): Promise<QuorumConflict | null> =>
 /** Returns the groups to outline. The array keeps its identity while the groups don't change. */
 export function useServerGroups({ members }: Pick<StageCluster, 'members'>): readonly ServerGroup[] {
   const conflict = useWorkerQuery(fetchConflict, useStore(selectViolationEvent));
+  // `members.now` is the current configuration. `outgoing` is C_old during joint consensus, and otherwise empty.
   const { outgoing, voters } = members.now;
   return useMemo(() => {
     if (conflict) return disjointGroups(conflict);
@@ -53,6 +54,7 @@ function disjointGroups({ decisions, overlap }: QuorumConflict): readonly Server
 export function clusterForLabels(cluster: StageCluster, groups: readonly ServerGroup[]): StageCluster {
   if (groups[0]?.look !== 'first') return cluster;
   const servers = cluster.servers.map((server) => {
+    // `standing` is the membership status. A server without one is drawn as a voter.
     if (server?.standing === undefined) return server!;
     const { standing: _, ...rest } = server;
     return rest;

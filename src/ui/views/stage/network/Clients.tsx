@@ -26,7 +26,9 @@ export function selectStageClients(state: State): number {
   const { clients, selection, network } = state;
   const selectedClient = selection.kind === 'client' ? Math.min(selection.client, network.clients.length) : 0;
   const waitingClients = clients.filter(({ outcome }) => outcome === 'pending').map(({ client }) => client);
+  // `clients` lists the recent operations. `cutFrom` is set if a client's links are cut.
   const isNeeded = clients.length > 0 || selectClientsAreNumbered(state) || network.clients[0]?.cutFrom !== undefined;
+  // `dials.clients` is the configured number of clients.
   return Math.max(isNeeded ? network.dials.clients : 0, selectedClient, ...waitingClients);
 }
 
@@ -107,6 +109,7 @@ function StatusLines({
   readonly lines: readonly (readonly string[])[];
 }) {
   const { token, right, bottom } = place;
+  // Only clients in a list have a `port`, the point where their messages start and end.
   const isBesideToken = place.port !== undefined;
   const left = isBesideToken ? token.right + GAP : place.left;
   const top = isBesideToken ? boxCenter(token).y - (place.lines * LINE_HEIGHT) / 2 : bottom - place.lines * LINE_HEIGHT;
@@ -135,6 +138,7 @@ export const PendingRequestLines = memo(function PendingRequestLines({
   const operations = useStore((state) => state.clients);
   const paths = arrangement.clients.flatMap(({ id, token, port }) =>
     serversAwaitedBy(operations.filter(({ client }) => client === id)).flatMap((to) => {
+      // The id 0 stands for the client.
       const route = routeBetween({ from: 0, to, client: id, fate: 'arrive', duplicate: false }, arrangement);
       // For a client in the second column, first draw a segment that leads out of the list.
       const exitPath = port && port.x < token.left ? segmentsPath([{ a: { ...port, x: token.left }, b: port }]) : '';

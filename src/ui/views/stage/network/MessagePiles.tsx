@@ -21,6 +21,7 @@ const NONE: readonly never[] = [];
  * space. An opened pile stays open until the next scenario step.
  */
 export function useMessagePiles(inFlight: readonly MessageInFlight[], arrangement: Arrangement, selection: Selection) {
+  // Messages that were sent up to this time count as old.
   const cutoffTime = useStore(selectOldMessageCutoff);
   const scenarioCommands = useStore((state) => state.scenario?.acts ?? NONE);
   const [openedPiles, setOpenedPiles] = useState<{ readonly until: number; readonly links: readonly string[] }>({

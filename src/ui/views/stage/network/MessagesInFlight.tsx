@@ -174,6 +174,7 @@ const FlightView = memo(function FlightView(props: FlightProps) {
     parkedAt,
     animator,
   } = props;
+  // `count` is the number on the glyph. `fate` says whether the message will arrive, will be lost, or is held.
   const { id, kind, term, sentAt, deliverAt, count, fate } = message;
   const isFolded = collapsedCount !== null;
   const route = useRoute(props);

@@ -34,6 +34,7 @@ export function linkFaultArrows(
     ...degradedLinks
       .filter(({ from, to }) => !isDirectionCut(cuts, from, to))
       .map((link) => ({ from: link.from, to: link.to, client: 0, text: describeDegradation(link) })),
+    // `cutFrom` lists the servers that a client can't reach. In `from`, 0 stands for the client.
     ...clients.flatMap(({ cutFrom = [] }, i) => cutFrom.map((to) => ({ from: 0, to, client: i + 1, text: '' }))),
   ];
   const linkFaults: LinkFaultArrow[] = [];

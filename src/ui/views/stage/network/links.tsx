@@ -106,7 +106,10 @@ function Hatching({ band }: { band: PartitionBand }) {
   );
 }
 
-/** A cut link blocks a message as soon as it is sent, so show the blocked message for about one network delay. */
+/**
+ * A cut link blocks a message as soon as it is sent, so show the blocked message for about one network delay. `dials`
+ * holds the run's settings, in microseconds.
+ */
 const selectFlightTime = ({ network: { dials } }: State) => Math.max(10_000, dials.latency + dials.jitter);
 const MAX_BLOCKED = 60;
 
@@ -114,7 +117,9 @@ const MAX_BLOCKED = 60;
 export function useBlockedMessages(): readonly TimelineMessage[] {
   const hasCuts = useStore((state) => state.network.cuts.length > 0);
   const flightTime = useStore(selectFlightTime);
+  // -1 skips the query during fast playback.
   const queryTime = useStore((state) => (state.playing && state.speed > 1 ? -1 : state.clock));
+  // Changes when another run or branch is shown, which requires a new query.
   const { epoch } = useStoreFields('epoch');
   const [messages, setMessages] = useState<readonly TimelineMessage[]>([]);
 
@@ -181,6 +186,7 @@ interface LossesProps {
 
 /** Draws a cross where a message was lost. The cross fades out over 600 ms of real time. */
 export const LostMessages = memo(function LostMessages({ arrangement, messages, showsGlyphs }: LossesProps) {
+  // `jumps` increases with every jump to another time, branch or run.
   const { servers, run, jumps } = useStoreFields('servers', 'run', 'jumps');
   const [losses, setLosses] = useState<readonly Loss[]>([]);
   const [seenJumps, setSeenJumps] = useState(jumps);

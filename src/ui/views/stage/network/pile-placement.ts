@@ -38,6 +38,7 @@ export function isOldMessage(
   cutoffTime: number,
   commands: readonly { readonly args: Readonly<Record<string, unknown>> }[],
 ): boolean {
+  // A held message has no arrival time, and the id 0 stands for a client.
   const isHeldBetweenServers = !Number.isFinite(deliverAt) && from !== 0 && to !== 0;
   return isHeldBetweenServers && sentAt <= cutoffTime && !commands.some(({ args }) => args['message'] === id);
 }
@@ -71,6 +72,7 @@ export function placePiles(
     const route = Number.isFinite(message.deliverAt) ? null : routeBetween(message, arrangement);
     return route ? [{ ...message, way: route, length: route.length }] : [];
   });
+  // 0 means that no message is selected.
   const { fractions } = layOutQueues(routes, 0);
   const occupiedPoints = routes.map(({ id, way: route }) => pointOnRoute(route, route.length * fractions.get(id)!));
   return [...group(oldMessages, pileKey).values()].map((pile) => {

@@ -20,6 +20,7 @@ const SHORTEST_FLIGHT = 50;
 export const selectStagePace = ({ playing, speed, network: { dials } }: State): StagePace => {
   if (!playing || speed <= MAX_REACHABLE_SPEED) return 'reachable';
   if (speed > 50) return 'votes';
+  // The average flight in real milliseconds. `dials` holds the run's settings, in microseconds.
   const flightDuration = (dials.latency + dials.jitter / 2) / 1000 / speed;
   return speed > 20 || flightDuration < SHORTEST_FLIGHT ? 'lines' : 'flights';
 };
@@ -35,6 +36,7 @@ const LINES_INTERVAL = 250;
 
 /** Returns the messages to draw. They update on every frame, or four times a second if they are drawn as lines. */
 export function useVisibleMessages(pace: StagePace): readonly MessageInFlight[] {
+  // `jumps` increases with every jump to another time, branch or run.
   const { messages: storeMessages, jumps } = useStoreFields('messages', 'jumps');
   const [visibleMessages, setVisibleMessages] = useState(storeMessages);
   const drawsLines = pace === 'lines' || pace === 'votes';
@@ -64,6 +66,7 @@ export function useVisibleMessages(pace: StagePace): readonly MessageInFlight[] 
     };
   }, [drawsLines]);
 
+  // 'stored' is a successful AppendEntries reply.
   return pace === 'votes'
     ? visibleMessages.filter(({ kind }) => kind !== 'heartbeat' && kind !== 'stored')
     : visibleMessages;

@@ -70,7 +70,7 @@ export function useQuorumResponses(cluster: StageCluster, playing: boolean): rea
   return counts.map((count, id) => count && Math.max(count, hasDropped ? (shownCounts[id] ?? 0) : 0));
 }
 
-/** Counts only voters, because learners reply too (LN-1). */
+/** `heard` lists the servers that have replied to a leader. Only voters count, although learners reply too (LN-1). */
 const serializeReplyCounts = (cluster: StageCluster): string =>
   cluster.servers
     .map((server) => server?.heard?.filter((id) => quorumAt(cluster, server.id).voters.includes(id)).length)

@@ -47,9 +47,10 @@ export function ServerLabels({
     }
     const ballots = ballotsOf(server, voters);
     const lines = hasSecondLine(slot, ballots, diffLabel) ? 2 : 1;
+    // The label that this server's incoming snapshot has on its link, if any.
     const note = snapshots.find(({ to }) => to === id);
     const ignoredCandidates = unanswered.flatMap(({ from, to }) => (to === id ? [from] : []));
-    const [line, more] = serverStatusLines(server, cluster, {
+    const [line, secondLine] = serverStatusLines(server, cluster, {
       now,
       lines,
       heard: replyCounts[id],
@@ -63,7 +64,7 @@ export function ServerLabels({
         {...sharedProps}
         role={roleLabel(server, cluster, slot.lines)}
         line={line.join('\n')}
-        secondLine={incomingSnapshot || id === hintedLeader ? '' : more.join('\n')}
+        secondLine={incomingSnapshot || id === hintedLeader ? '' : secondLine.join('\n')}
         ballots={ballots}
         isPreVote={role === 'preCandidate'}
         receivedChunks={incomingSnapshot?.arrived}
@@ -75,5 +76,6 @@ export function ServerLabels({
 
 function ballotsOf({ role, status, votes }: ServerState, voters: readonly number[]): string {
   if (!isElecting(role) || status !== 'up') return '';
+  // One digit per voter: 0 for no reply, 1 for granted and 2 for denied.
   return voters.map((id) => votes[id] ?? 0).join('');
 }

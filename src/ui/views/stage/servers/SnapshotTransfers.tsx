@@ -55,12 +55,14 @@ interface NoteProps extends Pick<SnapshotChunksProps, 'arrived'> {
   /** The number of the chunk being sent, starting at 1. */
   readonly part: number;
   readonly term: number;
+  /** Whether to dim the transfer, because the user is viewing as a server that didn't send it. */
   readonly unknown: boolean;
 }
 
 /** Draws a transfer's title, its chunks, and the log entries that will be sent after it. */
 const Snapshot = memo(function Snapshot({ note, part, arrived, term, unknown }: NoteProps) {
   const { box, last: lastIncludedIndex, totalChunks, isBrief } = note;
+  // `then` is the x of the word "then", which precedes the entries.
   const { then, laterEntries } = isBrief ? NO_LATER_ENTRIES : snapshotNoteRow(note);
   const { height } = NOTE_CHUNK_BOX;
   const baselineY = height - 4;
@@ -104,6 +106,7 @@ const Snapshot = memo(function Snapshot({ note, part, arrived, term, unknown }: 
 const NO_LATER_ENTRIES = { then: 0, laterEntries: [] };
 
 interface SnapshotChunksProps {
+  /** The number of chunks that have arrived. */
   readonly arrived: number;
   readonly totalChunks: number;
 }

@@ -42,7 +42,9 @@ const NONE: readonly TimelineMessage[] = [];
  */
 export function useUnansweredRequests(): readonly TimelineMessage[] {
   const candidates = useStore(selectCandidates);
+  // -1 skips the query if there are no candidates or playback is fast.
   const queryTime = useStore(({ playing, speed, clock }) => (candidates === '' || (playing && speed > 1) ? -1 : clock));
+  // Changes when another run or branch is shown, which requires a new query.
   const { epoch } = useStoreFields('epoch');
   const [requests, setRequests] = useState(NONE);
 

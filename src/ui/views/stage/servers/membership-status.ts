@@ -15,6 +15,7 @@ type Membership = Pick<State, 'members'>;
 export type TokenStyle = 'learner' | 'nonMember' | undefined;
 
 export function tokenStyleOf({ standing }: ServerState): TokenStyle {
+  // `standing` is the server's membership status, where 'none' is a non-member.
   return standing === 'none' ? 'nonMember' : standing === 'learner' ? 'learner' : undefined;
 }
 
@@ -33,6 +34,7 @@ export function membershipLine({ id, role, standing }: ServerState, { members }:
   if (change?.catchUp?.servers.includes(id)) return stageText.standing.catchesUp(change.catchUp.round);
   if (standing === 'learner') return stageText.standing.learns;
   if (standing === 'none') return role === 'follower' ? [] : [stageText.standing.none.toLowerCase()];
+  // During joint consensus, `outgoing` is C_old and `voters` is C_new. Otherwise, `outgoing` is empty.
   if (configuration.outgoing.length === 0) return [];
   if (!configuration.outgoing.includes(id)) return stageText.standing.isNew;
   if (configuration.voters.includes(id)) return stageText.standing.isBoth;

@@ -30,6 +30,7 @@ const MAX_SERVERS = 5;
 /** Serializes the current transfers, so that equal transfers compare as equal. Returns '' if there are none. */
 export function snapshotTransfersKey(cluster: Pick<StageCluster, 'servers' | 'network'>, selection: Selection): string {
   const { servers } = cluster;
+  // `sending` is set only on a leader that is sending a snapshot.
   if (!servers.some((leader) => leader?.sending)) return '';
   const selectedServer = selection.kind === 'server' ? selection.server : 0;
   const receivers = servers.slice(1).filter(({ id }) => servers.length - 1 <= MAX_SERVERS || id === selectedServer);
@@ -120,6 +121,7 @@ export function snapshotNoteRow({ last: lastIncludedIndex, totalChunks, lastInde
     count > MAX_DRAWN_ENTRIES
       ? [stageText.entries(lastIncludedIndex + 1, lastIndex)]
       : Array.from({ length: count }, (_, i) => `${lastIncludedIndex + 1 + i}`);
+  // The x of the word "then".
   const then = chunksEnd + 9;
   let end = count === 0 ? chunksEnd : then + textWidth(stageText.then, NOTE_ENTRY_FONT_SIZE) + 7;
   const laterEntries = texts.map((text): EntryBox => {

@@ -20,6 +20,7 @@ export type StageCluster = Pick<State, 'servers' | 'size' | 'members' | 'network
 /** Returns a server's main label. Being down, paused or a non-voter takes priority over the role. */
 export function roleLabel(server: ServerState, cluster: StageCluster, lines: LabelSlot['lines']): string {
   if (server.status === 'down') return stageText.down;
+  // A stalled server is paused, but its clock keeps running.
   if (server.status === 'paused') return server.stalled ? stageText.stalled : stageText.paused;
   const standing = membershipLabel(server, cluster);
   if (standing !== '') return standing;
@@ -53,6 +54,7 @@ export function serverStatusLines(
   const [line, secondLine] = roleLines(server, cluster, context);
   const [firstReadLine, secondReadLine] = readStatusLines(server, context.now ?? 0);
   if (!firstReadLine) return [line, secondLine];
+  // Only a candidate or a pre-candidate has `votes`.
   const isBusy = server.status !== 'up' || server.votes.length > 0;
   if (isBusy) return [line, firstReadLine];
   // The read status takes one line, so get the one-line form of the role's status.
@@ -61,6 +63,7 @@ export function serverStatusLines(
 }
 
 function roleLines(server: ServerState, cluster: StageCluster, context: ServerStatusContext): readonly [Line, Line] {
+  // `since` is when the status last changed, and `inbox` counts the messages queued at a paused server.
   const { status, role, since, inbox, snapshotIndex } = server;
   if (status === 'down') return [stageText.crashedAt(`${formatClock(since)} s`), []];
   if (status === 'paused') return [stageText.pausedSince(`${formatClock(since)} s`, inbox), []];
@@ -76,6 +79,7 @@ function roleLines(server: ServerState, cluster: StageCluster, context: ServerSt
     if (standing.length === 0) return [line, secondLine];
     return [standing, tokenStyleOf(server) ? stageText.standing.notVoting : secondLine];
   }
+  // The target of a leadership transfer, or 0 for none.
   const { transferee = 0 } = server;
   if (heard === undefined) {
     const line = transferee === 0 ? leaderLine(server, cluster) : stageText.transferring(transferee);
@@ -132,6 +136,7 @@ export function snapshotInFlightTo(server: ServerState, cluster: Pick<StageClust
   const leader = cluster.servers.find((other) => other?.sending && other.currentTerm >= currentTerm);
   const transfer = leader?.sending?.find(({ to }) => to === id);
   if (!leader || !transfer || server.status === 'down' || isCut(cluster, leader.id, id)) return undefined;
+  // `last` is the snapshot's last index, and `part` is the current chunk. Sizes are in characters.
   const { last, part, of: total, size } = transfer;
   const receivedChunks = receiving?.last === last ? Math.ceil(receiving.size / size) : 0;
   return { from: leader.id, last, part, total, arrived: snapshotIndex >= last ? total : receivedChunks };

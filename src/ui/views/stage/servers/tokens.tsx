@@ -33,6 +33,7 @@ interface PlaceProps {
 
 interface TokenProps extends PlaceProps {
   readonly term: number;
+  /** The letter of the server's partition side, or '' for none. */
   readonly letter: string;
 }
 
@@ -237,6 +238,7 @@ export function useTimerRingLayout(
 ) {
   // A string, so that equal lists compare as equal.
   const wideServerIds = useMemo(() => {
+    // A leader has a timer with CheckQuorum (`heard` is set) and during a leadership transfer.
     const isWide = ({ id, status, heard, transferee }: ServerState) =>
       status !== 'down' && (isElecting(roles[id]) || heard !== undefined || transferee !== undefined);
     return servers.flatMap((server) => (server && isWide(server) ? [server.id] : [])).join(' ');
