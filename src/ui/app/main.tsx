@@ -10,6 +10,7 @@ import { App, ErrorBoundary } from './App.tsx';
 const root = createRoot(document.getElementById('root')!);
 const show = (page: ReactNode) => root.render(<ErrorBoundary>{page}</ErrorBoundary>);
 
+// The speaker notes window loads this same page, with `?speaker=` and the name of its presentation.
 const presentationName = /[?&]speaker=(\w*)/.exec(window.location.search)?.[1];
 if (presentationName === undefined) {
   show(<App />);

@@ -15,6 +15,7 @@ export interface IncomingSnapshot {
  * Returns the snapshot that a leader is sending to server `id`, or null if there is none that remains to be installed.
  */
 export function findIncomingSnapshot({ servers }: Pick<State, 'servers'>, id: ServerId): IncomingSnapshot | null {
+  // A snapshot's `last` is its lastIncludedIndex, and a partial snapshot's `size` counts the characters received.
   const { receiving: partialSnapshot = null, commitIndex = 0 } = servers[id] ?? {};
   const [newestTransfer] = servers
     .flatMap((leader) => (leader?.sending ?? []).map((transfer) => ({ ...transfer, leader })))

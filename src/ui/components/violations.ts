@@ -11,6 +11,6 @@ export function showFirstViolation(): void {
   actions.openPanel('safety');
   const violation = mainViolation(violations);
   if (violation !== undefined) actions.select({ kind: 'event', event: violation.event });
-  // Seek to the conflict, because its bars are visible only around that time.
+  // Seek to just after the conflicting response, because the conflict's bars are visible only around that time.
   else if (verdict.kind === 'notLinearizable') actions.seekMoment({ events: verdict.conflict.event + 1, now: 0 });
 }

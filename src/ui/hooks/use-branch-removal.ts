@@ -10,6 +10,7 @@ const selectBranches = (state: State) => state.branches;
  */
 export function useBranchRemoval(list: RefObject<HTMLElement | null>): (branch: BranchId) => void {
   const branches = useStore(selectBranches);
+  // This is 0 unless a removal is pending.
   const removedBranchId = useRef(0);
   useEffect(() => {
     if (removedBranchId.current === 0 || branches.some(({ id }) => id === removedBranchId.current)) return;

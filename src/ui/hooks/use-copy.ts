@@ -3,6 +3,7 @@ import { type RefObject, useEffect, useState } from 'react';
 /** How long a button shows "Copied", in milliseconds. */
 const STATUS_DURATION = 2500;
 
+/** `no` is the idle state, `yes` follows a successful copy, and `refused` means that the browser blocked the copy. */
 export type CopyStatus = 'no' | 'yes' | 'refused';
 
 type Field = HTMLInputElement | HTMLTextAreaElement;

@@ -9,6 +9,7 @@ import { actions, useStore, type State } from '../store/index.ts';
 export function useEventRow(event: number): EventRow | null | undefined {
   const select = useMemo(() => (state: State) => state.eventList.rows.find((row) => row.id === event), [event]);
   const listedRow = useStore(select);
+  // The epoch changes whenever another run or branch is shown, where the same id can mean a different event.
   const epoch = useStore((state) => state.epoch);
   const [fetchResult, setFetchResult] = useState<{ event: number; epoch: number; row: EventRow | null } | null>(null);
   const isListed = listedRow !== undefined;

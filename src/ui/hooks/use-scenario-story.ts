@@ -12,6 +12,7 @@ import {
 
 const NO_STEPS: readonly StoryStep[] = [];
 
+/** Whether the playhead is past the events that this branch shares with the scenario's branch. */
 const isReplayed = (state: State) => state.events > countEventsSharedWithScenario(state);
 
 export interface ScenarioStoryPosition {

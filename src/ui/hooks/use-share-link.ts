@@ -3,8 +3,8 @@ import { useEffect, useReducer, useState } from 'react';
 import { actions, type LinkStart, type ShareLink, type State, useStore } from '../store/index.ts';
 
 /**
- * Selects a key for the paused position, or '' during playback. The key can still change until the worker's last frame
- * arrives.
+ * Selects a key for the paused position, or '' during playback. `epoch` changes with the run or branch, and `takenNow`
+ * counts the events at exactly `clock`. The key can still change until the worker's last frame arrives.
  */
 const selectMoment = ({ playing, epoch, clock, events, takenNow }: State) =>
   playing ? '' : `${epoch} ${clock} ${events} ${takenNow}`;

@@ -12,6 +12,7 @@ interface CachedResult<Query, T> {
   readonly result: T | null;
 }
 
+/** Returns a key for the current position. `epoch` changes whenever another run or branch is shown. */
 const momentOf = ({ epoch, branch, events, end }: State): string => `${epoch} ${branch} ${events} ${end.events}`;
 
 /**

@@ -24,6 +24,10 @@ export function persistPreferences(store: SliceStore<Preferences>, storage: Devi
   });
 }
 
+/**
+ * `singleKeys` enables single-character shortcuts, `verbosity` controls screen reader announcements, `interests` lists
+ * the kinds of key events, and `dock` chooses the view of the run's history.
+ */
 const validators: { readonly [K in keyof Preferences]: (value: unknown) => boolean } = {
   theme: (value) => value === 'system' || value === 'light' || value === 'dark',
   reducedMotion: (value) => typeof value === 'boolean',

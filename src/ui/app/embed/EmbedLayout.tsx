@@ -15,6 +15,7 @@ import { embedText } from './text.ts';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
 import { OperationDialog } from '../../views/dialogs/OperationDialog.tsx';
 
+/** Derives the view from the link's desktop view (`dock`) and phone view. `stage` is the cluster view. */
 const selectViewFromLink = ({ dock, phoneView }: State): View =>
   dock === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : 'cluster';
 
@@ -77,6 +78,7 @@ export function EmbedLayout() {
 
 /** The headline that describes the current state, and the run's title. */
 function EmbedHeadline() {
+  // `broken` is set if the headline reports a violation.
   const { term, text, broken } = useStore((state) => state.headline);
   const title = useStore(({ scenario }) => scenario?.title ?? '');
   useEffect(() => {

@@ -13,6 +13,7 @@ import { embedText } from './text.ts';
 /** The size to use until the element has been measured. */
 const FALLBACK_SIZE = { width: 220, height: 292 };
 
+/** The maximum and minimum height of a row, in pixels. */
 const ROW_HEIGHT_LIMITS = { most: 46, least: 26 };
 /** Pixels for the index row above the cells, and for the server icon and id to their left. */
 const HEADER_HEIGHT = 22;

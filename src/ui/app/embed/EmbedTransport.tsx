@@ -94,6 +94,7 @@ function EmbedTimeline() {
   const { width, height } = useSize(element, FALLBACK_SIZE);
   const serverCount = useStore((state) => state.size);
   const span = useStore(selectSpan);
+  // `end.now` is the time at which the recorded run ends. The minimum of 1 keeps the slider's range from being empty.
   const end = useStore((state) => Math.max(state.end.now, state.clock, 1));
   const clock = useStore((state) => state.clock);
   const ids = useMemo(() => range(1, serverCount + 1), [serverCount]);

@@ -46,6 +46,7 @@ export function toggleEmbedPlayback({ from, to }: Span): void {
 function goTo(at: Micros): Promise<void> {
   const { end, manual } = useStore.getState();
   const target = manual ? Math.min(at, end.now) : at;
+  // `search` is set while the simulator is still advancing to the target.
   const hasArrived = ({ clock, search }: State) => search === null && clock === target;
   if (target <= end.now) actions.seek(target);
   else actions.runTo(target);

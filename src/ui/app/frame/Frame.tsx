@@ -99,6 +99,7 @@ export function useLayout(): { readonly layout: Layout; readonly screen: ScreenC
  * Returns the CSS variables that size the timeline and the logs, which have a row per server below the branch rows.
  */
 export function useRegionHeights(screen: ScreenClass): CSSProperties {
+  // The size is 0 until the run has loaded, so assume the default of five servers.
   const serverCount = useStore((state) => state.size || 5);
   const branchCount = useStore((state) => state.branches.length);
   const clientCount = useStore((state) => state.verdict.clients);

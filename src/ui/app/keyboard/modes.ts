@@ -11,6 +11,7 @@ export type KeyboardMode =
   | { readonly kind: 'none' }
   /** A status message, which the next shortcut clears. */
   | { readonly kind: 'status'; readonly text: string }
+  /** `from` is the first server of the link, or 0 until it has been chosen. */
   | { readonly kind: 'cut'; readonly oneWay: boolean; readonly from: ServerId }
   | { readonly kind: 'partition'; readonly side: readonly ServerId[] }
   /** `server` is the leader. The next number chooses the transfer target. */

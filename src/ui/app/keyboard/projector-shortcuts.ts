@@ -8,6 +8,7 @@ import { expectSecondWindow } from '../../views/projector/screen.ts';
 
 const labels = { returnToQuestion: 'Press End to return to the question.' } as const;
 
+/** Returns the lesson question that is waiting for an answer, or null if there is none. */
 const getOpenQuestion = ({ lesson }: State) =>
   lesson?.position.phase === 'asking' ? (lesson.lesson.steps[lesson.position.step]?.question ?? null) : null;
 

@@ -111,6 +111,7 @@ const explicitShortcuts: readonly Shortcut[] = [
       requiredSelection: 'serverOrEntry',
       commands: ['compact'],
       run: ({ state: { selection }, command }) => {
+        // `upTo` is the last log index that the snapshot covers.
         if (selection.kind === 'entry') command('compact', { server: selection.server, upTo: selection.index });
         else if (selection.kind === 'server') command('compact', { server: selection.server });
       },
@@ -252,6 +253,9 @@ async function followCausalLink(
   else actions.seekEvent(event);
 }
 
+/**
+ * Ends the first of these that is active: a search through time, a tool, the selection, "View as", a branch comparison.
+ */
 function cancelOrDeselect({ state }: ShortcutContext): void {
   if (state.search) actions.cancelSearch();
   else if (state.tool !== 'select') actions.setTool('select');
@@ -261,6 +265,7 @@ function cancelOrDeselect({ state }: ShortcutContext): void {
 }
 
 function startCut({ enterMode }: ShortcutContext, oneWay: boolean): void {
+  // A `from` of 0 means that the first server hasn't been chosen yet.
   enterMode({ kind: 'cut', oneWay, from: 0 });
 }
 

@@ -107,6 +107,7 @@ const targetOf = ({ target }: KeyboardEvent) =>
 function areShortcutsActive(event: KeyboardEvent, chord: string, state: State): boolean {
   // Untrusted events come from the app itself, and are meant only for their target element.
   if (event.defaultPrevented || event.isComposing || !event.isTrusted) return false;
+  // The user can turn off single-character shortcuts with the `singleKeys` preference.
   if (isCharacterKey(chord) && !state.singleKeys) return false;
   // Shortcuts are off while another page covers the run.
   if (state.page !== 'run') return false;

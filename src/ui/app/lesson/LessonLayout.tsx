@@ -27,6 +27,7 @@ export function LessonLayout() {
   const { layout, screen } = useLayout();
   const dock = useStore((state) => state.dock);
   const loading = useStore((state) => state.phase === 'loading');
+  // In the `doing` phase the user carries out a task, and in the `asking` phase a question is open.
   const phase = useStore(selectLessonPhase);
   const isSharedQuestion = useStore(({ lesson }) => lesson?.link !== undefined);
   const mainView = dock === 'spaceTime' ? <SpaceTime /> : <StageWithScenario />;
@@ -124,6 +125,7 @@ function OutcomeAnnouncement() {
   );
 }
 
+/** Whether the user has given no answer to the follow-up question about what happened. */
 const skippedObservation = (lesson: OpenLesson | null): boolean => lesson?.position.observed.length === 0;
 
 /** Removes consecutive duplicates. */

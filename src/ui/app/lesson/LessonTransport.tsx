@@ -18,6 +18,7 @@ const selectIsAtLessonStop = ({ hold, events }: State) => hold !== null && event
 /** The reduced playback controls of a lesson. The full controls, with actions, appear only during tasks. */
 export function LessonTransport() {
   const hasManualClock = useStore((state) => state.manual);
+  // `dock` says whether the run's history is shown as the timeline or as the space-time diagram.
   const dock = useStore((state) => state.dock);
   return (
     <section id="transport" aria-label={transportText.transport} tabIndex={-1} className={transport.transport}>

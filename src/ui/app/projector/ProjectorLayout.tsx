@@ -52,6 +52,7 @@ export function ProjectorLayout() {
   }, []);
   const showsQuestion = useStore(selectShowsQuestion);
   const phase = useStore(selectLessonPhase);
+  // This is false while a lesson hides results that would give away the answer to its question.
   const showsVerdicts = useStore(selectShowsVerdicts);
   const hasClients = useStore((state) => state.verdict.clients > 0);
   const dock = useStore((state) => state.dock);

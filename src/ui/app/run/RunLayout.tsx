@@ -19,6 +19,7 @@ const SpaceTime = lazyComponent(async () => (await import('../../views/spacetime
  */
 export function RunLayout() {
   const { layout, screen } = useLayout();
+  // `dock` says whether the run's history is shown as the timeline or as the space-time diagram.
   const dock = useStore((state) => state.dock);
   const view = useStore((state) => state.phoneView);
   const loading = useStore((state) => state.phase === 'loading');

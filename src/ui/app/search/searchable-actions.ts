@@ -75,6 +75,7 @@ export function searchableActions(isMac: boolean): readonly SearchableAction[] {
     title: `Read mode: ${label}`,
     help: asSentence(description),
     key: '',
+    // `way` is the id of the read mode.
     run: () => triggerShortcut({ run: ({ command }) => command('setReads', { way: id }) }),
   }));
   return [

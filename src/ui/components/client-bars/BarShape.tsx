@@ -34,6 +34,7 @@ export function BarShape({ placed: placedBar, name, badgeText, hasRing, onClick 
     label,
   } = placedBar;
   const halfHeight = height / 2;
+  // If the label lies `across` the linearization point, the point's line leaves a gap for it.
   const labelGap = label?.across ? BAR_FONT_SIZE / 2 : 0;
   const arrowHalfHeight = Math.min(halfHeight, 6);
   return (

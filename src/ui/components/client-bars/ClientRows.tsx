@@ -37,7 +37,9 @@ interface Props {
   readonly left: () => Micros;
 }
 
+/** The layers that move with time: `past` clips the plot at the playhead, and `strip` holds the bars. */
 const SLIDING_LAYERS = ['past', 'strip'] as const;
+/** Removes the checker's findings from a bar: its linearization point and its stale-read flag. */
 const withoutVerdict = ({ point: _point, stale: _stale, ...bar }: OperationBar): OperationBar => bar;
 /** The width of an earlier operation's chip without its text, in pixels. */
 const CHIP_WIDTH = 34;
@@ -61,6 +63,7 @@ export const ClientRows = memo(function ClientRows({
   const showsVerdicts = useStore(selectShowsVerdicts);
   const selectedClient = useStore(selectChosenClient);
   const selectedEvent = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : -1));
+  // The bars are dimmed while "View as" shows only what one server knows.
   const isDimmed = useStore((state) => state.viewAs !== 0);
 
   const barsByRow = useMemo(() => {

@@ -15,6 +15,7 @@ interface FetchedBars {
 }
 
 const NO_BARS: FetchedBars = { bars: [], base: 0, now: 0, playing: false };
+/** `events` counts the events so far, and `epoch` changes whenever another run or branch is shown. */
 const isSameMoment = (a: State, b: State): boolean =>
   a.events === b.events && a.clock === b.clock && a.epoch === b.epoch && a.playing === b.playing;
 

@@ -13,9 +13,11 @@ const NO_BARS: readonly OperationBar[] = [];
 export const selectConflictingOperations = (state: State): readonly OperationBar[] =>
   state.verdict.kind === 'notLinearizable' && selectShowsVerdicts(state) ? state.verdict.conflict.operations : NO_BARS;
 
+/** Selects the id of the selected client, or 0 if no client is selected. */
 export const selectChosenClient = ({ selection }: State): number =>
   selection.kind === 'client' ? selection.client : 0;
 
+/** Selects the event that ended the last conflicting operation, or -1 if there is no conflict. */
 const selectConflictEvent = (state: State): number => selectConflictingOperations(state).at(-1)?.event ?? -1;
 
 export function useVisibleClients(rowCount: number): readonly number[] {
@@ -26,6 +28,7 @@ export function useVisibleClients(rowCount: number): readonly number[] {
   useEffect(() => {
     if (selectedClient > 0) actions.pinClient(selectedClient, selectConflictEvent(useStore.getState()));
   }, [selectedClient]);
+  // The client that was selected last has priority for a row, until a new conflict appears.
   const pin = useStore((state) => state.pinnedClient);
   return useMemo(() => {
     const conflictingClients = conflictingOperations.map(({ client }) => client).reverse();

@@ -11,6 +11,7 @@ type OperationStatus = ClientStatus & Partial<Pick<ClientOperationState, 'result
 export const selectClient = ({ clients }: Pick<State, 'clients'>, id = 1): ClientOperationState | undefined =>
   greatest(
     clients.filter(({ client }) => client === id),
+    // `since` is when an operation last sent a request or ended. Ties go to the higher request id.
     (a, b) => a.since - b.since || a.request - b.request,
   );
 
@@ -19,6 +20,7 @@ export const selectClient = ({ clients }: Pick<State, 'clients'>, id = 1): Clien
  * "Client".
  */
 export const selectClientsAreNumbered = ({ network, verdict }: State): boolean =>
+  // `verdict.clients` is 0 unless the history is checked for linearizability.
   verdict.clients > 0 || network.clients.length > 1 || network.options.sessions;
 
 /**
@@ -85,6 +87,7 @@ function sessionLine({
   remark,
   result,
 }: OperationStatus): LineVariants | undefined {
+  // `remark` qualifies the result: the session had expired, or (`repeated`) the server returned a saved response.
   if (remark === 'expired')
     return [`${state === 'unknown' ? state : 'gave up'}: ${command}, session expired`, 'session expired', 'expired'];
   if (remark === 'repeated')
@@ -102,6 +105,7 @@ function readLine({ state, target, command, result, remark }: OperationStatus): 
   if (state === 'done') return [`read of ${key} returned ${value}`, `read ${key}: ${value}`, `got ${value}`, 'done'];
   if (state === 'unknown' || state === 'gaveUp')
     return [`read of ${key} got no response`, `read ${key}: no response`, 'no response'];
+  // In the `looks` state the client knows no leader, and waits briefly before it tries another server.
   if (state === 'looks') return [`waiting to retry its read of ${key}`, 'waiting to retry', 'waiting'];
   if (state === 'repeats') return [`retrying its read of ${key} at S${target}`, `retrying at S${target}`, 'retrying'];
   return [`reading ${key} from S${target}`, `sent to S${target}`, `to S${target}`];

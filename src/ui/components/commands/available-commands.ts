@@ -28,6 +28,7 @@ export const extraParameterOf = (
   { params, fault }: CatalogCommand,
   providedArgs: CommandArgs,
 ): CommandParam | undefined =>
+  // An `unsafe` parameter keeps its default, because any other value breaks an assumption of Raft.
   params.find((param) => !(param.name in providedArgs) && !('unsafe' in param) && !isOptional(param, fault));
 
 /**

@@ -25,6 +25,7 @@ export function availableSubjects(): readonly ExportSubject[] {
 
 /** Returns the visible regions that make up a subject. */
 export function regionsOf(subject: ExportSubject): readonly ExportRegion[] {
+  // Logs that are not next to the timeline have `data-alone`, and draw their own server labels.
   const needsLabels = subject === 'logs' && findRegion('logs')?.dataset['alone'] === undefined;
   const regions: readonly ExportRegion[] = subject === 'all' ? PARTS : needsLabels ? ['heads', subject] : [subject];
   return regions.filter((region) => findRegion(region) !== null);

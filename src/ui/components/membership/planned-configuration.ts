@@ -5,7 +5,10 @@ import type { State } from '../../store/index.ts';
 export type MemberKind = 'voter' | 'learner' | 'none';
 export type PlannedConfiguration = Pick<Configuration, 'voters' | 'learners'>;
 
-/** Returns the configuration that will apply once all membership changes requested from the leader are complete. */
+/**
+ * Returns the configuration that will apply once all membership changes requested from the leader are complete.
+ * `wanted` lists the requested configurations in order.
+ */
 export const plannedConfiguration = ({
   now: currentConfiguration,
   change: pendingChange,

@@ -19,7 +19,9 @@ type ReplacementState = Pick<State, 'run' | 'clock' | 'takenNow' | 'servers' | '
 export function currentReplacement(state: ReplacementState): ServerReplacement | null {
   const request = lastRequest(state);
   if (request === null) return null;
+  // `change` is the leader's unfinished request, and `step.now` names the configuration that currently makes decisions.
   const { change, step } = state.members;
+  // `standing` is a server's membership status, and 'none' means that it is not a member.
   const isMember = (id: number): boolean => state.servers[id]?.standing !== 'none';
   const atStep = (currentStep: ReplacementStep): ServerReplacement => ({
     ...request,

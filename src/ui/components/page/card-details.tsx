@@ -26,6 +26,7 @@ export function Fact({ term, text }: { readonly term: string; readonly text: str
  */
 export function CopyLink({ to, name }: { readonly to: string; readonly name: string }) {
   const field = useRef<HTMLInputElement>(null);
+  // The status is `yes` after a successful copy, and `refused` if the browser blocked it.
   const { copied: copyStatus, copy } = useCopy(field);
   const link = `${actions.getShareBaseUrl()}#${to}`;
   const copyFailed = copyStatus === 'refused';

@@ -18,6 +18,7 @@ export function preferredViewOf({ lesson, position }: OpenLesson): NonNullable<L
  */
 const QUESTION_PHASES: ReadonlySet<string> = new Set(['asking', 'watching', 'observing', 'replaying']);
 export const selectShowsVerdicts = ({ lesson }: State): boolean =>
+  // In the `going` phase, the run is still advancing to the step.
   lesson?.position.phase === 'going'
     ? currentLessonStep(lesson).question === undefined
     : !QUESTION_PHASES.has(lesson?.position.phase ?? '');

@@ -12,6 +12,7 @@ type Members = State['members'];
 export function configurationName(members: Members, id: number): string {
   const ownConfiguration = members.known[members.configurationByServer[id] ?? -1]?.configuration;
   if (ownConfiguration === undefined) return '';
+  // `outgoing` holds the voters of C_old during joint consensus, and is otherwise empty.
   const { voters, outgoing } = ownConfiguration;
   if (outgoing.length > 0) return configurationLabels.joint;
   if (voters.length === 0) return configurationLabels.none;

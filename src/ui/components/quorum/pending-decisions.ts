@@ -21,6 +21,7 @@ export const pendingElection = (
   term: currentTerm,
   index: 0,
   configuration: configurationKnownTo(state, id).configuration,
+  // `votes` is indexed by server id: 0 for no reply, 1 for granted, 2 for denied.
   agreed: votes.flatMap((vote, voter) => (vote === 1 ? [voter] : [])),
 });
 
@@ -43,6 +44,8 @@ export const pendingCommit = (
 /** Returns the next entry that the leader can commit, which may not have been written yet. */
 export function nextPendingCommit(state: Situation, leader: ServerState): PendingDecision {
   const progress = progressOfLeader(state, leader);
+  // Without a `next` entry, the leader needs a new one, unless its newest entries are outside the known part of the
+  // log.
   const index = 'next' in progress ? progress.next.index : leader.lastIndex + (progress.needs === 'unknown' ? 0 : 1);
   return pendingCommit(state, leader, index);
 }

@@ -19,6 +19,7 @@ const labels = {
 export function FiredRuleCards({ row }: { row: EventRow }) {
   const [isExpanded, setExpanded] = useState(false);
   const mainRule = sentenceOf(row).rule;
+  // `fired` lists each rule that was applied in the event, with its outcome (`verdict`).
   const firings = [...row.fired].sort((a, b) => Number(b.rule === mainRule) - Number(a.rule === mainRule));
   const hiddenCount = firings.length - 1;
   return (

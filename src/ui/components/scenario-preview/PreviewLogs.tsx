@@ -23,6 +23,7 @@ const MAX_CELL_WIDTH = 120;
 export function PreviewLogs({ preview }: { readonly preview: ScenarioPreview }) {
   const { logs, servers, size: serverCount } = preview;
   const { left, contentWidth, rowSpacing, firstRowY, fontScale } = previewLayout(serverCount);
+  // The cells show terms only. The layout has the number of `columns` and their spacing (`pitch`).
   const columns = columnLayout(contentWidth, logs.entries, true);
   const visibleRange = visibleIndexRange(logs, columns.columns);
   const height = Math.min(MAX_CELL_HEIGHT, rowSpacing - 4);
@@ -44,6 +45,7 @@ export function PreviewLogs({ preview }: { readonly preview: ScenarioPreview }) 
         />
       )}
       {logRowCells(logOfServer(logs, id, snapshotIndex), drawnRange).map(({ index, state, entry }) => {
+        // The snapshot is drawn in place of the entries that it covers.
         if (state === 'covered') return null;
         const cellBox = { ...box, x: (index - visibleRange.first) * columnSpacing };
         if (!entry) return <rect key={index} className={styles.missing} {...cellBox} />;

@@ -59,6 +59,7 @@ function Timeline({ preview }: { readonly preview: ScenarioPreview }) {
   const timeRange = previewTimeRange(timeline, end, contentWidth);
   const { from, to, scale } = timeRange;
   const tile: TimelineTile = { index: 0, from, to, timeline };
+  // A track is one server's lifeline, and its `pieces` are the segments between changes of role, term or status.
   const tracks = timeline.tracks.map(({ server, pieces }) => ({ server, pieces: previewPieces(pieces, timeRange) }));
   const simplifiedTile: TimelineTile = { ...tile, timeline: { ...timeline, tracks } };
   const tileProps = { scale, x: 0, ids, row: rowSpacing };

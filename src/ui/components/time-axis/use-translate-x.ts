@@ -3,7 +3,10 @@ import { live, useStore } from '../../store/index.ts';
 import { onAnimationFrame, wakeAnimationLoop } from '../../kit/animation-loop.ts';
 import { useTimelineViewport } from '../../store/viewports/timeline.ts';
 
-/** A change to one of these fields moves the drawing while playback is paused. */
+/**
+ * A change to one of these fields moves the drawing while playback is paused. `epoch` changes whenever another run or
+ * branch is shown.
+ */
 const POSITION_FIELDS = ['clock', 'playing', 'epoch', 'end'] as const;
 
 /**

@@ -65,6 +65,7 @@ export const TimelineHeader = memo(function TimelineHeader({
     const placedItems = visibleItems.map((item) => {
       const side = labelSides.get(item.key) ?? 'none';
       const span = headerLabelSpan(item, side);
+      // `labeledFrom` is the time at which the playhead has passed both the mark and its label.
       return { ...item, side, span, labeledFrom: originTime + Math.max(item.x, span.to) / scale };
     });
     const spans = placedItems.filter(({ side }) => side !== 'none').map(({ span }) => span);
@@ -186,6 +187,7 @@ const isPlainCommand = ({ kind, name, args }: TimelineMark): boolean =>
 const itemsOfConfigurations = (tiles: readonly TimelineTile[]): readonly HeaderItem[] =>
   configurationSpansOf(tiles).flatMap(({ at, configuration }) => {
     if (at === 0) return [];
+    // Only a joint configuration has `outgoing` voters.
     const label = configuration.outgoing.length > 0 ? timelineText.joint : configurationText(configuration);
     // The shape matches a configuration entry in the logs.
     const shape = <path className={styles.configurationMark} d="M-6,-1.5l3,-3h9v6l-3,3h-9z" />;
@@ -257,6 +259,7 @@ function MarkShape({ mark, term, unit }: { mark: TimelineMark; term: number; uni
   }
 }
 
+/** Returns a command's glyph. `act` is the generic one, for commands without their own. */
 const glyphOf = (name: string): FaultGlyphKind => findCommand(name)?.glyph ?? 'act';
 
 /** Returns the label of a mark. For a leadership transfer, `gap` is how long the cluster had no leader. */

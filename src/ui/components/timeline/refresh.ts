@@ -56,6 +56,7 @@ export function keepRefreshing(
  * `maxMessages`.
  */
 export function useWholeRunTimeline(maxMessages = 0): TimelineData | null {
+  // The epoch changes whenever another run or branch is shown.
   const epoch = useStore((state) => state.epoch);
   const [timeline, setTimeline] = useState<TimelineData | null>(null);
   useEffect(() => {

@@ -59,6 +59,7 @@ const selectRowHeader = (id: number) => (state: State) => {
   const side = network.sides.findIndex((members) => members.includes(id));
   return {
     role: server?.role ?? 'follower',
+    // The membership status, such as 'learner'. It is undefined for a voter.
     standing: server?.standing,
     status: server?.status ?? 'up',
     term: server?.currentTerm ?? 0,

@@ -60,14 +60,14 @@ export function RowMarks(props: {
   candidate: number;
   unit: number;
 }) {
-  const { row, x = 0, y, radius, candidate, unit: glyphSize } = props;
+  const { row, x = 0, y, radius, candidate: candidateRadius, unit: glyphSize } = props;
   return (
     <>
       {row.bullets.map((bullet, i) => (
         <TermBulletShape
           key={i}
           term={bullet.term}
-          radius={bullet.role === 'candidate' ? candidate : radius}
+          radius={bullet.role === 'candidate' ? candidateRadius : radius}
           x={x + bullet.x}
           y={y}
         />

@@ -22,7 +22,9 @@ interface TileProps {
   readonly scale: number;
   /** The x of the tile's left edge within the strip. */
   readonly x: number;
+  /** The servers that have a row, from top to bottom. */
   readonly ids: readonly number[];
+  /** The height of a row, in pixels. */
   readonly row: number;
 }
 

@@ -92,6 +92,7 @@ export function createBranches({ store, notices, player, search, runs, policy }:
     async replayWith(whatIfChange, compare = false) {
       const { branch } = getState();
       if (showIfRejected(policy.whyNoCommand())) return;
+      // `on` is the rule, option or read mode that the replay changes.
       if ((await move({ type: 'replayWith', on: whatIfChange })) && compare) compareWith(branch);
     },
     takeRandomEvent: () => void (showIfRejected(policy.whyNoCommand()) || move({ type: 'takeRandomChoice' })),

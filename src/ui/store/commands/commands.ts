@@ -79,6 +79,7 @@ export function createCommands({
     command,
     // Releasing a slider at its old value must not add a command.
     changeSetting: async (setting, value) =>
+      // `dials` holds the current value of each setting, and `setDial` is the command that changes one.
       getState().network.dials[setting] === value ? '' : command('setDial', { dial: setting, value }),
   };
 }

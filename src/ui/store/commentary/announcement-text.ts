@@ -16,6 +16,7 @@ export function arrivalText(
   { epoch, events: previousEventCount }: Pick<RunState, 'epoch' | 'events'>,
   { epoch: newEpoch, news: newEventRows, events: newEventCount, now: time }: Frame,
 ): string {
+  // The epoch changes when another branch is shown, but not on a seek. The 0 is the number of omitted events.
   if (newEpoch !== epoch) return `${newBranchText(time)} ${announcementOf(newEventRows, 0)}`;
   return seekAnnouncement(newEventCount < previousEventCount ? 'back' : 'forward', time, newEventRows[0] ?? null);
 }

@@ -63,6 +63,7 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
   frames.onBeforeFrame((frame) => {
     const realTime = environment.realTime();
     const { verbosity, playing, violations } = getState();
+    // A keyframe follows a jump, such as a seek or an undo, which makes earlier announcements obsolete.
     if (frame.keyframe) setState({ announcements: { polite: '', alert: '' } });
     announceVerdict(frame.verdict);
     const violation = mainViolation(frame.violations ?? []);
@@ -74,6 +75,7 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
         void announcePolitely((texts, state) => texts.arrivalText(state, frame));
       return clearPending(frame);
     }
+    // `news` has the latest events since the previous frame, newest first, and `skipped` counts the rest.
     pendingEvents.unshift(...frame.news);
     skippedCount += frame.skipped + pendingEvents.splice(MAX_PENDING_EVENTS).length;
     if (pendingEvents.length === 0 || verbosity === 'off') return clearPending(frame);

@@ -56,6 +56,7 @@ export function createEventList({ store, live, session, frames, player }: Depend
   /** The total number of events in the last reply, and how many events matched the filter up to the top row. */
   let lastTotal = -1;
   let shownMatchCount = 0;
+  /** The epoch of the rows that are shown. The store's epoch changes whenever another run or branch is shown. */
   let epoch = -1;
 
   const update = (changes: Partial<EventListState>) => setState({ eventList: { ...getState().eventList, ...changes } });

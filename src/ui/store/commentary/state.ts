@@ -12,6 +12,7 @@ export interface CommentaryState {
 export interface EventListState {
   /** `refused` shows rejected requests and denied votes. */
   readonly filter: 'key' | 'all' | 'faults' | 'refused';
+  /** Limits the list to one server's events; 0 for all servers. */
   readonly server: ServerId;
   /** Newest first. */
   readonly rows: readonly EventRow[];

@@ -29,6 +29,7 @@ export function withTrials(series: TrialSeries, newTrials: readonly Trial[]): Tr
   const trials = [...series.trials, ...newTrials].sort((a, b) => durationOf(a) - durationOf(b) || a.seed - b.seed);
   return { ...series, trials, timedOutCount: trials.filter(({ elapsed }) => elapsed === null).length };
 }
+/** `elapsed` is null for a trial that was stopped at the time limit. */
 const durationOf = ({ elapsed }: Trial): number => elapsed ?? Infinity;
 
 /** Returns the trial at a quantile from 0 to 1, or null if there are no trials. */
@@ -46,7 +47,7 @@ export const getTrialTime = ({ elapsed }: Trial, { timeLimit }: ExperimentSettin
   atLeast: elapsed === null,
 });
 
-/** A capped trial counts with the limit as its time, so the true mean is then higher. */
+/** A trial that was stopped at the time limit counts with that limit as its time, so the true mean is then higher. */
 export function getMeanTime({ trials, setting, timedOutCount }: TrialSeries): TrialTime | null {
   if (trials.length === 0) return null;
   const sum = trials.reduce((sum, { elapsed }) => sum + (elapsed ?? setting.timeLimit), 0);
@@ -55,6 +56,7 @@ export function getMeanTime({ trials, setting, timedOutCount }: TrialSeries): Tr
 
 /** Returns null if no time was published for this quantile. */
 export function getPublishedTime(points: readonly PublishedPoint[], quantile: number): Micros | null {
+  // A published point says that a `share` of the trials finished within the time `at`.
   return points.find((point) => point.share === quantile)?.at ?? null;
 }
 

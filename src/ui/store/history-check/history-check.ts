@@ -46,6 +46,7 @@ export function createHistoryCheckStore(startWorker: () => WorkerLike): HistoryC
 
   function fail(problem: string): void {
     stopWorker();
+    // The problem concerns the whole file, so it has no line number and no source text.
     setState({ result: { type: 'rejected', problem: { line: 0, problem, source: '' } } });
   }
 

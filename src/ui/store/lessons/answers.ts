@@ -39,6 +39,7 @@ export function createAnswerActions(
       const step = openLesson?.lesson.steps[openLesson.position.step];
       if (!openLesson || !step?.question || !isCompleteAnswer(step.question.prompt, openLesson.draft)) return;
       const answer = openLesson.draft;
+      // The `lock` event submits the answer, and the lesson then grades it.
       dispatch({ kind: 'lock', answer });
       const grade = getState().lesson?.grade;
       if (openLesson.fromScenario || !grade) return;

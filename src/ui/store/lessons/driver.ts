@@ -58,6 +58,7 @@ export function createLessonDriver(
     return branches.length < 2 || branch === getRootBranch(branches, branch);
   }
 
+  /** Opens the lesson's run paused. */
   const reload: RunOpener = ({ stored: storedRun }) => runs.load(storedRun, false);
 
   async function openRun(lessonRun: LoadedLessonRun, open: RunOpener): Promise<string> {
@@ -87,6 +88,7 @@ export function createLessonDriver(
     [runName, activeRun] = [target.run, lessonRun];
     const problem = isDifferentRun ? await openRun(lessonRun, open) : moment !== null ? await returnTo(lessonRun) : '';
     if (problem !== '' || !isCurrent()) return problem;
+    // The run plays from the target's `from` to its `to`, and the user can't go past its `limit`.
     holdMoment = momentIn(lessonRun, target.limit);
     if (isOnLessonBranch()) await control.hold(holdMoment);
     const startMoment = momentIn(lessonRun, target.from);

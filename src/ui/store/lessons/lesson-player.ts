@@ -168,6 +168,7 @@ export function createLessonPlayer({
         handCounts: phase === 'going' ? [] : phase === 'asking' ? initialHandCounts() : handCounts,
       },
     });
+    // A step begins in the `going` phase, in which the run moves to the step's position.
     if (phase === 'going') applyStepView(lesson, position.step);
     if (fromScenario) return;
     const hasEnded = phase === 'ended';
@@ -187,6 +188,7 @@ export function createLessonPlayer({
     const { step, phase } = position;
     const { task, compare } = steps[step]!;
     if (phase === 'doing' && task !== undefined) void awaitTask(task, position);
+    // `unsafe` lists the rules that are turned off. A 'rule' comparison replays the run with the first one turned on.
     const whatIfChange = compare === 'rule' ? getState().unsafe[0] : compare;
     if (phase === 'reading' && whatIfChange !== undefined) branchActions.replayWith(whatIfChange, true);
   }
@@ -330,6 +332,7 @@ export function createLessonPlayer({
     const { lesson } = getState();
     const step = lesson?.lesson.steps[lesson.position.step];
     if (!lesson || !step?.question || lesson.position.phase !== 'explaining') return;
+    // `proof` marks the event that proves an answer. It defaults to `until`, where the question's playback ends.
     const { proof, until } = step.question;
     const marker = (which === 'wrong' ? lesson.grade?.wrong?.proof : proof) ?? until;
     void driver.locateMarker(marker).then((moment) => {

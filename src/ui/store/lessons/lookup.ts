@@ -17,6 +17,7 @@ export async function findLesson(id: string): Promise<{ readonly lesson: Lesson 
  */
 export function findResumeStep({ steps }: Lesson, stepIndex: number): number {
   const lastPositioningStep = steps.findLastIndex(
+    // A step sets the position if it names a marker (`at`) or a run.
     (step, i) => i <= stepIndex && (step.at !== undefined || step.run !== undefined),
   );
   const restartStep = Math.max(lastPositioningStep, 0);

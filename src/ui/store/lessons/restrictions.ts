@@ -23,6 +23,7 @@ export function whyNoCommand({ lesson, presenting }: State): string {
 const whyNoUndo = ({ lesson, scenario, run }: State): string =>
   lesson !== null && countUserCommands(scenario?.acts ?? [], run?.commands ?? []) === 0 ? lessonText.nothingToUndo : '';
 
+/** Explains why playback can't continue past the moment at which the lesson holds the run. */
 const whyHeld = ({ lesson }: State): string =>
   /asking|observing/.test(lesson?.position.phase ?? '') ? storeText.waitsForAnswer : storeText.waitsForLesson;
 

@@ -66,6 +66,7 @@ export function createRunControl({ store, player }: Dependencies): RunControl {
     async playTo(moment, mode) {
       cancelPlay();
       if (hasArrived(getState(), moment)) return true;
+      // The epoch changes whenever another run or branch is shown.
       const { epoch } = getState();
       const guidance = { stop: moment, slow: mode === 'slow', decidesQuestion: mode !== 'play' };
       player.play(guidance);

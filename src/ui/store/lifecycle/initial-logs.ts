@@ -19,7 +19,8 @@ export function createRunWithLogs(
   const serverCount = servers.length;
   const states = servers.map(({ currentTerm, log }, i) => ({ id: i + 1, currentTerm, log }));
   const initialServers = states.map((state) => ({ ...state, votedFor: inferVotedFor(state, states) }));
-  // The crashes come after the boot events, of which there is one per server.
+  // The crashes come after the boot events, of which there is one per server. `after` is the number of events that
+  // precede a command at the same time.
   const commands = servers
     .flatMap(({ down }, i) => (down ? [i + 1] : []))
     .map((server, i): RunCommand => ({ at: 0, after: serverCount + i, name: 'crash', args: { server } }));

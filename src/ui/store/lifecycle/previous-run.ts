@@ -35,6 +35,7 @@ export function createPreviousRun({ store, environment, storage }: Dependencies)
     const { scenario, run, at } = savedRun;
     // If the user wrote the scenario, all of its notes and commands count as the user's work.
     const noteCount = scenario?.name === '' && scenario.text === '' ? scenario.story.length : 0;
+    // `acts` are the scenario's own commands.
     const commandCount = countUserCommands(noteCount > 0 ? [] : (scenario?.acts ?? []), run.commands);
     if (commandCount + noteCount > 0)
       store.setState({ previousRun: { at, commands: commandCount, ...(noteCount > 0 && { notes: noteCount }) } });

@@ -60,10 +60,12 @@ function storedRun(
 ): StoredRun | null {
   const { run, clock, events, playing, end, branch, bookmarks } = state;
   if (run === null) return null;
+  // The event count isn't exact during playback, so it is left out.
   const position = playing ? { at: clock } : { at: clock, events };
   return {
     run,
     ...position,
+    // The end of the recorded part of the run.
     known: end,
     branch,
     branches: withCurrentBranch(state, exportedBranches),
@@ -78,6 +80,7 @@ function withCurrentBranch(
   exportedBranches: StoredBranches | null,
 ): StoredBranches | null {
   if (run === null || branches.length < 2 || !exportedBranches?.list.some(({ id }) => id === branch)) return null;
+  // A stored branch omits its first `shared` commands, which it has in common with its parent.
   const list = exportedBranches.list.map((storedBranch) =>
     storedBranch.id === branch
       ? { ...storedBranch, end, commands: run.commands.slice(storedBranch.shared) }

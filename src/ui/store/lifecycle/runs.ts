@@ -237,6 +237,7 @@ const isIntegerInRange = (n: number, low: number, high: number) => Number.isInte
 function createFreshRun(run: Run, seed: number, servers: number, network: State['network']): Run {
   const { initial: initialServers, ...rest } = run;
   const isSameSize = servers === run.options.servers;
+  // `reads` is the default read mode, and `dials` holds the settings, such as latency and timeouts.
   const options =
     isSameSize && seed === run.seed
       ? run.options

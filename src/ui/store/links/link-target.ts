@@ -76,6 +76,7 @@ export function createLinkResolver({
       run: { ...run, simulatorVersion: SIMULATOR_VERSION },
       at: moment.now,
       events: moment.events,
+      // The end of the recorded part of the run.
       known: end,
       branch: branches?.shown ?? FIRST_BRANCH,
       branches,
@@ -139,6 +140,7 @@ async function scenarioOf(
   { run, branches, title, story = [] }: SharedRun,
   scenarios: Dependencies['scenarios'],
 ): Promise<OpenScenario | null> {
+  // A string is the name of a library scenario.
   if (typeof story === 'string') {
     const libraryScenario = (await scenarios.loadRun(story))?.scenario;
     if (libraryScenario) return libraryScenario;
@@ -146,6 +148,7 @@ async function scenarioOf(
     const steps = story.map((step, index) => ({ ...step, index }));
     // The story in a link belongs to the branch that the link shows.
     const branch = branches?.shown ?? FIRST_BRANCH;
+    // `acts` are the scenario's own commands. It has no library name and no source text.
     return { name: '', title, story: steps, acts: run.commands, text: '', branch };
   }
   return title === '' ? null : { name: '', title, story: [], acts: [], text: '' };
@@ -179,6 +182,7 @@ async function readScenario(
     : { ...rest, ...linkPosition };
   const getNotice = ({ clock, takenNow: eventsAtCurrentTime }: Pick<RunState, 'clock' | 'takenNow'>): string => {
     if (isPastEnd) return linkText.beyondEnd(title, clock, linkPosition.at);
+    // `taken` is the number of events that the link expects at exactly its time.
     const hasFewerEvents = clock === linkPosition.at && eventsAtCurrentTime < linkPosition.taken;
     return hasFewerEvents
       ? linkText.fewerEvents(title, clock, eventsAtCurrentTime, linkPosition.taken)

@@ -74,6 +74,7 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
     if (state.branches.length < 2) {
       const shortHash = isStart && deepEqual(viewState, {}) ? shortClusterHash(run!) : null;
       if (shortHash !== null) return shortHash;
+      // `taken` distinguishes positions that have the same time.
       const position = isStart ? null : { at: clock, taken: eventsAtCurrentTime };
       if (await isUnmodifiedScenario(state)) return writeScenarioLink(scenario!.name, position, viewState);
     }

@@ -60,6 +60,8 @@ function getLessonQuestion(
 
 const withoutSolution = (text: string, answers: readonly { readonly text: string }[]): SharedStep['question'] => ({
   text,
+  // No answer is marked as correct, and the explanations (`because`) are removed.
   answers: answers.map((answer) => ({ text: answer.text, right: false, because: '' })),
+  // '' is the default: the question plays until the next step with a note or a question.
   until: '',
 });

@@ -109,6 +109,7 @@ export function createUrlSync({
       dismissed: () => void (getState().playing || write()),
     },
   );
+  /** Opens the default run and starts playback. */
   const openDefault = () => runs.load(toStoredRun(defaultRun(DEFAULT_SEED)), true);
   const reportLoadFailure = () => notices.show('problem', storeText.loadFailed);
 

@@ -67,6 +67,7 @@ function readSelection(text: string, { size, logs, end, network }: RunState): Se
     return isServer(to, size) && to !== from ? { kind: 'link', from, to } : null;
   }
   if (index === undefined) return { kind: 'server', server: from };
+  // `logs.rows` has a row per server, which starts at log index `logs.first` and holds positions in `logs.entries`.
   const entryPosition = logs.rows[from]?.[Number(index) - logs.first] ?? -1;
   const entry = logs.entries[entryPosition];
   return entry === undefined ? null : { kind: 'entry', server: from, index: entry.index, term: entry.term };

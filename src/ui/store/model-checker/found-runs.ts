@@ -58,6 +58,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
     const rejection = whyNoCommand(getState());
     if (rejection !== '') return rejection;
     await seek(forkMoment);
+    // `added` has the commands that the found steps add to the run that the search started from.
     const reply = await player.move({ type: 'addBranch', name: title, commands: run.added, end: endOf(run) });
     if (!reply?.ok) return reply?.error.message ?? storeText.workerGone;
     await seek(run.start);
@@ -70,6 +71,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
       name: '',
       title: truncateTitle(title),
       story: storyOf(diagram, openingNote),
+      // The scenario's own commands.
       acts: run.commands,
       text: '',
     };
@@ -77,6 +79,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
       ...toStoredRun(run),
       at: start.now,
       events: start.events,
+      // The end of the recorded part of the run.
       known: endOf(diagram),
       scenario,
     });
@@ -113,6 +116,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
         branches: null,
         moment: run.start,
         end: endOf(run),
+        // The link sets no view state.
         look: {},
         title: truncateTitle(title),
         story: storyOf(run),

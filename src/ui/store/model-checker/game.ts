@@ -87,6 +87,7 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
     };
     if (!round.on) searchFor(null);
     setState({ round, problem: '' });
+    // `isBroken` means that the user has caused the violation, which solves the level.
     if (round.isBroken) saveScore(round);
   }
   async function begin(level: GameLevel, isRuleOn = false): Promise<void> {
@@ -99,6 +100,7 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
   function saveScore({ level, run, hints }: GameRound): void {
     const scores = loadScores();
     const [bestScore, steps] = [scores[level.rule], run.steps.length];
+    // Fewer hints is better, and the number of steps breaks a tie.
     if (bestScore && (bestScore.hints - hints || bestScore.steps - steps) <= 0) return;
     setState({ scores: { ...scores, [level.rule]: { steps, hints } } });
     storage.save(KEY, getState().scores);

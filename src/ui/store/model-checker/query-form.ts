@@ -105,6 +105,7 @@ export function createQueryForm(
     const state = store.getState();
     if (whyNoCommand(state) !== '') throw new Error(whyNoCommand(state));
     const { run, events, clock } = state;
+    // Without an open run, start from the model checker's built-in small cluster.
     return run === null ? { kind: 'small' } : { kind: 'moment', run, moment: { events, now: clock } };
   }
   async function fill(

@@ -25,6 +25,7 @@ export interface RunningModelCheck {
 const SLICE_MS = 500;
 const NOT_STARTED: ModelCheckUpdate = {
   progress: { states: 0, depth: 0, depthFraction: 0, result: null },
+  // The real time spent searching so far, in milliseconds.
   took: 0,
   found: null,
 };

@@ -40,6 +40,7 @@ const SLOW_DOWN_MS = 90;
 const MIN_SPEED = 0.0001;
 const MAX_SPEED = 100;
 
+/** `stored` is a successful AppendEntries reply. */
 const ROUTINE_KINDS: ReadonlySet<MessageKind> = new Set<MessageKind>(['heartbeat', 'stored']);
 
 /**

@@ -20,6 +20,7 @@ export function createPages({ store, player }: Dependencies): PageActions {
   let pausedAt: Pick<RunState, 'epoch' | 'jumps'> | null = null;
 
   function setPage(page: ViewState['page']): void {
+    // `epoch` changes when another run or branch is shown, and `jumps` increases with every seek.
     const { playing, epoch, jumps, page: previousPage } = store.getState();
     if (page === 'run') {
       if (pausedAt?.epoch === epoch && pausedAt.jumps === jumps) player.play();

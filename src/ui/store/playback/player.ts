@@ -94,6 +94,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     live,
     requestFrame: (to) => {
       const { speedMode, reducedMotion } = store.getState();
+      // With `stopOnKey`, a frame ends early when a message other than a heartbeat or a successful reply is sent.
       const stopOnKey = reducedMotion || speedMode.kind === 'auto';
       const singleEvent = live.playing && manualStepMs > 0;
       const request = {
@@ -189,6 +190,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     }
     if (isClockFrame && guided !== null && frame.events > previousEventCount) {
       const decidesQuestion = guided.decidesQuestion && frame.events >= guided.stop.events;
+      // `stoppedOn` has the `EventMark` flags of the event that ended the frame early, or 0.
       if (decidesQuestion || frame.stoppedOn !== 0)
         dwell.recordEvent(frame.stoppedOn, decidesQuestion, store.getState().size);
     }

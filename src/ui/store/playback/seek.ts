@@ -76,6 +76,7 @@ export function createSeek({ store, notices, player, search }: Dependencies): Se
     step: () => void stepOneEvent('step'),
     stepBack: () => void stepOneEvent('stepBack'),
     nudge(offset) {
+      // `end` is the end of the recorded run, and `hold` is the moment that a lesson keeps playback from passing.
       const { end, hold } = getState();
       const to = Math.max(0, Math.round(pendingTime() + offset));
       if (to <= end.now) return void seek({ kind: 'time', at: to });

@@ -75,6 +75,7 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
       }
       const result = reply?.value?.search ?? null;
       if (result === null) break;
+      // `over` means that the search has ended, so no further slice is needed.
       if (result.found || result.over) isGoalMet = result.found;
     }
     if (search === thisSearch) cancelSearch();

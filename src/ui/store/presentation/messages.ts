@@ -9,8 +9,10 @@ const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(9999));
 const id = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 
 const question = v.object({
+  /** The text of the question. */
   ask: text,
   options: v.pipe(v.array(v.object({ text, right: v.boolean() })), v.maxLength(64)),
+  /** The number of raised hands for each option. */
   hands: v.pipe(v.array(count), v.maxLength(64)),
 });
 
@@ -43,12 +45,15 @@ const note = v.object({
   /** The speaker notes for this step (`own`) and for the whole lesson (`teacher`); '' if there are none. */
   own: text,
   teacher: text,
+  /** The text of the next step. */
   next: text,
   /** The question of the next step; '' if it has none. */
   nextAsks: text,
   question: v.nullable(question),
+  /** The follow-up question about what happened. */
   seen: v.nullable(observation),
   headline: text,
+  /** The sentence below the headline. */
   support: text,
   clock: text,
   blank: v.boolean(),
@@ -61,6 +66,7 @@ const projectorMessage = v.variant('kind', [
   v.object({ kind: v.literal('closed'), presentation: id }),
 ]);
 
+/** `code` toggles the QR code. `start`, `stop` and `reset` control the talk timer. */
 export const NOTES_COMMANDS = ['next', 'previous', 'blank', 'code', 'reveal', 'start', 'stop', 'reset'] as const;
 
 const notesWindowMessage = v.variant('kind', [
@@ -69,6 +75,7 @@ const notesWindowMessage = v.variant('kind', [
   /** `act` is a command for the projector or the talk timer. */
   v.object({ kind: v.literal('act'), presentation: id, act: v.picklist(NOTES_COMMANDS) }),
   v.object({ kind: v.literal('hands'), presentation: id, option: count, count }),
+  /** The notes window is closing. */
   v.object({ kind: v.literal('gone'), presentation: id }),
 ]);
 

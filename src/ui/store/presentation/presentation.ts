@@ -101,6 +101,7 @@ export function createPresentation(
   }
 
   store.subscribe(({ lesson, presenting }, previousState) => {
+    // A question opens when the run finishes moving to its step (`going`) and waits for an answer (`asking`).
     const hasOpened = lesson?.position.phase === 'asking' && previousState.lesson?.position.phase === 'going';
     if (!presenting || !hasOpened) return;
     setState({ questionJustOpened: true });
@@ -177,6 +178,7 @@ export function createPresentation(
       disconnect();
       setState(NOT_PRESENTING);
       const { lesson } = getState();
+      // Close a lesson that was built from the scenario, but keep a question that came from a shared link.
       if (lesson?.fromScenario && lesson.link === undefined) lessonActions.leaveLesson();
     },
     presentNext: () => press(1),

@@ -89,6 +89,7 @@ export function createProjectorConnection({
     const message = parseNotesWindowMessage(data);
     // Ignore a notes window that follows another tab.
     if (message === null || (message.presentation !== id && message.presentation !== '')) return;
+    // The notes window sends `gone` when it closes, `ask` to poll for the notes, and `hands` to set a vote count.
     if (message.kind === 'gone') return markNotesWindowClosed();
     cancelTimeout();
     cancelTimeout = environment.after(TIMEOUT_MS, () => setNotesWindowOpen(false));

@@ -86,6 +86,7 @@ function scenarioNotes(state: State): StepNotes {
     step: stepIndex + 1,
     of: story.length,
     text: story[stepIndex]?.note ?? '',
+    // `free` means that no lesson is open.
     phase: 'free',
     own: '',
     teacher: '',

@@ -60,6 +60,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
 
   session.onFrame((frame, isClockFrame) => {
     const realTime = environment.realTime();
+    // The epoch changes whenever another run or branch is shown.
     if (frame.epoch !== getState().epoch) deselectEventsFrom(frame.events);
     beforeFrame.emit(frame, isClockFrame);
     show(frame, realTime);
@@ -86,6 +87,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
   function show(frame: Frame, realTime: number): void {
     mergedFrame = mergeFrame(mergedFrame, frame);
     live.messages = mergedFrame.messages;
+    // A keyframe carries the whole state, and follows a jump such as a seek or an undo.
     if (frame.keyframe) jumpCount++;
     if (frame.keyframe || !live.playing) publish(realTime);
     else tick(realTime);
@@ -162,10 +164,10 @@ function differs(a: MergedFrame, b: MergedFrame | null): boolean {
   );
 }
 
-function reuseIfEqual(previousHeadline: HeadlineText, now: HeadlineText): HeadlineText {
-  return previousHeadline.text === now.text &&
-    previousHeadline.support === now.support &&
-    previousHeadline.term === now.term
+function reuseIfEqual(previousHeadline: HeadlineText, nextHeadline: HeadlineText): HeadlineText {
+  return previousHeadline.text === nextHeadline.text &&
+    previousHeadline.support === nextHeadline.support &&
+    previousHeadline.term === nextHeadline.term
     ? previousHeadline
-    : now;
+    : nextHeadline;
 }

@@ -48,15 +48,19 @@ export const emptyMergedFrame: MergedFrame = {
 };
 
 export function mergeFrame(previous: MergedFrame, frame: Frame): MergedFrame {
+  // A keyframe carries the whole state, as after a seek, so it is merged into an empty frame.
   const baseFrame = frame.keyframe ? emptyMergedFrame : previous;
   return {
+    // The epoch changes whenever another run or branch is shown.
     epoch: frame.epoch,
     now: frame.now,
     nextAt: frame.nextAt,
     events: frame.events,
     manual: frame.manual,
+    // The number of events that have happened at exactly `now`.
     takenNow: frame.takenNow,
     end: sameMoment(previous.end, frame.end) ? previous.end : frame.end,
+    // The moment that a lesson keeps playback from passing.
     hold: previous.hold && frame.hold && sameMoment(previous.hold, frame.hold) ? previous.hold : frame.hold,
     conditionMet: frame.conditionMet,
     branch: frame.branch,
@@ -71,6 +75,7 @@ export function mergeFrame(previous: MergedFrame, frame: Frame): MergedFrame {
     clients: frame.clients ?? baseFrame.clients,
     violations: frame.violations ?? baseFrame.violations,
     verdict: frame.verdict === null || deepEqual(frame.verdict, previous.verdict) ? previous.verdict : frame.verdict,
+    // The Raft rules that are turned off.
     unsafe: frame.unsafe ?? previous.unsafe,
     undoLabel: undoText('Undo', frame.canUndo),
     redoLabel: undoText('Redo', frame.canRedo),

@@ -69,7 +69,10 @@ interface Dependencies {
 export function createQueries({ store, session }: Dependencies): QueryActions {
   const { getState } = store;
 
-  /** Null if the worker is gone, the request failed, or another epoch has begun since it was sent. */
+  /**
+   * Resolves with null if the worker is gone, the request failed, or the `epoch` changed because another run or branch
+   * was shown in the meantime.
+   */
   async function query<Type extends keyof SimulationApi>(
     request: { readonly type: Type } & SimulationParams<Type>,
   ): Promise<RpcValue<SimulationApi, Type> | null> {

@@ -118,12 +118,14 @@ export const initialRunState: RunState = {
     cuts: [],
     sides: [],
     degradedLinks: [],
+    // The settings, such as latency and timeouts.
     dials: DEFAULT_SETTINGS,
     options: DEFAULT_OPTIONS,
     reads: DEFAULT_READ_MODE,
     clients: [{}],
   },
   members: {
+    // The current configuration. `known` lists the configurations that the servers use.
     now: { voters: [], outgoing: [], learners: [] },
     configurationByServer: [],
     known: [],

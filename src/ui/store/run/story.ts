@@ -124,6 +124,7 @@ export function hasLeftScenario(state: PositionState & Pick<RunState, 'takenNow'
   const { scenario, clock, takenNow: eventsAtCurrentTime } = state;
   if (scenario === null) return false;
   const { inScenario, inBranch } = getDivergence(state);
+  // A command's `after` is the number of events that precede it at the same time.
   const hasRunUserCommand =
     inBranch !== undefined && (inBranch.at < clock || (inBranch.at === clock && inBranch.after < eventsAtCurrentTime));
   const hasMissedScenarioCommand = inScenario !== undefined && inScenario.at <= clock;

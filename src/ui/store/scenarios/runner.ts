@@ -83,6 +83,7 @@ export function toScenarioRun(
   { run, end, story }: ScenarioResult,
   scenario: Omit<OpenScenario, 'story' | 'acts'>,
 ): StoredRun {
+  // `acts` are the scenario's own commands.
   const openScenario = { ...scenario, story, acts: run.commands };
   // Start just after the servers have booted.
   const start = { at: 0, events: Math.min(run.options.servers, end.events) };

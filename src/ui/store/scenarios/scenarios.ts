@@ -169,6 +169,7 @@ export function createScenarios({
 
 /**
  * An exported scenario has no step labels, so a question that plays until a labeled step plays until the end instead.
+ * An empty `until` names no label: it means the next step with a note or a question.
  */
 const withoutStepLabel = (question: ScenarioQuestion | null): ScenarioQuestion | null =>
   question === null || question.until === '' ? question : { ...question, until: 'end' };

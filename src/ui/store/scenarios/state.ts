@@ -14,6 +14,7 @@ export interface LibraryCard extends ScenarioMetadata {
   readonly name: string;
   /** The scenario's number in the library. Variants of a scenario share a number. */
   readonly number: number;
+  /** The id of the group that the library lists the scenario under. */
   readonly pack: string;
   readonly rules: readonly RuleId[];
   readonly servers: number;

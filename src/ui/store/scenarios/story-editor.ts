@@ -17,7 +17,9 @@ export interface StoryEditorActions {
   setScenarioTitle(title: string): void;
 }
 
+/** `right` marks a correct answer, and `because` is the answer's explanation. */
 const EMPTY_ANSWER = { text: '', right: false, because: '' } as const;
+/** With an empty `until`, the question plays until the next step that has a note or a question. */
 const EMPTY_QUESTION: ScenarioQuestion = { text: '', answers: [EMPTY_ANSWER, EMPTY_ANSWER], until: '' };
 
 interface Dependencies {
@@ -41,12 +43,14 @@ export function createStoryEditor({ store, notices, playback }: Dependencies): S
       name: '',
       title: title ?? state.scenario?.title ?? scenarioText.defaultTitle,
       story,
+      // The run's commands become the scenario's own commands.
       acts: state.run.commands,
       text: '',
       branch: state.branch,
     };
     setState({ scenario });
     const previousScenario = state.scenario;
+    // A scenario without a name isn't in the library, so its dropped steps can't be reloaded from there.
     if (previousScenario?.name === '' && previousScenario.story.length > branchStory.length)
       offerRestore(scenarioText.notesOnOtherBranch, previousScenario);
   }

@@ -14,7 +14,9 @@ export function frame(changes: Partial<Frame> = {}): Frame {
     // The moment that a lesson keeps playback from passing.
     hold: null,
     conditionMet: false,
+    // Whether the frame carries the whole state, as after a seek.
     keyframe: false,
+    // The epoch changes whenever another run or branch is shown.
     epoch: 1,
     branch: 1,
     branches: null,

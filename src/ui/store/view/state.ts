@@ -100,6 +100,7 @@ export type Selection =
   | { readonly kind: 'entry'; readonly server: ServerId; readonly index: number; readonly term: Term }
   | { readonly kind: 'event'; readonly event: EventId };
 
+/** The active pointer tool in the cluster view. */
 export type StageTool = 'select' | 'partition' | 'cut' | 'members';
 export type PanelTab = 'why' | 'events' | 'rules' | 'inspect' | 'safety' | 'network' | 'notes';
 
