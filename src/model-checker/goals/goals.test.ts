@@ -143,13 +143,13 @@ test.each([
 );
 
 test.each([
-  ['entry 2 be lost', 'Can entry 2 of term 2 still be lost?', 'of term 2, not term 3', FIGURE_8],
-  ['S3 lose entry 2', 'Can entry 2 of term 3 still be overwritten on S3?', 'of term 3, not term 2', FIGURE_8],
+  ['entry 2 be lost', 'Can entry 2 of term 2 still be lost?', 'from term 2, not from term 3', FIGURE_8],
+  ['S3 lose entry 2', 'Can entry 2 of term 3 still be overwritten on S3?', 'from term 3, not from term 2', FIGURE_8],
   ['S3 win without entry 2', 'Can S3 still win an election without entry 2 of term 2?', 'logs differ', FIGURE_8],
   [
     'entry 1 be committed',
     'Is there a run in which a server’s commitIndex reaches 1?',
-    'any entry at that index',
+    'any entry that is later stored at that index',
     EMPTY_LOGS,
   ],
   ['S3 win', 'Can S3 still win an election?', 'keeps S3 from getting a majority', S3_BEHIND],

@@ -131,7 +131,7 @@ describe('a link with a valid checksum and an invalid payload', () => {
     [`[1,1,5,0,0,0,0,0,0,0,0,[1,2${',0'.repeat(40)}]]`, 'more than 32'],
     ['[1,1,5,0,0,0,0,0,0,0,0,0,0,"more"]', 'newer version'],
     ['[1,1,5,0,0,0,0,0,0,0,0,0,1]', 'does not contain a valid run'],
-    ['[1,1,5,0,0,0,0,0,0,0,0,0,[[5,0,1]]]', 'is not text'],
+    ['[1,1,5,0,0,0,0,0,0,0,0,0,[[5,0,1]]]', 'should contain text'],
     ['[1,1,5,0,0,0,0,0,0,0,0,0,[[-5,0,"a"]]]', 'invalid time'],
     ['[1,1,5,0,0,0,0,0,0,0,0,0,[[5,0,"a","b",0,"c"]]]', 'fewer than two answer choices'],
   ];

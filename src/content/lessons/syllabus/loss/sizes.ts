@@ -50,7 +50,7 @@ export const sizes: Lesson = {
             },
             {
               text: 'No',
-              detail: 'In a two-server cluster, a majority requires both servers.',
+              detail: 'A majority requires both of the servers.',
               right: true,
             },
             {

@@ -39,7 +39,7 @@ export const replacingAServer: Lesson = {
             {
               answer: 2,
               misconception:
-                'Either failed servers do not count toward the cluster size, or a configuration entry needs only a majority of the old configuration.',
+                'Either failed servers do not count toward the cluster size, or a majority of the old configuration is enough to commit a configuration entry.',
               because:
                 'The new configuration takes effect as soon as it is appended. That configuration has four servers, including the failed S3, so a majority is three.',
             },
