@@ -4,7 +4,7 @@ import { mutantName } from '../../sim/commands/settings.ts';
 import { commandSentence } from '../../sim/index.ts';
 import { requestText } from './conflict-headline.ts';
 import { formatClock } from '../core/numbers.ts';
-import { brokenRuleText } from '../rules/broken-rules.ts';
+import { brokenRuleText } from '../rules/broken-rule-text.ts';
 
 export const conflictTitle = ({ size: operationCount }: LinearizabilityConflict): string =>
   operationCount === 1

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { brokenRuleText, brokenRulesSummary, mutantsOfRule } from './broken-rules.ts';
+import { brokenRuleText, mutantsOfRule } from './broken-rule-text.ts';
+import { brokenRulesSummary } from './broken-rules.ts';
 
 test('the summary names the requirements that are turned off', () => {
   expect(brokenRulesSummary([])).toBe('');

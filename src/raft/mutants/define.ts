@@ -8,10 +8,6 @@ export interface Mutant {
   readonly number: string;
   /** The requirement that is turned off, as a singular noun phrase that can follow "the": "election restriction". */
   readonly short: string;
-  /** What servers do instead, as a sentence without a period. */
-  readonly label: string;
-  /** What the correct rule requires, and why. */
-  readonly help: string;
   /** The replacement for exactly one function of the rule table. */
   readonly change: Partial<Rules>;
 }

@@ -1,6 +1,6 @@
 /**
  * The mutants: deliberately broken rules, each named after what servers do instead. To add one, add it to its feature's
- * file in this folder. Menus, commands, links, scenario files and tests pick it up from here.
+ * file in this folder, and describe it in `narration/rules/broken-rule-text.ts`. Menus, commands, links, scenario files and tests pick it up from here.
  */
 import { AVAILABILITY_MUTANTS } from './availability.ts';
 import { CLIENT_MUTANTS } from './clients.ts';

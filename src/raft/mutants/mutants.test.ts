@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { brokenRuleText } from '../../narration/rules/broken-rule-text.ts';
 import { RULES, rules } from '../index.ts';
 import { sortMutants, isMutantId, MUTANT_IDS, MUTANT_RULES, MUTANTS, conflictingMutant, rulesWith } from './index.ts';
 
@@ -8,7 +9,7 @@ test.each(MUTANT_IDS)('%s replaces one function, breaks an existing rule, and ha
   const [[name, change]] = replacements as [[keyof typeof rules, unknown]];
   expect(change).not.toBe(rules[name]);
   expect(Object.keys(RULES)).toContain(MUTANT_RULES[id]);
-  const { number, short, label, help } = MUTANTS[id];
+  const { number, short, label, help } = brokenRuleText(id);
   expect(number).toMatch(/^M\d\db?$/);
   expect(short).toMatch(/^[a-z].{5,}$/);
   expect(label).toMatch(/^[A-Z].*[^.]$/);

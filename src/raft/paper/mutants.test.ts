@@ -6,6 +6,7 @@
  * messages between two servers, and `client` sends a write. `oracle.broken` holds the violated safety properties.
  */
 import { expect, test } from 'vitest';
+import { brokenRuleText } from '../../narration/rules/broken-rule-text.ts';
 import { MUTANT_IDS, type MutantId, rulesWith, MUTANTS } from '../mutants/index.ts';
 import { CLIENT_MUTANTS } from '../mutants/clients.ts';
 import { Cluster } from '../testing/cluster.ts';
@@ -13,7 +14,8 @@ import { SAFETY_COUNTEREXAMPLES, write } from '../testing/safety-counterexamples
 import { MEMBERSHIP_COUNTEREXAMPLES } from '../testing/membership-counterexamples.ts';
 import { AVAILABILITY_COUNTEREXAMPLES } from '../testing/availability-counterexamples.ts';
 
-const titleOf = (disabledRule: MutantId): string => `${MUTANTS[disabledRule].number}: ${MUTANTS[disabledRule].label}`;
+const titleOf = (disabledRule: MutantId): string =>
+  `${MUTANTS[disabledRule].number}: ${brokenRuleText(disabledRule).label}`;
 
 const safetyCounterexamples = [...SAFETY_COUNTEREXAMPLES, ...MEMBERSHIP_COUNTEREXAMPLES];
 test.each(safetyCounterexamples.map((run) => [titleOf(run.off), run] as const))(

@@ -12,7 +12,7 @@ import {
 } from '../../../model-checker/index.ts';
 import { parseQuery } from '../../../model-checker/parser/query-parser.ts';
 import { definitionFor, resultText, queryText, statesText } from '../../../model-checker/text.ts';
-import { MUTANTS } from '../../../raft/mutants/index.ts';
+import { brokenRuleText } from '../../../narration/rules/broken-rule-text.ts';
 import { namedViolationSentence, toArray, type World } from '../../../sim/index.ts';
 import { plural } from '../../../sim/util/english.ts';
 import {
@@ -164,7 +164,7 @@ function checkRuleNecessity(name: string, parsedArgs: ParsedArguments, terminal:
   const [rule, ...extraRules] = readRules('--rule', name);
   if (rule === undefined || extraRules.length > 0) throw new UsageError('--rule requires exactly one rule, or “all”.');
   const necessity = getRuleNecessity(rule);
-  const { short: shortName, rule: id, label } = MUTANTS[rule];
+  const { short: shortName, rule: id, label } = brokenRuleText(rule);
   terminal.out(`The ${shortName} (${id}) is disabled. ${label}.`);
   if (necessity.kind !== 'search') {
     terminal.out(`${necessity.why} For an example, see ${describeEvidence(necessity)}.`);

@@ -7,7 +7,7 @@ test('appears only while a rule is turned off, and names the rule', () => {
   expect(renderView(<DisabledRuleChip />)).toBeEmptyDOMElement();
   renderView(<DisabledRuleChip />, { unsafe: ['commitsByCount'] });
   expect(screen.getByRole('button', { name: 'Rule off: current-term commit rule (CM-1)' })).toHaveAccessibleDescription(
-    'A leader commits entries from earlier terms by counting replicas. Click to open this rule in the Rules tab.',
+    'Open this rule in the Rules tab',
   );
   renderView(<DisabledRuleChip />, { unsafe: ['forgetsVote', 'commitsByCount'] });
   expect(screen.getByRole('button')).toHaveAccessibleName(

@@ -1,23 +1,20 @@
-import { brokenRuleText, brokenRulesSummary } from '../../../narration/rules/broken-rules.ts';
+import { brokenRulesSummary, ruleBrokenBy } from '../../../narration/rules/broken-rules.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { SubscriptText } from '../text/SubscriptText.tsx';
 import styles from './rules.module.css';
-
-const tooltipFor = (label: string) => `${label}. Click to open this rule in the Rules tab.`;
 
 /** A chip that is shown while any rule is turned off. A click opens the first such rule. */
 export function DisabledRuleChip() {
   const disabledRules = useStore((state) => state.unsafe);
   const [firstDisabledRule] = disabledRules;
   if (firstDisabledRule === undefined) return null;
-  const { rule, label } = brokenRuleText(firstDisabledRule);
   return (
     <button
       type="button"
       className={styles.chip}
       data-control=""
-      title={tooltipFor(label)}
-      onClick={() => actions.openRule(rule)}
+      title="Open this rule in the Rules tab"
+      onClick={() => actions.openRule(ruleBrokenBy(firstDisabledRule))}
     >
       <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
         <circle cx="7" cy="7" r="5.6" />

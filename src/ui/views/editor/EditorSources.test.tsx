@@ -32,7 +32,7 @@ test('reports the first problem of an invalid scenario, with its line', async ()
   const imported = await readScenarioFile(
     new File(['{\n  "raftarium": 1,\n  "title": 5,\n  "steps": []\n}'], 'b.json'),
   );
-  expect(imported).toMatchObject({ kind: 'wrong', line: '"title": 5,', first: { line: 3, path: 'title' } });
+  expect(imported).toMatchObject({ kind: 'wrong', line: '"title": 5,', firstProblem: { line: 3, path: 'title' } });
 });
 
 test.each([

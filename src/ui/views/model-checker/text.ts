@@ -1,6 +1,6 @@
 /** The text of the model checker page. A "no" always states what was checked, and never says "impossible". */
 import { pluralize, formatClock, formatCount } from '../../../narration/index.ts';
-import { brokenRuleText } from '../../../narration/rules/broken-rules.ts';
+import { brokenRuleText } from '../../../narration/rules/broken-rule-text.ts';
 import { definitionFor, queryText, statesText } from '../../../model-checker/text.ts';
 import type { MutantId } from '../../../raft/mutants/index.ts';
 import type {

@@ -1,7 +1,7 @@
 /** The text of the "Break it" game. */
 import { boundsText } from '../../../../model-checker/bounds.ts';
 import { checkName, pluralize } from '../../../../narration/index.ts';
-import { brokenRuleText } from '../../../../narration/rules/broken-rules.ts';
+import { brokenRuleText } from '../../../../narration/rules/broken-rule-text.ts';
 import {
   getStepLimit,
   type GameLevel,

@@ -5,7 +5,7 @@ import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { icons } from '../../../kit/controls/index.ts';
 import { LazyMenu } from '../../../kit/controls/lazy-popups.ts';
 import { pluralize, ruleSentence, formatClock, type RuleRow } from '../../../../narration/index.ts';
-import { mutantsOfRule, type BrokenRuleText } from '../../../../narration/rules/broken-rules.ts';
+import { mutantsOfRule, type BrokenRuleText } from '../../../../narration/rules/broken-rule-text.ts';
 import type { MutantId } from '../../../../raft/mutants/index.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, type RuleCount } from '../../../store/index.ts';

@@ -13,7 +13,7 @@ import {
   sentenceOf,
   violationHeadline,
 } from '../../../../narration/index.ts';
-import { brokenRuleText } from '../../../../narration/rules/broken-rules.ts';
+import { brokenRuleText } from '../../../../narration/rules/broken-rule-text.ts';
 import type { MutantId } from '../../../../raft/mutants/index.ts';
 import type { EventId, Violation } from '../../../../sim/state/types.ts';
 import { actions, catalog, isEarlyCheck, mainViolation, useStore, type BranchInfo } from '../../../store/index.ts';
