@@ -192,6 +192,7 @@ describe('switching a rule during a run', () => {
     issueCommand(history, 'setRule', { rule: 'votesTwice', state: 'on' });
     const event = deliver(2, 3);
     expect(toArray(history.world.violations)).toMatchObject([{ check: 'electionSafety', event }]);
+    // Each cause has the Events list `row` of an earlier event.
     const { causes } = explain(history, { about: 'event', event });
     expect(causes.map(({ row }) => row.id)).toContain(secondVoteEvent);
   });

@@ -104,6 +104,7 @@ describe('random streams', () => {
  * This hash may change only with `SIMULATOR_VERSION`, because existing links and stored runs must replay unchanged.
  */
 test('a run with faults has the state hash recorded for simulator version 1', () => {
+  // `after` is the number of events that precede a command at the same instant. A `target` of 0 lets the client choose.
   const commands: RunCommand[] = [
     { at: 1000 * MS, after: 0, name: 'write', args: { op: 'set', key: 'x', value: '1', target: 0 } },
     { at: 1500 * MS, after: 0, name: 'crash', args: { server: 1 } },

@@ -33,6 +33,7 @@ export interface WorldOptions {
 
 /** Returns a run with the preset's options, default settings and no commands. */
 export function defaultRun(seed: number, servers = 5, preset: PresetId = 'paper'): Run {
+  // `switches` says which protocol options the preset turns on.
   const { switches } = presetNamed(preset);
   const enabledOptions = PRESET_OPTIONS.map(({ id }) => id).filter((id) => switches[id]);
   return {
@@ -46,6 +47,7 @@ export function defaultRun(seed: number, servers = 5, preset: PresetId = 'paper'
 
 /** Returns the world before the run's first event. The run must be valid, which `parseRun` ensures. */
 export function createWorld(run: Run, { unsafe: extraBrokenRules = [], checks = true }: WorldOptions = {}): World {
+  // `dials` is the stored name of the settings, such as latency and timeouts.
   const { servers, dials } = run.options;
   const ids = defaultOptions(servers).voters;
   const queue = createQueue();
@@ -76,6 +78,7 @@ export function createWorld(run: Run, { unsafe: extraBrokenRules = [], checks = 
     held: [],
     clients: createClients(run.options.reads),
     memo: createApplyCache(),
+    // The global state that the safety checks use.
     ghost: checks ? createGhost(servers) : null,
     violations: emptyList(),
     trail: 0,

@@ -78,6 +78,7 @@ function exchange(world: World, deliver: (from: number, to: number) => void): vo
  * Counts the entries that `willBeOverwritten` reports, and asserts that no leader of a term after all commits has one.
  */
 function checkDoomedEntries(world: World): number {
+  // The safety checks list every committed entry, with the term in which it was committed.
   const { items, length } = world.ghost!.ledger;
   const doomedEntries = world.nodes.flatMap(({ server: { persistent } }) => {
     const { entries, length: entryCount } = persistent.log;

@@ -64,6 +64,7 @@ export const isOnMajority = (world: World, entry: Entry): boolean =>
   isMajority(currentConfiguration(world), (id) => hasStored(world, nodeOf(world, id), entry));
 
 export function isCommitted({ ghost }: World, entry: Entry): boolean {
+  // `ghost.ledger` is the safety checks' list of committed entries. `ghost` is null if the checks are off.
   let record = ghost === null ? undefined : itemAt(ghost.ledger, entry.index - 1);
   if (record === undefined || !sameEntry(record.entry, entry)) return false;
   // An entry that was only treated as committed becomes committed with a later entry of the same log (§5.3).

@@ -36,6 +36,7 @@ export function newestLeader({ nodes }: World): SimNode | null {
 
 type EntryPosition = Pick<Entry, 'index' | 'term'>;
 const lastConfigurationEntry = ({ server: { persistent } }: SimNode): EntryPosition =>
+  // `change` is the log's last configuration entry. If that was compacted, the snapshot (`base`) takes its place.
   persistent.log.change ?? (persistent.log.base.lastConfig === undefined ? NO_CHANGE : persistent.log.base);
 const NO_CHANGE: EntryPosition = { index: 0, term: 0 };
 const isNewer = (a: EntryPosition, b: EntryPosition): boolean =>

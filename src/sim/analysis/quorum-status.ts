@@ -29,6 +29,7 @@ export function quorumStatusOf(
   const agreementById: number[] = [];
   for (const id of agreed) agreementById[id] = 1;
   const groups = rules.groups(configuration);
+  // A server counts if its value is at least 1. Group 0 is C_new, and group 1 is C_old.
   const count: QuorumCount = countQuorum(agreementById, 1, groups, self, rules);
   const status = { agreed: count.agreed, needed: count.needed, of: groups[count.group]!.length };
   return groups.length === 1 ? status : { ...status, group: count.group === 1 ? 'old' : 'new' };

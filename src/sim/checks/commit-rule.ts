@@ -13,11 +13,13 @@ export const commitRule: CheckHooks = {
   commitAdvanced: ({ ghost, server, after, report }) => {
     const { log, currentTerm } = after.persistent;
     const { commitIndex } = after.volatile;
+    // `ledger` lists the committed entries, and the server's log is known to match it up to `verified`.
     for (let index = Math.max(ghost.verified[server]!, log.base.index) + 1; index <= commitIndex; index++) {
       const committedRecord = itemAt(ghost.ledger, index - 1);
       const entry = entryAt(log, index);
       if (committedRecord !== undefined && entry !== undefined && sameEntry(committedRecord.entry, entry)) continue;
       const conflictingEvent = committedRecord?.event ?? NO_EVENT;
+      // Facts are numbers, so 1 means true. A `claimed` entry was only treated as committed by some server.
       const facts = {
         unacknowledged: committedRecord === undefined ? 1 : 0,
         claimed: committedRecord?.claimed === true ? 1 : 0,

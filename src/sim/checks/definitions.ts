@@ -13,6 +13,8 @@ export interface CheckDefinition {
   readonly sentence: (violation: Violation) => string;
 }
 
+// A violation's `facts` are numbers, so 1 means true. `back` is lastApplied before a rollback, and `claimed` means that
+// an entry was only treated as committed.
 const DEFINITIONS: Readonly<Record<CheckId, Omit<CheckDefinition, 'id'>>> = {
   electionSafety: {
     label: 'Election Safety',

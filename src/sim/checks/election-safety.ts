@@ -7,9 +7,11 @@ import type { CheckHooks } from './hooks.ts';
 export const electionSafety: CheckHooks = {
   elected: ({ ghost, server, after, report }) => {
     const term = after.persistent.currentTerm;
+    // The ghost state records the leaders of every term, each with the event that elected it.
     const firstLeader = termGhost(ghost, term)?.leaders[0];
     if (firstLeader === undefined || firstLeader.server === server) return;
     report('electionSafety', {
+      // The earlier event that this one conflicts with.
       against: firstLeader.electedBy,
       servers: [firstLeader.server, server],
       index: 0,

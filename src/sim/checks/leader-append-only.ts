@@ -12,6 +12,7 @@ export const leaderAppendOnly: CheckHooks = {
     if (!remainsLeader(before, after) || firstChangedIndex > lastIndex(log)) return;
     const termRecord = termGhost(ghost, termAt(log, firstChangedIndex));
     report('leaderAppendOnly', {
+      // The earlier event that this one conflicts with: the one that created the overwritten entry.
       against: (termRecord && createdAt(termRecord, firstChangedIndex)?.event) ?? NO_EVENT,
       servers: [server],
       index: firstChangedIndex,

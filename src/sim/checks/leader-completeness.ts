@@ -12,6 +12,7 @@ export const leaderCompleteness: CheckHooks = {
     const { currentTerm, log } = after.persistent;
     // Entries that the snapshot covers count as present.
     for (let index = Math.max(ghost.verified[server]!, log.base.index) + 1; index <= ghost.ledger.length; index++) {
+      // `ledger` lists the committed entries, and the server's log is known to match it up to `verified`.
       const committedRecord = itemAt(ghost.ledger, index - 1)!;
       const entry = entryAt(log, index);
       if (
@@ -19,6 +20,7 @@ export const leaderCompleteness: CheckHooks = {
         (entry !== undefined && sameEntry(entry, committedRecord.entry))
       )
         continue;
+      // In a report, `against` is the earlier event that the violation conflicts with.
       const facts = factsOf(committedRecord);
       report('leaderCompleteness', {
         against: committedRecord.event,

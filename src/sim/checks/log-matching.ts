@@ -11,6 +11,7 @@ export const logMatching: CheckHooks = {
     const { log } = after.persistent;
     for (let index = firstChangedIndex; index <= lastIndex(log); index++) {
       const entry = entryAt(log, index)!;
+      // The ghost state records which server and event created each entry of a term.
       const termRecord = termGhost(ghost, entry.term);
       const creation = termRecord === null ? undefined : createdAt(termRecord, entry.index);
       // The entry was created in this event, so there is nothing to compare it with.
@@ -19,6 +20,7 @@ export const logMatching: CheckHooks = {
       const isInPlace = entry.index === index && entry.prevTerm === prevTerm;
       if (isInPlace && sameEntry(creation.entry, entry)) continue;
       report('logMatching', {
+        // The earlier event that this one conflicts with.
         against: creation.event,
         servers: [server, creation.server],
         index,

@@ -71,6 +71,7 @@ export function recordAcknowledgment(
   { term, matchIndex }: AppendEntriesResponse,
 ): void {
   const leader = leaderGhost(ghost, to, term);
+  // `seen` is the index up to which each server's acknowledgments have been examined.
   if (leader !== undefined && matchIndex > leader.seen[id]!) ghost.acknowledgements.push(to, term, matchIndex);
 }
 
@@ -179,6 +180,7 @@ function checkLog(change: ServerChange): void {
   for (const hook of LOG_CHANGED_HOOKS) hook(change, firstChangedIndex);
   for (let index = firstChangedIndex; index <= lastIndex(log); index++)
     recordEntry(ghost, entryAt(log, index)!, server, event);
+  // `verified` is the index up to which the log is known to match `ledger`, the list of committed entries.
   if (firstChangedIndex <= ghost.verified[server]!) ghost.verified[server] = firstChangedIndex - 1;
   if (after.volatile.role.name !== 'leader') return;
   const leader = leaderGhost(ghost, server, after.persistent.currentTerm);

@@ -77,6 +77,7 @@ function compareWithOracle(
     );
     expect(reportedViolations.sort()).toEqual(oracle.violations.slice(0, 200).sort());
     if (logMatchingFailed()) return;
+    // The ledger lists the committed entries. A `claimed` entry was only treated as committed by some server.
     const ledger = toArray(world.ghost!.ledger).map(({ entry, committedIn, claimed }) => ({
       entry,
       committedIn,

@@ -8,10 +8,12 @@ export const stateMachineSafety: CheckHooks = {
   /** The entries that a snapshot covers are gone, so the check compares the state that they produced (§7). */
   snapshotChanged: ({ ghost, server, report }, snapshot) => {
     const { index, term } = snapshot;
+    // `ghost.applied` has the first entry applied at each index. `content` is the state machine's hash after it.
     const firstApplication = itemAt(ghost.applied, index - 1);
     if (firstApplication === undefined || firstApplication.content === restoreStateMachine(snapshot).content) return;
     const facts = { snapshot: 1 };
     report('stateMachineSafety', {
+      // The earlier event that this one conflicts with.
       against: firstApplication.event,
       servers: [server, firstApplication.server],
       index,

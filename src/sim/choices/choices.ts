@@ -69,6 +69,7 @@ function writeChoices({ nodes, manual }: World): EnabledChoice[] {
     }));
 }
 
+// The `silence` timer measures the minimum election timeout since a server last heard from a leader.
 type TimerCommand = 'timeout' | 'checkQuorum' | 'heartbeat' | 'silence';
 
 function timerChoices(world: World): EnabledChoice[] {

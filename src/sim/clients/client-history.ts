@@ -77,6 +77,7 @@ export function initialWrites(
 ): HistoryOperation[] {
   const writes: HistoryOperation[] = [];
   for (let index = 1; ; index++) {
+    // `ghost.applied` has the first entry that any server applied at each index.
     const firstApplication = ghost === null ? undefined : itemAt(ghost.applied, index - 1);
     if (firstApplication === undefined || firstApplication.event >= before) return writes;
     if (!run.initial?.some(({ log }) => log[index - 1] === firstApplication.entry.term)) return writes;

@@ -31,6 +31,9 @@ export function invokeOperation(
   target: ServerId,
   mode: ReadModeId | null,
 ): void {
+  // `asked`, `askedAt` and `askedBy` are the server, time and event of the last request, and `search` is the current
+  // step. `doubtful` means that an earlier request may have been executed. `registers` means that the operation needs a
+  // session first.
   const operation: SimOperation = {
     id: world.clients.nextOperation++,
     client: client.id,
@@ -65,6 +68,7 @@ export function invokeOperation(
 /** Starts the client's next automatic operation, as set by its read and write rates. */
 export function startWorkloadOperation(world: World, client: SimClient): void {
   const command = nextWorkloadCommand(world, client);
+  // The cause is the event that started the client's automatic operations.
   world.draft.cause = client.worksSince;
   if (!isOpenLoop(world, client)) client.busyWith = world.clients.nextOperation;
   invokeOperation(world, client, command, 0, command['op'] === 'get' ? world.clients.reads : null);
@@ -100,6 +104,7 @@ function handleResult(
   const client = clientOf(world.clients, operation.client);
   const { result, remark = '' } = body;
   if (needsLeader(operation.way)) client.leader = operation.asked;
+  // Monotonic reads need the highest index that the client has seen (RI-6).
   client.seen = Math.max(client.seen, index);
   if (operation.registers) beginSession(world, client, operation, index);
   else if (remark === 'expired') loseSession(world, client, operation);
@@ -144,6 +149,7 @@ export function connectionRefused(world: World, envelope: Envelope): void {
 /** Handles a client timeout. The client can't tell whether the request or the response was lost or is only late. */
 export function timeOutRequest(world: World, operation: SimOperation): void {
   world.draft.cause = operation.askedBy;
+  // The event records when the wait began.
   world.draft.since = operation.askedAt;
   if (operation.search === 'queued') giveUp(world, operation);
   else retryOrFinish(world, operation);
@@ -235,6 +241,7 @@ function tryAnotherServer(world: World, operation: SimOperation, rejectedBy: Ser
   const client = clientOf(world.clients, operation.client);
   client.leader = leaderHint === rejectedBy ? 0 : leaderHint;
   if (operation.attempts >= MAX_ATTEMPTS) return giveUp(world, operation);
+  // `sentOn` follows a redirect, `tries` picks another server, and `looks` waits before doing so.
   if (client.leader !== 0) return sendRequest(world, operation, client.leader, 'sentOn');
   if (world.manual) return sendRequest(world, operation, anotherServer(world, client, rejectedBy), 'tries');
   // Use a new request id, so that the timeout of the rejected request is ignored.

@@ -26,6 +26,7 @@ const verdict = (world: World) => checkHistory(clientHistory(world).recorded);
  */
 function withDeposedLeader(mode: ReadModeId, fault?: CommandName, args: CommandArgs = {}) {
   const world = settledWorld();
+  // Commands call the read mode `way`.
   if (mode === 'lease') executeCommand(world, 'setReads', { way: mode });
   write(world, 'x', '1');
   wait(world, 200);
@@ -122,6 +123,7 @@ test('each client runs one operation at a time at its own rate, until the settin
 test('choosing lease reads again turns a required option back on', () => {
   const world = settledWorld();
   executeCommand(world, 'setReads', { way: 'lease' });
+  // The command is rejected, because the read mode is already set.
   expect(executeCommand(world, 'setReads', { way: 'lease' }).refusal?.reason).toBe('readsAreSo');
   executeCommand(world, 'setOption', { option: 'stickiness', state: 'off' });
   executeCommand(world, 'setReads', { way: 'lease' });

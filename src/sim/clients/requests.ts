@@ -25,6 +25,7 @@ export function requestFor(world: World, operation: SimOperation): ClientRequest
   const { client, request, way: readMode } = operation;
   const body: ClientRequest = { type: 'ClientRequest', client, request, command: commandFor(world, operation) };
   if (readMode === null || readMode === 'log') return body;
+  // `seen` is the highest log index that the client has seen in a response (RI-6).
   return world.options.monotonicReads === true
     ? { ...body, way: readMode, seen: clientOf(world.clients, client).seen }
     : { ...body, way: readMode };

@@ -8,6 +8,7 @@ import { clientHistory } from './client-history.ts';
  * Drops the response to an executed increment. Returns the client's outcome, result and remark, and x at every server.
  */
 function retryIncrement(sessions: 'on' | 'off', beforeRetry = (_: World) => {}) {
+  // `mostSessions` is the session limit, so a second client's session expires the first.
   const world = settledWorld(runWith({ retries: 1, mostSessions: 1 }, 3));
   executeCommand(world, 'setOption', { option: 'sessions', state: sessions });
   executeCommand(world, 'write', { op: 'increment', target: leaderOf(world) });

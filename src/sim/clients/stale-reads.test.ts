@@ -12,6 +12,7 @@ function finishedOperation(
   overrides: Partial<SimOperation> = {},
 ): SimOperation {
   const mode = op === 'get' ? 'any' : null;
+  // The ids of the events in which the operation began and ended.
   const times = { invokedBy: 1, returnedBy: 2 };
   return {
     command: { op, key: 'x' },

@@ -75,6 +75,7 @@ export function findStaleReadEvidence(
  * because only the server's log at that time shows which state such a response reflects.
  */
 export function isStale(world: World, operation: SimOperation): boolean {
+  // `way` is the read mode, which is null for a write.
   if (operation.way === null || operation.outcome !== 'done') return false;
   const evidence = findStaleReadEvidence(world, toServedRead(operation), { lookback: FRAME_LOOKBACK });
   return evidence !== null && evidence.latest.operation.remark !== 'repeated';

@@ -32,6 +32,8 @@ const rateOf = ({ dials: settings }: World, client: SimClient): number =>
  */
 export function scheduleNextOperation(world: World, client: SimClient, since: Micros): void {
   const rate = rateOf(world, client);
+  // `nextWork` is the sequence number of the queue entry for the next operation; -1 invalidates any earlier entry.
+  // `busyWith` is the operation that must finish first, or 0.
   client.nextWork = -1;
   if (rate === 0 || world.manual || client.busyWith !== 0) return;
   const meanInterval = Math.round(SECOND / rate);
@@ -43,6 +45,7 @@ export function scheduleNextOperation(world: World, client: SimClient, since: Mi
 }
 
 export function ensureWorkload(world: World, client: SimClient, cause: EventId): void {
+  // This event becomes the cause of each automatic operation.
   client.worksSince = cause;
   scheduleNextOperation(world, client, world.now);
 }

@@ -53,6 +53,7 @@ function switchOffRejection({ nodes }: World): CommandRejection | null {
 const hasUnappliedConfiguration = (
   { server }: SimNode,
   { change: lastConfigurationEntry, applied = 0 }: Log,
+  // `applied` is the index of the last applied configuration entry.
 ): boolean => (lastConfigurationEntry?.index ?? 0) > Math.min(applied, server.volatile.commitIndex);
 
 /** The index of a configuration entry that the receiver could append without applying it, or null if there is none. */

@@ -11,6 +11,7 @@ import { rejectCommand, unknownServer } from './preconditions.ts';
 
 export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
   write: {
+    // A `target` of 0 lets the client choose the server.
     check: (world, { target }) => (target === 0 ? null : unknownServer(world, target)),
     apply: (world, { op, key, value, target, client = FIRST_CLIENT }) => {
       const command = op === 'set' ? { op, key, value } : { op, key };
@@ -32,6 +33,7 @@ export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
   cutClient: {
     check: (world, { client = FIRST_CLIENT, servers }) => {
       const disconnectedServers = world.clients.all[client - 1]?.cutFrom ?? [];
+      // Reject the command if the client is already disconnected from exactly these servers.
       if (countDifferences(disconnectedServers, servers) === 0) return rejectCommand('clientLinksAreSo', { client });
       return unknownServer(world, Math.max(1, ...servers));
     },

@@ -7,6 +7,8 @@ import { isCut, type World } from '../state/world.ts';
 import type { CommandHandlers } from './handler.ts';
 import { isFaulty, rejectCommand, unknownLink, unknownServer } from './preconditions.ts';
 
+// Most rejections mean that nothing would change: the link already has this loss or delay (`linkIsSo`), it is healthy
+// in this direction (`wayIsOpen`), or the partition already exists (`sidesAsTheyAre`).
 export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
   cut: {
     check: (world, { a, b }) =>

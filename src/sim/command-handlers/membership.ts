@@ -80,12 +80,14 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
     check: (world, { voters, learners, leader }) => {
       const problem = noLeader(world, leader);
       if (problem !== null) return problem;
+      // New servers must have the next unused ids, without a gap.
       const outOfOrderId = newServersIn(world, voters, learners).find((id, i) => id !== world.nodes.length + 1 + i);
       if (outOfOrderId !== undefined)
         return rejectCommand('notTheNext', { server: outOfOrderId, next: world.nodes.length + 1 });
       const plannedMembers = pendingConfiguration(world, leader);
       const isUnchanged =
         countDifferences(plannedMembers.voters, voters) + countDifferences(plannedMembers.learners, learners) === 0;
+      // The cluster already has this configuration or is about to change to it.
       return isUnchanged ? rejectCommand('membersAreSo') : null;
     },
     apply: (world, { voters, learners, leader }) => {

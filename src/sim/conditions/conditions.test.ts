@@ -154,6 +154,7 @@ describe('running until a condition stops', () => {
   test('when a server starts an election, whether after PreVote or after TimeoutNow', () => {
     const run = defaultRun(1);
     const world = createWorld({ ...run, options: { ...run.options, preVote: true } });
+    // `asksFirst` is the start of a PreVote round, and `successorStarts` is the transfer target's election.
     expect(runUntil(world, 'asksFirst', { server: 0 }).timer).toBe('election');
     expect(runUntil(world, 'startsElection', { server: 0 }).envelope!.body.type).toBe('PreVoteResponse');
     const { server } = runUntil(world, 'leaderElected', { server: 0 });

@@ -10,6 +10,7 @@ const SERVER_PARAM = {
   name: 'server',
   type: 'target',
   label: 'Server',
+  // What the value 0 means.
   zero: 'any server',
 } as const satisfies CommandParam;
 

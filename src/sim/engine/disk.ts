@@ -47,6 +47,7 @@ function writeJitter({ run, dials: settings }: World, { id }: SimNode, write: Wr
 /** Makes the oldest pending write durable and returns it. */
 export function completeOldestWrite(world: World, node: SimNode): DiskWrite {
   const write = node.writes.shift()!;
+  // `writeSeq` identifies the queue entry that completes the oldest write; -1 means that there is none.
   node.writeSeq = -1;
   makeDurable(world, node, write);
   if (node.writes.length > 0) scheduleOldest(world, node);
@@ -56,6 +57,7 @@ export function completeOldestWrite(world: World, node: SimNode): DiskWrite {
 /** Sends the held messages whose writes are now durable. */
 export function releaseHeldMessages(world: World, node: SimNode): void {
   if (node.held.length === 0) return;
+  // `after` is the id of the write that a message is waiting for.
   const readyMessages = node.held.filter((heldMessage) => heldMessage.after <= node.durableWrite);
   if (readyMessages.length === 0) return;
   node.held = node.held.filter((heldMessage) => heldMessage.after > node.durableWrite);

@@ -19,6 +19,7 @@ export function finishEvent(world: World, kind: EventKind): void {
   if (server !== CLIENT) {
     const node = nodeOf(world, server);
     draft.after = node.server;
+    // Link the event to the previous event at the same server.
     draft.previous = node.previous;
     node.previous = draft.id;
     if (world.ghost !== null) {
@@ -85,6 +86,7 @@ function hasNotableRejection(fired: readonly Fired[]): boolean {
   for (const report of fired) {
     const { rule, verdict } = report;
     if (verdict !== 'refused') continue;
+    // The rules for stale replies, counting votes, never lowering commitIndex, and lowering nextIndex.
     if (rule === 'TM-3' || rule === 'EL-3' || rule === 'CM-3' || rule === 'LR-5') continue;
     // A follower read nearly always has to wait briefly for its readIndex.
     if (rule === 'RI-4') continue;

@@ -64,6 +64,7 @@ export function fireTimer(world: World, node: SimNode, kind: TimerKind): void {
   setEventServer(world, node);
   draft.timer = kind;
   draft.cause = timer.setBy;
+  // `since` is when the wait for this event began.
   draft.since = timer.setAt;
   timer.deadline = Infinity;
   stepServer(world, node, { type: 'timeout', timer: kind });
@@ -108,5 +109,6 @@ function setEventMessage(world: World, envelope: Envelope): void {
 function setCauseToWrite(world: World, write: DiskWrite): void {
   world.draft.cause = write.issuedBy;
   world.draft.since = write.issuedAt;
+  // The last log index that is now on disk.
   world.draft.written = write.lastIndex;
 }

@@ -177,6 +177,7 @@ test('the clock mode is copied to forks and changes the state hash', () => {
 
 /** Like the hashes in `determinism.test.ts`, this one may change only with `SIMULATOR_VERSION`. */
 test('a run that switches clock modes has its recorded state hash', () => {
+  // `after` is the number of events that precede a command at the same instant. A `target` of 0 lets the client choose.
   const commands: RunCommand[] = [
     { at: 1000 * MS, after: 0, name: 'write', args: { op: 'set', key: 'x', value: '1', target: 0 } },
     { at: 1002 * MS, after: 0, name: 'setClock', args: { clock: 'manual' } },

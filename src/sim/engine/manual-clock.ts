@@ -15,9 +15,11 @@ import type { World } from '../state/world.ts';
 const AUTOMATIC_KINDS: readonly number[] = [
   DueKind.election,
   DueKind.heartbeat,
+  // The timer for the minimum election timeout since a server last heard from a leader.
   DueKind.silence,
   DueKind.write,
   DueKind.clientTimeout,
+  // A client's next automatic operation.
   DueKind.work,
 ];
 
@@ -29,6 +31,7 @@ export function switchToManualClock(world: World): void {
   world.manual = true;
   holdAllMessages(world);
   removeWhere(world.queue, (slot) => AUTOMATIC_KINDS.includes(world.queue.kind[slot]!));
+  // The timers no longer have queue entries.
   for (const node of world.nodes) for (const kind of TIMERS) node[kind].queuedSeq = -1;
   retryAllNow(world);
 }

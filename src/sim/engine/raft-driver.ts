@@ -22,6 +22,7 @@ const MAX_SESSION_REPORTS = 16;
 export function stepServer(world: World, node: SimNode, input: Input): void {
   const { server, effects, fired } = step(node.server, input, world.options, leaseClock(world, node));
   node.server = server;
+  // If the log has a configuration entry (`change`), the quorum may change within this event, so check after each step.
   if (world.ghost !== null && server.persistent.log.change) checkServer(world, world.ghost, node);
   reportFiredRules(world, fired);
   const { applied: appliedBefore } = node.machine;
@@ -61,6 +62,7 @@ function performEffect(world: World, node: SimNode, effect: Exclude<Effect, { ty
     case 'send': {
       const { to, message, after: requiredWrite } = effect;
       if (requiredWrite <= node.durableWrite) return sendMessage(world, node, to, message);
+      // With `askWithin`, RequestVote is sent within that time instead of waiting for the new term to be on disk.
       const { askWithin } = world.run.options;
       if (askWithin !== undefined && message.type === 'RequestVoteRequest' && hasWrittenLog(node))
         transmit(world, node.id, to, message, voteRequestDelay(world, node, askWithin));

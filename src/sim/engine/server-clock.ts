@@ -7,6 +7,7 @@ import type { World } from '../state/world.ts';
 
 /** Returns the time on the server's clock. A paused server's clock is stopped, as in a suspended virtual machine. */
 export function serverTime({ now }: World, { clock, status, stalled, since: statusChangedAt }: SimNode): Micros {
+  // A stall stops the process but not its clock. The clock showed `reading` at the simulated time `at`.
   const runningUntil = status === 'paused' && !stalled ? statusChangedAt : now;
   return clock.reading + Math.floor(((runningUntil - clock.at) * clock.rate) / ACCURATE_CLOCK.rate);
 }
@@ -22,6 +23,7 @@ export function setClockRate(world: World, node: SimNode, rate: number): void {
 
 /** A lease ends before leader stickiness expires at any voter, as long as clock drift is within the bound (LL-1). */
 export const leaseDuration = ({ electionTimeoutMin, driftBound }: Settings): Micros =>
+  // `driftBound` is in thousandths.
   Math.floor((electionTimeoutMin * 1000) / (1000 + driftBound));
 
 /** The clock that is passed to Raft, which needs one only for leases. */

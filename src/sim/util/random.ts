@@ -16,7 +16,9 @@ export const RandomPurpose = {
   /** Picks a random next event under the manual clock. */
   choice: 9,
   write: 10,
+  // The delay before a candidate sends RequestVote while its new term is still being written to disk.
   asking: 11,
+  // Jitter of the timer that measures how long a server has not heard from a leader.
   silenceJitter: 12,
   flakyLink: 13,
 } as const;

@@ -30,6 +30,7 @@ test('returns as many trials as fit into one time slice, but at least one', asyn
 
 test('returns the scenario of a trial', async () => {
   const reply = await createExperimentService(stoppedClock)({ ...params, type: 'getTrialScenario', seed: 5 });
+  // `from` is the moment at which the scenario opens.
   expect(reply).toMatchObject({ value: { from: { events: expect.any(Number) } } });
 });
 
@@ -41,6 +42,7 @@ test.each(EXPERIMENTS)(
       for (const [i, point] of publishedCurve.entries()) {
         const previousPoint = publishedCurve[i - 1];
         if (previousPoint === undefined) continue;
+        // A point gives the fraction of trials (`share`) that had finished by the time `at`.
         expect(point.at).toBeGreaterThan(previousPoint.at);
         expect(point.share).toBeGreaterThan(previousPoint.share);
       }

@@ -4,6 +4,7 @@ import type { HistoryProblem } from '../../formats/history-file/types.ts';
 import type { LinearizabilityVerdict, RegisterValue } from '../../linearizability/types.ts';
 
 export interface HistoryCheckApi {
+  // `initial` is the value of every key before the first operation.
   checkHistory(params: { readonly bytes: Uint8Array; readonly initial: RegisterValue }): HistoryCheckOutcome;
   /** Returns another part of the history that was last checked. */
   getExcerpt(params: { readonly query: ExcerptQuery }): HistoryExcerpt;
@@ -22,6 +23,7 @@ export interface HistoryCheckSummary {
   readonly conflictSize: number;
   /** The key on which the check failed or stopped; null if there is none, or if the history has only one key. */
   readonly failedKey: string | null;
+  // An initial value that might resolve the conflict; null if there is none.
   readonly suggestedInitial: RegisterValue;
   readonly warnings: readonly (readonly [warning: string, line: number])[];
   /** The keys to choose from: the first ones in the file, and the one with the conflict. */

@@ -49,6 +49,7 @@ function summarize(
   const failedKey = failedKeyOf(verdict);
   if (failedKey !== null) keys.add(failedKey);
   const explanation = conflict === null ? [] : explainConflict(file, conflict);
+  // `at` identifies the operation at which the search gave up.
   if (verdict.kind === 'undecided') explanation.push(`The search stopped at line ${positionOf(file, verdict.at)}.`);
   return {
     verdict: verdict.kind,

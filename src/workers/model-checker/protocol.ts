@@ -18,10 +18,12 @@ import type {
 /** The state in which a search begins. `off` is a rule to turn off for this search only. */
 export type ModelCheckStart = { readonly off?: MutantId | undefined } & (
   | { readonly kind: 'moment'; readonly run: Run; readonly moment: Moment }
+  // The default small cluster.
   | { readonly kind: 'small' }
   /** A cluster in which turning off `rule` leads to a violation. With `on`, the same cluster has all rules on. */
   | { readonly kind: 'rule'; readonly rule: MutantId; readonly on?: boolean }
   | { readonly kind: 'logs'; readonly logs: readonly (readonly Term[])[] }
+  // The cluster that belongs to one of the predefined claims about Raft.
   | { readonly kind: 'claim'; readonly claim: ClaimId }
 );
 
@@ -63,6 +65,7 @@ export interface ModelCheckUpdate {
   readonly progress: ModelCheckProgress;
   /** The wall time spent searching so far, in milliseconds. */
   readonly took: number;
+  // The run that the search has found, or null if it has found none.
   readonly found: RunDiagram | null;
 }
 
@@ -77,6 +80,7 @@ export interface GameLevel {
 
 export interface GamePosition {
   readonly run: RunDiagram;
+  // Whether the steps so far violate the level's property. `next` lists the steps that the player can take.
   readonly isBroken: boolean;
   readonly next: readonly DescribedStep[];
 }

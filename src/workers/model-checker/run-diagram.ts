@@ -66,6 +66,7 @@ export function buildRunDiagram(
     start,
     decisive: decisiveStep,
     broken: violationText,
+    // The commands that the found steps add to the original run.
     added: run.commands.slice(startWorld.nextCommand),
     before: clusterBefore,
     steps: diagramSteps,
@@ -77,6 +78,7 @@ function takeUntil(world: World, end: Moment): readonly SimEvent[] {
 }
 
 function deliveredMessagesIn({ envelope, lost, after }: SimEvent): RunDiagramStep['messages'] {
+  // Skip lost messages and client messages. `after` is null if no server took part in the event.
   if (envelope === null || lost !== null || after === null || envelope.from === CLIENT) return [];
   return [{ ...summarizeMessage(envelope), term: messageTerm(envelope) }];
 }

@@ -51,6 +51,7 @@ export function createModelCheckerService(wallClock: () => number): RpcCall<Mode
         startModelCheck(startStateFor(start).searchWorld, question, bounds, { after: priorSteps }),
       );
       activeCheck = { search, start, question, took: 0 };
+      // Only some rules can be shown to be necessary by a search. For those, `from` describes the start state.
       const necessity = start.kind === 'rule' ? getRuleNecessity(start.rule) : null;
       const startNotes = necessity?.kind === 'search' ? [`The search starts with ${necessity.from}.`] : [];
       return [...startNotes, ...search.notes, ...search.assumptions];
@@ -61,6 +62,7 @@ export function createModelCheckerService(wallClock: () => number): RpcCall<Mode
       let progress = activeCheck.search.advance(STATES_PER_CLOCK_CHECK);
       while (progress.result === null && wallClock() - startedAt < budgetMs)
         progress = activeCheck.search.advance(STATES_PER_CLOCK_CHECK);
+      // `took` is the total wall time of the search, in milliseconds.
       activeCheck.took += wallClock() - startedAt;
       const { result } = progress;
       const foundRun =
@@ -79,6 +81,7 @@ export function createModelCheckerService(wallClock: () => number): RpcCall<Mode
         const necessity = getRuleNecessity(rule);
         if (necessity.kind !== 'search') return [];
         const { query, bounds } = necessity.problem;
+        // As in golf, `par` is the number of steps to match: that of a shortest violating run.
         return [{ rule, property: necessity.property, par: necessity.steps, question: query, bounds }];
       }),
     getGamePosition({ start, question, bounds, after: priorSteps = [] }) {

@@ -51,7 +51,9 @@ function problemFor(start: Exclude<ModelCheckStart, { kind: 'moment' }>): ModelC
       return problemForClaim(start.claim);
     case 'rule': {
       const necessity = getRuleNecessity(start.rule);
+      // No search can show that this rule is necessary, and `why` gives the reason.
       if (necessity.kind !== 'search') throw new Error(necessity.why);
+      // With `on`, the same cluster is searched with the rule turned on.
       return start.on ? withAllRules(necessity.problem) : necessity.problem;
     }
   }

@@ -45,12 +45,14 @@ describe.each(cases)(
         for (const [setting, value] of Object.entries({ clients, readRate: 10, writeRate: 5, retries: 2 }))
           await command('setDial', { dial: setting, value });
         await command('setOption', { option: 'sessions', state: 'on' });
+        // `way` is the read mode.
         await command('setReads', { way: 'follower' });
       }
       let now = 0;
       const view = { ...TEST_VIEWPORT, inspected: 1 };
       for (let i = 0; i < (clients > 1 ? 30 : frames); i++) {
         now += Math.floor((speed * 1_000_000) / 60);
+        // `stopOnKey` would stop at each event that sends a non-routine message.
         const frame = await handle({ type: 'advance', to: now, budgetMs: 1, stopOnKey: false, view });
         measure('frame', frame);
         for (const write of [1, 2])

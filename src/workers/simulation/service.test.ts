@@ -12,6 +12,7 @@ beforeEach(() => (client = openTestClient()));
 afterEach(() => client.close());
 
 const openRun = (servers = 5, at = 0) => client.frame({ type: 'openRun', run: defaultRun(1, servers), at });
+// `budgetMs` limits the wall time of one request.
 const advanceTo = (to: number, changes = {}) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT, ...changes });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
@@ -36,6 +37,7 @@ describe('over a real channel', () => {
 
   test('a frame contains only what has changed', async () => {
     const firstFrame = await openRun();
+    // A keyframe has the whole state.
     expect(firstFrame).toMatchObject({ keyframe: true, now: 0 });
     expect(firstFrame.run).toEqual(defaultRun(1, 5));
     expect(firstFrame.servers).toHaveLength(5);
@@ -55,6 +57,7 @@ describe('over a real channel', () => {
     expect(unchangedFrame.servers).toEqual([]);
     const afterCrash = await command('crash', { server: 2 });
     expect(afterCrash.servers.map(({ id, status }) => [id, status])).toEqual([[2, 'down']]);
+    // The page keeps its first `keep` commands and appends `added`.
     expect(afterCrash.commands).toMatchObject({ keep: 0, added: [{ name: 'crash', args: { server: 2 } }] });
     const afterCut = await command('cut', { a: 1, b: 3 });
     expect(afterCut.network!.cuts).toEqual([
@@ -102,6 +105,7 @@ describe('over a real channel', () => {
     const leaderAtEachStop = [];
     for (let now = 0; now < SECOND;) {
       const frame = await advanceTo(SECOND, { stopOnMarks: EventMark.role });
+      // `news` lists the events since the last frame, newest first.
       if (frame.stoppedOn !== 0) leaderAtEachStop.push(frame.news[0]!.marks === frame.stoppedOn && leaderIn(frame));
       ({ now } = frame);
     }
@@ -112,6 +116,7 @@ describe('over a real channel', () => {
   });
 
   test('opening, undo and redo start a new epoch with a keyframe, and advancing does not', async () => {
+    // The epoch increases whenever a different sequence of events is shown.
     expect(await openRun()).toMatchObject({ epoch: 1, keyframe: true });
     expect(await advanceTo(SECOND)).toMatchObject({ epoch: 1, keyframe: false });
     await command('crash', { server: 1 });

@@ -25,6 +25,7 @@ export function committedConfigurationChange({
   options,
 }: SimEvent): { readonly before: Configuration; readonly now: Configuration } | null {
   if (!isLeader(before) || after === null || after.volatile.commitIndex <= before!.volatile.commitIndex) return null;
+  // If the server took a snapshot in this event, `uncompacted` is its state just before that.
   const { log } = (uncompacted ?? after).persistent;
   const committedConfigurationOf = ({ volatile }: Server) => configurationAt(log, volatile.commitIndex, options);
   return { before: committedConfigurationOf(before!), now: committedConfigurationOf(after) };

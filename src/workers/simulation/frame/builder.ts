@@ -34,11 +34,13 @@ import { createKeyValueSampler } from './key-value-stores.ts';
 import { takeChangedNodes, sameList, type SentState } from './sent-state.ts';
 
 interface FrameContext {
+  // Increases when a different sequence of events is shown, for example after undo or a branch switch.
   readonly epoch: number;
   readonly branch: BranchId;
   readonly view: FrameViewport;
   /** Selects the events that the frame reports in `news`. */
   readonly news: EventFilter;
+  // The marks of the event at which playback stopped, or 0.
   readonly stoppedOn: number;
   readonly rejection: CommandRejection | null;
   readonly search: Frame['search'];
@@ -75,9 +77,11 @@ export function buildFrame(
     nextAt: nextAt(history),
     takenNow: world.takenNow,
     end: endMoment(history),
+    // A `closed` history is held: it ends here, so that a lesson doesn't reveal what comes next.
     hold: history.closed ? endMoment(history) : null,
     branches: newBranches(sent, branches),
     run: null,
+    // Only a restore fills this in, with what could not be restored.
     lost: [],
     commands: newCommands(sent, world),
     servers: newServers(sent, world, view, revision),
@@ -115,6 +119,7 @@ function newsOf(
   const before = sent.events;
   sent.events = eventCount;
   if (keyframe) return filter === 'all' ? { news: lastEvent(history), skipped: 0 } : NO_NEWS;
+  // Key events are the important ones, such as elections, commits and faults.
   const newEventCount = filter === 'all' ? eventCount - before : keyEventsBetween(history, before, eventCount);
   if (newEventCount === 0) return NO_NEWS;
   const { rows } = listEvents(history, { filter, after: before - 1, limit: MAX_NEWS_ROWS });

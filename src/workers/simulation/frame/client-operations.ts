@@ -50,6 +50,7 @@ export function clientOperation(world: World, operation: SimOperation): ClientOp
     client,
     request: id,
     invokedAt,
+    // `askedAt` is the time of the latest request.
     since: outcome === 'pending' ? askedAt : returnedAt,
     returnedAt,
     outcome,
@@ -57,6 +58,7 @@ export function clientOperation(world: World, operation: SimOperation): ClientOp
     attempts,
     ...(readMode !== null && { way: readMode }),
     ...(remark !== '' && { remark }),
+    // Set while the client is requesting a session for this operation (CL-2).
     ...(registers && { registers }),
     ...(isStale(world, operation) && { stale: true }),
   };

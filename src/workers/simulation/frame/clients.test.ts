@@ -8,6 +8,7 @@ import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-
 
 const view = { ...TEST_VIEWPORT, inspected: 1 };
 let client: TestClient;
+// `budgetMs` limits the wall time. `stopOnKey` would stop at each event that sends a non-routine message.
 const advanceToMs = (ms: number) =>
   client.frame({ type: 'advance', to: Math.round(ms * MS), budgetMs: 1e9, stopOnKey: false, view });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view });
@@ -24,6 +25,7 @@ afterEach(() => client.close());
 
 test('frames show a read while it is in flight, while it waits for heartbeats, and when it is done', async () => {
   const { messages } = await command('read', { key: 'x', target: 1, client: 2 });
+  // `asks` is the kind of client request.
   expect(messages.at(-1)).toMatchObject({ client: 2, asks: 'read' });
   expect(await client.request({ type: 'getMessageFields', message: messages.at(-1)!.id })).toMatchObject({
     value: [
@@ -32,6 +34,7 @@ test('frames show a read while it is in flight, while it waits for heartbeats, a
     ],
   });
   const waitingFrame = await advanceToMs(506);
+  // The read waits for a round of heartbeats, which are marked `forRead`.
   expect(leaderIn(waitingFrame).reads).toMatchObject({ count: 1, waitsFor: 'round' });
   expect(waitingFrame.messages.filter(({ forRead }) => forRead)).toHaveLength(4);
   const answeredFrame = await advanceToMs(530);
@@ -77,6 +80,7 @@ test('a duplicate command is marked in the log, and its session has one saved re
   const { messages } = await advanceToMs(521);
   await command('duplicate', { message: messages.find(({ kind }) => kind === 'clientRequest')!.id });
   const frame = await advanceToMs(700);
+  // `repeats` is the index of the entry that this one duplicates.
   expect(frame.logs!.entries.map(({ command, repeats }) => [command, repeats])).toEqual([
     ['', undefined],
     ['register', undefined],

@@ -11,6 +11,7 @@ function phasesOf(voters: readonly number[]): readonly string[] {
   const phases: string[] = [];
   for (let event = 0; event < 400; event++) {
     const { step } = membershipState(history.world);
+    // `now` is the configuration that makes decisions: C_old ('old'), C_old,new ('both') or C_new ('new').
     const phase = step === null ? 'none' : `${step.now}${step.isJoint ? ', joint' : ''}`;
     if (phase !== phases.at(-1)) phases.push(phase);
     stepEvent(history);

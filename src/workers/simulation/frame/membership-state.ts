@@ -56,6 +56,7 @@ function changeStep(world: World): MembershipChangeStep | null {
     configurationOf(server, options),
     latestConfiguration(log, options),
   ];
+  // `now` is the configuration that makes decisions: C_old, C_old,new ('both') or C_new.
   if (isJoint(activeConfiguration)) return { now: 'both', isJoint: true };
   const activeIndex = activeConfigurationIndex(server, options);
   if (activeIndex > server.volatile.commitIndex) {
@@ -82,7 +83,9 @@ function changeState(world: World): MembershipChangeState | null {
   return {
     leader: server.id,
     wanted: changes,
+    // `upTo` is the index that the new servers must reach in this catch-up round (MC-7).
     catchUp: isCatchingUp ? { servers: catchUp.servers, round: catchUp.round, upTo: catchUp.upTo } : null,
+    // The rule that blocks the change. A leadership transfer (LT-1) takes precedence.
     waitsFor: rule === 'LT-1' ? rule : (catchUpRule ?? rule),
   };
 }

@@ -48,11 +48,13 @@ function messageState(world: World, envelope: Envelope): MessageInFlight {
   };
 }
 
+// `asks` is the kind of client request. It is absent for a write.
 const REQUEST_KINDS: Readonly<Record<string, Pick<MessageInFlight, 'asks'>>> = {
   get: { asks: 'read' },
   register: { asks: 'session' },
 };
 
+// Whether the message is a heartbeat whose reply a pending read is waiting for (RI-3).
 function isForRead({ nodes }: World, { from, to, body }: Envelope): boolean {
   if (body.type !== 'AppendEntriesRequest' || body.round === undefined || body.entries.length > 0) return false;
   const { server } = nodes[from - 1]!;

@@ -11,6 +11,7 @@ export function networkState(world: World, revision: number): NetworkState {
   const cuts = ids.flatMap((from) =>
     ids.filter((to) => to !== from && isCut(world, from, to)).map((to) => [from, to] as const),
   );
+  // `cutFrom` lists the servers that a client can't reach, and `dials` has its own settings.
   const clients = world.clients.all.map(({ cutFrom, dials: settings }) => ({
     ...(cutFrom.length > 0 && { cutFrom }),
     ...(Object.keys(settings).length > 0 && { dials: settings }),
@@ -22,6 +23,7 @@ export function networkState(world: World, revision: number): NetworkState {
     dials: world.dials,
     options: optionValuesOf(world),
     degradedLinks: world.poorLinks,
+    // The default read mode.
     reads: world.clients.reads,
     clients,
   };

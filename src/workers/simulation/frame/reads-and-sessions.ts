@@ -56,6 +56,7 @@ function leaseOf(world: World, node: SimNode): Pick<ReadsAndSessionsState, 'leas
   const { leaseUntil } = roundsOf(server);
   if (leaseUntil === 0 || !usesLeases(world.options) || !knowsCommitIndex(server, world.options)) return {};
   const isFrozen = status === 'paused' && !stalled && serverTime(world, node) < leaseUntil;
+  // The server's clock showed `reading` at the simulated time `at`.
   const ends = isFrozen ? Infinity : clock.at + realDuration(node, leaseUntil - clock.reading);
   return { lease: { ends, lasts: realDuration(node, leaseDuration(world.dials)) } };
 }

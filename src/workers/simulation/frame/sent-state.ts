@@ -40,6 +40,7 @@ export function createSentState(): SentState {
     networkParts: [],
     membersParts: [],
     logParts: [],
+    // A placeholder that differs from every real list, so that even an empty list is sent once.
     operations: [null],
     commands: [],
     branches: null,

@@ -39,6 +39,7 @@ export function serverState(
     id: node.id,
     revision,
     status,
+    // The time at which `status` last changed.
     since: node.since,
     role: role.name,
     ...(memberStatus !== 'voter' && { standing: memberStatus }),
@@ -60,6 +61,7 @@ export function serverState(
       currentTerm: durable.currentTerm,
       votedFor: durable.votedFor,
       lastIndex: lastIndex(durable.log),
+      // The last index up to which the log on disk matches the log in memory.
       sameTo: lastMatchingIndex(log, durable.log),
     },
     writesUnderWay: node.writes.length,
@@ -95,6 +97,7 @@ function heardBy({ matchIndex, extras }: Leader, id: ServerId): readonly ServerI
 
 function sendingState({ to, snapshot, offset, size }: Sending): SnapshotTransferState {
   const chunkCount = Math.max(1, Math.ceil(snapshot.data.length / size));
+  // `part` is the current chunk's number, out of `of` chunks of `size` characters.
   return { to, last: snapshot.index, part: offset / size + 1, of: chunkCount, size };
 }
 

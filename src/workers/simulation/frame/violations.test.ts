@@ -14,6 +14,7 @@ const END_TIME = (ELECTION_COUNT + 2) * INTERVAL;
  */
 function runWithManyViolations(): Run {
   const run = defaultRun(1, 3);
+  // `after` is the number of events that must precede a command at the same instant.
   const commands: RunCommand[] = [{ at: MS, after: 0, name: 'cut', args: { a: 1, b: 2 } }];
   for (let term = 1; term <= ELECTION_COUNT; term++)
     for (const name of ['crash', 'restart', 'timeout'] as const)

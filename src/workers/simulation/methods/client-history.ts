@@ -15,6 +15,7 @@ export function createClientHistoryMethods(context: MethodContext): RpcMethods<C
   return {
     startLinearizabilityCheck() {
       const session = requireSession(context);
+      // From now on, every frame uses this function to compute its verdict.
       session.check = checkLinearizability;
       return takeChangedVerdict(session);
     },

@@ -41,6 +41,7 @@ export function createCoreMethods(context: MethodContext) {
   function startSession(branches: Branches, run: Run, restoreProblems: readonly string[]): Frame {
     context.session = createSession(branches, context.session);
     return {
+      // The frame reports only key (important) events.
       ...buildSessionFrame(context.session, INITIAL_VIEWPORT, { news: 'key' }),
       run,
       commands: null,
@@ -96,12 +97,14 @@ export function createCoreMethods(context: MethodContext) {
     },
     exportBranches() {
       const { hold, branches } = requireSession(context);
+      // While a lesson holds the run, `branches` hides later events, and `hold.all` has the complete branches.
       return serializeBranches(hold?.all ?? branches);
     },
   } satisfies Partial<RpcMethods<SimulationApi>>;
 }
 
 function parseRunToOpen({ run, at, events = 0, taken = 0, known }: OpenRunOptions): Run {
+  // `taken` counts the events at exactly `at`, and `known` is how far the run had been simulated.
   const numbers = [at, events, taken, known?.events ?? 0, known?.now ?? 0];
   if (!numbers.every((number) => Number.isSafeInteger(number) && number >= 0))
     throw new SimulationError('badRun', INVALID_TIME);

@@ -13,8 +13,10 @@ afterEach(() => client.close());
 
 const openRun = (clock: 'auto' | 'manual' = 'auto') =>
   client.frame({ type: 'openRun', run: { ...defaultRun(1), clock }, at: 0 });
+// `budgetMs` limits the wall time. `stopOnKey` would stop at each event that sends a non-routine message.
 const advanceTo = (to: number) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
+// A search runs in slices. `begins` marks the first one, and the reply's `over` says that no more are needed.
 const runUntil = (name: string, args = {}, limit = 60 * SECOND, budgetMs = 1e9) =>
   client.request({ type: 'runUntil', name, args, begins: true, until: limit, budgetMs, view: TEST_VIEWPORT });
 
@@ -74,6 +76,7 @@ describe('the methods that are loaded on demand', () => {
     await advanceTo(SECOND);
     const counts = await client.value({ type: 'getRuleCounts' });
     const voteRuleCount = counts.find(({ rule }) => rule === 'RV-3')!;
+    // `acted` counts the firings in which the rule did not reject anything.
     expect(voteRuleCount.acted).toBeGreaterThan(0);
     const query = { rule: 'RV-3', verdict: 'acted', before: Infinity, limit: 1000 } as const;
     const rows = await client.value({ type: 'getRuleFirings', query });
@@ -180,6 +183,7 @@ describe('a rule that is turned off', () => {
       violations: [],
       now: originalFrame.now,
     });
+    // The epoch increases whenever a different sequence of events is shown.
     expect(replayFrame.epoch).toBe(originalFrame.epoch + 1);
     expect(replayFrame.branches).toMatchObject([{ id: 1 }, { id: 2, parent: 1, fork: { events: 3, now: 0 } }]);
     const repeatedResult = await client.request({ type: 'replayWith', on: 'forgetsVote', view: TEST_VIEWPORT });
@@ -203,5 +207,6 @@ function doubleVoteRun() {
     [70_000, 'restart', { server: 2 }],
     [80_000, 'timeout', { server: 3 }],
   ] as const;
+  // `after` is the number of events that must precede a command at the same instant.
   return { ...defaultRun(1, 3), commands: commands.map(([at, name, args]) => ({ at, after: 0, name, args })) };
 }

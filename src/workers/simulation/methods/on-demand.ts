@@ -89,6 +89,7 @@ function runUntilCondition(
   const holds = predicateFor(name);
   const history = currentHistory(session);
   const isGoal = (event: SimEvent) => holds(history.world, event, args);
+  // `begins` is true for the first slice of a search, and `until` is the simulated time at which it gives up.
   return runSearchSlice(session, params.begins, () =>
     runUntilEvent(history, { until: params.until, exhausted: isOutOfTime }, isGoal),
   );
@@ -105,6 +106,7 @@ function addWhatIfBranch(session: SimulationSession, id: unknown, isOutOfTime: (
       : problem('tooManyBranches', TOO_MANY_BRANCHES);
   }
   startNewEpoch(session);
+  // The frame reports only key (important) events.
   return { news: 'key' };
 }
 

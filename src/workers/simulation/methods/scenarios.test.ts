@@ -20,6 +20,7 @@ describe('scenarios', () => {
     expect(title).not.toBe('');
     expect(result.failures).toEqual([]);
     const { run, end } = result;
+    // `known` is how far the run is simulated when it opens.
     const frame = await client.frame({ type: 'openRun', run, at: end.now, events: end.events, known: end });
     expect(frame).toMatchObject({ now: end.now, events: end.events, end });
   });
@@ -38,6 +39,7 @@ describe('scenarios', () => {
     const text = '{\n"raftarium": 1,\n"title": "T",\n"steps": [\n{ "do": "snapshot", "server": "S1", "upto": 8 }\n]\n}';
     const reply = await client.value({ type: 'playScenario', text });
     expect(reply).toMatchObject({
+      // The failures, with their positions in the text.
       unmet: [
         { line: 5, column: 1, path: 'steps[0]', problem: expect.stringMatching(/^Step 1: S1 can’t take a snapshot/) },
       ],
@@ -91,6 +93,7 @@ describe('opening a run at a given time', () => {
   test('stops after the given number of events at that time, or after all of them if there are fewer', async () => {
     const run = defaultRun(1);
     const at = 0;
+    // `taken` is the number of events to run at exactly the time `at`.
     expect(await client.frame({ type: 'openRun', run, at, taken: 2 })).toMatchObject({
       now: 0,
       events: 2,

@@ -49,6 +49,7 @@ export function eventDetail(history: History, id: EventId): EventDetail | null {
   };
 }
 
+// The revision is 0, because this state is not part of a frame.
 const stateOf = (world: World, node: SimNode) =>
   serverState(node, world.options, displayedConfiguration(world), 0, createKeyValueSampler([node], node.id)(node));
 

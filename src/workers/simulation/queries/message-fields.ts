@@ -49,6 +49,7 @@ function ownFields(body: Envelope['body']): readonly MessageField[] {
     case 'AppendEntriesResponse': {
       const { term, success, matchIndex, prevLogIndex, conflictTerm, conflictIndex, oldTerm } = body;
       if (success) return Object.entries({ term, success, matchIndex });
+      // The request was rejected for its stale term, so the reply says nothing about the log.
       if (oldTerm) return Object.entries({ term, success });
       const rejection = { term, success, prevLogIndex };
       return Object.entries(conflictIndex > 0 ? { ...rejection, conflictTerm, conflictIndex } : rejection);

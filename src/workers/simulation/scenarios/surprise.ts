@@ -59,6 +59,7 @@ function randomCommand(world: World, random: RandomInt): CommandCall {
     case 4:
       return ['timeout', { server: randomServer }];
     default:
+      // A `target` of 0 lets the client choose the server.
       return ['write', { op: 'set', key: 'xyz'[random(2)]!, value: String(1 + random(8)), target: 0 }];
   }
 }

@@ -13,6 +13,7 @@ afterEach(() => client.close());
 
 const openRun = (changes: Partial<Run> = {}) =>
   client.frame({ type: 'openRun', run: { ...defaultRun(1), ...changes }, at: 0 });
+// `budgetMs` limits the wall time. `stopOnKey` would stop at each event that sends a non-routine message.
 const advanceTo = (to: number) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
 const seek = (at: number) => client.frame({ type: 'seek', to: { kind: 'time', at }, view: TEST_VIEWPORT });
@@ -33,7 +34,9 @@ async function openForkedRun() {
 describe('branches', () => {
   test('a command in the past starts a new branch and keeps the original one', async () => {
     const { main, fork } = await openForkedRun();
+    // A keyframe has the whole state. The epoch increases whenever a different sequence of events is shown.
     expect(fork).toMatchObject({ keyframe: true, epoch: main.epoch + 1, branch: 2, now: SECOND });
+    // The page keeps its first `keep` commands and appends `added`. `news` lists the events since the last frame.
     expect(fork.commands).toMatchObject({ keep: 0, added: [{ name: 'crash' }] });
     expect(fork.news).toHaveLength(1);
     expect(statusIn(fork, 2)).toBe('down');
@@ -170,6 +173,7 @@ test('a run can be opened at a time before the end of its recorded part', async 
     type: 'openRun',
     run: defaultRun(1),
     at: SECOND,
+    // How far the run is simulated when it opens.
     known: { events: 1e6, now: 2 * SECOND },
   });
   expect(frame).toMatchObject({ now: SECOND, end: { now: 2 * SECOND } });

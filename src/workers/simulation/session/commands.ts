@@ -25,9 +25,11 @@ export function runCommand(
   if (!parsed.ok) return problem('badRequest', parsed.problem);
   const { name, args } = parsed.command;
   const rejection = commandRejection(currentHistory(session).world, name, args);
+  // `news` selects the events that the frame reports: all of them, or only key (important) events.
   if (rejection !== null) return { news: 'all', rejection };
   const historyBefore = currentHistory(session);
   if (!issueOnBranch(session.branches, name, args).ok) return problem('tooManyBranches', TOO_MANY_BRANCHES);
+  // If the command started a branch, a new epoch makes the page discard replies about the old one.
   if (currentHistory(session) !== historyBefore) startNewEpoch(session);
   return { news: 'all' };
 }

@@ -10,6 +10,7 @@ let client: TestClient;
 beforeEach(() => (client = openTestClient()));
 afterEach(() => client.close());
 
+// `budgetMs` limits the wall time. `stopOnKey` would stop at each event that sends a non-routine message.
 const advanceTo = (to: number) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
 const seek = (at: number) => client.frame({ type: 'seek', to: { kind: 'time', at }, view: TEST_VIEWPORT });
@@ -24,6 +25,7 @@ beforeEach(async () => {
 
 test('a condition is reported in the frame of the command that meets it, and in all later frames', async () => {
   await command('crash', { server: 3 });
+  // Server 0 means any server.
   expect(await watch('serverCrashes', { server: 0 })).toMatchObject({ conditionMet: false });
   expect(await advanceTo(1.1 * SECOND)).toMatchObject({ conditionMet: false });
   expect(await command('crash', { server: 2 })).toMatchObject({ conditionMet: true });

@@ -13,6 +13,7 @@ import { type MoveResult, currentHistory, problem, type SimulationSession, type 
 
 export function setConditionWatch(session: SimulationSession, raw: unknown): MoveResult {
   session.watch = null;
+  // The frame reports only key (important) events.
   if (raw === null) return { news: 'key' };
   const parsed = parseCondition(raw);
   if (!parsed.ok) return problem('badRequest', parsed.problem);
@@ -43,6 +44,7 @@ function createWatch(watchedHistory: History, isMet: EventPredicate): ConditionW
       }
       world.run = history.end.run;
       while (!conditionMet && world.events < history.world.events && takeEventDueBy(world, Infinity))
+        // `draft` is the event that was just taken.
         conditionMet = isMet(world, world.draft);
       return conditionMet;
     },

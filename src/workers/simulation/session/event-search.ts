@@ -47,6 +47,7 @@ function returnToSearchStart(session: SimulationSession): void {
   const { search } = session;
   const history = currentHistory(session);
   // If the search has reached a hold, stay there.
+  // A hold is where a lesson hides the rest of the run. A held history is `closed`.
   if (history.closed && history.world === history.end) return;
   // If the search ran into a safety or linearizability violation, keep it in view instead of going back.
   if (search?.history !== history || history.end.violations.length > search.violations) return;
@@ -57,6 +58,7 @@ function returnToSearchStart(session: SimulationSession): void {
   const recordedEnd = endMoment(history);
   const wasTruncated = truncateHistory(history, end);
   seek(history, from);
+  // A new epoch makes the page drop replies about the discarded events. A keyframe resends the whole state.
   if (wasTruncated && recordedEnd.events > end.events) startNewEpoch(session);
   else if (from.events !== events || from.now !== now) requestKeyframe(session);
 }
@@ -69,6 +71,8 @@ export function runUntilEvent(
 ): MoveResult {
   do {
     for (let eventCount = 0; eventCount < EVENTS_PER_CLOCK_CHECK; eventCount++) {
+      // `over` means that no more slices are needed. `news` selects the events that the frame reports: all of them, or
+      // only key (important) events.
       if (nextEventTime(history.world) > until) return { news: 'key', search: { found: false, over: true } };
       const event = stepEvent(history);
       if (event === null) return { news: 'key', search: { found: false, over: true } };

@@ -15,6 +15,7 @@ let client: TestClient;
 beforeEach(() => (client = openTestClient()));
 afterEach(() => client.close());
 
+// `budgetMs` limits the wall time. `stopOnKey` stops at each event that sends a non-routine message.
 const advanceTo = (to: number, changes = {}) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT, ...changes });
 const seek = (to: SeekTarget) => client.frame({ type: 'seek', to, view: TEST_VIEWPORT });
@@ -23,6 +24,7 @@ const setHold = (at: Moment | null) => client.frame({ type: 'setHold', at, view:
 const step = () => client.request({ type: 'step', view: TEST_VIEWPORT });
 const findRoleChange = (direction: 1 | -1): FrameRequest => {
   const goal = { kind: 'marks', marks: EventMark.role } as const;
+  // A search runs in slices. `begins` marks the first one, and the reply's `over` says that no more are needed.
   return { type: 'findEvent', goal, direction, begins: true, until: 60 * SECOND, budgetMs: 1e9, view: TEST_VIEWPORT };
 };
 
@@ -147,6 +149,7 @@ describe('a command before or at the hold', () => {
     expect(afterCommand).toMatchObject({ branch: 2, hold: null, events: at.events + 1 });
     await advanceTo(5 * SECOND);
     const comparison = await client.request({ type: 'compareBranches', with: 1 });
+    // The other branch (b) appears to end at the hold.
     expect(comparison).toMatchObject({ value: { bEndsAt: at.now } });
     await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect(await setHold(null)).toMatchObject({ branch: 1, ...at, end: recorded.end });
@@ -307,6 +310,7 @@ test.each(Array.from({ length: cases(6) }, (_, i) => i + 1))(
     const at = momentOf(await seek({ kind: 'after', event }));
     await setHold(at);
     const referenceClient = openTestClient();
+    // `known` is how far the run is simulated when it opens.
     await referenceClient.frame({ type: 'openRun', run, at: 0, known: at });
     for (let i = 0; i < 60; i++) {
       const reply = await client.request(randomMove(random, recorded.events, recorded.now));

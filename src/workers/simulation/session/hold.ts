@@ -26,6 +26,7 @@ import { latestReachableTime } from './stop-conditions.ts';
 export function setHold(session: SimulationSession, at: Moment | null, isOutOfTime: () => boolean): MoveResult {
   if (at !== null && !isMoment(at)) return problem('badRequest', INVALID_MOMENT);
   const endBefore = endMoment(currentHistory(session));
+  // `lift` makes the complete branches visible again, and `apply` hides everything after the hold.
   session.hold?.lift();
   session.hold = null;
   if (at !== null) {
@@ -36,6 +37,7 @@ export function setHold(session: SimulationSession, at: Moment | null, isOutOfTi
   const endAfter = endMoment(currentHistory(session));
   // The set of visible events has changed.
   if (endAfter.events !== endBefore.events || endAfter.now !== endBefore.now) startNewEpoch(session);
+  // The frame reports only key (important) events.
   return { news: 'key' };
 }
 
@@ -60,6 +62,7 @@ function simulateTo(history: History, { events, now }: Moment, isOutOfTime: () =
 function truncatedCopy(history: History, at: Moment): History {
   const visibleHistory = forkHistory(history, at);
   visibleHistory.end.run = history.end.run;
+  // A closed history is never simulated beyond its end.
   visibleHistory.closed = true;
   return visibleHistory;
 }

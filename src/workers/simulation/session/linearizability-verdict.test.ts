@@ -22,6 +22,7 @@ async function openClientAt(at: number): Promise<TestClient> {
   await client.value({ type: 'startLinearizabilityCheck' });
   return client;
 }
+// `budgetMs` limits the wall time. `stopOnKey` would stop at each event that sends a non-routine message.
 const play = (client: TestClient): Promise<Frame> =>
   client.frame({ type: 'advance', to: END_TIME, budgetMs: 1000, stopOnKey: false, view });
 
@@ -80,6 +81,7 @@ test('a failed search keeps a violation that it has passed', async () => {
     type: 'findEvent',
     goal,
     direction: 1,
+    // This is the first slice of the search.
     begins: true,
     until: END_TIME,
     budgetMs: 1000,

@@ -12,11 +12,13 @@ beforeEach(() => (client = openTestClient()));
 afterEach(() => client.close());
 
 const openRun = (servers = 5) => client.frame({ type: 'openRun', run: defaultRun(1, servers), at: 0 });
+// `budgetMs` limits the wall time. `stopOnKey` would stop at each event that sends a non-routine message.
 const advanceTo = (to: number) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
 const seek = (to: SeekTarget) => client.frame({ type: 'seek', to, view: TEST_VIEWPORT });
 const step = () => client.frame({ type: 'step', view: TEST_VIEWPORT });
 const stepBack = () => client.frame({ type: 'stepBack', view: TEST_VIEWPORT });
+// A search runs in slices. `begins` marks the first one, and the reply's `over` says that no more are needed.
 const find = (goal: EventSearchGoal, direction: 1 | -1 = 1, until = 60 * SECOND, budgetMs = 1e9, begins = true) =>
   client.frame({ type: 'findEvent', goal, direction, begins, until, budgetMs, view: TEST_VIEWPORT });
 const getEventRow = async (event: number) => {
@@ -37,6 +39,7 @@ describe('seeking', () => {
     const firstFrame = await openRun();
     const endFrame = await advanceTo(3 * SECOND);
     const backFrame = await seek({ kind: 'time', at: SECOND });
+    // A keyframe has the whole state. The epoch changes only when a different sequence of events is shown.
     expect(backFrame).toMatchObject({
       keyframe: true,
       epoch: firstFrame.epoch,
@@ -132,6 +135,7 @@ describe('stepping', () => {
     await openRun();
     await advanceTo(SECOND);
     const { events } = await stepBack();
+    // `news` lists the events that the frame reports.
     const { news } = await stepBack();
     expect(news.map(({ id }) => id)).toEqual([events - 2]);
   });

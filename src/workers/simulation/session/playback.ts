@@ -37,6 +37,8 @@ export function advanceSession(session: SimulationSession, conditions: StopCondi
   const { stopOnMarks = 0 } = conditions;
   const lastEvent =
     stopOnMarks !== 0 && history.world.events > eventsBefore && eventById(history, history.world.events - 1);
+  // `news` selects the events that the frame reports: all of them, or only key (important) events. `stoppedOn` has the
+  // marks of the event that stopped playback, or 0.
   return { news: 'key', stoppedOn: lastEvent && (lastEvent.marks & stopOnMarks) !== 0 ? lastEvent.marks : 0 };
 }
 

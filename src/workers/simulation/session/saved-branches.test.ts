@@ -19,6 +19,7 @@ afterEach(() => {
   restoringClient.close();
 });
 
+// `budgetMs` limits the wall time. `stopOnKey` would stop at each event that sends a non-routine message.
 const advanceTo = (to: number) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
@@ -44,6 +45,7 @@ describe('a worker that restores exported branches', () => {
     const { shown, branches } = await exportForkedRun();
     const frame = await restore(shown, JSON.parse(JSON.stringify(branches)));
     const { now, events, takenNow, nextAt, end, branch, canUndo } = shown;
+    // `lost` lists what could not be restored.
     expect(frame).toMatchObject({ now, events, takenNow, nextAt, end, branch, canUndo, lost: [], keyframe: true });
     expect(frame.branches).toMatchObject([
       { id: 1, end: { now: 2 * SECOND } },
