@@ -21,6 +21,7 @@ export function defaultBoundsFor(world: World, query: ModelCheckQuery): ModelChe
     term: highestTerm + 2,
     writes: 2,
     crashes: 1,
+    // `compactAfter` is 0 if automatic log compaction is off.
     snapshots: Number(settings.compactAfter > 0),
   };
   const boundsReaching = (goalTerm = 0, goalIndex = 0): ModelCheckBounds => ({
@@ -46,6 +47,7 @@ export function defaultBoundsFor(world: World, query: ModelCheckQuery): ModelChe
         ...defaults,
         writes: expectsAny('store') ? 0 : defaults.writes,
         snapshots,
+        // `changes` bounds membership changes. `goesBy` is the former name of the `configuration` expectation.
         changes: Number(expectsAny('members', 'goesBy')),
       };
     }
@@ -58,6 +60,7 @@ export function defaultBoundsFor(world: World, query: ModelCheckQuery): ModelChe
         crashes: name === 'logsAgree' ? 0 : defaults.crashes,
         snapshots: /snapshot/.test(conditionText) ? 1 : defaults.snapshots,
         changes: Number(/membersChange|becomesVoter/.test(conditionText)),
+        // `successorStarts` is the condition that a transfer target starts its election.
         transfers: Number(/successorStarts|timeoutNow/.test(conditionText)),
       };
     }

@@ -38,7 +38,9 @@ export function modelFromWorld(
     bounds: { ...bounds, reads: requirements.readMode === undefined ? 0 : bounds.reads, ...extraBounds },
     nodes,
     newServers: newServerCount,
+    // Under the manual clock, `held` contains all messages in flight.
     earlierMessages: world.held.flatMap((envelope) => toEarlierMessage(envelope) ?? []),
+    // `guaranteesVoid` is set once a rule was off or a disk lost data, so a term may have two leaders.
     recordsEntryCreators: world.guaranteesVoid,
     stateAt: (log, index) => serializeStateMachine(stateMachineAt(log, index)),
   };
@@ -58,6 +60,7 @@ export function toEarlierMessage(envelope: Envelope): ModelMessage | null {
 function withWaitingClients(server: Server, world: World): Server {
   const { role } = server.volatile;
   if (role.name !== 'leader') return server;
+  // `registers` is true while the operation is still registering its session.
   const pending = role.pending.filter(({ request }) => findOpenOperation(world, request)?.registers === false);
   return { ...server, volatile: { ...server.volatile, role: { ...role, pending } } };
 }

@@ -26,11 +26,13 @@ export function resolveQuery(world: World, query: ModelCheckQuery): ResolvedQuer
     case 'votes':
       return { query, notes: voteNotes(world, query) };
     case 'staleRead':
+      // `way` is the read mode. It defaults to the mode that the run's clients use.
       return { query: { way: world.clients.reads, ...query }, notes: [] };
     case 'committedLost':
     case 'committedOverwritten': {
       const note =
         'Because a rule was turned off or a disk lost data, the model checker treats an entry as committed once any server’s commitIndex has reached it, even if the entry was never actually committed.';
+      // `guaranteesVoid` is set once a rule was off or a disk lost data.
       return { query, notes: world.guaranteesVoid ? [note] : [] };
     }
     default:

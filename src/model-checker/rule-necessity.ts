@@ -70,6 +70,10 @@ const TRAPS = 'raft/paper/traps.test.ts';
 const STALE_LEASE_READ =
   'A lease read can return a stale value. The model checker cannot show this, because it does not model time.';
 
+/**
+ * Keyed by the id of the broken rule. In the bounds, `flights` counts messages in flight and `changes` counts
+ * membership changes.
+ */
 const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
   forgetsVote: violates('electionSafety', 5, { term: 1, crashes: 1 }),
   forgetsTerm: violates('electionSafety', 5, { term: 1, crashes: 1 }),

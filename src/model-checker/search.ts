@@ -85,6 +85,7 @@ export function walkSteps(
   const nextSteps = successors(space, state)
     .filter(({ step }) => step.after !== step.before || reachesGoal(goal, step))
     .map(({ step }) => describeStep(step, world.options));
+  // The witness is the run as replayed in the simulator. `flights` are the messages still in flight.
   const witness = replaySteps(preparedWorld, run, { keptMessages: space.cluster(state).flights });
   return {
     ok: true,

@@ -16,12 +16,14 @@ type ConditionScope = 'server' | 'cluster' | 'messages' | 'crashes' | 'clients' 
 export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, ConditionScope>>> = {
   leaderElected: 'server',
   startsElection: 'server',
+  // A server starts a PreVote round.
   asksFirst: 'server',
   voteRefused: 'messages',
   voteSplits: 'cluster',
   candidateTimesOut: 'server',
   twoLeaders: 'cluster',
   leaderResigns: 'server',
+  // The target of a leadership transfer starts its election.
   successorStarts: 'server',
   termReaches: 'server',
   commits: 'server',
@@ -29,10 +31,12 @@ export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, Condit
   logsAgree: 'cluster',
   entryRemoved: 'server',
   snapshotInstalled: 'server',
+  // A majority stores an entry from an earlier term, so commitIndex must wait.
   waitsForOwnTerm: 'server',
   membersChange: 'server',
   becomesVoter: 'server',
   messageArrives: 'messages',
+  // A client's request ends.
   clientHears: 'clients',
   serverCrashes: 'crashes',
   serverRestarts: 'crashes',
@@ -72,6 +76,7 @@ function whyGoalUnsupported(query: ModelCheckQuery): string | null {
       return `The model checker cannot check ${subject}. It supports only expectations that describe a state: ${formatList(SUPPORTED_EXPECTATIONS, 'and')}.`;
     }
     case 'staleRead':
+      // `way` is the read mode.
       if (query.way === 'lease') return `${LEASES_UNSUPPORTED_TEXT} Choose another read mode.`;
       return query.way === 'log'
         ? 'A read through the log is an ordinary log entry, so ask whether a safety property can be violated instead.'

@@ -58,6 +58,7 @@ function goalText(goal: Exclude<QueryGoal, { kind: 'claim' | 'condition' }>): st
     case 'breaks':
       return `${goal.property === 'any' ? 'a safety property' : checkName(goal.property)} be violated`;
     case 'staleRead':
+      // `way` is the read mode, and `how` is the phrase that describes it.
       return `a client read a stale value${goal.way === undefined ? '' : ` ${readModeOf(goal.way).how}`}`;
     case 'expect':
       return `the expectation ${JSON.stringify(goal.expect)} ${goal.not ? 'fail' : 'be met'}`;

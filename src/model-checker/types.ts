@@ -140,7 +140,7 @@ export interface WitnessRun {
   readonly start: Moment;
   readonly steps: readonly WitnessStep[];
   /**
-   * The key event: where a broken rule first matters, otherwise the last election, otherwise the last step. `step` is
+   * The event that best explains the result: where a broken rule first matters, otherwise the last election, otherwise the last step. `step` is
    * 0-based.
    */
   readonly decisive: { readonly step: number; readonly event: EventId; readonly rule: RuleId | null } | null;

@@ -38,10 +38,13 @@ export function enabledActions(
   if (!isLeader || options.checkQuorum === true || role.extras.transferee !== NOBODY) {
     actions.push(action('timeout', { type: 'timeout', timer: 'election' }));
   }
+  // The `silence` timer runs while a leader waits for new servers to catch up (`isLevel` is false), and while a
+  // follower has recently heard from its leader.
   if (isLeader ? role.extras.catchUp?.isLevel === false : role.name === 'follower' && role.hearsLeader === true) {
     actions.push(action('silence', { type: 'timeout', timer: 'silence' }));
   }
   if (isLeader && lastIndex(log) < (bounds.entries ?? Infinity)) {
+    // `by` records which server created the entry.
     const command = model.recordsEntryCreators ? { ...PLACEHOLDER_WRITE, by: id } : PLACEHOLDER_WRITE;
     actions.push(action('write', { type: 'clientRequest', request: 0, command }, 'writes'));
   }

@@ -80,6 +80,7 @@ export class BreadthFirstSearch<Ghost> {
   private readonly visit = (): void => {
     if (this.goalOrigin !== null) return;
     const { space, goal, origin } = this;
+    // `space.next` is the state after the step being visited, and `changes()` says whether it differs.
     const isNew = space.changes() && this.enqueueIfNew(space.next);
     const matchesEvent = goal.matchesEvent !== undefined && space.someEvent(goal.matchesEvent);
     if (

@@ -11,6 +11,7 @@ export interface CommitGhost {
   readonly committed: Log;
 }
 
+/** Updates the ghost state when a server is elected or advances commitIndex. `describe` adds it to a state's hash. */
 export const commitObserver = (initial: CommitGhost): GhostObserver<CommitGhost> => ({
   initial,
   eventKey: ({ id, before: { server: before }, after: { server: after } }) => {

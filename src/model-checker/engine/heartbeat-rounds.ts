@@ -32,6 +32,7 @@ export const isInFirstRound = (server: Server): boolean =>
 export function withoutRounds(server: Server): Server {
   const { role } = server.volatile;
   if (role.name !== 'leader') return withReads(server, undefined);
+  // `extras` is the leader's state for extensions to Figure 2.
   const { rounds: _rounds, ...extras } = role.extras;
   return {
     ...server,

@@ -35,6 +35,7 @@ export function stepNode(before: ModelNode, input: ModelEvent['input'], options:
       message,
     ]),
   );
+  // `writes.issued` counts disk writes, so the disk changes only if this input caused a write.
   const diskState =
     volatile.writes.issued > previousServer.volatile.writes.issued
       ? persistent

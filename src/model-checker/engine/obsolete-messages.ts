@@ -10,11 +10,13 @@ import type { RaftModel } from './types.ts';
 
 export type ObsoleteMessageTest = (modelMessage: ModelMessage, sender: Server, receiver: Server) => boolean;
 
+/** The rules for recovering after a crash, adopting terms, granting votes and rejecting stale messages. */
 const REQUIRED_RULES = ['recovered', 'adoptsTerm', 'staleVote', 'staleReply', 'mayVote', 'refusesOldLeader'] as const;
 
 /** Returns null if all messages must be kept. */
 export function obsoleteMessageTest(model: RaftModel<unknown>): ObsoleteMessageTest | null {
   const { options, bounds, nodes, seesMessages } = model;
+  // `flights` bounds the messages in flight, and `seesMessages` means that the query can observe every delivery.
   if (!bounds.flights || seesMessages || REQUIRED_RULES.some((rule) => options.rules[rule] !== rules[rule]))
     return null;
   const terms = [
@@ -53,6 +55,7 @@ export function obsoleteMessageTest(model: RaftModel<unknown>): ObsoleteMessageT
   };
 }
 
+/** In `votes`, 1 means that the vote was granted. */
 const awaitsVote = ({ volatile: { role } }: Server, voter: ServerId): boolean =>
   role.name === 'candidate' && role.votes[voter] !== 1;
 

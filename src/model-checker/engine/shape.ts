@@ -5,8 +5,8 @@
 import { NOBODY, type ServerId } from '../../raft/index.ts';
 
 /**
- * Each hash is two 32-bit halves. The shared hash is at index 0, and the hash for server `id`, if it has one, is at `2
- * * id`.
+ * Each hash is two 32-bit halves. The shared hash is at index 0, and the hash for server `id`, if it has one, is at
+ * `2 * id`.
  */
 export type HashShape = number[];
 

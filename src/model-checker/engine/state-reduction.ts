@@ -5,6 +5,7 @@ import { lastIndex, NOBODY, type Role, type Server } from '../../raft/index.ts';
 import { extrasIn, leaderRoleOf, serverOf, volatileOf, writesOf } from '../../raft/core/state.ts';
 import type { RaftModel } from './types.ts';
 
+/** The disk write counters of a server that has not written anything. */
 const NO_WRITES = writesOf(0, 0, 0, 0);
 
 export function createStateReducer({
@@ -26,6 +27,7 @@ export function createStateReducer({
     // A denied vote has the same effect as no reply (EL-3).
     if (role.name !== 'leader') return { name: role.name, votes: role.votes.map((vote) => (vote === 1 ? 1 : 0)) };
     const sentIndex = keepsSentIndex ? role.sentIndex : role.sentIndex.map(() => lastIndex(persistent.log));
+    // `pending` holds the client requests that await a response, which matter only if the query observes clients.
     return leaderRoleOf(role.nextIndex, role.matchIndex, sentIndex, seesClients ? role.pending : [], extrasIn(role));
   }
 

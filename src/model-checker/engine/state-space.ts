@@ -178,6 +178,7 @@ export class StateSpace<Ghost> {
     if (response === null) return this.endStep();
     const reply = this.arrivalOf(response);
     const replyMatters = reply === null || this.visitWithReply(reply);
+    // A lost reply needs its own step if the reply has an effect, or if the query rules out (`avoids`) some steps.
     if (replyMatters || this.model.avoids !== undefined) this.endStep('lost');
     const freeSlot = this.findFreeSlot(response, next);
     if (freeSlot === NO_SLOT) return;

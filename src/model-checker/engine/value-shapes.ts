@@ -19,6 +19,7 @@ export const entryShape = memoizeShape<Entry>((shape, { index, term, prevTerm, p
 
 export const logShape = memoizeShape<Log>((shape, { base, entries, length, change, applied = 0 }) => {
   describeBase(shape, base);
+  // `change` is the log's latest configuration entry, and `base` is its snapshot.
   addValue(shape, length, applied, change?.index ?? 0);
   for (let i = 0; i < length; i++) addShapes(shape, entryShape(entries[i]!));
 });
@@ -73,6 +74,7 @@ function describeExtras(
   { heard: heardServers, transferee, sending: snapshotTransfers, changes, catchUp, rounds }: LeaderExtras,
 ): void {
   addValue(shape, rounds?.round ?? 0);
+  // `answered` holds the latest heartbeat round that each server has acknowledged.
   addPerServer(shape, rounds?.answered ?? []);
   addServers(shape, ...heardServers);
   addServers(shape, transferee);

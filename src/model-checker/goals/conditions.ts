@@ -26,6 +26,7 @@ function isAlreadyTrue(world: World, { name, args }: NamedCondition): boolean {
     case 'twoLeaders':
       return runningServers.filter(isLeading).length > 1;
     case 'termReaches':
+      // `durable` is the server's state on disk.
       return world.nodes.some(({ durable }) => durable.currentTerm >= Number(args['term']));
     case 'commits':
       return selectedServers.some(({ volatile }) => volatile.commitIndex >= Number(args['index']));
@@ -40,6 +41,7 @@ function isAlreadyTrue(world: World, { name, args }: NamedCondition): boolean {
 
 function becomesTrueTarget(preparedWorld: World, condition: NamedCondition): SearchTarget {
   const { name, args } = condition;
+  // The scope says what the search must be able to observe to detect the condition.
   const scope = SUPPORTED_CONDITIONS[name];
   return {
     observer: NO_GHOST,

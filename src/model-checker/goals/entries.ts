@@ -15,6 +15,7 @@ export function entryLost(world: World, { index, term }: EntryQuery): SearchTarg
   const entry = existingEntry(world, index, term);
   // The search can't see the entries inside a snapshot, so check here whether an existing snapshot has a different
   // entry.
+  // `durable` is a server's state on disk, and `base.index` is the last index in its snapshot.
   const compactedLogs = world.nodes.map(({ durable }) => durable.log).filter(({ base }) => base.index >= index);
   const isReplaced = compactedLogs.some((log) => !sameEntry(entryHeldAt(world, log, index) ?? entry, entry));
   return { observer: NO_GHOST, goal: { matchesState: ({ servers }) => isReplaced || isLost(entry, servers) } };
@@ -26,6 +27,7 @@ export function committedLost(world: World): SearchTarget<SafetyGhost> {
     observer: safetyObserver(world, [], ['ledger']),
     goal: {
       matchesState({ servers, ghost: { ghost } }) {
+        // `ledger` lists the committed entries. `guaranteesVoid` is set once a rule was off or a disk lost data.
         const { items, length } = ghost.ledger;
         for (let i = length - 1; i >= 0; i--) {
           const { entry } = items[i]!;

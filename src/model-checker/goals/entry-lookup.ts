@@ -6,6 +6,7 @@ import { UnsupportedQueryError } from '../search-target.ts';
 
 /** Returns the entry at `index` of each server that has one. */
 export const entriesAt = (world: World, index: Index): readonly Entry[] =>
+  // `durable` is a server's state on disk.
   world.nodes.flatMap(({ durable }) => entryHeldAt(world, durable.log, index) ?? []);
 
 export const termsAt = (world: World, index: Index): readonly Term[] =>

@@ -35,6 +35,7 @@ export function expectationTarget(
   for (const id of namedServers) requireServer(preparedWorld, id, newServersWithin(bounds));
   const ghostFields: GhostField[] = [];
   if ('leaders' in stateExpectations) ghostFields.push('leaders');
+  // The `ledger` is the list of committed entries.
   if ('committed' in stateExpectations) ghostFields.push('ledger');
   const proxy = createProxyWorld(preparedWorld);
   const checks = Object.entries(stateExpectations).map(([name, value]) => ({
@@ -54,6 +55,7 @@ export function expectationTarget(
       for (const node of world.nodes) node.machine = stateMachineAt(node.durable.log, node.server.volatile.lastApplied);
     }
     // The supported expectations read only `history.world`, so a stub history is enough.
+    // A check returns '' if its expectation is met.
     return checks.every(({ check, value }) => check({ world } as History, value) === '');
   }
 

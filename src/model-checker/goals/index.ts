@@ -32,12 +32,13 @@ export function targetForQuery(world: World, query: ModelCheckQuery, bounds: Mod
   if (reason !== null) throw new UnsupportedQueryError(reason);
   const target = targetForGoal(world, query, bounds);
   const restrictedTarget = query.down === undefined ? target : keepingDown(target, world, query.down, bounds);
+  // `without` is a condition that must not become true during the run.
   return query.without === undefined
     ? restrictedTarget
     : avoidCondition(restrictedTarget, world, validateCondition(world, query.without, bounds));
 }
 
-/** Excludes the servers in `down` from the search. They have already crashed, and this keeps them from restarting. */
+/** Excludes `downServers` from the search. They have already crashed, and this keeps them from restarting. */
 function keepingDown(
   target: SearchTarget,
   { nodes }: World,
@@ -76,6 +77,7 @@ function targetForGoal(world: World, goal: QueryGoal, bounds: ModelCheckBounds):
         throw new UnsupportedQueryError(
           'Finding a stale read requires a client read, but the bounds allow none. Set the bound on client reads to 1.',
         );
+      // `way` is the read mode.
       return staleReadTarget(world, goal.way as ReadMode);
     case 'condition': {
       const condition = validateCondition(world, goal.condition, bounds);

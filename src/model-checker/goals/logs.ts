@@ -18,6 +18,7 @@ export function logsTarget(
       `Expected ${pluralize(nodes.length, 'log', 'logs')}, one for each server in the cluster, but got ${logs.length}.`,
     );
   }
+  // `durable` is a server's state on disk, and `base.index` is the last index in its snapshot.
   if (snapshots > 0 || nodes.some(({ durable }) => durable.log.base.index > 0)) {
     throw new UnsupportedQueryError(
       'A snapshot does not record the terms of the entries that it replaces. To ask about complete logs, use a run without snapshots.',
@@ -32,6 +33,7 @@ export function logsTarget(
   // If every entry needs a write and no write is spare, a run that writes any other entry can't reach the goal, so
   // prune it.
   const everyEntryNeedsWrite =
+    // No-op entries, broken rules (`guaranteesVoid`), membership changes and starting logs add other entries.
     !options.noop && !guaranteesVoid && changes === 0 && nodes.every(({ durable }) => durable.log.length === 0);
   const wastesWrite = ({ choice, after }: ModelStep) =>
     choice.do === 'write' && !logs.some((terms) => isPrefixOf(after.servers[choice.server - 1]!.persistent.log, terms));

@@ -19,6 +19,7 @@ export type ProxyWorld = Omit<World, 'ghost'> & { ghost: Ghost | null };
 
 export function createProxyWorld(preparedWorld: World): ProxyWorld {
   const world = forkWorld(preparedWorld);
+  // Adds the servers that a membership change may need. Each copies the network links of S1.
   for (let i = 0; i < MAX_NEW_SERVERS; i++) addServerNode(world, 1);
   return world;
 }
@@ -49,6 +50,7 @@ export function replayEvent(world: ProxyWorld, ghost: Ghost, event: ModelEvent, 
     request,
     command: PLACEHOLDER_WRITE,
   }));
+  // Discards the messages that the previous replay left in flight.
   world.held = [];
   world.violations = emptyList();
   world.ghost = withoutCachedProgress(ghost);
@@ -60,6 +62,7 @@ export function replayEvent(world: ProxyWorld, ghost: Ghost, event: ModelEvent, 
   node.server = serverBeforeInput(before, input);
   if (input.type === 'timeout') simEvent.timer = input.timer;
   if (input.type === 'crash' || input.type === 'restart')
+    // `at` and `after` place a command in a recorded run, so their values don't matter here.
     simEvent.command = { at: 0, after: 0, name: input.type, args: { server: id } };
   if (input.type === 'message')
     simEvent.envelope = { ...ENVELOPE_DEFAULTS, from: input.from, to: id, body: input.message };
@@ -81,6 +84,7 @@ function pendingRequests({ input, before }: ModelEvent): readonly { readonly req
  */
 function withoutCachedProgress(ghost: Ghost): Ghost {
   const fork = forkGhost(ghost);
+  // For each server, `verified` is the index up to which its log is known to match the committed entries.
   fork.verified.fill(0);
   for (const { leaders } of fork.terms) for (const { seen: comparedIndexes } of leaders) comparedIndexes.fill(0);
   return fork;

@@ -61,6 +61,7 @@ export function safetyObserver(
     );
   // Ignore terms that every server has left. Nothing more can happen in them, unless a server forgets its term.
   const terms = preparedWorld.nodes.map(({ durable }) => durable.currentTerm);
+  // `guaranteesVoid` is set once a rule was off or a disk lost data.
   const firstTerm = preparedWorld.guaranteesVoid ? 0 : Math.min(...terms);
   return {
     initial: { ghost: world.ghost!, violatedProperties: findViolations([]) },
@@ -132,6 +133,7 @@ function checkedStateKey(server: Server): string {
 
 const entryListShape = memoizeShape<AppendOnlyList<{ entry: Entry; committedIn?: number; claimed?: boolean }>>(
   (shape, rows) => {
+    // `claimed` marks an entry that a server treated as committed although it was not.
     for (const { entry, committedIn = 0, claimed = false } of toArray(rows)) {
       addValue(shape, committedIn, claimed);
       addShapes(shape, entryShape(entry));

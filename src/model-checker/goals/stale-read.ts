@@ -61,9 +61,12 @@ const setsKey = (entry: Entry | undefined): entry is Entry =>
   entry.payload.command['key'] === PLACEHOLDER_WRITE.key;
 
 function lastCompletedWrite({ clients, ghost }: World): Write {
+  // `closed` lists the finished operations. A write has no read mode, and an empty `remark` rules out special results
+  // such as a cached response or an expired session.
   const completedWrites = toArray(clients.closed).filter(
     ({ outcome, way: readMode, remark }) => outcome === 'done' && readMode === null && remark === '',
   );
+  // `ledger` lists the committed entries, starting with index 1.
   const entries = completedWrites.map(({ index }) => itemAt(ghost!.ledger, index - 1)?.entry).filter(setsKey);
   return entries.reduce<Write>((latestWrite, entry) => (entry.index > latestWrite.index ? entry : latestWrite), {
     index: 0,

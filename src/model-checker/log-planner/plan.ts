@@ -120,7 +120,7 @@ const MAX_TERMS = 100;
 
 const throughTerm = (log: PlannedLog, term: Term): PlannedLog => log.filter((entryTerm) => entryTerm <= term);
 
-/** Whether some log still starts with `needed`. Entries from past terms cannot be created again. */
+/** Whether some log still starts with `prefix`. Entries from past terms cannot be created again. */
 const someLogStartsWith = (prefix: PlannedLog, logs: readonly PlannedLog[]): boolean =>
   logs.some((log) => commonPrefixLength(prefix, log) === prefix.length);
 

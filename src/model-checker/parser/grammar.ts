@@ -6,6 +6,7 @@ import type { EntryQuery, QueryGoal } from '../types.ts';
 import { LEGACY_READ_MODE_PHRASES } from './legacy-phrases.ts';
 import { normalize } from './normalization.ts';
 
+/** `lacking` and `lackingTerm` identify the entry in "can S1 win without entry 3 of term 2". */
 type Field = 'server' | 'candidate' | 'index' | 'term' | 'lacking' | 'lackingTerm';
 /** The numbers in a sentence. A rule reads only the fields that its patterns capture. */
 type Numbers = Readonly<Record<Field, number>>;
@@ -64,6 +65,7 @@ const condition = (name: ConditionName, args: CommandArgs = {}): QueryGoal => ({
 const atServer =
   (name: ConditionName) =>
   (numbers: Partial<Numbers>): QueryGoal =>
+    // Server 0 means any server.
     condition(name, { server: 0, ...numbers });
 
 const RULES: readonly Rule[] = [
@@ -102,6 +104,7 @@ const RULES: readonly Rule[] = [
     `${CANDIDATE} (?:get|receives?) ${SERVER}'s vote${IN_TERM}`,
   ],
   [atServer('startsElection'), `${SERVER_OR_ANY} (?:be|become) candidate`],
+  // `asksFirst` is the condition that a server starts a PreVote round.
   [atServer('asksFirst'), `${SERVER_OR_ANY} (?:(?:be|become) pre candidate|(?:start|sends?) pre ?vote(?: round)?)`],
   [() => condition('membersChange'), `(?:membership|configuration) change ${BE}committed`],
   [() => condition('voteSplits'), existencePattern('split vote'), `vote ${BE}split`],

@@ -7,6 +7,7 @@ import type { WitnessRun } from '../types.ts';
 
 /** `steps` lists the server events of each step. */
 export function findDecisiveStep(steps: readonly (readonly SimEvent[])[]): WitnessRun['decisive'] {
+  // `fired` lists the rules that applied in an event. A firing with `off` set is a rule that was turned off.
   const events = steps.flatMap((stepEvents, step) =>
     stepEvents.map((event) => ({ step, event, fired: describeEvent(event).fired })),
   );

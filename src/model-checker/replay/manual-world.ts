@@ -43,6 +43,7 @@ export function applyManualCommand<Name extends CommandName>(
   // Dropping a message takes no time, so that the steps are evenly spaced on the timeline.
   if (world.manual && name !== 'drop') advanceTo(world, world.now + MANUAL_STEP_TIME);
   const event = executeCommand(world, name, args);
+  // `refusal` is the reason why the simulator rejected the command.
   if (event.refusal !== null)
     throw new Error(`The simulator rejected a step from the model checker: ${commandRejectionText(event.refusal)}`);
   advanceTo(world, world.now);
@@ -51,7 +52,7 @@ export function applyManualCommand<Name extends CommandName>(
 
 /**
  * Returns a copy of the world without the features that a search doesn't model: time, cut links, pauses, slow disks and
- * sessions. Also crashes the servers in `down`.
+ * sessions. Also crashes `downServers`.
  */
 export function prepareWorld(originalWorld: World, downServers: readonly ServerId[] = []): PreparedWorld {
   const world = forkWorld(originalWorld);
@@ -62,6 +63,7 @@ export function prepareWorld(originalWorld: World, downServers: readonly ServerI
   // Healing adds no assumption, because the search can drop any message anyway.
   if (commandRejection(world, 'healAll', {}) === null) applyManualCommand(world, 'healAll', {});
   if (!world.options.noop) assumptions.push('New leaders do not append a no-op entry.');
+  // `dials` holds the simulator's numeric settings, and `setDial` changes one of them.
   if (world.dials.compactAfter > 0) {
     applyManualCommand(world, 'setDial', { dial: 'compactAfter', value: 0 });
     assumptions.push(
@@ -90,6 +92,7 @@ export function prepareWorld(originalWorld: World, downServers: readonly ServerI
   const hasPendingReads = world.nodes.some(
     ({ status, server }) => status === 'up' && server.volatile.reads !== undefined,
   );
+  // Under the manual clock, `held` contains all messages in flight.
   if (hasPendingReads || world.held.some(({ from, to }) => from === CLIENT || to === CLIENT)) {
     assumptions.push('Pending reads and client messages that are in flight at the start are dropped.');
   }

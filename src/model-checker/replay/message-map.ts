@@ -17,7 +17,7 @@ export interface MessageUse {
 
 export interface MessageMap {
   hasInFlight(modelMessage: ModelMessage): boolean;
-  /** Records the simulator's messages from `event` that correspond to the model's messages in `sent`. */
+  /** Records the simulator's messages from `event` that correspond to the model's `sentMessages`. */
   recordSent(event: SimEvent, sentMessages: readonly ModelMessage[]): void;
   deliver(modelMessage: ModelMessage, laterUses: readonly MessageUse[]): SimEvent;
   dropUnneeded(laterUses: readonly MessageUse[]): void;
@@ -30,6 +30,7 @@ const messageKey = (modelMessage: ModelMessage): string =>
 
 export function createMessageMap(world: World): MessageMap {
   const keysById = new Map<MessageId, string>();
+  // Under the manual clock, `held` contains all messages in flight.
   for (const envelope of world.held) {
     const modelMessage = toEarlierMessage(envelope);
     if (modelMessage !== null) keysById.set(envelope.id, messageKey(modelMessage));
@@ -62,6 +63,7 @@ export function createMessageMap(world: World): MessageMap {
       if (message === undefined)
         throw new Error(`The model checker sent a message that the simulator did not send: ${label}`);
       if (otherCopies.length === 0 && laterUses.find((use) => messageKey(use.flight) === label)?.arrives) {
+        // `firstSent` is the id of the copy that the command creates.
         keysById.set(applyManualCommand(world, 'duplicate', { message }).firstSent, label);
       }
       return applyManualCommand(world, 'deliver', { message });

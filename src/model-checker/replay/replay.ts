@@ -20,7 +20,7 @@ export interface FinalMessages {
   readonly keptMessages?: readonly ModelMessage[];
   /**
    * Whether to drop all other messages. By default, messages from the last step stay in flight, so that the run ends
-   * with its key event.
+   * with its decisive event.
    */
   readonly dropsOthers?: boolean;
 }
@@ -90,6 +90,7 @@ function playEvent(
   if (modelSummary !== simulatorSummary)
     throw new Error(`The model checker reached ${modelSummary}, but the simulator reached ${simulatorSummary}.`);
   const servesRead = clientResponses.some(({ answer }) => answer.status === 'read');
+  // Delivers the client responses that this event sent. `held` contains the messages in flight.
   for (const { id, sentBy, body } of world.held.slice()) {
     const status = sentBy === simEvent.id && body.type === 'ClientAnswer' ? body.answer.status : null;
     if (status === 'applied' || (status === 'read' && servesRead))
@@ -113,6 +114,7 @@ function commandFor(
   laterUses: readonly MessageUse[],
 ): SimEvent {
   const server = before.server.id;
+  // Issues the client command and delivers its request, whose message id is `firstSent`.
   const sendClientRequest = (name: 'write' | 'read', args: CommandArgs) =>
     applyManualCommand(world, 'deliver', {
       message: applyManualCommand(world, name, { ...args, target: server }).firstSent,

@@ -71,6 +71,7 @@ function describeExchange(
 ): string {
   const { flight: modelMessage } = choice;
   const effect = replyEvent && effectOf(replyEvent, options);
+  // `choice.answer` says whether the reply arrives, is lost or is delayed.
   const replyClause = `${effect ? `, so S${modelMessage.from} ${effect}` : ''}${FATE_SUFFIXES[choice.answer]}`;
   const name = shortMessageName(messageInfo(modelMessage));
   const delayedName = `${choice.do === 'duplicate' ? 'a duplicate of ' : ''}${name} (${contentOf(modelMessage)})`;

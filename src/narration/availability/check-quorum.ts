@@ -46,6 +46,12 @@ function describeContact(
   return say`${heardFromText(me, heardCount)}${inConfiguration(configurationLabel)}${excludesSelf ? EXCLUDING_ITSELF : INCLUDING_ITSELF}`;
 }
 
+/**
+ * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
+ * turned off (`broken`). A template names the reported values that it needs, and `me` is the server.
+ * `decidedHappenings` are the kinds of event that show the `broken` text as their reason. The value `outgoing` is
+ * reported only during joint consensus. The value `without` is reported if the leader does not count itself.
+ */
 export const CHECK_QUORUM_RULE_TEXT: RuleNarrations = {
   'CQ-1': {
     acted: [

@@ -7,6 +7,7 @@ import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const STICKINESS_SENTENCES = {
+  // `leader` is 0 if the server knows no leader and is waiting for a possible lease to expire (LL-2).
   ignoresCandidate: ({ candidate, leader }, me) =>
     hollowMarkSentence(
       'CQ-3',
@@ -15,6 +16,7 @@ export const STICKINESS_SENTENCES = {
         ? say`${S(me)} does not vote yet, because a leader may still hold a lease that depends on ${S(me)}.`
         : say`${whyNoOtherLeader(me, leader)}, so leader stickiness applies.`,
     ),
+  // `isForced` means that the user fired the timer, so the time waited is not meaningful.
   losesLeaderContact: ({ leader, waited: waitTime, rule }, me, { isForced }) =>
     leader === 0
       ? solidMarkSentence(
@@ -53,6 +55,11 @@ export const LEADER_SILENT = template(['leaderId'], (me, leader) =>
     : say`${S(me)} has not heard from ${S(leader)} recently, so it is free to vote for a new leader.`,
 );
 
+/**
+ * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
+ * turned off (`broken`). A template names the reported values that it needs, and `me` is the server.
+ * `decidedHappenings` are the kinds of event that show the `broken` text as their reason.
+ */
 export const STICKINESS_RULE_TEXT: RuleNarrations = {
   'CQ-3': {
     acted: LEADER_SILENT,

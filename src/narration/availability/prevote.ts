@@ -28,6 +28,7 @@ export const PREVOTE_SENTENCES = {
       preCandidate: say`${S(me)} timed out before getting a majority of pre-votes.`,
       candidate: say`${S(me)} timed out before winning the election for term ${T(term - 1)}.`,
     };
+    // `isForced` means that the user fired the timer, so the time waited is not meaningful.
     const reasons = isForced || waitTime === 0 ? untimedReasons : timedReasons;
     return solidMarkSentence('PV-1', say`${S(me)} sends PreVote requests for term ${T(term)}`, reasons[previousRole]);
   },
@@ -56,6 +57,13 @@ export const PREVOTE_SENTENCES = {
 export const electionAfterPreVote = (me: ServerId, term: Term): Sentence =>
   solidMarkSentence('PV-4', startsTerm(me, term), say`${S(me)} has received pre-votes from a majority.`);
 
+/**
+ * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
+ * turned off (`broken`). A template names the reported values that it needs, and `me` is the server. `reason` explains
+ * a rejection in the Events list. `rejectionCauses` are the kinds of earlier event that can explain a rejection.
+ * `decidedHappenings` are the kinds of event that show the `broken` text as their reason. The value `outgoing` is
+ * reported only during joint consensus.
+ */
 export const PREVOTE_RULE_TEXT: RuleNarrations = {
   'PV-1': {
     acted: template(

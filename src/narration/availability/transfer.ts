@@ -47,6 +47,10 @@ export const TRANSFER_CHANGE_WAIT = {
   },
 } satisfies Partial<Record<RuleId, ChangeDelayText>>;
 
+/**
+ * The text for each rule id: when the rule applies (`acted`) and when it rejects something (`refused`). A template
+ * names the reported values that it needs, and `me` is the server. `reason` explains a rejection in the Events list.
+ */
 export const TRANSFER_RULE_TEXT: RuleNarrations = {
   'LT-1': {
     acted: template(['transferee'], transferInProgressText),

@@ -46,6 +46,7 @@ export const CLIENT_SENTENCES = {
       say`C${client} resends ${commandName(command)} to ${S(to)}`,
       say`${waitTime === 0 ? 'The leader stepped down without returning a result' : `The client received no response within ${formatSpan(waitTime)}`}. ${RETRY_NOTES[retryKind]}`,
     ),
+  // The client receives a response other than a result or a value.
   clientHears: ({ client, from, answer }) => {
     switch (answer) {
       case 'notLeader':
@@ -80,6 +81,7 @@ export const CLIENT_SENTENCES = {
         );
     }
   },
+  // A write ends. `session` is set only if the client's session affected the outcome.
   clientEnds: ({ client, command, outcome, result, session }) => {
     const outcomes = {
       done: [
@@ -105,6 +107,7 @@ export const CLIENT_SENTENCES = {
       session === undefined ? reason : sessionReasons[session],
     ]);
   },
+  // A read returns a value.
   clientSees: ({ client, from, key, value, index }) =>
     solidMarkSentence(
       '',

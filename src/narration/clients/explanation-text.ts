@@ -14,12 +14,14 @@ export const arrivalText = (message: string | RichText, timeLeft: Micros): RichT
 
 function waitText(wait: OperationWait, now: Micros): RichText {
   const server = S(wait.server);
+  // `wait.at` is the arrival time of the message that the operation is waiting for.
   switch (wait.for) {
     case 'request':
       return say`${arrivalText(say`The request to ${server}`, wait.at - now)}.`;
     case 'answer':
     case 'readIndex':
       return say`${arrivalText(say`The ${wait.for === 'answer' ? 'response' : 'ReadIndex reply'} from ${server}`, wait.at - now)}.`;
+    // A follower's ReadIndex request is in flight.
     case 'question':
       return say`${arrivalText('The ReadIndex request', wait.at - now)}.`;
     case 'session':

@@ -25,6 +25,11 @@ export const LEASE_SENTENCES = {
 
 const FALLBACK_TEXT = 'The read falls back to ReadIndex.';
 
+/**
+ * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
+ * turned off (`broken`). A template names the reported values that it needs, and `me` is the server.
+ * `decidedHappenings` are the kinds of event that show the `broken` text as their reason.
+ */
 export const LEASE_RULE_TEXT: RuleNarrations = {
   'LL-1': {
     acted: template(

@@ -55,6 +55,8 @@ export const READ_SENTENCES = {
         say`${S(me)} sends a ReadIndex request to ${S(leader)}`,
         say`C${client}'s read must reflect every committed write.`,
       );
+    // `follower` is nonzero for a follower's ReadIndex request. `client` is 0 if the read did not just arrive from a
+    // client.
     const possessive = follower !== 0 ? say`${S(follower)}'s` : client === 0 ? 'a pending' : `C${client}'s`;
     const reasons = {
       commit: say`${S(me)}'s commitIndex has not reached an entry from its current term.`,
@@ -89,6 +91,12 @@ export const READ_SENTENCES = {
         ),
 } satisfies Partial<SentenceWriters>;
 
+/**
+ * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
+ * turned off (`broken`). A template names the reported values that it needs, and `me` is the server. `reason` explains
+ * a rejection in the Events list. `decidedHappenings` are the kinds of event that show the `broken` text as their
+ * reason.
+ */
 export const READ_RULE_TEXT: RuleNarrations = {
   'CL-1': {
     refused: template(['leaderId'], (me, leader) =>

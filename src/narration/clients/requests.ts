@@ -13,6 +13,7 @@ export const notLeaderReasonText = (me: ServerId, leader: ServerId): RichText =>
 
 export const REQUEST_SENTENCES = {
   appendsCommand: ({ index, command, term, client }, me) =>
+    // An empty command is a new leader's no-op entry.
     command === ''
       ? solidMarkSentence(
           'EL-6',
@@ -48,6 +49,10 @@ export const REQUEST_SENTENCES = {
   },
 } satisfies Partial<SentenceWriters>;
 
+/**
+ * The text for each rule id: when the rule applies (`acted`) and when it rejects something (`refused`). A template
+ * names the reported values that it needs, and `me` is the server.
+ */
 export const REQUEST_RULE_TEXT: RuleNarrations = {
   'LR-1': {
     acted: template(

@@ -30,6 +30,11 @@ export const SESSION_SENTENCES = {
 
 const SESSION_FACTS = ['clientId', 'sequenceNum'] as const;
 
+/**
+ * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
+ * turned off (`broken`). A template names the reported values that it needs, and `me` is the server.
+ * `decidedHappenings` are the kinds of event that show the `broken` text as their reason.
+ */
 export const SESSION_RULE_TEXT: RuleNarrations = {
   'CL-2': {
     acted: template(

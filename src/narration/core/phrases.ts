@@ -8,6 +8,7 @@ import { template } from './rule-templates.ts';
 export const entries = (from: Index, to: Index): RichText =>
   from === to ? say`entry ${from}` : to === from + 1 ? say`entries ${from} and ${to}` : say`entries ${from} to ${to}`;
 
+/** Continues a sentence that starts with "S1's log". */
 export const logEnd = (index: Index, term: Term): RichText =>
   index === 0 ? say`is empty` : say`ends with entry ${index} from term ${T(term)}`;
 

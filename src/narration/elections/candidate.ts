@@ -16,6 +16,7 @@ export const CANDIDATE_SENTENCES = {
   ) => {
     if (previousLeader !== undefined) return electionAfterTransfer(me, term, previousLeader);
     if (wonPreVote) return electionAfterPreVote(me, term);
+    // `isForced` means that the user fired the timer, so the time waited is not meaningful.
     const hasWaitTime = !isForced && waitTime > 0;
     return isRetry
       ? solidMarkSentence(
@@ -64,6 +65,12 @@ export const CANDIDATE_SENTENCES = {
     ),
 } satisfies Partial<SentenceWriters>;
 
+/**
+ * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
+ * turned off (`broken`). A template names the reported values that it needs, and `me` is the server.
+ * `decidedHappenings` are the kinds of event that show the `broken` text as their reason. The value `outgoing` is
+ * reported only during joint consensus.
+ */
 export const CANDIDATE_RULE_TEXT: RuleNarrations = {
   'EL-1': {
     acted: [

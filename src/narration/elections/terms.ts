@@ -44,6 +44,12 @@ export const TERM_SENTENCES = {
 const isTermAdoption = ({ rule, verdict, off: isRuleOff }: RuleReport): boolean =>
   rule === 'TM-1' && verdict === 'acted' && !isRuleOff;
 
+/**
+ * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
+ * turned off (`broken`). A template names the reported values that it needs, and `me` is the server. `reason` explains
+ * a rejection in the Events list. `decidedHappenings` are the kinds of event that show the `broken` text as their
+ * reason.
+ */
 export const TERM_RULE_TEXT: RuleNarrations = {
   'TM-1': {
     acted: template(

@@ -28,6 +28,12 @@ export const VOTER_SENTENCES = {
 
 const LOG_END_FACTS = ['candidateId', 'lastLogTerm', 'lastLogIndex', 'ownLastLogTerm', 'ownLastLogIndex'] as const;
 
+/**
+ * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
+ * turned off (`broken`). A template names the reported values that it needs, and `me` is the server. `reason` explains
+ * a rejection in the Events list. `rejectionCauses` are the kinds of earlier event that can explain a rejection.
+ * `decidedHappenings` are the kinds of event that show the `broken` text as their reason.
+ */
 export const VOTER_RULE_TEXT: RuleNarrations = {
   'RV-1': {
     refused: template(

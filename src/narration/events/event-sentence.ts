@@ -18,9 +18,11 @@ export function sentenceOf(row: EventRow): Sentence {
   const [firstHappening] = row.happenings;
   if (firstHappening === undefined)
     return { headline: nothingChanges(row.server), reason: [], rule: '', mark: 'hollow' };
+  // `was` is the server's role before it adopted the term.
   const stepDown = row.happenings.find((happening) => happening.what === 'adoptsTerm' && happening.was === 'leader');
   const sentence = sentenceOfHappening(firstHappening, row);
   if (
+    // A `commanded` happening is a user's command, and its `refusal` is null if the command was accepted.
     firstHappening.what === 'commanded' &&
     firstHappening.refusal === null &&
     TRIGGER_COMMANDS.has(firstHappening.name)

@@ -10,5 +10,6 @@ import { RULE_TEXT } from './features.ts';
  * For a broken rule, it describes the violation. Falls back to the rule's general statement if no values were reported.
  */
 export function ruleSentence({ rule, verdict, facts, off: isRuleOff }: RuleReport, row: EventRow): RichText {
+  // `verdict` says whether the rule applied or rejected something, and `line` is the rule's general statement.
   return fillTemplate(RULE_TEXT[rule]?.[isRuleOff ? 'broken' : verdict], row.server, facts) ?? say`${RULES[rule].line}`;
 }

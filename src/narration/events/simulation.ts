@@ -23,6 +23,7 @@ export const SIMULATION_SENTENCES = {
     rule: LOSS_LABELS[lossReason],
     mark: 'fault',
   }),
+  // A message or a finished disk write is queued at a paused server.
   waits: ({ from, message, client = FIRST_CLIENT }, me) =>
     solidMarkSentence(
       'slow',
@@ -49,6 +50,7 @@ function describeCommand({ name, args, refusal: rejection, message }: HappeningO
   return {
     headline: say`${commandSentence(name, args, message && messageName(message)).replace(/\.$/, '')}`,
     reason: consequence === '' ? [] : [consequence],
+    // `you` labels the row as the user's action, and the `act` mark is the icon for such an action.
     rule: 'you',
     mark: isFault(name, args) ? 'fault' : subject === 'client' ? 'solid' : 'act',
   };

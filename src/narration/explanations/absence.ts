@@ -28,6 +28,8 @@ export function absenceText(
 ): AbsenceText {
   switch (diagnosis.kind) {
     case 'noAnswer': {
+      // `missing` lists the servers being waited for. Each has a reason (`because`) and a time (`at`) when its pending
+      // message or write is due, which is Infinity if there is no such time.
       const lines = 'missing' in diagnosis.wait ? missingText(diagnosis.wait, now, strings) : [];
       return { headline: strings.noResponse(diagnosis), sentences: strings.whyNoResponse(diagnosis, now), lines };
     }
@@ -75,6 +77,7 @@ function notCommitted(diagnosis: DiagnosisOf<'notCommitted'>, now: Micros, strin
     ownTermIndex,
   } = diagnosis;
   return {
+    // `safety` is set only for an entry from the starting logs. `blocker` is '' if nothing blocks the commit.
     headline: safety === undefined ? strings.notCommitted(index) : strings.safety[safety](index),
     sentences: [
       ...(safety === undefined ? [] : strings.startingEntry(safety)),
@@ -92,6 +95,8 @@ function commitUnknown(
   strings: ExplanationMessages,
 ): AbsenceText {
   const { server, index, term, leader, leaderTerm, blocked: blocker, ownTermIndex } = diagnosis;
+  // Keyed by what keeps the server from learning of the commit: '' is nothing, `unreached` is a server that the leader
+  // can't reach, and `answers` is missing acknowledgments.
   const sentencesByBlocker = {
     '': () => [strings.willInform(leader, server)],
     unreached: () => [strings.cannotInform(leader, server)],
@@ -165,6 +170,7 @@ function noVoter(
     sentences: [
       strings.whyNotCounted[memberKind],
       ...(wait === null ? [] : waitText(wait)),
+      // `disruption` is the effect of a removed server's elections, or '' if there is none.
       ...(disruption === '' ? [] : strings.disruption[disruption](server)),
     ],
     lines: wait === null ? [] : missingText(wait, now, strings),
@@ -248,6 +254,7 @@ function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: Expl
     at,
     manual: isManual,
   } = diagnosis;
+  // `maxConnected` is the largest number of running voters that one server reaches, including itself.
   const shortfall =
     upCount === 0
       ? strings.noneUp
@@ -259,6 +266,7 @@ function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: Expl
     : nextToTimeOut === 0
       ? []
       : [strings.nextTimer(nextToTimeOut, at - now)];
+  // A `sticky` voter won't vote because of leader stickiness.
   const mentionsStickiness = candidates.some(({ missing }) =>
     missing.some(({ because: reason }) => reason === 'sticky'),
   );

@@ -31,15 +31,18 @@ export function causalChainText(
  * event.
  */
 function findEffect({ row, by: linkKind }: CausalLink, laterLinks: readonly CausalLink[]): CausalLink | undefined {
+  // A `behind` step kept entries from a server that later needs a snapshot.
   if (linkKind === 'behind')
     return laterLinks.find((laterLink) => laterLink.row.happenings.some(({ what }) => what === 'sendsChunk'));
   // Other steps may come between a fault and the timeout that it caused.
+  // A `silence` step is a cut, crash or loss that kept a message from arriving.
   if (linkKind === 'silence')
     return laterLinks.find(
       (laterLink) =>
         laterLink.row.kind === 'timeout' &&
         laterLink.row.happenings.some(({ what }) => TIMEOUT_HAPPENINGS.includes(what)),
     );
+  // A `state` step produced state that a later step at the same server used. Server 0 is a client.
   const effect = laterLinks.find((laterLink) =>
     linkKind === 'state' || (linkKind === 'client' && row.server !== 0)
       ? laterLink.row.server === row.server
@@ -58,12 +61,14 @@ export function causeSentence(
 ): CauseSentence {
   const sentence = next === undefined ? sentenceOf(link.row) : relevantSentence(link.row, next.row);
   const { headline, rule, mark } = sentence;
+  // `lag` names the server that fell behind and its last log index.
   const { lag } = link;
   if (lag !== undefined) return { text: say`${headline}. ${strings.behind(lag.server, lag.last)}`, rule, mark };
   const timeoutCause = link.by === 'silence' && next !== undefined ? explainTimeout(link.row, next.row, strings) : null;
   if (timeoutCause !== null) return { text: say`${headline}. ${timeoutCause}`, rule, mark };
   // The last step needs only a headline, because its rules are shown below it with their values. A client's event may
   // have no rules, so it keeps its reason.
+  // `fired` lists the rules that applied, and `by` is 'self' for the last step.
   const isRuleless = link.row.fired.length === 0 && rule === '';
   return { text: link.by === 'self' && !isRuleless ? say`${headline}.` : spokenSentence(sentence), rule, mark };
 }
@@ -174,6 +179,7 @@ function explainTimeout(
   if (happenings.some((happening) => happening.what === 'adoptsTerm' && happening.was === 'leader'))
     return timeoutTexts.deposed(me);
   if (firstHappening?.what !== 'commanded') return null;
+  // `a` and `b` are the ends of a cut link, and `from` is the sender on a one-way link.
   const { server, a, b, from } = firstHappening.args as Partial<Record<string, number>>;
   switch (firstHappening.name) {
     case 'crash':

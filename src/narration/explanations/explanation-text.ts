@@ -147,6 +147,7 @@ export const EXPLANATION_TEXT = {
     maySurvive
       ? say`A server has already treated a different entry at index ${conflictingIndex} as committed.`
       : say`A different entry is committed at index ${conflictingIndex}, so this entry will be deleted.`,
+  // Keyed by what keeps the entry from being committed.
   blocked: {
     noLeader: (): readonly RichText[] => [say`There is no leader to advance commitIndex.`],
     leaderLacksIt: (_: Term, leader: ServerId, leaderTerm: Term): readonly RichText[] => [
@@ -264,11 +265,11 @@ export const EXPLANATION_TEXT = {
     ];
   },
   noneUp: say`none of the required voters is up`,
-  /** `maxReachable` is the largest number of running voters that one server reaches, including itself. */
   tooFewUp: (upCount: number, needed: number, group?: 'old' | 'new'): RichText =>
     group === undefined
       ? say`only ${upCount} ${upCount === 1 ? 'voter is' : 'voters are'} up and ${needed} votes are needed`
       : say`only ${upCount} of the voters in C_${group} ${upCount === 1 ? 'is' : 'are'} up and ${needed} votes are needed`,
+  /** `maxReachable` is the largest number of running voters that one server reaches, including itself. */
   tooFewConnected: (maxReachable: number, needed: number, group?: 'old' | 'new'): RichText =>
     group !== undefined
       ? say`no server can reach majorities of both C_old and C_new`

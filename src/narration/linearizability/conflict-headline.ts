@@ -18,6 +18,8 @@ export function conflictHeadline({
   newer: newerValue,
   cause,
 }: LinearizabilityConflict): string {
+  // `cause` is null if the cause is unknown. Its kind is `twice` if a write was executed twice, and otherwise a read
+  // was stale.
   if (cause === null) return `The operations on ${wrongOperation.key} are not linearizable`;
   if (cause.kind === 'twice') return `C${cause.write.client}’s write ${requestText(cause.write)} was executed twice`;
   const staleReadText = `Stale read: C${wrongOperation.client} got ${resultText(wrongOperation)}`;

@@ -33,6 +33,7 @@ export function whyNotLinearizable({
   return `${mainReason}${truncationNote}${isMinimal ? '' : ' A smaller set of operations may show the same violation.'}`;
 }
 
+/** The cause is either a write that was executed `twice`, or a stale read. */
 export const conflictCauseTitle = (cause: AnomalyCause): string =>
   cause.kind === 'twice'
     ? `S${cause.server} executes ${requestText(cause.write)} a second time`
@@ -53,6 +54,7 @@ function reasonText({ reason }: AnomalyCause): string {
       return 'Without client sessions, servers can’t tell a retried write from a new one.';
     case 'rule':
       return `The ${mutantName(reason.rule)} is turned off. ${brokenRuleText(reason.rule).label}.`;
+    // The read mode (`way`) is itself unsafe.
     case 'way':
       return reason.way === 'any'
         ? 'A local read at an arbitrary server doesn’t wait for that server to catch up.'

@@ -77,6 +77,7 @@ export function barName(bar: OperationBar, conflict: readonly OperationBar[]): s
   if (bar.stale) return `${description} The result is stale.`;
   const otherOperations = conflict.filter(({ id }) => id !== bar.id);
   if (otherOperations.length === conflict.length) {
+    // `point` is a possible linearization point, if the operation has one.
     return bar.point === undefined
       ? description
       : `${description} A possible linearization point is at ${formatClock(Math.round(bar.point))} s.`;

@@ -45,6 +45,7 @@ export const MEMBERSHIP_SENTENCES = {
     ),
   appendsConfiguration: ({ index, configuration, step }, me) => {
     const { voters, outgoing } = configuration;
+    // `step` is 'both' for C_old,new and 'new' for C_new. Any other step is a change without joint consensus.
     if (step === 'both')
       return solidMarkSentence(
         'JC-1',
@@ -158,6 +159,12 @@ export const pendingChangeStatus = ({ leader, waitsFor, catchUp }: PendingChange
 const tooFewAgree = (agreedCount: number, total: number, isOldConfiguration: number): RichText =>
   say`Only ${agreedCount} of the ${total} servers in the ${oldOrNewLabel(isOldConfiguration)} configuration ${agreedCount === 1 ? 'agrees' : 'agree'}`;
 
+/**
+ * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
+ * turned off (`broken`). A template names the reported values that it needs, and `me` is the server. `reason` explains
+ * a rejection in the Events list. `decidedHappenings` are the kinds of event that show the `broken` text as their
+ * reason. The value `outgoing` is reported only during joint consensus.
+ */
 export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
   'MC-1': {
     acted: template(
@@ -215,6 +222,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     ),
     refused: [
       ...template(
+        // `givenUp` is reported if the change is aborted, and `silent` if a new server made no progress.
         ['round', 'givenUp', 'silent'],
         (me, round) =>
           say`A new server has made no progress in catch-up round ${round} for a full election timeout, so ${S(me)} aborts the membership change.`,
@@ -276,6 +284,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
           say`${tooFewAgree(agreedCount, total, isOldConfiguration)}, but ${S(me)} counts both configurations as one group. ${ruleIsOff('countsUnion')}`,
       ),
       ...template(
+        // `enough` is reported if each configuration has a majority.
         ['enough'],
         (me) =>
           say`${S(me)} has a majority of each configuration, but it counts the two as one group. ${ruleIsOff('countsUnion')}`,

@@ -44,6 +44,7 @@ export function branchSummary(
   { parent, fork, leader, end }: BranchInfo,
   strings: BranchMessages = BRANCH_TEXT,
 ): string {
+  // `leader` is the first leader elected after the fork. `fork.now` and `end.now` are simulated times.
   const outcome = leader === null ? strings.ends(end.now) : strings.elected(leader.server, leader.term, leader.at);
   return parent === NO_BRANCH ? outcome : `${strings.forks(fork.now)}, ${outcome}`;
 }

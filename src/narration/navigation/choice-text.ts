@@ -8,6 +8,7 @@ import { entries } from '../core/phrases.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
 import type { MessageView } from '../state/cluster-view.ts';
 
+/** Server id 0 stands for a client. */
 const endpointName = (id: ServerId, client?: number) =>
   id !== 0 ? S(id) : client === undefined ? 'a client' : `C${client}`;
 

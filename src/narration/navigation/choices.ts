@@ -26,6 +26,7 @@ export function choiceText(
   return {
     title: titleOf(choice.what, message, strings),
     then: describeResult(choice.preview, strings),
+    // `acts` are the commands that the user can choose, and `preview` is the event that would result.
     verbs: choice.acts.map(({ name }) => strings.verb(name)),
   };
 }
@@ -57,6 +58,7 @@ function describeResult(row: EventRow, strings: ChoiceMessages): RichText {
   // A follower with a slow disk replies only after its write has finished (PS-3).
   if (appendHappening !== undefined && acknowledgesAfterWrite(row))
     return strings.writes(server, appendHappening.first, appendHappening.last);
+  // Skips the user's command (`commanded`) and the disk write itself, to find their effect.
   const resultIndex = happenings.findIndex(({ what }) => what !== 'commanded' && what !== 'writesDisk');
   if (resultIndex >= 0) return strings.then(sentencesOf(row)[resultIndex]!.headline);
   if (!happenings.some(({ what }) => what === 'writesDisk')) return strings.nothing;

@@ -16,6 +16,7 @@ export function differenceText(
 ): DifferenceText {
   const kind = strings.kinds[aspect];
   const names: RichText = servers.flatMap((id, i) => (i === 0 ? [S(id)] : [', ', S(id)]));
+  // `a` and `b` are the values in the two branches.
   return {
     what: servers.length === 0 ? say`${kind.rowLabel}` : say`${names} ${kind.rowLabel}`,
     a: kind.value(a),

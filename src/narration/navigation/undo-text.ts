@@ -15,10 +15,12 @@ const MAX_ACTION_LENGTH = 32;
 export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): string {
   if (undoable === null) return '';
   if (undoable.kind === 'removal') return `${verb} remove branch ${undoable.branch}`;
+  // `turnedOn` is the rule or option that the replay enabled, or null for a run from the model checker.
   if (undoable.kind === 'replay')
     return `${verb} ${undoable.turnedOn === null ? 'load model checker run' : `replay with ${switchName(undoable.turnedOn)}`}`;
   const { command, message } = undoable;
   const { label, summary, shortSummary } = commandDefinition(command.name);
+  // Commands that turn a rule or an option on or off have a `state` argument.
   if ('state' in command.args) return `${verb} “${shortSummary?.(command.args) ?? summary(command.args, '')}”`;
   const sentence = commandSentence(command.name, command.args, message && shortMessageName(message));
   const [, action] = /^You (.*)\.$/.exec(sentence) ?? [];

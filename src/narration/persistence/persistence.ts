@@ -23,11 +23,17 @@ export const acknowledgesAfterWrite = (row: EventRow): boolean => reportsDurabil
 /** Whether a leader counts its own copy of an entry in this event. */
 export const countsOwnCopy = (row: EventRow): boolean => reportsDurability(row, 'matchIndex');
 
+/** PS-3 is the rule that entries must be on disk before they count. `facts` are the values that it looked at. */
 const reportsDurability = ({ fired: ruleFirings }: EventRow, fact: string): boolean =>
   ruleFirings.some(({ rule, facts }) => rule === 'PS-3' && facts[fact] !== undefined);
 
 const logUpTo = (index: Index): RichText => (index === 0 ? say`an empty log` : say`the log through entry ${index}`);
 
+/**
+ * The text for each rule id: when the rule applies (`acted`) and when it is turned off (`broken`). A template names the
+ * reported values that it needs, and `me` is the server. `decidedHappenings` are the kinds of event that show the
+ * `broken` text as their reason.
+ */
 export const PERSISTENCE_RULE_TEXT: RuleNarrations = {
   'PS-1': {
     acted: template(

@@ -19,6 +19,7 @@ export const COMMITMENT_SENTENCES = {
     // acknowledgment.
     const needsMoreReplicas =
       ruleFirings.some(({ rule, verdict }) => rule === 'CM-1' && verdict === 'refused') && copies < majority;
+    // `senderStatus` is set only if the sender is not a voter.
     if (needsMoreReplicas && senderStatus === undefined)
       return hollowMarkSentence(
         'CM-1',
@@ -79,6 +80,12 @@ const advanceText = (me: ServerId, from: Index, to: Index, term: Term): RichText
 const ownTermWaitText = (me: ServerId, index: Index, term: Term, currentTerm: Term): RichText =>
   say`Because entry ${index} is from term ${T(term)}, ${S(me)} cannot advance commitIndex until a majority stores an entry from term ${T(currentTerm)}.`;
 
+/**
+ * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
+ * turned off (`broken`). A template names the reported values that it needs, and `me` is the server. `reason` explains
+ * a rejection in the Events list. `decidedHappenings` are the kinds of event that show the `broken` text as their
+ * reason. The value `outgoing` is reported only during joint consensus.
+ */
 export const COMMITMENT_RULE_TEXT: RuleNarrations = {
   'CM-1': {
     acted: [

@@ -69,6 +69,12 @@ const noEntryAt = (me: ServerId, index: Index, term: Term, lastIndex: Index): Ri
 
 const CHECK_IS_OFF = 'The consistency check for this kind of request is turned off.';
 
+/**
+ * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
+ * turned off (`broken`). A template names the reported values that it needs, and `me` is the server. `reason` explains
+ * a rejection in the Events list. `rejectionCauses` are the kinds of earlier event that can explain a rejection.
+ * `decidedHappenings` are the kinds of event that show the `broken` text as their reason.
+ */
 export const FOLLOWER_RULE_TEXT: RuleNarrations = {
   'AE-1': {
     refused: template(

@@ -39,6 +39,10 @@ const STALE_RESPONSE = say`The message is a rejection of an older AppendEntries,
 const decreaseText = (me: ServerId, follower: ServerId, oldNextIndex: Index, nextIndex: Index): RichText =>
   say`${S(me)} decreases nextIndex for ${S(follower)} from ${oldNextIndex} to ${nextIndex}`;
 
+/**
+ * The text for each rule id: when the rule applies (`acted`) and when it rejects something (`refused`). A template
+ * names the reported values that it needs, and `me` is the server. `reason` explains a rejection in the Events list.
+ */
 export const LEADER_RULE_TEXT: RuleNarrations = {
   'AE-6': {
     acted: template(

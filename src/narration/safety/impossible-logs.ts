@@ -28,6 +28,7 @@ export function impossibleLogsText(problem: StartingLogProblem): string {
       return `S${problem.server} has not reached term ${problem.term}, so its entry ${problem.index} can’t be from that term.`;
     case 'mismatch':
       return `S${problem.servers[0]} and S${problem.servers[1]} both have entry ${problem.index} from term ${problem.term}, so all their earlier entries must match, but their logs differ at index ${problem.differs}.`;
+    // `begins` holds the index at which the term starts in each of the two logs.
     case 'twoLeaders':
       return `Term ${problem.term} would need two leaders, because its first entry is at index ${problem.begins[0]} on S${problem.servers[0]} but at index ${problem.begins[1]} on S${problem.servers[1]}.`;
     case 'unwon':

@@ -53,6 +53,12 @@ export const SNAPSHOT_SENTENCES = {
     ),
 } satisfies Partial<SentenceWriters>;
 
+/**
+ * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
+ * turned off (`broken`). A template names the reported values that it needs, and `me` is the server. `reason` explains
+ * a rejection in the Events list. `decidedHappenings` are the kinds of event that show the `broken` text as their
+ * reason.
+ */
 export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
   'SN-1': {
     acted: template(

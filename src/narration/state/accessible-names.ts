@@ -17,11 +17,13 @@ export function nameOfServer(
   const { id, role, status, currentTerm, votedFor } = server;
   const facts = [
     `S${id}`,
+    // A stalled server is paused, but its clock keeps running.
     names.status[server.stalled ? 'stalled' : status],
     status === 'down' ? '' : names.role[role],
     names.term(currentTerm),
     role === 'candidate' && status !== 'down' ? names.votes(votersFor(server).length, quorum) : '',
     role === 'preCandidate' ? names.preVotes(votersFor(server).length, quorum) : '',
+    // `heard` lists the servers that have replied to a leader since its last quorum check.
     server.heard ? names.heard(server.heard.length, quorum) : '',
     server.transferee ? names.transferring(server.transferee) : '',
     ...(server.sending ?? []).map(({ to, part: chunkNumber, of: chunkCount }) =>
@@ -42,11 +44,13 @@ export function nameOfMessage(message: MessageView, now: Micros, { names }: Stat
   const endpointName = (id: ServerId) => (id === 0 ? names.client(message.client) : `S${id}`);
   const facts = [
     names.fromTo(
+      // `asks` is set if a client's request is a read or a session request.
       message.asks ? names.asks[message.asks] : names.message[message.kind],
       endpointName(message.from),
       endpointName(message.to),
     ),
     message.term > 0 ? names.term(message.term) : '',
+    // `count` is the number of entries in an AppendEntries, or the matchIndex in a successful reply.
     message.count > 0 ? names.count(message.kind, message.count) : '',
     message.fate === 'held'
       ? names.held

@@ -57,6 +57,7 @@ export const hasMajority = (view: StatusView): boolean => hasMajorityIn(networkO
 
 /** Whether a server is a voter in its own configuration and reaches a majority of it that would vote for it (§5.4.1). */
 export function canWin(view: StatusView, { id, lastTerm, lastIndex }: ServerView): boolean {
+  // `responding` lists the servers that can exchange messages with this one.
   const voters = serverReachability(view, id).responding.filter((otherId) => {
     const voter = view.servers[otherId]!;
     return rules.upToDate(lastTerm, lastIndex, voter.lastTerm, voter.lastIndex);
@@ -76,6 +77,7 @@ export function hasWorkingLeader(view: StatusView): boolean {
 /** Returns the servers that have `logs.entries[position]` on disk. The result is empty if there is no such entry. */
 export function holdersOf({ logs, ...view }: Omit<StatusView, 'network'>, position: number): readonly ServerId[] {
   const index = logs.entries[position]?.index ?? Infinity;
+  // `durable.sameTo` is the last index up to which the log on disk matches the log in memory.
   return serversOf(view)
     .filter(({ id, durable }) => durable.sameTo >= index && positionOf(logs, id, index) === position)
     .map(({ id }) => id);

@@ -127,6 +127,7 @@ function overviewOf(view: ClusterView): Overview {
 function mayStillWin(view: ClusterView, { id, currentTerm, votes }: ServerView): boolean {
   // Assume that it can win if some messages are not listed, if votes from other terms count, or if a server has just
   // resumed and is about to process its queued messages.
+  // `since` is the time at which the server's status last changed.
   const hasResumed = serversOf(view).some(({ status, since }) => status === 'up' && since === view.clock);
   if (view.messagesLeftOut > 0 || hasResumed || isRuleOff(view, 'countsLateVotes')) return true;
   const isInFlight = (kind: MessageKind, from: ServerId, to: ServerId) =>
@@ -214,6 +215,7 @@ function electionHeadline(view: ClusterView, overview: Overview, strings: StateM
   if (viableRivals.length === 0) return headline(term, candidateText, explainNoMajority(view, candidate, strings));
   const votes = quorumStatusForServer(view, candidate.id, votersFor(candidate));
   const voters = allVotersIn(configurationKnownTo(view, candidate.id).configuration);
+  // In `votes`, 0 is no reply, 1 is a granted vote and 2 is a denied vote.
   const rejecters = voters.filter((id) => candidate.votes[id] === 2);
   const remainingVoters = voters.filter((id) => !rejecters.includes(id));
   if (overview.votesAreFinal && !hasQuorum(quorumStatusForServer(view, candidate.id, remainingVoters)))
@@ -374,6 +376,7 @@ function followersText(view: ClusterView, leader: ServerView, strings: StateMess
     return mismatched.every((server) => isBehind(view, leader, server))
       ? strings.behind(mismatched.map((server) => ({ id: server.id, missing: lastIndex - server.lastIndex })))
       : strings.differ(idsOf(mismatched), id);
+  // `durable.sameTo` is the last index up to which the log on disk matches the log in memory.
   const stillWriting = memberViews.filter(({ durable }) => durable.sameTo < lastIndex);
   if (stillWriting.length > 0) return strings.writing(idsOf(stillWriting));
   return memberViews.length === view.size ? strings.allServersStored : strings.membersStored;
@@ -391,6 +394,7 @@ function waitingHeadline(
     .sort((a, b) => b.currentTerm - a.currentTerm);
   if (pausedLeader === undefined)
     return headline(highestTerm, highestTerm === 0 ? strings.waiting : strings.noLeader, timerNote);
+  // A stalled server is paused, but its clock keeps running.
   const { id, currentTerm, stalled } = pausedLeader;
   return headline(currentTerm, strings.leaderPaused(id, currentTerm, stalled), timerNote);
 }

@@ -38,6 +38,7 @@ function snapshotActivity(
   { id, lastIndex, snapshotIndex = 0, sending: snapshotTransfers = [] }: ServerView,
   strings: StateMessages,
 ) {
+  // `responding` lists the servers that can exchange messages with the leader.
   const reachableServers = serverReachability(view, id).responding;
   const pendingTransfers = snapshotTransfers.filter(
     ({ to, last: lastIncludedIndex }) =>
@@ -65,6 +66,7 @@ const rivalsOf = (view: ClusterView): readonly ServerView[] =>
   serversOf(view).filter(
     ({ id, status, role }) =>
       status === 'up' &&
+      // Matches both `candidate` and `preCandidate`.
       /andidate$/.test(role) &&
       hasQuorum(quorumStatusForServer(view, id, serverReachability(view, id).responding)),
   );
@@ -97,6 +99,7 @@ function isBlocked(view: ClusterView, rival: ServerView): boolean {
   if (rival.role !== 'preCandidate' && view.network.options?.stickiness !== true) return false;
   const reachableServers = serverReachability(view, rival.id).responding;
   const possibleVoters = serversOf(view).filter(({ id, role, hearsLeader = false }) => {
+    // In `votes`, 1 means that the vote was granted.
     return rival.votes[id] === 1 || (reachableServers.includes(id) && role !== 'leader' && !hearsLeader);
   });
   return !hasQuorum(quorumStatusForServer(view, rival.id, idsOf(possibleVoters)));

@@ -38,6 +38,7 @@ function jointConsensusActivity(
 ): LeaderActivity | undefined {
   const { configuration } = configurationKnownTo(view, leader.id);
   const progress = progressOfLeader(view, leader);
+  // `copies` means that the leader needs more replicas of the entry `progress.next`.
   if (!isJoint(configuration) || progress.needs !== 'copies') return undefined;
   const { index } = progress.next;
   const rowsWithoutMajority = quorumRows(configuration, holdersAt(view, leader.id, index)).filter(
@@ -59,8 +60,10 @@ function pendingChangeActivity(
   const change = members?.change;
   if (!change || change.leader !== id) return undefined;
   const { catchUp, waitsFor } = change;
+  // `upTo` is the index that the new servers must reach in this round.
   if (catchUp !== null)
     return { text: strings.catchesUp(catchUp.servers), support: strings.round(id, catchUp.round, catchUp.upTo) };
+  // MC-4 waits for the previous change to be committed, and MC-5 for an entry from the leader's own term.
   if (waitsFor !== 'MC-4' && waitsFor !== 'MC-5') return undefined;
   return {
     text: strings.changeWaits,

@@ -33,6 +33,7 @@ export function perspectiveHeadline(
   strings: PerspectiveMessages = PERSPECTIVE_TEXT,
 ): Headline {
   const { id, role, status, currentTerm, leaderId } = viewer;
+  // `event` is the id of the event that delivered the message, so this sorts the newest first.
   const receivedMessages = lastMessages.filter(({ event }) => event !== NO_EVENT).sort((a, b) => b.event - a.event);
   const text = (): RichText => {
     if (status !== 'up') return strings.notRunning(id, status);

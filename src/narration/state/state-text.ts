@@ -24,6 +24,10 @@ const stillLeaderText = (id: ServerId, term: Term): RichText =>
 /** Returns a note that explains how a candidate that has voted for itself can have no votes, or '' if it has some. */
 const noVotesNote = (n: number): string => (n === 0 ? ' A candidate’s own vote counts only once it is on disk.' : '');
 
+/**
+ * `agreed` is the number of servers counted so far. During joint consensus, `group` names the configuration that the
+ * count is about.
+ */
 type VoteCount = Pick<QuorumStatus, 'agreed' | 'needed' | 'group'>;
 
 /**

@@ -18,6 +18,7 @@ export function server(id: number, overrides: Partial<ServerView> = {}): ServerV
   };
 }
 
+/** `votes` has one number per server, starting with S1: 0 for no reply, 1 for granted and 2 for denied. */
 export const candidate = (id: number, currentTerm: number, votes: readonly number[]): ServerView =>
   server(id, { role: 'candidate', currentTerm, votedFor: id, votes: [0, ...votes] });
 
