@@ -25,6 +25,7 @@ import { serverStatusLines, partitionSideLine } from './stage/servers/status-lin
 
 type DiagnosisOf<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
 
+/** Checks which servers are shown as storing each entry. `plainly` is the naive reference implementation. */
 function expectCopies({ logs, ...view }: PageView, world: World): void {
   for (const { id, status, durable, server } of world.nodes) {
     const { entries, length } = (status === 'down' ? durable : server.persistent).log;
@@ -39,6 +40,10 @@ function expectCopies({ logs, ...view }: PageView, world: World): void {
   }
 }
 
+/**
+ * Checks the logs. An entry is `doomed` (will be overwritten) exactly if it is at or after a conflict with a committed
+ * entry.
+ */
 function expectLogs(view: PageView, world: World): void {
   expectCopies(view, world);
   const { logs } = view;
@@ -51,6 +56,7 @@ function expectLogs(view: PageView, world: World): void {
   }
 }
 
+/** Whether no message, disk write or other work is pending anywhere in the cluster. */
 const isQuiet = (world: World): boolean =>
   messagesInFlight(world).length === 0 &&
   world.nodes.every(({ inbox, writes, held }) => inbox.length + writes.length + held.length === 0);
@@ -150,6 +156,8 @@ function expectCommitDiagnosis(
   sentAppends: readonly plainly.SentAppend[],
   knownCommits: ReadonlySet<string>,
 ): void {
+  // `blocked` is the obstacle, or '' if there is none. `missing` lists the servers that are waited for, with a reason
+  // each.
   const { index, term, leader: id, blocked, ownTermIndex, missing } = diagnosis;
   const entry = plainly.entryOf(world, index, term);
   expect([0, term]).toContain(plainly.committedAt(world, index));
@@ -188,6 +196,8 @@ function expectCommitDiagnosis(
       expect(plainly.reasonHolds(world, reason, server, id), context).toBe(true);
     else if (reason === 'notSent') expect(appends, context).toEqual([]);
     else if (['lost', 'refused', 'gone'].includes(reason)) expect(appends, context).not.toEqual([]);
+    // For these reasons, the server stores the entry but was never told of its commit, missed the message, or
+    // restarted.
     if (!['untold', 'newsLost', 'forgotten'].includes(reason)) continue;
     expect(plainly.serversStoring(world, entry), context).toContain(server);
     expect(reason === 'forgotten', context).toBe(knownCommits.has(`${server} ${index} ${term}`));
@@ -195,6 +205,7 @@ function expectCommitDiagnosis(
 }
 
 function expectVotes(diagnosis: DiagnosisOf<'noLeader'>, view: PageView, world: World): void {
+  // `next` is the server whose election timer expires next, or 0. `missing` lists the votes that a candidate lacks.
   const { candidates, next, manual, maxConnected, upCount, slowVoteRound } = diagnosis;
   const { diskLatency, latency, jitter, electionTimeoutMin } = world.dials;
   // An election needs two disk writes and two message delays.
@@ -225,6 +236,7 @@ function expectWinnableAgrees(view: PageView, diagnosis: DiagnosisOf<'noLeader'>
   // A server that has just resumed may be about to process a vote, so the headline makes no such claim at time 0.
   if (view.clock === 0) return;
   const { text, support: subtitle } = headlineOf({ ...view, manual: false });
+  // The Why? panel's explanation of why there is no leader.
   const whyText = absenceText(diagnosis, 0).sentences.map(plainText).join(' ');
   const context = `${text}. ${subtitle} ${whyText}`;
   expect(text, context).not.toMatch(/No server can win/.test(whyText) ? /^Election: S. needs/ : /^No majority/);

@@ -16,6 +16,7 @@ import styles from './Branches.module.css';
 
 interface Props {
   readonly branches: readonly BranchInfo[];
+  /** The id of the current branch. */
   readonly shown: BranchId;
   readonly time: TimelineScale;
   /** The width of the margin to the left of the timeline's plot, in pixels. */

@@ -73,6 +73,7 @@ function BranchRow({ branch, shown, compared, removalBlocker, onRemove, cell }: 
   const [menuPosition, setMenuPosition] = useState<MenuProps['at'] | null>(null);
   const { id } = branch;
   const [name, summary] = [branchName(branch), branchSummary(branch)];
+  // Branch id 0 ends the comparison.
   const compare = () => actions.compareWith(compared ? 0 : id);
   const choose = ({ shiftKey }: MouseEvent | KeyboardEvent) => {
     if (shiftKey && !shown) compare();

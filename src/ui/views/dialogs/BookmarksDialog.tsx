@@ -14,6 +14,7 @@ const labels = dialogText.bookmarks;
 export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
   const bookmarks = useStore((state) => state.bookmarks);
   const hasSeveralBranches = useStore((state) => state.branches.length > 1);
+  // The id of the bookmark that is being renamed, or 0 for none.
   const [editedId, setEditedId] = useState(0);
   const name = (id: number, note: string, at: number) => (editedId === id ? '' : bookmarkName(note, at));
   return (

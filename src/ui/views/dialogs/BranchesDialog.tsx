@@ -13,6 +13,7 @@ const labels = dialogText.branches;
 export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
   const branches = useStore((state) => state.branches);
   const currentBranchId = useStore((state) => state.branch);
+  // For both of these branch ids, 0 means none.
   const comparedBranch = useStore((state) => state.comparedBranch);
   const [editedId, setEditedId] = useState(0);
   const list = useRef<HTMLUListElement>(null);

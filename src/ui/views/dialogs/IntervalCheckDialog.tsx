@@ -47,6 +47,7 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
   const [problems, setProblems] = useState<Partial<FieldTexts>>({});
   const [lastCheck, setLastCheck] = useState<{
     readonly times: CheckedTimeRange;
+    /** Null if the check did not finish. */
     readonly finding: LinearizabilityResult | null;
   } | null>(null);
   const check = async (event: FormEvent) => {

@@ -29,6 +29,7 @@ const focusFirstServer = (list: HTMLElement | null) => markInitialFocus(list?.qu
 export function MembershipChangeDialog({ onClose }: { readonly onClose: () => void }) {
   const members = useStore((state) => state.members);
   const serverCount = useStore((state) => state.size);
+  // `unsafe` lists the Raft rules that the user has turned off.
   const skipsJointConsensus = useStore((state) => state.unsafe.includes('switchesDirectly'));
   // The change starts from the configuration that will be in effect once all pending changes finish.
   const startingMembers = plannedConfiguration(members);
@@ -43,6 +44,7 @@ export function MembershipChangeDialog({ onClose }: { readonly onClose: () => vo
     Math.max(serverCount, ...targetMembers.voters, ...targetMembers.learners) + EXTRA_SERVERS,
   );
   const confirm = async () => {
+    // The reason that the command was rejected, or '' if it was accepted.
     const rejection = await actions.command('changeMembers', targetMembers);
     if (rejection === '') onClose();
     else setProblem(rejection);

@@ -35,6 +35,7 @@ const labels = {
 export function ReadModesDialog({ onClose }: { readonly onClose: () => void }) {
   // Pause playback, because every change of the current time would trigger six more replays.
   useEffect(() => actions.pause(), []);
+  // The query takes no arguments, so `true` is only a constant key. The response is undefined while it loads.
   const response = useWorkerQuery(actions.fetchReadModeComparison, true);
   const compared = response?.compared;
   return (
@@ -67,6 +68,7 @@ function Table({
         </thead>
         <tbody>
           {outcomes.map((outcome) => {
+            // `isShown` is true for the read mode that the current branch already uses.
             const { way: readMode, verdict, isShown } = outcome;
             const { label, description } = catalog.readModes.find(({ id }) => id === readMode)!;
             const replay = () => {
@@ -110,6 +112,7 @@ const OneRead = ({ read }: { readonly read: OperationBar }) => (
   </td>
 );
 
+// `stale` is the number of stale reads, and `wait` is the median latency, or null if no read completed.
 const AllReads = ({ outcome }: { readonly outcome: ReadModeOutcome }) => (
   <td data-stale={outcome.stale > 0 || undefined}>
     <b>{labels.completed(outcome)}</b> {outcome.wait !== null && <small>{labels.latency(outcome.wait)}</small>}

@@ -23,6 +23,7 @@ const questionOf = (condition: OfferedCondition, args?: CommandArgs) =>
 /** Lists the conditions to run until. Choosing a condition that has parameters opens a form for them. */
 export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
   const [expandedId, setExpandedId] = useState('');
+  // Whether to run the current run until the condition holds, or to search all runs with the model checker.
   const [scope, setScope] = useState<'this' | 'all'>('this');
   const presenting = useStore((state) => state.presenting);
   const conditions = OFFERED_CONDITIONS.filter(
@@ -76,6 +77,7 @@ function Form(props: { readonly verb: string; readonly params: Params; readonly 
       const value = values[param.name]!;
       if (param.type === 'choice' || param.type === 'text') args[param.name] = value;
       else {
+        // Durations are typed in milliseconds, and stored in microseconds.
         const number = value.trim() === '' ? Number.NaN : Number(value) * (param.type === 'duration' ? 1000 : 1);
         if (param.type === 'integer' && !(Number.isInteger(number) && number >= param.min && number <= param.max))
           return setProblem({ name: param.name, text: labels.outOfRange(param.label, param.min, param.max) });

@@ -104,12 +104,14 @@ describe('the membership dialog', () => {
     ['adding S5 without S4', [1, 2, 3, 5], [], false, /add S4 before or together with S5/],
     ['changing nothing', [1, 2, 3], [], false, /already/],
   ] as const)('%s: explains the change before it is confirmed', (_, voters, learners, isPossible, explanation) => {
+    // Three servers exist, and joint consensus is not skipped.
     const verdict = assessMembershipChange(currentMembers, { voters, learners }, 3, false);
     expect(verdict.isPossible).toBe(isPossible);
     expect(verdict.text).toMatch(explanation);
   });
 
   test('warns about disjoint majorities when several servers change without joint consensus (MC-1)', () => {
+    // Three servers exist, and joint consensus is skipped.
     const { text } = assessMembershipChange(currentMembers, { voters: [1, 2, 3, 4, 5], learners: [] }, 3, true);
     expect(text).toMatch(
       /\(MC-1\) is turned off, so this change takes one step\. The old and new majorities may be disjoint\./,

@@ -52,6 +52,7 @@ type ImportedFile =
 /** Decodes and validates a file that the user dropped or opened. */
 export async function readScenarioFile(file: File): Promise<ImportedFile> {
   const { name } = file;
+  // A character takes at most four bytes, so a larger file can be rejected without reading it.
   if (file.size > 4 * MAX_FILE_SIZE) return { kind: 'unreadable', sentence: editorText.tooLarge(name) };
   try {
     const decoded = decodeText(new Uint8Array(await file.arrayBuffer()));

@@ -23,6 +23,7 @@ function showResults(): void {
   const initialState = useExperiment.getState();
   onTestFinished(() => useExperiment.setState(initialState));
   const { allSeries: lines } = initialState;
+  // The shortest election time for each timeout range. Null makes all of the range's trials hit the time limit.
   const baseTimesMs = [null, 1000, 300, 140, 150, 170];
   const linesWithTrials = lines.map((line, i) =>
     withTrials(

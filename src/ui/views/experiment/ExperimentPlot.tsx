@@ -27,13 +27,14 @@ const AXIS_LABEL_WIDTH = 44;
 
 /** Plots the cumulative distribution of election times, over the paper's curves. */
 export function ExperimentPlot() {
-  const lines = useExperiment(selectSeries);
+  const allSeries = useExperiment(selectSeries);
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(box, DEFAULT_SIZE);
+  // `rank` is the trial's zero-based position in its series, which is sorted by election time.
   const [hoveredPoint, setHoveredPoint] = useState<{ readonly curve: number; readonly rank: number } | null>(null);
   const plane = curvePlane(width, height, MIN_TIME, MAX_TIME);
-  const curves = lines.map(timesOf);
-  const hoveredSeries = hoveredPoint && lines[hoveredPoint.curve];
+  const curves = allSeries.map(timesOf);
+  const hoveredSeries = hoveredPoint && allSeries[hoveredPoint.curve];
   const trial = hoveredPoint && hoveredSeries?.trials[hoveredPoint.rank];
   const trialTime = hoveredSeries && trial && getTrialTime(trial, hoveredSeries.setting);
   const [rank, total] = [(hoveredPoint?.rank ?? 0) + 1, hoveredSeries?.trials.length ?? 0];
@@ -66,19 +67,19 @@ export function ExperimentPlot() {
             height={Math.max(0, plane.bottom - plane.top + 2)}
             viewBox={`${plane.left} ${plane.top - 2} ${Math.max(1, plane.right - plane.left)} ${Math.max(1, plane.bottom - plane.top + 2)}`}
           >
-            {lines.map(({ setting }) => (
+            {allSeries.map(({ setting }) => (
               <path key={setting.id} className={styles.published} d={straightCurve(setting.published, plane)} />
             ))}
             {curves.map(({ times, trialCount }, i) => (
               <path
-                key={lines[i]!.setting.id}
+                key={allSeries[i]!.setting.id}
                 className={styles.curve}
                 strokeDasharray={SERIES_DASHES[i]}
                 d={stepCurve(times, trialCount, plane)}
               />
             ))}
           </svg>
-          <Labels lines={lines} plane={plane} />
+          <Labels lines={allSeries} plane={plane} />
           {trialTime && (
             <circle className={styles.point} r="6" cx={plane.x(trialTime.time)} cy={plane.y(rank / total)} />
           )}
@@ -133,8 +134,8 @@ function Axes({ plane }: { readonly plane: Plane }) {
 }
 
 /** Labels each curve with its timeout range, above the curve's end. */
-function Labels({ lines, plane }: { readonly lines: readonly TrialSeries[]; readonly plane: Plane }) {
-  const curveEnds = lines
+function Labels({ lines: allSeries, plane }: { readonly lines: readonly TrialSeries[]; readonly plane: Plane }) {
+  const curveEnds = allSeries
     .flatMap(({ setting, trials }) => {
       const lastFinishedTrial = trials.findLast(({ elapsed }) => elapsed !== null);
       if (lastFinishedTrial?.elapsed == null) return [];
@@ -143,7 +144,7 @@ function Labels({ lines, plane }: { readonly lines: readonly TrialSeries[]; read
     })
     .sort((a, b) => a.x - b.x);
   const minLabelX = plane.left + AXIS_LABEL_WIDTH;
-  const usesShortLabels = plane.right - minLabelX < lines.length * LABEL_WIDTH;
+  const usesShortLabels = plane.right - minLabelX < allSeries.length * LABEL_WIDTH;
   const labelXs = spreadLabels(
     curveEnds.map(({ x }) => x),
     curveEnds.map(() => (usesShortLabels ? SHORT_LABEL_WIDTH : LABEL_WIDTH)),

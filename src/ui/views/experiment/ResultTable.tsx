@@ -23,17 +23,17 @@ export function ResultTable() {
         <thead>
           <tr>
             <th scope="col">{experimentText.columnRange}</th>
-            {QUANTILES.map((share) => (
-              <th key={share} scope="col">
-                {experimentText.quantiles[share]}
+            {QUANTILES.map((quantile) => (
+              <th key={quantile} scope="col">
+                {experimentText.quantiles[quantile]}
               </th>
             ))}
             <th scope="col">{experimentText.columnMean}</th>
           </tr>
         </thead>
         <tbody>
-          {allSeries.map((line, i) => (
-            <LineRow key={line.setting.id} line={line} dash={SERIES_DASHES[i] ?? 'none'} />
+          {allSeries.map((series, i) => (
+            <LineRow key={series.setting.id} line={series} dash={SERIES_DASHES[i] ?? 'none'} />
           ))}
         </tbody>
       </table>
@@ -42,8 +42,8 @@ export function ResultTable() {
   );
 }
 
-function LineRow({ line, dash }: { readonly line: TrialSeries; readonly dash: string }) {
-  const { setting, trials, targetCount, timedOutCount } = line;
+function LineRow({ line: series, dash }: { readonly line: TrialSeries; readonly dash: string }) {
+  const { setting, trials, targetCount, timedOutCount } = series;
   const { publishedMean, meanIsLowerBound } = setting;
   return (
     <tr>
@@ -57,11 +57,11 @@ function LineRow({ line, dash }: { readonly line: TrialSeries; readonly dash: st
           <span className={styles.cap}>{experimentText.cap(timedOutCount, setting.timeLimit)}</span>
         )}
       </th>
-      {QUANTILES.map((share) => (
-        <Quantile key={share} line={line} share={share} />
+      {QUANTILES.map((quantile) => (
+        <Quantile key={quantile} line={series} share={quantile} />
       ))}
       <td>
-        <span className={styles.plain}>{textOf(getMeanTime(line))}</span>
+        <span className={styles.plain}>{textOf(getMeanTime(series))}</span>
         <small>
           {experimentText.paper(
             meanIsLowerBound ? experimentText.paperAtLeast(publishedMean) : electionTimeText(publishedMean),
@@ -74,10 +74,17 @@ function LineRow({ line, dash }: { readonly line: TrialSeries; readonly dash: st
 
 const textOf = (time: TrialTime | null): string => (time === null ? '–' : statisticText(time));
 
-function Quantile({ line, share }: { readonly line: TrialSeries; readonly share: (typeof QUANTILES)[number] }) {
-  const trial = getTrialAtQuantile(line, share);
-  const paperTime = getPublishedTime(line.setting.published, share);
-  const text = textOf(trial && getTrialTime(trial, line.setting));
+function Quantile({
+  line: series,
+  share: quantile,
+}: {
+  readonly line: TrialSeries;
+  readonly share: (typeof QUANTILES)[number];
+}) {
+  const trial = getTrialAtQuantile(series, quantile);
+  // `published` holds the points of the paper's curve for this timeout range.
+  const paperTime = getPublishedTime(series.setting.published, quantile);
+  const text = textOf(trial && getTrialTime(trial, series.setting));
   return (
     <td>
       {trial === null ? (
@@ -86,8 +93,8 @@ function Quantile({ line, share }: { readonly line: TrialSeries; readonly share:
         <button
           type="button"
           className={styles.figure}
-          aria-label={experimentText.open(line.setting.label, experimentText.quantileNames[share], text)}
-          onClick={() => void openTrial(line.setting, trial.seed)}
+          aria-label={experimentText.open(series.setting.label, experimentText.quantileNames[quantile], text)}
+          onClick={() => void openTrial(series.setting, trial.seed)}
         >
           {text}
         </button>

@@ -3,7 +3,7 @@ import { actions } from '../../store/index.ts';
 import { type ExperimentState, experimentActions, type TrialSeries } from '../../store/experiment/index.ts';
 import { experimentText } from './text.ts';
 
-export const selectSeries = ({ allSeries: lines }: ExperimentState): readonly TrialSeries[] => lines;
+export const selectSeries = ({ allSeries }: ExperimentState): readonly TrialSeries[] => allSeries;
 
 /**
  * The dash pattern of each timeout range, in order. All curves have the same color, and the recommended range is solid.
@@ -15,6 +15,7 @@ export async function openTrial({ id, label }: TrialSeries['setting'], seed: num
   const trial = await experimentActions.fetchTrial(id, seed);
   const problems = trial === null ? null : await actions.openScenarioText(trial.text);
   if (trial === null || problems === null || problems.length > 0) return actions.showNotice(experimentText.notOpened);
+  // `from` is the point in the run at which the leader crashes.
   actions.seekMoment(trial.from);
   actions.showNotice(experimentText.opened(label, seed), {
     label: experimentText.back,

@@ -13,7 +13,7 @@ const EventHeadline = lazyComponent(async () => (await import('../spacetime/Even
 
 /**
  * Returns the event that the headline describes, or -1 for none. The headline describes the selected event only in the
- * space-time diagram, and a safety violation takes priority.
+ * space-time diagram, and a safety violation (`broken`) takes priority.
  */
 const selectHeadlineEvent = ({ dock, selection, headline }: State) =>
   dock === 'spaceTime' && selection.kind === 'event' && !headline.broken ? selection.event : -1;
@@ -22,6 +22,7 @@ const selectHeadlineEvent = ({ dock, selection, headline }: State) =>
 export function HeadlineBar() {
   const { term, text, support: subtitle, broken: hasViolation } = useStore((state) => state.headline);
   const event = useStore(selectHeadlineEvent);
+  // The server whose perspective is shown, or 0 for the global view. A safety violation (`broken`) overrides it.
   const viewAs = useStore((state) => (state.headline.broken ? 0 : state.viewAs));
   const clusterHeadline = <HeadlineText term={term} text={text || headlineBarText.loading} support={subtitle} />;
   return (

@@ -11,6 +11,7 @@ import styles from './History.module.css';
 
 export interface HistoryOperationsProps {
   readonly operations: readonly ExcerptOperation[];
+  /** The number of operations that together violate linearizability, or 0 if there is no violation. */
   readonly conflictSize: number;
   /** `selectedId` is the id of the selected operation, and `revealedId` is the operation to keep in view. */
   readonly selectedId: number | null;
@@ -54,6 +55,7 @@ export function HistoryChart({
     }
   }, [revealedId, bars, gutter]);
 
+  // `point` is the x position of an operation's linearization point, or null if it has none.
   const points = operations.flatMap(({ id, orderNumber }) => {
     const { point, y, height: barHeight } = bars.get(id)!;
     return point === null ? [] : { id, orderNumber, x: point, y, top: y - barHeight / 2 };

@@ -8,6 +8,7 @@ import styles from './History.module.css';
 
 /** The verdict on a history file that was dropped or opened, with a chart of its operations. */
 export function HistoryDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
+  // `initial` is the value that keys are assumed to have before their first write.
   const { file, initial, result } = useHistoryCheck();
   const status = useRef<HTMLDivElement>(null);
   if (file === null) return null;

@@ -20,6 +20,7 @@ const SCOPES: readonly ToggleOption<HistoryExcerpt['scope']>[] = [
 
 /** Shows an excerpt of a checked history as a chart and a table, with the controls that choose the excerpt. */
 export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNode {
+  // `key` limits the excerpt to one key, unless it is null. `previous` and `next` are the starts of the adjacent pages.
   const { scope, key, previous, next } = excerpt;
   const { keys, conflictSize, failedKey } = summary;
   const hasKeys = keys.length > 1 && scope === 'all';
@@ -75,6 +76,7 @@ export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNo
 
 function Excerpt({ summary: { verdict, conflictSize }, excerpt: { operations } }: Omit<Props, 'onQuery'>): ReactNode {
   const [selectedId, setSelectedId] = useState<number | null>(null);
+  // `conflictNumber` is an operation's one-based position among the conflicting operations, or 0 if it isn't one.
   const lastInConflict = operations.find(({ conflictNumber }) => conflictNumber > 0 && conflictNumber === conflictSize);
   const sharedProps = {
     operations,

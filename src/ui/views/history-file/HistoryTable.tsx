@@ -10,6 +10,7 @@ export function HistoryTable(props: HistoryOperationsProps & { readonly isOrdere
   const { operations, conflictSize, selectedId, revealedId, onSelect, isOrdered } = props;
   const { gridProps, cellProps } = useRovingGrid(operations.length, () => 1);
   const { ref } = gridProps;
+  // Operations are numbered by their position in the linearization order or in the conflict. 0 means no number.
   const hasNumbers = isOrdered || conflictSize > 0;
 
   useEffect(() => {

@@ -9,6 +9,7 @@ interface VerdictProps {
   readonly name: string;
   readonly summary: HistoryCheckSummary;
   readonly isEmpty: boolean;
+  /** The value that keys are assumed to have before their first write, or null for no value. */
   readonly initial: string | null;
   readonly onInitial: (initial: string) => void;
 }
@@ -50,6 +51,7 @@ export function HistoryVerdict({ name, summary, isEmpty, initial, onInitial }: V
 }
 
 export function HistoryRejection(props: { readonly name: string; readonly problem: HistoryProblem }): ReactNode {
+  // `source` is the text at the error, or ''. `line` is 0 if the problem concerns the whole file.
   const { line, problem, source } = props.problem;
   return (
     <>

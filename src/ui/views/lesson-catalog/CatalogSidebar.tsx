@@ -24,6 +24,7 @@ interface Props {
 
 /** The search field, the topics with the user's progress, the lesson plans, and links to other pages. */
 export function CatalogSidebar(props: Props) {
+  // In the syllabus, `parts` are the topics and `playlists` are the lesson plans.
   const { syllabus, progress, chosen, text, terms, field, onSearch, onChoose } = props;
   const searching = terms.length > 0;
   const isChosen = (kind: CatalogSelection['kind'], id: string) =>

@@ -20,11 +20,13 @@ interface Props {
   readonly progress: LessonProgress;
   readonly selectedLessonId: string;
   readonly terms: readonly string[];
+  /** `byKey` is true if an arrow key moved the focus to the card, and false if the card was clicked. */
   readonly onOpen: (lesson: string, byKey: boolean) => void;
 }
 
 /** The lessons of a topic or a lesson plan, in order. */
 export function LessonCards({ group, numberOf, progress, selectedLessonId, terms, onOpen }: Props) {
+  // Only a lesson plan has `minutes`. It is undefined for a topic.
   const { id, title, goal, lessons, minutes } = group;
   return (
     <section className={cards.group} aria-labelledby={`lessons-${id}`}>

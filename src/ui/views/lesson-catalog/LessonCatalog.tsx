@@ -79,6 +79,7 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
     const [firstLesson] = groupLessons(syllabus, newSelection, []).flatMap((group) => group.lessons);
     if (firstLesson && !isNarrow) setSelectedLessonId(firstLesson.id);
   };
+  // `byKey` is true if an arrow key selected the lesson. On narrow screens, only a click opens the details.
   const openLesson = (id: string, byKey: boolean) => {
     setSelectedLessonId(id);
     if (isNarrow && !byKey) setDetailsOpen(true);
@@ -209,6 +210,7 @@ function initialLessonId({ lessons }: Syllabus): string {
   );
 }
 
+/** Returns the sidebar selection for the topic (`part`) that contains a lesson. */
 function partOf({ lessons, parts }: Syllabus, selectedLessonId: string): CatalogSelection {
   const part = lessons.find(({ id }) => id === selectedLessonId)?.part ?? parts[0]?.id;
   return { kind: 'part', id: part ?? '' };

@@ -32,6 +32,7 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
   useEffect(() => {
     if (isPage) backButton.current?.focus();
   }, [isPage]);
+  // `completion.step` is the one-based step to continue from, or 0 if the lesson is not in progress.
   const completion = completionOf(lesson, progress);
   const predictions = steps.flatMap(({ question }) => question ?? []);
   const tasks = steps.flatMap(({ task }) => task ?? []);

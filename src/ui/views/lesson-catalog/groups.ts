@@ -1,4 +1,7 @@
-/** Selects the lessons that the catalog lists: those of a topic, those of a lesson plan, or the search results. */
+/**
+ * Selects the lessons that the catalog lists: those of a topic (`parts` in the syllabus), those of a lesson plan
+ * (`playlists`), or the search results.
+ */
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { Syllabus } from '../../store/index.ts';
 import { containsAllTerms } from '../../components/page/text-search.ts';

@@ -2,7 +2,10 @@
 import type { Lesson } from '../../../content/lessons/types.ts';
 import { actions } from '../../store/index.ts';
 
-/** Opens a lesson where the user left off, or at its start. `plan` is the lesson plan to follow from now on. */
+/**
+ * Opens a lesson where the user left off (the empty step id), or at its start. `plan` is the lesson plan to follow from
+ * now on.
+ */
 export const startOrResumeLesson = (id: string, plan?: string): void => void actions.openLesson(id, '', plan);
 
 export const restartLesson = ({ id, steps }: Lesson, plan?: string): void =>

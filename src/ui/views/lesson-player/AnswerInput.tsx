@@ -26,6 +26,7 @@ import styles from './AnswerInput.module.css';
 const selectDraft = ({ lesson }: State) => lesson?.draft ?? null;
 const selectSize = (state: State) => state.size;
 
+/** `lettered` labels multiple-choice options with letters instead of numbers. */
 export function AnswerInput({ prompt, lettered }: { readonly prompt: AnswerPrompt; readonly lettered: boolean }) {
   useSelectionAsAnswer(prompt);
   const draft = useStore(selectDraft);
@@ -150,6 +151,7 @@ function Messages() {
   );
 }
 
+/** Each of `rows` is one server's log, as positions in the shared `entries` list. */
 const entriesOf = ({ rows, entries }: State['logs'], server: number) =>
   [...(rows[server] ?? [])].flatMap((entryIndex) => entries[entryIndex] ?? []);
 

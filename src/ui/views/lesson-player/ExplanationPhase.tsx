@@ -17,8 +17,10 @@ import styles from './LessonPanel.module.css';
 
 /** Compares the user's answer with what happened, explains why, and offers to show the deciding event. */
 export function ExplanationPhase({ openLesson, step: { question }, children }: LessonPhaseProps) {
+  // Which event is shown: the one that proves the correct answer, or the one that disproves the user's wrong answer.
   const [proof, setProof] = useState<'right' | 'wrong' | null>(null);
   const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
+  // `grade.wrong` is the feedback for an incorrect answer, and is null for a correct one.
   const { grade } = openLesson;
   if (!question) return null;
   const show = (answerKind: 'right' | 'wrong') => {

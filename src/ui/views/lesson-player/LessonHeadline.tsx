@@ -21,6 +21,7 @@ export function LessonHeadline() {
 }
 
 function OpenLessonHeadline({ openLesson }: { readonly openLesson: OpenLesson }) {
+  // `fromScenario` is true if the lesson was generated from a scenario, so that it is not in the syllabus.
   const { lesson, position, fromScenario } = openLesson;
   const syllabus = useSyllabus();
   const number = (syllabus?.lessons.findIndex(({ id }) => id === lesson.id) ?? -1) + 1;

@@ -21,6 +21,7 @@ const lesson: Lesson = {
     {
       id: 'ask',
       text: 'S4 asks in term 4 (RV-3).',
+      // `at` and `until` name events in the run: where the step pauses, and where playback stops after the answer.
       at: 'asked',
       question: {
         text: 'What does S3 answer?',
@@ -44,6 +45,7 @@ const lesson: Lesson = {
 /** Advances the lesson to the given phase, submitting `answer` along the way. */
 function lessonInPhase(phase: LessonPhase, answer: LessonAnswer = { kind: 'choice', option: 1 }): OpenLesson {
   let position = startLesson(lesson);
+  // `arrived` reports that playback reached its target, and `lock` submits the answer.
   const inputs = [
     { kind: 'arrived' },
     { kind: 'lock', answer },

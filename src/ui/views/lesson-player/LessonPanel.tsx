@@ -84,7 +84,8 @@ function headingText(openLesson: OpenLesson): string {
 }
 
 /**
- * Moves the focus to the next heading only after a click on a navigation button. Other clicks leave the focus in place.
+ * Moves the focus to the next heading only after a click on a navigation button, which is inside the footer marked
+ * `data-leads`. Other clicks leave the focus in place.
  */
 function requestFocusOnNavigation({ target }: { readonly target: EventTarget }): void {
   if (target instanceof Element && target.closest('[data-leads]')) requestPanelFocus();

@@ -94,6 +94,7 @@ function QuizQuestion({ due, takesFocus, onNext }: QuestionProps) {
   }, [takesFocus, chosenIndex]);
   const { text, answers } = due.variant;
   const chosenOption = chosenIndex === null ? undefined : answers[chosenIndex];
+  // The feedback for the chosen option, if it is incorrect.
   const mistake = chosenOption && gradeOption(chosenOption).wrong;
   const answer = (option: number) => {
     setChosenIndex(option);

@@ -7,7 +7,7 @@ import styles from './StepClaims.module.css';
 
 /**
  * Lists a step's claims about all runs, each with a button that tests the claim in the model checker. The lesson stays
- * open meanwhile.
+ * open meanwhile. A `can` claim says that something is possible, so one example proves it.
  */
 export function StepClaims({ ids }: { readonly ids: readonly ClaimId[] }) {
   return (

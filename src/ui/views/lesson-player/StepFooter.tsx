@@ -15,7 +15,7 @@ export interface LessonPhaseProps {
 
 /**
  * The navigation buttons, which stay at the bottom of the panel so that they are always visible and easy to reach on a
- * phone.
+ * phone. `first` hides the Back button, as on the first step.
  */
 export function StepFooter({ first = false, children }: { readonly first?: boolean; readonly children?: ReactNode }) {
   return (

@@ -23,6 +23,7 @@ const lesson: Lesson = {
       question: {
         text: 'Can S1 commit?',
         prompt: { kind: 'choice', answers: [] },
+        // After the answer, the run plays to its end.
         until: 'end',
         observation: null,
         because: '',
@@ -42,6 +43,7 @@ function stateAt(step: number, phase: LessonPhase | null, hasViolation = false):
     network: sides([1, 2], [3, 4, 5]),
     ...(hasViolation && { violations: [{ check: 'electionSafety', term: 2, servers: [1, 4] } as never] }),
   });
+  // In the `going` phase, the run is playing toward the step.
   const position = { ...startLesson(lesson, step), phase: phase ?? 'going' } as const;
   return {
     ...view,

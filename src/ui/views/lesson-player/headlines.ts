@@ -16,6 +16,7 @@ export function runStatusHeadline(state: State): HeadlineText {
     ...state,
     manual: manual && lesson === null && end.now <= clock,
     choices: undefined,
+    // The time from the current state to the end of the recording. 0 omits the note about it.
     behind: 0,
     branch: branches.length > 1 ? { number: branch, of: branches.length, name: '' } : undefined,
   });
@@ -31,5 +32,6 @@ export function spoilerFreeHeadline(state: State): HeadlineText {
   const { steps, title } = lesson.lesson;
   const { step } = lesson.position;
   const term = Math.max(0, ...state.servers.slice(1).map(({ currentTerm }) => currentTerm));
+  // `support` is the headline's second line, and `broken` marks a safety violation.
   return { term, text: title, support: lessonPlayerText.count(step + 1, steps.length), broken: false };
 }

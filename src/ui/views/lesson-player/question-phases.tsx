@@ -109,6 +109,7 @@ export function PlayingPhase({ openLesson: { position }, step: { question }, chi
   const { phase, answer } = position;
   const text = useStore(selectText);
   const playing = useStore((state) => state.playing);
+  // In the `going` phase, the run is playing toward the step. In the other phases, it shows the question's outcome.
   const isApproaching = phase === 'going';
   return (
     <>
@@ -154,6 +155,7 @@ const choose = (option: number) => {
 /** Asks the user what happened, before showing the explanation. */
 export function ObservationPhase({ openLesson: { position }, step: { question }, children }: LessonPhaseProps) {
   if (!question?.observation) return null;
+  // `position.observed` lists the options that the user has already tried.
   const { text, answers } = question.observation;
   return (
     <>

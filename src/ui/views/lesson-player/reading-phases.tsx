@@ -96,6 +96,7 @@ export function TaskPhase({ openLesson: { position }, step: { text, task }, chil
 /** Shows the settings that a task needs, because the lesson has replaced the side panel that normally holds them. */
 function TaskSettings({ ids }: { readonly ids: readonly SettingId[] }) {
   const settings = useStore((state) => state.network.dials);
+  // For each setting, a short assessment of its current value.
   const verdicts = settingVerdicts(settings);
   return catalog.settings
     .filter(({ id }) => ids.includes(id))

@@ -16,6 +16,7 @@ const MAX_TERM_BUTTONS = 9;
 
 /**
  * An input for a log, written as the terms of its entries. The length isn't shown, because it is part of the answer.
+ * `right` is the correct answer.
  */
 export function LogAnswerField({ server, right }: { readonly server: number; readonly right: string }) {
   const id = useId();

@@ -21,6 +21,7 @@ export function useLessonKeys(): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       const state = useStore.getState();
+      // `singleKeys` is the preference that enables shortcuts without a modifier key.
       const { lesson, page, singleKeys, dialog } = state;
       if (!lesson || page !== 'run' || dialog !== 'none' || event.defaultPrevented || event.repeat) return;
       if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey || document.querySelector('dialog:modal'))
@@ -44,6 +45,7 @@ export function useLessonKeys(): void {
 
 function advance(lesson: OpenLesson): boolean {
   const { phase } = lesson.position;
+  // Enter doesn't skip a task (`doing`) or the follow-up question (`observing`).
   if (phase === 'ended' || phase === 'doing' || phase === 'observing') return false;
   const { question } = currentLessonStep(lesson);
   if (phase === 'asking' && !(question && isCompleteAnswer(question.prompt, lesson.draft))) return false;

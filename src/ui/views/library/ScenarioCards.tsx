@@ -75,6 +75,7 @@ const Card = memo(function Card(props: {
   readonly onStart: (name: string) => void;
 }) {
   const { card, isOpen, isDone, hasTabStop, terms, onOpen, onStart } = props;
+  // `shows` says whether the preview is the timeline or the final logs.
   const { name, title, minutes, goal, misconception, shows, servers } = card;
   const button = useRef<HTMLButtonElement>(null);
   const preview = usePreview(name, button);

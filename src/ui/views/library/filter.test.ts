@@ -17,6 +17,7 @@ const card: LibraryCard = {
   sections: ['§5.4.2'],
   rules: ['CM-1', 'RV-4'],
   servers: 5,
+  // The card's preview shows the final logs.
   shows: 'logs',
 };
 const matches = (text: string) => scenarioMatches(card, { ...NO_FILTER, text });

@@ -9,6 +9,7 @@ const ANNOUNCE_DELAY_MS = 1000;
 export function analysisSummary({ answer, problems }: DraftAnalysis): string {
   if (answer === null) return problems.map(({ text }) => text).join(' ');
   const { electable: electability, ranges } = answer;
+  // A range's `fate` says whether its entries are safe, may be lost, or will be deleted.
   const safetyLines = analysisLines(ranges).map(
     (range) => `${logEditorText.fate[range.fate]}: ${logEditorText.describeRange(range)}`,
   );

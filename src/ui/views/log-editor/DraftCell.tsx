@@ -9,7 +9,10 @@ import styles from './LogEditor.module.css';
  */
 export function DraftCell(props: {
   readonly term: Term;
-  /** The analyzed range that contains the entry, or undefined if there is no analysis. */
+  /**
+   * The analyzed range that contains the entry, or undefined if there is no analysis. Its `fate` says whether the entry
+   * is safe, may be lost, or will be deleted (`removed`).
+   */
   readonly range: Pick<EntrySafetyRange, 'fate' | 'majority'> | undefined;
   /** Whether this entry makes the logs impossible. */
   readonly wrong?: boolean;

@@ -47,6 +47,7 @@ export function LogAnalysis(props: {
 /** Explains why there is no analysis. Each violated rule is listed only once. */
 function InvalidLogs({ problems }: { readonly problems: readonly DraftProblem[] }) {
   const unreadableServers = problems.filter(({ kind }) => kind === 'text').map(({ server }) => server);
+  // The kind `text` means that a log could not be parsed. Every other kind is a Raft rule that the logs violate.
   const violatedRules = [...new Set(problems.map(({ kind }) => kind))].filter((kind) => kind !== 'text');
   return (
     <>
@@ -147,6 +148,8 @@ const Vote = ({ is }: { readonly is: keyof typeof VOTE_ICON_PATHS }) => (
 );
 
 function EntrySafetyList({ ranges }: { readonly ranges: readonly EntrySafetyRange[] }) {
+  // A range's `holders` are the servers that store it, and its `fate` says whether it is safe, at risk or will be
+  // deleted.
   if (ranges.length === 0) return <p className={styles.support}>{logEditorText.noEntries}</p>;
   return (
     <>

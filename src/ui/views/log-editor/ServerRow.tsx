@@ -92,6 +92,7 @@ export function ServerRow({ row, serverLog, ranges, firstIndex, problem, note, o
   );
 }
 
+/** Returns the analyzed range that contains a server's entry. `holders` are the servers that store the range. */
 const rangeAt = (ranges: readonly EntrySafetyRange[], id: number, index: number) =>
   ranges.find(({ first, last, holders }) => first <= index && index <= last && holders.includes(id));
 

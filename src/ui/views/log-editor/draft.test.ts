@@ -49,6 +49,7 @@ test('derives each current term from the logs unless the user sets it', () => {
   const draft = withLogs('1 3', '1', '1');
   expect(analyzeDraft(draft).logs.map(({ currentTerm }) => currentTerm)).toEqual([3, 3, 3]);
   const [firstRow, ...otherRows] = draft;
+  // `ahead` means that an entry's term is higher than the server's current term.
   expect(analyzeDraft([{ ...firstRow!, term: 2 }, ...otherRows]).problems).toEqual([
     { kind: 'ahead', server: 1, index: 2, text: 'S1 has not reached term 3, so its entry 2 can’t be from that term.' },
   ]);
@@ -62,6 +63,7 @@ test('raises the default current term if the logs are possible only with a later
 });
 
 test('unreadable and impossible logs are marked together', () => {
+  // `falls` means that the terms in a log decrease, and `text` means that the log could not be parsed.
   expect(analyzeDraft(withLogs('2 1', '1 a', '')).problems).toMatchObject([
     { kind: 'falls', server: 1 },
     { kind: 'text', server: 2 },

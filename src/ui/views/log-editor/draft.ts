@@ -105,8 +105,8 @@ export function analyzeDraft(draft: LogsDraft, firstIndex: Index = 1): DraftAnal
     currentTerms,
   );
   const notes = parsedLogs.map(({ note }) => note);
-  // Partly parsed logs are enough to find conflicts, but checking whether a term could have been won needs the complete
-  // logs.
+  // Partly parsed logs are enough to find conflicts, but checking whether a term could have been won (the `unwon`
+  // problem) needs the complete logs.
   const isReadable = parsedLogs.every(({ problem }) => problem === '');
   const logProblems = findLogProblems(logs)
     .filter(({ kind }) => isReadable || kind !== 'unwon')
@@ -124,6 +124,7 @@ export function analyzeDraft(draft: LogsDraft, firstIndex: Index = 1): DraftAnal
 /** A conflict between two logs is reported on the second server's row. */
 function toLogProblem(problem: StartingLogProblem): DraftProblem {
   const commonFields = { kind: problem.kind, text: impossibleLogsText(problem) };
+  // `differs` is the index at which the logs disagree. `begins` has the index at which the term starts in each log.
   if (problem.kind === 'mismatch') return { ...commonFields, server: problem.servers[1], index: problem.differs };
   if (problem.kind === 'twoLeaders') return { ...commonFields, server: problem.servers[1], index: problem.begins[1] };
   return { ...commonFields, server: problem.server, index: problem.index };

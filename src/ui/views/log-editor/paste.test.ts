@@ -4,6 +4,7 @@ import { pasteLogs } from './paste.ts';
 
 const texts = ({ draft }: LogEditorForm) => draft.map(({ text }) => text);
 const winners = ({ draft, firstIndex }: LogEditorForm) => analyzeDraft(draft, firstIndex).answer?.electable.winners;
+// Pastes into the first row (index 0). The last argument of `pasteLogs` says that the row's whole text is selected.
 const pasteAtS1 = (text: string, form = createEmptyForm(3)) => pasteLogs(form, 0, text, true)!;
 
 test('pasted rows fill the logs starting at the focused server, adding servers as needed', () => {

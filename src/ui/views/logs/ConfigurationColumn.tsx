@@ -25,6 +25,7 @@ export const ConfigurationColumn = memo(function ConfigurationColumn({
   rowHeight,
 }: LogSideColumnProps) {
   const members = useStore((state) => state.members);
+  // `known` lists the configurations in use, and `configurationByServer` has each server's position in that list.
   const newestIndex = Math.max(...members.known.map(({ index }) => index));
   const isNewest = (id: number) => {
     const serverConfig = members.known[members.configurationByServer[id] ?? -1];

@@ -8,7 +8,9 @@ import { logsText } from './text.ts';
 
 interface IndexRowProps extends Pick<RovingGrid, 'cellProps'> {
   readonly visible: VisibleLogs;
+  /** The first index to draw. It is one less than `visible.first` while a column slides out of view. */
   readonly drawnFirst: number;
+  /** The log index at x = 0. */
   readonly originIndex: number;
   readonly cellWidth: number;
   readonly height: number;
@@ -19,6 +21,7 @@ const DIGIT_WIDTH = 9;
 
 /** The log indexes above the columns. If the numbers are wider than the columns, only every nth one is visible. */
 export function IndexRow({ visible, drawnFirst, originIndex, cellWidth, height, cellProps }: IndexRowProps) {
+  // `mergedColumnCount` is the number of columns at the left that summarize all earlier entries as one block.
   const { first: firstIndex, last: lastIndex, mergedColumnCount, pitch: columnPitch } = visible;
   const labelInterval = Math.ceil((String(lastIndex).length * DIGIT_WIDTH + CELL_GAP) / columnPitch);
   const xOfIndex = (index: number) => (index - originIndex) * columnPitch;

@@ -37,7 +37,9 @@ const MARGIN = CELL_GAP;
 /** The grid of log entries. It has one tab stop, and slides left when the logs outgrow the available width. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const { visible, ids, layout, rowHeight, headerHeight, left, availableWidth, leader = 0 } = props;
+  // `mergedColumnCount` is the number of columns at the left into which all earlier entries are folded.
   const { window, first, last, mergedColumnCount, snapshots } = visible;
+  // `pitch` is the distance in pixels from one column to the next.
   const { columns, pitch, cell: cellWidth } = layout;
   /** All folded entries together count as one cell at the start of the row. */
   const prefixCells = mergedColumnCount > 0 ? 1 : 0;

@@ -14,6 +14,8 @@ import { snapshotBlockText, Hatching } from './snapshots.tsx';
 import type { VisibleLogs } from './use-visible-logs.ts';
 import { logsText } from './text.ts';
 
+// A symbol in the legend. `open` is an uncommitted entry, `known` is the commitIndex bar, `members` is a configuration
+// entry, `arriving` is an incoming snapshot, `copy` is a duplicate command, and `register` starts a client session.
 type Item =
   | EntryState
   | 'known'

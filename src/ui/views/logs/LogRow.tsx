@@ -51,8 +51,10 @@ const selectReplication = (leader: number, id: number) => (state: State) => {
 const selectDurability = (id: number) => (state: State) => {
   const server = state.servers[id];
   if (!server || server.status === 'down') return '';
+  // `sameTo` is the last index up to which the log on disk matches the log in memory.
   return server.durable.sameTo < server.lastIndex ? logsText.inMemory : logsText.onDisk;
 };
+// Selects whether the view shows another server's perspective, from which this server's log is unknown.
 const selectIsUnknown = (id: number) => (state: State) => state.viewAs > 0 && state.viewAs !== id;
 
 /** One server's log: its entries, its commitIndex and the entries that it has applied. */
@@ -63,6 +65,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const { commitIndex, lastApplied, status, danger: isCommitUnsafe } = progress;
   const [matchIndex, nextIndex] = useStore(useShallow(selectReplication(leader, id)));
   const diskStatus = useStore(selectDurability(id));
+  // A lesson's marks: "log" highlights the row, "hi 3" highlights entry 3, and "pick 2" is entry 2 chosen as an answer.
   const marks = useStore(markedEntries(id)).split(',');
   const selectedEntry = useStore((state) => (state.selection.kind === 'entry' ? state.selection : null));
   const showsVerdicts = useStore(selectShowsVerdicts);
@@ -194,6 +197,7 @@ function RowName({ id, progress, snapshot, diskStatus }: RowNameProps) {
   return <span className="visually-hidden">{sentences.filter(Boolean).join(' ')}</span>;
 }
 
+/** Describes an entry's content for screen readers. `repeats` is set if the entry duplicates an earlier command. */
 const spokenContent = ({ kind, command, repeats, jointPhase }: LogEntryData): string =>
   kind === 'configuration'
     ? logsText.members(jointPhase ? `${JOINT_ENTRY_NAMES[jointPhase]}: ${command}` : command)

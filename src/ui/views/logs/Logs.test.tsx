@@ -23,6 +23,7 @@ describe('the logs', () => {
   test('distinguish committed, uncommitted and missing entries', () => {
     show();
     expect(count('[data-state="committed"]')).toBe(24);
+    // `open` means uncommitted.
     expect(count('[data-state="open"]')).toBe(3);
     expect(count('[data-state="missing"]')).toBe(8);
   });
@@ -35,6 +36,7 @@ describe('the logs', () => {
   });
 
   test('have a legend that lists only the visible symbols, in their term colors', () => {
+    // Returns each item with its term. `known` is the item for the commitIndex bar.
     const legendItems = () =>
       [...document.querySelectorAll<HTMLElement>('[data-item][data-term]')].map(({ dataset }) => [
         dataset['item'],
@@ -124,6 +126,7 @@ describe('the logs', () => {
   });
 
   test('mark an entry as overwritten only if a conflicting entry is committed and no lesson question is open', () => {
+    // An entry is `doomed` if it conflicts with a committed entry, so that it will be overwritten.
     const showConflictingEntry = (committed: boolean, phase?: 'asking' | 'explaining') =>
       show({
         lesson: phase ? ({ lesson: { steps: [{}] }, position: { step: 0, phase }, draft: null } as never) : null,
@@ -201,6 +204,7 @@ describe('a log with a snapshot', () => {
   });
 
   test('shows how many chunks a lagging follower has received', () => {
+    // The leader is sending S5 chunk 3 of 4, with 20 characters per chunk. S5 has received 40 characters.
     const sending = [{ to: 5, last: 4, part: 3, of: 4, size: 20 }];
     const laggingState = { commitIndex: 0, lastApplied: 0, lastIndex: 0 };
     showWithServers(leader(sending), makeServer(5, { ...laggingState, receiving: { last: 4, size: 40 } }));
@@ -259,6 +263,7 @@ describe('the logs with branches, the manual clock or one server’s perspective
   test('show whether each log is on disk when disk writes wait for the user', () => {
     const logs = { ...scene.logs, last: 2, longest: 2 };
     const slowDiskNetwork = { ...scene.network, dials: { ...scene.network.dials, diskLatency: 2000 } };
+    // S2 has two entries in memory, but its disk (`durable`) matches them only up to index 1.
     const writingServer = makeServer(2, {
       lastIndex: 2,
       durable: { currentTerm: 3, votedFor: 1, lastIndex: 1, sameTo: 1 },

@@ -58,6 +58,7 @@ const STANDALONE_ROWS = {
  */
 export const Logs = memo(function Logs() {
   const screen = useScreen();
+  // `page` or `foot` if the logs have no timeline next to them. It is not set in the dock.
   const placement = useLogsPlacement();
   const dockRows = useServerRows(screen);
   const { size, logs: window } = useStoreFields('size', 'logs');
@@ -144,8 +145,11 @@ export const Logs = memo(function Logs() {
 interface LogsHeaderProps {
   readonly termsOnly: boolean;
   readonly columns: number;
+  /** The number of columns that summarize the entries that have scrolled out of view. */
   readonly folded: number;
+  /** The last visible index. */
   readonly last: number;
+  /** The length of the longest log. */
   readonly longest: number;
 }
 
@@ -154,6 +158,7 @@ const selectNote =
   (state: State): string => {
     const { branch, branches, servers } = state;
     if (branches.length > 1) return logsText.branch(branch);
+    // With `membersAtApply`, a configuration takes effect when it is applied instead of when it is appended.
     if (selectHasMembershipChanged(state))
       return state.network.options.membersAtApply ? logsText.usesApplied : logsText.usesLatest;
     return servers.some((server) => server?.status === 'down')

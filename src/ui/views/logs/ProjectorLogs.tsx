@@ -33,6 +33,7 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
   const sideColumn = useStore(selectSideColumn);
   const showsStateMachines = sideColumn === 'stateMachine';
   const availableWidth = Math.max(60, width - ROW_LABEL_WIDTH - RIGHT_MARGIN - sideColumnWidth(sideColumn));
+  // The row and cell heights and the font sizes of terms and commands, all in pixels.
   const rows = useMemo(
     () =>
       fitCommandFont(

@@ -12,8 +12,8 @@ import { logsText } from './text.ts';
 export const STATE_MACHINE_COLUMN_WIDTH = 52;
 
 /**
- * Whether to show the state machine column. It matters only when client responses are checked, and the columns for
- * configurations and safety violations take priority.
+ * Whether to show the state machine column. It matters only when client responses are checked (`verdict.clients` is not
+ * 0), and the columns for configurations and safety violations take priority.
  */
 export const selectShowsStateMachines = (state: State): boolean =>
   state.verdict.clients > 0 && state.violations.length === 0 && !selectHasMembershipChanged(state);
@@ -33,6 +33,7 @@ export function storedValueText(state: State, id: number): string {
   // The value could give away the answer to a lesson question.
   if (!selectShowsVerdicts(state)) return '';
   const key = selectKey(state);
+  // `store` has the key-value pairs that the worker sent, and `storeSize` is the total number of keys.
   const pair = server.store.find(([name]) => name === key);
   return pair?.join('=') ?? (server.store.length === server.storeSize ? logsText.noValue(key) : '');
 }

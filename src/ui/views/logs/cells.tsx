@@ -7,6 +7,7 @@ export interface GridCellProps {
   readonly name: string;
   readonly left: number;
   readonly width: number;
+  /** The cell's position for keyboard navigation, as "row:column", or '' if it can't be focused. */
   readonly place: string;
   readonly tabIndex: number;
 }

@@ -41,6 +41,7 @@ interface LogPrefixProps extends RowPosition, Pick<GridCellProps, 'place' | 'tab
 
 /** Draws the start of a log as one block, if it is in a snapshot or has scrolled out of view. */
 export function LogPrefix({ id, visible, originIndex, progress, snapshot, ...cell }: LogPrefixProps) {
+  // `mergedColumnCount` is the number of columns that summarize the entries before index `first`.
   const { first, mergedColumnCount } = visible;
   const { lastIndex, lastApplied, status } = progress;
   const block = snapshot > 0 ? placeLogPrefix(visible, snapshot, originIndex) : null;

@@ -7,6 +7,7 @@ import { actions, useStore } from '../../store/index.ts';
 export function scrollLogsTo(end: number, columns: number): void {
   const { longest } = useStore.getState().logs;
   const clampedEnd = Math.max(Math.min(columns, longest), end);
+  // 0 makes the view follow the newest entries.
   actions.setLogEnd(clampedEnd >= longest ? 0 : clampedEnd);
 }
 

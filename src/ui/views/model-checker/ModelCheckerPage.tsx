@@ -25,6 +25,7 @@ export function ModelCheckerPage() {
     return () => void queryFormActions.leave();
   }, [preset]);
   const { form, output } = useQueryForm();
+  // The id of the search whose result is shown, or 0 for none.
   const id = output.kind === 'answer' ? output.id : 0;
   const page = useRef<HTMLDivElement>(null);
   const resultSection = useRef<HTMLElement>(null);
@@ -75,8 +76,10 @@ function Content({ shown }: { readonly shown: ModelCheckOutput }) {
       );
     case 'answer':
       return <SearchResult key={shown.id} id={shown.id} />;
+    // The changes that can happen within the next steps.
     case 'next':
       return <NextSteps {...shown} />;
+    // Why a rule is needed, explained without a search.
     case 'need': {
       const { kind, why: reason, scenario } = shown.need;
       return (

@@ -9,6 +9,7 @@ import styles from './model-checker.module.css';
 
 /** Lists the changes that can happen within the next two steps, and shows the shortest run to the selected change. */
 export function NextSteps({ start, outcomes, chosen: selection }: Extract<ModelCheckOutput, { kind: 'next' }>) {
+  // Each outcome (a `prospect`) is one possible change, and its `change` field is the text that describes it.
   return (
     <>
       <ResultHeading kicker={modelCheckerText.next} title={modelCheckerText.changeCount(outcomes.length)}>

@@ -25,6 +25,7 @@ export function SearchResult({ id }: { readonly id: number }) {
   const form = useQueryForm((state) => state.form);
   if (answer === undefined) return null;
   const { query, found: foundRun, phase } = answer;
+  // A start of kind `rule` tests one rule, with that rule turned off unless `start.on` is set.
   const { start } = query;
   const { title, detail } = describeOutcome(answer);
   return (

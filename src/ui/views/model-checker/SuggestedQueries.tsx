@@ -12,6 +12,7 @@ const SUGGESTIONS = [
   },
   {
     label: 'Is the commit rule from Figure 8 needed?',
+    // Searches for a violation when leaders commit entries from earlier terms by counting replicas.
     run: () => queryFormActions.ask({ start: { kind: 'rule', rule: 'commitsByCount' } }),
   },
   {

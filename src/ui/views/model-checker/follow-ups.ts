@@ -27,6 +27,7 @@ export function followUpsFor(answer: ModelCheckEntry): readonly SearchFollowUp[]
   if (phase === 'searching') return [{ label: modelCheckerText.stop, run: () => modelCheckResults.stop(id) }];
   if (phase === 'stopped')
     return [{ label: modelCheckerText.resume, run: () => modelCheckResults.resume(id) }, ...lowerBoundsActions];
+  // A released search has lost its worker, so it can't be resumed.
   if (phase === 'released') return [searchAgainWith(modelCheckerText.startOver, {}), ...lowerBoundsActions];
   if (progress.result?.kind === 'found') return [];
   if (progress.result?.kind !== 'none') return lowerBoundsActions;
@@ -34,6 +35,7 @@ export function followUpsFor(answer: ModelCheckEntry): readonly SearchFollowUp[]
     steps: raisedBound('steps', 2),
     term: raisedBound('term', 1),
   });
+  // `flights` is the number of messages that may stay in flight between steps. With 0, no message is delayed.
   return bounds.flights === 0
     ? [raiseBoundsAction, searchAgainWith(modelCheckerText.overlap, { flights: 1 })]
     : [raiseBoundsAction];

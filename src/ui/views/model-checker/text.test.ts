@@ -11,6 +11,7 @@ const search = (phase: ModelCheckState['phase'], result: ModelCheckResult | null
     bounds: { ...SMALL_CLUSTER_PROBLEM.bounds, steps: 12 },
   },
   progress: { states: 40_671, depth: 8, depthFraction: 0.5, result },
+  // In milliseconds.
   took: 900,
   found: null,
   assumptions: [],
@@ -19,6 +20,7 @@ const search = (phase: ModelCheckState['phase'], result: ModelCheckResult | null
 
 test.each([
   ['stopped', null],
+  // A released search has lost its worker.
   ['released', null],
   ['failed', null],
   ['ended', { kind: 'unfinished' }],
@@ -29,6 +31,7 @@ test.each([
 });
 
 test('a "no" says whether longer runs could change it', () => {
+  // `exhausted` is true if the search visited every reachable state, so that longer runs would add none.
   expect(describeOutcome(search('ended', { kind: 'none', exhausted: false })).detail).toMatch(
     /12 steps.*could be different for longer runs/,
   );

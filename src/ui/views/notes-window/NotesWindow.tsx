@@ -83,6 +83,7 @@ function Notes({ note, connection, isConnected }: Props) {
     question,
     seen: observation,
   } = note;
+  // In the `free` phase, no lesson is open, and the remote's buttons move between key events.
   const { headline, support: subtitle, clock, blank: isBlank } = note;
   return (
     <>

@@ -27,6 +27,7 @@ const MAX_COMMAND_LENGTH = 5;
  */
 export function PrintedLogs({ logs, servers, clock, ...membershipState }: PrintedLogsState) {
   if (logs.longest === 0) return null;
+  // An entry in the `covered` state is in a snapshot, so it gets no cell of its own.
   const columns = lastColumns(logs, MAX_COLUMNS);
   const { first: firstIndex } = columns;
   const indexes = columnIndexes(columns);

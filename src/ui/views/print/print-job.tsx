@@ -52,6 +52,7 @@ async function linkToStart(): Promise<HandoutLink> {
   if (lesson && !lesson.fromScenario) return linkToLesson(lesson);
   const linkTarget = scenario ? 'start' : 'moment';
   const link = await actions.fetchLink(linkTarget);
+  // A local link points to this machine or to a file, so other people can't open it.
   return link && !link.local ? { link: link.link, linkTarget } : NO_LINK;
 }
 

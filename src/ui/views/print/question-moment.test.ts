@@ -10,9 +10,11 @@ const scenario: OpenScenario = {
   name: '',
   title: 'Cut',
   text: '',
+  // The scenario's own commands.
   acts: scene.run!.commands,
   story: [
     { index: 0, moment: { events: 40, now: 900_000 }, note: 'S1 leads.', question: null },
+    // An empty `until` means that the answer is revealed at the next step with a note or a question.
     { index: 1, moment: questionMoment, note: '', question: { text: 'Who wins?', answers: [], until: '' } },
   ],
 };
@@ -24,6 +26,7 @@ test("finds the time of a scenario's first question, regardless of the current t
 });
 
 test('returns null if the run has branched off or ends before the question', () => {
+  // This command, given after 9 events, is not one of the scenario's.
   const run = { ...scene.run!, commands: [{ at: 500_000, after: 9, name: 'crash', args: { server: 1 } } as const] };
   expect(firstQuestionMoment({ ...scene, scenario, run })).toBeNull();
   expect(firstQuestionMoment({ ...scene, scenario, end: { events: 80, now: 1_000_000 } })).toBeNull();
@@ -33,6 +36,7 @@ test("finds a lesson's first question only until it is answered", () => {
   const lesson = LESSONS.find(({ id }) => id === 'losing-a-leader')!;
   const stateAt = (step: number, phase: OpenLesson['position']['phase']): State => ({
     ...scene,
+    // The moment at which the lesson pauses the run.
     hold: questionMoment,
     lesson: {
       lesson,

@@ -78,6 +78,7 @@ function answersOf(prompt: AnswerPrompt, because: string): readonly ScenarioAnsw
       const { wrong: feedback } = gradeOption(option);
       return { text: optionText(option), ...(feedback === null ? { right: true, because } : wrongAnswer(feedback)) };
     });
+  // `wrong` lists specific incorrect answers with their feedback, and `otherwise` is the feedback for any other answer.
   const expectedMistakes = 'wrong' in prompt ? (prompt.wrong ?? []) : [];
   return [
     { text: correctAnswerText(prompt), right: true, because },

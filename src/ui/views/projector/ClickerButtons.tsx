@@ -44,6 +44,7 @@ function Next({ unavailable = false, children }: { readonly unavailable?: boolea
 
 function NextStep({ openLesson }: { readonly openLesson: OpenLesson | null }) {
   const stopped = useStopped();
+  // A press just after a question opens was probably meant to skip ahead, so it must not reveal the answer.
   const questionJustOpened = useStore((state) => state.questionJustOpened);
   const { label, isPlaying, isDisabled } = nextProjectorAction(openLesson, stopped);
   return (

@@ -22,6 +22,7 @@ const isLong = (text: string): boolean => text.length > MAX_LINE_LENGTH;
  * until playback reaches its step, because it describes the state at that step.
  */
 function selectCaption({ lesson }: State): string {
+  // In the `going` phase, the run is playing toward the step. In the `doing` phase, the step's task is in progress.
   if (lesson === null || (lesson.fromScenario && lesson.position.phase === 'going')) return '';
   const step = currentLessonStep(lesson);
   if (step.question !== undefined) return '';

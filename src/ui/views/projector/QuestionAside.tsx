@@ -29,7 +29,10 @@ export function QuestionAside() {
   );
 }
 
-/** Makes Enter reveal the answer even when a click has moved the focus to a server in the cluster view. */
+/**
+ * Makes Enter reveal the answer even when a click has moved the focus to an object in the cluster view (`data-thing`),
+ * such as a server.
+ */
 function useEnterToReveal(isAsking: boolean): void {
   useEffect(() => {
     if (!isAsking) return undefined;
@@ -56,7 +59,8 @@ function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; reado
   const votes: readonly number[] = position.answer?.kind === 'hands' ? position.answer.hands : handCounts;
   const commonMistake = mostPopularWrongChoice(choices, votes);
   const feedback = commonMistake && gradeOption(commonMistake).wrong;
-  // A scenario's note describes the state at its step, so hide the note until playback gets there.
+  // A scenario's note describes the state at its step, so hide the note while the run is still playing toward that step
+  // (the `going` phase).
   const showsStepText = position.phase === 'asking' || (position.phase === 'going' && !lesson.fromScenario);
   return (
     <>

@@ -8,6 +8,7 @@ import { selectShowsQuestion } from './question-state.ts';
  * lesson step is about the logs.
  */
 const showsLogsByDefault = (state: State): boolean =>
+  // `verdict.clients` is the number of clients whose operations are drawn and checked for linearizability.
   state.logs.longest > 0 &&
   ((!selectShowsQuestion(state) && state.verdict.clients === 0) ||
     (state.lesson !== null && preferredViewOf(state.lesson) === 'logs'));

@@ -9,6 +9,7 @@ const lessonAt = (phase: LessonPhase, step = 0) =>
 test.each<[LessonPhase, string]>([
   ['reading', 'Next step'],
   ['doing', 'Skip task'],
+  // The run is playing toward the step.
   ['going', 'Skip ahead'],
   ['asking', 'Reveal'],
   ['observing', 'Continue'],

@@ -27,6 +27,7 @@ export function nextProjectorAction(openLesson: OpenLesson | null, stopped: bool
       return pausedAction(projectorText.reveal);
     case 'observing':
       return pausedAction(projectorText.continue);
+    // The run is playing toward the step.
     case 'going':
       return { label: projectorText.next.skipAhead, isPlaying: true, isDisabled: false };
     case 'watching':

@@ -3,6 +3,7 @@ import type { LessonPhase } from '../../../content/lessons/player.ts';
 import type { State } from '../../store/index.ts';
 import { selectShowsQuestion } from './question-state.ts';
 
+/** Only step 1 has a question. In the `going` phase, the run is playing toward the step. */
 const stateAt = (step: number, phase: LessonPhase): State =>
   ({ lesson: { lesson: { steps: [{}, { question: {} }] }, position: { step, phase } } }) as unknown as State;
 

@@ -39,6 +39,7 @@ const OVERVIEW_ID = 'all';
 /** The quiz page, with review questions and the user's results. */
 export function Quiz() {
   const [content, retry] = useLoaded(fetchContent);
+  // The quiz item to open and the index of its variant (`form`), or null to start with the due questions.
   const preset = useStore((state) => state.quizPreset);
   useEffect(dismissReturnNotice, []);
   const lessonsButton = (
@@ -82,6 +83,7 @@ function Questions({ preset, ...content }: Content & { readonly preset: State['q
   const [view, setView] = useState(() => initialView(content, preset));
   const { due, visits } = view;
   const sections = useMemo(() => quizSections(syllabus, due), [syllabus, due]);
+  // A visit's `at` is the question's index in its section, and `given` is the submitted option, or -1 for none yet.
   const visit = visits.at(-1);
   const section = sections.find(({ id }) => id === visit?.section);
   const question = visit && section?.questions[visit.at];

@@ -11,6 +11,7 @@ const close = () => actions.openRule('');
 /** Summarizes the rule whose id the user clicked in an explanation. */
 export function QuizRuleCard() {
   const id = useStore((state) => state.selectedRule);
+  // `rule.line` is the statement of the rule.
   const rule = ruleText(id);
   // Close any rule that was already open in the side panel, because the user didn't ask for it here.
   useEffect(close, []);

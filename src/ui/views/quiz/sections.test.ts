@@ -31,6 +31,7 @@ const syllabus: Syllabus = {
   playlists: [],
   quiz: [item('q01'), item('q02'), item('q05'), item('q18')],
 };
+// `question` is a key such as "q01/2", for the second variant of item q01.
 const answer = (question: string, right: boolean) => ({ question, right, given: '', misconception: '', when: '' });
 const progressWith = (...answers: LessonProgress['answers']): LessonProgress => ({ lessons: {}, answers });
 const due = (id: string, variantIndex: number): DueQuizItem => ({
@@ -63,6 +64,7 @@ describe('quiz sections', () => {
 describe('the next question', () => {
   const firstAnswers = [answer('q01/1', false), answer('q02/1', true)];
   const electionAnswers = [...firstAnswers, answer('q01/2', true), answer('q02/2', false)];
+  // `at` is the zero-based index of a question in its section.
   const nextAfter = (at: number, progress: LessonProgress, section = 'elections') => {
     const { kind, ...position } = nextQuestionAfter(sections, { section, at }, progress);
     return `${kind}: ${position.section} ${position.at}`;

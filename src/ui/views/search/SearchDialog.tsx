@@ -65,6 +65,7 @@ export function SearchDialog({
     if (choice.kind === 'word') search(choice.word);
     else if (choice.kind === 'hit') {
       onClose();
+      // If the query names a server, as in "Remove S2", select it so that an action (`act`) applies to it.
       const server = results?.server ?? 0;
       if (choice.hit.entry.kind === 'act' && server > 0 && server <= useStore.getState().size) {
         actions.select({ kind: 'server', server });

@@ -6,6 +6,7 @@ import { ruleLabel } from '../../components/text/rule-label.ts';
 import { actions, type ScenarioLibrary, type LibraryCard, type OpenLesson, type Syllabus } from '../../store/index.ts';
 import { searchText } from './text.ts';
 
+/** An `act` is an action that the search can run, such as crashing a server. */
 export type SearchEntryKind = 'lesson' | 'scenario' | 'question' | 'rule' | 'act';
 
 export interface SearchEntry {

@@ -83,6 +83,7 @@ export function createSearch(entries: readonly SearchEntry[], concepts: readonly
         rank: rankOf(entry, entry.kind === 'act' ? [actionTerms, ...phrasings.slice(1)] : phrasings),
       }))
       .filter(({ rank }) => rank > 0);
+    // Fall back to keywords if no entry contains all the typed terms, which is what a rank of 3 or less means.
     const usesKeywords = !queryNamesTopic && !fullMatches.some(({ rank }) => rank <= 3);
     const keywords = usesKeywords ? keywordsOf(terms) : [];
     const highlightedTerms = usesKeywords ? keywords : [...new Set(phrasings.flat())];

@@ -89,6 +89,7 @@ function saveImage(subject: ExportSubject, kind: 'png' | 'svg'): Promise<string>
     const { headline, clock, scenario } = useStore.getState();
     const link = await actions.fetchLink('moment');
     const { term, text, support: subtitle } = headline;
+    // A local link points to this machine or to a file, so other people can't open it.
     const url = link && !link.local ? link.link : '';
     const time = shareText.pictureTime(scenario?.title ?? '', formatClock(clock));
     const picture = drawPicture(subject, { caption: { term, text, support: subtitle, link: url, time } });

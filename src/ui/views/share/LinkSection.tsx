@@ -110,6 +110,7 @@ export function BaseUrlSection({
   };
   const page = link ? link.link.slice(0, link.link.indexOf('#')) : actions.getShareBaseUrl();
   const isFileUrl = link?.link.startsWith('file:');
+  // A local link points to this machine or to a file, so other people can't open it.
   const warning = link?.local && !isEditing ? (isFileUrl ? shareText.file : shareText.local(link.link)) : '';
   return (
     <form

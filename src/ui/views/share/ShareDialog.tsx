@@ -19,6 +19,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const title = useStore(runTitle);
   const size = useStore((state) => state.size);
   const text = linkState.link?.link ?? '';
+  // A `blank` link opens a new cluster instead of this run.
   const name = opensAt === 'blank' ? clusterTitle(size) : title;
   // QR codes and embeds are useless for a file: URL, because other devices can't open it.
   const isShareable = !actions.getShareBaseUrl().startsWith('file:');
@@ -45,6 +46,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
 /** Returns the hash of the current state, or '' until it is known. */
 function useDigest(): string {
   const [digest, setDigest] = useState('');
+  // A key for the current moment, or '' during playback.
   const moment = usePausedMoment();
   useEffect(() => {
     if (moment === '') return;

@@ -17,6 +17,7 @@ export function linkTargetsIn(state: State): readonly LinkStart[] {
   if (!hasShareableQuestion(state)) return DEFAULT_TARGETS;
   // A link to the question would omit the actions that a student has taken since.
   const hasActed = countUserCommands(scenario?.acts ?? [], run?.commands ?? []) > 0;
+  // `acts` are the scenario's own commands. Only built-in scenarios have a name.
   return lesson === null && (scenario?.name !== '' || hasActed) ? QUESTION_TARGETS : QUESTION_FIRST_TARGETS;
 }
 

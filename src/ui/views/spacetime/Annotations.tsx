@@ -50,8 +50,8 @@ export const Annotations = memo(function Annotations(props: AnnotationsProps) {
     <g>
       <LifelineCommitFlags {...props} occupiedBoxes={occupiedBoxes} />
       <IgnoredRequestMarks at={ignoredPoints} radius={layout.bulletRadius * 0.45} />
-      {glyphs.map(({ placed, at, angle }) => (
-        <g key={placed.stroke.id} transform={`translate(${at.x} ${at.y})`}>
+      {glyphs.map(({ placed, at: point, angle }) => (
+        <g key={placed.stroke.id} transform={`translate(${point.x} ${point.y})`}>
           <MessageShape
             kind={placed.stroke.kind}
             term={placed.stroke.term}
@@ -116,12 +116,14 @@ function arrange(props: AnnotationsProps, fontSize: number) {
     bottom: rowHeight * ids.length + 20,
   };
   const clientY = clientLineY(layout, ids.length);
+  // `a` and `b` are the start and end points of a message's line.
   const inView = ({ a, b }: PlacedStroke) => b.x > frame.left && a.x < frame.right;
   const pointAt = (server: number, time: Micros): Point => ({
     x: (time - baseTime) * scale,
     y: ids.includes(server) ? diagramRowY(ids.indexOf(server), rowHeight) : -14,
   });
   const occupiedBoxes: Box[] = bulletsOf(props).map((point) => boxAround(point, bulletRadius));
+  // The requests that their receivers have ignored because of leader stickiness.
   const ignoredRequests = [...chainStrokes, ...otherStrokes].filter(
     (item) => item.stroke.ignored && inView(item) && item.b.x <= nowX,
   );
@@ -143,6 +145,7 @@ function arrange(props: AnnotationsProps, fontSize: number) {
 
   if (!compact) occupiedBoxes.push({ left: nowX + 10, right: nowX + 210, top: -6, bottom: 36 });
 
+  // A label keeps a distance of `reach` from its point, and a vertical distance of `rise` from the lifeline.
   const horizontalPlacement = { rise: layout.leaderThickness / 2, slope: 0 as const };
   const rows = chain
     ? [...chain.events.values()].sort((a, b) => Number(b === chain.event) - Number(a === chain.event))
@@ -157,6 +160,7 @@ function arrange(props: AnnotationsProps, fontSize: number) {
       reach: item.id === chain?.event?.id ? bulletRadius * 1.8 : bulletRadius,
       ...horizontalPlacement,
     }));
+  // For the labels of leadership transfers: how long the cluster had no leader, by event id.
   const gaps = transferGaps(props.diagram.marks, (server) => props.diagram.lifelines.get(server) ?? []);
   const labeledEvents = new Set(rows.map(({ id }) => id));
   const markLabels = props.diagram.marks
@@ -233,6 +237,7 @@ function labelsOf(glyphs: readonly PlacedGlyph[], glyphSize: number) {
         at,
         reach: glyphSize * 1.4,
         slope,
+        // The label of a message that is still in flight goes in front of the message.
         ahead: isNow,
         strong: false,
       },

@@ -194,6 +194,7 @@ const ServerHeader = memo(function ServerHeader(props: {
   showsSideLetters: boolean;
 }) {
   const { id, layout, showsSideLetters } = props;
+  // `standing` is the server's membership, such as learner, and `letter` names its side of a partition.
   const { role, standing, status, term, letter, selected, isUnknown } = useRowHeader(id);
   const { tokenRadius, gutterWidth: gutter, rowHeight: row } = layout;
   return (

@@ -27,6 +27,7 @@ const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
   term: 4,
   count: 0,
   end: 'arrived',
+  // The ids of the events that sent and ended the message. `endedBy` is -1 while the message is in flight.
   sentBy: 133,
   endedBy: 140,
   ...changes,
@@ -94,6 +95,7 @@ const tile = (from: number, to: number): TimelineData => ({
     },
   ],
   events: [
+    // `marks` is a bit set of `EventMark` values, which classify the event.
     { event: 133, at: 1270 * MS, server: 4, marks: 3 },
     { event: 140, at: 1283 * MS, server: 3, marks: 4 },
   ],
@@ -233,6 +235,7 @@ describe("the client's row", () => {
     marks: 512,
     client: { state, target: 2, command: 'x=8' },
   });
+  // The client sends a write, is redirected to another server, and then gives up without knowing the outcome.
   const diagramWithWrite = diagramOf([
     { ...tile(1250, 1290), events: [at(1252, 'asks', 141), at(1262, 'sentOn', 142), at(1280, 'unknown', 143)] },
   ]);

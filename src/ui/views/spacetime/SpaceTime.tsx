@@ -66,6 +66,7 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
 
   const defaultSpan = Math.max(MIN_DEFAULT_SPAN, WINDOW_STEPS[useAutomaticStep()]! / ZOOM_OVER_TIMELINE);
   useEffect(() => setAutomaticSpan(defaultSpan), [defaultSpan]);
+  // `fixedWindow` is the time range that the user has panned to, or null while the view follows the playhead.
   const { window: fixedWindow, span, collapsed: areHeartbeatsCollapsed } = useDiagramViewport();
   useFollowPlayhead();
   const { diagram, tile: tileDuration, at: currentTime } = useDiagram();
@@ -114,6 +115,7 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
       ? nearbyEvents.sort((a, b) => Math.abs(a.at - time) - Math.abs(b.at - time))[0]?.event
       : undefined;
     const message = event === undefined ? placedStrokeAt(placedStrokes.strokes, point, HIT_RADIUS)?.stroke : undefined;
+    // `endedBy` is the event in which the message arrived or was lost.
     const arrival = message && message.end !== 'flying' ? message.endedBy : undefined;
     return { event: event ?? arrival, message, server, onRow, time };
   };

@@ -239,7 +239,7 @@ function isInView(
 
 /**
  * Groups the messages into those in the causal chain, those that the `viewAs` server can't know about (`faint`), and
- * the others.
+ * the others. `viewAs` is the server whose perspective is shown, or 0 for the global view.
  */
 function groupStrokes(strokes: readonly PlacedStroke[], chain: HighlightedChain | null, viewAs: number, at: Micros) {
   const chainStrokes: PlacedStroke[] = [];

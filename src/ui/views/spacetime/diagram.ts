@@ -63,6 +63,7 @@ export const diagramPointOf = (
 export interface DiagramEvent {
   /** A server id, or `CLIENT_ROW_ID`. */
   readonly server: number;
+  /** The client at which the event happened, if any. */
   readonly atClient?: number;
   readonly at: Micros;
 }
@@ -132,16 +133,19 @@ const fetchTile = (from: Micros, to: Micros) => actions.fetchTimeline(from, to, 
  * one tile.
  */
 export function useDiagram(): { readonly diagram: SpaceTimeData; readonly tile: Micros; readonly at: Micros } {
+  // The epoch changes whenever another run or branch is shown, which invalidates the cached tiles.
   const epoch = useStore((state) => state.epoch);
   const [{ tiles, at }, setFetchedTiles] = useState(NO_TILES);
   const latestTiles = useRef(NO_TILES);
 
   useEffect(() => {
+    // `true` makes a message count for every tile that it passes through, not only the tile in which it was sent.
     const cache = new TileCache(fetchTile, true);
     const refresh = async (isStopped: () => boolean) => {
       const { clock, end } = useStore.getState();
       await cache.refresh(diagramTiling(visibleWindow()), Math.max(clock, end.now), isStopped);
       if (isStopped()) return;
+      // `false` leaves out missing tiles, instead of filling them in by extending the previous tile.
       const fetchedTiles = { tiles: cache.tiles(diagramTiling(visibleWindow()), false), at: useStore.getState().clock };
       const previousTiles = latestTiles.current;
       const areTilesEqual = areSameTiles(fetchedTiles.tiles, previousTiles.tiles);

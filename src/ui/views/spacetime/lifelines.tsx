@@ -140,6 +140,7 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
   });
 });
 
+/** Returns the index to which an event advanced its server's commitIndex, or 0 if it didn't. */
 function committedTo({ happenings }: EventRow): number {
   for (const happening of happenings)
     if (happening.what === 'commits' || happening.what === 'learnsCommit') return happening.last;

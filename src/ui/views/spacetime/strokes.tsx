@@ -39,6 +39,7 @@ export const CausalChainHalo = memo(function CausalChainHalo(
   props: DiagramCoordinates & { chainStrokes: readonly PlacedStroke[]; chain: HighlightedChain | null },
 ) {
   const { chainStrokes, chain, ids, layout } = props;
+  // `sentBy` and `endedBy` are the events in which a message was sent, and in which it arrived or was lost.
   const connectedEventIds = new Set(chainStrokes.flatMap(({ stroke }) => [stroke.sentBy, stroke.endedBy]));
   const isolatedEvents = [...(chain?.events.values() ?? [])].filter(
     ({ id, server }) => !connectedEventIds.has(id) && ids.includes(server),
@@ -109,6 +110,7 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
 
 /** Returns the election timer that expired in this event, if any. */
 function expiredTimers({ happenings, server, at }: EventRow): readonly Timer[] {
+  // `waited` is the time from when the timer was set until the election started.
   return happenings.flatMap((happening) =>
     happening.what === 'startsElection' && happening.waited > 0
       ? [{ server, setAt: at - happening.waited, endsAt: at, expired: true }]

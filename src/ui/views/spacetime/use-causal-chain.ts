@@ -50,6 +50,7 @@ const MAX_CACHED = 400;
 
 /** Fetches the details of some events, and returns those that have loaded so far. */
 export function useEventRows(events: readonly number[]): ReadonlyMap<number, EventRow> {
+  // The epoch changes whenever another run or branch is shown, which invalidates the cache.
   const epoch = useStore((state) => state.epoch);
   const [cache, setCache] = useState({ epoch, rows: NO_ROWS });
   const rows = cache.epoch === epoch ? cache.rows : NO_ROWS;

@@ -10,6 +10,7 @@ export function useFollowPlayhead(): void {
     () =>
       useStore.subscribe((state, previousState) => {
         if (state.playing && !previousState.playing) followNow();
+        // The time range that the user has panned to, or null while the viewport follows the playhead.
         const { window } = useDiagramViewport.getState();
         if (window === null || state.playing || state.clock === previousState.clock) return;
         const { clock } = state;

@@ -69,6 +69,7 @@ function useSlider(timeline: TimelineData | null) {
   const clock = useStore((state) => state.clock);
   const end = useStore((state) => state.end.now);
   const leaders = useMemo(() => (timeline ? leaderPieces(timeline.tracks) : []), [timeline]);
+  // A piece is a period with the same leader and term. Its `server` is 0 if there is no leader.
   const piece = pieceAt(leaders, clock) as (typeof leaders)[number] | undefined;
   const positionText = timelineText.place(clock, end, piece?.server ?? 0, piece?.term ?? 0);
   return { label: timelineText.time, clock, end, positionText };
@@ -147,6 +148,7 @@ function kindOf({ kind, name, args }: TimelineMark): OverviewMarkKind | null {
 }
 
 const shapes = {
+  // A user action that is not a fault.
   act: (x: number) => `M${x},2l2.5,2.5l-2.5,2.5l-2.5,-2.5z`,
   election: (x: number, centerY: number) => `M${x},${centerY - 4}l4,4l-4,4l-4,-4z`,
   fault: (x: number) => `M${x - 3},2l6,6m0,-6l-6,6`,

@@ -15,6 +15,7 @@ import { TilePendingArrivals, TileLines, TileMarks } from '../../components/time
 import type { TimelineTile } from '../../components/timeline/tiles.ts';
 import { timelineText } from '../../components/timeline/text.ts';
 
+// The ids of the events that sent and ended a message. These tests don't depend on their values.
 const eventIds = { sentBy: 1, endedBy: 2 };
 const IDS = [1, 2, 3, 4, 5];
 const follower = { at: 0, role: 'follower', term: 3, status: 'up' } as const;
@@ -138,6 +139,7 @@ test("an action's label names its target or its range", () => {
     markLabel({ at: 0, event: 0, server: 1, kind: 'command', name, args });
   expect(label('partition', { sides: [[1, 2], [3]] })).toBe('S3 isolated');
   expect(label('partition', { sides: [[1, 2]] })).toBe('Partition');
+  // `upTo` is the last index that the snapshot covers.
   expect(label('compact', { server: 1, upTo: 8 })).toBe('S1 compacts 1–8');
   expect(label('transfer', { server: 1, to: 2 })).toBe('Transfer to S2');
   expect(label('setOption', { option: 'preVote', state: 'on' })).toBe('PreVote on');

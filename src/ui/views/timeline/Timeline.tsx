@@ -53,6 +53,7 @@ const DEFAULT_WIDTH = 1020;
 /** The timeline has a row for each server, with time running to the right and messages drawn between the rows. */
 export const Timeline = memo(function Timeline() {
   const screen = useScreen();
+  // Both `short` and `low` screens lack the height for all rows, but on a `low` screen the user can unfold them.
   if (screen !== 'low') return screen === 'short' ? <LeaderStrip /> : <FullTimeline />;
   return (
     <div className={styles.folded}>
@@ -74,6 +75,7 @@ function FullTimeline() {
   const margin = screen === 'phone' ? 12 : MARGIN;
   const plotWidth = Math.max(120, width - layout.gutterWidth - margin);
   const automaticStep = useAutomaticStep() - (plotWidth < NARROW_WIDTH ? 1 : 0);
+  // The zoom level, as an index into `WINDOW_STEPS`. A higher step shows a longer time span.
   const step = clampStep(automaticStep + zoom);
   const reservedWidth = screen === 'presentation' ? FLAG_WIDTH : 0;
   const time = useMemo(() => timelineScale(step, plotWidth, reservedWidth), [step, plotWidth, reservedWidth]);
@@ -234,6 +236,7 @@ function useSelectedRing(
 ) {
   const selection = useStore((state) => state.selection);
   const eventRows = useStore((state) => state.eventList.rows);
+  // Whether client operations are drawn as bars. Client events have server id 0.
   const hasBars = useStore((state) => state.verdict.clients > 0);
   return useMemo((): TimelineRing | null => {
     if (selection.kind !== 'event') return null;

@@ -32,6 +32,7 @@ interface Props {
  * contains the header's marks.
  */
 export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideLetters, onRing }: Props) {
+  // If not all servers fit, the first `rows.pinned` rows stay at the top and the others scroll.
   const { layout, ids } = rows;
   const bookmarks = useBranchBookmarks();
   const maxCommits = useStore((state) => state.playing) ? MAX_COMMITS_WHILE_PLAYING : MAX_COMMITS;

@@ -19,8 +19,10 @@ export interface TimelineLayerProps {
   readonly tiles: readonly TimelineTile[];
   /** The time at x = 0. */
   readonly base: Micros;
+  /** Pixels per microsecond. */
   readonly scale: number;
   readonly ids: readonly number[];
+  /** The height of a row, in pixels. */
   readonly row: number;
 }
 
@@ -123,6 +125,7 @@ export const CausalChainOverlay = memo(function CausalChainOverlay(
   const { chain, tiles, base: baseTime, scale, ids, row: rowHeight } = props;
   const paths = useMemo(() => {
     const events = new Set(chain.map(({ id }) => id));
+    // `sentBy` and `endedBy` are the events that sent and ended a message. `endedBy` is negative while it is in flight.
     const strokes = tiles.flatMap((tile) =>
       tile.timeline.messages.filter(
         ({ sentAt, sentBy, endedBy }) =>

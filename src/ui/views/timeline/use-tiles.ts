@@ -15,6 +15,7 @@ const isSameMoment = (a: State, b: State) => a.events === b.events && a.clock ==
 
 /** Returns the tiles for the viewport, and refreshes them a few times a second. */
 export function useTiles(time: TimelineScale): readonly TimelineTile[] {
+  // The epoch changes whenever another run or branch is shown, which invalidates the cached tiles.
   const epoch = useStore((state) => state.epoch);
   const [tiles, setTiles] = useState<readonly TimelineTile[]>([]);
   const shownTiles = useRef<readonly TimelineTile[]>([]);

@@ -91,6 +91,8 @@ export function seekToClicked({ at, y, tiles, ids, row: rowHeight, scale, bookma
     scale,
   );
   if (!hit) return actions.seek(Math.min(at, getTimelineRunExtent().end));
+  // Seek to the nearer end of the message. `share` is the click's position along the line, from 0 to 1, and `endedBy`
+  // is negative while the message is in flight.
   const { id, sentBy, endedBy } = hit.stroke;
   const event = endedBy >= 0 && hit.share > 0.5 ? endedBy : sentBy;
   if (endedBy < 0 && getTimelineRunExtent().now >= getTimelineRunExtent().end)

@@ -11,6 +11,7 @@ const QUERY_KEY = 'all';
 export function ManualClockControls({ isReplaying }: { readonly isReplaying: boolean }) {
   const undoLabel = useStore((state) => state.undoLabel);
   const choice = useSelectedChoice();
+  // `acts` are the commands that the choice offers, starting with its default.
   const command = choice?.acts[0];
   const label = catalog.commands.find(({ id }) => id === command?.name)?.label;
   return (

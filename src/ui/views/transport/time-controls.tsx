@@ -9,6 +9,7 @@ const selectSpeedNow = (state: State) => {
   // A replay with the manual clock has no speed in simulated time.
   if (!state.playing || state.manual) return '';
   if (state.speedMode.kind === 'auto') return transportText.now(state.speed, null);
+  // If the simulation can't keep up, show the actual speed next to the requested speed.
   return state.tooSlow ? transportText.now(state.speed, state.speedMode.speed) : '';
 };
 

@@ -14,12 +14,14 @@ import { CustomQuery } from './CustomQuery.tsx';
 import { queryFormText } from './text.ts';
 import styles from './Form.module.css';
 
+// The read modes that the model checker supports. A query's `way` field is its read mode.
 const READ_MODES = catalog.readModes.filter(({ id }) => whyUnsupported({ kind: 'staleRead', way: id }) === null);
 
 const isAboutEntry = (question: ModelCheckQuery): question is EntryQuery => question.kind in queryFormText.outcomes;
 
 /** Returns the id of the radio button that represents a question. */
 function rowOf(question: ModelCheckQuery): string {
+  // `lacking` is the index of an entry that the server must win without.
   if (question.kind === 'wins' && question.lacking !== undefined) return 'lacking';
   if (isAboutEntry(question)) return 'entry';
   return ['breaks', 'condition', 'expect'].includes(question.kind) ? 'other' : question.kind;
@@ -28,6 +30,7 @@ function rowOf(question: ModelCheckQuery): string {
 /** A radio button with inline fields for each common question, and a final one that opens the custom question form. */
 export function CommonQueries({ form: { start, question, cluster } }: { readonly form: ModelCheckForm }) {
   const name = useId();
+  // `cluster.longest` is the length of the longest log.
   const { index, server } = fieldValuesOf(question, cluster);
   const row = (query: ModelCheckQuery, text: ReactNode = queryText(query)) => {
     const isChosen = rowOf(query) === rowOf(question);

@@ -30,6 +30,7 @@ const GROUPS: Readonly<Record<string, readonly { readonly label: string; readonl
   ],
 };
 
+/** Returns the value of a goal's option in the select field. A `breaks` goal is a violation of a safety property. */
 function keyOf(goal: QueryGoal): string {
   if (goal.kind === 'breaks') return goal.property;
   if (goal.kind === 'condition') return goal.condition.name;

@@ -22,6 +22,7 @@ const SMALL_CLUSTER_START = { kind: 'small' } as const;
 
 /** The form for the starting state, the question and the bounds. Enter starts the search. */
 export function QueryForm({ form, hasSearched }: { readonly form: ModelCheckForm; readonly hasSearched: boolean }) {
+  // `start.off` is the rule that is turned off for this search, if any. `cluster.longest` is the longest log's length.
   const { start, cluster, unsafe: disabledRules } = form;
   const startLabels = {
     moment: queryFormText.thisMoment,

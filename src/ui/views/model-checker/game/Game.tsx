@@ -6,7 +6,10 @@ import { gameText } from './text.ts';
 import frame from '../model-checker.module.css';
 import styles from './Game.module.css';
 
-/** The "Break it" page: the list of levels and the current round. */
+/**
+ * The "Break it" page: the list of levels and the current round. Each level turns off one rule, and its par is the
+ * number of steps in the shortest solution.
+ */
 export function Game() {
   useEffect(() => {
     void game.enter();

@@ -23,6 +23,7 @@ import styles from './Game.module.css';
 /** Shows the level's goal, the run so far, and the steps to choose from. */
 export function GameRoundView({ round }: { readonly round: GameRound }) {
   const { levels, search } = useGame();
+  // `isBroken` is true once the player's run violates the property. `level.par` is the fewest steps that can do so.
   const { level, on: areAllRulesOn, run, isBroken } = round;
   const number = levels.findIndex(({ rule }) => rule === level.rule) + 1;
   const nextLevel = levels[number];

@@ -11,6 +11,7 @@ export function RunActions(foundRun: TitledFoundRun) {
   const [problem, setProblem] = useState('');
   const field = useRef<HTMLInputElement>(null);
   const { copied: copyStatus, copiedText: link, copy } = useCopy(field);
+  // A run that doesn't start from the current moment replaces the open lesson's run.
   const leavesLesson = useStore(({ lesson }) => lesson !== null) && foundRun.start.kind !== 'moment';
   const copyFailed = copyStatus === 'refused';
   const note = copyFailed ? manualCopyHint(isMac()) : link !== '' && isLocalUrl(link) ? runPictureText.local : '';

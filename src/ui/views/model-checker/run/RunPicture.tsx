@@ -15,7 +15,10 @@ interface RunPictureProps {
   readonly run: RunDiagram;
   /** Whether more steps may follow, in which case no step is marked as the key step yet. */
   readonly isOpen?: boolean;
-  /** In the game, reserves `places` slots on one line, so that the layout doesn't shift when a step is added. */
+  /**
+   * In the game, reserves `places` slots on one line, so that the layout doesn't shift when a step is added. `par` is
+   * the number of steps in the shortest solution.
+   */
   readonly board?: { readonly places: number; readonly par: number };
 }
 

@@ -32,6 +32,7 @@ export function StepDiagram(props: {
   const { choice, messages, after } = props.step;
   const y = (row: number) => `${((row - 0.5) / rows) * 100}%`;
   const [request, reply] = messages;
+  // `choice.do` is the kind of step, and `choice.flight` is the message that it affects, if any.
   const wasDelayed = choice.do === 'arrive' || choice.do === 'duplicate';
   const xOfStateChange = (id: number) => (id === reply?.to ? REPLY_ARRIVES_X : REQUEST_ARRIVES_X);
   const hasNewTerm = (id: number) => before.servers[id - 1]?.term !== after.servers[id - 1]!.term;

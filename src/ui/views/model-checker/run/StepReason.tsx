@@ -16,6 +16,7 @@ export function StepReason({ step, number, decisive }: ReasonProps) {
   // The leader may have to resend a message for this step, so prefer the rules that fired at the receiver.
   const server = 'flight' in step.choice ? step.choice.flight.to : step.choice.server;
   const receiverFirings = firings.filter(({ row }) => row.server === server);
+  // Prefer the run's deciding rule, then a rule that is turned off (`off`), then the rule that the narration cites.
   const mainFiring =
     firings.find(({ row, fired: firing }) => row.id === decisive?.event && firing.rule === decisive.rule) ??
     firings.find(({ fired: firing }) => firing.off) ??
