@@ -72,6 +72,7 @@ describe('entries and elections', () => {
 
   test('an election query counts only a win by the named server', () => {
     expect(newestLeader(replayFromStart(findRun(withLogs('', '', ''), { kind: 'wins', server: 3 })))?.id).toBe(3);
+    // `lacking: 2` asks for a win without entry 2. `decisive` is the step that best explains the result.
     expect(findRun(figure8, { kind: 'wins', server: 3, lacking: 2 }).decisive).toMatchObject({ step: 1, rule: 'RV-3' });
     const worldWithS3Behind = withLogs('1 1', '1 1', '1');
     expect(resultKindOf(worldWithS3Behind, { kind: 'wins', server: 3, lacking: 2 })).toBe('none');
@@ -91,6 +92,7 @@ describe('entries and elections', () => {
     const world = withLogs('', '', '');
     executeCommand(world, 'timeout', { server: 1 });
     expect(findRun(world, { kind: 'wins', server: 1 }, { term: 1 }).steps).toHaveLength(1);
+    // Under the manual clock, `held` contains all messages in flight.
     for (const { id } of world.held) executeCommand(world, 'drop', { message: id });
     expect(resultKindOf(world, { kind: 'wins', server: 1 }, { term: 1 })).toBe('none');
   });
@@ -159,6 +161,7 @@ test.each([
   [{ log: { S2: '1' } }, true],
 ])('finds a run for the expectation %j (negated: %s)', (expected, isNegated) => {
   const world = replayFromStart(findRun(runningWorld(), { kind: 'expect', expect: expected, not: isNegated }));
+  // A check returns '' if its expectation is met.
   const problems = Object.entries(expected).map(([name, value]) =>
     findExpectation(name)!.check({ world } as History, value as never),
   );

@@ -7,6 +7,7 @@ import { extendedBounds } from './testing/extended-bounds.ts';
 import { sampleSymmetricDifference, statesOf } from './testing/states.ts';
 import type { ModelCluster } from './types.ts';
 
+/** `P` is the reference model, which packs each server and each message into one integer. */
 const { put, Kind } = P;
 const logOf = (entries: readonly Entry[]) => entries.reduce((log, { index, term }) => log | (term << (3 * index)), 0);
 
@@ -67,6 +68,7 @@ test.each([
   { term: 1, entries: 1, flights: 2 },
 ])('the engine and the reference model reach the same states within %o', (baseBounds) => {
   const bounds = { ...baseBounds, ...extendedBounds(baseBounds) };
+  // `seesMessages` keeps obsolete messages in flight, as the reference model does.
   const engineStates = statesOf({ ...createPlainModel(START, bounds), seesMessages: true }, packedCluster);
   const referenceStates = P.referenceStates(bounds).map(String);
   expect(sampleSymmetricDifference(engineStates, referenceStates)).toEqual([]);

@@ -40,6 +40,7 @@ function startSearch(world: World, text: string): ModelCheck {
 const worldAfterFoundRun = (world: World, text: string): World => replayFromStart(findRun(world, parse(text)));
 const isReachable = (world: World, text: string, bounds: Partial<ModelCheckBounds> = {}): boolean =>
   checkQuery(world, parse(text), { steps: 7, ...bounds }).result?.kind === 'found';
+/** Returns the terms of the committed entries, which the simulator records in `ledger`. */
 const committedTerms = ({ ghost }: World): number[] => toArray(ghost!.ledger).map(({ entry }) => entry.term);
 
 describe('entries', () => {
@@ -71,6 +72,7 @@ describe('entries', () => {
 
   test('finds a run that overwrites the entry on the given server', () => {
     const { nodes } = worldAfterFoundRun(FIGURE_8, 'entry 2 be overwritten on S2');
+    // `durable` is a server's state on disk.
     expect(nodes.map(({ durable }) => termAt(durable.log, 2))).toEqual([2, 3, 3]);
     expect(isReachable(FIGURE_8, 'entry 1 be overwritten')).toBe(false);
   });

@@ -92,6 +92,7 @@ test.each([0, 2])('accepts the sentence of every condition (server %i)', (server
 });
 
 test.each<[string, NamedCondition]>([
+  // `asksFirst` is the stored id of the condition that a server starts a PreVote round.
   ['S2 asks who would vote for it', { name: 'asksFirst', args: { server: 2 } }],
   ['asksFirst S2', { name: 'asksFirst', args: { server: 2 } }],
   ['startsPreVote S2', { name: 'asksFirst', args: { server: 2 } }],

@@ -22,6 +22,7 @@ import { runFrom } from '../problems.ts';
 import { replayFromStart } from '../testing/queries.ts';
 
 function randomWorld(seed: number, random: RandomSource): World {
+  // `random(n)` returns an integer from 0 to n, inclusive.
   const brokenRules = seed % 2 === 0 ? [MUTANT_IDS[random(MUTANT_IDS.length - 1)]!] : [];
   const { run } = (seed % 5 === 0 ? simulateClientRun : simulateFaultRun)(seed, {
     steps: 12,

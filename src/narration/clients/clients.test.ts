@@ -221,6 +221,7 @@ describe('the explanation of a write', () => {
       set('3', 1),
       45,
     ]);
+    // `served` lists the client requests that the event handled, and `told` is the response to each.
     expect(explainLastEvent(history, ({ served }) => served[0]?.told.remark === 'expired')).toMatch(
       /S1 expires session 2.*S1 does not execute x=3\.$/s,
     );
@@ -251,6 +252,7 @@ test('a restarted voter is described as waiting out a possible lease, although i
   expect(eventsOf(history)).toContain(
     "S2 ignores S3's RequestVote: S2 does not vote yet, because a leader may still hold a lease that depends on S2.",
   );
+  // The `silence` timer measures the minimum election timeout.
   expect(explainLastEvent(history, ({ server, timer }) => server === 2 && timer === 'silence')).toBe(
     'You restart S2: S2 will not vote until the minimum election timeout has passed.\nS2 is free to vote again.',
   );

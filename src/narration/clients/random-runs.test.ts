@@ -46,6 +46,7 @@ describe.each(SEEDS)('the run with seed %i', (seed) => {
   test('the text of a response names the right client and result', () => {
     const completedOperations = toArray(history.end.clients.closed).filter(({ outcome }) => outcome === 'done');
     expect(completedOperations.length).toBeGreaterThan(0);
+    // A write has no read mode. `answeredBy` is the event in which the server responded.
     for (const { client, way: readMode, result, remark, answeredBy } of completedOperations) {
       if (!isSentImmediately(events[answeredBy]!)) continue;
       const expected =
@@ -76,6 +77,7 @@ describe.each(SEEDS)('the run with seed %i', (seed) => {
       const isComplete =
         causes.length <= 16 && causes.at(-1)!.row.id === id && isChainStart(events[causes[0]!.row.id]!);
       expect({ id, isWhole: isComplete, faults: malformedTextsIn(texts) }).toEqual({ id, isWhole: true, faults: [] });
+      // `answer.by` says how the read was served.
       if (diagnosis?.kind === 'stale') expect(['any', 'leader', 'lease', 'applying']).toContain(diagnosis.answer.by);
     }
   });

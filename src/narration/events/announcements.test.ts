@@ -48,6 +48,7 @@ describe('the spoken state', () => {
   test('includes the branch, its recorded length and the clock mode', () => {
     const view = cluster([server(1), server(2), server(3)], {
       branch: { number: 2, of: 3, name: 'S5 crashes' },
+      // The time from this state to the end of the recorded run, in microseconds.
       behind: 1_912_000,
       manual: true,
     });
@@ -91,6 +92,7 @@ describe('the announcement of new events', () => {
 describe('accessible names', () => {
   test('describe a server’s role, term, votes and log', () => {
     const candidateS4 = { ...candidate(4, 4, [0, 0, 0, 1, 0]), lastIndex: 5, commitIndex: 5 };
+    // The last two arguments are the quorum and the fraction of the election timeout that is left.
     expect(nameOfServer(candidateS4, 3, 0.9)).toBe(
       'S4, candidate, term 4, 1 of 3 required votes, 90% of election timeout left, last log index 5, commitIndex 5.',
     );

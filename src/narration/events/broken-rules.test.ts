@@ -22,6 +22,7 @@ import { sentencesOf } from './event-sentence.ts';
 // A broken rule is never described as obeyed. Each step is compared with what the published rules do for the same server
 // and the same input.
 
+/** A scripted run. `off` is the id of the rule that is broken in it. */
 type Run = Pick<SafetyCounterexample, 'off' | 'setup' | 'run'>;
 const EXTRA_RUNS: readonly Run[] = [
   {
@@ -29,6 +30,7 @@ const EXTRA_RUNS: readonly Run[] = [
     setup: { servers: 3, logs: ['1', '1', ''] },
     run: (cluster) => {
       cluster.timeout(1);
+      // Delivers messages between S1 and S2 until none are left.
       cluster.talk(1, 2);
     },
   },

@@ -24,6 +24,7 @@ interface Firing {
 function* firings(seed: number, servers: number): Generator<Firing> {
   const random = createRandomSource(seed);
   const run = defaultRun(seed, servers);
+  // `dials` holds the simulator's numeric settings.
   const settings = {
     ...run.options.dials,
     ...{ loss: random(60), duplication: random(60), diskLatency: random(1) * 4000, compactAfter: random(4) },
@@ -112,6 +113,7 @@ const isNamed = (value: number, text: string): boolean =>
 test('the text of every rule that fires mentions every value that the rule looked at', () => {
   const coveredVerdicts = new Set<string>();
   const uncoveredRules = () =>
+    // A rule with `byConstruction` follows from the structure of the code, so it need not fire.
     (Object.entries(RULES) as [RuleId, RuleEntry][]).filter(
       ([id, { byConstruction }]) =>
         byConstruction === undefined && !coveredVerdicts.has(`${id} acted`) && !coveredVerdicts.has(`${id} refused`),

@@ -16,6 +16,10 @@ import { plainText } from '../core/parts.ts';
 import { row } from '../testing/rows.ts';
 import { explanationTitle, causeSentence, inFlightText, whyQuestionText, causalChainText } from './causal-chain.ts';
 
+/**
+ * Builds one step of a chain. `linkKind` says how it led to the next step: `silence` kept a message from arriving,
+ * `state` produced state that a later step used, and `self` is the event being explained.
+ */
 const link = (server: number, happenings: readonly Happening[], linkKind: CausalLinkKind): CausalLink => ({
   row: row(happenings, { server }),
   by: linkKind,
@@ -145,12 +149,16 @@ const createExplanation = (
   quorumConflicts: [],
 });
 
+/** `at` is the time at which a pending message or disk write is due, or Infinity if there is none. */
 const missingCopies: readonly MissingCopy[] = [
   { server: 3, because: 'cut', at: Infinity },
   { server: 4, because: 'cut', at: Infinity },
   { server: 5, because: 'down', at: Infinity },
 ];
 type DiagnosisOf<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
+/**
+ * `blocked` is '' if nothing blocks the commit, and `ownTermIndex` is 0 if no entry of the leader's term is awaited.
+ */
 const notCommitted: DiagnosisOf<'notCommitted'> = {
   kind: 'notCommitted',
   index: 6,
@@ -402,6 +410,7 @@ describe('the explanation of why there is no leader', () => {
       candidates: [],
       slowVoteRound: null,
     },
+    // `next` is the server whose election timer expires next (0 for none), and `at` is when.
     ...{ next: 0, at: Infinity, manual: false, stickyVoters: [], checksQuorum: 'off' as const },
   };
   test.each<[number, number, string]>([

@@ -7,6 +7,7 @@ import { branchesRemovedText, branchSummary, branchName, branchRemovalBlocker } 
 import { differenceText, noDifferenceText, otherBranchText, sameInBothText } from './differences.ts';
 import { plainText } from '../core/parts.ts';
 
+/** `fork` and `end` are moments, each given as an event count and a time in microseconds. */
 const branch: BranchInfo = {
   id: 2,
   name: '',

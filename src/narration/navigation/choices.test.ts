@@ -102,6 +102,7 @@ test('every choice and its result have well-formed text', () => {
         expect(fullText).not.toMatch(/undefined|NaN|S0|Infinity/);
         distinctTexts.add(fullText.replace(/\d+/g, '#'));
       }
+      // Target 0 lets the client choose the server.
       if (i % 20 === 19) executeCommand(world, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
       const nextCommand = randomChoice(world);
       if (nextCommand !== null) executeCommand(world, nextCommand.name, nextCommand.args);

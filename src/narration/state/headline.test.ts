@@ -28,6 +28,7 @@ describe('the headline', () => {
   });
 
   test('names the candidate, and counts the missing votes once replies are in flight', () => {
+    // The arguments are the id, the term, and each server's reply: 0 for none, 1 for granted and 2 for denied.
     const servers = fiveServers(candidate(1, 2, [1, 0, 0, 0, 0]));
     expect(headlineText(cluster(servers))).toBe('S1 is requesting votes. S1 has 1 of the 3 votes it needs.');
     const replyInFlight = cluster(servers, { messages: [message({ from: 2, to: 1, kind: 'voteGranted', term: 2 })] });
@@ -125,6 +126,7 @@ describe('the headline', () => {
 
   test('mentions a pending disk write, and a shorter log that conflicts with the leader’s', () => {
     const storedByAll = cluster([leader(1, 2, 2), follower(2, 2), follower(3, 2)], { logs: ['2 2', '2 2', '2 2'] });
+    // `sameTo` is the last index up to which the log on disk matches the log in memory.
     const servers = storedByAll.servers.map((entry) => (entry.id === 3 ? { ...entry, durable: { sameTo: 1 } } : entry));
     expect(headlineText({ ...storedByAll, servers })).toBe('S1 is the leader of term 2. S3 is still writing to disk.');
     const conflictingLog = cluster([leader(1, 2, 2), follower(2, 2), follower(3, 2)], { logs: ['2 2', '2 2', '1'] });
@@ -326,6 +328,7 @@ describe('the headline', () => {
 
   test('says which branch is shown, and how far the run is recorded', () => {
     const branch = { number: 2, of: 3, name: 'S5 crashes' };
+    // `behind` is the time from this state to the end of the recorded run, in microseconds.
     const pastView = cluster(fiveServers(leader(1)), { branch, behind: 1_912_000 });
     expect(headlineOf(pastView).support).toBe('Branch 2 of 3. All logs are empty. The run is recorded up to 3.200 s.');
     expect(headlineOf(cluster(fiveServers(leader(1)), { branch: { ...branch, number: 7 } })).support).toBe(
