@@ -45,6 +45,7 @@ export function takeEventDueBy(world: World, time: Micros): boolean {
   if (dueTime > time || queue.size === 0) return false;
   const slot = firstSlot(queue);
   const kind = queue.kind[slot]! as DueKind;
+  // Depending on `kind`, this is the id of a server, client, request or event.
   const data = queue.data[slot]!;
   const envelope = queue.envelope[slot]!;
   passTimeTo(world, dueTime);
@@ -76,6 +77,7 @@ function dispatchEvent(world: World, kind: DueKind, data: number, envelope: Enve
     case DueKind.write:
       finishWrite(world, nodeOf(world, data));
       return 'written';
+    // A resumed server learns of a disk write that finished while it was paused.
     case DueKind.report:
       reportWrite(world, nodeOf(world, data));
       return 'written';

@@ -36,6 +36,7 @@ describe('an invalid run is rejected with an error message', () => {
     [withOptions({ noop: 'yes' }), 'The option “noop” must be true or false.'],
     [withOptions({ preVote: 1 }), 'The option “preVote” must be true or false.'],
     [withOptions({ snapshotParts: 0 }), 'The option “snapshotParts” must be a whole number from 1 to 100.'],
+    // A stored run calls its settings `dials`.
     [withOptions({ dials: { latency: -5 } }), 'Latency must be between 0 ms and 1000 ms.'],
     [
       withOptions({ dials: { electionTimeoutMin: 400_000 } }),
@@ -43,6 +44,7 @@ describe('an invalid run is rejected with an error message', () => {
     ],
     [runWithFields({ commands: 'none' }), 'The run’s commands must be a list.'],
     [
+      // `after` is the number of events that precede the command at the same instant.
       runWithFields({ commands: [{ at: 1.5, after: 0, name: 'healAll', args: {} }] }),
       /^Command 1: the time \(“at”\) must be/,
     ],

@@ -26,7 +26,9 @@ const MAX_TERM = 1_000_000;
 /** The optional numeric options, each with its minimum and maximum. */
 const NUMERIC_OPTIONS = [
   ['writeJitter', 0, SECOND],
+  // A candidate sends RequestVote within this time instead of waiting for its disk.
   ['askWithin', 0, SECOND],
+  // The number of InstallSnapshot chunks per snapshot.
   ['snapshotParts', 1, 100],
 ] as const;
 

@@ -27,8 +27,10 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       setEventServer(world, node);
       node.status = 'down';
       node.since = world.now;
+      // This cancels the boot event of a server that crashes before its first start.
       node.booted = true;
       node.writes = [];
+      // This invalidates the queue entry that would have completed the oldest write.
       node.writeSeq = -1;
       node.held = [];
       node.inbox = [];
@@ -83,6 +85,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
         }
       }
       node.inbox = [];
+      // After a stall, the pause counts against the timers, because the clock kept running.
       thawTimers(world, node, (remaining) => (stalled ? Math.max(0, remaining - (world.now - pausedAt)) : remaining));
     },
   },
@@ -126,6 +129,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       const { base: snapshotBase } = raftServer.persistent.log;
       const { applied } = machine;
       if (upTo > applied) return rejectCommand('notApplied', { server, index: upTo, applied });
+      // An `upTo` of 0 means all applied entries.
       const lastIncludedIndex = upTo || applied;
       return lastIncludedIndex > snapshotBase.index
         ? null
@@ -162,6 +166,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       if (rejection !== null) return rejection;
       // Check the option, not the timer: during a leadership transfer, the timer also runs without CheckQuorum.
       const isLeader = nodeOf(world, server).server.volatile.role.name === 'leader';
+      // `checksNothing` means that the server is not a leader with CheckQuorum on.
       return isLeader && world.options.checkQuorum === true ? null : rejectCommand('checksNothing', { server });
     },
     apply: (world, { server }) => {
@@ -172,6 +177,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
     check: (world, { server }) => {
       const rejection = notRunning(world, server);
       if (rejection !== null) return rejection;
+      // The `silence` timer measures the minimum election timeout. Its deadline is Infinity unless it is running.
       return nodeOf(world, server).silence.deadline === Infinity ? rejectCommand('waitsForNobody', { server }) : null;
     },
     apply: (world, { server }) => {

@@ -24,6 +24,8 @@ import { atApplySwitchRejection } from './at-apply-guard.ts';
 import type { CommandHandlers } from './handler.ts';
 import { rejectCommand } from './preconditions.ts';
 
+// Stored commands call a setting `dial`. A rejection that ends in "So", like `dialStandsThere`, means that nothing
+// would change. `ruleHasRival` means that a conflicting rule is already off.
 export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
   setDial: {
     check: (world, { dial: settingId, value }) => {

@@ -42,6 +42,7 @@ export const CLIENT_COMMANDS = [
         name: 'target',
         type: 'target',
         label: 'Target server',
+        // What the value 0 means.
         zero: 'the server that the client believes is the leader',
       },
       CLIENT_PARAM,
@@ -81,6 +82,7 @@ export const CLIENT_COMMANDS = [
     key: '',
     fault: true,
     params: [CLIENT_PARAM, { name: 'servers', type: 'servers', label: 'Servers', mayBeEmpty: true }],
+    // With an empty list, the command reconnects the client, so it is not a fault.
     heals: ({ servers }) => servers.length === 0,
     help: 'Blocks all messages between the client and the servers that you choose. The client can still reach every other server.',
     sentence: ({ client = FIRST_CLIENT, servers }) =>

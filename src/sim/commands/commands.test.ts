@@ -258,6 +258,7 @@ describe('server commands', () => {
     const world = settledWorld();
     const server = followerOf(world);
     const event = executeCommand(world, 'timeout', { server });
+    // `sent` is the number of messages that the event sent.
     expect([event.timer, event.after!.volatile.role.name, event.sent]).toEqual(['election', 'candidate', 4]);
     expect(executeCommand(world, 'timeout', { server: leaderOf(world) }).refusal?.reason).toBe('leaderHasNoTimer');
   });

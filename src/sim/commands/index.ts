@@ -56,6 +56,7 @@ export const commandDefinition = (name: CommandName): CommandDefinition<CommandN
 export function isFault(name: CommandName, args: CommandArgs): boolean {
   const definition = commandDefinition(name);
   if (definition.fault === true) return definition.heals?.(args) !== true;
+  // For an `unsafe` parameter, any value other than the default breaks an assumption of Raft.
   return definition.params.some((param) => 'unsafe' in param && (args[param.name] ?? param.default) !== param.default);
 }
 

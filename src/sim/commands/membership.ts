@@ -6,6 +6,7 @@ import { serverNames, serverSet, serversText } from '../util/english.ts';
 import { defineCommand } from './define.ts';
 import { SERVER_PARAM } from './params.ts';
 
+// `zero` says what the value 0 means.
 const LEADER_PARAM = { name: 'leader', type: 'target', label: 'Leader', zero: 'the current leader' } as const;
 
 export const MEMBERSHIP_COMMANDS = [
@@ -19,6 +20,7 @@ export const MEMBERSHIP_COMMANDS = [
     sentence: ({ server }) => `You promote S${server} to voter.`,
     summary: ({ server }) => `S${server} becomes a voter`,
     consequence: 'The server must catch up with the leader’s log before it becomes a voter.',
+    // A shorter label, for a button next to the server.
     verb: 'Promote',
     isOffered: ({ server }) => server?.standing === 'learner' || server?.standing === 'none',
   }),

@@ -30,6 +30,7 @@ export const SERVER_COMMANDS = [
         label: 'State to lose',
         choices: ['none', 'vote', 'term', 'logtail', 'all'],
         default: 'none',
+        // Any value other than the default breaks an assumption of Raft.
         unsafe: true,
       },
     ],
@@ -77,6 +78,7 @@ export const SERVER_COMMANDS = [
     sentence: ({ server }) => `You make S${server} time out.`,
     summary: ({ server }) => `S${server} times out`,
     consequence: 'The server’s election timer expires immediately.',
+    // A shorter label, for a button next to the timer.
     verb: 'Fire',
     isOffered: ({ server }) => server?.status === 'up' && server.role !== 'leader',
   }),
@@ -163,6 +165,7 @@ export const SERVER_COMMANDS = [
     summary: ({ server }) => `S${server} checks its quorum`,
     consequence: 'The leader steps down unless it has heard from a majority since its last check.',
     verb: 'Fire',
+    // `heard` lists the servers that have replied to the leader. It is absent without CheckQuorum.
     isOffered: ({ server }) => server?.status === 'up' && server.role === 'leader' && server.heard !== undefined,
   }),
   defineCommand({
@@ -177,6 +180,7 @@ export const SERVER_COMMANDS = [
     consequence:
       'A follower can now vote for a candidate. If a leader is adding a server, it concludes that the current catch-up round has taken too long.',
     verb: 'Expire',
+    // Offered for a follower that has heard from a leader within the minimum election timeout.
     isOffered: ({ server }) => server?.status === 'up' && server.hearsLeader === true,
   }),
   defineCommand({

@@ -122,6 +122,7 @@ export const SETTING_COMMANDS = [
     key: '',
     params: [
       { name: 'rule', type: 'choice', label: 'Rule', choices: MUTANT_IDS, default: MUTANT_IDS[0]! },
+      // `unsafe` makes any value other than the default count as a fault.
       { name: 'state', type: 'choice', label: 'State', choices: ['on', 'off'], default: 'on', unsafe: true },
     ],
     help: 'Turning off a rule can break Raft’s guarantees, which shows why the rule is needed.',

@@ -28,6 +28,7 @@ test('the read conditions hold when a read is sent and when it waits, and client
   const history = scriptedHistory(readAtOldLeader('readIndex'));
   expect(matchingEvents(history, 'clientReads', { server: 1 })).toMatchObject([{ command: { name: 'read' } }]);
   expect(matchingEvents(history, 'clientReads', { server: 3 })).toEqual([]);
+  // The read waits for a round of heartbeats, not for a commit. Server 0 means any server.
   expect(matchingEvents(history, 'readWaits', { for: 'round', server: 0 })).toMatchObject([{ server: 1 }]);
   expect(matchingEvents(history, 'readWaits', { for: 'commit', server: 0 })).toEqual([]);
   expect(matchingEvents(history, 'clientFinishes', { client: 2, outcome: 'done' })).toMatchObject([

@@ -91,6 +91,7 @@ export function dropTimers(node: SimNode): void {
  */
 export function isTimerDue(node: SimNode, kind: TimerKind, seq: number): boolean {
   const timer = timerOf(node, kind);
+  // `queuedSeq` identifies the timer's queue entry (-1 for none), and `seq` its latest deadline.
   return timer.queuedSeq === seq && timer.seq === seq && timer.deadline !== Infinity;
 }
 

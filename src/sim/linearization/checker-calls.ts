@@ -21,6 +21,7 @@ export function toCheckerCall(operation: SimOperation, event: EventId = Infinity
 }
 
 export const initialCheckerCalls = (world: World, before?: EventId): CheckerCall[] =>
+  // The writes of the starting logs have no client operation, and get negative ids.
   initialWrites(world, before).map((recorded, i) => ({ id: -1 - i, recorded, operation: null }));
 
 /**

@@ -35,6 +35,7 @@ interface CheckedWorld {
 export interface Refutation extends Pick<HistoryConflict, 'kind' | 'minimal'> {
   /** In order of response. */
   readonly operations: readonly SimOperation[];
+  // Whether the conflict also involves a write from the starting logs.
   readonly withInitial: boolean;
 }
 
@@ -129,6 +130,7 @@ function extend(record: KeyLinearization, update: KeyUpdate, budget?: number): E
   const settledCount = countLinearizedBefore(order, Math.min(...update.ended.map(({ invokedBy }) => invokedBy)));
   for (let attempt = 0; ; attempt++) {
     const kept = Math.max(0, settledCount - REORDER_LIMITS[attempt]!);
+    // The last kept operation's linearization point and resulting value are the start of this attempt.
     const { point: floor, valueAfter: initial } = order[kept - 1] ?? { point: 0, valueAfter: null };
     const calls = callsAfter(record, kept, floor, update);
     const clampedCalls = calls.map(({ recorded }) => (recorded.call < floor ? { ...recorded, call: floor } : recorded));

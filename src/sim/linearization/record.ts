@@ -30,6 +30,7 @@ export interface CheckerCall {
 }
 
 export interface LinearizedCall extends CheckerCall {
+  // The linearization point, on the scale of event ids.
   readonly point: number;
   readonly valueAfter: RegisterValue;
 }

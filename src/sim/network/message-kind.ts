@@ -12,6 +12,7 @@ export function messageKind({ body }: Pick<Envelope, 'body'>): MessageKind {
     case 'AppendEntriesRequest':
       return body.entries.length === 0 ? 'heartbeat' : 'append';
     case 'AppendEntriesResponse':
+      // 'stored' is an acknowledgment, and `oldTerm` means that the request had a stale term.
       if (body.success) return 'stored';
       return body.oldTerm ? 'oldTerm' : 'mismatch';
     case 'InstallSnapshotRequest':

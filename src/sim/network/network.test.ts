@@ -44,6 +44,7 @@ describe('network settings', () => {
   test.each([0, 250, 1000])('a loss rate of %i per thousand drops about that share of messages', (loss) => {
     const history = createHistory(runWith({ loss }));
     advance(history, 30_000 * MS);
+    // A row's `message` is 0 if the event involves no message.
     const rows = listEvents(history, { filter: 'all', limit: 1e6 }).rows.filter(({ message }) => message > 0);
     const lostFraction = rows.filter(({ kind }) => kind === 'lost').length / rows.length;
     expect(lostFraction).toBeGreaterThanOrEqual(loss / 1000 - 0.04);
@@ -86,6 +87,7 @@ describe('links', () => {
     executeCommand(world, 'cut', { a: 1, b: 2 });
     expect(executeCommand(world, 'healOneWay', { from: 1, to: 2 }).refusal).toBeNull();
     expect([world.cut[linkIndex(world, 1, 2)], world.cut[linkIndex(world, 2, 1)]]).toEqual([0, 1]);
+    // The command is rejected, because this direction already works.
     expect(executeCommand(world, 'healOneWay', { from: 1, to: 2 }).refusal?.reason).toBe('wayIsOpen');
   });
 

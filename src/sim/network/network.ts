@@ -18,6 +18,7 @@ export function transmit(world: World, from: ServerId, to: ServerId, body: Envel
   const link = linkIndex(world, from, to);
   const counter = world.sentOn[link]!++;
   if (world.cut[link] === 1 || ((from === CLIENT || to === CLIENT) && isClientCut(world, { from, to, body }))) {
+    // The link is cut, so the message is lost immediately. The 0 means that it is not a duplicate.
     const envelope = createEnvelope(world, from, to, world.now, 'lose', 0, body);
     enqueue(world.queue, world.now, world.seq++, DueKind.cut, world.events, envelope);
     return;
@@ -54,6 +55,7 @@ function isLost(world: World, from: ServerId, to: ServerId, counter: number): bo
   if (loss > 0 && drawChance(world, RandomPurpose.loss, from, to, counter, loss)) return true;
   const degradedLink = findDegradedLink(world, from, to);
   return (
+    // A link's loss is a percentage, and `drawChance` takes thousandths.
     degradedLink !== undefined && drawChance(world, RandomPurpose.flakyLink, from, to, counter, degradedLink.loss * 10)
   );
 }

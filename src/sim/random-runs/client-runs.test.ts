@@ -27,6 +27,7 @@ const UNSAFE_SETUPS: [string, ClientRunOptions][] = [
   ['reads from any server', { reads: ['any'] }],
   ['local reads at a leader', { reads: ['leader'] }],
   ['leases with unbounded clock drift', { reads: ['lease'], badClocks: true }],
+  // 'blind' clients retry writes without a session.
   ['retries without sessions', { retrying: 'blind' }],
 ];
 for (const brokenRule of Object.keys(CLIENT_MUTANTS) as (keyof typeof CLIENT_MUTANTS)[])

@@ -84,6 +84,7 @@ export function injectFault(
 export function readAtEveryLeader(world: World, random: RandomSource, modes: readonly ReadModeId[]): void {
   for (const { id, server } of world.nodes) {
     if (server.volatile.role.name === 'leader')
+      // `way` is the read mode.
       executeCommand(world, 'read', { key: 'xyz'[random(2)]!, way: pickRandom(modes, random), target: id });
   }
 }
@@ -123,6 +124,7 @@ export function randomClientRun(
     readRate: 5 + random(40),
     clientTimeout: 50_000 + random(300_000),
     retries: retryPolicy === 'none' ? 0 : 1 + random(4),
+    // The session limit.
     mostSessions: 2 + random(10),
   });
   const clientOptions = { reads: modes[0]!, sessions: retryPolicy === 'sessions', leases: modes.includes('lease') };

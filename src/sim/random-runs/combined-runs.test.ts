@@ -50,6 +50,7 @@ describe('combined runs detect an injected bug:', () => {
 
   test('a catch-up phase that continues as long as any new server makes progress', () => {
     vi.spyOn(rules, 'extendsRound').mockReturnValue(true);
+    // The liveness failure 'members' means that a membership change never finished.
     expect(someRunFails(({ missing: livenessFailure }) => livenessFailure === 'members')).toBe(true);
   });
 

@@ -160,11 +160,13 @@ function catchUpHangs(world: World, random: RandomSource): boolean {
  */
 function catchUpOf(world: World): readonly ServerId[] | null {
   const role = newestLeader(world)?.server.volatile.role;
+  // `isLevel` is true once the new servers have caught up.
   return role?.name === 'leader' && role.extras.catchUp?.isLevel === false ? role.extras.catchUp.servers : null;
 }
 
 function recover(world: World, random: RandomSource): LivenessFailure {
   healClientFaults(world);
   executeCommand(world, 'setDial', { dial: 'writeRate', value: 0 });
+  // Combined runs can always change membership.
   return checkLiveness(world, random, true);
 }

@@ -29,6 +29,7 @@ test(
     const changeCounts = { changes: 0, joint: 0, inherited: 0 };
     for (let seed = 1; seed <= 100; seed++) {
       let committedRecords: readonly CommittedRecord[] = [];
+      // The ledger is the safety checks' list of committed entries.
       simulateFaultRun(seed, { watch: ({ ghost }) => void (committedRecords = toArray(ghost!.ledger)) });
       for (const { entry, committedIn } of committedRecords) {
         if (entry.payload.kind !== 'configuration') continue;

@@ -29,6 +29,7 @@ import { createRandomSource, type RandomSource } from './random-source.ts';
 export interface RandomRunResult {
   readonly run: Run;
   readonly violations: readonly Violation[];
+  // The progress that was missing after all faults were healed; '' if none was.
   readonly missing: LivenessFailure;
   readonly events: number;
   /** The simulated time at which the run ended. */

@@ -96,6 +96,7 @@ export function randomArgs(
     return { ...args, upTo: random(lastApplied + 1) };
   }
   if (definition.id === 'changeMembers') return { ...args, ...randomMembers(world, random) };
+  // Commands call a setting `dial`.
   if (!('dial' in args)) return args;
   // Stay near the setting's default. Extreme values stall the cluster for minutes, and have their own tests.
   const setting = findSetting(String(args['dial']))!;
@@ -131,6 +132,7 @@ function randomValue(world: World, param: CommandParam, random: RandomSource): C
     case 'integer':
       return param.min + random(param.max - param.min);
     case 'choice':
+      // Any other value would break an assumption of Raft.
       if (param.unsafe === true) return param.default;
       return param.choices[random(param.choices.length - 1)]!;
     case 'text':

@@ -59,6 +59,7 @@ describe('switching CheckQuorum under an existing leader', () => {
       expect(election.deadline).toBe(deadline);
     }
     advanceTo(world, deadline);
+    // The transfer has been aborted, so it has no target anymore.
     expect(leaderNode(world).server.volatile.role).toMatchObject({ name: 'leader', extras: { transferee: 0 } });
   });
 });
@@ -67,6 +68,7 @@ test('a follower remembers hearing from a leader for the minimum election timeou
   const world = settledWorld();
   setOption(world, 'preVote', 'on');
   const timerDurations = () => {
+    // The `silence` timer runs from the last message of a leader.
     const { silence } = world.nodes[followerOf(world) - 1]!;
     const durations = new Set<number>();
     for (let i = 0; i < 400; i++) {

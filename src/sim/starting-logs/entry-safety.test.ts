@@ -54,6 +54,7 @@ test('an entry can be lost even if every server that can win now has it', () => 
     // S1 replaces one entry at S2 and S3. Their logs then end in term 2, so they can vote for S5.
     setupSteps: [...campaign(1, 4, 5), ...replicate(1, 2, 3), ...campaign(5), ...campaign(5, 2, 3, 4)],
     bounds: { term: 7, entries: 4, steps: 1 },
+    // `ghost.leaders` has the leader of each term.
     matchesStep: ({ after }) => after.ghost.leaders.at(-1) === 5 && after.servers[4]!.persistent.log.length === 2,
     dependsOnServerIds: true,
   });

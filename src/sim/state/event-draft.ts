@@ -13,6 +13,7 @@ const NONE: readonly never[] = [];
 
 /** Starts the next event. `finishEvent` fills in the fields that are known only at its end. */
 export function beginEvent(world: World): EventDraft {
+  // Discard the results of the entries that the previous event applied.
   if (world.results.length > 0) world.results = [];
   return (world.draft = createEventDraft(world.events, world.now, world.nextMessage, world.options));
 }
@@ -24,6 +25,7 @@ export function createEventDraft(id: number, at: number, firstSent: number, opti
     kind: 'boot',
     server: CLIENT,
     cause: NO_EVENT,
+    // The time at which the wait for this event began. By default, there was no wait.
     since: at,
     previous: NO_EVENT,
     envelope: null,

@@ -83,6 +83,7 @@ export interface DiskWrite {
 
 /** Exactly one of `message` and `answer` is set. */
 interface HeldSend {
+  // The write that must be durable before this is sent.
   readonly after: WriteId;
   readonly to: ServerId;
   readonly message: Message | null;

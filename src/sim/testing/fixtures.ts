@@ -23,5 +23,6 @@ export function followerOf(world: World): number {
 }
 
 export function write(world: World, key: string, value: string, target = 0): void {
+  // A `target` of 0 lets the client choose the server.
   executeCommand(world, 'write', { op: 'set', key, value, target });
 }

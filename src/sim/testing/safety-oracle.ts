@@ -35,6 +35,7 @@ interface Voters {
 interface LedgerRecord {
   readonly entry: Entry;
   readonly committedIn: number;
+  // Set if the entry is not actually committed, but a server treated it as committed.
   readonly claimed: boolean;
 }
 

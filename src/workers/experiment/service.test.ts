@@ -30,7 +30,7 @@ test('returns as many trials as fit into one time slice, but at least one', asyn
 
 test('returns the scenario of a trial', async () => {
   const reply = await createExperimentService(stoppedClock)({ ...params, type: 'getTrialScenario', seed: 5 });
-  // `from` is the moment at which the scenario opens.
+  // `from` is the moment just before the measurement starts.
   expect(reply).toMatchObject({ value: { from: { events: expect.any(Number) } } });
 });
 

@@ -25,6 +25,7 @@ export interface SimulationSession {
   /** The linearizability checker. It is null until a run has a client history to check. */
   check: ((history: History) => LinearizabilityResult) | null;
   sent: SentState;
+  // Increases whenever a different sequence of events is shown; see `startNewEpoch`.
   epoch: number;
   /** The search in progress, or the most recent one. */
   search: EventSearchStart | null;
@@ -61,6 +62,7 @@ interface MoveProblem {
 export interface FrameCause {
   /** Selects the events that the frame reports in `news`. */
   readonly news: EventFilter;
+  // The marks of the event at which playback stopped.
   readonly stoppedOn?: number;
   readonly rejection?: CommandRejection;
   readonly search?: NonNullable<Frame['search']>;

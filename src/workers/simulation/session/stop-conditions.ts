@@ -113,6 +113,7 @@ export function seekToOpenPosition(
   position: OpenPosition,
   isOutOfTime: StopConditions['exhausted'],
 ): void {
+  // `events` counts all events before the position. Its alternative, `taken`, counts those at exactly `at`.
   const { known: replayEnd, events, taken } = position;
   // Under the manual clock, don't move past the recorded time.
   const at = replayEnd === undefined ? position.at : Math.min(position.at, latestReachableTime(history));

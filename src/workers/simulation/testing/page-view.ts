@@ -20,11 +20,13 @@ export interface PageView extends ClusterView {
 
 /** `logColumns` is the number of log indices to include, counted from the end. */
 export function pageViewOf(world: World, logColumns = VIEWPORT.logColumns): PageView {
+  // All revisions are 0, and the key-value stores are left out.
   const serverStates = world.nodes.map((node) => serverState(node, world.options, currentConfiguration(world), 0, []));
   const logs = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
   const { messages, leftOut: omittedCount } = selectMessagesInFlight(world, VIEWPORT);
   return {
     size: serverStates.length,
+    // The list is indexed by server id, so element 0 is only a placeholder.
     servers: [serverStates[0]!, ...serverStates],
     messages,
     messagesLeftOut: omittedCount,
