@@ -9,14 +9,14 @@ export { type QuorumRow, quorumRows, quorumSentence } from './membership/quorums
 export { plainText, type TextPart, type RichText } from './core/parts.ts';
 export { type RuleRow, rulesByBox, type RulesOfBox, ruleText, type RuleText } from './rules/catalog.ts';
 export { ruleSentence } from './events/rule-sentence.ts';
-export { nameOfMessage, nameOfServer } from './state/accessible-names.ts';
+export { messageAccessibleName, serverAccessibleName } from './state/accessible-names.ts';
 export { sentenceOf, sentencesOf, spokenSentence } from './events/event-sentence.ts';
 export type { Sentence, SentenceMark, SentenceRule } from './core/sentence.ts';
 export { headlineOf, type Headline } from './state/headline.ts';
 export { checkName, namedViolationSentence, NO_MAJORITY_TEXT } from '../sim/index.ts';
 export { violationAlert, violationHeadline } from './state/violation-alert.ts';
 export { announcementOf } from './events/announcements.ts';
-export { absenceText, type AbsenceText } from './explanations/absence.ts';
+export { diagnosisText, type DiagnosisText } from './explanations/absence.ts';
 export {
   explanationTitle,
   type CauseSentence,
@@ -24,7 +24,7 @@ export {
   whyQuestionText,
   causalChainText,
 } from './explanations/causal-chain.ts';
-export { choiceText, type ChoiceText, nameOfChoice } from './navigation/choices.ts';
+export { choiceText, type ChoiceText, choiceAccessibleName } from './navigation/choices.ts';
 export { actionName, branchSummary, branchName, branchesRemovedText } from './navigation/branches.ts';
 export {
   differenceText,
@@ -33,16 +33,16 @@ export {
   otherBranchText,
   sameInBothText,
 } from './navigation/differences.ts';
-export { believedText, lastHeardText } from './state/knowledge.ts';
+export { lastKnownStateText, lastHeardText } from './state/knowledge.ts';
 export { undoText } from './navigation/undo-text.ts';
 export { bookmarkName, seekAnnouncement, newBranchText } from './navigation/seek-text.ts';
 export { configurationKnownTo, quorumOf } from './state/cluster-view.ts';
 export {
   hasMajority,
-  holdersOf,
+  serversStoringEntry,
   hasWorkingLeader,
   leaderOf,
-  progressOfLeader,
+  leaderCommitProgress,
   serverReachability,
   whyLeaderIsIsolated,
 } from './state/cluster-status.ts';

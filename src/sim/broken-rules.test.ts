@@ -99,13 +99,13 @@ describe('switching a rule during a run', () => {
     const world = settledWorld();
     const switchRule = (args: CommandInput<'setRule'>) => {
       const { refusal, marks } = executeCommand(world, 'setRule', args);
-      return refusal === null ? marks & (EventMark.act | EventMark.fault) : commandRejectionText(refusal);
+      return refusal === null ? marks & (EventMark.userAction | EventMark.fault) : commandRejectionText(refusal);
     };
     expect(switchRule(turnOn)).toBe('The current-term commit rule (CM-1) is already on.');
-    expect(switchRule(turnOff)).toBe(EventMark.act | EventMark.fault);
+    expect(switchRule(turnOff)).toBe(EventMark.userAction | EventMark.fault);
     expect(switchRule(turnOff)).toBe('The current-term commit rule (CM-1) is already off.');
     expect(world.options.rules).toEqual(rulesWith(['commitsByCount']));
-    expect(switchRule(turnOn)).toBe(EventMark.act);
+    expect(switchRule(turnOn)).toBe(EventMark.userAction);
     expect(world.options.rules).toBe(rules);
   });
 

@@ -118,7 +118,7 @@ export function nextIsConsequenceOf({ queue, now }: World, id: EventId): boolean
 export function passTimeTo(world: World, time: Micros): void {
   if (time <= world.now) return;
   world.now = time;
-  world.takenNow = 0;
+  world.eventsAtNow = 0;
 }
 
 function nextDueTime({ queue }: World): Micros {
@@ -134,7 +134,7 @@ function commandTime({ run, nextCommand, now }: World): Micros {
  * Whether the next command precedes the event at `dueTime`. If their times are equal, the command waits for `after`
  * events at that time.
  */
-function commandIsNext({ run, nextCommand, now, takenNow: eventsAtThisTime }: World, dueTime: Micros): boolean {
+function commandIsNext({ run, nextCommand, now, eventsAtNow: eventsAtThisTime }: World, dueTime: Micros): boolean {
   if (nextCommand === run.commands.length) return false;
   const { at, after } = run.commands[nextCommand]!;
   return at < dueTime || after <= (now === at ? eventsAtThisTime : 0);
@@ -169,7 +169,7 @@ function dropStaleEntries(world: World): void {
         if (!nodeOf(world, data).booted) return;
         break;
       case DueKind.report:
-        if (nodeOf(world, data).reports[0]?.seq === seq) return;
+        if (nodeOf(world, data).writeNotifications[0]?.seq === seq) return;
         break;
       case DueKind.clientTimeout:
       case DueKind.clientRetry:

@@ -277,7 +277,8 @@ describe('undo and redo', () => {
         commands: commands.slice(0, keptCommandCount),
       });
       advanceTo(replayedWorld, at - 1);
-      while (replayedWorld.now < at || replayedWorld.takenNow < after) if (advanceTo(replayedWorld, at, 1) === 0) break;
+      while (replayedWorld.now < at || replayedWorld.eventsAtNow < after)
+        if (advanceTo(replayedWorld, at, 1) === 0) break;
       const { world } = shownHistory(branches);
       expect(world.events).toBe(replayedWorld.events);
       // With the manual clock, undo also reverts the time that the command took, so the hashes differ.

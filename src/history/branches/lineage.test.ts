@@ -44,8 +44,8 @@ function expectConsistentLineage(branches: Branches): void {
       const parentBranch = branchById(branches, parent)!;
       expect(endMoment(parentBranch.history).events).toBeGreaterThanOrEqual(fork.events);
       expect(isBefore(fork, parentBranch.fork)).toBe(false);
-      // `trail` is a running hash of all events so far.
-      expect(worldAt(parentBranch.history, fork).trail).toBe(worldAt(history, fork).trail);
+      // `eventHash` is a running hash of all events so far.
+      expect(worldAt(parentBranch.history, fork).eventHash).toBe(worldAt(history, fork).eventHash);
     }
   }
 }

@@ -27,7 +27,15 @@ import { cases } from '../../dev/testing/cases.ts';
 /** Returns everything that the UI displays of a world, as named parts. */
 function partsOf(world: World): Record<string, unknown> {
   const servers = world.nodes.map(
-    ({ id, server: { persistent, volatile }, durable, status, since, machine, previous }) => [
+    ({
+      id,
+      server: { persistent, volatile },
+      durable,
+      status,
+      statusChangedAt: since,
+      machine,
+      lastEventId: previous,
+    }) => [
       `S${id}`,
       {
         currentTerm: persistent.currentTerm,

@@ -124,7 +124,7 @@ test('offers no timers for crashed or paused servers', () => {
 
 test('ignores later commands of the run when listing choices in the past', () => {
   const world = settledWorld();
-  const laterCommand = { at: world.now, after: world.takenNow, name: 'crash', args: { server: 1 } } as const;
+  const laterCommand = { at: world.now, after: world.eventsAtNow, name: 'crash', args: { server: 1 } } as const;
   const fork = forkWorld(world);
   fork.run = { ...world.run, commands: [laterCommand] };
   expect(listChoices(fork)).toEqual(listChoices(world));

@@ -118,7 +118,7 @@ function commandHappenings({ command, refusal: rejection, envelope }: SimEvent):
 
 function servingHappenings(event: SimEvent): Happening[] {
   const { before, after, marks, command } = event;
-  if (before === null || after === null || (marks & EventMark.waits) !== 0) return [];
+  if (before === null || after === null || (marks & EventMark.queuedWhilePaused) !== 0) return [];
   // Reads that were waiting when the server crashed are lost, so a restart must not describe them as served.
   return [...responseHappenings(event), ...readHappenings(event, command?.name === 'restart' ? after : before, after)];
 }

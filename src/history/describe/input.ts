@@ -20,7 +20,7 @@ export function inputHappenings(event: SimEvent): Happening[] {
   const { kind, envelope, timer, marks, lost, operation, before, after } = event;
   if (operation !== null || envelope?.to === CLIENT) return clientHappenings(event);
   if (before === null || after === null || lost !== null) return [];
-  if ((marks & EventMark.waits) !== 0) {
+  if ((marks & EventMark.queuedWhilePaused) !== 0) {
     if (envelope === null) return [{ what: 'waits', from: CLIENT, message: 'write' }];
     return [{ what: 'waits', from: envelope.from, message: messageKind(envelope), ...clientOfMessage(envelope) }];
   }

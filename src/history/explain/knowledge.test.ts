@@ -79,7 +79,7 @@ test('skipping quiet periods gives the same result as scanning every event', () 
     for (const { id, status } of history.world.nodes) {
       const expectedEvents = new Map<number, number>();
       for (let event = 0; event < history.world.events; event++) {
-        // 4096 is the mark of a message that is only queued at a paused server (`EventMark.waits`).
+        // 4096 is the mark of a message that is only queued at a paused server (`EventMark.queuedWhilePaused`).
         const { server, envelope, lost, kind, command, marks, refusal: rejection, before } = eventById(history, event)!;
         if (server !== id) continue;
         if (kind === 'boot' || (command?.name === 'restart' && rejection === null)) expectedEvents.clear();

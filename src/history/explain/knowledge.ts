@@ -14,7 +14,7 @@ import type { LastHeard, ServerKnowledge } from './types.ts';
  * to each other only at such points.
  */
 const SCAN_BATCH = 300;
-const TURNING_POINT_MARKS = EventMark.role | EventMark.act;
+const TURNING_POINT_MARKS = EventMark.role | EventMark.userAction;
 /** Messages that were in flight at a role change or command arrive within this many events. */
 const SETTLING_EVENTS = 300;
 /** The most events that are scanned. In a very long run, an older message may be missed. */
@@ -27,7 +27,7 @@ export function serverKnowledge(history: History, server: ServerId): ServerKnowl
   const lastHeardById = new Map<ServerId, LastHeard>();
   const peerIds = nodes.filter(({ id }) => id !== server).map(({ id }) => id);
   if (node !== undefined && node.status !== 'down')
-    collectLastMessages(history, node.previous, peerIds.length, lastHeardById);
+    collectLastMessages(history, node.lastEventId, peerIds.length, lastHeardById);
   return { server, others: peerIds.map((id) => lastHeardById.get(id) ?? nothingHeard(id)) };
 }
 
@@ -45,7 +45,8 @@ function collectLastMessages(
   for (let scannedCount = 1; event !== null && scannedCount <= MAX_SCANNED_EVENTS; scannedCount++) {
     const { envelope, kind, lost, marks, refusal: rejection } = event;
     if (kind === 'boot' || isCommand(event, 'restart')) return;
-    const wasReceived = envelope !== null && lost === null && rejection === null && (marks & EventMark.waits) === 0;
+    const wasReceived =
+      envelope !== null && lost === null && rejection === null && (marks & EventMark.queuedWhilePaused) === 0;
     if (wasReceived && event.before !== null && envelope.from !== 0 && !lastHeardById.has(envelope.from)) {
       lastHeardById.set(envelope.from, toLastHeard(event, envelope));
     }

@@ -63,7 +63,7 @@ test(
     for (let seed = 1; seed <= 10; seed++) {
       const history = busyHistory(seed, 30);
       const { world } = history;
-      for (const { id, server, previous, booted } of world.nodes) {
+      for (const { id, server, lastEventId: previous, booted } of world.nodes) {
         const role = explain(history, { about: 'role', server: id });
         expect(role.event?.server).toBe(booted ? id : undefined);
         for (const entry of server.persistent.log.entries.slice(0, server.persistent.log.length)) {

@@ -114,7 +114,7 @@ export function addToTimeline(timeline: TimelineRecord, world: World, event: Sim
   for (const node of addedNodes) timeline.tracks.push(createTrack(world, node, id));
   // A new server joins one side of any existing partition.
   if (addedNodes.length > 0) addPartition(timeline, { at, event: id, sides: partitionSides(world) });
-  if (event.server !== 0 && (marks & (EventMark.role | EventMark.term | EventMark.act)) !== 0)
+  if (event.server !== 0 && (marks & (EventMark.role | EventMark.term | EventMark.userAction)) !== 0)
     addToTrack(timeline, world, event);
   if (mayChangeConfiguration(timeline, event)) addConfiguration(timeline, world, event);
   const compactedUpTo = compactedIndex(event);

@@ -30,7 +30,7 @@ function inputOf({
   written,
   after,
 }: SimEvent): Input | null {
-  if (rejection !== null || lost !== null || (marks & EventMark.waits) !== 0) return null;
+  if (rejection !== null || lost !== null || (marks & EventMark.queuedWhilePaused) !== 0) return null;
   if (kind === 'boot') return { type: 'start' };
   if (command?.name === 'restart') return { type: 'restart' };
   if (timer !== null) return { type: 'timeout', timer };

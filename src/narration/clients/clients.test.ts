@@ -20,7 +20,7 @@ import {
   type ScriptStep,
 } from '../../history/testing/scripted-runs.ts';
 import type { OptionId } from '../../sim/settings/options.ts';
-import { absenceText } from '../explanations/absence.ts';
+import { diagnosisText } from '../explanations/absence.ts';
 import { plainText } from '../core/parts.ts';
 import { sentenceOf, spokenSentence } from '../events/event-sentence.ts';
 import { explanationTitle, causalChainText } from '../explanations/causal-chain.ts';
@@ -46,8 +46,8 @@ const eventsOf = (history: History): string[] =>
 
 function explainToText(history: History, question: ExplanationQuery = { about: 'client', client: 1 }) {
   const explanation = explain(history, question);
-  const { sentences = [], lines = [] } = explanation.diagnosis
-    ? absenceText(explanation.diagnosis, explanation.now)
+  const { reasons: sentences = [], serverNotes: lines = [] } = explanation.diagnosis
+    ? diagnosisText(explanation.diagnosis, explanation.now)
     : {};
   return {
     title: plainText(explanationTitle(explanation)),

@@ -6,7 +6,7 @@ import { isChainStart } from '../../history/explain/causes/chain.ts';
 import { type History, describeEvent } from '../../history/index.ts';
 import { EventMark, forkWorld, type SimEvent, takeEvent, toArray } from '../../sim/index.ts';
 import { allEvents, randomClientHistory } from '../../history/testing/client-runs.ts';
-import { absenceText } from '../explanations/absence.ts';
+import { diagnosisText } from '../explanations/absence.ts';
 import { ruleSentence } from '../events/rule-sentence.ts';
 import { type RichText, plainText } from '../core/parts.ts';
 import { sentencesOf, spokenSentence } from '../events/event-sentence.ts';
@@ -72,7 +72,7 @@ describe.each(SEEDS)('the run with seed %i', (seed) => {
       const { causes, diagnosis, now } = explain(history, { about: 'event', event: id });
       const texts = [
         ...causalChainText(causes).map(({ text }) => text),
-        ...(diagnosis ? absenceText(diagnosis, now).sentences : []),
+        ...(diagnosis ? diagnosisText(diagnosis, now).reasons : []),
       ];
       const isComplete =
         causes.length <= 16 && causes.at(-1)!.row.id === id && isChainStart(events[causes[0]!.row.id]!);
@@ -102,7 +102,7 @@ test('a response that is said to be in flight arrives on time, and one that is s
     for (const { id, request } of history.world.clients.open) {
       const { diagnosis, now } = explain(history, { about: 'operation', operation: id });
       if (diagnosis?.kind !== 'noAnswer') throw new Error(`Operation ${id} waits without a reason.`);
-      const { sentences, lines } = absenceText(diagnosis, now);
+      const { reasons: sentences, serverNotes: lines } = diagnosisText(diagnosis, now);
       expect(malformedTextsIn([...sentences, ...lines.map(({ text }) => text)])).toEqual([]);
       const { wait, until: deadline } = diagnosis;
       seenWaits.add(wait.for);

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { EventMark } from '../../sim/state/types.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { violationAlert } from '../state/violation-alert.ts';
-import { nameOfMessage, nameOfServer } from '../state/accessible-names.ts';
+import { messageAccessibleName, serverAccessibleName } from '../state/accessible-names.ts';
 import { formatClock, formatCount, formatPerMille, formatSpan } from '../core/numbers.ts';
 import { speakState } from '../state/spoken-state.ts';
 import { announcementOf } from './announcements.ts';
@@ -93,19 +93,19 @@ describe('accessible names', () => {
   test('describe a server’s role, term, votes and log', () => {
     const candidateS4 = { ...candidate(4, 4, [0, 0, 0, 1, 0]), lastIndex: 5, commitIndex: 5 };
     // The last two arguments are the quorum and the fraction of the election timeout that is left.
-    expect(nameOfServer(candidateS4, 3, 0.9)).toBe(
+    expect(serverAccessibleName(candidateS4, 3, 0.9)).toBe(
       'S4, candidate, term 4, 1 of 3 required votes, 90% of election timeout left, last log index 5, commitIndex 5.',
     );
-    expect(nameOfServer(server(2, { status: 'down', currentTerm: 3, commitIndex: 2 }), 3, null)).toBe(
+    expect(serverAccessibleName(server(2, { status: 'down', currentTerm: 3, commitIndex: 2 }), 3, null)).toBe(
       'S2, down, term 3, empty log.',
     );
-    expect(nameOfServer(server(3, { currentTerm: 4, votedFor: 4, lastIndex: 1 }), 3, null)).toBe(
+    expect(serverAccessibleName(server(3, { currentTerm: 4, votedFor: 4, lastIndex: 1 }), 3, null)).toBe(
       'S3, follower, term 4, voted for S4, last log index 1, commitIndex 0.',
     );
   });
   test('describe the state of PreVote, CheckQuorum, leadership transfer and snapshots', () => {
     const preCandidate = server(5, { role: 'preCandidate', currentTerm: 3, votes: [0, 0, 1, 2, 0, 1] });
-    expect(nameOfServer(preCandidate, 3, null)).toContain(
+    expect(serverAccessibleName(preCandidate, 3, null)).toContain(
       'S5, pre-candidate, term 3, 2 of 3 required pre-votes, empty log, commitIndex 0.',
     );
     const leader = server(1, {
@@ -114,17 +114,19 @@ describe('accessible names', () => {
       transferee: 2,
       sending: [{ to: 3, last: 8, part: 1, of: 4 }],
     });
-    expect(nameOfServer(leader, 3, 0.5)).toContain(
+    expect(serverAccessibleName(leader, 3, 0.5)).toContain(
       'recently heard from 4 servers (needs 3), transferring leadership to S2, sending snapshot chunk 1 of 4 to S3, 50% of election timeout left',
     );
   });
   test('describe a message and when it arrives', () => {
     const request = message({ from: 4, to: 5, kind: 'voteRequest', term: 4, deliverAt: 1_293_000 });
-    expect(nameOfMessage(request, 1_288_000)).toBe('RequestVote from S4 to S5, term 4, arrives in 5 milliseconds.');
-    expect(nameOfMessage(message({ kind: 'append', count: 2, fate: 'held' }), 0)).toBe(
+    expect(messageAccessibleName(request, 1_288_000)).toBe(
+      'RequestVote from S4 to S5, term 4, arrives in 5 milliseconds.',
+    );
+    expect(messageAccessibleName(message({ kind: 'append', count: 2, fate: 'held' }), 0)).toBe(
       'AppendEntries from S1 to S2, term 1, 2 entries, held.',
     );
-    expect(nameOfMessage(message({ from: 0, kind: 'clientRequest', term: 0, fate: 'lose' }), 0)).toBe(
+    expect(messageAccessibleName(message({ from: 0, kind: 'clientRequest', term: 0, fate: 'lose' }), 0)).toBe(
       'Client request from a client to S2, will be lost.',
     );
   });

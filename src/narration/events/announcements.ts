@@ -9,7 +9,7 @@ import { STATE_TEXT, type StateMessages } from '../state/state-text.ts';
 const MARKS_BY_PRIORITY = [
   EventMark.violation,
   EventMark.role,
-  EventMark.act,
+  EventMark.userAction,
   EventMark.commit,
   EventMark.truncate,
   EventMark.refusal,

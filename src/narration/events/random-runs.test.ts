@@ -18,7 +18,7 @@ import { randomArgs } from '../../sim/random-runs/random-commands.ts';
 import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 import { runWith } from '../../sim/testing/fixtures.ts';
 import { busyHistory } from '../../history/testing/random-histories.ts';
-import { absenceText } from '../explanations/absence.ts';
+import { diagnosisText } from '../explanations/absence.ts';
 import { plainText } from '../core/parts.ts';
 import { explanationTitle, inFlightText, causalChainText } from '../explanations/causal-chain.ts';
 
@@ -26,13 +26,13 @@ import { explanationTitle, inFlightText, causalChainText } from '../explanations
 
 function textsOf(explanation: Explanation, now: number): string[] {
   const { causes, inFlight, diagnosis } = explanation;
-  const diagnosisDetails = diagnosis === null ? null : absenceText(diagnosis, now);
+  const diagnosisDetails = diagnosis === null ? null : diagnosisText(diagnosis, now);
   return [
     explanationTitle(explanation),
     ...causalChainText(causes).map(({ text }) => text),
     ...inFlight.map((message) => inFlightText(message, now)),
-    ...(diagnosisDetails?.sentences ?? []),
-    ...(diagnosisDetails?.lines.map(({ text }) => text) ?? []),
+    ...(diagnosisDetails?.reasons ?? []),
+    ...(diagnosisDetails?.serverNotes.map(({ text }) => text) ?? []),
   ].map(plainText);
 }
 
@@ -111,8 +111,8 @@ function* sampleHistories(isEnough: () => boolean): Generator<History> {
   }
 }
 
-const diagnosisText = (diagnosis: NonNullable<Explanation['diagnosis']>, { world }: History) => {
-  const { sentences, lines } = absenceText(diagnosis, world.now);
+const plainDiagnosis = (diagnosis: NonNullable<Explanation['diagnosis']>, { world }: History) => {
+  const { reasons: sentences, serverNotes: lines } = diagnosisText(diagnosis, world.now);
   return {
     text: sentences.map(plainText).join(' '),
     lines: lines.flatMap(({ servers, text }) => servers.map((server) => ({ server, text: plainText(text) }))),
@@ -128,7 +128,7 @@ test('the stated replica counts and server statuses are correct', { timeout: 60_
       for (const { index, term } of entries.slice(0, length)) {
         const { diagnosis } = explain(history, { about: 'entry', server: id, index, term });
         if (diagnosis === null) continue;
-        const { text, lines } = diagnosisText(diagnosis, history);
+        const { text, lines } = plainDiagnosis(diagnosis, history);
         expect(text).not.toMatch(/undefined|NaN|S0|Infinity/);
         for (const { server: otherServer, text: reason } of lines) {
           if (reason === 'down' || reason === 'paused')
@@ -156,7 +156,7 @@ test('when the text says that no server can win, none wins before the user’s n
   let unwinnableCount = 0;
   for (const history of sampleHistories(() => unwinnableCount > 0)) {
     const { diagnosis } = explain(history, { about: 'leader' });
-    if (diagnosis === null || !diagnosisText(diagnosis, history).text.includes('No server can win')) continue;
+    if (diagnosis === null || !plainDiagnosis(diagnosis, history).text.includes('No server can win')) continue;
     unwinnableCount++;
     const futureWorld = forkWorld(history.world);
     const initialLeaders = new Set(leadersOf(futureWorld));

@@ -6,43 +6,47 @@ import { type RichText, plainText } from '../core/parts.ts';
 import { CHANGE_WAITS } from '../membership/changes.ts';
 import { EXPLANATION_TEXT, type ExplanationMessages } from './explanation-text.ts';
 
-export interface AbsenceText {
+export interface DiagnosisText {
   /** A title without a period: "Entry 6 is not committed". */
   readonly headline: RichText;
   /** Whole sentences that say what is missing and what blocks it. */
-  readonly sentences: readonly RichText[];
+  readonly reasons: readonly RichText[];
   /**
    * The servers that are being waited for, grouped by a short reason to show next to their names: "unreachable from
    * S1".
    */
-  readonly lines: readonly { readonly servers: readonly ServerId[]; readonly text: RichText }[];
+  readonly serverNotes: readonly { readonly servers: readonly ServerId[]; readonly text: RichText }[];
 }
 
 type DiagnosisOf<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
 
 /** Builds the text for a diagnosis. Times in the text are relative to `now`. */
-export function absenceText(
+export function diagnosisText(
   diagnosis: Diagnosis,
   now: Micros,
   strings: ExplanationMessages = EXPLANATION_TEXT,
-): AbsenceText {
+): DiagnosisText {
   switch (diagnosis.kind) {
     case 'noAnswer': {
       // `missing` lists the servers being waited for. Each has a reason (`because`) and a time (`at`) when its pending
       // message or write is due, which is Infinity if there is no such time.
-      const lines = 'missing' in diagnosis.wait ? missingText(diagnosis.wait, now, strings) : [];
-      return { headline: strings.noResponse(diagnosis), sentences: strings.whyNoResponse(diagnosis, now), lines };
+      const serverNotes = 'missing' in diagnosis.wait ? missingText(diagnosis.wait, now, strings) : [];
+      return {
+        headline: strings.noResponse(diagnosis),
+        reasons: strings.whyNoResponse(diagnosis, now),
+        serverNotes,
+      };
     }
     case 'stale':
-      return { headline: strings.stale(diagnosis), sentences: strings.whyStale(diagnosis), lines: [] };
+      return { headline: strings.stale(diagnosis), reasons: strings.whyStale(diagnosis), serverNotes: [] };
     case 'notCommitted':
       return notCommitted(diagnosis, now, strings);
     case 'superseded': {
       const { index, conflictIndex, maySurvive } = diagnosis;
       return {
         headline: strings.notCommitted(index),
-        sentences: [strings.superseded(conflictIndex, maySurvive)],
-        lines: [],
+        reasons: [strings.superseded(conflictIndex, maySurvive)],
+        serverNotes: [],
       };
     }
     case 'commitUnknown':
@@ -62,7 +66,11 @@ export function absenceText(
   }
 }
 
-function notCommitted(diagnosis: DiagnosisOf<'notCommitted'>, now: Micros, strings: ExplanationMessages): AbsenceText {
+function notCommitted(
+  diagnosis: DiagnosisOf<'notCommitted'>,
+  now: Micros,
+  strings: ExplanationMessages,
+): DiagnosisText {
   const {
     index,
     term,
@@ -79,13 +87,13 @@ function notCommitted(diagnosis: DiagnosisOf<'notCommitted'>, now: Micros, strin
   return {
     // `safety` is set only for an entry from the starting logs. `blocker` is '' if nothing blocks the commit.
     headline: safety === undefined ? strings.notCommitted(index) : strings.safety[safety](index),
-    sentences: [
+    reasons: [
       ...(safety === undefined ? [] : strings.startingEntry(safety)),
       strings.onDisks(index, copies, needed, group),
       ...(blocker === '' ? [] : strings.blocked[blocker](term, leader, leaderTerm, ownTermIndex)),
       ...(isOnEveryServer && safety === undefined ? [strings.everywhere] : []),
     ],
-    lines: linesOf(diagnosis, now, strings),
+    serverNotes: linesOf(diagnosis, now, strings),
   };
 }
 
@@ -93,7 +101,7 @@ function commitUnknown(
   diagnosis: DiagnosisOf<'commitUnknown'>,
   now: Micros,
   strings: ExplanationMessages,
-): AbsenceText {
+): DiagnosisText {
   const { server, index, term, leader, leaderTerm, blocked: blocker, ownTermIndex } = diagnosis;
   // Keyed by what keeps the server from learning of the commit: '' is nothing, `unreached` is a server that the leader
   // can't reach, and `answers` is missing acknowledgments.
@@ -107,8 +115,8 @@ function commitUnknown(
   } satisfies Record<typeof blocker, () => readonly RichText[]>;
   return {
     headline: strings.notKnown(server, index),
-    sentences: [strings.isCommitted(index), ...sentencesByBlocker[blocker]()],
-    lines: linesOf(diagnosis, now, strings),
+    reasons: [strings.isCommitted(index), ...sentencesByBlocker[blocker]()],
+    serverNotes: linesOf(diagnosis, now, strings),
   };
 }
 
@@ -116,11 +124,13 @@ function compacted(
   { server, index, last: snapshotIndex, isLeader, missing }: DiagnosisOf<'compacted'>,
   now: Micros,
   strings: ExplanationMessages,
-): AbsenceText {
+): DiagnosisText {
   return {
     headline: isLeader ? strings.cannotSend(server, index) : strings.inSnapshot(server, index),
-    sentences: [strings.beginsAfter(server, snapshotIndex), ...(isLeader ? [strings.sentInstead(index)] : [])],
-    lines: groupLines(missing.map((copy) => [copy.server, () => strings.missing(copy.because, server, copy.at - now)])),
+    reasons: [strings.beginsAfter(server, snapshotIndex), ...(isLeader ? [strings.sentInstead(index)] : [])],
+    serverNotes: groupLines(
+      missing.map((copy) => [copy.server, () => strings.missing(copy.because, server, copy.at - now)]),
+    ),
   };
 }
 
@@ -128,15 +138,15 @@ function transferInProgress(
   { leader, to, at, missing }: DiagnosisOf<'transfersLeadership'>,
   now: Micros,
   strings: ExplanationMessages,
-): AbsenceText {
+): DiagnosisText {
   return {
     headline: strings.takesNoCommands(leader),
-    sentences: [
+    reasons: [
       strings.transferring(leader, to),
       missing === null ? strings.sentTimeoutNow(leader, to) : strings.mustCatchUp(leader, to),
       ...(at === Infinity ? [] : [strings.transferDeadline(leader, to, at - now)]),
     ],
-    lines:
+    serverNotes:
       missing === null ? [] : [{ servers: [to], text: strings.missing(missing.because, leader, missing.at - now) }],
   };
 }
@@ -147,16 +157,20 @@ const missingText = (
   { leader, missing }: Pick<MembershipChangeWait, 'leader' | 'missing'>,
   now: Micros,
   strings: ExplanationMessages,
-): AbsenceText['lines'] =>
+): DiagnosisText['serverNotes'] =>
   groupLines(
     missing.map(({ server, because: reason, at }) => [server, () => strings.missing(reason, leader, at - now)]),
   );
 
-function changePending({ wait }: DiagnosisOf<'changePending'>, now: Micros, strings: ExplanationMessages): AbsenceText {
+function changePending(
+  { wait }: DiagnosisOf<'changePending'>,
+  now: Micros,
+  strings: ExplanationMessages,
+): DiagnosisText {
   return {
     headline: CHANGE_WAITS[wait.rule].hasStarted ? strings.changeInProgress : strings.notChanged,
-    sentences: waitText(wait),
-    lines: missingText(wait, now, strings),
+    reasons: waitText(wait),
+    serverNotes: missingText(wait, now, strings),
   };
 }
 
@@ -164,16 +178,16 @@ function noVoter(
   { server, as: memberKind, wait, disruption }: DiagnosisOf<'noVoter'>,
   now: Micros,
   strings: ExplanationMessages,
-): AbsenceText {
+): DiagnosisText {
   return {
     headline: strings.noVoter[memberKind](server),
-    sentences: [
+    reasons: [
       strings.whyNotCounted[memberKind],
       ...(wait === null ? [] : waitText(wait)),
       // `disruption` is the effect of a removed server's elections, or '' if there is none.
       ...(disruption === '' ? [] : strings.disruption[disruption](server)),
     ],
-    lines: wait === null ? [] : missingText(wait, now, strings),
+    serverNotes: wait === null ? [] : missingText(wait, now, strings),
   };
 }
 
@@ -181,7 +195,7 @@ function configurationDiffers(
   diagnosis: DiagnosisOf<'configurationDiffers'>,
   now: Micros,
   strings: ExplanationMessages,
-): AbsenceText {
+): DiagnosisText {
   const {
     server,
     ownConfiguration,
@@ -194,12 +208,12 @@ function configurationDiffers(
   } = diagnosis;
   return {
     headline: strings.differentConfiguration(server, leader),
-    sentences: [
+    reasons: [
       strings.usesConfiguration(server, ownConfiguration, entryIndex),
       strings.usesConfiguration(leader, leaderConfiguration, leaderEntryIndex),
       strings.whyDifferent[reason](server, leader),
     ],
-    lines:
+    serverNotes:
       missing === null ? [] : [{ servers: [server], text: strings.missing(missing.because, leader, missing.at - now) }],
   };
 }
@@ -208,7 +222,7 @@ function linesOf(
   diagnosis: DiagnosisOf<'notCommitted' | 'commitUnknown'>,
   now: Micros,
   strings: ExplanationMessages,
-): AbsenceText['lines'] {
+): DiagnosisText['serverNotes'] {
   const { leader, blocked: blocker, missing } = diagnosis;
   // A leader that doesn't have the entry can't send it.
   const sender = blocker === 'leaderLacksIt' ? 0 : leader;
@@ -218,9 +232,11 @@ function linesOf(
 }
 
 /** Groups the servers that have the same text into one line. */
-function groupLines(lines: readonly (readonly [ServerId, (isPlural: boolean) => RichText])[]): AbsenceText['lines'] {
+function groupLines(
+  serverNotes: readonly (readonly [ServerId, (isPlural: boolean) => RichText])[],
+): DiagnosisText['serverNotes'] {
   const group = new Map<string, { readonly servers: Set<ServerId>; readonly text: (isPlural: boolean) => RichText }>();
-  for (const [server, text] of lines) {
+  for (const [server, text] of serverNotes) {
     const key = plainText(text(false));
     const line = group.get(key) ?? { servers: new Set(), text };
     line.servers.add(server);
@@ -236,9 +252,9 @@ function groupLines(lines: readonly (readonly [ServerId, (isPlural: boolean) => 
 const isUnwinnable = ({ maxConnected, candidates, needed }: DiagnosisOf<'noLeader'>): boolean =>
   maxConnected < needed && candidates.every(({ mayWin }) => !mayWin);
 
-function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: ExplanationMessages): AbsenceText {
+function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: ExplanationMessages): DiagnosisText {
   if (diagnosis.deadlock)
-    return { headline: strings.deadlock, sentences: strings.whyDeadlock(diagnosis.deadlock), lines: [] };
+    return { headline: strings.deadlock, reasons: strings.whyDeadlock(diagnosis.deadlock), serverNotes: [] };
   const {
     needed,
     group,
@@ -272,7 +288,7 @@ function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: Expl
   );
   return {
     headline: leader === 0 ? strings.noLeaderTitle : strings.cannotCommit(leader, leaderTerm),
-    sentences: [
+    reasons: [
       ...(slowVoteRound === null
         ? []
         : [strings.slowVotes(slowVoteRound.round, slowVoteRound.shortest, slowVoteRound.longest)]),
@@ -282,7 +298,7 @@ function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: Expl
       ...(stickyVoters.length === 0 ? [] : [strings.leaderWithoutQuorum[checksQuorum](leader)]),
       ...(upCount === 0 ? [] : timerSentences),
     ],
-    lines: groupLines(
+    serverNotes: groupLines(
       candidates.flatMap((candidacy) =>
         candidacy.missing.map(
           (vote) =>

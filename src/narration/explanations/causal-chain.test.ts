@@ -11,7 +11,7 @@ import type {
 import type { Happening } from '../../history/describe/happening.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import type { CommandName } from '../../sim/index.ts';
-import { absenceText } from './absence.ts';
+import { diagnosisText } from './absence.ts';
 import { plainText } from '../core/parts.ts';
 import { row } from '../testing/rows.ts';
 import { explanationTitle, causeSentence, inFlightText, whyQuestionText, causalChainText } from './causal-chain.ts';
@@ -173,7 +173,7 @@ const notCommitted: DiagnosisOf<'notCommitted'> = {
   missing: missingCopies,
 };
 const diagnosisLines = (diagnosis: Diagnosis, now = 0) => {
-  const { sentences, lines } = absenceText(diagnosis, now);
+  const { reasons: sentences, serverNotes: lines } = diagnosisText(diagnosis, now);
   const names = (servers: readonly number[]) => servers.map((id) => `S${id}`).join(' ');
   return [
     sentences.map(plainText).join(' '),
@@ -201,7 +201,7 @@ test.each([
   ['unsafe', 'Entry 6 is not safe'],
   ['undecided', 'Entry 6 is from the starting logs'],
 ] as const)('an entry from the starting logs that is %s is not called uncommitted', (safety, title) => {
-  const { headline, sentences } = absenceText({ ...notCommitted, safety }, 0);
+  const { headline, reasons: sentences } = diagnosisText({ ...notCommitted, safety }, 0);
   expect(plainText(headline)).toBe(title);
   expect(sentences.map(plainText).join(' ')).not.toMatch(/is not committed/);
 });
@@ -361,7 +361,7 @@ test('explains that an entry has been compacted into a snapshot', () => {
     ...{ kind: 'compacted', server: 1, index: 3, last: 8, isLeader: true },
     missing: [{ server: 3, because: 'snapshotFirst', at: Infinity }],
   };
-  expect(plainText(absenceText(compactedEntry, 0).headline)).toBe('S1 can no longer send entry 3');
+  expect(plainText(diagnosisText(compactedEntry, 0).headline)).toBe('S1 can no longer send entry 3');
   expect(diagnosisLines(compactedEntry)).toEqual([
     [
       'A snapshot has replaced the entries up to index 8, so S1’s log starts at index 9.',
@@ -370,7 +370,7 @@ test('explains that an entry has been compacted into a snapshot', () => {
     'S3: must install the snapshot first',
   ]);
   const atFollower = { ...compactedEntry, isLeader: false, missing: [] };
-  expect(plainText(absenceText(atFollower, 0).headline)).toBe('Entry 3 has been compacted into S1’s snapshot');
+  expect(plainText(diagnosisText(atFollower, 0).headline)).toBe('Entry 3 has been compacted into S1’s snapshot');
   expect(diagnosisLines(atFollower)).toEqual([
     'A snapshot has replaced the entries up to index 8, so S1’s log starts at index 9.',
   ]);
@@ -384,7 +384,7 @@ test('explains that a leader accepts no commands during a leadership transfer', 
     at: 120_000,
     missing: null,
   };
-  expect(plainText(absenceText(transfer, 0).headline)).toBe('S1 is not accepting commands');
+  expect(plainText(diagnosisText(transfer, 0).headline)).toBe('S1 is not accepting commands');
   expect(diagnosisLines(transfer)).toEqual([
     [
       'S1 is transferring leadership to S2 and accepts no new commands during the transfer.',
@@ -426,7 +426,7 @@ describe('the explanation of why there is no leader', () => {
 
   test('mentions a remaining leader that can’t commit new entries', () => {
     const isolatedLeader = { ...noLeader, leader: 1, leaderTerm: 2, maxConnected: 1 };
-    expect(plainText(absenceText(isolatedLeader, 0).headline)).toBe(
+    expect(plainText(diagnosisText(isolatedLeader, 0).headline)).toBe(
       'S1 is the leader of term 2 but can’t commit new entries',
     );
     expect(diagnosisLines(isolatedLeader)[0]).toMatch(
@@ -436,7 +436,7 @@ describe('the explanation of why there is no leader', () => {
 
   test('describes the deadlock that is possible when configurations take effect at apply time', () => {
     const deadlock = { candidate: 2, configuration: { voters: [1, 2], outgoing: [], learners: [] }, blockers: [1] };
-    expect(plainText(absenceText({ ...noLeader, deadlock }, 0).headline)).toBe('No server can be elected');
+    expect(plainText(diagnosisText({ ...noLeader, deadlock }, 0).headline)).toBe('No server can be elected');
     const [text] = diagnosisLines({ ...noLeader, next: 2, at: 1000, deadlock });
     expect(text).toMatch(/^S2 last applied configuration \{S1, S2\}, in which it can’t get a majority without S1\./);
     expect(text).toContain(

@@ -7,7 +7,7 @@ import type { Micros } from '../../sim/state/types.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { LEADER_CONTACT } from '../core/rule-templates.ts';
 import { RULE_TEXT } from '../events/features.ts';
-import { absenceText } from './absence.ts';
+import { diagnosisText } from './absence.ts';
 import type { Sentence, SentenceMark, SentenceRule } from '../core/sentence.ts';
 import { type RichText, say } from '../core/parts.ts';
 import { sentenceOf, sentencesOf, spokenSentence } from '../events/event-sentence.ts';
@@ -77,7 +77,7 @@ export function causeSentence(
 export function explanationTitle(explanation: Explanation, strings: ExplanationMessages = EXPLANATION_TEXT): RichText {
   const { event, diagnosis, query } = explanation;
   const asksForMissing = event === null || !['event', 'role', 'message'].includes(query.about);
-  if (diagnosis !== null && asksForMissing) return absenceText(diagnosis, explanation.now, strings).headline;
+  if (diagnosis !== null && asksForMissing) return diagnosisText(diagnosis, explanation.now, strings).headline;
   if (event === null && query.about === 'client') return strings.noRequests(query.client);
   return event === null ? strings.question(query) : sentenceOf(event).headline;
 }

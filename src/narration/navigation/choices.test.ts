@@ -11,7 +11,7 @@ import {
   randomChoice,
   type World,
 } from '../../sim/index.ts';
-import { choiceText, nameOfChoice } from './choices.ts';
+import { choiceText, choiceAccessibleName } from './choices.ts';
 import { plainText } from '../core/parts.ts';
 import type { MessageView } from '../state/cluster-view.ts';
 
@@ -80,14 +80,14 @@ test('an unknown message is named by its number', () => {
   const { choice } = offeredChoices(world)[0]!;
   const text = choiceText(choice);
   expect(plainText(text.title)).toMatch(/^Message m\d+$/);
-  expect(nameOfChoice(choice, text, 'Deliver')).toMatch(/^Deliver: Message m\d+\. Then S\d /);
+  expect(choiceAccessibleName(choice, text, 'Deliver')).toMatch(/^Deliver: Message m\d+\. Then S\d /);
 });
 
 test('the accessible name of an action starts with its visible label', () => {
   const { choice, text } = offeredChoices(createManualWorld(3)).find(({ text }) =>
     plainText(text.title).startsWith('S2’s election'),
   )!;
-  expect(nameOfChoice(choice, text, 'Fire')).toMatch(
+  expect(choiceAccessibleName(choice, text, 'Fire')).toMatch(
     /^Fire S2’s election timer\. Then S2 becomes a candidate in term 1/,
   );
 });

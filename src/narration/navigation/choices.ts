@@ -35,7 +35,7 @@ export function choiceText(
  * The accessible name of one action: "Deliver: Heartbeat from S2 to S4. Then ...", "Fire S1’s election timer. Then ..."
  * It starts with the visible label, which is "Fire S1" when many timers share a row (WCAG 2.5.3).
  */
-export function nameOfChoice({ what: subject }: NextEventChoice, text: ChoiceText, verb: string): string {
+export function choiceAccessibleName({ what: subject }: NextEventChoice, text: ChoiceText, verb: string): string {
   return `${verb}${subject.kind === 'timer' ? '' : ':'} ${plainText(text.title)}. ${plainText(text.then)}`;
 }
 

@@ -8,7 +8,7 @@ import { type MessageView, type ServerView, votersFor } from './cluster-view.ts'
  * `quorum` is the number of votes that a candidate needs. `timeoutFractionLeft` is null if the election timer is not
  * running.
  */
-export function nameOfServer(
+export function serverAccessibleName(
   server: ServerView,
   quorum: number,
   timeoutFractionLeft: number | null,
@@ -40,7 +40,11 @@ export function nameOfServer(
   return `${facts.filter(Boolean).join(', ')}.`;
 }
 
-export function nameOfMessage(message: MessageView, now: Micros, { names }: StateMessages = STATE_TEXT): string {
+export function messageAccessibleName(
+  message: MessageView,
+  now: Micros,
+  { names }: StateMessages = STATE_TEXT,
+): string {
   const endpointName = (id: ServerId) => (id === 0 ? names.client(message.client) : `S${id}`);
   const facts = [
     names.fromTo(

@@ -75,7 +75,10 @@ export function hasWorkingLeader(view: StatusView): boolean {
 }
 
 /** Returns the servers that have `logs.entries[position]` on disk. The result is empty if there is no such entry. */
-export function holdersOf({ logs, ...view }: Omit<StatusView, 'network'>, position: number): readonly ServerId[] {
+export function serversStoringEntry(
+  { logs, ...view }: Omit<StatusView, 'network'>,
+  position: number,
+): readonly ServerId[] {
   const index = logs.entries[position]?.index ?? Infinity;
   // `durable.sameTo` is the last index up to which the log on disk matches the log in memory.
   return serversOf(view)
@@ -84,8 +87,11 @@ export function holdersOf({ logs, ...view }: Omit<StatusView, 'network'>, positi
 }
 
 /** Returns the servers whose disks have the entry that server `id` has at `index`. */
-export const holdersAt = (view: Omit<StatusView, 'network'>, id: ServerId, index: Index): readonly ServerId[] =>
-  holdersOf(view, positionOf(view.logs, id, index));
+export const serversStoringEntryAt = (
+  view: Omit<StatusView, 'network'>,
+  id: ServerId,
+  index: Index,
+): readonly ServerId[] => serversStoringEntry(view, positionOf(view.logs, id, index));
 
 /**
  * Returns the position of a server's entry in `logs.entries`, or -1 if the entry is not in the visible part of the
@@ -105,11 +111,11 @@ export const isBehind = ({ logs }: StatusView, leader: ServerView, { lastIndex, 
   (lastIndex === 0 || termOf(logs, leader.id, Math.max(lastIndex, logs.first)) === lastTerm);
 
 /** Returns what a leader needs before it can advance commitIndex. */
-export function progressOfLeader(view: StatusView, leader: ServerView): CommitProgress {
+export function leaderCommitProgress(view: StatusView, leader: ServerView): CommitProgress {
   return commitProgressOf({
     ...leader,
     termAt: (index) => termOf(view.logs, leader.id, index),
-    copiesAt: (index) => quorumStatusForServer(view, leader.id, holdersAt(view, leader.id, index)),
+    copiesAt: (index) => quorumStatusForServer(view, leader.id, serversStoringEntryAt(view, leader.id, index)),
     countsAnyTerm: isRuleOff(view, 'commitsByCount'),
   });
 }

@@ -13,7 +13,7 @@ import { membershipActivityOf } from './membership-headline.ts';
 import { rivalsBlockedBy, leaderActivityOf } from './leader-activity.ts';
 import { plainText, type RichText, say } from '../core/parts.ts';
 import { STATE_TEXT, type StateMessages } from './state-text.ts';
-import { isBehind, leaderOf, progressOfLeader, serverReachability, whyLeaderIsIsolated } from './cluster-status.ts';
+import { isBehind, leaderOf, leaderCommitProgress, serverReachability, whyLeaderIsIsolated } from './cluster-status.ts';
 import {
   quorumStatusForServer,
   quorumStatusForCluster,
@@ -69,7 +69,7 @@ function yourMove(view: ClusterView, overview: Overview, { term, text }: Headlin
 }
 
 function leaderNeeds(view: ClusterView, overview: Overview, leader: ServerView, strings: StateMessages): RichText {
-  const progress = progressOfLeader(view, leader);
+  const progress = leaderCommitProgress(view, leader);
   return progress.needs === 'copies'
     ? strings.needsReplicas(leader.id, leader.currentTerm, progress.next, view.size)
     : replicationText(view, overview, leader, strings);
@@ -348,7 +348,7 @@ function replicationText(view: ClusterView, overview: Overview, leader: ServerVi
   const { size } = view;
   const { id, lastIndex, commitIndex } = leader;
   if (overview.allServers.every((server) => server.lastIndex === 0)) return strings.noEntries;
-  const progress = progressOfLeader(view, leader);
+  const progress = leaderCommitProgress(view, leader);
   switch (progress.needs) {
     case 'nothing':
       return followersText(view, leader, strings);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LastHeard } from '../../history/index.ts';
 import { NO_EVENT } from '../../sim/state/types.ts';
-import { believedText, lastHeardText } from './knowledge.ts';
+import { lastKnownStateText, lastHeardText } from './knowledge.ts';
 import { plainText } from '../core/parts.ts';
 
 const lastMessage: LastHeard = { server: 1, event: 7, at: 1_276_000, term: 3, role: 'leader', lastIndex: 5 };
@@ -38,5 +38,5 @@ test.each<[Partial<LastHeard>, string, string]>([
   [{ event: NO_EVENT }, 'No message has arrived from S1.', 'no messages received'],
 ])('describes the last message received from a server: %j', (changes, sentence, label) => {
   expect(plainText(lastHeardText({ ...lastMessage, ...changes }, now))).toBe(sentence);
-  expect(plainText(believedText({ ...lastMessage, ...changes }))).toBe(label);
+  expect(plainText(lastKnownStateText({ ...lastMessage, ...changes }))).toBe(label);
 });

@@ -38,6 +38,9 @@ export function lastHeardText(
 }
 
 /** Returns a label for the cluster view: "leader of term 3" or "no messages received". */
-export function believedText({ event, role, term }: LastHeard, strings: KnowledgeMessages = KNOWLEDGE_TEXT): RichText {
+export function lastKnownStateText(
+  { event, role, term }: LastHeard,
+  strings: KnowledgeMessages = KNOWLEDGE_TEXT,
+): RichText {
   return event === NO_EVENT ? strings.never : strings.role[role](term);
 }

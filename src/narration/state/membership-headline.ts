@@ -1,7 +1,7 @@
 /** Headlines for a leader during a membership change (§6, diss. §4). */
 import { isVoterIn, isJoint } from '../../raft/core/configuration.ts';
 import type { LeaderActivity } from './leader-activity.ts';
-import { holdersAt, progressOfLeader } from './cluster-status.ts';
+import { serversStoringEntryAt, leaderCommitProgress } from './cluster-status.ts';
 import type { StateMessages } from './state-text.ts';
 import { quorumRows } from '../membership/quorums.ts';
 import { type ClusterView, configurationKnownTo, type ServerView } from './cluster-view.ts';
@@ -37,11 +37,11 @@ function jointConsensusActivity(
   strings: StateMessages,
 ): LeaderActivity | undefined {
   const { configuration } = configurationKnownTo(view, leader.id);
-  const progress = progressOfLeader(view, leader);
+  const progress = leaderCommitProgress(view, leader);
   // `copies` means that the leader needs more replicas of the entry `progress.next`.
   if (!isJoint(configuration) || progress.needs !== 'copies') return undefined;
   const { index } = progress.next;
-  const rowsWithoutMajority = quorumRows(configuration, holdersAt(view, leader.id, index)).filter(
+  const rowsWithoutMajority = quorumRows(configuration, serversStoringEntryAt(view, leader.id, index)).filter(
     (row) => row.agreed.length < row.needed,
   );
   const group =

@@ -1,6 +1,6 @@
 /**
  * Returns a 32-bit hash of the world's state, which is the same on every machine. Only the ends of logs are hashed,
- * together with the running hash of all events (`trail`), so the cost doesn't grow with the run.
+ * together with the running hash of all events (`eventHash`), so the cost doesn't grow with the run.
  */
 import { lastIndex, lastTerm, snapshotOf } from '../../raft/core/log.ts';
 import { isIdle } from '../../raft/core/state.ts';
@@ -18,11 +18,11 @@ import { mixBits } from '../util/random.ts';
 import type { World } from '../state/world.ts';
 
 export function stateHash(world: World): number {
-  let hash = world.trail;
+  let hash = world.eventHash;
   const add = (value: number | string): void => {
     hash = fold(hash, value);
   };
-  for (const value of [world.now, world.takenNow, world.events, world.nextMessage, world.seq, world.nextCommand])
+  for (const value of [world.now, world.eventsAtNow, world.events, world.nextMessage, world.seq, world.nextCommand])
     add(value);
   // Hash the clock mode only if it differs from the initial one, so that older runs keep their hashes.
   if (world.manual !== (world.run.clock === 'manual')) add('clock');
@@ -35,10 +35,10 @@ export function stateHash(world: World): number {
     if (world.options[id] !== (world.run.options[id] ?? false)) add(id);
   }
   world.cut.forEach(add);
-  world.sentOn.forEach(add);
+  world.sentCountByLink.forEach(add);
   world.nodes.forEach((node) => addNode(add, node));
   messagesInFlight(world).forEach((envelope) => addEnvelope(add, envelope));
-  world.poorLinks.forEach(({ from, to, loss, delay }) => [from, to, loss, delay].forEach(add));
+  world.degradedLinks.forEach(({ from, to, loss, delay }) => [from, to, loss, delay].forEach(add));
   const {
     all: allClients,
     reads: readMode,

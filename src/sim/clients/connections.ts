@@ -23,8 +23,8 @@ export function closeRequest(world: World, node: SimNode, request: RequestId, an
   const clientRequest = node.requests.splice(position, 1)[0]!;
   const { client, command } = clientRequest;
   let reply = NO_REPLY;
-  // `results` has the results of the entries applied in this event, starting at the log index `firstResult`.
-  if (answer.status === 'applied') reply = world.results[answer.index - world.firstResult] ?? NO_REPLY;
+  // `results` has the results of the entries applied in this event, starting at the log index `firstResultIndex`.
+  if (answer.status === 'applied') reply = world.results[answer.index - world.firstResultIndex] ?? NO_REPLY;
   if (answer.status === 'read') reply = readKey(node.machine, String(command['key']));
   const body: ClientResponse = { type: 'ClientAnswer', client, request, answer, result: reply.result };
   const response = reply.remark === '' ? body : { ...body, remark: reply.remark };

@@ -25,7 +25,7 @@ test('a flaky or slow link drops or delays messages in one direction until it is
     [0, 5],
   ]);
   executeCommand(world, 'healLink', { a: from, b: to });
-  expect([measureLink(from), world.poorLinks]).toEqual([[0, 5], []]);
+  expect([measureLink(from), world.degradedLinks]).toEqual([[0, 5], []]);
 });
 
 test('a clock at half speed doubles the duration of timers, including running ones', () => {

@@ -32,7 +32,7 @@ export function executeCommand<Name extends CommandName>(world: World, name: Nam
   if (!parsed.ok) throw new Error(parsed.problem);
   const { run, nextCommand } = world;
   // `after` is the number of events that precede the command at the same instant.
-  const command: RunCommand = { at: world.now, after: world.takenNow, ...parsed.command };
+  const command: RunCommand = { at: world.now, after: world.eventsAtNow, ...parsed.command };
   world.run = { ...run, commands: run.commands.toSpliced(nextCommand, 0, command) };
   executeNextCommand(world);
   return world.draft;
@@ -60,5 +60,5 @@ export const commandRejection = <Name extends CommandName>(
 /** A rejected command is never marked as a fault. */
 function marksOf({ name, args }: RunCommand, rejection: CommandRejection | null): number {
   if (isClientCommand(name)) return 0;
-  return rejection === null && isFault(name, args) ? EventMark.act | EventMark.fault : EventMark.act;
+  return rejection === null && isFault(name, args) ? EventMark.userAction | EventMark.fault : EventMark.userAction;
 }

@@ -75,7 +75,7 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
     },
   },
   healAll: {
-    check: ({ cut, poorLinks: degradedLinks, clients }) =>
+    check: ({ cut, degradedLinks, clients }) =>
       cut.includes(1) || degradedLinks.length > 0 || clients.all.some(({ cutFrom }) => cutFrom.length > 0)
         ? null
         : rejectCommand('nothingIsCut'),

@@ -26,7 +26,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       const node = nodeOf(world, server);
       setEventServer(world, node);
       node.status = 'down';
-      node.since = world.now;
+      node.statusChangedAt = world.now;
       // This cancels the boot event of a server that crashes before its first start.
       node.booted = true;
       node.writes = [];
@@ -34,7 +34,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       node.writeSeq = -1;
       node.held = [];
       node.inbox = [];
-      node.reports = [];
+      node.writeNotifications = [];
       node.requests = [];
       node.stalled = false;
       dropTimers(node);
@@ -48,7 +48,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       const node = nodeOf(world, server);
       setEventServer(world, node);
       node.status = 'up';
-      node.since = world.now;
+      node.statusChangedAt = world.now;
       node.durable = lose === 'all' ? emptyDisk(world, server) : damagedDisk(node.durable, lose);
       world.guaranteesVoid ||= lose !== 'none';
       // Write numbers continue. All earlier writes count as done, so that nothing waits for one that was lost.
@@ -70,17 +70,17 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
     apply: (world, { server }) => {
       const node = nodeOf(world, server);
       setEventServer(world, node);
-      const { stalled, since: pausedAt } = node;
+      const { stalled, statusChangedAt: pausedAt } = node;
       setClockRate(world, node, node.clock.rate);
       node.stalled = false;
       node.status = 'up';
-      node.since = world.now;
+      node.statusChangedAt = world.now;
       // Queue the inbox first, so that it is handled before a timer that is already due.
       for (const { envelope, write } of node.inbox) {
         const seq = world.seq++;
         if (envelope !== null) enqueue(world.queue, world.now, seq, DueKind.message, FROM_INBOX, envelope);
         if (write !== null) {
-          node.reports.push({ seq, write });
+          node.writeNotifications.push({ seq, write });
           enqueue(world.queue, world.now, seq, DueKind.report, server, null);
         }
       }
@@ -210,7 +210,7 @@ function pauseServer(world: World, server: ServerId): void {
   const node = nodeOf(world, server);
   setEventServer(world, node);
   node.status = 'paused';
-  node.since = world.now;
+  node.statusChangedAt = world.now;
   freezeTimers(world, node);
 }
 

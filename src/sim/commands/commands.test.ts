@@ -71,9 +71,12 @@ test('marks destructive commands as faults, other and rejected commands as actio
     expect(faults).not.toContain(harmlessCommand);
   const world = settledWorld();
   const marks = (name: CommandName, args: CommandArgs) =>
-    executeCommand(world, name, args).marks & (EventMark.fault | EventMark.act);
-  expect(marks('crash', { server: 1 })).toBe(EventMark.fault | EventMark.act);
-  expect([marks('crash', { server: 1 }), marks('restart', { server: 1 })]).toEqual([EventMark.act, EventMark.act]);
+    executeCommand(world, name, args).marks & (EventMark.fault | EventMark.userAction);
+  expect(marks('crash', { server: 1 })).toBe(EventMark.fault | EventMark.userAction);
+  expect([marks('crash', { server: 1 }), marks('restart', { server: 1 })]).toEqual([
+    EventMark.userAction,
+    EventMark.userAction,
+  ]);
   expect(marks('write', { op: 'set', key: 'x', value: '1', target: 0 })).toBe(0);
 });
 

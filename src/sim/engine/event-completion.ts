@@ -20,8 +20,8 @@ export function finishEvent(world: World, kind: EventKind): void {
     const node = nodeOf(world, server);
     draft.after = node.server;
     // Link the event to the previous event at the same server.
-    draft.previous = node.previous;
-    node.previous = draft.id;
+    draft.previous = node.lastEventId;
+    node.lastEventId = draft.id;
     if (world.ghost !== null) {
       checkServer(world, world.ghost, node);
       world.ghost.lastCheckedState = null;
@@ -29,9 +29,11 @@ export function finishEvent(world: World, kind: EventKind): void {
   }
   draft.marks |= marksOf(world, draft);
   const messageId = draft.envelope === null ? 0 : draft.envelope.id;
-  world.trail = mixBits(world.trail ^ world.now ^ Math.imul(server + 1, 0x9e3779b1) ^ Math.imul(messageId, 0x85ebca6b));
+  world.eventHash = mixBits(
+    world.eventHash ^ world.now ^ Math.imul(server + 1, 0x9e3779b1) ^ Math.imul(messageId, 0x85ebca6b),
+  );
   world.events++;
-  world.takenNow++;
+  world.eventsAtNow++;
 }
 
 function marksOf(world: World, { fired, before, uncompacted, after }: EventDraft): number {

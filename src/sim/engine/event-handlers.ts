@@ -29,7 +29,7 @@ export function deliverMessage(world: World, envelope: Envelope): void {
   setEventServer(world, node);
   if (node.status === 'paused') {
     node.inbox.push({ envelope, write: null });
-    world.draft.marks |= EventMark.waits;
+    world.draft.marks |= EventMark.queuedWhilePaused;
     return;
   }
   if (from === CLIENT) {
@@ -80,18 +80,18 @@ export function finishWrite(world: World, node: SimNode): void {
   setCauseToWrite(world, write);
   if (node.status === 'paused') {
     node.inbox.push({ envelope: null, write });
-    world.draft.marks |= EventMark.waits;
+    world.draft.marks |= EventMark.queuedWhilePaused;
   } else notifyWriteDone(world, node, write);
 }
 
 /** Notifies a resumed server of a write that finished while it was paused. */
 export function reportWrite(world: World, node: SimNode): void {
   setEventServer(world, node);
-  const { write } = node.reports.shift()!;
+  const { write } = node.writeNotifications.shift()!;
   setCauseToWrite(world, write);
   if (node.status === 'paused') {
     node.inbox.push({ envelope: null, write });
-    world.draft.marks |= EventMark.waits;
+    world.draft.marks |= EventMark.queuedWhilePaused;
   } else notifyWriteDone(world, node, write);
 }
 

@@ -14,14 +14,14 @@ export function addServerNode(world: World, neighbor: ServerId): ServerId {
   const oldWorld = { ...world, nodes: world.nodes.slice() };
   const id = oldWorld.nodes.length + 1;
   const node = createNode(bootNewServer(id));
-  node.since = world.now;
+  node.statusChangedAt = world.now;
   world.nodes.push(node);
   world.cut = new Uint8Array((id + 1) * (id + 1));
-  world.sentOn = new Int32Array((id + 1) * (id + 1));
+  world.sentCountByLink = new Int32Array((id + 1) * (id + 1));
   for (let from = 0; from < id; from++) {
     for (let to = 0; to < id; to++) {
       world.cut[linkIndex(world, from, to)] = oldWorld.cut[linkIndex(oldWorld, from, to)]!;
-      world.sentOn[linkIndex(world, from, to)] = oldWorld.sentOn[linkIndex(oldWorld, from, to)]!;
+      world.sentCountByLink[linkIndex(world, from, to)] = oldWorld.sentCountByLink[linkIndex(oldWorld, from, to)]!;
     }
     world.cut[linkIndex(world, from, id)] = oldWorld.cut[linkIndex(oldWorld, from, neighbor)]!;
     world.cut[linkIndex(world, id, from)] = oldWorld.cut[linkIndex(oldWorld, neighbor, from)]!;

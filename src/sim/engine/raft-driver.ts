@@ -75,9 +75,9 @@ function performEffect(world: World, node: SimNode, effect: Exclude<Effect, { ty
       return clearTimer(node, effect.timer);
     case 'apply': {
       const expectedIndex = node.machine.applied + 1;
-      node.machine = applyCached(world.memo, node.machine, effect.entry);
+      node.machine = applyCached(world.applyCache, node.machine, effect.entry);
       world.ghost?.applications.push({ entry: effect.entry, content: node.machine.content, expected: expectedIndex });
-      if (world.results.length === 0) world.firstResult = effect.index;
+      if (world.results.length === 0) world.firstResultIndex = effect.index;
       world.results.push(node.machine);
       // A restarted server applies its whole log in one event.
       if (world.results.length <= MAX_SESSION_REPORTS) reportFiredRules(world, node.machine.fired);

@@ -6,7 +6,7 @@ import type { Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
 /** Returns the time on the server's clock. A paused server's clock is stopped, as in a suspended virtual machine. */
-export function serverTime({ now }: World, { clock, status, stalled, since: statusChangedAt }: SimNode): Micros {
+export function serverTime({ now }: World, { clock, status, stalled, statusChangedAt }: SimNode): Micros {
   // A stall stops the process but not its clock. The clock showed `reading` at the simulated time `at`.
   const runningUntil = status === 'paused' && !stalled ? statusChangedAt : now;
   return clock.reading + Math.floor(((runningUntil - clock.at) * clock.rate) / ACCURATE_CLOCK.rate);

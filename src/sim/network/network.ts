@@ -16,7 +16,7 @@ import { linkIndex, type World } from '../state/world.ts';
  */
 export function transmit(world: World, from: ServerId, to: ServerId, body: Envelope['body'], sendDelay = 0): void {
   const link = linkIndex(world, from, to);
-  const counter = world.sentOn[link]!++;
+  const counter = world.sentCountByLink[link]!++;
   if (world.cut[link] === 1 || ((from === CLIENT || to === CLIENT) && isClientCut(world, { from, to, body }))) {
     // The link is cut, so the message is lost immediately. The 0 means that it is not a duplicate.
     const envelope = createEnvelope(world, from, to, world.now, 'lose', 0, body);
@@ -95,7 +95,7 @@ export function sendAllHeld(world: World): void {
   world.held = [];
   for (const envelope of held) {
     const { from, to } = envelope;
-    const counter = world.sentOn[linkIndex(world, from, to)]!++;
+    const counter = world.sentCountByLink[linkIndex(world, from, to)]!++;
     const deliverAt = world.now + latency(world, RandomPurpose.latency, from, to, counter);
     scheduleDelivery(world, { ...envelope, deliverAt, fate: 'arrive' });
   }
@@ -104,7 +104,7 @@ export function sendAllHeld(world: World): void {
 /** Sends a copy of a message with its own latency, for the Duplicate command. */
 export function sendDuplicate(world: World, original: Envelope): void {
   const { from, to, body, id } = original;
-  const counter = world.sentOn[linkIndex(world, from, to)]!++;
+  const counter = world.sentCountByLink[linkIndex(world, from, to)]!++;
   const arrivalTime = world.manual
     ? Infinity
     : world.now + latency(world, RandomPurpose.duplicateLatency, from, to, counter);

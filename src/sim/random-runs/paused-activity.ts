@@ -36,6 +36,6 @@ export function pausedActivityIn(run: Run, events: number): PausedActivity | nul
 
 const messagesSentBy = (world: World, from: ServerId): number =>
   world.nodes.reduce(
-    (sum, { id }) => sum + world.sentOn[linkIndex(world, from, id)]!,
-    world.sentOn[linkIndex(world, from, CLIENT)]!,
+    (sum, { id }) => sum + world.sentCountByLink[linkIndex(world, from, id)]!,
+    world.sentCountByLink[linkIndex(world, from, CLIENT)]!,
   );

@@ -13,7 +13,7 @@ export interface SimNode {
   server: Server;
   status: ServerStatus;
   /** The time of the last change of status. */
-  since: Micros;
+  statusChangedAt: Micros;
   /** The contents of the disk, from which the server restarts. */
   durable: Persistent;
   /** The id of the last durable write. */
@@ -27,7 +27,7 @@ export interface SimNode {
   /** The messages and finished writes that arrived while the server was paused, in order of arrival. */
   inbox: InboxItem[];
   /** Writes that finished during a pause, whose notifications were requeued on resume. */
-  reports: WriteNotification[];
+  writeNotifications: WriteNotification[];
   /** The client requests that have no response yet, oldest first. */
   requests: ClientRequest[];
   clock: ServerClock;
@@ -45,7 +45,7 @@ export interface SimNode {
   /** False until the server's first start, which is an event of its own. */
   booted: boolean;
   /** The last event at this server. */
-  previous: EventId;
+  lastEventId: EventId;
 }
 
 /** A server's clock. It showed `reading` at the simulated time `at`, and runs at `rate` percent of normal speed. */
@@ -106,14 +106,14 @@ export function createNode(server: Server): SimNode {
     id: server.id,
     server,
     status: 'up',
-    since: 0,
+    statusChangedAt: 0,
     durable: server.persistent,
     durableWrite: 0,
     writes: [],
     writeSeq: -1,
     held: [],
     inbox: [],
-    reports: [],
+    writeNotifications: [],
     requests: [],
     clock: ACCURATE_CLOCK,
     stalled: false,
@@ -125,7 +125,7 @@ export function createNode(server: Server): SimNode {
     silenceDraws: 0,
     machine: EMPTY_STATE_MACHINE,
     booted: false,
-    previous: NO_EVENT,
+    lastEventId: NO_EVENT,
   };
 }
 
@@ -147,7 +147,7 @@ export function forkNode(node: SimNode): SimNode {
     writes: node.writes.slice(),
     held: node.held.slice(),
     inbox: node.inbox.slice(),
-    reports: node.reports.slice(),
+    writeNotifications: node.writeNotifications.slice(),
     requests: node.requests.slice(),
     election: { ...node.election },
     heartbeat: { ...node.heartbeat },

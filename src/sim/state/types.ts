@@ -127,15 +127,15 @@ export const EventMark = {
   apply: 32,
   append: 64,
   truncate: 128,
-  /** The user injected a fault. Such an event also has the mark `act`. */
+  /** The user injected a fault. Such an event also has the mark `userAction`. */
   fault: 256,
   client: 512,
   violation: 1024,
   lost: 2048,
   /** A message or finished write was queued at a paused server. It is handled in a separate event on resume. */
-  waits: 4096,
+  queuedWhilePaused: 4096,
   /** A user action, accepted or rejected: any command except a client's write or read. */
-  act: 8192,
+  userAction: 8192,
 } as const;
 /** The marks of a key event. The Events list shows key events by default, and "Next key event" stops at them. */
 export const KEY_EVENT_MARKS =
@@ -144,7 +144,7 @@ export const KEY_EVENT_MARKS =
   EventMark.refusal |
   EventMark.commit |
   EventMark.truncate |
-  EventMark.act |
+  EventMark.userAction |
   EventMark.client |
   EventMark.violation;
 

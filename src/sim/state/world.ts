@@ -31,7 +31,7 @@ export interface World {
   dials: Settings;
   now: Micros;
   /** The number of events that have happened at exactly `now`. */
-  takenNow: number;
+  eventsAtNow: number;
   /** The number of events so far, which is also the id of the next event. */
   events: number;
   /** The number of messages delivered between servers. */
@@ -45,25 +45,25 @@ export interface World {
   /** 1 for each directed link that is cut, indexed by `linkIndex`. */
   cut: Uint8Array;
   /** The links that are flaky or slow. */
-  poorLinks: readonly DegradedLink[];
+  degradedLinks: readonly DegradedLink[];
   /** The number of messages sent on each directed link, which is also the counter of the link's random streams. */
-  sentOn: Int32Array;
+  sentCountByLink: Int32Array;
   /** Messages that are held until the user delivers or releases them. */
   held: Envelope[];
   readonly clients: ClientPool;
-  readonly memo: ApplyCache;
+  readonly applyCache: ApplyCache;
   /** The global state that the safety checks use; null if the checks are off. */
   readonly ghost: Ghost | null;
   /** The failed safety checks, oldest first. */
   violations: AppendOnlyList<Violation>;
-  /** A running 32-bit hash of all events. Worlds with the same history have the same trail. */
-  trail: number;
+  /** A running 32-bit hash of all events. Worlds with the same history have the same hash. */
+  eventHash: number;
   /** The event in progress, or the last event between events. */
   draft: EventDraft;
   /**
-   * `results` has the results of the entries applied in the current event, starting at the log index `firstResult`.
+   * `results` has the results of the entries applied in the current event, starting at `firstResultIndex`.
    */
-  firstResult: number;
+  firstResultIndex: number;
   results: ApplyResult[];
 }
 
@@ -71,7 +71,7 @@ export function nodeOf(world: World, server: ServerId): SimNode {
   return world.nodes[server - 1]!;
 }
 
-/** Returns the index of a directed link in `cut` and `sentOn`. Server 0 means the clients. */
+/** Returns the index of a directed link in `cut` and `sentCountByLink`. Server 0 means the clients. */
 export function linkIndex(world: World, from: ServerId, to: ServerId): number {
   return from * (world.nodes.length + 1) + to;
 }
@@ -85,10 +85,10 @@ export function forkWorld(world: World): World {
     queue: forkQueue(world.queue),
     nodes: world.nodes.map(forkNode),
     cut: world.cut.slice(),
-    sentOn: world.sentOn.slice(),
+    sentCountByLink: world.sentCountByLink.slice(),
     held: world.held.slice(),
     clients: forkClients(world.clients),
-    memo: { ...world.memo },
+    applyCache: { ...world.applyCache },
     ghost: world.ghost === null ? null : forkGhost(world.ghost),
     draft: createEventDraft(world.events, world.now, world.nextMessage, world.options),
     results: [],

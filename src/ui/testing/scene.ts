@@ -277,7 +277,7 @@ export const scene: State = {
   events: 141,
   end: { events: 141, now: SCENE_NOW },
   // The number of events at exactly the current time.
-  takenNow: 1,
+  eventsAtNow: 1,
   manual: false,
   branch: 1,
   branches: [],

@@ -5,9 +5,9 @@
 import { expect, test } from 'vitest';
 import { speakState } from '../../narration/state/spoken-state.ts';
 import {
-  absenceText,
+  diagnosisText,
   explanationTitle,
-  holdersOf,
+  serversStoringEntry,
   hasWorkingLeader,
   plainText,
   serverReachability,
@@ -32,7 +32,7 @@ function expectCopies({ logs, ...view }: PageView, world: World): void {
     for (const entry of entries.slice(0, length)) {
       const entryPosition = logs.rows[id]![entry.index - logs.first]!;
       const holders = plainly.serversStoring(world, entry);
-      expect(holdersOf({ ...view, logs }, entryPosition)).toEqual(holders);
+      expect(serversStoringEntry({ ...view, logs }, entryPosition)).toEqual(holders);
       expect(logs.entries[entryPosition]!.majority).toBe(
         plainly.isMajority(plainly.clusterConfiguration(world), holders),
       );
@@ -237,7 +237,7 @@ function expectWinnableAgrees(view: PageView, diagnosis: DiagnosisOf<'noLeader'>
   if (view.clock === 0) return;
   const { text, support: subtitle } = headlineOf({ ...view, manual: false });
   // The Why? panel's explanation of why there is no leader.
-  const whyText = absenceText(diagnosis, 0).sentences.map(plainText).join(' ');
+  const whyText = diagnosisText(diagnosis, 0).reasons.map(plainText).join(' ');
   const context = `${text}. ${subtitle} ${whyText}`;
   expect(text, context).not.toMatch(/No server can win/.test(whyText) ? /^Election: S. needs/ : /^No majority/);
 }
@@ -246,7 +246,7 @@ function expectWellFormedText(explanation: Explanation, world: World): void {
   const { diagnosis, now } = explanation;
   expect(now).toBe(world.now);
   if (diagnosis === null) return;
-  const { sentences, lines } = absenceText(diagnosis, now);
+  const { reasons: sentences, serverNotes: lines } = diagnosisText(diagnosis, now);
   const texts = lines.map(({ text }) => plainText(text));
   expect(new Set(texts).size).toBe(texts.length);
   for (const text of [plainText(explanationTitle(explanation)), ...sentences.map(plainText), ...texts])

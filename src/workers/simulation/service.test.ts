@@ -52,7 +52,7 @@ describe('over a real channel', () => {
       clients: null,
       violations: null,
       unsafe: null,
-      news: [],
+      recentEvents: [],
     });
     expect(unchangedFrame.servers).toEqual([]);
     const afterCrash = await command('crash', { server: 2 });
@@ -105,14 +105,14 @@ describe('over a real channel', () => {
     const leaderAtEachStop = [];
     for (let now = 0; now < SECOND;) {
       const frame = await advanceTo(SECOND, { stopOnMarks: EventMark.role });
-      // `news` lists the events since the last frame, newest first.
-      if (frame.stoppedOn !== 0) leaderAtEachStop.push(frame.news[0]!.marks === frame.stoppedOn && leaderIn(frame));
+      if (frame.stoppedOnMarks !== 0)
+        leaderAtEachStop.push(frame.recentEvents[0]!.marks === frame.stoppedOnMarks && leaderIn(frame));
       ({ now } = frame);
     }
     // A server becomes a candidate, then the leader.
     expect(leaderAtEachStop).toEqual([0, expect.any(Number)]);
     expect(leaderAtEachStop[1]).toBeGreaterThan(0);
-    expect((await advanceTo(2 * SECOND)).stoppedOn).toBe(0);
+    expect((await advanceTo(2 * SECOND)).stoppedOnMarks).toBe(0);
   });
 
   test('opening, undo and redo start a new epoch with a keyframe, and advancing does not', async () => {

@@ -99,7 +99,7 @@ function openingDifference(end: World, openingWorld: World): string | null {
     return `expected ${actionText(expectedCommands[index]!)}, got ${actualText}`;
   }
   const openingEndText = `the task’s steps run until ${timeText(openingWorld.now)} (${openingWorld.events} events)`;
-  if (actual !== undefined && (actual.at - openingWorld.now || actual.after - openingWorld.takenNow) < 0) {
+  if (actual !== undefined && (actual.at - openingWorld.now || actual.after - openingWorld.eventsAtNow) < 0) {
     return `${openingEndText}, but the submission takes an action earlier: ${actionText(actual)}`;
   }
   if (end.now < openingWorld.now || end.events < openingWorld.events) {

@@ -79,9 +79,9 @@ export function buildTrialScenario(setting: TimeoutRangeSetting, seed: number): 
   const from = { events: world.events, now: world.now };
   executeCommand(world, 'crash', { server: FIRST_LEADER });
   // A position is a time and the number of events that have already run at that time.
-  const crashPosition = { at: world.now, after: world.takenNow };
+  const crashPosition = { at: world.now, after: world.eventsAtNow };
   const hasLeader = runUntilLeaderIsKnown(world, from.now + setting.timeLimit);
-  const end = { at: world.now, after: world.takenNow };
+  const end = { at: world.now, after: world.eventsAtNow };
   const notes = [
     { ...crashPosition, note: trialText.crash },
     { ...end, note: hasLeader ? trialText.leaderKnown(world.now - from.now) : trialText.timedOut(setting.timeLimit) },

@@ -8,11 +8,11 @@ import type { Frame } from '../../../workers/simulation/frame/types.ts';
  */
 export function hashKeyframe(frame: Frame): number {
   if (!frame.keyframe || frame.logs === null || frame.network === null) throw new Error('Expected a keyframe.');
-  const { now, events, takenNow, manual, servers, timers, messages, messagesLeftOut, logs, network } = frame;
+  const { now, events, eventsAtNow, manual, servers, timers, messages, messagesLeftOut, logs, network } = frame;
   return hash(
     JSON.stringify(
       [
-        [now, events, takenNow, manual, messagesLeftOut],
+        [now, events, eventsAtNow, manual, messagesLeftOut],
         servers,
         timers,
         messages,
@@ -44,12 +44,12 @@ export class CommandTracker {
   }
 
   /** Returns a key for the frame's position: its event count, its time, and a hash of the commands executed so far. */
-  positionOf({ now, events, takenNow }: Frame): string {
+  positionOf({ now, events, eventsAtNow }: Frame): string {
     let [low, high] = [0, this.commands.length];
     while (low < high) {
       const middle = (low + high) >> 1;
       const { at, after } = this.commands[middle]!;
-      if (at < now || (at === now && after < takenNow)) low = middle + 1;
+      if (at < now || (at === now && after < eventsAtNow)) low = middle + 1;
       else high = middle;
     }
     return `${events} ${now} ${this.hashes[low]}`;

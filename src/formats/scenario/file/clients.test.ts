@@ -103,7 +103,11 @@ test('a recording of every client and clock command replays to the same state ha
     steps.map((step) => ({ after: 100, ...step })),
   );
   const { world } = originalRun.history;
-  const recording = recordScenario({ run: world.run, end: { at: world.now, after: world.takenNow }, title: 'Again' });
+  const recording = recordScenario({
+    run: world.run,
+    end: { at: world.now, after: world.eventsAtNow },
+    title: 'Again',
+  });
   const replay = runScenarioWithHistory(scenarioOf(writeScenario(recording)));
   expect(problemsOf(originalRun)).toEqual([]);
   expect(replay.result.run).toEqual(world.run);

@@ -95,7 +95,7 @@ describe.each(Array.from({ length: 24 }, (_, i) => i + 1))('the recording of ran
   const originalHistory = busyHistory(seed);
   advance(originalHistory, originalHistory.world.now + SECOND);
   const { world } = originalHistory;
-  const end = { at: world.now, after: world.takenNow };
+  const end = { at: world.now, after: world.eventsAtNow };
   const text = writeScenario(recordScenario({ run: world.run, end, title: 'A random run' }));
 
   test('replays to the same state hash', () => {

@@ -35,15 +35,15 @@ function awaitPosition(state: ScenarioRunState, at: Micros, after: number): stri
   const { world } = state.history;
   state.skipsManualDelay = true;
   if (at < world.now) return `This step is scheduled for ${at / MS} ms, but the time is already ${world.now / MS} ms.`;
-  // `takenNow` is the number of events already processed at exactly the current time.
-  if (at === world.now && after < world.takenNow) {
-    return `This step is scheduled for ${at / MS} ms with n = ${after}, but the event count at that time is already ${world.takenNow}.`;
+  // `eventsAtNow` is the number of events already processed at exactly the current time.
+  if (at === world.now && after < world.eventsAtNow) {
+    return `This step is scheduled for ${at / MS} ms with n = ${after}, but the event count at that time is already ${world.eventsAtNow}.`;
   }
   if (at > world.now) {
     advanceTo(state, at - 1);
     if (state.stopReason === '') passTimeTo(world, at);
   }
-  if (state.stopReason === '' && after > world.takenNow) advanceTo(state, at, after - world.takenNow);
+  if (state.stopReason === '' && after > world.eventsAtNow) advanceTo(state, at, after - world.eventsAtNow);
   return '';
 }
 

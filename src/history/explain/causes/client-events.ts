@@ -139,10 +139,16 @@ function timeoutCauses(history: History, { id, cause, operation }: SimEvent): Ca
     (sentOperation) => sentOperation.id === operation!.id,
   )!;
   const requestEvents: SimEvent[] = [];
-  lastEventWhere(history, id, EventMark.client | EventMark.lost | EventMark.waits | EventMark.act, 0, (other) => {
-    if (isAboutRequest(other.envelope, request)) requestEvents.push(other);
-    return other.id <= cause;
-  });
+  lastEventWhere(
+    history,
+    id,
+    EventMark.client | EventMark.lost | EventMark.queuedWhilePaused | EventMark.userAction,
+    0,
+    (other) => {
+      if (isAboutRequest(other.envelope, request)) requestEvents.push(other);
+      return other.id <= cause;
+    },
+  );
   const [latestEvent] = requestEvents;
   if (latestEvent === undefined) return [];
   if (latestEvent.lost !== null)

@@ -17,7 +17,7 @@ const MAX_TIMEOUTS = 4;
 
 export function effectsOf(history: History, event: SimEvent): EventRow[] {
   const effects: EventRow[] = [];
-  let timeoutsChecked = (event.marks & (EventMark.act | EventMark.lost)) === 0 ? MAX_TIMEOUTS : 0;
+  let timeoutsChecked = (event.marks & (EventMark.userAction | EventMark.lost)) === 0 ? MAX_TIMEOUTS : 0;
   for (let id = event.id + 1; id <= event.id + MAX_LOOKAHEAD && effects.length < MAX_EFFECTS; id++) {
     const laterEvent = eventOf(history, id);
     if (laterEvent === null) break;

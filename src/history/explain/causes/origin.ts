@@ -98,7 +98,7 @@ function originOfCompacted(history: History, server: ServerId, index: Index): Si
   const transferStart =
     activeTransfer === undefined
       ? installation && snapshotTransferStart(history, eventOf(history, installation.cause), installation.server)
-      : snapshotTransferStart(history, eventOf(history, nodeOf(world, server).previous), activeTransfer.to);
+      : snapshotTransferStart(history, eventOf(history, nodeOf(world, server).lastEventId), activeTransfer.to);
   return transferStart ?? compactionOf(history, server, index, world.events);
 }
 
@@ -128,9 +128,9 @@ function originOfRole(history: History, server: ServerId): SimEvent | null {
   const findLast = (marks: number, matches: (event: SimEvent) => boolean) =>
     lastEventWhere(history, world.events, marks, server, matches);
   if (nodeOf(world, server).status !== 'up')
-    return findLast(EventMark.act, (event) => stopsServer(event, server)) ?? bootOf(history, server);
+    return findLast(EventMark.userAction, (event) => stopsServer(event, server)) ?? bootOf(history, server);
   const affectsRole = (event: SimEvent) => (event.marks & ELECTION_MARKS) !== 0 || isCommand(event, 'restart');
-  const roleChange = findLast(ELECTION_MARKS | EventMark.act, affectsRole) ?? bootOf(history, server);
+  const roleChange = findLast(ELECTION_MARKS | EventMark.userAction, affectsRole) ?? bootOf(history, server);
   return (roleChange && leaderHeardSince(history, roleChange)) ?? roleChange;
 }
 
@@ -204,7 +204,7 @@ function originOfOperation(history: History, operation: SimOperation | undefined
   const roleChange = lastEventWhere(
     history,
     history.world.events,
-    EventMark.client | EventMark.lost | EventMark.waits,
+    EventMark.client | EventMark.lost | EventMark.queuedWhilePaused,
     0,
     (event) => event.id <= askedBy || isAboutRequest(event.envelope, request),
   );

@@ -25,7 +25,7 @@ export function findTimeoutCause(history: History, timeout: SimEvent): SimEvent 
   const removal = removalOf(history, timeout, lastContact);
   if (removal !== null) return removal;
   const faults = { separation: NO_FAULT, messageFault: NO_FAULT, stepDown: NO_FAULT };
-  lastEventWhere(history, id, EventMark.act | EventMark.lost | EventMark.role, 0, (event) => {
+  lastEventWhere(history, id, EventMark.userAction | EventMark.lost | EventMark.role, 0, (event) => {
     if (event.id <= lastContact) return true;
     if (stopsServer(event, awaitedServer) || cutsLink(event, awaitedServer, server)) faults.separation = event;
     else if (stopsMessage(event, awaitedServer, server)) faults.messageFault = event;

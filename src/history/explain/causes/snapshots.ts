@@ -57,7 +57,7 @@ export function snapshotCauses(history: History, path: readonly SimEvent[]): rea
 
 /** Returns the last event before `before` in which the server took or installed a snapshot that covers `index`. */
 export function compactionOf(history: History, server: ServerId, index: Index, before: number): SimEvent | null {
-  const marks = EventMark.act | EventMark.commit | EventMark.apply;
+  const marks = EventMark.userAction | EventMark.commit | EventMark.apply;
   const snapshotIndexOf = (state: SimEvent['after']) => state?.persistent.log.base.index ?? 0;
   return lastEventWhere(
     history,

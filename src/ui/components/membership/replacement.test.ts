@@ -1,6 +1,6 @@
 /**
  * Tests how the progress of a server replacement is derived, using handmade states. S2 is being replaced with S4. A
- * server's `standing` is 'none' if it is not a member. `takenNow` counts the events already processed at the time
+ * server's `standing` is 'none' if it is not a member. `eventsAtNow` counts the events already processed at the time
  * `clock`, and a command runs after `after` of them.
  */
 import { expect, test } from 'vitest';
@@ -27,7 +27,7 @@ function stateWith(standings: Readonly<Record<number, ServerState['standing']>>,
     run: replacementAfter,
     members,
     clock: 200,
-    takenNow: 0,
+    eventsAtNow: 0,
     ...changes,
   };
 }
@@ -55,8 +55,8 @@ test('reports a replacement as dropped if the current leader is not working on i
 
 test('reports no replacement before its command has run, or after another membership command', () => {
   expect(currentReplacement(stateWith({}, { clock: 99 }))).toBeNull();
-  expect(currentReplacement(stateWith({}, { clock: 100, takenNow: 1 }))).toBeNull();
-  expect(currentReplacement(stateWith({}, { clock: 100, takenNow: 2 }))).not.toBeNull();
+  expect(currentReplacement(stateWith({}, { clock: 100, eventsAtNow: 1 }))).toBeNull();
+  expect(currentReplacement(stateWith({}, { clock: 100, eventsAtNow: 2 }))).not.toBeNull();
   const replacementAfter = (...commands: readonly ReturnType<typeof command>[]) =>
     currentReplacement(
       stateWith({}, { run: { ...scene.run!, options: { ...scene.run!.options, servers: 3 }, commands } }),

@@ -13,7 +13,7 @@ export interface ServerReplacement {
 /** The current step: the new server catches up, then it joins, and then the old server is removed. */
 export type ReplacementStep = 'catchesUp' | 'joins' | 'leaves' | 'done';
 
-type ReplacementState = Pick<State, 'run' | 'clock' | 'takenNow' | 'servers' | 'members'>;
+type ReplacementState = Pick<State, 'run' | 'clock' | 'eventsAtNow' | 'servers' | 'members'>;
 
 /** Returns null if no replacement has been requested, or if another membership change has been requested since. */
 export function currentReplacement(state: ReplacementState): ServerReplacement | null {
@@ -40,7 +40,7 @@ export function currentReplacement(state: ReplacementState): ServerReplacement |
 function lastRequest({
   run,
   clock,
-  takenNow: eventsAtCurrentTime,
+  eventsAtNow: eventsAtCurrentTime,
 }: ReplacementState): Pick<ServerReplacement, 'old' | 'added'> | null {
   let serverCount = run?.options.servers ?? 0;
   let request: Pick<ServerReplacement, 'old' | 'added'> | null = null;

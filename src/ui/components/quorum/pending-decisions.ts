@@ -2,7 +2,7 @@
  * Computes the next decision that needs a majority, and which servers have agreed to it. The side panel, the cluster
  * view and presentations all use this.
  */
-import { leaderOf, configurationKnownTo, progressOfLeader } from '../../../narration/index.ts';
+import { leaderOf, configurationKnownTo, leaderCommitProgress } from '../../../narration/index.ts';
 import type { QuorumDecision } from '../../../sim/index.ts';
 import type { ServerState, State } from '../../store/index.ts';
 
@@ -43,7 +43,7 @@ export const pendingCommit = (
 
 /** Returns the next entry that the leader can commit, which may not have been written yet. */
 export function nextPendingCommit(state: Situation, leader: ServerState): PendingDecision {
-  const progress = progressOfLeader(state, leader);
+  const progress = leaderCommitProgress(state, leader);
   // Without a `next` entry, the leader needs a new one, unless its newest entries are outside the known part of the
   // log.
   const index = 'next' in progress ? progress.next.index : leader.lastIndex + (progress.needs === 'unknown' ? 0 : 1);

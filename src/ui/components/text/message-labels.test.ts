@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nameOfMessage } from '../../../narration/index.ts';
+import { messageAccessibleName } from '../../../narration/index.ts';
 import { makeMessage } from '../../testing/scene.ts';
 import { messageLabel } from './message-labels.ts';
 
@@ -8,5 +8,5 @@ test.each([
   ['oldTerm', 'Rejected (stale term)', 'Rejected (stale term) from S2 to S1'],
 ] as const)('labels and announces a rejected AppendEntries (%s) with its reason', (kind, label, accessibleName) => {
   expect(messageLabel(kind, 0)).toBe(label);
-  expect(nameOfMessage(makeMessage(1, { kind, from: 2, to: 1 }), 0)).toContain(accessibleName);
+  expect(messageAccessibleName(makeMessage(1, { kind, from: 2, to: 1 }), 0)).toContain(accessibleName);
 });

@@ -145,14 +145,14 @@ describe('bookmarks', () => {
     await flushPromises();
     firstVisit.actions.addBookmark('here');
     firstVisit.environment.leave();
-    const { end, events, clock, takenNow, branches, bookmarks, undoLabel } = firstVisit.state();
+    const { end, events, clock, eventsAtNow, branches, bookmarks, undoLabel } = firstVisit.state();
 
     const testStore = await startTestStore((environmentToSetUp) => (environmentToSetUp.store = storage));
     const { state, actions } = testStore;
     actions.continuePreviousRun();
     await waitForBranches(testStore, 2);
     const currentBranch = branches.find(({ id }) => id === 2)!;
-    expect(state()).toMatchObject({ clock, events, takenNow, end, branch: 2, bookmarks, undoLabel });
+    expect(state()).toMatchObject({ clock, events, eventsAtNow, end, branch: 2, bookmarks, undoLabel });
     expect(state().branches).toEqual(branches.map((info) => (info === currentBranch ? { ...info, end } : info)));
     expect(state().notices).toEqual([]);
     actions.newSeed();

@@ -14,7 +14,7 @@ export const stateText = (state: RunState): string => speakState(toClusterView(s
 /** Returns the announcement for a seek, or for a command that started a new branch. */
 export function arrivalText(
   { epoch, events: previousEventCount }: Pick<RunState, 'epoch' | 'events'>,
-  { epoch: newEpoch, news: newEventRows, events: newEventCount, now: time }: Frame,
+  { epoch: newEpoch, recentEvents: newEventRows, events: newEventCount, now: time }: Frame,
 ): string {
   // The epoch changes when another branch is shown, but not on a seek. The 0 is the number of omitted events.
   if (newEpoch !== epoch) return `${newBranchText(time)} ${announcementOf(newEventRows, 0)}`;

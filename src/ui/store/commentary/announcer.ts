@@ -71,13 +71,13 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
       setState({ announcements: { ...getState().announcements, alert: violationAlert(violation) } });
     }
     if (frame.keyframe) {
-      if (verbosity !== 'off' && frame.news.length > 0)
+      if (verbosity !== 'off' && frame.recentEvents.length > 0)
         void announcePolitely((texts, state) => texts.arrivalText(state, frame));
       return clearPending(frame);
     }
-    // `news` has the latest events since the previous frame, newest first, and `skipped` counts the rest.
-    pendingEvents.unshift(...frame.news);
-    skippedCount += frame.skipped + pendingEvents.splice(MAX_PENDING_EVENTS).length;
+    // `recentEvents` is ordered newest first.
+    pendingEvents.unshift(...frame.recentEvents);
+    skippedCount += frame.skippedEventCount + pendingEvents.splice(MAX_PENDING_EVENTS).length;
     if (pendingEvents.length === 0 || verbosity === 'off') return clearPending(frame);
     if (playing && realTime - announcedAt < MIN_INTERVAL_MS) return;
     const omittedCount = verbosity === 'all' ? frame.events - announcedEventCount - pendingEvents.length : skippedCount;

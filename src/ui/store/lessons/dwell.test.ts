@@ -38,7 +38,7 @@ async function playLesson(lesson: Lesson, reducedMotion: boolean): Promise<reado
       const frame = data.reply.value;
       if (!isFrame(frame)) return;
       if (state().playing && frame.events > eventCount)
-        shownEvents.push({ at: environment.now, marks: frame.stoppedOn });
+        shownEvents.push({ at: environment.now, marks: frame.stoppedOnMarks });
       ({ events: eventCount } = frame);
     },
   );

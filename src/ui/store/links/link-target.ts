@@ -31,7 +31,7 @@ export type LinkTarget =
       /** The view state from the link; null to keep the current view. */
       readonly look: LinkViewState | null;
       /** Returns the notice to show once the run is open, or '' for none. */
-      readonly getNotice: (position: Pick<RunState, 'clock' | 'takenNow'>) => string;
+      readonly getNotice: (position: Pick<RunState, 'clock' | 'eventsAtNow'>) => string;
       /** The part of the notice that even an embed must show. */
       readonly warning: string;
     };
@@ -180,7 +180,7 @@ async function readScenario(
   const positionedRun: StoredRun = isPastEnd
     ? { ...rest, at: end, events: storedRun.known.events }
     : { ...rest, ...linkPosition };
-  const getNotice = ({ clock, takenNow: eventsAtCurrentTime }: Pick<RunState, 'clock' | 'takenNow'>): string => {
+  const getNotice = ({ clock, eventsAtNow: eventsAtCurrentTime }: Pick<RunState, 'clock' | 'eventsAtNow'>): string => {
     if (isPastEnd) return linkText.beyondEnd(title, clock, linkPosition.at);
     // `taken` is the number of events that the link expects at exactly its time.
     const hasFewerEvents = clock === linkPosition.at && eventsAtCurrentTime < linkPosition.taken;

@@ -65,7 +65,7 @@ interface Dependencies {
 
 export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHashWriter {
   async function runHash({ state, branches, opensAt }: LinkSource): Promise<string> {
-    const { run, events, clock, takenNow: eventsAtCurrentTime, end, scenario } = state;
+    const { run, events, clock, eventsAtNow: eventsAtCurrentTime, end, scenario } = state;
     const start = startOf(run!);
     const isStart = opensAt === 'start' || (clock === 0 && events <= start.events);
     const viewParams = toViewParams(state);

@@ -19,12 +19,13 @@ async function pausedWithLeader(prepare: Parameters<typeof startTestStore>[0] = 
 }
 /** Returns everything that a user could see, for comparing two stores. */
 const visibleState = async ({ state, actions }: TestStore) => {
-  const { clock, events, takenNow, servers, logs, messages, network, branch, branches, end, selection, dock } = state();
+  const { clock, events, eventsAtNow, servers, logs, messages, network, branch, branches, end, selection, dock } =
+    state();
   const comparableServers = servers.map((server) => ({ ...server, revision: 0 }));
   const { rows, entries } = logs;
   // Leave out each branch's own end, because `end` is more up to date for the current branch.
   const forks = branches.map(({ id, fork, firstCommand, leader }) => ({ id, fork, firstCommand, leader }));
-  const fields = { clock, events, takenNow, messages, cuts: network.cuts, branch, forks, end, selection, dock };
+  const fields = { clock, events, eventsAtNow, messages, cuts: network.cuts, branch, forks, end, selection, dock };
   return { ...fields, servers: comparableServers, rows, entries, digest: await actions.fetchStateHash() };
 };
 
@@ -381,9 +382,9 @@ describe('a time in a scenario link', () => {
 
   test('with too high an event number opens after the last event at that time, with a notice', async () => {
     const { state } = await openLink('figure-8?at=0.05.900');
-    const { clock, takenNow, notices } = state();
+    const { clock, eventsAtNow, notices } = state();
     expect(clock).toBe(50_000);
-    expect(takenNow).toBeLessThan(900);
+    expect(eventsAtNow).toBeLessThan(900);
     expect(notices[0]!.text).toMatch(
       /paused at 0\.05 s\. The link points to event 900 at that time, but (no|only \d+) events? occur/,
     );

@@ -22,9 +22,9 @@ function setUp() {
 
 test('lingers for a second on important events, and not on routine ones', () => {
   const { dwellTimeOf } = setUp();
-  for (const eventFlags of [EventMark.role, EventMark.fault, EventMark.append, EventMark.commit | EventMark.act])
+  for (const eventFlags of [EventMark.role, EventMark.fault, EventMark.append, EventMark.commit | EventMark.userAction])
     expect(dwellTimeOf(eventFlags)).toBe(1000);
-  for (const eventFlags of [0, EventMark.act, EventMark.apply, EventMark.waits])
+  for (const eventFlags of [0, EventMark.userAction, EventMark.apply, EventMark.queuedWhilePaused])
     expect(dwellTimeOf(eventFlags)).toBe(0);
 });
 

@@ -9,7 +9,7 @@ import { KEY_EVENT_MARKS, EventMark } from '../../../sim/state/types.ts';
  * The events to dwell on. User actions are excluded, because with the manual clock every event is one. Appends are
  * included, because many lessons are about replication.
  */
-export const DWELL_MARKS = (KEY_EVENT_MARKS & ~EventMark.act) | EventMark.fault | EventMark.append;
+export const DWELL_MARKS = (KEY_EVENT_MARKS & ~EventMark.userAction) | EventMark.fault | EventMark.append;
 /** In real time. */
 export const DWELL_MS = 1000;
 /** Gives the user time to look from the button to the cluster before anything happens. */

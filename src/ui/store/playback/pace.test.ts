@@ -124,13 +124,13 @@ describe('playback with the manual clock', () => {
     expect(getManualStepDuration({ ...step, note: noteWithWords(3) })).toBe(2500);
     // Two hundred words a minute.
     expect(getManualStepDuration({ ...step, note: noteWithWords(200) })).toBe(60_000);
-    expect(getManualStepDuration({ ...step, note: noteWithWords(30), marks: EventMark.act })).toBe(9000);
+    expect(getManualStepDuration({ ...step, note: noteWithWords(30), marks: EventMark.userAction })).toBe(9000);
   });
 
   test('shows deliveries and votes briefly, and changes to the cluster for longer', () => {
-    for (const marks of [0, EventMark.act, EventMark.act | EventMark.vote, EventMark.append])
+    for (const marks of [0, EventMark.userAction, EventMark.userAction | EventMark.vote, EventMark.append])
       expect(getManualStepDuration({ ...step, marks })).toBe(120);
-    for (const marks of [EventMark.role, EventMark.commit, EventMark.fault | EventMark.act, EventMark.violation])
+    for (const marks of [EventMark.role, EventMark.commit, EventMark.fault | EventMark.userAction, EventMark.violation])
       expect(getManualStepDuration({ ...step, marks })).toBe(700);
   });
 

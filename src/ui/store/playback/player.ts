@@ -161,7 +161,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     live.reportedSpeed = isTooSlow || isStepwise ? (measuredSpeed ?? live.speed) : live.speed;
   }
 
-  function manualStepDuration({ events, now, news: newEventRows }: Frame): number {
+  function manualStepDuration({ events, now, recentEvents: newEventRows }: Frame): number {
     const state = store.getState();
     const story = state.scenario?.story ?? [];
     const storyStep = getCurrentStep({ ...state, events, clock: now });
@@ -190,12 +190,12 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     }
     if (isClockFrame && guided !== null && frame.events > previousEventCount) {
       const decidesQuestion = guided.decidesQuestion && frame.events >= guided.stop.events;
-      // `stoppedOn` has the `EventMark` flags of the event that ended the frame early, or 0.
-      if (decidesQuestion || frame.stoppedOn !== 0)
-        dwell.recordEvent(frame.stoppedOn, decidesQuestion, store.getState().size);
+      // `stoppedOnMarks` has the `EventMark` flags of the event that ended the frame early, or 0.
+      if (decidesQuestion || frame.stoppedOnMarks !== 0)
+        dwell.recordEvent(frame.stoppedOnMarks, decidesQuestion, store.getState().size);
     }
     previousEventCount = frame.events;
-    if (frame.news.some((row) => (row.marks & KEY_EVENT_MARKS) !== 0)) lastKeyEventAt = environment.realTime();
+    if (frame.recentEvents.some((row) => (row.marks & KEY_EVENT_MARKS) !== 0)) lastKeyEventAt = environment.realTime();
   });
 
   frames.onAfterFrame((frame) => {

@@ -156,7 +156,7 @@ const MARKS_BY_KIND: Record<KeyEventKind, number> = {
   apply: EventMark.apply,
   client: EventMark.client,
   // This kind covers every user action, because repairing a fault is worth a stop too.
-  fault: EventMark.act,
+  fault: EventMark.userAction,
   violation: EventMark.violation,
 };
 

@@ -58,7 +58,7 @@ export function mergeFrame(previous: MergedFrame, frame: Frame): MergedFrame {
     events: frame.events,
     manual: frame.manual,
     // The number of events that have happened at exactly `now`.
-    takenNow: frame.takenNow,
+    eventsAtNow: frame.eventsAtNow,
     end: sameMoment(previous.end, frame.end) ? previous.end : frame.end,
     // The moment that a lesson keeps playback from passing.
     hold: previous.hold && frame.hold && sameMoment(previous.hold, frame.hold) ? previous.hold : frame.hold,

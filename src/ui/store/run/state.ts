@@ -56,7 +56,7 @@ export interface RunState {
   /** The end of the recorded part of this branch. */
   readonly end: Moment;
   /** The number of events that have happened at exactly `clock`. It is exact only while paused. */
-  readonly takenNow: number;
+  readonly eventsAtNow: number;
   /** Whether the clock is manual, so that the user chooses each event. */
   readonly manual: boolean;
   /** The current branch. `branches` lists all branches, including this one. */
@@ -141,7 +141,7 @@ export const initialRunState: RunState = {
   hold: null,
   conditionMet: false,
   end: { events: 0, now: 0 },
-  takenNow: 0,
+  eventsAtNow: 0,
   manual: false,
   branch: 0,
   branches: [],

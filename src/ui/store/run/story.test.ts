@@ -80,7 +80,7 @@ describe('the story of a scenario', () => {
     const userCommands = [crash(40, 1), crash(60, 3)];
     const branches = [branch(1, 0, 0), branch(2, 1, 5)];
     const onBranch = (events: number, clock: number, eventsAtCurrentTime = 0) =>
-      at(events, clock, userCommands, { branches, branch: 2, takenNow: eventsAtCurrentTime });
+      at(events, clock, userCommands, { branches, branch: 2, eventsAtNow: eventsAtCurrentTime });
     expect(story.map((storyStep) => isStepOnBranch(onBranch(20, 200), storyStep))).toEqual([true, true, false, false]);
     expect([
       hasLeftScenario(onBranch(5, 60)),

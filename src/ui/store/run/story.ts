@@ -120,8 +120,8 @@ export function getCurrentStep(state: PositionState): number {
 }
 
 /** Whether the run has diverged before the story's end, through a user command or a missing scenario command. */
-export function hasLeftScenario(state: PositionState & Pick<RunState, 'takenNow'>): boolean {
-  const { scenario, clock, takenNow: eventsAtCurrentTime } = state;
+export function hasLeftScenario(state: PositionState & Pick<RunState, 'eventsAtNow'>): boolean {
+  const { scenario, clock, eventsAtNow: eventsAtCurrentTime } = state;
   if (scenario === null) return false;
   const { inScenario, inBranch } = getDivergence(state);
   // A command's `after` is the number of events that precede it at the same time.

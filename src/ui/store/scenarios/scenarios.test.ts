@@ -65,8 +65,14 @@ describe('a library scenario', () => {
     await environment.advance(600);
     await until(() => expect(environment.hash).toMatch(/^figure-8\?at=0\.012\.\d+$/));
     const receiver = await startTestStore((fakeEnvironment) => (fakeEnvironment.hash = environment.hash));
-    const { clock, events, takenNow } = state();
-    expect(receiver.state()).toMatchObject({ clock, events, takenNow, scenario: { name: 'figure-8' }, playing: false });
+    const { clock, events, eventsAtNow } = state();
+    expect(receiver.state()).toMatchObject({
+      clock,
+      events,
+      eventsAtNow,
+      scenario: { name: 'figure-8' },
+      playing: false,
+    });
     expect(await receiver.actions.fetchStateHash()).toBe(await actions.fetchStateHash());
     await actions.command('crash', { server: 2 });
     await environment.advance(600);

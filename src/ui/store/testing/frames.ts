@@ -9,7 +9,7 @@ export function frame(changes: Partial<Frame> = {}): Frame {
     // The time of the next scheduled event.
     nextAt: Infinity,
     // The number of events that have happened at exactly `now`.
-    takenNow: 0,
+    eventsAtNow: 0,
     end: { events: changes.events ?? 0, now: changes.now ?? 0 },
     // The moment that a lesson keeps playback from passing.
     hold: null,
@@ -39,10 +39,10 @@ export function frame(changes: Partial<Frame> = {}): Frame {
     unsafe: null,
     hasNewViolation: false,
     // The new events to announce, and how many more were left out.
-    news: [],
-    skipped: 0,
+    recentEvents: [],
+    skippedEventCount: 0,
     // The `EventMark` flags of the event that ended the frame early.
-    stoppedOn: 0,
+    stoppedOnMarks: 0,
     rejection: null,
     canUndo: null,
     canRedo: null,

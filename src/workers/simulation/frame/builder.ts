@@ -38,10 +38,9 @@ interface FrameContext {
   readonly epoch: number;
   readonly branch: BranchId;
   readonly view: FrameViewport;
-  /** Selects the events that the frame reports in `news`. */
-  readonly news: EventFilter;
-  // The marks of the event at which playback stopped, or 0.
-  readonly stoppedOn: number;
+  /** Selects the events that the frame reports in `recentEvents`. */
+  readonly eventFilter: EventFilter;
+  readonly stoppedOnMarks: number;
   readonly rejection: CommandRejection | null;
   readonly search: Frame['search'];
   readonly conditionMet: boolean;
@@ -58,7 +57,7 @@ export function buildFrame(
   context: FrameContext,
 ): Frame {
   const { world } = history;
-  const { view, news, ...passedFields } = context;
+  const { view, eventFilter, ...passedFields } = context;
   const { messages, leftOut: omittedCount } = selectMessagesInFlight(world, view);
   const { keyframe } = sent;
   sent.keyframe = false;
@@ -68,14 +67,14 @@ export function buildFrame(
   const hasNewViolation = (isNewConflict || world.violations.length > sent.violations) && !keyframe;
   return {
     ...passedFields,
-    ...newsOf(sent, history, news, keyframe),
+    ...recentEventsOf(sent, history, eventFilter, keyframe),
     keyframe,
     hasNewViolation,
     now: world.now,
     events: world.events,
     manual: world.manual,
     nextAt: nextAt(history),
-    takenNow: world.takenNow,
+    eventsAtNow: world.eventsAtNow,
     end: endMoment(history),
     // A `closed` history is held: it ends here, so that a lesson doesn't reveal what comes next.
     hold: history.closed ? endMoment(history) : null,
@@ -109,21 +108,21 @@ function nextAt({ world, end, closed }: History): Micros {
 const MAX_NEWS_ROWS = 4;
 
 /** Returns the events since the last frame. A keyframe has at most the one event that led to its state. */
-function newsOf(
+function recentEventsOf(
   sent: SentState,
   history: History,
   filter: EventFilter,
   keyframe: boolean,
-): Pick<Frame, 'news' | 'skipped'> {
+): Pick<Frame, 'recentEvents' | 'skippedEventCount'> {
   const { events: eventCount } = history.world;
   const before = sent.events;
   sent.events = eventCount;
-  if (keyframe) return filter === 'all' ? { news: lastEvent(history), skipped: 0 } : NO_NEWS;
+  if (keyframe) return filter === 'all' ? { recentEvents: lastEvent(history), skippedEventCount: 0 } : NO_RECENT_EVENTS;
   // Key events are the important ones, such as elections, commits and faults.
   const newEventCount = filter === 'all' ? eventCount - before : keyEventsBetween(history, before, eventCount);
-  if (newEventCount === 0) return NO_NEWS;
+  if (newEventCount === 0) return NO_RECENT_EVENTS;
   const { rows } = listEvents(history, { filter, after: before - 1, limit: MAX_NEWS_ROWS });
-  return { news: rows, skipped: Math.max(0, newEventCount - rows.length) };
+  return { recentEvents: rows, skippedEventCount: Math.max(0, newEventCount - rows.length) };
 }
 
 function lastEvent(history: History): readonly EventRow[] {
@@ -141,7 +140,7 @@ function keyEventsBetween(history: History, from: EventId, before: EventId): num
   }
   return count;
 }
-const NO_NEWS: Pick<Frame, 'news' | 'skipped'> = { news: [], skipped: 0 };
+const NO_RECENT_EVENTS: Pick<Frame, 'recentEvents' | 'skippedEventCount'> = { recentEvents: [], skippedEventCount: 0 };
 
 function newBranches(sent: SentState, branches: readonly BranchInfo[]): Frame['branches'] {
   if (sent.branches === branches) return null;
@@ -186,7 +185,7 @@ function newCommands(sent: SentState, { run: { commands } }: World): Frame['comm
  */
 function timersOf({ nodes, now }: World): Float64Array {
   const timers = new Float64Array(2 * nodes.length).fill(NaN);
-  nodes.forEach(({ status, since: pausedAt, election: { setAt, deadline, remaining } }, i) => {
+  nodes.forEach(({ status, statusChangedAt: pausedAt, election: { setAt, deadline, remaining } }, i) => {
     const isPaused = status === 'paused';
     const remainingTime = isPaused ? remaining : deadline - now;
     if (status === 'down' || remainingTime === Infinity) return;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { holdersOf } from '../../../narration/index.ts';
+import { serversStoringEntry } from '../../../narration/index.ts';
 import { entryAt } from '../../../raft/index.ts';
 import { advanceTo, createWorld, defaultRun, executeCommand, isOnMajority, newestLeader } from '../../../sim/index.ts';
 import { pageViewOf } from '../testing/page-view.ts';
@@ -13,7 +13,7 @@ test('an entry in several starting logs is a single cell', () => {
     { index: 1, committed: false, majority: true },
     { index: 2, committed: false, majority: true },
   ]);
-  expect([0, 1].map((column) => holdersOf(view, column))).toEqual([
+  expect([0, 1].map((column) => serversStoringEntry(view, column))).toEqual([
     [1, 2, 3],
     [1, 2],
   ]);
@@ -30,7 +30,7 @@ test('an entry that one server has compacted is still the same cell as in the ot
   expect(viewAfter.servers.map(({ snapshotIndex }) => snapshotIndex).slice(1)).toEqual([2, 0, 0]);
   expect(viewAfter.logs.entries).toEqual(viewBefore.logs.entries);
   expect(viewAfter.logs.rows).toEqual(viewBefore.logs.rows);
-  expect(holdersOf(viewAfter, 0)).toEqual([1, 2, 3]);
+  expect(serversStoringEntry(viewAfter, 0)).toEqual([1, 2, 3]);
   expect(isOnMajority(world, entryAt(world.nodes[1]!.durable.log, 1)!)).toBe(true);
 });
 

@@ -22,7 +22,7 @@ export function networkState(world: World, revision: number): NetworkState {
     sides: partitionSides(world),
     dials: world.dials,
     options: optionValuesOf(world),
-    degradedLinks: world.poorLinks,
+    degradedLinks: world.degradedLinks,
     // The default read mode.
     reads: world.clients.reads,
     clients,
@@ -36,7 +36,7 @@ export function networkDependencies({
   dials: settings,
   options,
   cut,
-  poorLinks: degradedLinks,
+  degradedLinks,
   clients,
 }: World): readonly unknown[] {
   const sharedDependencies = [settings, options, degradedLinks, clients.reads, ...cut];

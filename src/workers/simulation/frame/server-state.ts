@@ -40,7 +40,7 @@ export function serverState(
     revision,
     status,
     // The time at which `status` last changed.
-    since: node.since,
+    since: node.statusChangedAt,
     role: role.name,
     ...(memberStatus !== 'voter' && { standing: memberStatus }),
     currentTerm,
@@ -128,13 +128,13 @@ export function persistentStateOf({ status, durable, server }: SimNode) {
  * Lists the values that a server's state is built from. If they are all identical, the state needn't be sent again.
  */
 export function serverDependencies(node: SimNode, options: Options, members: Configuration): readonly unknown[] {
-  const { server, durable, machine, status, since, writes, inbox } = node;
+  const { server, durable, machine, status, statusChangedAt, writes, inbox } = node;
   return [
     server,
     durable,
     machine,
     status,
-    since,
+    statusChangedAt,
     writes.length,
     inbox.length,
     node.clock,

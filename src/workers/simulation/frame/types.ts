@@ -51,7 +51,7 @@ export interface Frame {
   /** When the next event is due. Infinity if nothing is scheduled, or if a hold hides what comes next. */
   readonly nextAt: Micros;
   /** The number of events that have happened at exactly `now`. A command issued now gets this as its `after`. */
-  readonly takenNow: number;
+  readonly eventsAtNow: number;
   /** The end of the recorded part of this branch. At the end, `end.events` equals `events`. */
   readonly end: Moment;
   /** The moment at which the branch is held (see `setHold`), which then equals `end`. Null if it is not held. */
@@ -109,13 +109,14 @@ export interface Frame {
    */
   readonly hasNewViolation: boolean;
   /**
-   * Up to four events since the last frame, newest first, for the narration. `skipped` counts the rest. They are key
-   * events only, except after a step or a command. A keyframe has at most the event that led to its state.
+   * Up to four events since the last frame, newest first, for the narration. `skippedEventCount` counts the rest.
+   * They are key events only, except after a step or a command. A keyframe has at most the event that led to its
+   * state.
    */
-  readonly news: readonly EventRow[];
-  readonly skipped: number;
+  readonly recentEvents: readonly EventRow[];
+  readonly skippedEventCount: number;
   /** The marks of the event at which `stopOnMarks` stopped playback, or 0. */
-  readonly stoppedOn: number;
+  readonly stoppedOnMarks: number;
   /** Why the request's command was rejected, or null if it wasn't. */
   readonly rejection: CommandRejection | null;
   /** The actions that Undo and Redo would apply to, or null if there are none. */

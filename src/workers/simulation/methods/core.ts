@@ -42,7 +42,7 @@ export function createCoreMethods(context: MethodContext) {
     context.session = createSession(branches, context.session);
     return {
       // The frame reports only key (important) events.
-      ...buildSessionFrame(context.session, INITIAL_VIEWPORT, { news: 'key' }),
+      ...buildSessionFrame(context.session, INITIAL_VIEWPORT, { eventFilter: 'key' }),
       run,
       commands: null,
       lost: restoreProblems,

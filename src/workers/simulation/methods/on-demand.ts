@@ -107,7 +107,7 @@ function addWhatIfBranch(session: SimulationSession, id: unknown, isOutOfTime: (
   }
   startNewEpoch(session);
   // The frame reports only key (important) events.
-  return { news: 'key' };
+  return { eventFilter: 'key' };
 }
 
 function addBranch(session: SimulationSession, { name, commands, end }: SimulationParams<'addBranch'>): MoveResult {
@@ -115,7 +115,7 @@ function addBranch(session: SimulationSession, { name, commands, end }: Simulati
   if (!openCounterexample(branches, commands, end)) return problem('tooManyBranches', TOO_MANY_BRANCHES);
   renameBranch(branches, branches.shown, name);
   startNewEpoch(session);
-  return { news: 'key' };
+  return { eventFilter: 'key' };
 }
 
 const ROWS_PER_EXPORT_PART = 400;

@@ -97,11 +97,11 @@ describe('opening a run at a given time', () => {
     expect(await client.frame({ type: 'openRun', run, at, taken: 2 })).toMatchObject({
       now: 0,
       events: 2,
-      takenNow: 2,
+      eventsAtNow: 2,
     });
     expect(await client.frame({ type: 'openRun', run, at, taken: 99 })).toMatchObject({ now: 0, events: 5 });
     const laterFrame = await client.frame({ type: 'openRun', run, at: 900_000, taken: 0 });
-    expect(laterFrame).toMatchObject({ now: 900_000, takenNow: 0 });
+    expect(laterFrame).toMatchObject({ now: 900_000, eventsAtNow: 0 });
     const invalidReply = await client.request({ type: 'openRun', run, at, taken: -1 });
     expect(invalidReply).toMatchObject({ error: { kind: 'badRun' } });
   });

@@ -11,8 +11,7 @@ const VIEWPORT: FrameViewport = { logEnd: 0, logColumns: 12, selected: 0, inspec
 
 export function buildScenarioPreview(history: History): ScenarioPreview {
   // A session's first frame is a keyframe, so it has the logs and all servers.
-  // `news` selects the events to report, which the preview ignores.
-  const { servers, logs } = buildSessionFrame(createSession(createBranches(history)), VIEWPORT, { news: 'key' });
+  const { servers, logs } = buildSessionFrame(createSession(createBranches(history)), VIEWPORT, { eventFilter: 'key' });
   return {
     size: history.world.nodes.length,
     end: history.end.now,

@@ -36,9 +36,9 @@ describe('branches', () => {
     const { main, fork } = await openForkedRun();
     // A keyframe has the whole state. The epoch increases whenever a different sequence of events is shown.
     expect(fork).toMatchObject({ keyframe: true, epoch: main.epoch + 1, branch: 2, now: SECOND });
-    // The page keeps its first `keep` commands and appends `added`. `news` lists the events since the last frame.
+    // The page keeps its first `keep` commands and appends `added`.
     expect(fork.commands).toMatchObject({ keep: 0, added: [{ name: 'crash' }] });
-    expect(fork.news).toHaveLength(1);
+    expect(fork.recentEvents).toHaveLength(1);
     expect(statusIn(fork, 2)).toBe('down');
     expect(fork.branches).toMatchObject([
       { id: 1, parent: 0, firstCommand: null, end: main.end },
@@ -87,7 +87,9 @@ describe('branches', () => {
       command: { name: 'drop' },
       message: { kind: 'voteRequest', from: 1, to: 3 },
     });
-    expect(afterDrop.news[0]!.happenings[0]).toMatchObject({ message: { kind: 'voteRequest', from: 1, to: 3 } });
+    expect(afterDrop.recentEvents[0]!.happenings[0]).toMatchObject({
+      message: { kind: 'voteRequest', from: 1, to: 3 },
+    });
     expect(afterDrop.branches![1]!.message).toEqual({ kind: 'voteRequest', from: 1, to: 3 });
     const afterUndo = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect(afterUndo).toMatchObject({

@@ -25,13 +25,12 @@ export function runCommand(
   if (!parsed.ok) return problem('badRequest', parsed.problem);
   const { name, args } = parsed.command;
   const rejection = commandRejection(currentHistory(session).world, name, args);
-  // `news` selects the events that the frame reports: all of them, or only key (important) events.
-  if (rejection !== null) return { news: 'all', rejection };
+  if (rejection !== null) return { eventFilter: 'all', rejection };
   const historyBefore = currentHistory(session);
   if (!issueOnBranch(session.branches, name, args).ok) return problem('tooManyBranches', TOO_MANY_BRANCHES);
   // If the command started a branch, a new epoch makes the page discard replies about the old one.
   if (currentHistory(session) !== historyBefore) startNewEpoch(session);
-  return { news: 'all' };
+  return { eventFilter: 'all' };
 }
 
 export function undoCommand(session: SimulationSession): MoveResult {
@@ -39,7 +38,7 @@ export function undoCommand(session: SimulationSession): MoveResult {
   if (!undo(branches))
     return canUndo(branches) === null ? problem('nothingToUndo') : problem('tooManyBranches', TOO_MANY_BRANCHES);
   startNewEpoch(session);
-  return { news: 'key' };
+  return { eventFilter: 'key' };
 }
 
 export function redoCommand(session: SimulationSession): MoveResult {
@@ -47,7 +46,7 @@ export function redoCommand(session: SimulationSession): MoveResult {
   if (!redo(branches))
     return canRedo(branches) === null ? problem('nothingToRedo') : problem('tooManyBranches', TOO_MANY_BRANCHES);
   startNewEpoch(session);
-  return { news: 'key' };
+  return { eventFilter: 'key' };
 }
 
 export function changeBranch(session: SimulationSession, change: BranchChange): MoveResult {
@@ -70,7 +69,7 @@ export function changeBranch(session: SimulationSession, change: BranchChange): 
         return problem('badRequest', infos.length === 1 ? CANNOT_REMOVE_ONLY_BRANCH : CANNOT_REMOVE_ROOT_BRANCH);
   }
   if (currentHistory(session) !== historyBefore) startNewEpoch(session);
-  return { news: 'key' };
+  return { eventFilter: 'key' };
 }
 
 const CANNOT_REMOVE_ONLY_BRANCH = 'You can’t remove the only branch.';

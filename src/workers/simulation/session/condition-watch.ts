@@ -14,13 +14,13 @@ import { type MoveResult, currentHistory, problem, type SimulationSession, type 
 export function setConditionWatch(session: SimulationSession, raw: unknown): MoveResult {
   session.watch = null;
   // The frame reports only key (important) events.
-  if (raw === null) return { news: 'key' };
+  if (raw === null) return { eventFilter: 'key' };
   const parsed = parseCondition(raw);
   if (!parsed.ok) return problem('badRequest', parsed.problem);
   const { name, args } = parsed.condition;
   const holds = predicateFor(name);
   session.watch = createWatch(currentHistory(session), (world, event) => holds(world, event, args));
-  return { news: 'key' };
+  return { eventFilter: 'key' };
 }
 
 type EventPredicate = (world: History['world'], event: History['world']['draft']) => boolean;

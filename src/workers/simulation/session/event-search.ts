@@ -71,15 +71,14 @@ export function runUntilEvent(
 ): MoveResult {
   do {
     for (let eventCount = 0; eventCount < EVENTS_PER_CLOCK_CHECK; eventCount++) {
-      // `over` means that no more slices are needed. `news` selects the events that the frame reports: all of them, or
-      // only key (important) events.
-      if (nextEventTime(history.world) > until) return { news: 'key', search: { found: false, over: true } };
+      // `over` means that no more slices are needed.
+      if (nextEventTime(history.world) > until) return { eventFilter: 'key', search: { found: false, over: true } };
       const event = stepEvent(history);
-      if (event === null) return { news: 'key', search: { found: false, over: true } };
-      if (isGoal(event)) return { news: 'all', search: { found: true, over: true } };
+      if (event === null) return { eventFilter: 'key', search: { found: false, over: true } };
+      if (isGoal(event)) return { eventFilter: 'all', search: { found: true, over: true } };
     }
   } while (!isOutOfTime());
-  return { news: 'key', search: { found: false, over: false } };
+  return { eventFilter: 'key', search: { found: false, over: false } };
 }
 
 export function findEvent(
@@ -116,9 +115,9 @@ function runToTime(session: SimulationSession, { until, exhausted: isOutOfTime }
   const history = currentHistory(session);
   do {
     const { stopped: stopReason } = advance(history, until, { maxEvents: EVENTS_PER_CLOCK_CHECK });
-    if (stopReason === 'time') return { news: 'key', search: { found: history.world.now >= until, over: true } };
+    if (stopReason === 'time') return { eventFilter: 'key', search: { found: history.world.now >= until, over: true } };
   } while (!isOutOfTime());
-  return { news: 'key', search: { found: false, over: false } };
+  return { eventFilter: 'key', search: { found: false, over: false } };
 }
 
 /** Searches backward. It skips the latest event, so that repeating a search doesn't find the same event again. */
@@ -132,7 +131,7 @@ function findBefore(
   if (goal.kind === 'message') return findArrivalBefore(session, before, isOutOfTime);
   const matchingEvent = goal.kind === 'marks' ? findLastEvent(history, before, goal.marks) : null;
   return matchingEvent === null
-    ? { news: 'key', search: { found: false, over: true } }
+    ? { eventFilter: 'key', search: { found: false, over: true } }
     : stopAt(session, matchingEvent.id);
 }
 
@@ -140,7 +139,7 @@ function stopAt(session: SimulationSession, event: EventId): MoveResult {
   const history = currentHistory(session);
   seek(history, momentAfter(history, event));
   requestKeyframe(session);
-  return { news: 'all', search: { found: true, over: true } };
+  return { eventFilter: 'all', search: { found: true, over: true } };
 }
 
 /**
@@ -154,8 +153,8 @@ function findArrivalBefore(session: SimulationSession, before: EventId, isOutOfT
     if (++scannedCount % EVENTS_PER_CLOCK_CHECK === 0 && isOutOfTime()) {
       seek(history, momentAfter(history, event.id));
       requestKeyframe(session);
-      return { news: 'key', search: { found: false, over: false } };
+      return { eventFilter: 'key', search: { found: false, over: false } };
     }
   }
-  return { news: 'key', search: { found: false, over: true } };
+  return { eventFilter: 'key', search: { found: false, over: true } };
 }

@@ -319,7 +319,7 @@ test.each(Array.from({ length: cases(6) }, (_, i) => i + 1))(
         expect(frame.events).toBeLessThanOrEqual(at.events);
         expect(frame.now).toBeLessThanOrEqual(at.now);
         expect([frame.hold, frame.end]).toEqual([at, at]);
-        for (const row of frame.news) expect(row.id).toBeLessThan(at.events);
+        for (const row of frame.recentEvents) expect(row.id).toBeLessThan(at.events);
       } else expect(reply.error.kind).not.toBe('crashed');
       const currentFrame = await advanceTo(0);
       await referenceClient.frame({

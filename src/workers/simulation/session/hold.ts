@@ -38,7 +38,7 @@ export function setHold(session: SimulationSession, at: Moment | null, isOutOfTi
   // The set of visible events has changed.
   if (endAfter.events !== endBefore.events || endAfter.now !== endBefore.now) startNewEpoch(session);
   // The frame reports only key (important) events.
-  return { news: 'key' };
+  return { eventFilter: 'key' };
 }
 
 const isMoment = ({ events, now }: Moment): boolean =>

@@ -29,9 +29,9 @@ const getEventRow = async (event: number) => {
 
 /** Returns the state in a keyframe, without the revision numbers. */
 function stateIn(frame: Frame) {
-  const { now, events, takenNow, nextAt, messages, timers, clients, violations, canUndo } = frame;
+  const { now, events, eventsAtNow, nextAt, messages, timers, clients, violations, canUndo } = frame;
   const servers = frame.servers.map((server) => ({ ...server, revision: 0 }));
-  return { now, events, takenNow, nextAt, messages, timers, clients, violations, canUndo, servers };
+  return { now, events, eventsAtNow, nextAt, messages, timers, clients, violations, canUndo, servers };
 }
 
 describe('seeking', () => {
@@ -72,7 +72,7 @@ describe('seeking', () => {
   test('has no events at the start, and clamps a target beyond the recorded run to its end', async () => {
     await openRun();
     const endFrame = await advanceTo(SECOND);
-    expect(await seek({ kind: 'start' })).toMatchObject({ now: 0, events: 0, takenNow: 0 });
+    expect(await seek({ kind: 'start' })).toMatchObject({ now: 0, events: 0, eventsAtNow: 0 });
     expect(await seek({ kind: 'time', at: 900 * SECOND })).toMatchObject({ now: SECOND, events: endFrame.events });
     const distantTarget = { kind: 'moment', moment: { events: 1e9, now: 0 } } as const;
     expect(await seek(distantTarget)).toMatchObject({ now: SECOND, events: endFrame.events });
@@ -135,9 +135,8 @@ describe('stepping', () => {
     await openRun();
     await advanceTo(SECOND);
     const { events } = await stepBack();
-    // `news` lists the events that the frame reports.
-    const { news } = await stepBack();
-    expect(news.map(({ id }) => id)).toEqual([events - 2]);
+    const { recentEvents } = await stepBack();
+    expect(recentEvents.map(({ id }) => id)).toEqual([events - 2]);
   });
 });
 

@@ -37,19 +37,20 @@ export function advanceSession(session: SimulationSession, conditions: StopCondi
   const { stopOnMarks = 0 } = conditions;
   const lastEvent =
     stopOnMarks !== 0 && history.world.events > eventsBefore && eventById(history, history.world.events - 1);
-  // `news` selects the events that the frame reports: all of them, or only key (important) events. `stoppedOn` has the
-  // marks of the event that stopped playback, or 0.
-  return { news: 'key', stoppedOn: lastEvent && (lastEvent.marks & stopOnMarks) !== 0 ? lastEvent.marks : 0 };
+  return {
+    eventFilter: 'key',
+    stoppedOnMarks: lastEvent && (lastEvent.marks & stopOnMarks) !== 0 ? lastEvent.marks : 0,
+  };
 }
 
 export function stepSession(session: SimulationSession): MoveResult {
-  return stepEvent(currentHistory(session)) === null ? problem('nothingHappensNext') : { news: 'all' };
+  return stepEvent(currentHistory(session)) === null ? problem('nothingHappensNext') : { eventFilter: 'all' };
 }
 
 export function stepSessionBack(session: SimulationSession): MoveResult {
   if (!stepBack(currentHistory(session))) return problem('nothingBefore');
   requestKeyframe(session);
-  return { news: 'all' };
+  return { eventFilter: 'all' };
 }
 
 export function seekSession(session: SimulationSession, to: SeekTarget): MoveResult {
@@ -62,7 +63,7 @@ export function seekSession(session: SimulationSession, to: SeekTarget): MoveRes
   const newMoment = currentMoment(history);
   if (newMoment.events !== previousMoment.events || newMoment.now < previousMoment.now) requestKeyframe(session);
   // While the user drags the timeline, announce only key events.
-  return { news: to.kind === 'time' ? 'key' : 'all' };
+  return { eventFilter: to.kind === 'time' ? 'key' : 'all' };
 }
 
 function momentOfTarget(history: History, to: Exclude<SeekTarget, { kind: 'time' }>): Moment {

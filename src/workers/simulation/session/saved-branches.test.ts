@@ -44,9 +44,9 @@ describe('a worker that restores exported branches', () => {
   test('shows the same moment of the same branch, and restores the other branches to their full length', async () => {
     const { shown, branches } = await exportForkedRun();
     const frame = await restore(shown, JSON.parse(JSON.stringify(branches)));
-    const { now, events, takenNow, nextAt, end, branch, canUndo } = shown;
+    const { now, events, eventsAtNow, nextAt, end, branch, canUndo } = shown;
     // `lost` lists what could not be restored.
-    expect(frame).toMatchObject({ now, events, takenNow, nextAt, end, branch, canUndo, lost: [], keyframe: true });
+    expect(frame).toMatchObject({ now, events, eventsAtNow, nextAt, end, branch, canUndo, lost: [], keyframe: true });
     expect(frame.branches).toMatchObject([
       { id: 1, end: { now: 2 * SECOND } },
       { id: 2, firstCommand: { name: 'crash' } },

@@ -60,10 +60,10 @@ interface MoveProblem {
   readonly problem: { readonly kind: SimulationErrorKind; readonly message: string };
 }
 export interface FrameCause {
-  /** Selects the events that the frame reports in `news`. */
-  readonly news: EventFilter;
+  /** Selects the events that the frame reports in `recentEvents`. */
+  readonly eventFilter: EventFilter;
   // The marks of the event at which playback stopped.
-  readonly stoppedOn?: number;
+  readonly stoppedOnMarks?: number;
   readonly rejection?: CommandRejection;
   readonly search?: NonNullable<Frame['search']>;
 }
@@ -111,7 +111,7 @@ export function startNewEpoch(session: SimulationSession): void {
 export function buildSessionFrame(
   session: SimulationSession,
   view: FrameViewport,
-  { news, stoppedOn, rejection, search }: FrameCause,
+  { eventFilter, stoppedOnMarks, rejection, search }: FrameCause,
 ): Frame {
   const { branches, sent, epoch, watch } = session;
   const history = shownHistory(branches);
@@ -119,8 +119,8 @@ export function buildSessionFrame(
     epoch,
     branch: branches.shown,
     view,
-    news,
-    stoppedOn: stoppedOn ?? 0,
+    eventFilter,
+    stoppedOnMarks: stoppedOnMarks ?? 0,
     rejection: rejection ?? null,
     search: search ?? null,
     conditionMet: watch?.conditionMet(history) ?? false,

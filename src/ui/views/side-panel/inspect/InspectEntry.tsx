@@ -5,7 +5,7 @@ import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { TermBullet } from '../../../kit/glyphs/index.ts';
 import { entryAt } from '../../../geometry/logs/cells.ts';
-import { holdersOf, leaderOf, plainText, whyQuestionText } from '../../../../narration/index.ts';
+import { serversStoringEntry, leaderOf, plainText, whyQuestionText } from '../../../../narration/index.ts';
 import { actions, type Explanation, useStore, type State } from '../../../store/index.ts';
 import { ModelCheckerButton } from '../shared/model-checker-links.tsx';
 import { QuorumSection } from '../membership/QuorumSection.tsx';
@@ -62,7 +62,7 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
   const ownPosition = logs.rows[server]?.[index - logs.first] ?? -1;
   const position = matches(logs.entries[ownPosition]) ? ownPosition : logs.entries.findIndex(matches);
   const entry = logs.entries[position];
-  const holders = holdersOf({ logs, servers, size }, position);
+  const holders = serversStoringEntry({ logs, servers, size }, position);
   // `historyUnknown` marks an entry from the initial logs, and `doomed` marks one that will be overwritten.
   const isFromInitialLogs = entry?.historyUnknown === true && !entry.doomed;
   const diagnosis = useNotCommitted(index, term, isFromInitialLogs || holders.length === size);

@@ -5,7 +5,7 @@ import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useEventRow } from '../../../hooks/use-event-row.ts';
 import { Button } from '../../../kit/controls/index.ts';
-import { formatClock, formatCount, nameOfMessage, sentencesOf } from '../../../../narration/index.ts';
+import { formatClock, formatCount, messageAccessibleName, sentencesOf } from '../../../../narration/index.ts';
 import type { EventId } from '../../../../sim/state/types.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, useStore, type EventDetail, type Explanation, type State } from '../../../store/index.ts';
@@ -135,7 +135,7 @@ function AvailableActions({ server: id, sent: sentMessageIds }: { server: number
       {inFlight.slice(0, MAX_MESSAGES).map((message) => (
         <LabeledCommands
           key={message.id}
-          label={nameOfMessage(message, clock)}
+          label={messageAccessibleName(message, clock)}
           commands={commandsForMessage(message).filter(({ id }) => SENT_MESSAGE_COMMANDS.includes(id))}
           args={{ message: message.id }}
         />

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { commandsForMessage } from '../../../components/commands/available-commands.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { MessageGlyph } from '../../../kit/glyphs/index.ts';
-import { formatClock, nameOfMessage } from '../../../../narration/index.ts';
+import { formatClock, messageAccessibleName } from '../../../../narration/index.ts';
 import type { MessageKind } from '../../../../sim/state/types.ts';
 import { actions, useStore, type MessageField, type MessageInFlight, type State } from '../../../store/index.ts';
 import { CommandButtons } from '../shared/CommandButtons.tsx';
@@ -58,7 +58,7 @@ function Message({ message }: { message: MessageInFlight }) {
       <SelectionTitle
         glyph={<MessageGlyph kind={kind} term={term} count={count} size={34} />}
         title={labels.title(id)}
-        lead={nameOfMessage(message, clock)}
+        lead={messageAccessibleName(message, clock)}
       />
       <CommandButtons label={sidePanelText.actions} commands={commandsForMessage(message)} args={{ message: id }} />
       <PanelSection title={labels.rpcName[kind]}>

@@ -3,7 +3,7 @@ import { nextDecision } from '../../../components/quorum/pending-decisions.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { MessageGlyph, RoleGlyph } from '../../../kit/glyphs/index.ts';
-import { nameOfMessage, plural } from '../../../../narration/index.ts';
+import { messageAccessibleName, plural } from '../../../../narration/index.ts';
 import { actions, useStore, type Selection } from '../../../store/index.ts';
 import { ManualOperations } from '../clients/ManualOperations.tsx';
 import { InspectClient } from '../clients/InspectClient.tsx';
@@ -119,7 +119,7 @@ function MessageList() {
           <li key={message.id}>
             <LineButton onClick={() => actions.select({ kind: 'message', message: message.id })}>
               <MessageGlyph kind={message.kind} term={message.term} count={message.count} size={24} />
-              {nameOfMessage(message, clock)}
+              {messageAccessibleName(message, clock)}
             </LineButton>
           </li>
         ))}

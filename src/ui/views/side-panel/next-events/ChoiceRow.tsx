@@ -2,7 +2,7 @@ import type { KeyboardEvent } from 'react';
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import { Button } from '../../../kit/controls/index.ts';
 import { MessageGlyph } from '../../../kit/glyphs/index.ts';
-import { choiceText, nameOfChoice, plainText } from '../../../../narration/index.ts';
+import { choiceText, choiceAccessibleName, plainText } from '../../../../narration/index.ts';
 import { actions, type NextEventChoice, type MessageInFlight, type Selection } from '../../../store/index.ts';
 import { LineButton } from '../shared/parts.tsx';
 import { isChoiceSelected, choiceKey, selectionForChoice, type TimerCommandName } from './choice-groups.ts';
@@ -72,7 +72,7 @@ export function ChoiceRow({ choice, message, selected, tabStop, onAction }: Prop
           key={choiceAction.name}
           className={styles.verb}
           look={selected && i === 0 ? 'primary' : 'plain'}
-          aria-label={nameOfChoice(choice, text, text.verbs[i]!)}
+          aria-label={choiceAccessibleName(choice, text, text.verbs[i]!)}
           tabIndex={selected ? 0 : -1}
           onClick={() => onAction(choiceAction)}
         >
@@ -117,7 +117,7 @@ export function TimerChoiceRow({ commandName, choices, selection, onAction }: Ti
               key={choiceKey(choice)}
               data-row
               className={styles.verb}
-              aria-label={nameOfChoice(choice, text, text.verbs[0]!)}
+              aria-label={choiceAccessibleName(choice, text, text.verbs[0]!)}
               onFocus={() => actions.select(selectionForChoice(choice))}
               onClick={() => onAction(choice, action)}
             >

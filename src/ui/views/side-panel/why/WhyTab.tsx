@@ -6,7 +6,7 @@ import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import {
-  absenceText,
+  diagnosisText,
   explanationTitle,
   formatClock,
   formatCount,
@@ -143,19 +143,18 @@ interface DiagnosisProps {
 
 /** Explains why something hasn't happened, and which servers it is waiting for. */
 function Diagnosis({ diagnosis, now }: DiagnosisProps) {
-  // `sentences` explain what is missing, and each of the `lines` describes a group of servers.
-  const { sentences, lines } = absenceText(diagnosis, now);
+  const { reasons, serverNotes } = diagnosisText(diagnosis, now);
   const title = diagnosis.kind === 'noAnswer' ? labels.noAnswer : 'safety' in diagnosis ? labels.at : labels.whyNot;
   return (
     <PanelSection title={diagnosis.kind === 'stale' ? labels.stale : title(formatClock(now))}>
-      {sentences.map((sentence, i) => (
+      {reasons.map((sentence, i) => (
         <p key={i} className={styles.missing}>
           <NarrationText parts={sentence} bullets />
         </p>
       ))}
-      {lines.length > 0 && (
+      {serverNotes.length > 0 && (
         <ul className={styles.waits}>
-          {lines.map(({ servers, text }) => (
+          {serverNotes.map(({ servers, text }) => (
             <li key={plainText(text)}>
               {servers.map((server) => (
                 <LineButton key={server} onClick={() => actions.select({ kind: 'server', server })}>

@@ -6,7 +6,7 @@ import { focusPassively } from '../../../kit/controls/index.ts';
 import { nextInDirection } from '../../../geometry/stage/hit-testing.ts';
 import { pointBetween, boxCenter, type Point } from '../../../geometry/plane.ts';
 import { timerFractionLeft } from '../../../geometry/stage/routes.ts';
-import { nameOfMessage, nameOfServer } from '../../../../narration/index.ts';
+import { messageAccessibleName, serverAccessibleName } from '../../../../narration/index.ts';
 import { live, type ServerState, useStore } from '../../../store/index.ts';
 import type { StageContent } from '../Scene.tsx';
 import styles from '../Stage.module.css';
@@ -123,7 +123,7 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
       const { role = [], line = [] } = beliefs.get(id) ?? {};
       const name =
         viewAs === 0 || viewAs === id
-          ? nameOfServer(server, quorumAt(cluster, id).needed, timerFractions[id - 1] ?? null)
+          ? serverAccessibleName(server, quorumAt(cluster, id).needed, timerFractions[id - 1] ?? null)
           : stageText.believedName(id, role[0], line[0]);
       const size = Math.max(MESSAGE_BUTTON.width, ring.radius * 2.7);
       const target: StageTarget = { kind: 'server', server: id };
@@ -145,7 +145,7 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
       const target: StageTarget = { kind: 'message', message: message.id };
       // 'reachable' means that playback is paused or slow enough to click a message.
       if (pace === 'reachable' || isSelected(target, selection))
-        targets.push({ target, name: nameOfMessage(message, pausedTime || 0), at: ORIGIN, ...MESSAGE_BUTTON });
+        targets.push({ target, name: messageAccessibleName(message, pausedTime || 0), at: ORIGIN, ...MESSAGE_BUTTON });
     }
     // A selected link has a button too, so that its menu can be reached.
     const [a, b] = selection.kind === 'link' ? [positions[selection.from], positions[selection.to]] : [];

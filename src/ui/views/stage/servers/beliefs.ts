@@ -1,7 +1,7 @@
 /** Label text for what a server believes about the others, and for how the compared branch differs. */
 import { formatSpan } from '../../../../narration/index.ts';
 import { otherBranchText } from '../../../../narration/navigation/differences.ts';
-import { believedText } from '../../../../narration/state/knowledge.ts';
+import { lastKnownStateText } from '../../../../narration/state/knowledge.ts';
 import { plainText } from '../../../../narration/core/parts.ts';
 import type { BranchComparisonResult, ServerKnowledge } from '../../../store/index.ts';
 import { stageText } from '../text.ts';
@@ -18,7 +18,7 @@ const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1
 export function beliefsOf(knowledge: ServerKnowledge, now: number): ReadonlyMap<number, ServerBelief> {
   return new Map(
     knowledge.others.map((lastContact) => {
-      const beliefText = capitalize(plainText(believedText(lastContact)));
+      const beliefText = capitalize(plainText(lastKnownStateText(lastContact)));
       if (lastContact.event === NO_EVENT)
         return [lastContact.server, { role: [beliefText, stageText.unknownRole], line: [] }];
       const elapsedText = formatSpan(Math.max(0, now - lastContact.at));

@@ -3,7 +3,7 @@ import type { LabelSlot } from '../../../geometry/stage/server-labels.ts';
 import { pendingElection } from '../../../components/quorum/pending-decisions.ts';
 import {
   formatClock,
-  progressOfLeader,
+  leaderCommitProgress,
   quorumRows,
   serverReachability,
   whyLeaderIsIsolated,
@@ -108,12 +108,12 @@ const isJoint = ({ members }: StageCluster): boolean => members.now.outgoing.len
 
 /** Whether a leader that can reach a majority has an entry that it hasn't committed yet. */
 const isCommitting = (server: ServerState, cluster: StageCluster): boolean =>
-  whyLeaderIsIsolated(cluster, server) === '' && progressOfLeader(cluster, server).needs !== 'nothing';
+  whyLeaderIsIsolated(cluster, server) === '' && leaderCommitProgress(cluster, server).needs !== 'nothing';
 
 function leaderLine(server: ServerState, cluster: StageCluster): Line {
   if (whyLeaderIsIsolated(cluster, server) !== '')
     return isOvertaken(server, cluster) ? stageText.staleAndIsolated : stageText.cannotCommit;
-  const progress = progressOfLeader(cluster, server);
+  const progress = leaderCommitProgress(cluster, server);
   switch (progress.needs) {
     case 'nothing':
       return server.commitIndex === 0 ? stageText.nothingCommitted : stageText.committed(server.commitIndex);
