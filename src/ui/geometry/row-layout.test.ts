@@ -72,6 +72,7 @@ describe('row heights', () => {
 });
 
 describe('visible rows', () => {
+  // The leader and the candidates are pinned. `chooseVisibleRows` also takes the row count and the scroll offset.
   const servers = (pinned: readonly number[]) =>
     Array.from({ length: 12 }, (_, i) => ({ id: i + 1, pinned: pinned.includes(i + 1) }));
 

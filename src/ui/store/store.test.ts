@@ -157,6 +157,7 @@ describe('commands', () => {
 
   test('changing a setting to its current value adds no command', async () => {
     const { state, actions } = await startTestStore();
+    // `dials` holds the run's current settings.
     expect(await actions.changeSetting('latency', state().network.dials.latency)).toBe('');
     expect(state().run!.commands).toHaveLength(0);
     expect(await actions.changeSetting('latency', 20_000)).toBe('');

@@ -33,6 +33,7 @@ export function makeServer(id: number, overrides: Partial<ServerState> = {}): Se
     id,
     revision: 1,
     status: 'up',
+    // The time at which the status last changed.
     since: 0,
     role: 'follower',
     currentTerm,
@@ -49,6 +50,7 @@ export function makeServer(id: number, overrides: Partial<ServerState> = {}): Se
     // The state on disk. It matches the log in memory up to the index `sameTo`.
     durable: { currentTerm, votedFor, lastIndex, sameTo: lastIndex },
     writesUnderWay: 0,
+    // The number of messages that are queued while the server is paused.
     inbox: 0,
     store: [
       ['x', '2'],
@@ -197,6 +199,7 @@ const eventRows: readonly EventRow[] = [
     // A bit set of `EventMark` values.
     marks: 4,
     happenings: [{ what: 'votes', candidate: 4, term: 4, again: false }],
+    // The rules that were evaluated in the event. 'acted' means that the rule allowed or did something.
     fired: [{ rule: 'RV-3', verdict: 'acted', facts: {} }],
   },
   {
@@ -219,11 +222,13 @@ export const scene: State = {
   run: {
     simulatorVersion: 1,
     seed: 4711,
+    // `dials` holds the simulation settings.
     options: { servers: 5, noop: true, fastBacktrack: true, maxEntries: 64, dials: sceneSettings },
     clock: 'auto',
     commands: [
       {
         at: 1104 * MS,
+        // The number of events at that time that precede the command.
         after: 0,
         name: 'partition',
         args: {
@@ -235,6 +240,7 @@ export const scene: State = {
       },
     ],
   },
+  // The epoch changes whenever another run or branch is shown.
   epoch: 1,
   // Counts the jumps to another moment, branch or run.
   jumps: 1,
@@ -264,6 +270,7 @@ export const scene: State = {
     options: DEFAULT_OPTIONS,
   },
   members: {
+    // `now` is the current configuration. `configurationByServer` maps each server id to an index in `known`.
     now: { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] },
     configurationByServer: [-1, 0, 0, 0, 0, 0],
     known: [{ index: 0, configuration: { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] } }],
@@ -273,6 +280,7 @@ export const scene: State = {
   logs: sceneLogs,
   clients,
   violations: [],
+  // The Raft rules that are turned off.
   unsafe: [],
   events: 141,
   end: { events: 141, now: SCENE_NOW },

@@ -46,6 +46,7 @@ test('Why? names the servers whose acknowledgments an uncommitted entry lacks', 
 });
 
 test('"Run until" finds the violation that a broken rule causes, and Why? leads to the faulty step', async () => {
+  // `unsafe` lists the broken rules. With this one, a server forgets its vote when it crashes.
   await openCluster({ seed: 3, servers: 3, reducedMotion: true, simulation: { unsafe: ['forgetsVote'] } });
   // S1 and S3 become candidates in the same term. S2 votes, forgets its vote in a crash, and is asked again.
   await press('1', 't', '3', 't');

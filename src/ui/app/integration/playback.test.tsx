@@ -25,6 +25,7 @@ describe('without a link', () => {
   test('the page plays immediately at the automatic speed', async () => {
     await renderApp('/');
     expect(button('Pause', transport())).toBeVisible();
+    // 'follow' is the value of the Auto option.
     expect(speedMenu()).toHaveValue('follow');
     await waitUntil(() => expect(headline()).toMatch(/^S\d is the leader of term 1/));
   });

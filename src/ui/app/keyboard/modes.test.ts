@@ -17,6 +17,7 @@ function typeKeys(mode: KeyboardMode, chords: readonly string[], cluster = conne
   return { mode, commands };
 }
 
+// `from` is the first server that was typed, or 0 if there is none yet.
 const cutMode: KeyboardMode = { kind: 'cut', oneWay: false, from: 0 };
 const partitionMode: KeyboardMode = { kind: 'partition', side: [] };
 const delayMode: KeyboardMode = { kind: 'delay', message: 7, digits: '' };

@@ -42,6 +42,7 @@ describe('the shortcut table', () => {
   });
 
   test('appears in the shortcuts dialog with one row per shortcut', () => {
+    // The argument says whether the computer is a Mac.
     const rows = shortcutRows(false);
     expect(rows).toHaveLength(shortcuts.length + lessonShortcuts.length + projectorOnlyShortcuts.length);
     expect(new Set(rows.map(({ description }) => description)).size).toBe(rows.length);

@@ -17,6 +17,7 @@ beforeAll(async () => {
   entries = buildSearchEntries({
     syllabus,
     library: await loadLibrary(),
+    // The argument says whether the computer is a Mac.
     searchableActions: searchableActions(false),
     lesson: null,
   });
@@ -124,6 +125,7 @@ test.each([
 test('rules, scenarios, questions and actions are found by their own words', () => {
   expect(topResultIds('RV-3')[0]).toBe('rule/RV-3');
   expect(topResultIds('Figure 8')).toContain('scenario/figure-8');
+  // The ids of actions start with `act/`.
   expect(topResultIds('bookmark')[0]).toBe('act/bookmark');
   expect(topResultIds('crash')).toContain('act/crash');
   expect(topResultIds('share')[0]).toBe('act/share');

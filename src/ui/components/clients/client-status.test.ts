@@ -11,6 +11,7 @@ const operation = (changes: Partial<ClientOperationState>): ClientOperationState
 });
 
 test.each([
+  // Each row has a client state, its status line, and its description for screen readers.
   ['asks', 'sent x=8 to S1', 'Client, sent x=8 to S1, no response yet.'],
   ['sentOn', 'redirected to S1', 'Client, redirected to S1 for x=8, no response yet.'],
   ['tries', 'now trying S1', 'Client, trying x=8 at S1, no response yet.'],

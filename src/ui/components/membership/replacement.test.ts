@@ -31,6 +31,7 @@ function stateWith(standings: Readonly<Record<number, ServerState['standing']>>,
     ...changes,
   };
 }
+// `wanted` lists the requested configurations, and `waitsFor` is the rule that blocks the first one, if any.
 const pendingChange = { leader: 1, wanted: [], catchUp: null, waitsFor: null };
 const duringChangeWith = (activeConfiguration: 'old' | 'new') => ({
   members: { ...scene.members, change: pendingChange, step: { now: activeConfiguration, isJoint: false } },
@@ -71,6 +72,7 @@ test('reports no replacement before its command has run, or after another member
 
 test('finds a removed server that still uses a configuration that includes it (MC-12)', () => {
   const configurationOf = (voters: readonly number[]) => ({ voters, outgoing: [], learners: [] });
+  // `configurationByServer` maps each server id (0 is unused) to an index in this list.
   const knownConfigurations = [
     { index: 0, configuration: configurationOf([1, 2, 3]) },
     { index: 5, configuration: configurationOf([1, 3]) },

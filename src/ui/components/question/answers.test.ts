@@ -14,6 +14,7 @@ import {
 describe('choosing servers as an answer', () => {
   const noAnswer = null;
   test('replaces a single choice with the next one, and clears it on a second click', () => {
+    // The last argument says whether several servers can be chosen.
     const answerWithS3 = toggleServerInAnswer(noAnswer, 3, false);
     expect(toggleServerInAnswer(answerWithS3, 1, false)).toEqual({ kind: 'server', servers: [1] });
     expect(toggleServerInAnswer(answerWithS3, 3, false)).toBeNull();
@@ -27,6 +28,7 @@ describe('choosing servers as an answer', () => {
 
 describe('parsing a typed log', () => {
   test('accepts spaces, commas or no separator between terms', () => {
+    // The second argument says whether every digit is a separate term.
     for (const text of ['1 1 4', '114', '1,1,4', ' 1  1 4 ']) expect(parseLogAnswer(text, true)).toEqual([1, 1, 4]);
   });
   test('keeps two-digit terms together when they are allowed', () =>
@@ -51,6 +53,7 @@ describe('choosing a message as an answer', () => {
 });
 
 test('distinguishes options with the same first line by their second line', () => {
+  // `because` is the explanation that is shown after the answer.
   const emptyFeedback = { misconception: '', because: '' };
   const answers = [
     { text: 'No', detail: 'It sends its snapshot instead.', right: true },
@@ -59,6 +62,7 @@ test('distinguishes options with the same first line by their second line', () =
   const question = {
     text: '',
     prompt: { kind: 'choice', answers },
+    // `until` is where the run reveals the answer, and `observation` is an optional "What did you see?" question.
     until: 'x',
     observation: null,
     because: '',

@@ -6,10 +6,12 @@ import { renderView, textOf } from '../../testing/render-view.ts';
 import { QuorumGrid } from './QuorumGrid.tsx';
 import { quorumGridRows } from './rows.ts';
 
+// The last argument of `quorumGridRows` is the term.
 const draw = (configuration: Configuration, agreedServers: readonly number[]) =>
   renderView(<QuorumGrid label="Quorum" rows={quorumGridRows(configuration, agreedServers, 2)} />);
 
 test('draws a row each for C_old and C_new, with boxes for members and dots for other servers', () => {
+  // During joint consensus, `voters` is C_new and `outgoing` is C_old.
   const view = draw({ voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [6] }, [1, 2, 3, 6]);
   expect(screen.getAllByRole('listitem')).toHaveLength(2);
   expect(textOf(view)).toContain('Old configuration (2 needed): S1, S2 and S3 have agreed.');

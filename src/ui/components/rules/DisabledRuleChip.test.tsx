@@ -5,6 +5,7 @@ import { DisabledRuleChip } from './DisabledRuleChip.tsx';
 
 test('appears only while a rule is turned off, and names the rule', () => {
   expect(renderView(<DisabledRuleChip />)).toBeEmptyDOMElement();
+  // `unsafe` lists the rules that are turned off, each named after the resulting bug.
   renderView(<DisabledRuleChip />, { unsafe: ['commitsByCount'] });
   expect(screen.getByRole('button', { name: 'Rule off: current-term commit rule (CM-1)' })).toHaveAccessibleDescription(
     'Open this rule in the Rules tab',

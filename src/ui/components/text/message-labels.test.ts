@@ -7,6 +7,7 @@ test.each([
   ['mismatch', 'Rejected (log mismatch)', 'Rejected (log mismatch) from S2 to S1'],
   ['oldTerm', 'Rejected (stale term)', 'Rejected (stale term) from S2 to S1'],
 ] as const)('labels and announces a rejected AppendEntries (%s) with its reason', (kind, label, accessibleName) => {
+  // The second argument is the number of log entries in the message.
   expect(messageLabel(kind, 0)).toBe(label);
   expect(messageAccessibleName(makeMessage(1, { kind, from: 2, to: 1 }), 0)).toContain(accessibleName);
 });

@@ -16,6 +16,7 @@ const timeline = (from: number, to: number, messages: readonly TimelineMessage[]
   eventsOmitted: false,
   commits: [],
 });
+// `sentBy` and `endedBy` are event ids. No event has ended this message yet.
 const timing = { sentAt: 150, endAt: 250, sentBy: 1, endedBy: -1 };
 const inFlightMessage: TimelineMessage = {
   id: 1,
@@ -42,6 +43,7 @@ function createCache(reply: (from: number, to: number) => TimelineData = timelin
 describe('TileCache', () => {
   test('fetches each tile once, and refetches only the tile that is still growing', async () => {
     const { fetchedStartTimes, tiles } = createCache();
+    // The second argument is the time at which the run ends.
     await tiles.refresh(tiling(0, 9), 250);
     expect(fetchedStartTimes).toEqual([200, 100, 0]);
     await tiles.refresh(tiling(0, 9), 260);

@@ -16,7 +16,6 @@ const operation = (id: number, client: string, call: number, end: number | null)
 });
 
 test.each([1, 2, 3])('draws overlaps, labels and linearization points truthfully (seed %i)', (seed) => {
-  // `lost` is the percentage of operations that never get a response.
   const history = generateHistory(
     { mix: OPERATION_MIXES.store, operations: 80, clients: 5, keys: 2, unansweredPercent: 20 },
     seededRandomInt(seed),

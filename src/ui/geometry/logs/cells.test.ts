@@ -29,6 +29,7 @@ function logs(rows: readonly string[], lastCommittedIndex = 0, firstIndex = 1): 
         command: `x=${index}`,
         committed: isCommitted,
         majority: isCommitted,
+        // Whether the entry will be overwritten.
         doomed: false,
       });
       return entries.length - 1;
@@ -39,6 +40,7 @@ function logs(rows: readonly string[], lastCommittedIndex = 0, firstIndex = 1): 
 
 describe('log columns', () => {
   test('fits seven cells in the default width', () => {
+    // The last argument says whether to show only terms. `pitch` is the distance between cells, and `cell` their width.
     const layout = columnLayout(372, logs(['1 1 2 3 3 3 3']).entries, false);
     expect(layout).toEqual({ columns: 7, pitch: 53, cell: 49 });
   });

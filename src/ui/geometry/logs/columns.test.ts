@@ -14,6 +14,7 @@ function logs(...rows: readonly string[]): LogWindowData {
         command: `x=${i + 1}`,
         committed: false,
         majority: false,
+        // Whether the entry will be overwritten.
         doomed: false,
       });
       return entries.length - 1;
@@ -25,6 +26,7 @@ function logs(...rows: readonly string[]): LogWindowData {
 const figure7 = logs('1 1 1 4 4 5 5 6 6 6', '1 1 1 4', '1 1 1 4 4 5 5 6 6 6 7 7', '1 1 1 2 2 2 3 3 3 3 3');
 
 test('uses wide cells with full commands for short logs', () => {
+  // The third argument forces cells to show only terms. `pitch` is the distance between cells, and `cell` their width.
   expect(logColumns(372, logs('1 2', '1'), false)).toEqual({
     columns: 4,
     pitch: 92,
@@ -40,6 +42,7 @@ test('uses wide cells with full commands for short logs', () => {
 });
 
 test('reserves space after the last entry until the cells need it', () => {
+  // `beside` is the space to keep free after the last entry, in pixels.
   const columnsFor = (row: string) => logColumns(372, logs(row), false, { beside: 165 });
   expect(columnsFor('1 1 1').pitch * 3).toBeLessThanOrEqual(372 - 160);
   expect(columnsFor('1 1 1 1 1 1 1')).toMatchObject({ columns: 7, cell: 49 });

@@ -12,12 +12,14 @@ const HEIGHT = 242;
 function log(length: number, command = 'x=1', term = 1): LogWindowData {
   const entries = Array.from({ length }, (_, i) => ({
     ...{ index: i + 1, term, command },
+    // `majority` means stored on a majority, and `doomed` means that the entry will be overwritten.
     ...{ committed: false, majority: false, doomed: false },
   }));
   return { first: 1, last: length, longest: length, entries, rows: [[], [...entries.keys()]] };
 }
 
 test('draws terms at about 50 px and commands at about 38 px on a 1080p projector, and no text below 26 px', () => {
+  // `term` and `command` are font sizes. `row` and `cell`, below, are heights.
   const { term, command } = projectorRows(HEIGHT, 5);
   expect(2 * term).toBeGreaterThanOrEqual(46);
   expect(2 * command).toBeGreaterThanOrEqual(35);

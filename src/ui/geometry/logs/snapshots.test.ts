@@ -2,10 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { foldedColumns, placeLogPrefix } from './snapshots.ts';
 
 const logs = (last: number) => ({ first: Math.max(1, last - 39), last, longest: last, entries: [], rows: [] });
+// `pitch` is the distance from one cell to the next, and `cell` is the width of a cell, in pixels.
 const layout = { columns: 7, pitch: 53, cell: 49 };
 
 describe('a snapshot in the log table', () => {
   test('spans the columns that it covers if all of them are visible', () => {
+    // The last two arguments are the last index of each server's snapshot, and the width of the snapshot's label.
     const visible = foldedColumns(logs(7), layout, [0, 1, 0], 88);
     expect(visible).toEqual({ first: 1, last: 7, mergedColumnCount: 0, pitch: 53 });
     expect(placeLogPrefix(visible, 1, 1)).toEqual({ left: 0, width: 49 });

@@ -8,6 +8,7 @@ const entry = (index: number, facts: Partial<LogEntryData> = {}): LogEntryData =
   command: 'x=1',
   committed: false,
   majority: false,
+  // Whether the entry will be overwritten.
   doomed: false,
   ...facts,
 });
@@ -17,10 +18,12 @@ const window: LogWindowData = {
   longest: 4,
   entries: [
     entry(1, { committed: true }),
+    // Entry 2 is stored on a majority, and is a duplicate of entry 1.
     entry(2, { majority: true, repeats: 1 }),
     entry(3, { doomed: true }),
     entry(4),
   ],
+  // One row per server id. Each cell is an index into `entries`, or -1 if the server has no entry there.
   rows: [[], [0, 1, 2, 3], [0, -1, -1, -1]],
 };
 const statesOf = (server: number, snapshotIndex: number) =>

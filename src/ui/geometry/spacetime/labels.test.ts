@@ -14,6 +14,7 @@ const frame: Box = { left: 0, right: 1000, top: 0, bottom: 500 };
 const labelRequest = (changes: Partial<LabelRequest> = {}): LabelRequest => ({
   at: { x: 300, y: 200 },
   text: 'RequestVote',
+  // The radius of the shape that is drawn at the point.
   reach: 16,
   slope: 0,
   ...changes,
@@ -23,6 +24,7 @@ const placeLabels = (requests: readonly LabelRequest[], taken: Box[] = [], lifel
 
 describe('message glyphs', () => {
   test('are placed at the midpoint of the message’s line', () => {
+    // The other arguments are the playhead's x, half the glyph's height, and the boxes that are already occupied.
     const [glyph] = placeGlyphs([strokeBetween(100, 50, 300, 150)], 900, 12, []);
     expect(glyph).toMatchObject({ at: { x: 200, y: 100 }, isNow: false });
   });

@@ -13,6 +13,7 @@ const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
   term: 3,
   count: 0,
   end: 'arrived',
+  // The ids of the events that sent and ended the message.
   sentBy: 5,
   endedBy: 9,
   ...changes,

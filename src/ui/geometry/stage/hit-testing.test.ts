@@ -15,6 +15,7 @@ const targets: StageHitAreas = {
     { id: 9, at: at(150, 100), deliverAt: 30 },
   ],
   links: [{ from: 1, to: 2, a: at(100, 100), b: at(400, 100) }],
+  // How far a hit area extends beyond its shape, in pixels.
   slack: 24,
 };
 

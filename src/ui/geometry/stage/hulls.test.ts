@@ -4,6 +4,8 @@ import { hullPath } from './hulls.ts';
 import { distance, type Point } from '../plane.ts';
 import { layOutRing } from './ring.ts';
 
+// `reach` is the distance from a member's center to the outline. `clearance` is the distance to keep from other
+// servers.
 const [reach, clearance] = [10, 5];
 const hull = (members: readonly Point[], nonMembers: readonly Point[], centre = { x: 50, y: 50 }) =>
   hullPath({ members, nonMembers, centre, reach, clearance });

@@ -6,6 +6,7 @@ import { layOutRing, TOKEN_CLEARANCE_RADII } from './ring.ts';
 const frame = { left: 0, top: 0, right: 1020, bottom: 520 };
 const problemOf = (servers: number, from: number, to: number) => {
   const { centre, positions, radius } = layOutRing(servers, frame);
+  // A token is the shape that represents a server.
   const tokens = positions.slice(1);
   const links = tokens.flatMap((a, i) => tokens.slice(i + 1).map((b) => ({ a, b })));
   const [a, b] = [positions[from]!, positions[to]!];
@@ -17,6 +18,7 @@ const problemOf = (servers: number, from: number, to: number) => {
     frame,
     centre,
     tokens,
+    // The distance to keep from a server's center.
     reach: radius * TOKEN_CLEARANCE_RADII,
     texts: [],
     links,

@@ -5,6 +5,7 @@ const queueOf = (from: number, to: number, ids: readonly number[], length: numbe
   ids.map((id) => ({ id, from, to, length }));
 
 test('spreads held messages along their route with the oldest in front, and centers a single message', () => {
+  // The second argument is the id of the selected message, or 0 for none. `fractions` are positions along the route.
   const { fractions, collapsedIds } = layOutQueues([...queueOf(1, 2, [1, 2], 300), ...queueOf(3, 4, [3], 300)], 0);
   expect(fractions.get(1)).toBeGreaterThan(fractions.get(2)!);
   expect(fractions.get(3)).toBe(0.5);

@@ -7,6 +7,7 @@ const subpathStarts = (path: string) =>
 const turnOf = ([x, y]: number[]) => (Math.atan2(x!, -y!) / (2 * Math.PI) + 1) % 1;
 
 test('draws an arc per server clockwise from the top, starting with the servers that replied', () => {
+  // The arguments are the radius, the number of replies, the number of servers, and the size of a majority.
   const { repliedArcs, remainingArcs } = quorumRingPaths(50, 3, 5, 3);
   expect([repliedArcs.arcs, remainingArcs.arcs]).toEqual([3, 2]);
   const turns = [...subpathStarts(repliedArcs.path), ...subpathStarts(remainingArcs.path)].map(turnOf);

@@ -4,9 +4,11 @@ import { type RestingMessage, placeRestingLabels } from './resting-labels.ts';
 
 const route = createRoute({ x: 0, y: 200 }, { x: 400, y: 200 }, 50);
 const restingMessage = (id: number, changes: Partial<RestingMessage> = {}): RestingMessage => ({
+  // `along` is the glyph's distance along its route, in pixels.
   ...{ id, group: `${id}`, route, along: 150, width: 80 },
   ...changes,
 });
+// `tokens` are the server positions, `reach` is the distance to keep from them, and `boxes` are other labels.
 const noObstacles = { tokens: [], reach: 40, boxes: [] };
 
 test('places a label above its glyph, or below it if another label is in the way', () => {

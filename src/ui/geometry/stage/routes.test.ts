@@ -4,6 +4,7 @@ import { pointOnRoute, flightProgress, createRoute, timerFractionLeft } from './
 import { firstThatFits } from '../text-width.ts';
 
 test('runs a route from the edge of one server to the edge of the other', () => {
+  // The route starts and ends 50 px from the servers' centers.
   const route = createRoute({ x: 0, y: 0 }, { x: 0, y: 300 }, 50);
   expect(route.length).toBe(200);
   expect(pointOnRoute(route, 0)).toEqual({ x: 0, y: 50 });

@@ -72,6 +72,7 @@ describe.each(Object.entries(stages))('at %s size', { tags: ['slow'] }, (name, {
             }).filter((box) => box !== null)
           : [];
       const obstacles = [...fixedBoxes, ...captions];
+      // `offLinks` keeps each label off its server's links.
       const slots = placeServerLabels({ ...ring, ids, frame, obstacles, band, scale, offLinks: !isLarge });
       for (const id of ids) {
         const slot = slots[id]!;

@@ -11,6 +11,7 @@ const branch = (id: number, parent: number, fork: number, end: number): BranchIn
   end: { events: end, now: end },
   leader: null,
 });
+// `base` is the time at x = 0.
 const visibleRange = { base: 100, scale: 1, minX: -2000, maxX: 2000 };
 const branches = [branch(1, 0, 0, 1000), branch(2, 1, 400, 900), branch(3, 2, 600, 605)];
 const lanes = layOutBranchLanes(branches, 28, visibleRange);

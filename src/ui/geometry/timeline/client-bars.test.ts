@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { placeClientBars, chooseVisibleClients, type LabeledClientBar } from './client-bars.ts';
 import { rowLayout } from '../row-layout.ts';
 
+// `base` is the time at x = 0, and `row` is the height of a row.
 const AREA = { base: 0, scale: 1, width: 600, now: 600, playing: true, row: 36 };
 
 const barFor = (from: number, to: number, conflictNumber = 0): LabeledClientBar => ({
@@ -54,6 +55,7 @@ test('ends a pending bar at the playhead while paused, and allows a label after 
 });
 
 test('shows the selected client, then conflicting clients, then neighbors if not all clients fit', () => {
+  // The arguments are the client count, the row count, the selected client (0 for none), and the conflicting clients.
   expect(chooseVisibleClients(20, 4, 0, [])).toEqual([1, 2, 3, 4]);
   expect(chooseVisibleClients(20, 4, 7, [19, 2])).toEqual([2, 5, 7, 19]);
   expect(chooseVisibleClients(5, 4, 5, [])).toEqual([2, 3, 4, 5]);

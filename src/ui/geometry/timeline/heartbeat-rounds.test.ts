@@ -13,6 +13,7 @@ const heartbeat = (sentAt: number, changes: Partial<TimelineMessage> = {}): Time
   term: 3,
   count: 0,
   end: 'arrived',
+  // The ids of the events that sent and ended the message.
   sentBy: 0,
   endedBy: 1,
   ...changes,
@@ -21,6 +22,7 @@ const heartbeat = (sentAt: number, changes: Partial<TimelineMessage> = {}): Time
 const rounds = (...times: number[]) => times.flatMap((at) => [heartbeat(at), heartbeat(at, { to: 3 })]);
 const times = (count: number, interval: number, from = 0) =>
   Array.from({ length: count }, (_, i) => from + i * interval);
+// The other arguments map a time to x, map a server to y, and give half the height of a tick.
 const fold = (heartbeats: readonly TimelineMessage[]) =>
   foldRounds(
     heartbeats,

@@ -12,6 +12,7 @@ const stroke = (id: number, changes: Partial<TimelineMessage> = {}): TimelineMes
   term: 1,
   count: 0,
   end: 'arrived',
+  // The ids of the events that sent and ended the message.
   sentBy: 10,
   endedBy: 20,
   ...changes,
@@ -24,6 +25,7 @@ test('finds the nearest message within reach, and the position along it', () => 
   const strokes = [stroke(1), stroke(2, { sentAt: 30, endAt: 130 })];
   expect(hitAt(strokes, 10, 44)).toMatchObject({ stroke: { id: 1 } });
   expect(hitAt(strokes, 121, 76)).toMatchObject({ stroke: { id: 2 } });
+  // `share` is the position along the line, from 0 to 1.
   expect(hitAt(strokes, 121, 76)!.share).toBeGreaterThan(0.8);
   expect(hitAt(strokes, 200, 60)).toBeNull();
 });

@@ -67,6 +67,7 @@ test('spaces ordinary commands more widely than faults, and draws them underneat
     overviewMarks(
       [
         { at: 10, kind: 'fault' },
+        // The kind 'act' is an ordinary command.
         { at: 11, kind: 'act' },
         { at: 15, kind: 'act' },
         { at: 18, kind: 'act' },

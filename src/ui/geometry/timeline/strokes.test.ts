@@ -16,6 +16,7 @@ const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
   term: 3,
   count: 0,
   end: 'arrived',
+  // The ids of the events that sent and ended the message.
   sentBy: 0,
   endedBy: 1,
   ...changes,
@@ -29,6 +30,7 @@ describe('message lines', () => {
     ]));
 
   test('are thick for snapshots, and use the sender’s current term for PreVote', () => {
+    // A path's key is its line style and its term. The style 'asked' is for PreVote, and 'answer' for other replies.
     const { paths } = draw(
       stroke({ kind: 'snapshot' }),
       stroke({ kind: 'snapshotPart' }),

@@ -166,6 +166,7 @@ describe('bookmarks', () => {
   test('from the old storage format, which had no branches, are moved to the first branch', async () => {
     const storage = new FakeStorage();
     const bookmarks = [{ id: 4, branch: 3, moment: { events: 10, now: 5 }, note: 'old' }];
+    // `after` counts the events at that time that precede the command. `known`, below, is the end of the recorded run.
     const run = { ...defaultRun(1), commands: [{ at: SECOND, after: 0, name: 'crash', args: { server: 2 } }] };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: SECOND, known: 2 * SECOND, bookmarks }));
     const { state, actions } = await startTestStore((environmentToSetUp) => (environmentToSetUp.store = storage));
@@ -215,6 +216,7 @@ test('a worker crash preserves all branches, the bookmarks and the current posit
   await flushPromises();
   actions.addBookmark('kept');
   const { end, clock, events, branches } = state();
+  // The epoch changes whenever a run or branch is loaded.
   const { epoch } = state();
   environment.worker.crash();
   await vi.waitFor(() => expect(state().epoch).not.toBe(epoch));

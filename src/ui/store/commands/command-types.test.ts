@@ -28,6 +28,7 @@ test('an unknown, missing or mistyped argument is a type error', async () => {
   expect(await actions.command('healAll', { server: 1 })).toMatch(/unknown argument “server”/);
 });
 
+// `setDial` and `setClientDial` change a setting, and their `dial` argument is the setting's id.
 test('a value that is not one of the choices is a type error', async () => {
   const { actions } = await startTestStore();
   // @ts-expect-error The setting is called `latency`.

@@ -13,6 +13,7 @@ async function startWithAddedServer(prepare: Parameters<typeof startTestStore>[0
   actions.play();
   await until((currentState) => currentState.clock >= SECOND && findLeader(currentState) !== null);
   expect(await actions.command('addServer', {})).toBe('');
+  // `members.now` is the current configuration.
   await until(({ members }) => members.now.voters.includes(6));
   await environment.advance(200);
   actions.pause();

@@ -151,6 +151,7 @@ describe('the statistics of an experiment', () => {
     const tenTrials = series(10, 90, 20, 80, 30, 70, 40, 60, 50, 100);
     expect([0.5, 0.9, 0.99].map((quantile) => getTimeAtQuantile(tenTrials, quantile)?.time)).toEqual([50, 90, 100]);
     expect(getTrialAtQuantile(tenTrials, 0.5)).toMatchObject({ seed: 9, elapsed: 50 });
+    // `atLeast` says whether the time is only a lower bound.
     expect(getMeanTime(tenTrials)).toEqual({ time: 55, atLeast: false });
     expect(getTimeAtQuantile(series(), 0.5)).toBeNull();
     expect(getMeanTime(series())).toBeNull();

@@ -19,6 +19,7 @@ test('the user completes or skips the tasks of a lesson in order', async () => {
   const { actions, state } = testStore;
   await actions.openLesson('tour');
   await advanceToTask(testStore);
+  // `hold` is the moment that the lesson keeps the run from passing, if any.
   expect(state()).toMatchObject({ hold: null, playing: false });
   await actions.continueLesson();
   expect(currentLessonPosition(testStore), 'the task is not done yet').toMatchObject({ step: 0, phase: 'doing' });
@@ -122,6 +123,7 @@ test('a comparison step shows a run with a broken rule next to the same run with
   const { actions, state } = testStore;
   await actions.openLesson('two-branches', 'both');
   await advanceToPhase(testStore, 'reading');
+  // `unsafe` lists the rules that are turned off.
   await until(() => expect(state()).toMatchObject({ comparedBranch: 1, unsafe: [] }));
   expect(state().branches).toHaveLength(2);
   await actions.goToLessonStep(0);

@@ -25,6 +25,7 @@ test('a lesson opens at its first step in a new history entry, with the run held
   const { state, environment } = testStore;
   expect(state()).toMatchObject({ page: 'run', playing: false, scenario: { story: [] } });
   expect(currentLessonPosition(testStore)).toMatchObject({ step: 0, phase: 'reading' });
+  // `hold` is the moment that the lesson keeps the run from passing.
   expect(state().hold).not.toBeNull();
   expect(state().end.events).toBeLessThanOrEqual(state().hold!.events);
   await environment.advance(1000);

@@ -12,6 +12,7 @@ const lastLesson = plan!.lessons.at(-1)!;
 test('a plan stays active across its lessons and a reload, and ends when an unrelated lesson is opened', async () => {
   const store = new FakeStorage();
   const { actions, state } = await startTestStore((environment) => void (environment.store = store));
+  // The empty string means that no particular step is requested.
   await actions.openLesson(firstLesson!, '', plan!.id);
   await actions.openLesson(secondLesson!);
   expect(state().progress.plan).toBe(plan!.id);

@@ -22,6 +22,7 @@ test('progress from two tabs is merged without loss', () => {
   const store = new FakeStorage();
   const [firstTab, secondTab] = [openTab(store), openTab(store)];
   firstTab.progress.setPlan('plan');
+  // The arguments are the lesson, the step, and whether the lesson is complete.
   firstTab.progress.recordStep('first', 'end', true);
   firstTab.progress.recordAnswer(answer('a'));
   secondTab.progress.recordStep('second', 'middle', false);

@@ -15,9 +15,11 @@ const VIEW = { logEnd: 0, logColumns: 40, selected: 0, inspected: 0, maxMessages
 /** Records a short run (two seconds, or three timeouts with the manual clock) and seeks back to its start. */
 async function startWithRecordedRun(clock: 'auto' | 'manual' = 'auto') {
   const testStore = await startTestStore();
+  // Load the run paused.
   await testStore.runs.load(toStoredRun({ ...defaultRun(1), clock }), false);
   const { request } = testStore.session;
   const { state, environment } = testStore;
+  // `stopOnKey` would stop early at the first important message.
   if (clock === 'auto') await request({ type: 'advance', to: 2 * SECOND, budgetMs: 1e9, stopOnKey: false, view: VIEW });
   else
     for (const server of [1, 2, 3])

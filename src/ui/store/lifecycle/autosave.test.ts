@@ -61,6 +61,7 @@ describe('saving and restoring', () => {
     actions.step();
     await flushPromises();
     expect(state().playing).toBe(false);
+    // The notice appears next to the playback controls.
     expect(state().notices).toMatchObject([{ tone: 'info', place: 'transport' }]);
     expect(state().notices[0]!.text).toContain('manual');
 
@@ -81,6 +82,8 @@ describe('saving and restoring', () => {
   test('a run saved by the first release is restored with its scenario notes', async () => {
     const storage = new FakeStorage();
     const run = { ...defaultRun(1, 3), commands: [{ at: 5, after: 0, name: 'crash', args: { server: 2 } }] };
+    // The first release stored a scenario's steps as `beats`. `acts` are its commands, and `known` is the end of the
+    // run.
     const oldStep = { step: 2, moment: { events: 3, now: 0 }, note: 'All have started.', question: null };
     const scenario = { name: '', title: 'Mine', text: '{}', beats: [oldStep], acts: [] };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: 5, known: { events: 4, now: 5 }, scenario }));
@@ -281,6 +284,7 @@ describe('screen reader announcements', () => {
     };
     await environment.nextFrame();
     environment.worker.serve = serve;
+    // `broken` means that the headline reports a safety violation.
     expect(state()).toMatchObject({ playing: false, headline: { broken: true }, selection: { kind: 'none' } });
     await vi.waitFor(() => expect(state().announcements.alert).toContain('This violates Election Safety'));
     actions.play();

@@ -19,6 +19,7 @@ async function pausedWithLeader(prepare: Parameters<typeof startTestStore>[0] = 
 }
 /** Returns everything that a user could see, for comparing two stores. */
 const visibleState = async ({ state, actions }: TestStore) => {
+  // `dock` says whether the timeline or the space-time diagram is open.
   const { clock, events, eventsAtNow, servers, logs, messages, network, branch, branches, end, selection, dock } =
     state();
   const comparableServers = servers.map((server) => ({ ...server, revision: 0 }));
@@ -54,6 +55,7 @@ describe('a link', () => {
     actions.select({ kind: 'server', server: 2 });
     const { hash, commands, branches } = (await actions.fetchLink('moment'))!;
     expect([commands, branches]).toEqual([2, 1]);
+    // A link that encodes a whole run starts with its format version, 1.
     expect(hash).toMatch(/^#1/);
 
     const receiver = await openLink(hash);
@@ -94,6 +96,7 @@ describe('a link', () => {
   test('from another version of the simulator opens, and says that it may play differently', async () => {
     const run = { ...defaultRun(7), simulatorVersion: 2 };
     const moment = { events: 5, now: 0 };
+    // `look` is the view state: the open view and tab, and the selection.
     const hash = await writeRunLink({ run, branches: null, moment, end: moment, look: {}, title: '' });
     const { state } = await openLink(hash);
     expect(state()).toMatchObject({ playing: false, run: { seed: 7 } });
@@ -284,6 +287,7 @@ describe('an invalid link', () => {
     actions.setDock('spaceTime');
     await environment.advance(1000);
     await until(() => expect(environment.hash).toMatch(/^1/));
+    // The epoch would change if a run were loaded.
     const [{ epoch, clock, selection, dock }, address] = [state(), environment.hash];
     environment.visit(BROKEN_HASH);
     await until(() => expect(problems(testStore)).toHaveLength(1));

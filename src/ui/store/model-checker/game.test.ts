@@ -21,6 +21,7 @@ test('following the hints solves a level in the fewest steps (par), the best sco
   const { scene: testStore, game, state, round, waitForSearch } = await enter();
   const { level } = round();
   for (let step = 0; step < level.par; step++) {
+    // `isBroken` means that the player has reached a safety violation.
     expect(round().isBroken).toBe(false);
     game.hint();
     const { choice } = (await waitForSearch()).found!.steps[step]!;
@@ -42,6 +43,7 @@ test('following the hints solves a level in the fewest steps (par), the best sco
 test('with all rules on, the search finds no violation and the user gets two steps more than the shortest solution (par)', async () => {
   const { game, state, round, waitForSearch } = await enter();
   const level = state().levels.find(({ rule }) => rule === 'votesForAnyLog')!;
+  // The second argument turns the level's rule on.
   await game.begin(level, true);
   expect((await waitForSearch()).progress.result?.kind).toBe('none');
   for (let step = 0; step < level.par + 3; step++) {

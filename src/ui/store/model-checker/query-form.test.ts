@@ -70,6 +70,7 @@ test('a rule that is off for the search is off in the result’s link, but stays
   expect(linkedPage.state().violations).toEqual([]);
   expect(linkedPage.state().scenario!.story).toHaveLength(found.run.steps.length);
   expect((await linkedPage.toEnd()).violations).toMatchObject([{ check: 'electionSafety' }]);
+  // `unsafe` lists the rules that are turned off.
   expect(page.state().unsafe).toEqual([]);
 });
 

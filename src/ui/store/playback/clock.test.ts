@@ -27,6 +27,7 @@ function setUp({ speed = 1, interval = 0, isDwelling = (): boolean => false } = 
   async function pass(milliseconds: number, nextEventAt = Infinity) {
     for (let elapsedMs = 0; elapsedMs < milliseconds; elapsedMs += 10) {
       await environment.nextFrame(10);
+      // `true` marks the frame as the reply to the clock's own request.
       for (const now of pending.splice(0)) clock.receiveFrame(frame({ now, nextAt: nextEventAt }), true);
     }
   }

@@ -90,6 +90,7 @@ describe('seeking', () => {
   test('removes future events from the event list, even while the list is frozen', async () => {
     const { state, actions } = await startPaused();
     actions.setPanelTab('events');
+    // Server 0 stands for all servers.
     actions.setEventFilter('all', 0);
     await flushPromises();
     actions.showOlderEvents();
@@ -144,6 +145,7 @@ describe('single steps', () => {
 describe('searching', () => {
   test('finds the next and the previous key event of the chosen kinds', async () => {
     const { state, actions, store } = await startPaused();
+    // Interests are the kinds of event that count as key events.
     actions.setInterests(['role']);
     actions.goToStart();
     await flushPromises();
@@ -317,6 +319,7 @@ describe('the manual clock', () => {
     expect(secondChoices).toBe(firstChoices);
     expect(await actions.fetchNextEventChoices()).toBe(firstChoices);
     expect(requestsOfType(testStore, 'getNextEventChoices')).toHaveLength(requestCountBefore + 1);
+    // `acts` lists the commands that a choice offers.
     await actions.command(firstChoices![0]!.acts[0]!.name, firstChoices![0]!.acts[0]!.args);
     expect(await actions.fetchNextEventChoices()).not.toEqual(firstChoices);
     actions.stepBack();
@@ -338,6 +341,7 @@ describe('the manual clock', () => {
     async (preset) => {
       const { state, actions } = await startPaused();
       await actions.command('setPreset', { preset });
+      // `setDial` changes a simulation setting.
       await actions.command('setDial', { dial: 'diskLatency', value: 5000 });
       await actions.command('setClock', { clock: 'manual' });
       const counts = new Set<string>();

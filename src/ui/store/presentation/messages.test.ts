@@ -38,6 +38,7 @@ const lesson: Lesson = {
             { text: 'Nobody', misconception: 'Votes are denied.', because: 'S3 grants it.' },
           ],
         },
+        // `until` is where the run reveals the answer, and `observation` is an optional "What did you see?" question.
         until: 'end',
         observation: null,
         because: 'It is free to.',

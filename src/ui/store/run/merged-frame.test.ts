@@ -57,6 +57,7 @@ const arbitraryAction: fc.Arbitrary<Action> = fc.oneof(
   fc.record({
     do: fc.constant('command' as const),
     name: fc.constant('compact'),
+    // With `upTo: 0`, the snapshot covers everything that the server has applied.
     args: fc.record({ server, upTo: fc.constant(0) }),
   }),
   fc.constant({ do: 'command' as const, name: 'setPreset', args: { preset: 'etcd' } }),
@@ -87,6 +88,7 @@ const arbitraryAction: fc.Arbitrary<Action> = fc.oneof(
 function requestOf(action: Action, { now, end }: MergedFrame): FrameRequest {
   switch (action.do) {
     case 'wait':
+      // `stopOnKey` would stop early at the first important message.
       return { type: 'advance', to: now + action.for, budgetMs: 1, stopOnKey: false, view: VIEW };
     case 'command':
       return { type: 'runCommand', name: action.name, args: action.args, view: VIEW };
@@ -130,6 +132,7 @@ describe('merging frames', () => {
         }
         const { run, now, events, end } = mergedFrame;
         const freshService = createSimulationService(() => 0);
+        // `known` is how far to replay the run.
         const openingFrame = (await frameOf(freshService, { type: 'openRun', run, at: 0, known: end }))!;
         const to = { kind: 'moment', moment: { events, now } } as const;
         const seekFrame = (await frameOf(freshService, { type: 'seek', to, view: VIEW }))!;

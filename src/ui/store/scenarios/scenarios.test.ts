@@ -166,10 +166,12 @@ test('a random scenario depends only on its seed, starts playing, and offers ano
   expect(secondStore.state()).toMatchObject({ run: run!, end });
   expect(run!.commands.length).toBeGreaterThan(5);
   expect(firstStore.state().playing).toBe(true);
+  // Notices about a random scenario have the place 'surprise'.
   const scenarioNotices = () => firstStore.state().notices.filter(({ place }) => place === 'surprise');
   expect(scenarioNotices()).toMatchObject([
     { text: expect.stringMatching(/^This random scenario has [357] servers and (\d|no) scheduled faults?\.$/) },
   ]);
+  // `jumps` counts the jumps to another moment, branch or run.
   const { jumps } = firstStore.state();
   scenarioNotices()[0]!.button!.run();
   await until(() => expect(firstStore.state().jumps).toBeGreaterThan(jumps));

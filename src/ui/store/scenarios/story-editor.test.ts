@@ -79,6 +79,7 @@ test('a note belongs to the branch where it was written, and is included in save
 
 const answers = (...correctFlags: readonly boolean[]) =>
   correctFlags.map((right) => ({ text: 'S1', right, because: '' }));
+// An empty `until` means that the next step with a note or a question reveals the answer.
 const question = { text: 'Who leads?', answers: answers(true, false), until: '' };
 
 test.each([

@@ -89,6 +89,7 @@ describe('the Inspect tab', () => {
     );
   });
   test('shows the state that a crash would lose', () => {
+    // The state on disk. It matches the log in memory up to the index `sameTo`.
     const durable = { currentTerm: 3, votedFor: 0, lastIndex: 4, sameTo: 4 };
     const serversWithPendingWrite = sceneServers.map((item, id) =>
       id === 3 ? makeServer(3, { durable, votedFor: 4, writesUnderWay: 1 }) : item,
@@ -101,6 +102,7 @@ describe('the Inspect tab', () => {
   });
   test('shows stored, outgoing and incoming snapshots', () => {
     const snapshot = { term: 2, members: { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] }, keys: 1 };
+    // S1 is sending S5 chunk 3 of 4 of a snapshot that ends at index 5.
     const sending = [{ to: 5, last: 5, part: 3, of: 4, size: 10 }];
     const leader = { role: 'leader', lastIndex: 7, nextIndex: [0, 8], matchIndex: [0, 7], sending } as const;
     const laggingFollower = { lastIndex: 0, commitIndex: 0, receiving: { last: 5, size: 20 } };
@@ -122,6 +124,7 @@ describe('the Inspect tab', () => {
   });
   test('shows the state for CheckQuorum, leadership transfer and leader stickiness', () => {
     const options = { ...scene.network.options, stickiness: true };
+    // On a leader, `heard` lists the servers that replied recently, and `transferee` is the transfer target.
     const heard = sceneServers.map((item, id) =>
       id === 1
         ? makeServer(1, { role: 'leader', heard: [1, 2], transferee: 2 })
@@ -222,6 +225,7 @@ describe('the Safety tab', () => {
     );
   });
   test('describes a disabled rule after a violation, and offers a replay with the rule on', () => {
+    // The rules that are turned off.
     const unsafe = ['commitsByCount'] as const;
     const panelText = text({ panelTab: 'safety', violations: [violation], unsafe });
     expect(panelText).toMatch(
@@ -291,6 +295,7 @@ describe('the client inspector', () => {
     for (const { description } of [...catalog.readModes, ...settings]) expect(clientText()).toContain(description);
   });
   test('warns about retries without sessions, even if only one client retries', () => {
+    // `dials` holds the settings that one client overrides.
     const clients = [{}, { dials: { retries: 2 } }];
     expect(clientText()).not.toContain('executed twice');
     expect(clientText({ clients })).toContain('can be executed twice. This setting is overridden for C2.');

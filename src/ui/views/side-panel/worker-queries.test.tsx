@@ -91,6 +91,7 @@ describe('the Why? tab', () => {
 });
 
 describe('the Rules tab', () => {
+  // `row` is the event whose rules are highlighted, and `unsafe` lists the rules that are turned off.
   const boxes = (onlyFired = false, row = voteEvent as typeof voteEvent | null, unsafe: readonly MutantId[] = []) => (
     <RuleBoxes counts={sampleRuleCounts} row={row} onlyFired={onlyFired} open="" unsafe={unsafe} />
   );

@@ -85,6 +85,7 @@ describe('servers', () => {
   });
 
   test('show a candidate’s votes as boxes, with a cross for a denied vote and a bar at the majority', () => {
+    // `votes` is indexed by server id: 1 is granted, 2 is denied, and 0 is no reply yet.
     const candidate = makeServer(4, { role: 'candidate', currentTerm: 4, votes: [0, 2, 1, 0, 1, 0] });
     const html = draw(withServer(candidate));
     expect(count(html, 'rx="2"')).toBeGreaterThanOrEqual(5);
@@ -114,6 +115,7 @@ describe('protocol extensions', () => {
   });
 
   test('draws the CheckQuorum ring with an arc for each server and a bar at the majority', () => {
+    // `heard` lists the servers that replied recently.
     const leader = makeServer(1, { role: 'leader', heard: [1, 2, 3, 5] });
     const html = draw({ ...withServer(leader), ...withWideTimerRings(1) });
     const countArcs = (look: string) => count(new RegExp(`class="[^"]*${look}[^"]*" d="([^"]*)"`).exec(html)![1]!, 'M');
@@ -131,6 +133,7 @@ describe('protocol extensions', () => {
   });
 
   test('draws each ignored request with a hollow dot, and one "no reply" label for all of them', () => {
+    // `sentBy` and `endedBy` are event ids.
     const timing = { sentAt: 0, endAt: 1, sentBy: 7, endedBy: 8 };
     const ignoredRequest = (id: number, to: number): TimelineMessage => ({
       ...{ id, to, from: 5, kind: 'preVoteRequest', term: 4, count: 0, end: 'arrived', ignored: true },
@@ -146,6 +149,7 @@ describe('protocol extensions', () => {
   });
 
   test('labels a snapshot transfer with its chunk and the entries that follow it', () => {
+    // S1 is sending S5 chunk 3 of 4 of a snapshot that ends at index 4.
     const sending = [{ to: 5, last: 4, part: 3, of: 4, size: 10 }];
     const withTransfer = withServer(makeServer(1, { role: 'leader', lastIndex: 6, sending }));
     const arrangement = arrangeStage({ ...input, cuts: [], sides: [] });

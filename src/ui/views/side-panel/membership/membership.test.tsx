@@ -17,8 +17,10 @@ import { QuorumSection } from './QuorumSection.tsx';
 const readText = (view: ReactElement, changes: Partial<State> = {}) => textOf(renderView(view, changes));
 
 const oldConfiguration = { voters: [1, 2, 3], outgoing: [], learners: [] };
+// During joint consensus, `voters` is C_new and `outgoing` is C_old.
 const jointConfiguration = { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] };
 const jointMembership: State['members'] = {
+  // `now` is the current configuration. `configurationByServer` maps each server id to an index in `known`.
   now: jointConfiguration,
   configurationByServer: [-1, 1, 1, 1, 0, 0],
   known: [
@@ -26,6 +28,7 @@ const jointMembership: State['members'] = {
     { index: 5, configuration: jointConfiguration },
   ],
   change: null,
+  // The phase of the change. 'both' is C_old,new.
   step: { now: 'both', isJoint: true },
 };
 const leader = makeServer(1, { role: 'leader', matchIndex: [0, 5, 5, 5, 4, 4], nextIndex: [0, 6, 6, 6, 5, 5] });
@@ -108,6 +111,8 @@ describe('the membership section', () => {
 });
 
 describe('catch-up rounds (MC-7)', () => {
+  // The verdict is `acted` once the new server has caught up, and `refused` while it hasn't. `upTo` is the round's last
+  // index.
   const row = (at: number, verdict: 'acted' | 'refused', facts: Record<string, number>): EventRow => ({
     ...{ id: at, at, kind: 'deliver', server: 1, cause: 0, previous: 0, message: 0, marks: 0, happenings: [] },
     fired: [{ rule: 'MC-7', verdict, facts }],

@@ -5,6 +5,7 @@ import { groupChoices, isChoiceSelected, choiceKey, selectionForChoice } from '.
 
 const choice = (what: NextEventChoice['what']): NextEventChoice => ({
   what,
+  // The commands that the choice offers.
   acts: [],
   preview: {} as NextEventChoice['preview'],
   dueAt: Infinity,
@@ -14,6 +15,7 @@ const timer = (
   timer: TimerKind = 'election',
   name: 'timeout' | 'checkQuorum' | 'heartbeat' | 'silence' = timer === 'election' ? 'timeout' : timer,
 ): NextEventChoice => ({
+  // `share` is the fraction of the timeout that is left.
   ...choice({ kind: 'timer', server, timer, share: 0.5 }),
   acts: [{ name, args: { server } }],
 });

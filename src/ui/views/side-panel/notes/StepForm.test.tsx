@@ -9,6 +9,7 @@ const step = {
   index: 0,
   moment: { events: 9, now: 500_000 },
   note: '',
+  // An empty `until` means that the next step with a note or a question reveals the answer.
   question: { text: '', answers, until: '' },
 };
 

@@ -155,6 +155,7 @@ describe('a double click', () => {
   test('on a leader’s CheckQuorum ring triggers the quorum check', async () => {
     const checkQuorumContext = {
       ...context,
+      // A leader has `heard`, the servers that replied recently, only with CheckQuorum.
       servers: sceneServers.with(1, makeServer(1, { role: 'leader', heard: [1] })),
     };
     const doubleClick = { at: { x: 152, y: 100 }, arrangement, playing: false };

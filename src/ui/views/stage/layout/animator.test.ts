@@ -13,6 +13,7 @@ type Elements = Parameters<ReturnType<typeof createStageAnimator>['fly']>[2];
 
 test('moves the glyph along a curved route, with the trail ending at the glyph', () => {
   const animator = createStageAnimator();
+  // `bow` is the route's curvature. `parkedAt`, below, is null for a message that moves.
   const route = { ...createRoute({ x: 0, y: 0 }, { x: 400, y: 0 }, 0), bow: { height: 40, span: 400 } };
   const fakeElements = elements();
   const { playhead } = live;

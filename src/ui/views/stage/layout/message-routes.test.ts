@@ -27,6 +27,7 @@ describe.each(Object.entries(stages))('on %s', (_, stage) => {
     const { positions, ring } = arrangement;
     for (const client of range(1, clients + 1))
       for (const to of range(1, 6)) {
+        // `from: 0` means that a client sent the message.
         const route = routeBetween({ ...DELIVERED_MESSAGE, from: 0, to, client }, arrangement)!;
         expect(distance(pointOnRoute(route, route.length), positions[to]!)).toBeCloseTo(
           serverClearance(arrangement, to),
@@ -42,6 +43,7 @@ describe.each(Object.entries(stages))('on %s', (_, stage) => {
 test('an unobstructed route is straight, and a response or a lost message follows the same curve as the request', () => {
   const arrangement = arrangeStage({ ...HEALTHY_CLUSTER, ...stages['a desktop'], clients: 5 });
   const request = { ...DELIVERED_MESSAGE, from: 0, to: 5, client: 2 };
+  // Only a curved route has a `bow`.
   expect(routeBetween({ ...request, to: 2 }, arrangement)!.bow).toBeUndefined();
   const requestRoute = routeBetween(request, arrangement)!;
   const responseRoute = routeBetween({ ...request, from: 5, to: 0 }, arrangement)!;

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { scene } from '../../../testing/scene.ts';
 import { selectAnimatesRoles, selectStagePace } from './use-messages.ts';
 
+// Returns how messages are drawn: clickable ('reachable'), as moving glyphs ('flights'), as plain lines ('lines'), or
+// as lines without routine traffic ('votes'). `dials` holds the run's settings.
 const paceAt = (speed: number, latency = 13_000) =>
   selectStagePace({
     ...scene,

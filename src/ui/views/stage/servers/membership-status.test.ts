@@ -20,6 +20,7 @@ const labelsOf = (changedServer: ServerState, members?: Partial<Members>) => {
 
 test('labels a learner as a learner and a non-voter', () => {
   const configuration = { voters: [1, 2, 3, 4], outgoing: [], learners: [5] };
+  // `standing` is the server's membership status, and `now` is the current configuration.
   expect(labelsOf(makeServer(5, { standing: 'learner' }), { now: configuration })).toEqual([
     'Learner',
     'receives all entries',
@@ -31,6 +32,7 @@ test('shows a new server’s catch-up round, and a removed server’s usual stat
   const configuration = { voters: [1, 2, 3, 4], outgoing: [], learners: [] };
   const wanted = [{ ...configuration, voters: [1, 2, 3, 4, 5] }];
   const catchUp = { servers: [5], round: 2, upTo: 7 };
+  // `wanted` lists the requested configurations, and `waitsFor` is the rule that blocks them: catch-up (MC-7).
   const change = { leader: 1, wanted, catchUp, waitsFor: 'MC-7' } as const;
   const nonMember = makeServer(5, { standing: 'none' });
   expect(labelsOf(nonMember, { now: configuration, change })).toEqual([

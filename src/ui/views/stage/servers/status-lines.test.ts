@@ -41,6 +41,7 @@ test('a leader shows its commitIndex, or the replication progress of its next en
 test('a leader with an uncommitted entry from an earlier term needs an entry from its own term', () => {
   const newLeader = makeServer(1, { role: 'leader', currentTerm: 4, lastIndex: 6 });
   expect(line(1, connectedCluster(newLeader))).toBe('needs an entry from its term');
+  // `unsafe` lists the rules that are turned off. Here the leader commits entries of any term by counting replicas.
   expect(line(1, { ...connectedCluster(newLeader), unsafe: ['commitsByCount'] })).toBe('entry 6: 1 of 3 replicas');
 });
 
@@ -90,6 +91,7 @@ describe('protocol extensions', () => {
 
   test('a leader with CheckQuorum shows its reply count, after any replication progress', () => {
     const checkQuorumCluster = connectedCluster(makeServer(1, leader));
+    // `heard` is the number of servers that replied recently, and `lines` is the number of status lines that fit.
     expect(lines(1, checkQuorumCluster, { heard: 4, lines: 2 })).toEqual(['heard from 4 of 5', 'recently, needs 3']);
     expect(lines(1, checkQuorumCluster, { heard: 4 })).toEqual(['4 of 5 active, needs 3', '']);
     const replicatingCluster = connectedCluster(makeServer(1, { ...leader, lastIndex: 6 }));
@@ -123,6 +125,7 @@ describe('protocol extensions', () => {
   });
 
   test('a follower shows its incoming snapshot, or its log if the link’s label already shows the snapshot', () => {
+    // S1 is sending S2 chunk 2 of 4 of a snapshot that ends at index 3.
     const sending = [{ to: 2, last: 3, part: 2, of: 4, size: 10 }];
     const laggingFollower = { lastIndex: 1, receiving: { last: 3, size: 10 } };
     const transferCluster = connectedCluster(makeServer(1, { ...leader, sending }), makeServer(2, laggingFollower));
