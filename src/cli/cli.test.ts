@@ -20,6 +20,7 @@ afterAll(() => {
 function sampleRun() {
   const history = createHistory(defaultRun(7));
   advance(history, 1_000_000);
+  // A `target` of 0 lets the client choose the server.
   issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
   advance(history, 1_500_000);
   issueCommand(history, 'crash', { server: history.world.clients.all[0]!.leader || 1 });
@@ -30,6 +31,7 @@ function sampleRun() {
     branches: null,
     moment: currentMoment(history),
     end: endMoment(history),
+    // `look` is the view state of the link.
     look: {},
     title: 'A sample run',
   };

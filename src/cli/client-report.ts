@@ -64,6 +64,7 @@ function operationText(operation: SimOperation): string {
   const call =
     readMode === null ? `sends ${clientCommandText(command)}` : `reads ${command['key']} ${readModeOf(readMode).how}`;
   const retryText = retries === 0 ? '' : ` and retries ${retries === 1 ? 'once' : `${retries} times`}`;
+  // The remark `noValue` marks a read of a key that has no value.
   const value = remark === 'noValue' ? 'no value' : `“${result}”`;
   const response = command['op'] === 'set' ? 'confirms the write' : `returns ${value}`;
   return `${timeText(invokedAt)} to ${timeText(returnedAt)}: C${client} ${call}${retryText}; S${respondingServer} ${response}`;

@@ -85,6 +85,7 @@ function playUntil(history: History, end: Moment, onProgress: PlayOverrides['onP
   if (end.now < history.end.now) return;
   catchUp(history, end, () => {
     onProgress?.(history.end);
+    // There is no time budget, so never ask `catchUp` to stop early.
     return false;
   });
 }
@@ -106,6 +107,7 @@ function unexpectedViolations({ end }: History, expected: readonly unknown[]): S
         violations.findIndex((other) => other.check === check) === i,
     )
     .map((violation) => ({
+      // The violation does not belong to a particular step.
       step: -1,
       path: [],
       problem: `Unexpected violation of ${checkName(violation.check)}: ${violationSentence(violation)}`,

@@ -72,6 +72,7 @@ function printLogs(title: string, logs: readonly string[], terminal: Terminal): 
 
 function logText({ base, entries, length }: Log): string {
   const terms = termsText(entries.slice(0, length).map(({ term }) => term));
+  // `base` is the last entry that the snapshot covers. Its index is 0 if there is no snapshot.
   return base.index === 0 ? terms : `(snapshot through index ${base.index}, term ${base.term}) ${terms}`.trim();
 }
 

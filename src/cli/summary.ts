@@ -55,6 +55,7 @@ function optionsOf(run: Run): string[] {
 
 /** Returns no lines if the membership never changed. */
 function configurationLines({ end }: History): string[] {
+  // `outgoing` is C_old during joint consensus, and otherwise empty.
   const { voters, learners, outgoing } = currentConfiguration(end);
   const allAreVoters = voters.length === end.nodes.length && learners.length + outgoing.length === 0;
   const hasGrown = end.nodes.length > end.run.options.servers;
@@ -62,6 +63,7 @@ function configurationLines({ end }: History): string[] {
 }
 
 function snapshotsOf({ end }: History): string[] {
+  // `log.base` is the last entry that the snapshot covers. Its index is 0 if there is no snapshot.
   const compactedNodes = end.nodes.filter(({ server }) => server.persistent.log.base.index > 0);
   const serverTexts = compactedNodes.map(
     ({ id, server }) => `S${id} through index ${server.persistent.log.base.index}`,
@@ -94,6 +96,7 @@ function leadersOf(history: History): string {
 }
 
 function commitsOf({ end }: History): string {
+  // The ledger lists the committed entries. A `claimed` entry was only treated as committed by some server.
   const lastCommittedIndex = toArray(end.ghost!.ledger).findLastIndex(({ claimed }) => !claimed) + 1;
   // Entries in the starting logs may have been committed before the run began.
   const noCommitsText = end.run.initial?.some(({ log }) => log.length > 0) === true ? 'none during this run' : 'none';

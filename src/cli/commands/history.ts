@@ -75,6 +75,7 @@ export async function historyCommand(args: readonly string[], terminal: Terminal
   const budget = budgetInMillions === null ? defaultBudget(operations.length) : budgetInMillions * MILLION;
   const verdict = checkHistory(operations, { initial, budget });
   const sizeText = describeSize(file);
+  // `spans` holds the location of each operation in the text of the file.
   const citeOperation = (index: number): string =>
     `${name}:${positionOf(file, index)}: ${quoteSource(file.text, file.spans[index]!)}`;
   const printOperations = (heading: string, indexes: readonly number[]): void => {
@@ -113,6 +114,7 @@ export async function historyCommand(args: readonly string[], terminal: Terminal
         terminal.out(`If keys start with the value "${suggestedValue}", add --initial "${suggestedValue}".`);
       return 1;
     }
+    // `verdict.at` is the operation at which the checker gave up, and `verdict.open` counts those in progress.
     case 'undecided':
       terminal.out(`Undecided: ${sizeText}.`);
       printOperations(

@@ -102,6 +102,7 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
       : readRange('--seeds', values['seeds'], LAST_SEED);
   const options: RandomRunOptions = {
     ...(values['servers'] === undefined ? {} : { servers: readNumber('--servers', values['servers'], 1, 51) }),
+    // `on` lists the protocol options to turn on.
     ...(values['options'] === undefined ? {} : { on: readSwitches('--options', values['options']) }),
     ...(values['unsafe'] === undefined ? {} : { unsafe: readUnsafeRules(values['unsafe']) }),
   };
@@ -136,6 +137,7 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
 
 type RandomRun = RandomRunResult | ClientRunResult | CombinedRunResult;
 
+/** `missing` names what the cluster failed to achieve after the faults stopped, or is '' if it recovered. */
 const hasFailed = (outcome: RandomRun): boolean => outcome.missing !== '' || findingIn(outcome) !== null;
 
 function clientOptions({ reads, retries, clocks }: Readonly<Record<string, string | undefined>>): ClientRunOptions {
@@ -172,6 +174,7 @@ function findingIn(outcome: RandomRun): Finding | null {
 /** An undecided history also counts as a failure. */
 function linearizabilityFinding(outcome: RandomRun): Finding | null {
   if (!('verdict' in outcome) || outcome.verdict.kind === 'linearizable') return null;
+  // `invokedBy` and `returnedBy` are the ids of the events that started and ended an operation.
   const { verdict, operations } = outcome;
   if (verdict.kind === 'undecided') {
     return {
@@ -217,6 +220,7 @@ async function describeFinding(seed: number, outcome: RandomRun, pageUrl: string
 function linkTo({ run, events, now }: RandomRunResult, finding: Finding | null): Promise<string> {
   const end = { events, now };
   const moment = finding === null ? end : momentAfter(run, finding.event + 1);
+  // `look` is the view state of the link.
   return writeRunLink({ run, branches: null, moment, end, look: {}, title: `Swarm, seed ${run.seed}` });
 }
 

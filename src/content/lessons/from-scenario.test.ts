@@ -22,6 +22,7 @@ function loadAsLesson(name: string) {
 
 test.each(SCENARIO_LIBRARY.map(({ name }) => name))('the steps of %s never go back in time', (name) => {
   const { lesson, momentAt } = loadAsLesson(name);
+  // `at` is the marker where a step starts, and `until` is the marker of the event that decides its question.
   const markers = lesson.steps.flatMap(({ at, question }) => [at!, ...(question ? [question.until] : [])]);
   const moments = markers.map(momentAt);
   expect(moments).not.toContain(undefined);

@@ -63,6 +63,7 @@ export function lessonFromScenario(metadata: ScenarioMetadata, text: string, pla
 
 /** Returns the marker of the event that decides the question of step `i`. */
 function decidingMarker(i: number, { story, markers }: PlayedStory): RunMarker {
+  // `until` is the label of the deciding step, or `end`. If it is '', the next step decides the question.
   const decidingPoint = story[i]?.question?.until ?? '';
   if (decidingPoint === 'end' || decidingPoint in markers) return decidingPoint;
   return i === story.length - 1 ? 'end' : stepMarker(i + 1);
@@ -88,7 +89,7 @@ function toLessonStep(
   return question === null ? step : { ...step, question: toLessonQuestion(question, decidingPoint) };
 }
 
-/** A scenario's question has no follow-up question about what the student saw. */
+/** A scenario's question has no follow-up question (`observation`) about what the student saw. */
 function toLessonQuestion(question: MultipleChoiceQuestion, decidingPoint: RunMarker): LessonQuestion {
   const { text, answers } = question;
   return {

@@ -58,6 +58,7 @@ test('the correct option is not a single short word among longer phrases', () =>
 
 test('a step does not highlight exactly the servers or entries that answer its question', () => {
   const revealingQuestions = LESSON_QUESTIONS.filter(({ step: { highlight = [] }, prompt }) => {
+    // `prompt.right` lists the correct servers or entries.
     if (prompt.kind === 'server') {
       const servers = new Set(highlight.flatMap((target) => ('server' in target ? target.server : [])));
       return servers.size === prompt.right.length && prompt.right.every((server) => servers.has(server));

@@ -7,6 +7,7 @@ const defaultFeedback: WrongAnswerFeedback = { misconception: 'Anything goes.', 
 const specificFeedback: WrongAnswerFeedback = { misconception: 'The first wins.', because: 'It did not.' };
 
 function grade(prompt: AnswerPrompt, answer: LessonAnswer | null) {
+  // `until` is the marker of the deciding event, and `observation` is the follow-up question.
   const question = { text: '', prompt, until: 'end', observation: null, because: '' };
   const verdict = gradeAnswer({ id: 's', text: '', question } satisfies LessonStep, answer);
   if (verdict === null) return 'none';
@@ -14,6 +15,7 @@ function grade(prompt: AnswerPrompt, answer: LessonAnswer | null) {
 }
 
 test('a server answer must contain exactly the correct servers, in any order', () => {
+  // `wrong` has the feedback for specific wrong answers, and `otherwise` the feedback for all others.
   const prompt: AnswerPrompt = {
     kind: 'server',
     right: [1, 3],

@@ -21,6 +21,7 @@ export function isCompleteAnswer(prompt: AnswerPrompt, answer: LessonAnswer | nu
       return prompt.kind === 'log' && /^\s*\d+(\s+\d+)*\s*$/.test(answer.log);
     case 'number':
       return prompt.kind === 'number' && Number.isFinite(answer.number);
+    // A class poll (a show of hands) fits any prompt.
     case 'hands':
       return true;
     default:
@@ -30,6 +31,7 @@ export function isCompleteAnswer(prompt: AnswerPrompt, answer: LessonAnswer | nu
 
 /** Returns null for a correct answer, and undefined for an answer that doesn't fit the prompt. */
 function feedbackFor(prompt: AnswerPrompt, answer: LessonAnswer): WrongAnswerFeedback | null | undefined {
+  // `prompt.wrong` has the feedback for specific wrong answers, and `prompt.otherwise` the feedback for all others.
   switch (prompt.kind) {
     case 'choice': {
       const chosenOption = answer.kind === 'choice' ? prompt.answers[answer.option] : undefined;

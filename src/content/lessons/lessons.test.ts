@@ -22,6 +22,7 @@ const ID_PATTERN = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 
 function wrongFeedbackOf({ prompt }: LessonQuestion): readonly WrongAnswerFeedback[] {
   if (prompt.kind === 'choice') return prompt.answers.flatMap((option) => gradeOption(option).wrong ?? []);
+  // `wrong` has the feedback for specific wrong answers, and `otherwise` the feedback for all others.
   return [...('wrong' in prompt ? (prompt.wrong ?? []) : []), prompt.otherwise];
 }
 
@@ -85,6 +86,7 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
       const { question } = step;
       if (question === undefined) continue;
       expect(step.task, `${name} has both a question and a task`).toBeUndefined();
+      // `until` is the marker of the event that decides the question.
       expect(lessonRun.worldAt(question.until).events, `${name}: ${question.until}`).toBeGreaterThan(startEvent);
       const { limit } = playbackTargetFor(lesson, {
         step: i,
@@ -114,6 +116,7 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
         else expect(target.server, message).toBeLessThanOrEqual(lessonRun.servers);
         if (target.kind === 'entry') expect(target.index, message).toBeLessThanOrEqual(entriesAt(world, target.server));
       }
+      // A comparison replays the run with the disabled rule (see `world.unsafe`) or the given option turned on.
       if (step.compare === 'rule')
         expect(world.unsafe, `${name}: the comparison must change something`).not.toEqual([]);
       else if (step.compare)

@@ -5,7 +5,9 @@ import type { LessonAnswer, Lesson, LessonStep, LessonQuestion } from './types.t
 const question: LessonQuestion = {
   text: 'Who leads?',
   prompt: { kind: 'server', right: [2], otherwise: { misconception: 'All lead.', because: 'One leads.' } },
+  // The marker of the event that decides the question.
   until: 'decided',
+  // The follow-up question about what the student saw.
   observation: { text: 'Who did?', answers: [{ text: 'S1' }, { text: 'S2', right: true }] },
   because: 'It has the votes.',
 };
@@ -26,6 +28,7 @@ const lessonOf = (...steps: readonly Omit<LessonStep, 'id' | 'text'>[]): Lesson 
 
 const CONTINUE: LessonEvent = { kind: 'continue' };
 const ARRIVED: LessonEvent = { kind: 'arrived' };
+/** Submits a wrong answer. */
 const submit: LessonEvent = { kind: 'lock', answer: { kind: 'server', servers: [1] } };
 const observe = (option: number): LessonEvent => ({ kind: 'observe', option });
 
@@ -34,6 +37,7 @@ const positionAfter = (lesson: Lesson, ...events: readonly LessonEvent[]): Lesso
 
 test('plays to a step, waits while it is read, and then continues to the next step', () => {
   const lesson = lessonOf({ at: 'a' }, { at: 'b' });
+  // In the phase `going`, the run is moving to the step's marker. `jumped` means that it skips the events between.
   expect(startLesson(lesson)).toMatchObject({ step: 0, phase: 'going', jumped: true });
   expect(positionAfter(lesson, ARRIVED)).toMatchObject({ step: 0, phase: 'reading' });
   expect(positionAfter(lesson, ARRIVED, CONTINUE)).toMatchObject({ step: 1, phase: 'going', jumped: false });
@@ -83,6 +87,7 @@ test('a correct answer is explained immediately, but a class poll gets the obser
   const lesson = lessonOf({ at: 'a', question });
   const phaseAfter = (answer: LessonAnswer) => positionAfter(lesson, ARRIVED, { kind: 'lock', answer }, ARRIVED).phase;
   expect(phaseAfter({ kind: 'server', servers: [2] })).toBe('explaining');
+  // A `hands` answer is a class poll, with the number of votes for each option.
   expect(phaseAfter({ kind: 'hands', hands: [1, 9] })).toBe('observing');
 });
 
@@ -136,6 +141,7 @@ test('playback is limited to the next question, and answering extends the limit 
   expect(targetAt(0, 'going').limit).toBe('b');
   expect(targetAt(0, 'reading').limit).toBe('b');
   expect(targetAt(1, 'asking').limit).toBe('b');
+  // The mode `closely` lingers on the deciding event.
   expect(targetAt(1, 'watching')).toMatchObject({ from: 'b', to: 'decided', mode: 'closely', limit: 'decided' });
   expect(targetAt(1, 'replaying')).toMatchObject({ from: 'b', to: 'decided', mode: 'slow', limit: 'decided' });
   expect(targetAt(1, 'observing')).toMatchObject({ to: null, limit: 'decided' });

@@ -139,6 +139,7 @@ export function playbackTargetFor(lesson: Lesson, position: LessonPosition): Pla
   const { step, phase, jumped } = position;
   const { at, jump = false, question } = lesson.steps[step]!;
   const run = runNameOfStep(lesson, step);
+  // A question plays from `stepStart` to `question.until`, the marker of its deciding event.
   const stepStart = markerOfStep(lesson, step);
   switch (phase) {
     case 'going': {

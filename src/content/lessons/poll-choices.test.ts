@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { pollChoicesFor } from './poll-choices.ts';
 import type { WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 
+// In a prompt, `wrong` has the feedback for specific wrong answers, and `otherwise` the feedback for all others.
 const defaultFeedback: WrongAnswerFeedback = { misconception: 'Something else.', because: 'It is not so.' };
 const specificFeedback: WrongAnswerFeedback = { misconception: 'One is enough.', because: 'It is not.' };
 

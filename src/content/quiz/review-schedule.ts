@@ -39,6 +39,7 @@ export function dueQuizItems(
 
 function dueVariant(item: QuizItem, { done, answers }: AnswerHistory): readonly DueQuizItem[] {
   const itemAnswers = answers.filter(({ question }) => lessonOrItemId(question) === item.id);
+  // An item is finished after two correct answers, or three if it is hard.
   if (itemAnswers.filter(({ right }) => right).length >= (item.hard ? 3 : 2)) return [];
   const variantIndex = itemAnswers.length % item.variants.length;
   const dueItems: readonly DueQuizItem[] = [{ item, variantIndex, variant: item.variants[variantIndex]! }];

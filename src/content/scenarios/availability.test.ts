@@ -36,6 +36,7 @@ function runAndCollectLeaderTerms(world: World, seconds: number): ReadonlySet<nu
   const leaderTerms = new Set<number>();
   const end = world.now + seconds * SECOND;
   for (let round = 0; world.now < end; round++) {
+    // A `target` of 0 lets the client choose the server.
     if (round % 50 === 0) executeCommand(world, 'write', { op: 'set', key: 'x', value: String(round), target: 0 });
     advanceTo(world, world.now + SECOND / 200);
     for (const { status, server } of world.nodes) {
@@ -123,6 +124,7 @@ function failuresWithout(name: string, brokenRules: readonly MutantId[]): readon
     .failures;
 }
 
+/** The id of each broken rule, with a scenario whose expectations fail when that rule is broken. */
 const DETECTING_SCENARIOS: readonly (readonly [MutantId, string])[] = [
   ['installsOlder', 'late-snapshot'],
   ['dropsLogForSnapshot', 'snapshot-keeps-suffix'],
@@ -143,6 +145,7 @@ test('the transfer target is ignored only with the broken rule', () => {
 });
 
 test('every rule beyond Figure 2 that can be broken has a scenario', () => {
+  // The rules for snapshots (SN), PreVote (PV), CheckQuorum (CQ) and leadership transfer (LT).
   const extensionMutants = MUTANT_IDS.filter((id) => /^(SN|PV|CQ|LT)-/.test(MUTANT_RULES[id]));
   expect([...DETECTING_SCENARIOS.map(([rule]) => rule), 'ignoresSuccessor'].sort()).toEqual(
     [...extensionMutants].sort(),

@@ -38,6 +38,7 @@ function worldAt(name: string, label: string): World {
   return history.world;
 }
 
+/** For each broken client rule: the scenario that shows it, the anomaly, and the result of the last operation. */
 const ANOMALIES: Record<
   keyof typeof CLIENT_MUTANTS,
   { name: string; anomaly: string; resultWithRuleOff: string; resultWithRuleOn: string }
@@ -114,6 +115,7 @@ test.each([
   ['lease-restarted-voter', 's3-leads', [1]],
 ])('in %s at %s, the servers %j consider their lease valid', (name, label, expectedHolders) => {
   const world = worldAt(name, label);
+  // `leaseUntil` is the time at which a server's lease ends, by that server's own clock.
   const leaseHolders = world.nodes.filter((node) => serverTime(world, node) < roundsOf(node.server).leaseUntil);
   expect(leaseHolders.map(({ id }) => id)).toEqual(expectedHolders);
 });

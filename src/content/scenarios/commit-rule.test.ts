@@ -45,6 +45,7 @@ test('State Machine Safety is broken when S5 applies a different entry', () => {
 test('an entry that was treated as committed becomes committed with a later entry of the same log', () => {
   const replicationSteps = ['S2', 'S3'].map((to) => ({ do: 'replicate', from: 'S1', to }));
   const write = { do: 'client', target: 'S1', key: 'x', value: 'C' };
+  // S1 treats entry 2 as committed (`known`), although it isn't.
   expect(commitmentAt(playTo('counted').world, 1, 2)).toMatchObject({ known: true, committed: false });
   expect(commitmentAt(playTo('counted', write, ...replicationSteps).world, 1, 2)).toMatchObject({ committed: true });
 });
@@ -58,6 +59,7 @@ test('an entry that is committed after the election of a later leader is reporte
     { after: 600 },
     ...removals,
   ];
+  // The broken rule `changesAgainAtOnce` lets a leader start a membership change before the previous one is committed.
   const file = { raftarium: 1, title: 'Shrinking', cluster: { servers: 5, unsafe: ['changesAgainAtOnce'] }, steps };
   const { history } = runScenarioWithHistory(scenarioOf(JSON.stringify(file)));
   expect(violationSentence(mainViolation(toArray(history.world.violations))!)).toMatch(

@@ -59,6 +59,7 @@ test.each<readonly [name: string, rule: MutantId]>([
 });
 
 test('every membership rule that can be broken has a scenario', () => {
+  // The rules for membership changes (MC), joint consensus (JC) and learners (LN).
   const rules = MUTANT_IDS.filter((id) => /^(MC|JC|LN)-/.test(MUTANT_RULES[id]));
   const coveredRules = new Set(
     ['figure-10', 'second-change-too-early', 'bug-of-2015', 'removed-leader-counts'].flatMap((name) =>

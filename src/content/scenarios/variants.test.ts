@@ -20,6 +20,7 @@ function problemsAfter(name: string, label: string, steps: readonly Step[], clus
 describe('membership changes', () => {
   test('three of five votes do not elect a server that has the joint configuration', () => {
     const problems = problemsAfter('figure-11-crash-before', 'crashed', [
+      // `loseAll` drops all of the server's messages in flight. `via` lists the servers that are asked to vote.
       { do: 'loseAll', from: 'S1' },
       { do: 'restart', server: 'S1' },
       {
@@ -77,6 +78,7 @@ describe('membership changes', () => {
       { after: 100, do: 'addServer', server: 'S4', expect: { members: 'S1 S2' } },
       { do: 'crash', server: 'S4' },
       { after: 600, do: 'write', key: 'y', value: '2' },
+      // `clientHears` is the former name of the condition `requestEnds`.
       { when: { condition: 'clientHears', outcome: 'done', within: 1500 }, expect: { clients: ['done', 'done'] } },
     ]);
     expect(problems).toEqual([]);
@@ -101,6 +103,7 @@ describe('PreVote', () => {
     const scenarioRun = play({ servers: 3, clock: 'manual', preVote: true, noop: false }, [
       { do: 'elect', server: 'S1', via: ['S2', 'S3'] },
       { do: 'deliverAll' },
+      // `silence` makes S2 forget its recent contact with the leader, so that it can grant a pre-vote.
       { do: 'silence', server: 'S2' },
       { do: 'timeout', server: 'S3' },
       { do: 'deliver', message: { type: 'PreVote', from: 'S3', to: 'S2' } },

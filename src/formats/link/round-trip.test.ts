@@ -21,6 +21,7 @@ async function roundTrip(shared: SharedRun): Promise<unknown> {
 function randomCommands(seed: number, servers: number): readonly RunCommand[] {
   const random = createRandomSource(seed);
   const world = createWorld(defaultRun(seed, servers));
+  // `at` is a command's time, and `after` counts the earlier events at that time.
   let [at, after] = [0, 0];
   return Array.from({ length: random(40) }, () => {
     const definition = COMMANDS[random(COMMANDS.length - 1)]!;
@@ -43,6 +44,7 @@ describe('writing and then reading a link preserves', () => {
 
   test('options, settings, disabled rules, starting logs and the manual clock', async () => {
     const { options, ...run } = defaultRun(0xffff_ffff, 3);
+    // `dials` holds the settings, and `unsafe` lists the disabled rules.
     const settings = { ...options.dials, electionTimeoutMin: 10_000, loss: 1000, timerJitter: 70 };
     const initial = [
       { id: 1, currentTerm: 6, votedFor: 0, log: [1, 1, 4, 6] },
@@ -78,6 +80,7 @@ describe('writing and then reading a link preserves', () => {
   test('branches, the current moment, the end and the view state', async () => {
     for (let seed = 1; seed <= 10; seed++) {
       const shared = branchedSession(seed, 20, seed % 6);
+      // `as` is the server whose point of view is shown.
       const viewState = { view: 'logs', tab: 'inspect', selection: 'S1:4', as: 5, rule: 'RV-3' } as const;
       const sharedRun = { ...shared, moment: { events: 17, now: 123_456 }, look: viewState, title: 'Two branches' };
       expect(await roundTrip(sharedRun)).toEqual(sharedRun);
@@ -92,6 +95,7 @@ describe('writing and then reading a link preserves', () => {
       { text: 'No', right: true, because: '' },
     ];
     const withoutSolution = answers.map(({ text }) => ({ text, right: false, because: '' }));
+    // `until` says where the answer is revealed: at the end of the run, or at the next step if it is ''.
     const story = [
       { moment: { events: 5, now: 0 }, note: 'Five servers start.', question: null },
       { moment: { events: 9, now: 412_000 }, note: '', question: { text: 'Is it safe?', answers, until: 'end' } },

@@ -31,6 +31,7 @@ export const VIEW_STATE_READERS: Readonly<Record<keyof LinkViewState, FieldReade
     allowed: 'a server (S3), a message (m7), a network link (S1-S2), an entry (S1:4), an event (e120) or a client (C1)',
     read: matching(/^[A-Za-z]\d{1,15}([-:.][A-Za-z]?\d{1,15}){0,2}$/),
   },
+  // The server whose point of view is shown.
   as: {
     allowed: `a server number from 1 to ${MAX_SERVER_ID}, such as 2`,
     read(text) {

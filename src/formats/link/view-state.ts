@@ -13,6 +13,7 @@ export const VIEW_STATE_FIELDS: readonly { readonly key: keyof LinkViewState; re
   { key: 'view', name: 'view' },
   { key: 'tab', name: 'tab' },
   { key: 'selection', name: 'select' },
+  // The server whose point of view is shown.
   { key: 'as', name: 'as' },
   { key: 'rule', name: 'rule' },
 ];

@@ -9,6 +9,7 @@ import { MS } from '../../sim/util/time.ts';
 import { traceLines } from './index.ts';
 import type { TraceLine } from './types.ts';
 
+/** Returns the lines of the trace after its header. */
 const linesOf = (history: History) => [...traceLines(history, 1)].map((line) => JSON.parse(line) as TraceLine);
 
 test.each([3, 4, 5])(
@@ -17,6 +18,7 @@ test.each([3, 4, 5])(
     const history = randomClientHistory(seed);
     const lines = linesOf(history);
     const { clients, nodes } = history.end;
+    // `clients.closed` holds the finished operations, and `t` is the time of a trace line.
     const completions = lines.filter(({ operation }) => operation !== undefined && operation.outcome !== 'pending');
     expect(completions.length).toBeGreaterThan(5);
     expect(completions).toMatchObject(
@@ -26,6 +28,7 @@ test.each([3, 4, 5])(
       })),
     );
     for (const { id, server, clock, stalled } of nodes) {
+      // `round` is the leader's latest heartbeat round. A line's `serving` is the server's state for serving reads.
       const { round, leaseUntil } = roundsOf(server);
       const readState = lines.findLast((line) => line.server === `S${id}` && line.serving)?.serving;
       expect(readState ?? { reads: [], round: 0, leaseUntil: 0 }).toEqual({
@@ -34,6 +37,7 @@ test.each([3, 4, 5])(
         leaseUntil,
       });
       const tracedServer = lines.findLast(({ changed }) => `S${id}` in changed)!.changed[`S${id}`]!;
+      // `stalled` means that the server is paused while its clock keeps running.
       expect([tracedServer.clockRate ?? 100, tracedServer.stalled ?? false]).toEqual([clock.rate, stalled]);
     }
   },
@@ -45,6 +49,7 @@ test('sessions have their own fields, and the data of a snapshot contains only t
   advance(history, 500 * MS);
   issueCommand(history, 'write', { op: 'set', key: 'x', value: '4', target: 1 });
   advance(history, 600 * MS);
+  // With an `upTo` of 0, the snapshot covers all applied entries.
   issueCommand(history, 'compact', { server: 1, upTo: 0 });
   const states = linesOf(history).flatMap(({ changed }) => changed['S1'] ?? []);
   expect(states.at(-2)!.log).toEqual([

@@ -8,6 +8,7 @@ import { deepEqual } from '../../sim/util/append-only-list.ts';
 import type { TraceCommand, TraceLine, TraceOperation, TraceServing } from './types.ts';
 
 export function toTraceCommand(command: Command): TraceCommand {
+  // The session id and the sequence number, or null if the command was sent without a session.
   const session = serialOf(command);
   return {
     command: clientCommandText(command),
@@ -50,11 +51,13 @@ function operationOf({
       outcome,
     },
     ...(outcome === 'done' && { result, index }),
+    // A remark marks a duplicate command, an expired session, or a read of a key without a value.
     ...(remark !== '' && { remark }),
   };
 }
 
 function servingOf(server: Server): TraceServing {
+  // `round` is the leader's latest heartbeat round, and `leaseUntil` is the end of its lease.
   const { round, leaseUntil } = roundsOf(server);
   return { reads: waitingReadsOf(server), round, leaseUntil };
 }

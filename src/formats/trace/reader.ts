@@ -29,6 +29,7 @@ export function readTraceHeader(line: string): ParseResult<{ head: TraceHeader }
 /** Replays the run of a trace up to the end of the trace. */
 export function playTrace({ run, end }: { readonly run: Run; readonly end: Moment }): History {
   const history = createHistory(run);
+  // The callback says that there is no time budget to run out of.
   catchUp(history, end, () => false);
   return history;
 }

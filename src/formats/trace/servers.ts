@@ -38,6 +38,7 @@ function toTraceServer({ server, status, stalled, clock }: State): TraceServer {
   return {
     up: status !== 'down',
     paused: status === 'paused',
+    // `stalled` means that the server is paused while its clock keeps running.
     ...(stalled && { stalled }),
     ...(clock.rate !== ACCURATE_CLOCK.rate && { clockRate: clock.rate }),
     role: role.name,

@@ -47,6 +47,7 @@ test('applying the changes of every line in order gives the final server states'
 test('a trace has a start line with all servers, and then one line per event, numbered from 1', () => {
   const history = busyHistory(1);
   const [start, ...events] = parsedLines(history);
+  // `n` is the event number, and `t` is the time.
   expect(start).toMatchObject({ n: 0, t: 0, kind: 'start', server: '', rules: [] });
   const { servers } = history.end.run.options;
   expect(Object.keys(start!.changed)).toEqual(Array.from({ length: servers }, (_, i) => `S${i + 1}`));
@@ -57,6 +58,7 @@ test('a trace has a start line with all servers, and then one line per event, nu
 describe('the trace of a write and a crash', () => {
   const history = createHistory(defaultRun(1));
   advance(history, 1000 * MS);
+  // A `target` of 0 lets the client choose the server.
   issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
   advance(history, 1100 * MS);
   issueCommand(history, 'crash', { server: 2 });
@@ -88,6 +90,7 @@ describe('the trace of a write and a crash', () => {
 
 test("a server's key-value store can be rebuilt from the snapshot and the entries in the trace", () => {
   const run = defaultRun(1, 3);
+  // `dials` holds the settings.
   const options = { ...run.options, dials: { ...run.options.dials, writeRate: 50, compactAfter: 8 } };
   const history = createHistory({ ...run, options });
   advance(history, 1000 * MS);
@@ -119,14 +122,17 @@ test('a new server first appears in the line that adds it, and entries and snaps
   const run = defaultRun(1, 3);
   const history = createHistory(run);
   advance(history, 1000 * MS);
+  // A `leader` of 0 means the current leader.
   issueCommand(history, 'addServer', { as: 'learner', leader: 0 });
   advance(history, 2000 * MS);
+  // With an `upTo` of 0, the snapshot covers all applied entries.
   issueCommand(history, 'compact', { server: 1, upTo: 0 });
   advance(history, 2100 * MS);
   const lines = parsedLines(history);
   const addServerLine = lines.find(({ command }) => command?.['name'] === 'addServer')!;
   expect(addServerLine.changed['S4']).toMatchObject({ up: true, role: 'follower', currentTerm: 0, log: [] });
   expect(lines.filter(({ n }) => n < addServerLine.n).some(({ changed }) => 'S4' in changed)).toBe(false);
+  // `outgoing` is C_old during joint consensus, and otherwise empty.
   const members = { voters: [1, 2, 3], outgoing: [], learners: [4] };
   const replicatedLine = lines.find(({ changed }) => changed['S4']?.log.some((entry) => entry.members !== undefined))!;
   expect(replicatedLine.changed['S4']!.log.at(-1)).toMatchObject({ command: '', members });

@@ -70,6 +70,7 @@ function lineOf(event: SimEvent, changed: TraceLine['changed']): TraceLine {
   } = event;
   const rejectionField = rejection === null ? {} : { refused: rejection.reason };
   return {
+    // Traces number events from 1, but event ids start at 0.
     n: id + 1,
     t: at,
     kind,

@@ -18,6 +18,7 @@ async function createSubmission(seed: number) {
   const momentBeforeCrash = currentMoment(history);
   const leader = history.world.nodes.find(({ server }) => server.volatile.role.name === 'leader')!.id;
   issueCommand(history, 'crash', { server: leader });
+  // `look` is the view state of the link.
   const sharedRun = { run: history.end.run, branches: null, end: endMoment(history), look: {}, title: '' };
   return {
     history,

@@ -32,8 +32,8 @@ export function forbiddenChanges(history: History, task: HomeworkTask): TaskFail
   for (const rule of history.end.run.options.unsafe ?? []) {
     if (!task.definesStart) recordChange(ruleChange(rule, 'off', task, taskWorld), 'At the start');
   }
-  for (const { command, refusal, at } of eventsFrom(history, taskWorld.events)) {
-    if (command !== null && refusal === null)
+  for (const { command, refusal: rejection, at } of eventsFrom(history, taskWorld.events)) {
+    if (command !== null && rejection === null)
       recordChange(describeChange(command, task, taskWorld), `At ${timeText(at)}`);
   }
   return [...firstTimeByChange].map(([change, timeLabel]) => ({
@@ -57,13 +57,16 @@ function describeChange({ name, args }: RunCommand, task: HomeworkTask, taskWorl
       return optionChange({ [String(args['option'])]: args['state'] === 'on' }, task, taskWorld);
     case 'setPreset':
       return optionChange(presetNamed(args['preset'] as PresetId).switches, task, taskWorld);
+    // The argument `way` is the read mode.
     case 'setReads':
       return (
         readChange(args['way'] as ReadModeId, task, taskWorld) ??
         optionChange(optionsRequiredBy(args['way'] as ReadModeId), task, taskWorld)
       );
+    // `usual` means the cluster's default read mode.
     case 'read':
       return args['way'] === 'usual' ? null : readChange(args['way'] as ReadModeId, task, taskWorld);
+    // These two commands change a setting. The argument `dial` is the setting's id.
     case 'setDial':
     case 'setClientDial':
       return settingChange(String(args['dial']), Number(args['value']), task, taskWorld);
@@ -77,6 +80,7 @@ const needsUnsafeAction = ({ scenario }: HomeworkTask, taskWorld: World): boolea
   taskWorld.unsafe.length === 0 && scenario.expect.some(({ name }) => name === 'breaks');
 
 function ruleChange(rule: MutantId, state: string, task: HomeworkTask, taskWorld: World): string | null {
+  // `unsafe` lists the rules that are turned off.
   const matchesTask = taskWorld.unsafe.includes(rule) === (state === 'off');
   const isFreeChoice = !task.definesStart && needsUnsafeAction(task, taskWorld);
   return matchesTask || isFreeChoice ? null : `turns ${state} the rule ${standardName(rule)}`;
@@ -111,10 +115,10 @@ function settingChange(
   id: string,
   value: number,
   { statedFields }: HomeworkTask,
-  { run, dials }: World,
+  { run, dials: settings }: World,
 ): string | null {
   const setting = findSetting(id)!;
   // Any request can add a new client, so the number of clients is never fixed.
   const isFixed = id !== 'clients' && (statedFields.has(id) || run.commands.some(({ args }) => args['dial'] === id));
-  return isFixed && value !== dials[setting.id] ? `changes the setting “${setting.label}”` : null;
+  return isFixed && value !== settings[setting.id] ? `changes the setting “${setting.label}”` : null;
 }

@@ -45,14 +45,15 @@ interface Setting {
 function settingsOf({ seed, clock, options, initial = [] }: Run, serverCount: number): Setting[] {
   const {
     servers,
-    dials,
-    unsafe = [],
+    dials: settings,
+    unsafe: disabledRules = [],
     reads = DEFAULT_READ_MODE,
     maxEntries,
     snapshotParts,
     writeJitter,
     askWithin,
   } = options;
+  // Scenario files call `askWithin` `requestVoteWithin`.
   const fields = { seed, clock, reads, maxEntries, snapshotParts, writeJitter, askWithin };
   const onOff = (isOn: boolean): string => (isOn ? 'on' : 'off');
   return [
@@ -70,12 +71,12 @@ function settingsOf({ seed, clock, options, initial = [] }: Run, serverCount: nu
     ...MUTANT_IDS.map((id) => ({
       path: ['unsafe'],
       label: `the rule ${standardName(id)}`,
-      value: onOff(!unsafe.includes(id)),
+      value: onOff(!disabledRules.includes(id)),
     })),
     ...SETTINGS.map((setting) => ({
       path: ['dials', setting.id],
       label: `the setting “${setting.label}”`,
-      value: formatSetting(setting, dials[setting.id] ?? setting.default),
+      value: formatSetting(setting, settings[setting.id] ?? setting.default),
     })),
     ...Array.from({ length: serverCount }, (_, i) => {
       const name = `S${i + 1}`;
@@ -99,6 +100,7 @@ function openingDifference(end: World, openingWorld: World): string | null {
     return `expected ${actionText(expectedCommands[index]!)}, got ${actualText}`;
   }
   const openingEndText = `the task’s steps run until ${timeText(openingWorld.now)} (${openingWorld.events} events)`;
+  // Compare the times first. At equal times, compare how many events have already run at that time.
   if (actual !== undefined && (actual.at - openingWorld.now || actual.after - openingWorld.eventsAtNow) < 0) {
     return `${openingEndText}, but the submission takes an action earlier: ${actionText(actual)}`;
   }

@@ -19,6 +19,7 @@ function linkTo(scenarioFields: object, moment?: Moment): Promise<string> {
   if (!parsed.ok) throw new Error(parsed.problems[0]!.problem);
   const { history } = runScenarioWithHistory(parsed.scenario);
   const end = endMoment(history);
+  // `look` is the view state of the link.
   return writeRunLink({ run: history.end.run, branches: null, moment: moment ?? end, end, look: {}, title: '' });
 }
 
@@ -36,6 +37,8 @@ async function expectFailure(task: object, submission: object, reason: string): 
   expect(await check(task, await linkTo(submission))).toMatchObject({ code: 1, err: expect.stringContaining(reason) });
 }
 
+// The scenarios also use former names: `dials` (settings), `dial` (setting), `setDial` (changeSetting), `way` (read
+// mode) and `askWithin` (requestVoteWithin). `unsafe` lists the rules that are turned off.
 const startingLogs = { S1: { currentTerm: 2, votedFor: 'S1', log: '1 2' }, S2: { currentTerm: 2, log: '1' } };
 const cluster = { servers: 3, seed: 7, initial: startingLogs };
 const crash = { after: 10, do: 'crash', server: 'S3' };

@@ -18,6 +18,7 @@ const tableHeader = (title: string, ...cells: readonly string[]): string[] => [
   row(...cells.map(() => '---')),
 ];
 
+/** The headings for the two kinds of rule whose necessity the model checker cannot show. */
 const TITLES = {
   beyond: 'Needed for safety in runs that the model checker does not cover',
   progress: 'Not needed for the five safety properties',
@@ -45,6 +46,7 @@ export function* printRuleTables(terminal: Terminal): Generator<string> {
       progress: { result, states },
       seconds,
     } = searchToEnd(worldAfter(run), query, bounds, terminal);
+    // The witness is the shortest run that violates the property. `necessity.from` describes its starting state.
     const steps = result?.kind === 'found' ? result.witness.steps.length : 'none found';
     yield row(
       rule,

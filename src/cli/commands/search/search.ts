@@ -108,6 +108,7 @@ Exit codes:
   2   Invalid input
   3   Inconclusive: the search reached its limit on states or memory`;
 
+/** The bound `flights` is the number of messages that may stay in flight between steps. */
 const flagFor = (bound: keyof ModelCheckBounds): string => (bound === 'flights' ? 'in-flight' : bound);
 
 /** `--flights` is the former name of `--in-flight`. */
@@ -255,5 +256,6 @@ async function printResult(
   for (const sentence of new Set(violations.map(namedViolationSentence))) terminal.out(sentence);
   const end = steps.at(-1)?.end ?? start;
   const title = query.kind === 'expect' ? '' : queryText(query);
+  // `look` is the view state of the link.
   terminal.out(`${pageUrl}${await writeRunLink({ run, branches: null, moment: end, end, look: {}, title })}`);
 }

@@ -16,6 +16,7 @@ function medianOf(id: string, trials: number): number {
 describe('elections take as long as the paper has measured (Figure 16)', () => {
   // `docs/performance.md` has the full comparison, with more trials.
   test.each(['150-175', '150-200', '150-300'])('%s ms: the median is within 10%% of the published one', (id) => {
+    // A published point gives the fraction of trials (`share`) that finished by the time `at`.
     const publishedMedianMs = settingOf(id).published.find(({ share }) => share === 0.5)!.at / MS;
     const median = medianOf(id, 400);
     expect(median).toBeGreaterThan(0.9 * publishedMedianMs);

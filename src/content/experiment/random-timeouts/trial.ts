@@ -58,6 +58,7 @@ export function createTrialRun({ maxTimeout, timerJitter }: TimeoutRangeSetting,
       },
     },
     initial: LOGS.map((log, i) => ({ id: i + 1, currentTerm: 1, votedFor: 0, log })),
+    // S1 times out at time 0, after the boot event of each server.
     commands: [{ at: 0, after: SERVER_COUNT, name: 'timeout', args: { server: FIRST_LEADER } }],
   };
 }
@@ -111,6 +112,7 @@ function runUntilLeaderIsKnown(world: World, deadline: Micros): boolean {
   while (true) {
     const event = takeEvent(world)!;
     if (world.now > deadline) return false;
+    // `before` and `after` are the states of the server at which the event happened.
     if (event.after === null) continue;
     if (becomesLeader(event)) {
       leader = event.server;

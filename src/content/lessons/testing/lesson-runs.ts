@@ -29,6 +29,7 @@ export function playLessonRun(source: LessonRunSource): LessonRun {
 function toLessonRun({ result, history }: ScenarioWithHistory): LessonRun {
   const servers = history.world.nodes.length;
   const markers = new Map(Object.entries(result.markers));
+  // A run starts after one boot event per server.
   markers.set('start', { events: result.run.options.servers, now: 0 });
   markers.set('end', endMoment(history));
   return {

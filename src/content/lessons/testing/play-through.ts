@@ -69,6 +69,7 @@ function nextPosition(
     case 'doing':
       return reduceLesson(lesson, position, { kind: 'done' });
     case 'asking':
+      // `lock` submits the answer.
       return reduceLesson(lesson, position, { kind: 'lock', answer: reader.answer(question!, clusterSize) });
     case 'observing':
       return reduceLesson(lesson, position, { kind: 'observe', option: reader.observe(question!, observed.length) });

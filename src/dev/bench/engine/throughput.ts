@@ -11,6 +11,7 @@ import { MinimalLoop } from './minimal-loop.ts';
 
 const COMMAND_INTERVAL_MICROS = 100_000;
 
+/** The reference loop, the simulator without history and checks (`bare`), or the simulator with both (`full`). */
 export type EngineVariant = 'reference' | 'bare' | 'full';
 
 /** One measurement: the simulated time covered, the messages delivered between servers, and the real time taken. */
@@ -30,6 +31,7 @@ function workload(servers: number, simulatedSeconds: number): Run {
   const run = defaultRun(1, servers);
   const commands: RunCommand[] = [];
   for (let at = SECOND; at < simulatedSeconds * SECOND; at += COMMAND_INTERVAL_MICROS) {
+    // A `target` of 0 lets the client choose the server. `after` counts the earlier events at the same time.
     const args = { op: 'set', key: 'x', value: String(commands.length % 1000), target: 0 };
     commands.push({ at, after: 0, name: 'write', args });
   }

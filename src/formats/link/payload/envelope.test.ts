@@ -149,6 +149,7 @@ test('drops an invalid view state, and shortens the title to one line', async ()
   const viewState = ['<script>', 5, '"><img onerror=x>', 99, 'constructor'];
   const text = JSON.stringify([1, 1, 5, 0, 0, 0, 0, 0, [0, 0], viewState, `<b>\u0000\n\u202e${'x'.repeat(200)}`]);
   const parsed = await readLink(await wrapPayload(text));
+  // `look` is the view state.
   expect(parsed).toMatchObject({ kind: 'run', shared: { look: {} } });
   const { title } = (parsed as Extract<typeof parsed, { kind: 'run' }>).shared;
   // Markup in a title is kept as plain text, so the UI must never render a title as HTML.

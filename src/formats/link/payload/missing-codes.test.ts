@@ -8,6 +8,7 @@ const isNew = ([command]: CommandLayout): boolean => command === 'delay' || comm
 const layouts = COMMAND_LAYOUTS.map((layout): CommandLayout => (isNew(layout) ? ['healAll'] : layout));
 
 test('a command without a letter is encoded by name, with all of its arguments', () => {
+  // `at` is a command's time in microseconds, and `after` counts the earlier events at that time.
   const commands: RunCommand[] = [
     { at: 5, after: 0, name: 'partition', args: { sides: [[1, 2], [3]] } },
     { at: 5, after: 1, name: 'crash', args: { server: 2 } },

@@ -52,6 +52,7 @@ function decodeStep(raw: unknown, previousMoment: Moment): SharedStep {
   const question = {
     text: requireText(questionText),
     answers: answers.map(decodeAnswer),
+    // '' means that the next step with a note or a question reveals the answer.
     until: until === 1 ? 'end' : '',
   } as const;
   return { moment, note: requireText(note), question };

@@ -99,6 +99,7 @@ function readScenario(name: string, params: ReadonlyMap<string, string>): Parsed
     if (value === undefined) return { problem: linkMessages.badValue(parameter, allowed, shorten(text)) };
     viewState[key] = value;
   }
+  // A parsed link calls the position `place` and the view state `look`.
   return { kind: 'scenario', name, place: position, look: viewState };
 }
 

@@ -41,6 +41,7 @@ function issueRandomCommand(history: History, random: RandomSource): void {
   const crashedServer = world.nodes.find(({ status }) => status === 'down');
   const hasCutLink = world.cut.some((state) => state === 1);
   const value = String(1 + world.run.commands.length);
+  // `random(n)` includes n. A write with `target` 0 lets the client choose the server, and `setDial` changes a setting.
   const kind = random(9);
   if (kind < 3) issueCommand(history, 'write', { op: 'set', key: 'xyz'[random(2)]!, value, target: 0 });
   else if (kind === 3 && crashedServer) issueCommand(history, 'restart', { server: crashedServer.id });

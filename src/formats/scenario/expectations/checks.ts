@@ -31,6 +31,7 @@ export const breaks = defineExpectation({
     'Safety properties and stricter checks that must have been violated by this point. If the list contains neither commitRule nor applyOrder, a violation of either one counts as a violation of stateMachineSafety.',
   ),
   check: ({ world }, expected) => {
+    // The early checks are commitRule and applyOrder. If the list names one, each name matches only itself.
     const isExact = expected.some(isEarlyCheck);
     const violatedChecks = toArray(world.violations).map(({ check }) => check);
     return expected

@@ -55,6 +55,7 @@ export const waiting = defineExpectation({
     describeMismatch(
       'Waiting clients',
       namesText(expected.map(clientId)),
+      // `open` holds the pending operations.
       namesText(world.clients.open.map((operation) => operation.client)),
     ),
 });
@@ -72,6 +73,7 @@ const NO_RESPONSE: Readonly<Record<Exclude<OperationOutcome, 'done'>, string>> =
 function responseText(operation: SimOperation | undefined): string {
   if (operation === undefined) return 'no response (the client has sent no request)';
   const { outcome, remark, result } = operation;
+  // The remark `noValue` marks a read of a key that has no value.
   return outcome === 'done' ? valueText(remark === 'noValue' ? null : result) : NO_RESPONSE[outcome];
 }
 

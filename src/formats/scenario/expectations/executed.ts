@@ -44,6 +44,7 @@ export const executed = defineExpectation({
 function executedCommands({ ghost: globalRecord }: World): string[] {
   const texts: string[] = [];
   let machine = EMPTY_STATE_MACHINE;
+  // The ledger lists the committed entries. There is no global record if the safety checks are off.
   for (const { entry } of globalRecord === null ? [] : toArray(globalRecord.ledger)) {
     machine = applyEntry(machine, entry);
     // A remark marks a duplicate command, an expired session, or a read of a key without a value.

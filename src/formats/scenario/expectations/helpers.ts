@@ -45,6 +45,9 @@ export const quoted = (terms: string): string => (terms === '' ? 'no entries' : 
 export const serverOrNone = (server: number): string => (server === 0 ? 'none' : `S${server}`);
 
 export const serverListText = (ids: readonly ServerId[]): string => ids.map(serverOrNone).join(' ') || 'none';
-/** Formats a configuration as in scenario files. A joint configuration looks like "S1 S2 -> S2 S3". */
+/**
+ * Formats a configuration as in scenario files. A joint configuration looks like "S1 S2 -> S2 S3", where `outgoing` is
+ * C_old.
+ */
 export const configurationText = ({ voters, outgoing }: Pick<Configuration, 'voters' | 'outgoing'>): string =>
   (outgoing.length === 0 ? [voters] : [outgoing, voters]).map(serverListText).join(' -> ');

@@ -13,6 +13,7 @@ export const leaders = defineExpectation({
     v.description('The first leader of each term, or null if the term has had no leader so far.'),
   ),
   check({ world: { ghost: globalRecord } }, expectedByTerm) {
+    // The global record lists the leaders of every term. It is null if the safety checks are off.
     const leaderByTerm = new Map(
       globalRecord === null
         ? []

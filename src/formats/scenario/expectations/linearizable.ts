@@ -19,6 +19,7 @@ export const linearizable = defineExpectation({
     if (verdict.kind === 'linearizable')
       return expectsLinearizable ? '' : 'Client history: expected not linearizable, got linearizable.';
     if (!expectsLinearizable) return '';
+    // The conflict lists the indexes of the operations that no order explains. Report the last of them.
     const { client, command, returnedAt } = operations[verdict.conflict.operations.at(-1)!]!;
     return `Client history: expected linearizable, got not linearizable. No ordering of the operations explains the response to C${client}’s “${clientCommandText(command)}” at ${returnedAt / 1000} ms.`;
   },

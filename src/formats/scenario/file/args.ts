@@ -102,6 +102,7 @@ function paramSchema(param: VerbParam): v.GenericSchema {
       return param.choices.join() === 'on,off' ? onOffSchema(name) : keywordSchema(name, param.choices);
     case 'text':
       return textSchema(name);
+    // The groups of servers in a partition.
     case 'sides':
       return listSchema(name, serverListSchema('Each side'), MAX_SERVER_ID);
     case 'servers':
@@ -112,6 +113,7 @@ function paramSchema(param: VerbParam): v.GenericSchema {
 }
 
 function describeParam(param: VerbParam): string {
+  // A `target` is an optional server. `zero` describes what its default value, 0, means.
   if (param.type === 'target') return `${param.label}: a server such as "S1". Default: ${param.zero}.`;
   if (param.type === 'client') return `${param.label}, such as "C2". Default: C1.`;
   if (param.type === 'message') return `${param.label}: ${MESSAGE_FORM}.`;

@@ -103,6 +103,7 @@ test('a recording of every client and clock command replays to the same state ha
     steps.map((step) => ({ after: 100, ...step })),
   );
   const { world } = originalRun.history;
+  // The end position is a time and the number of events that have already run at that time.
   const recording = recordScenario({
     run: world.run,
     end: { at: world.now, after: world.eventsAtNow },

@@ -120,6 +120,7 @@ function readSettings(settings: Readonly<Record<string, number>>): Record<string
 }
 
 function readServer(name: string, { currentTerm, votedFor, log = '' }: FileServer): InitialServer {
+  // In a run, a `votedFor` of 0 means that the server has not voted.
   const vote = votedFor === undefined || votedFor === null ? 0 : serverId(votedFor);
   return { id: serverId(name), currentTerm, votedFor: vote, log: parseLogTerms(log) };
 }

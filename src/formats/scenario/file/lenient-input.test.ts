@@ -57,6 +57,7 @@ describe('the text of a file', () => {
   });
 });
 
+// Some cases use former names: `dials` (settings) and `membersAtApply` (configurationAtApply).
 const logFields = (log: unknown) => ({
   cluster: { initial: { S1: { currentTerm: 2, log } } },
   expect: { log: { S1: log }, committed: log },

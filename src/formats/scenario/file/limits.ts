@@ -1,5 +1,5 @@
 /**
  * The maximum length of each text in a scenario, and the maximum number of answers. The schema and the UI's forms share
- * these.
+ * these. `because` is the explanation of an answer.
  */
 export const STORY_LIMITS = { title: 120, note: 2000, question: 500, answers: 8, answer: 300, because: 1000 } as const;

@@ -23,6 +23,7 @@ test.each([
     { cluster: { unsafe: ['commitByCount'] } },
     'cluster.unsafe[0]: A broken rule cannot be “commitByCount”. Did you mean',
   ],
+  // `dials` is the former name of `settings`.
   [{ cluster: { dials: { latency: 'slow' } } }, 'cluster.dials.latency: '],
   [
     { cluster: { dials: { compactAfter: 0.5 } } },

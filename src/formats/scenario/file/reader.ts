@@ -40,6 +40,7 @@ export function readScenario(text: string): ReadScenarioResult {
 function readValue(value: unknown, report: ProblemReporter): Scenario | null {
   const validation = v.safeParse(fileSchema, value);
   if (!validation.success) {
+    // Valibot reports an unknown field as `expected: 'never'`, and a missing one as `received: 'undefined'`.
     const unknownFields = validation.issues
       .filter(({ expected }) => expected === 'never')
       .map(({ path }) => keysOf(path));

@@ -47,7 +47,7 @@ interface StepKind extends Parameterized {
 }
 /**
  * An `addServer` step may name the new server for readability. The command itself has no such parameter, because it
- * always uses the next id.
+ * always uses the next id. `zero` describes the default.
  */
 const NEW_SERVER_PARAM = { name: 'server', type: 'target', label: 'Server', zero: 'the next unused id' } as const;
 /** The commands and verbs that a step's `do` field can name. */

@@ -35,6 +35,7 @@ export function readSteps(steps: readonly FileStep[], servers: number, report: P
   let serverCount = servers;
   return steps.map((step, i) => {
     const path = ['steps', i];
+    // `n` is the number of events at exactly the time `at` that come before the step.
     const { at, n = 0 } = step;
     if (at !== undefined) {
       if (at < lastTimedStep.at || (at === lastTimedStep.at && n < lastTimedStep.n)) {
@@ -51,6 +52,7 @@ export function readSteps(steps: readonly FileStep[], servers: number, report: P
         report([...path, 'label'], `${owner} already has the label “${step.label}”. Labels must be unique.`);
       labelOwners.set(step.label, `Step ${i + 1}`);
     }
+    // `until` is the label of the step that reveals the answer.
     const until = step.ask?.until ?? 'end';
     if (until !== 'end' && !steps.some(({ label }, otherIndex) => otherIndex > i && label === until)) {
       report([...path, 'ask', 'until'], `No later step has the label “${until}”.`);

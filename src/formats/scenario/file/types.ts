@@ -25,6 +25,7 @@ export interface FileCluster extends Readonly<Partial<Record<OptionId, boolean>>
   /** In microseconds, like `askWithin`, which files call `requestVoteWithin`. */
   readonly writeJitter?: number;
   readonly askWithin?: number;
+  /** The ids of the rules that are turned off. */
   readonly unsafe?: readonly string[];
   /** The file's `settings`. Each value is in its setting's unit: milliseconds, parts per thousand, or a count. */
   readonly dials?: Readonly<Record<string, number>>;
@@ -39,8 +40,11 @@ export interface FileServer {
 
 /** A step also contains the arguments of its action, as additional fields. */
 export interface FileStep extends FileArgs {
+  /** The time of the step, in milliseconds. */
   readonly at?: number;
+  /** The number of events at exactly the time `at` that come before the step. */
   readonly n?: number;
+  /** The delay since the previous step, in milliseconds. */
   readonly after?: number;
   readonly when?: FileArgs & { readonly condition: string; readonly within?: number };
   readonly do?: string;
@@ -53,6 +57,7 @@ export interface FileStep extends FileArgs {
 export interface FileQuestion {
   readonly question: string;
   readonly answers: readonly Pick<AnswerOption, 'text' | 'right' | 'because'>[];
+  /** The label of the step that reveals the answer. */
   readonly until?: string;
 }
 

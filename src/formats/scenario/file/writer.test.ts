@@ -95,6 +95,7 @@ describe.each(Array.from({ length: 24 }, (_, i) => i + 1))('the recording of ran
   const originalHistory = busyHistory(seed);
   advance(originalHistory, originalHistory.world.now + SECOND);
   const { world } = originalHistory;
+  // A position is a time and the number of events that have already run at that time.
   const end = { at: world.now, after: world.eventsAtNow };
   const text = writeScenario(recordScenario({ run: world.run, end, title: 'A random run' }));
 

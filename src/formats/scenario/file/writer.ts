@@ -43,6 +43,7 @@ function writeWait(wait: ScenarioStep['wait']): object {
   if (wait === null) return {};
   switch (wait.kind) {
     case 'at':
+      // `wait.after` counts the events at that time that come before the step. Files call it `n`.
       return { at: toMilliseconds(wait.at), ...(wait.after === 0 ? {} : { n: wait.after }) };
     case 'later':
       return { after: toMilliseconds(wait.by) };
@@ -61,6 +62,7 @@ function writeQuestion({ text, answers, until }: ScenarioQuestion): FileQuestion
       ...(answer.right ? { right: true } : {}),
       ...nonEmptyFields({ because: answer.because }),
     })),
+    // `until` is the label of the step that reveals the answer.
     ...nonEmptyFields({ until }),
   };
 }

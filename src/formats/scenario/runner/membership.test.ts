@@ -59,6 +59,7 @@ describe('turning on the Configuration at apply time option', () => {
 
   test.each(ENABLING_COMMANDS)('%s is rejected while configuration entries wait at a paused server', (name, args) => {
     const history = runWithoutFailures(MANUAL, WAITING_AT_S3);
+    // `refusal` says why the command was rejected, or is null if it was accepted.
     expect(commandRejectionText(issueCommand(history, name, args).refusal!)).toMatch(
       /^Configuration entry 3 is still in flight to S3/,
     );
@@ -146,6 +147,7 @@ test.each<[CommandName, CommandArgs]>([
     { do: 'deliverAll' },
     { do: 'pause', server: 'S1' },
   ]);
+  // A `leader` of 0 means that the command names no leader.
   for (const leader of [0, 1]) {
     const { refusal: rejection, sent: sentCount } = issueCommand(history, name, { ...args, leader });
     expect([rejection, sentCount]).toEqual([{ reason: 'serverIsPaused', facts: { server: 1 } }, 0]);
@@ -172,6 +174,7 @@ describe('a leader that removes itself from two servers, with the etcd preset', 
 
   test('causes a deadlock if its last AppendEntries is lost', () => {
     const history = runWithoutFailures(ETCD, [...STEP_DOWN, ...DROP_MESSAGES_AND_RUN]);
+    // S2 needs the vote of S1 (`blockers`), which has a longer log. `outgoing` is empty outside joint consensus.
     const deadlock = { candidate: 2, configuration: { voters: [1, 2], outgoing: [], learners: [] }, blockers: [1] };
     expect(findElectionDeadlock(history.world)).toEqual(deadlock);
     expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({ deadlock });

@@ -28,6 +28,7 @@ function randomValue(param: VerbParam, random: RandomSource): StepActionValue {
   switch (param.type) {
     case 'server':
       return server();
+    // A target is a server, or 0 for the default. `random(n)` includes n.
     case 'target':
       return random(SERVERS);
     case 'message':
@@ -61,6 +62,7 @@ function randomAction(random: RandomSource): StepAction {
 function randomWait(random: RandomSource): StepWait | null {
   switch (random(5)) {
     case 0:
+      // `after` is the number of events at that time that come before the step.
       return { kind: 'at', at: random(500_000), after: random(4) };
     case 1:
       return { kind: 'later', by: random(100_000) };

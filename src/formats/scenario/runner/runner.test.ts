@@ -8,6 +8,7 @@ import { type ScenarioWithHistory, runScenario } from './runner.ts';
 const AUTO_CLUSTER = { servers: 3, seed: 1, noop: false } as const;
 const CRASH = { do: 'crash', server: 'S3' } as const;
 
+/** Lists each command as [time in ms, number of earlier events at that time, name]. */
 const commands = ({ result }: ScenarioWithHistory) =>
   result.run.commands.map(({ at, after, name }) => [at / 1000, after, name]);
 const events = ({ history }: ScenarioWithHistory): SimEvent[] => [...eventsFrom(history, 0)];
@@ -43,6 +44,7 @@ describe('waits', () => {
 
   test('"at" runs a step at the exact time and event count, under either clock', () => {
     const steps = [
+      // `n` is the number of events at that time that come before the step.
       { at: 0, n: 2, ...CRASH },
       { at: 7.5, do: 'restart', server: 'S3' },
     ];
@@ -104,7 +106,7 @@ describe('actions', () => {
     const outcome = play(MANUAL_CLUSTER, [{ do: 'restart', server: 'S3' }, CRASH]);
     expect(problemsOf(outcome)).toEqual(['Step 1: S3 is not down, so it can’t be restarted.']);
     expect(outcome.result.failures[0]).toMatchObject({ step: 0, event: 3 });
-    expect(events(outcome).map(({ refusal }) => refusal?.reason)).toContain('serverIsNotDown');
+    expect(events(outcome).map(({ refusal: rejection }) => rejection?.reason)).toContain('serverIsNotDown');
     expect(outcome.history.world.nodes[2]!.status).toBe('down');
   });
 
@@ -114,7 +116,7 @@ describe('actions', () => {
       { at: 2, ...CRASH },
     ]);
     expect(problemsOf(outcome)).toEqual([]);
-    expect(events(outcome).map(({ refusal }) => refusal?.reason)).toContain('serverIsNotDown');
+    expect(events(outcome).map(({ refusal: rejection }) => rejection?.reason)).toContain('serverIsNotDown');
   });
 
   test('a message description selects the oldest matching message in flight', () => {
@@ -174,6 +176,7 @@ describe('the result', () => {
     ]);
     expect(outcome.result.failures.map(({ step, path }) => [step, path])).toEqual([
       [1, ['steps', 1, 'expect', 'log', 'S1']],
+      // Step -1 means the end of the scenario.
       [-1, ['expect', 'leader']],
     ]);
   });

@@ -32,6 +32,7 @@ export function runScenarioWithHistory(scenario: Scenario, options: ScenarioRunO
   const failures: ScenarioFailure[] = [];
   const fail = (step: number, problem: string, subpath: ScenarioFailure['path'] = []) => {
     if (problem === '') return;
+    // Step -1 means the end of the scenario.
     const location = step < 0 ? 'At the end' : `Step ${step + 1}`;
     const path = step < 0 ? subpath : ['steps', step, ...subpath];
     failures.push({ step, path, problem: `${location}: ${problem}`, event: history.world.events - 1 });

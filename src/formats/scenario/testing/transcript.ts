@@ -56,6 +56,7 @@ function describeEvent(event: SimEvent): string {
   return kind === 'timeout' ? `${nodeName(server)} ${timer} timeout` : `${nodeName(server)} ${kind}`;
 }
 
+/** The sides of a partition are written like "1,2|3". */
 const argText = (value: ArgValue): string =>
   typeof value === 'object'
     ? value.map((side) => (typeof side === 'object' ? side.join(',') : side)).join('|')
@@ -124,4 +125,5 @@ function facts({ persistent, volatile }: Server): string[] {
   ];
 }
 
+/** The verdict is `acted` if the rule took effect. Otherwise, the rule rejected something. */
 const ruleText = ({ rule, verdict }: Fired): string => (verdict === 'acted' ? rule : `${rule} refuses`);

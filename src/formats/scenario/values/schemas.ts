@@ -28,6 +28,7 @@ export function lenientSchema<Schema extends v.GenericSchema>(
   normalize: (value: unknown) => unknown,
   alternatives?: v.GenericSchema,
 ): Schema {
+  // `~run` is the method that valibot calls to parse a value.
   const run: Schema['~run'] = (dataset, config) => schema['~run']({ value: normalize(dataset.value) }, config);
   return describedAs({ ...schema, '~run': run }, alternatives === undefined ? schema : v.union([schema, alternatives]));
 }
@@ -174,6 +175,7 @@ export function objectSchema<const Entries extends v.ObjectEntries>(label: strin
   const keys = Object.keys(entries);
   const renamedKeys = keys.filter((key) => otherName(key) !== key);
   const schema = v.strictObject(entries, ({ expected, received, input }) => {
+    // Valibot reports an unknown field as `expected: 'never'`, and a missing one as `received: 'undefined'`.
     if (expected === 'never') {
       const duplicateKey = renamedKeys.find((key) => otherName(key) === input);
       return duplicateKey === undefined

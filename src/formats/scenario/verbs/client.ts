@@ -23,6 +23,7 @@ export const clientRead: ScenarioVerb = {
  * guess.
  */
 function withLeaderAsDefault(params: readonly CommandParam[]): CommandParam[] {
+  // `zero` describes the server that is used if the target is omitted (0).
   return params.map((param) => (param.type === 'target' ? { ...param, zero: 'the current leader' } : param));
 }
 

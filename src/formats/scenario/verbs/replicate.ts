@@ -42,6 +42,7 @@ function bringUpToDate(context: VerbContext, from: ServerId, to: ServerId, upto:
     if (leader === null && isSameTerm && exchanges > 0) return '';
     if (leader === null || !isSameTerm) return `S${from} is not a leader, so it cannot send entries.`;
     const lastLogIndex = lastIndex(nodeOf(context.world, from).server.persistent.log);
+    // `upto` is 0 if the step gives no last index.
     const targetIndex = upto === 0 ? lastLogIndex : Math.min(upto, lastLogIndex);
     const nextRequest = requestsInFlight(context.world, from, to, term).find(
       (request) => lastIndexOf(request) <= targetIndex,

@@ -10,6 +10,7 @@ export const snapshot: ScenarioVerb = {
   ],
   help: 'The server takes a snapshot of the entries that it has applied and writes the snapshot to disk immediately.',
   perform(context, args) {
+    // `upTo` is the last index to include. If it is omitted (0), the snapshot covers all applied entries.
     const [server, upTo] = [args['server'], args['upto']] as [ServerId, Index];
     return context.command('compact', { server, upTo }) || finishWrites(context, server);
   },
