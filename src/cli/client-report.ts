@@ -61,6 +61,7 @@ function operationText(operation: SimOperation): string {
     result,
     remark,
   } = operation;
+  // `how` is a phrase for the read mode, such as "from a leader’s local state".
   const call =
     readMode === null ? `sends ${clientCommandText(command)}` : `reads ${command['key']} ${readModeOf(readMode).how}`;
   const retryText = retries === 0 ? '' : ` and retries ${retries === 1 ? 'once' : `${retries} times`}`;

@@ -58,10 +58,13 @@ export function createExcerpts(
   const conflict = verdict.kind === 'notLinearizable' ? verdict.conflict : null;
   const orderNumbers = numberItems(verdict.kind === 'linearizable' ? verdict.order : [], operations.length);
   const conflictNumbers = numberItems(conflict?.operations ?? [], operations.length);
+  // `verdict.points` holds the linearization point of each operation that is in the order.
   const timeOf = (id: number): number => (orderNumbers[id]! > 0 ? verdict.points[id]! : operations[id]!.call);
   const compare = (a: number, b: number): number => timeOf(a) - timeOf(b) || orderNumbers[a]! - orderNumbers[b]!;
   const sortedIds = [...operations.keys()].sort(compare);
+  // `verdict.at` is the operation at which the checker gave up.
   const failedOperationId = verdict.kind === 'undecided' ? verdict.at : (conflict?.operations.at(-1) ?? -1);
+  // `background` lists the writes that the observed values came from.
   const conflictIds = new Set(conflict === null ? [] : [...conflict.operations, ...conflict.background]);
 
   return ({ scope, key, start: requestedStart }) => {
@@ -117,6 +120,7 @@ function showValue(value: RegisterValue): string {
 }
 
 function labelOf(operation: HistoryOperation): string {
+  // `REGISTER_KEY` stands in for the key in a history that has only one register.
   const subject = operation.key === REGISTER_KEY ? operation.op : `${operation.op} ${showValue(operation.key)}`;
   const separator = operation.key === REGISTER_KEY ? ' ' : ' = ';
   switch (operation.op) {

@@ -49,6 +49,7 @@ export function explainConflict(file: HistoryFile, conflict: HistoryConflict): s
 }
 
 function describeAnomaly(file: HistoryFile, conflict: Exclude<HistoryConflict, { kind: 'other' }>): string {
+  // `conflict.read`, `conflict.write` and `conflict.earlier` are indexes of operations.
   const line = (index: number): string => `line ${positionOf(file, index)}`;
   const read = `the ${file.operations[conflict.read]!.op === 'get' ? 'read' : 'operation'} on ${line(conflict.read)}`;
   switch (conflict.kind) {

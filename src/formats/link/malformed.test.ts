@@ -18,6 +18,7 @@ const SHARED_RUNS = [
 ];
 const PAYLOADS = SHARED_RUNS.map(encodePayload);
 const LINKS = await Promise.all(SHARED_RUNS.map(writeRunLink));
+// `taken` counts the events at the time `at`, and `as` is the server whose point of view is shown.
 const READABLE_LINKS = [
   writeScenarioLink('figure-8', { at: 1_288_000, taken: 2 }, { view: 'space-time', as: 2 }),
   '#cluster?seed=7&servers=9',

@@ -74,6 +74,7 @@ export async function checkConsistency(
   const eventRate = await eventsPerSecond(request);
   let frame = (await request({ type: 'seek', to: { kind: 'end' } }))!;
   for (let sample = 1; frame.events < events; sample++) {
+    // With `stopOnKey` off, the request doesn't stop when a message other than a heartbeat is sent.
     const to = Math.round(((sample * events) / SAMPLE_COUNT / eventRate) * SECOND);
     frame = (await request({
       type: 'advance',

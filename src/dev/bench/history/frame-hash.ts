@@ -39,6 +39,7 @@ export class CommandTracker {
   private hashes: number[] = [0];
 
   track({ run, commands }: Frame): void {
+    // A frame has either the whole run, or an update that keeps the first `keep` commands and appends others.
     if (run !== null) this.replaceAfter(0, run.commands);
     else if (commands !== null) this.replaceAfter(commands.keep, commands.added);
   }
@@ -49,6 +50,7 @@ export class CommandTracker {
     while (low < high) {
       const middle = (low + high) >> 1;
       const { at, after } = this.commands[middle]!;
+      // `after` counts the events at the time `at` that precede the command.
       if (at < now || (at === now && after < eventsAtNow)) low = middle + 1;
       else high = middle;
     }

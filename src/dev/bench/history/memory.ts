@@ -29,6 +29,7 @@ const FRAME_INTERVAL = 10 * SECOND;
 const KEYFRAME_COUNT = 400;
 /** One in this many rounds has faults. */
 const ROUNDS_PER_FAULTY_ROUND = 30;
+/** A time budget that never runs out. */
 const neverExhausted = () => false;
 
 export function simulateHours(servers: number, hours: number): LongSession {
@@ -39,6 +40,7 @@ export function simulateHours(servers: number, hours: number): LongSession {
   const seen = new Map<string, number>();
   const keyframeInterval = until / KEYFRAME_COUNT;
   for (let to = 0, nextKeyframeAt = keyframeInterval; to <= until; to += FRAME_INTERVAL) {
+    // With `stopOnKey` off, playback doesn't stop when a message other than a heartbeat is sent.
     tracker.track(buildFrame(session, advanceSession(session, { to, stopOnKey: false, exhausted: neverExhausted })));
     if (to < nextKeyframeAt) continue;
     nextKeyframeAt += keyframeInterval;

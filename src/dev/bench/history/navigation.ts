@@ -42,6 +42,7 @@ export async function measureNavigation(
     type: 'advance',
     to: RUN_DURATION,
     budgetMs: ADVANCE_BUDGET_MS,
+    // Don't stop when a message other than a heartbeat is sent.
     stopOnKey: false,
     view: BENCH_VIEWPORT,
   } as const;
@@ -60,6 +61,7 @@ export async function measureNavigation(
     const at = nearbyTime < 0 || nearbyTime > end.now ? random(end.now) : nearbyTime;
     return navigate({ type: 'seek', to: { kind: 'time', at }, view: BENCH_VIEWPORT });
   };
+  // Searches backward for a role change. `begins` starts a new search instead of continuing an earlier one.
   const find = () =>
     navigate({
       type: 'findEvent',

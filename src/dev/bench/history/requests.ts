@@ -2,7 +2,9 @@
 import type { Frame, FrameViewport } from '../../../workers/simulation/frame/types.ts';
 import type { SimulationReply } from '../../../workers/simulation/protocol.ts';
 
-/** The viewport of the page at 1440x900. */
+/**
+ * The viewport of the page at 1440x900. It shows the end of the logs, all messages, and S1 in the inspector.
+ */
 export const BENCH_VIEWPORT: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected: 1, maxMessages: 100 };
 
 /** Far more time than any request takes. */

@@ -43,6 +43,7 @@ function rowsOf([mix, operations, clients, keys, boundMs]: Workload): BenchRow[]
     const start = performance.now();
     const { kind } = checkHistory(history);
     const ms = performance.now() - start;
+    // `figure` names the metric, `bound` is its target, and `met` says whether it was reached.
     return {
       figure: `${mix}, ${operations} operations by ${clients} clients, ${history === correctHistory ? 'correct' : 'one stale read'}`,
       value: `${ms.toFixed(0)} ms, ${kind}`,

@@ -47,6 +47,7 @@ const fiveServerTiming = timeSearch(() => {
   return statesOf(world, query, defaultBoundsFor(world, query));
 });
 
+// `flights` is the number of messages that may stay in flight between steps.
 const bounds = { term: 4, entries: 2, flights: 0 };
 const smallModelTiming = timeSearch(() => {
   const exploration = new BreadthFirstSearch(

@@ -5,6 +5,7 @@ import { BASE_SETTINGS, BASE_OPTIONS, OMITTED_ARGS, COMMAND_LETTERS, COMMAND_LAY
 const namesOf = (params: readonly { readonly name: string }[]) => params.map(({ name }) => name).sort();
 
 test('every layout belongs to a command, and each parameter is either in the layout or has a default', () => {
+  // A layout is a command name followed by the parameters whose values a link stores.
   for (const [command, ...params] of COMMAND_LAYOUTS) {
     const { params: declaredParams } = COMMANDS.find(({ id }) => id === command)!;
     const omittedParams = Object.keys(OMITTED_ARGS[command] ?? {}).filter((name) => !params.includes(name));

@@ -9,7 +9,11 @@ import type { CommandName } from '../../../sim/index.ts';
 /** A command name, followed by the parameters whose values the link stores, in order. */
 export type CommandLayout = readonly [command: CommandName, ...params: readonly string[]];
 
-/** The values of the arguments that a layout omits, by command. */
+/**
+ * The values of the arguments that a layout omits, by command. A `leader` of 0 means the current leader, a `target` of
+ * 0 lets the client choose, and an `upTo` of 0 means all applied entries. `way` is the read mode, where `usual` is the
+ * cluster's default, and `lose` is the persistent state that a restart loses.
+ */
 export const OMITTED_ARGS: Readonly<Record<string, Readonly<Record<string, ArgValue>>>> = {
   addServer: { as: 'voter', leader: 0 },
   changeMembers: { learners: [], leader: 0 },

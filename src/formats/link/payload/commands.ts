@@ -22,6 +22,7 @@ const MAX_COMMANDS = 100_000;
 
 /** `baseTime` is the time that the first command's time is relative to. No command may be earlier. */
 export function encodeCommands(commands: readonly RunCommand[], baseTime: number, layouts = COMMAND_LAYOUTS): string {
+  // `at` is a command's time, and `after` counts the earlier events at that time.
   let [at, after, previousMessageId] = [baseTime, -1, 0];
   const texts = commands.map((command) => {
     const timeDelta = command.at - at;

@@ -33,6 +33,7 @@ export function decodePayload(text: string): SharedRun {
   const end = requireMoment(moment.events + (extraEvents ?? 0), moment.now + (extraTime ?? 0));
   if (isBefore(end, moment)) throw new InvalidLinkError(linkMessages.endsTooEarly);
   const branches = field(11) === 0 ? null : readBranches(field(11), run);
+  // `branches.shown` is the id of the current branch.
   const shownRun =
     branches === null ? run : requireRun({ ...run, commands: commandsOfBranch(branches, branches.shown) });
   return {
