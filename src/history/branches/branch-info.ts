@@ -14,6 +14,7 @@ export function branchInfos(branches: Branches): readonly BranchInfo[] {
   const { list, shown: shownId, infoCache } = branches;
   if (infoCache !== null && infoCache.list === list && infoCache.shown === shownId) {
     const position = list.findIndex(({ id }) => id === shownId);
+    // The cache is also out of date if the shown branch has since elected its first leader.
     if ((infoCache.infos[position]!.leader === null) === (leaderOf(list[position]!) === null)) return infoCache.infos;
   }
   const infos = list.map(infoOf);

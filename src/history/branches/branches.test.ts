@@ -28,6 +28,7 @@ import { advanceTo, createWorld, defaultRun, stateHash } from '../../sim/index.t
 import { busyHistory } from '../testing/random-histories.ts';
 import { compareBranches } from './comparison.ts';
 
+// With `target: 0`, the client chooses the server.
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 
 /** Returns a run at 1 s, by which time a leader has been elected. */
@@ -96,6 +97,7 @@ describe('issuing a command', () => {
   test('before a command that came with the run creates a branch without that command', () => {
     const run = {
       ...defaultRun(1),
+      // `after` is the number of events with the same timestamp that run before the command.
       commands: [{ at: 900 * MS, after: 0, name: 'crash', args: { server: 1 } } as const],
     };
     const branches = createBranches(createHistory(run));
@@ -136,6 +138,7 @@ describe('issuing a command', () => {
   test('advances the manual clock by 1 ms, even in the past', () => {
     const branches = createBranches(createHistory({ ...defaultRun(1), clock: 'manual' }));
     for (const server of [1, 2]) issueOnBranch(branches, 'timeout', { server });
+    // The 'key' filter keeps only important events, such as elections.
     const [firstKeyEvent] = listEvents(shownHistory(branches), { filter: 'key', limit: 1 }).rows;
     expect(firstKeyEvent!.at).toBe(2 * MS);
     seek(shownHistory(branches), { events: firstKeyEvent!.id, now: 0 });
@@ -271,6 +274,7 @@ describe('undo and redo', () => {
     const end = state(branches);
     for (let keptCommandCount = commands.length - 1; keptCommandCount >= 0; keptCommandCount--) {
       undo(branches);
+      // Replay up to the command: to time `at`, and then through the `after` events that precede it at that time.
       const { at, after } = commands[keptCommandCount]!;
       const replayedWorld = createWorld({
         ...shownHistory(branches).world.run,

@@ -42,6 +42,7 @@ export function compareBranches(branches: Branches, otherId: BranchId): BranchCo
     differences,
     same: COMPARED_FIELDS.filter((what) => differences.every((difference) => difference.what !== what)),
     divergesAt: divergence?.now ?? 0,
+    // The shown branch never ends before its own current time.
     aEndsAt: null,
     bEndsAt: otherEndTime < at ? otherEndTime : null,
     atEnds: diffWorlds(a.history.end, b.history.end),

@@ -41,6 +41,7 @@ test('opens a branch at the present that ends in the same state as issuing the c
   openCounterexample(branches, commands, end);
   expect([branches.shown, shownHistory(branches).world.events]).toEqual([2, events]);
   expect(stateHash(shownHistory(branches).end)).toBe(stateHash(shownHistory(referenceBranches).end));
+  // The callback says that the time budget for the replay is never used up.
   const restoreResult = restoreBranches(defaultRun(1, 3), serializeBranches(branches), () => false)!;
   expect(stateHash(shownHistory(restoreResult.branches).end)).toBe(stateHash(shownHistory(referenceBranches).end));
 });
@@ -50,6 +51,7 @@ test('is reverted by a single undo and restored by a single redo', () => {
   const hashBefore = stateHash(shownHistory(branches).world);
   openCounterexample(branches, commands, end);
   seek(shownHistory(branches), endMoment(shownHistory(branches)));
+  // `turnedOn` is the rule that a what-if replay turned on, so it is null for a counterexample.
   expect(canUndo(branches)).toEqual({ kind: 'replay', turnedOn: null });
   undo(branches);
   expect([branches.list.length, stateHash(shownHistory(branches).world)]).toEqual([1, hashBefore]);

@@ -27,6 +27,7 @@ const SERVER_FIELDS: readonly {
   { what: 'votes', volatile: true, value: votesFor },
   { what: 'votedFor', volatile: false, value: ({ server }) => server.persistent.votedFor },
   { what: 'leaderId', volatile: true, value: ({ server }) => server.volatile.leaderId },
+  // `stalled` marks a pause that stops the process but not its clock.
   { what: 'status', volatile: false, value: ({ status, stalled }) => (stalled ? 'stalled' : status) },
   { what: 'log', volatile: false, value: ({ server }, world) => termsOf(world, server.persistent.log) },
   { what: 'commitIndex', volatile: true, value: ({ server }) => server.volatile.commitIndex },
@@ -63,6 +64,7 @@ export function diffWorlds(a: World, b: World): readonly BranchDifference[] {
  */
 function diffResponses(a: World, b: World): BranchDifference[] {
   const [inA, inB] = [operationsOf(a), operationsOf(b)];
+  // `way` is the read mode, which is null for a write.
   const isPlain = ({ client, way, retries }: SimOperation) => client === FIRST_CLIENT && way === null && retries === 0;
   if (inA.every(isPlain) && inB.every(isPlain)) return [];
   const [textsA, textsB] = [inA.map(responseText), inB.map(responseText)];

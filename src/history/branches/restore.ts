@@ -39,6 +39,7 @@ export function restoreBranches(
     const { id, name, parent, fork, commands } = branch;
     if (!catchUp(history, branch.end, exhausted)) shortenedIds.push(id);
     if (id !== shownId) dropCaches(history);
+    // `acted` says whether the branch's first command created the branch.
     restoredById.set(id, { id, name, parent, fork, firstCommand: branch.acted ? commands[0]! : null, history });
   }
   if (!restoredById.has(shownId)) return null;

@@ -143,6 +143,7 @@ describe('invalid stored branches', () => {
     [{ name: 7 }, 'Branch 2: its name'],
     [{ parent: 2 }, 'Branch 2 has a cycle among its parent branches.'],
     [{ parent: 9 }, 'Branch 2 descends from a branch that is missing.'],
+    // `acted` says whether a command created the branch, and `shared` counts the commands inherited from its parent.
     [{ parent: 0, acted: false, shared: 0 }, 'Branch 2 does not descend from the original run.'],
     [{ fork: { events: 5, now: -1 } }, 'Branch 2: its fork point and end point must be valid times'],
     [{ end: { events: 0, now: 0 } }, 'Branch 2: its fork point and end point must be valid times'],

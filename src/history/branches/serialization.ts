@@ -18,6 +18,7 @@ function serializeBranch({ id, name, parent, fork, firstCommand, history }: Bran
     name,
     parent,
     fork,
+    // Whether the first of `commands` created the branch.
     acted: firstCommand !== null,
     end: endMoment(history),
     shared: sharedCommandCount,

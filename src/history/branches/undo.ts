@@ -203,6 +203,7 @@ function branchOfEvent(branches: Branches, branch: Branch, id: EventId): Branch 
 
 /** The manual clock advances only for commands, so undoing a command also reverts that time step. */
 function momentBeforeCommand(history: History, id: EventId): Moment {
+  // With `now: 0`, the moment is directly after the previous event.
   const { manual, now } = worldAt(history, { events: id, now: 0 });
   return { events: id, now: manual ? now : eventById(history, id)!.at };
 }

@@ -27,6 +27,7 @@ const neverExhausted = () => false;
 const manualRun: Run = { ...defaultRun(1, 3), clock: 'manual' };
 const brokenRulesRun: Run = {
   ...manualRun,
+  // `unsafe` lists the Raft rules that are broken on purpose.
   options: { ...manualRun.options, unsafe: ['votesTwice', 'commitsByCount'] },
 };
 

@@ -81,11 +81,13 @@ function forkPointOf(history: History, id: WhatIfSwitch): Moment | null {
 }
 
 function isOffIn({ unsafe, options, clients }: World, id: WhatIfSwitch): boolean {
+  // `clients.reads` is the current read mode, and `unsafe` lists the rules that are turned off.
   if (isReadModeId(id)) return clients.reads !== id;
   return isMutantId(id) ? unsafe.includes(id) : options[id] !== true;
 }
 
 function switchOn(id: WhatIfSwitch): Pick<RunCommand, 'name' | 'args'> {
+  // The `way` argument is the read mode.
   if (isReadModeId(id)) return { name: 'setReads', args: { way: id } };
   return isMutantId(id)
     ? { name: 'setRule', args: { rule: id, state: 'on' } }

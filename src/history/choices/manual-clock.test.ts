@@ -148,6 +148,7 @@ describe('committing an entry when disk writes are completed manually', () => {
       choose(world, ({ what }) => sameMessage(what, request.what));
     }
     expect(world.nodes[0]!.server.volatile.commitIndex).toBeLessThan(index);
+    // A 'stored' message is a successful AppendEntries response.
     expect(choiceKinds(world)).not.toContain('stored');
     while (world.nodes[1]!.writes.length > 0) completeWrite(world, 2);
     while (choiceKinds(world).includes('stored')) {
@@ -186,6 +187,7 @@ describe('availability extensions', () => {
     const world = worldWithLeader(['preVote']);
     expect(happeningsOf(fireTimer(world, 3))).toContain('startsPreVote');
     expect(happeningsOf(deliver(world, 'preVoteRequest', 3, 2))).toContain('deniesPreVote');
+    // The 'silence' timer measures the time since the server last heard from a leader.
     expect(happeningsOf(fireTimer(world, 2, 'silence'))).toContain('losesLeaderContact');
     fireTimer(world, 3);
     const grantingChoices = listChoices(world).filter(({ preview }) =>
@@ -229,6 +231,7 @@ test('the user can time out a new server’s catch-up, or complete it by deliver
   const world = manualWorld(1);
   fireTimer(world, 1);
   advanceTo(world, world.now + MANUAL_STEP_TIME);
+  // With `leader: 0`, the command goes to the current leader.
   expect(executeCommand(world, 'addServer', { as: 'voter', leader: 0 }).refusal).toBeNull();
   // The new server boots by itself, so booting is not offered as a choice.
   expect(choiceKinds(world)).toEqual(['heartbeat', 'timer', 'timer']);
@@ -248,6 +251,7 @@ test('the user can time out a new server’s catch-up, or complete it by deliver
     ['append', 1, 2],
     ['stored', 2, 1],
   ] as const) {
+    // With the manual clock, messages wait in `world.held` until the user delivers them.
     const heldMessages = world.held.filter((envelope) => {
       return envelope.from === from && envelope.to === to && messageKind(envelope) === kind;
     });
@@ -266,6 +270,7 @@ test('transfers a snapshot chunk by chunk', () => {
   deliver(world, 'append', 1, 2);
   deliver(world, 'stored', 2, 1);
   advanceTo(world, world.now + MANUAL_STEP_TIME);
+  // With `upTo: 0`, the server compacts every applied entry.
   expect(executeCommand(world, 'compact', { server: 1, upTo: 0 }).refusal).toBeNull();
   const requestToDrop = world.held.find(({ to, body }) => to === 3 && body.type === 'AppendEntriesRequest')!;
   executeCommand(world, 'drop', { message: requestToDrop.id });

@@ -82,7 +82,9 @@ test('describes each event of a write', () => {
   expect(deliver(world, 'clientRequest', 0, 1)).toEqual([
     { what: 'appendsCommand', index: 1, command: 'x=1', term: 1, client: 1 },
   ]);
+  // An 'append' is an AppendEntries request with entries, and 'stored' is a successful response.
   expect(deliver(world, 'append', 1, 2)).toEqual([{ what: 'stores', leader: 1, first: 1, last: 1 }]);
+  // The first response belongs to the earlier heartbeat.
   deliver(world, 'stored', 2, 1);
   expect(deliver(world, 'stored', 2, 1)).toEqual([
     { what: 'commits', first: 1, last: 1, copies: 2, of: 3, term: 1 },

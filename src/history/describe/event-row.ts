@@ -13,11 +13,22 @@ import { chunkHappenings } from './snapshots/snapshots.ts';
 
 /** Returns one row of the Events list. `violations` are the safety violations that this event caused. */
 export function describeEvent(event: SimEvent, violations: readonly Violation[] = []): EventRow {
-  const { id, at, kind, server, cause, previous, envelope, marks } = event;
+  const { id, at, kind, server, cause, previous: previousEventAtServer, envelope, marks } = event;
   const violationHappenings = bySeverity(violations).map((violation): Happening => ({ what: 'violates', violation }));
   const happenings = [...violationHappenings, ...happeningsOf(event)];
   const fired = firedWithFacts(event, happenings);
-  return { id, at, kind, server, cause, previous, message: envelope?.id ?? 0, marks, happenings, fired };
+  return {
+    id,
+    at,
+    kind,
+    server,
+    cause,
+    previous: previousEventAtServer,
+    message: envelope?.id ?? 0,
+    marks,
+    happenings,
+    fired,
+  };
 }
 
 /** Returns the event's happenings, most important first. There is always at least one. */

@@ -52,6 +52,7 @@ test('reports the deciding values for an election, replication and commitment', 
     'AE-2': { prevLogIndex: 0, prevLogTerm: 0 },
     'AE-4': { from: 1, to: 1 },
   });
+  // A 'stored' message is a successful AppendEntries response.
   expect(deliver(world, 'stored', 2, 1)).toMatchObject({
     'LR-4': { follower: 2, matchIndex: 1, nextIndex: 2 },
     'CM-1': { from: 1, to: 1, copies: 2, needed: 2, term: 1, currentTerm: 1 },

@@ -76,6 +76,7 @@ function brokenRulesIn(scene: EventScene): readonly RuleReport[] {
   return BREAKABLE_RULES.flatMap((rule) => {
     const report = reportOf(scene, rule);
     const facts = RULE_READERS[rule]!.broken!(scene, report?.facts ?? {});
+    // `off` marks the report of a broken rule.
     return facts === undefined ? [] : [{ rule, verdict: report?.verdict ?? 'acted', facts, off: true as const }];
   });
 }

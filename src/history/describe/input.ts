@@ -40,6 +40,7 @@ function finishesWrite({ kind, written, command, refusal: rejection }: SimEvent)
 
 function timerHappenings(event: SimEvent, timer: TimerKind, before: Server): Happening[] {
   if (timer === 'heartbeat') return heartbeatHappenings(event);
+  // The 'silence' timer measures the time since the server last heard from a leader.
   if (timer === 'silence') return silenceHappenings(event);
   // A leader's election timer starts no election.
   if (before.volatile.role.name === 'leader')

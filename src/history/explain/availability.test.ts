@@ -143,6 +143,7 @@ describe('the diagnosis', () => {
       stepUntil(history, 'startsPreVote');
       wait(history, 30 * MS);
       const { diagnosis } = explain(history, { about: 'role', server: unreachableFollower });
+      // The voters deny because of leader stickiness. `at: Infinity` means that no vote is on its way.
       const stickyReason = { because: 'sticky', at: Infinity, votedFor: 0, leader };
       expect(diagnosis).toMatchObject({ kind: 'noLeader', leader, stickyVoters: [] });
       expect((diagnosis as Extract<Diagnosis, { kind: 'noLeader' }>).candidates).toEqual([

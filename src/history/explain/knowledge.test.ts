@@ -86,6 +86,7 @@ test('skipping quiet periods gives the same result as scanning every event', () 
         else if (envelope !== null && envelope.from > 0 && lost === null && before !== null && (marks & 4096) === 0)
           expectedEvents.set(envelope.from, event);
       }
+      // `event` is -1 for a server from which no message has arrived.
       const lastHeard = serverKnowledge(history, id).others.filter(({ event }) => event >= 0);
       if (status === 'down') expect(lastHeard).toEqual([]);
       else expect(new Map(lastHeard.map(({ server, event }) => [server, event]))).toEqual(expectedEvents);

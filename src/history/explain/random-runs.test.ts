@@ -79,6 +79,7 @@ test(
       }
       for (let message = 1; message < world.nextMessage; message++) {
         const sent = eventOf(history, explain(history, { about: 'message', message }).event!.id)!;
+        // An event sends `sent` messages with consecutive ids, starting at `firstSent`.
         expect(message >= sent.firstSent && message < sent.firstSent + sent.sent).toBe(true);
       }
       const nonexistent = [

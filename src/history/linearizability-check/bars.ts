@@ -34,6 +34,7 @@ export function operationBarsIn(
   const shownOperations = allOperations.filter(({ client }) => clients.includes(client)).sort((a, b) => a.id - b.id);
   if (shownOperations.length > MAX_BARS) return null;
   if (shownOperations.length === 0) return [];
+  // `invokedBy` and `returnedBy` are the ids of the events that started and ended an operation.
   const lastEvent = Math.max(
     ...shownOperations.map((operation) => (operation.outcome === 'done' ? operation.returnedBy : world.events - 1)),
   );

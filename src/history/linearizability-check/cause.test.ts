@@ -25,7 +25,10 @@ function conflictIn(history: History): LinearizabilityConflict | null {
 }
 
 const turnOn = (option: OptionId): ScriptStep => ['setOption', { option, state: 'on' }];
+// `way` is the read mode.
 const USE_LEASE_READS: ScriptStep = ['setReads', { way: 'lease' }];
+// A number in a script is a wait in milliseconds. The helpers are `set(value, server, client)` and `get(readMode,
+// server)`, where 'usual' is the default mode.
 const leaseReadScript = (stepBeforeElection: ScriptStep, ...stepsBeforeRead: ScriptStep[]): ScriptStep[] => [
   USE_LEASE_READS,
   set('1', 1),

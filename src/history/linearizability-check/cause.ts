@@ -35,6 +35,7 @@ export function findStaleReadCause(
   operations: readonly SimOperation[],
 ): { read: SimOperation; cause: AnomalyCause } | null {
   for (const read of operations.toReversed()) {
+    // `way` is the read mode. A read that goes through the log cannot be stale.
     if (isWrite(read) || read.way === 'log') continue;
     const initialWriteCount = initialWrites(history.end, read.invokedBy).length;
     const newerOperations = operationsAheadOf(history.end, toServedRead(read));
@@ -51,6 +52,7 @@ export function findStaleReadCause(
 
 function newerLeaderOf({ end }: History, { id, after }: SimEvent): number {
   if (after?.volatile.role.name !== 'leader') return NOBODY;
+  // `ghost` is the safety checker's record of the run, and `electedBy` is the event in which a leader won.
   const laterLeaders = [...allLeaders(end.ghost!)].filter(
     (leader) => leader.term > after.persistent.currentTerm && leader.electedBy < id,
   );
@@ -74,6 +76,7 @@ export function findDuplicateExecution(history: History, operations: readonly Si
       ...locationOf(eventOf(history, itemAt(history.end.ghost!.applied, laterCopy.entry.index - 1)!.event)!),
       write: toOperationBar(operation),
       entries: [write.entry.index, laterCopy.entry.index],
+      // A `clientId` of 0 means that the client has no session.
       reason: operation.clientId === 0 ? { kind: 'noSession' } : { kind: 'rule', rule: 'executesRepeats' },
     };
   }

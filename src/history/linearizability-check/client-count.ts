@@ -25,6 +25,7 @@ function clientsIn({ options, commands }: Run): number {
 }
 
 function clientsImpliedBy({ client = 0, dial: settingId, value }: CommandArgs): number {
+  // The arguments may name a client or change a setting. A single client counts only if it reads or retries.
   const highestClient = Number(settingId === 'clients' ? value : client);
   return highestClient > 1
     ? highestClient

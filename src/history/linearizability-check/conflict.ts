@@ -16,6 +16,7 @@ export function explainRefutation(
   const lastOperation = operations.at(-1)!;
   // A read that looks stale to clients may be caused by a write that executed twice, so the log decides which it is.
   // After a safety violation, there is no single log to consult.
+  // `returnedBy` and `invokedBy` are the ids of the events that ended and started an operation.
   const hasOneLog = (itemAt(history.end.violations, 0)?.event ?? Infinity) > lastOperation.returnedBy;
   const staleRead = hasOneLog ? findStaleReadCause(history, operations) : null;
   const wrongOperation = staleRead?.read ?? lastOperation;
@@ -32,6 +33,7 @@ export function explainRefutation(
       returnedOldValue && previousOperation !== undefined && previousOperation.returnedBy < lastOperation.invokedBy
         ? toOperationBar(previousOperation)
         : null,
+    // `checkLinearizability` fills this in, because it depends on the key's value at the present.
     newer: null,
     cause: staleRead?.cause ?? (hasOneLog ? findDuplicateExecution(history, operations) : null),
   };

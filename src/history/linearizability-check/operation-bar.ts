@@ -8,6 +8,7 @@ export function toOperationBar(operation: SimOperation): OperationBar {
   const op = command['op'] as OperationBar['op'];
   const hasValue = outcome === 'done' && (op === 'get' ? remark !== 'noValue' : result !== '');
   const value = op === 'set' ? String(command['value']) : hasValue ? result : null;
+  // `invokedBy` and `returnedBy` are the ids of the events that started and ended the operation.
   const end = outcome === 'pending' ? { to: Infinity, event: invokedBy } : { to: returnedAt, event: returnedBy };
   const { retries } = operation;
   const flags = { ...(retries > 0 && { retries }), ...(remark === 'expired' && { expired: true as const }) };

@@ -29,6 +29,7 @@ test('at a deposed leader, the two local read modes are stale, and the others wa
 });
 
 test('marks the branch’s own read mode and leaves the branch unchanged', () => {
+  // Writes x=1 at S1 and reads it there in the default mode ('usual'). The numbers are waits in milliseconds.
   const history = scriptedHistory([set('1', 1), 60, get('usual', 1), 60]);
   const hashBefore = stateHash(history.end);
   const { outcomes } = compareReadModes(history, neverExhausted)!;

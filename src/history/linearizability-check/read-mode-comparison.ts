@@ -31,6 +31,7 @@ export function compareReadModes(history: History, exhausted: () => boolean): Re
     const switchedHistory = forkWithSwitch(history, readMode)?.history;
     const replay = switchedHistory ?? forkUnchanged(history);
     if (!catchUp(replay, { events: Infinity, now: until }, exhausted)) return null;
+    // No switch is needed for the read mode that the shown branch already uses.
     outcomes.push({ way: readMode, isShown: switchedHistory === undefined, ...outcomeIn(replay.world, read) });
   }
   // Automatic clients issue different operations when responses come earlier or later, so the read may not recur.
@@ -73,6 +74,7 @@ function outcomeIn(world: World, comparedRead: SimOperation | undefined): Omit<R
     reads: reads.length,
     answered: latencies.length,
     stale: reads.filter((read) => isStale(world, read)).length,
+    // The median latency.
     wait: latencies.sort((a, b) => a - b)[(latencies.length - 1) >> 1] ?? null,
     verdict: checkHistory(clientHistory(world).recorded).kind,
   };

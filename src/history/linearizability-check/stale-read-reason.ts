@@ -36,6 +36,7 @@ export function findStaleReadReason(
 
 /** Finds why another leader could be elected while the lease was valid (LL-1, LL-2). */
 function whyLeaseFailed(history: History, world: World, response: SimEvent): AnomalyReason {
+  // This is the id of the broken rule that allows leases without leader stickiness.
   if (!world.options.stickiness) return { kind: 'rule', rule: 'leasesWithoutLoyalty' };
   let renewal = response;
   while (!renewal.fired.some(isLeaseRenewal)) renewal = eventOf(history, renewal.previous)!;

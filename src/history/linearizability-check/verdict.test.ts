@@ -97,6 +97,7 @@ test('a fork inherits the linearization of its past, without later responses', (
 });
 
 test('a new response does not move earlier operations', () => {
+  // Writes x=1 at S1 and reads it there through the log. The numbers are waits in milliseconds.
   const history = scriptedHistory([set('1', 1), 60, get('log', 1), 60]);
   checkLinearizability(history);
   const orderBefore = [...history.linearization.keys.get('x')!.order];

@@ -26,11 +26,13 @@ export function checkLinearizability(history: History): LinearizabilityResult {
   if (conflict !== null && conflict.event < world.events) {
     return { kind: 'notLinearizable', conflict: { ...conflict, newer: newerValue(world, conflict) } };
   }
+  // `undecidedFrom` is the event at which the checker ran out of budget for the key.
   for (const [key, { undecidedFrom }] of keys) if (undecidedFrom < world.events) return { kind: 'undecided', key };
   return { kind: 'linearizable' };
 }
 
 function newerValue({ nodes, ghost }: World, { missed: missedWrite }: LinearizabilityConflict): string | null {
+  // `ghost.applied` is the safety checker's list of the entries that any server has applied.
   const upToDateNode = nodes.find(({ machine }) => machine.applied === ghost?.applied.length);
   if (!missedWrite?.value || missedWrite.op === 'delete' || upToDateNode === undefined) return null;
   return readKey(upToDateNode.machine, missedWrite.key).result === missedWrite.value ? missedWrite.value : null;

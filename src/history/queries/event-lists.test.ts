@@ -22,9 +22,11 @@ import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 
 // These tests compare the queries, which use per-segment tallies to count and skip, with a scan of every event.
 
+// With `target: 0`, the client chooses the server.
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 const MARKS: Record<EventFilter, number> = {
   all: -1,
+  // Key events are the important ones, such as elections.
   key: KEY_EVENT_MARKS,
   faults: EventMark.fault | EventMark.lost | EventMark.violation,
   refused: EventMark.refusal,

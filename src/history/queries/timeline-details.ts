@@ -47,6 +47,7 @@ export function eventsBetween(history: History, from: Micros, to: Micros, limit:
     if (at > to) break;
     if (at < from || (server === CLIENT && operation === null)) continue;
     if (events.length === limit) return null;
+    // `atClient` is the client's id, and `client` is its new status if the event changed it.
     const client = server === CLIENT ? clientStatusChange(event) : undefined;
     const location = server === CLIENT && { atClient: operation!.client };
     events.push({ event: id, at, server, marks, ...location, ...(client && { client }) });

@@ -16,6 +16,7 @@ import { CLIENT, defaultRun } from '../../sim/index.ts';
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 import { busyHistory } from '../testing/random-histories.ts';
 
+// With `target: 0`, the client chooses the server.
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 const NO_LIMITS = { maxMessages: 1e6, maxEvents: 1e6 };
 
@@ -174,6 +175,8 @@ test('marks automatic and manual snapshots with their last included index', () =
   expect(compactions.length).toBeGreaterThan(5);
   expect(compactions[0]).toMatchObject({ kind: 'snapshot', args: { server: compactions[0]!.server, upTo: 10 } });
   advance(history, 2200 * MS);
+  // With `upTo: 0`, a server compacts every applied entry. The mark has the resulting index, or 0 if no snapshot was
+  // taken.
   const { applied } = history.world.nodes[0]!.machine;
   issueCommand(history, 'compact', { server: 1, upTo: 0 });
   expect(allMarks().at(-1)).toMatchObject({ kind: 'command', name: 'compact', args: { server: 1, upTo: applied } });

@@ -31,6 +31,7 @@ interface Observation {
   readonly digest: number;
 }
 
+// With `leader: 0`, a command goes to the current leader.
 const CHANGES = [
   ['addServer', { as: 'voter', leader: 0 }],
   ['partition', { sides: [[1], [2, 3, 4]] }],

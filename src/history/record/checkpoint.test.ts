@@ -24,6 +24,7 @@ import { defaultRun, stateHash } from '../../sim/index.ts';
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 import { type Checkpoint, thinCheckpoints, thinSharedCheckpoints } from './checkpoint.ts';
 
+// With `target: 0`, the client chooses the server.
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 
 /** Returns a run of several thousand events, with a crash and many writes. */

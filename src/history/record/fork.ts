@@ -22,6 +22,7 @@ export function forkHistory(history: History, moment: Moment = currentMoment(his
   return {
     world,
     end: world,
+    // A fork can always simulate new events, even if its source cannot.
     closed: false,
     segmentSize: history.segmentSize,
     checkpoints: history.checkpoints.slice(
@@ -35,6 +36,7 @@ export function forkHistory(history: History, moment: Moment = currentMoment(his
     rowCache: new Map(),
     timeline: forkTimeline(history.timeline, events, world.nodes.length),
     linearization: forkLinearizationRecord(history.linearization, events),
+    // The linearizability violation is kept only if it happened before the fork.
     conflict: history.conflict !== null && history.conflict.event < events ? history.conflict : null,
     commandEvents: history.commandEvents.slice(0, nextCommand),
   };

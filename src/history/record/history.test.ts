@@ -16,6 +16,7 @@ import { defaultRun, EventMark, KEY_EVENT_MARKS, messagesInFlight } from '../../
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 import { busyHistory } from '../testing/random-histories.ts';
 
+// With `target: 0`, the client chooses the server.
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 
 function settledHistory(): History {
@@ -28,6 +29,7 @@ describe('advancing', () => {
   test('stops at the requested time, or earlier at an event limit or a key event', () => {
     const history = createHistory(defaultRun(1));
     expect(advance(history, 500 * MS, { maxEvents: 7 })).toEqual({ taken: 7, stopped: 'events' });
+    // A key event is an important one, such as an election.
     const { stopped: stopReason, taken: eventsRun } = advance(history, 500 * MS, { stopOnKey: true });
     expect(stopReason).toBe('key');
     expect(eventById(history, 6 + eventsRun)!.marks & KEY_EVENT_MARKS).not.toBe(0);

@@ -11,10 +11,12 @@ import { eventById, isAtOrPastEnd, nearestWorld, replayTo, worldAtTime } from '.
 export interface AdvanceOptions {
   /** The most events to run. */
   readonly maxEvents?: number;
+  /** Whether to stop after a key event, which is an important one such as an election. */
   readonly stopOnKey?: boolean;
   readonly stopOnViolation?: boolean;
 }
 export interface AdvanceResult {
+  /** The number of events that ran. */
   readonly taken: number;
   /** Why advancing stopped. With `time`, the clock is at the requested time, or at the end of a closed history. */
   readonly stopped: 'time' | 'events' | 'key' | 'violation';

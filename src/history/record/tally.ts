@@ -46,6 +46,7 @@ export function extendTally(
     const { marks, fired } = event;
     const { envelope } = event;
     countEvent(counts, 0, marks);
+    // Row 0 counts every event. An event at no server counts for both ends of the message that it delivers or loses.
     if (event.server !== CLIENT) countEvent(counts, event.server, marks);
     else if (envelope !== null && endsMessage(event)) {
       if (envelope.from !== CLIENT) countEvent(counts, envelope.from, marks);

@@ -151,6 +151,7 @@ export function addToTimeline(timeline: TimelineRecord, world: World, event: Sim
  */
 function mayChangeConfiguration({ configurations }: TimelineRecord, { before, after, marks }: SimEvent): boolean {
   if (configurations.items.length > 1 && (marks & (EventMark.role | EventMark.commit)) !== 0) return true;
+  // `log.change` is the latest configuration entry in the log.
   return before?.persistent.log.change !== after?.persistent.log.change;
 }
 

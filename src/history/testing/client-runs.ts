@@ -39,6 +39,7 @@ export function randomClientHistory(seed: number, watch?: (history: History) => 
   const clientSettings = { clients: 3, readRate: 12, writeRate: 8, clientTimeout: 120 * MS, retries: 2 * random(1) };
   const settings = {
     ...clientSettings,
+    // A low limit on the number of sessions makes sessions expire.
     mostSessions: 2 + random(1),
     loss: random(80),
     diskLatency: random(1) * 3 * MS,

@@ -59,6 +59,7 @@ export function isMajority(members: Members, ids: readonly number[]): boolean {
 export function clusterConfiguration(world: World): Members {
   const [leader] = runningLeaders(world).sort((a, b) => termOf(b) - termOf(a));
   if (leader !== undefined) return configurationAt(world, leader);
+  // `log.change` is the latest configuration entry in a log, and `log.base` describes its snapshot.
   const configurationEntryOf = ({ server: { persistent } }: Node) =>
     persistent.log.change ?? (persistent.log.base.lastConfig ? persistent.log.base : { index: 0, term: 0 });
   const [newestNode] = world.nodes.toSorted((a, b) => {

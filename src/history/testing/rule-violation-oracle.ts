@@ -34,6 +34,7 @@ function inputOf({
   if (kind === 'boot') return { type: 'start' };
   if (command?.name === 'restart') return { type: 'restart' };
   if (timer !== null) return { type: 'timeout', timer };
+  // `written` is the last log index on disk, and `writes.written` is the sequence number of the completed write.
   if (written > 0) return { type: 'written', write: after!.volatile.writes.written, lastIndex: written };
   if (envelope === null) return null;
   const { from, body } = envelope;

@@ -21,6 +21,7 @@ export function playScript(history: History, steps: readonly ScriptStep[]): Hist
 export const scriptedHistory = (steps: readonly ScriptStep[], seed = 1): History =>
   playScript(createHistory(defaultRun(seed)), [1, ['timeout', { server: 1 }], 60, ...steps]);
 
+/** Writes `value` to the key x at server `target`. */
 export const set = (value: string, target: number, client = 1): ScriptStep => [
   'write',
   { op: 'set', key: 'x', value, target, ...(client > 1 && { client }) },

@@ -9,8 +9,10 @@ import type { Happening } from '../happening.ts';
 export function quorumCheckHappenings(event: SimEvent): Happening[] {
   const report = reportOf(event, 'CQ-1');
   if (report === undefined) return [];
+  // `heard` counts the servers that responded since the last check, and `needed` is the size of a majority.
   const { heard = 0, needed = 0 } = report.facts;
   const group = quorumGroupOf(event, report.facts);
+  // `without` marks a leader that does not count itself, because it is no longer a voter.
   const leaderExcludedField = group.counted.includes(event.server) ? {} : { without: true as const };
   const countFields = { heard, needed, ...groupField(group), ...leaderExcludedField };
   const term = event.after!.persistent.currentTerm;

@@ -14,11 +14,11 @@ export function stickinessHappenings(delivery: MessageDelivery, candidate: Serve
   return rejection && [{ what: 'ignoresCandidate', candidate, term, leader: rejection.facts['leaderId'] ?? 0 }];
 }
 
-export function silenceHappenings({ before, at, since, fired }: SimEvent): Happening[] {
+export function silenceHappenings({ before, at, since: timerSetAt, fired }: SimEvent): Happening[] {
   const { leaderId: leader, role } = before!.volatile;
   // A leader uses this timer for the catch-up rounds of new servers instead (MC-7).
   if (role.name === 'leader') return [];
-  return fired.map(({ rule }) => ({ what: 'losesLeaderContact', leader, waited: at - since, rule }));
+  return fired.map(({ rule }) => ({ what: 'losesLeaderContact', leader, waited: at - timerSetAt, rule }));
 }
 
 /** Reads the id of the leader that the server has stopped hearing from. */

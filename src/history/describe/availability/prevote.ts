@@ -11,7 +11,7 @@ import type { Happening } from '../happening.ts';
 import { silentLeader } from './leader-stickiness.ts';
 
 /** Describes an election timeout that started a pre-vote (PV-1). Returns null if no pre-vote started. */
-export function preCampaignHappenings({ before, after, at, since, fired }: SimEvent): Happening[] | null {
+export function preCampaignHappenings({ before, after, at, since: timerSetAt, fired }: SimEvent): Happening[] | null {
   const previousRole = before!.volatile.role.name;
   if (previousRole === 'leader' || !fired.some(({ rule }) => rule === 'PV-1')) return null;
   const previousTerm = before!.persistent.currentTerm;
@@ -19,7 +19,7 @@ export function preCampaignHappenings({ before, after, at, since, fired }: SimEv
   const preVoteStart: Happening = {
     what: 'startsPreVote',
     term: previousTerm + 1,
-    waited: at - since,
+    waited: at - timerSetAt,
     was: previousRole,
   };
   // A cluster's only voter needs no replies, so its election starts in the same event.
@@ -46,6 +46,7 @@ export function preVoteResponseHappenings(
   if (countReport === undefined || role.name !== 'preCandidate') return ignoredMessageHappenings(delivery);
   const { votes, needed } = countReport.facts as { votes: number; needed: number };
   const term = delivery.before.persistent.currentTerm + 1;
+  // `group.of` is the number of voters in the configuration that was counted.
   const group = quorumGroupOf(delivery, countReport.facts);
   return [
     { what: 'countsPreVote', from: delivery.from, granted, votes, needed, of: group.of, term, ...groupField(group) },

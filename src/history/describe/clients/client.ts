@@ -18,6 +18,7 @@ export function clientHappenings(event: SimEvent): ClientHappening[] {
       ...(operation.search === 'looks' ? [] : [sendHappening(event, operation)]),
       ...responseHappenings(event, classifyResponse),
     ];
+  // `returnedBy` is the event that ended the operation. A response in any other event arrived too late.
   if (returnedBy !== id) return responseHappenings(event, () => 'tooLate');
   return [
     endHappening(operation, outcome),
@@ -43,7 +44,7 @@ function classifyResponse({ answer: { status }, remark }: ClientResponse): Respo
   return remark === 'expired' ? remark : 'registered';
 }
 
-function sendHappening({ kind, at, since }: SimEvent, operation: SimOperation): ClientHappening {
+function sendHappening({ kind, at, since: timerSetAt }: SimEvent, operation: SimOperation): ClientHappening {
   const {
     client,
     asked: to,
@@ -56,9 +57,17 @@ function sendHappening({ kind, at, since }: SimEvent, operation: SimOperation): 
   const command = clientCommandText(operation.command);
   if (clientPhase === 'queued') return { what: 'clientQueues', client, command };
   if (isRegistering) return { what: 'clientRegisters', client, to, command };
+  // A write without a session (`clientId` 0) has no sequence number, so its retry may be applied twice.
   if (clientPhase === 'repeats' && operation.retries > 0) {
     const requestKind = readMode !== null ? 'read' : clientId === 0 ? 'unnumbered' : 'numbered';
-    return { what: 'clientRetries', client, to, command, waited: kind === 'client' ? at - since : 0, as: requestKind };
+    return {
+      what: 'clientRetries',
+      client,
+      to,
+      command,
+      waited: kind === 'client' ? at - timerSetAt : 0,
+      as: requestKind,
+    };
   }
   if (readMode !== null)
     return { what: 'clientReads', client, to, key: String(operation.command['key']), way: readMode, attempt };

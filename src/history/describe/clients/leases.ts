@@ -35,6 +35,7 @@ export const LEASE_READERS: RuleReaders = {
       const { leases = false, stickiness = false } = scene.options;
       if (scene.command?.name === 'restart')
         return leases && stickiness && !scene.options.rules.waitsAfterRestart() ? { restarted: 1 } : undefined;
+      // Using a lease without leader stickiness breaks the rule. The empty object reports that with no further facts.
       return (didRuleAct(scene, 'LL-1') || didRuleAct(scene, 'LL-3')) && !rules.mayLease(stickiness) ? {} : undefined;
     },
   },

@@ -76,12 +76,15 @@ function followerReplyHappenings(event: SimEvent, before: Server, after: Server)
     const position = finishedReads.findLastIndex((read) => read.request === request && read.follower === follower);
     if (position >= 0) finishedReads.splice(position, 1);
   }
-  return finishedReads
-    .filter(({ follower }) => follower !== NOBODY)
-    .map(({ follower, waitsFor, readIndex }) => {
-      const savedIndex = waitsFor === 'round' ? readIndex : after.volatile.commitIndex;
-      return { what: 'answersFollower', follower, readIndex: didRuleAct(event, 'RI-3') ? savedIndex : null };
-    });
+  return (
+    finishedReads
+      // `follower` is NOBODY for a read that came directly from a client.
+      .filter(({ follower }) => follower !== NOBODY)
+      .map(({ follower, waitsFor, readIndex }) => {
+        const savedIndex = waitsFor === 'round' ? readIndex : after.volatile.commitIndex;
+        return { what: 'answersFollower', follower, readIndex: didRuleAct(event, 'RI-3') ? savedIndex : null };
+      })
+  );
 }
 
 function readIndexRequestIn({ envelope }: SimEvent): WaitingRead[] {

@@ -12,10 +12,10 @@ import { didRuleAct, type EventScene, newestEntry, onRequestVote, reportOf, send
 import type { Happening } from '../happening.ts';
 
 /** The election timer of a follower or candidate expired. */
-export function electionTimeoutHappenings({ before, after, at, since }: SimEvent): Happening[] {
+export function electionTimeoutHappenings({ before, after, at, since: timerSetAt }: SimEvent): Happening[] {
   const term = after!.persistent.currentTerm;
   if (term <= before!.persistent.currentTerm) return [];
-  return [{ what: 'startsElection', term, waited: at - since, again: before!.volatile.role.name === 'candidate' }];
+  return [{ what: 'startsElection', term, waited: at - timerSetAt, again: before!.volatile.role.name === 'candidate' }];
 }
 
 export function voteRequestHappenings(
@@ -52,6 +52,7 @@ export function termAndRoleHappenings(event: SimEvent, before: Server, after: Se
   if (envelope !== null && term > before.persistent.currentTerm) {
     // A message starts an election if it completes a majority of pre-votes or is a TimeoutNow (LT-3).
     const startsElection = fired.some(({ rule }) => rule === 'EL-1');
+    // `asked` is the leader that sent TimeoutNow.
     const trigger = envelope.body.type === 'TimeoutNowRequest' ? { asked: envelope.from } : { preVoted: true as const };
     happenings.push(
       startsElection
@@ -63,6 +64,7 @@ export function termAndRoleHappenings(event: SimEvent, before: Server, after: Se
   if (role.name === 'leader' && previousRole !== 'leader') {
     const winReport = fired.find(({ rule, verdict }) => rule === 'EL-3' && verdict === 'acted');
     const { of: groupSize, group } = quorumGroupOf(event, winReport?.facts ?? {});
+    // `group` is set only during joint consensus, where the winner has majorities in both C_old and C_new.
     const jointField = group === undefined ? {} : { both: true as const };
     happenings.push({
       what: 'becomesLeader',

@@ -3,6 +3,7 @@ import { issueCommand, describeEvent } from '../../index.ts';
 import { scriptedHistory, set } from '../../testing/scripted-runs.ts';
 
 test('counts replicas in the new configuration when demoting a voter lets the leader commit', () => {
+  // A number in the script is a wait in milliseconds, and `set('1', 1)` sends the write x=1 to S1.
   const history = scriptedHistory([
     ['removeServer', { server: 5 }],
     50,

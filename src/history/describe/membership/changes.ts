@@ -31,6 +31,7 @@ export function membershipHappenings(event: SimEvent, before: Server, after: Ser
 
 function describeReport(event: SimEvent, report: Fired, before: Server, after: Server): Happening[] {
   const { rule, verdict, facts } = report;
+  // `upTo` is the last entry of a catch-up round, and `givenUp` is 1 if the leader aborted the change.
   const { index = 0, round = 0, upTo = 0, givenUp } = facts;
   const step = configurationStepOf(report);
   if (step !== undefined) {
@@ -72,6 +73,7 @@ function failedServers({ envelope }: SimEvent, before: Server): readonly ServerI
 
 function nonVoterReason(event: SimEvent): 'learner' | 'removed' | 'newcomer' {
   const configuration = configurationUsedFor(event);
+  // A new server has no configuration yet.
   if (configuration.voters.length === 0) return 'newcomer';
   return memberStatusIn(configuration, event.server) === 'learner' ? 'learner' : 'removed';
 }
@@ -93,6 +95,7 @@ function learnedConfiguration({ options }: SimEvent, before: Server, after: Serv
 }
 
 export const MEMBERSHIP_READERS: RuleReaders = {
+  // A 'single' step changes the voters directly, and a 'both' step appends the joint configuration C_old,new.
   'MC-1': {
     broken: onConfigurationChange(
       ({ index, was, is }) => (rules.needsBoth(was.voters, is.voters) ? { index } : undefined),

@@ -39,6 +39,7 @@ function recount(scene: EventScene, publishedRules: Partial<Rules>): Facts | und
   const publishedCount = count({ ...scene.options.rules, ...publishedRules });
   if (hasQuorum(count(scene.options.rules)) === hasQuorum(publishedCount)) return undefined;
   if (hasQuorum(publishedCount)) return { enough: 1 };
+  // `group` is the group that lacks a majority: 1 for C_old (`outgoing`), and 0 for C_new.
   const { agreed: agreedCount, group } = publishedCount;
   return { agreed: agreedCount, of: (group === 1 ? members.outgoing : members.voters).length, outgoing: group };
 }

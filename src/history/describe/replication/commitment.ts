@@ -61,6 +61,7 @@ export function commitHappenings(event: SimEvent, before: Server, after: Server)
       return [{ what: 'learnsCommit', first: firstIndex, last: lastIndex, leader: envelope?.from ?? leaderId }];
     const term = termAt(after.persistent.log, lastIndex);
     const { of: groupSize, group } = quorumGroupOf(event, countFacts ?? {}, lastIndex);
+    // `group` is set only during joint consensus, where a commit needs majorities in both C_old and C_new.
     const jointField = group === undefined ? {} : { both: true as const };
     return [
       {
@@ -74,6 +75,7 @@ export function commitHappenings(event: SimEvent, before: Server, after: Server)
       },
     ];
   }
+  // The report includes `currentTerm` only if the entry is from an earlier term.
   if (countFacts?.['currentTerm'] === undefined) return [];
   const { index, term: entryTerm, copies } = countFacts as { index: number; term: number; copies: number };
   return [{ what: 'mustNotCommit', index, term: entryTerm, copies }];

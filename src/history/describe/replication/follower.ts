@@ -22,6 +22,7 @@ export function appendRequestHappenings(
   // A heartbeat changes the log, or identical entries are rewritten, only if a rule is broken.
   const changes = before.persistent.log === after.persistent.log ? [] : changesOfLog(delivery, leader);
   if (entries.length === 0) {
+    // `untimed` marks a server that has no election timer to reset, such as a learner.
     const noTimerField = canCampaign(after, delivery.options) ? {} : { untimed: true as const };
     return [...followHappenings, ...changes, { what: 'hearsHeartbeat', leader, term, ...noTimerField }];
   }

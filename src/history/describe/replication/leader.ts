@@ -18,6 +18,7 @@ export function heartbeatHappenings({ after, options }: SimEvent): Happening[] {
   const { role } = volatile;
   if (role.name !== 'leader') return [];
   const followers = receiversOf(after!, role, options).filter((server) => server !== id);
+  // `sentIndex` is the last entry that the leader has sent to each follower.
   const entryCounts = followers.map((server) => role.sentIndex[server]! - role.nextIndex[server]! + 1);
   const heartbeat = {
     what: 'sendsHeartbeats',

@@ -29,6 +29,7 @@ export function causeOf(history: History, event: SimEvent, nextEvent: SimEvent |
   const { kind, command, lost, timer, written, envelope } = event;
   if (kind === 'boot' || (command !== null && !isCommand(event, ...COMPLETING_COMMANDS))) return null;
   if (lost !== null) return nextEvent === null ? causeOfLoss(history, event) : causeOfLostHeartbeat(history, event);
+  // The 'silence' timer measures the time since the server last heard from a leader.
   if (timer === 'silence') return causeOfSilence(history, event);
   if (timer === 'election')
     return event.before?.volatile.role.name === 'leader'
@@ -37,6 +38,7 @@ export function causeOf(history: History, event: SimEvent, nextEvent: SimEvent |
   // `snapshotCauses` explains separately why a snapshot is sent.
   if (timer === 'heartbeat')
     return sendsSnapshot(event, nextEvent) ? null : causeOfHeartbeatRound(history, event, nextEvent);
+  // `written` is the last log index on disk if the event completed a disk write.
   if (kind === 'written' || written > 0) return step(history, event.cause, 'write');
   if (kind === 'client' || envelope?.to === CLIENT) return causeOfClientEvent(history, event, nextEvent);
   const type = envelope?.body.type;
@@ -56,6 +58,7 @@ const stepTo = (event: SimEvent | null, linkKind: CausalLinkKind): CausalStep | 
 
 function senderStep(history: History, { cause }: SimEvent): CausalStep | null {
   const sender = eventOf(history, cause);
+  // An 'act' link means that a user's command caused the next event.
   return stepTo(sender, sender !== null && isCommand(sender, 'write', 'read') ? 'act' : 'message');
 }
 

@@ -13,6 +13,7 @@ import { leaderOf, runWith } from '../../../sim/testing/fixtures.ts';
 import { summarizeCauses, stepUntil } from '../../testing/explanations.ts';
 import { explain } from '../index.ts';
 
+// With `target: 0`, the client chooses the server.
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 
 function settledHistory(run: Run = defaultRun(1)): History {
@@ -83,6 +84,7 @@ describe('the causal chain of an election timeout', () => {
 
   test('starts at a random message loss', () => {
     const history = settledHistory(runWith({ heartbeatInterval: 140 * MS }));
+    // Loss is measured in thousandths, so every message is lost.
     issueCommand(history, 'setDial', { dial: 'loss', value: 1000 });
     const { id, server } = stepUntil(history, 'startsElection');
     const { causes } = explain(history, { about: 'event', event: id });

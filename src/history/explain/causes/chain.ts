@@ -22,6 +22,7 @@ type Links = Map<EventId, CausalStep>;
 
 /** Returns the chain oldest first, ending with `event`. It starts at a timer, a client, a fault or a command. */
 export function causalChainOf(history: History, event: SimEvent): CausalLink[] {
+  // `by` says how each event led to the next one in the chain.
   const links: Links = new Map([[event.id, { event, by: 'self' }]]);
   const conflictingEvents = findViolationCauses(history, event);
   const rejectionCauses = findRejectionCauses(history, event);

@@ -46,6 +46,7 @@ export function relatedClientEvents(history: History, event: SimEvent): SimEvent
 
 function readCauses(history: History, response: ServerResponse): Candidates {
   const { event, arrival, operation } = response;
+  // `way` is the read mode, which is null for a write.
   if (!operation?.way) return [];
   const ownEvents = [arrival, eventOf(history, operation.invokedBy), writeObservedBy(history, response)];
   const staleRead = explainStaleRead(history, response);
@@ -86,6 +87,7 @@ function leaseViolationCauses(history: History, read: SimEvent, election: SimEve
 
 /** Returns the last renewal of the lease that a read used or found expired (LL-1). */
 function lastLeaseRenewal(history: History, { fired, previous }: SimEvent): SimEvent | null {
+  // Only the report of a read that checked the lease has a `now` fact.
   const leaseExpiry = fired.find(({ facts }) => facts['now'] !== undefined)?.facts['leaseUntil'] ?? 0;
   return leaseExpiry === 0 ? null : lastEventAtServer(history, previous, (other) => other.fired.some(isLeaseRenewal));
 }
@@ -123,6 +125,8 @@ const isTimeout = ({ kind, operation }: SimEvent): boolean =>
 /** Returns the operation's most recent retry and the events that caused it. */
 function retryCauses(history: History, operation: SimOperation | null, before: EventId): Candidates {
   if (operation === null || operation.retries === 0) return [];
+  // Searches all servers (0), back to the start of the operation. `askedBy` is the event that sent the request, and
+  // `search` is 'repeats' for a retry.
   const retry = lastEventWhere(history, before, EventMark.client, 0, ({ id, operation: other }) => {
     return (
       id <= operation.invokedBy || (other?.id === operation.id && other.search === 'repeats' && other.askedBy === id)

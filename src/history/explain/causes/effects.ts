@@ -17,6 +17,7 @@ const MAX_TIMEOUTS = 4;
 
 export function effectsOf(history: History, event: SimEvent): EventRow[] {
   const effects: EventRow[] = [];
+  // Only a command or a lost message can cause a timeout, so other events start at the limit and check none.
   let timeoutsChecked = (event.marks & (EventMark.userAction | EventMark.lost)) === 0 ? MAX_TIMEOUTS : 0;
   for (let id = event.id + 1; id <= event.id + MAX_LOOKAHEAD && effects.length < MAX_EFFECTS; id++) {
     const laterEvent = eventOf(history, id);

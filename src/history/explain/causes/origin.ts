@@ -108,6 +108,7 @@ const roundDownTo = (events: number, interval: number): number => Math.floor(eve
 function originOfChange(history: History): SimEvent | null {
   const isChange = ({ fired }: SimEvent) =>
     fired.some((report) => configurationStepOf(report) !== undefined || report.facts['givenUp'] === 1);
+  // Server 0 means any server.
   return lastEventWhere(history, history.world.events, EventMark.append | EventMark.refusal, 0, isChange);
 }
 
@@ -193,22 +194,26 @@ function originOfMessage(history: History, message: MessageId): SimEvent | null 
     else high = middle - 1;
   }
   const event = eventOf(history, low);
+  // An event sends `sent` messages with consecutive ids, starting at `firstSent`.
   return event !== null && message >= event.firstSent && message < event.firstSent + event.sent ? event : null;
 }
 
 /** Returns the event that ended the operation or, while it is pending, the latest event that handled its request. */
 function originOfOperation(history: History, operation: SimOperation | undefined): SimEvent | null {
   if (operation === undefined) return null;
+  // `returnedBy` is the event that ended the operation, and `askedBy` is the event that sent its latest request.
   const { outcome, returnedBy, askedBy, request } = operation;
   if (outcome !== 'pending') return eventOf(history, returnedBy);
-  const roleChange = lastEventWhere(
+  const latestRequestEvent = lastEventWhere(
     history,
     history.world.events,
     EventMark.client | EventMark.lost | EventMark.queuedWhilePaused,
     0,
     (event) => event.id <= askedBy || isAboutRequest(event.envelope, request),
   );
-  return roleChange !== null && roleChange.id > askedBy ? roleChange : eventOf(history, askedBy);
+  return latestRequestEvent !== null && latestRequestEvent.id > askedBy
+    ? latestRequestEvent
+    : eventOf(history, askedBy);
 }
 
 function originOfLeader(history: History): SimEvent | null {

@@ -65,6 +65,7 @@ function decisionsBehind(history: History, violation: Violation): readonly (Quor
     }
     case 'commitRule':
     case 'stateMachineSafety': {
+      // A violation that was found in a snapshot has no single entry to trace.
       if (facts['snapshot'] !== undefined) return [];
       const { ghost } = history.end;
       const committedEntry = ghost && itemAt(ghost.ledger, index - 1)?.entry;

@@ -18,6 +18,7 @@ const MAX_STEPS = 3;
  * events.
  */
 export function findRuleDeviations(history: History, roots: readonly EventId[]): SimEvent[] {
+  // `guaranteesVoid` is set once a rule has been turned off or a disk has lost data.
   if (!history.world.guaranteesVoid) return [];
   const deviations: SimEvent[] = [];
   const causalPast = new Set(roots.filter((id) => id !== NO_EVENT));
@@ -26,6 +27,7 @@ export function findRuleDeviations(history: History, roots: readonly EventId[]):
     if (!causalPast.has(id)) continue;
     const event = eventOf(history, id);
     if (event === null) continue;
+    // An event depends on its direct cause and on the previous event at the same server.
     causalPast.add(event.cause).add(event.previous);
     if (isBroken(event)) deviations.push(event);
   }

@@ -58,6 +58,7 @@ function removalOf(history: History, { id, server }: SimEvent, lastContact: Even
     0,
     ({ id: other, before, after, fired, options }) => {
       if (other <= lastContact) return true;
+      // Only a single-server change or the C_new entry of joint consensus can remove a server.
       if (!fired.map(configurationStepOf).some((step) => step === 'single' || step === 'new')) return false;
       return membersOf(before!, options).includes(server) && !membersOf(after!, options).includes(server);
     },

@@ -32,6 +32,7 @@ describe('explaining an unsent entry', () => {
     issueCommand(history, 'compact', { server: leader, upTo: 8 });
     const explainUnsent = () => explain(history, { about: 'unsent', server: leader, index: 3 });
     const compactedDiagnosis = { kind: 'compacted', server: leader, index: 3, last: 8, isLeader: true };
+    // `missing` lists the followers that lack the entry. `at: Infinity` means that it is not on its way to them.
     expect(explainUnsent().diagnosis).toEqual({
       ...compactedDiagnosis,
       missing: [{ server: follower, because: 'cut', at: Infinity }],
@@ -99,6 +100,7 @@ test('reports where a lagging follower’s log really ended, regardless of a new
   advance(history, history.world.now + 100 * MS);
   const newLeader = leaderOf(history.world);
   expect(newLeader).not.toBe(leader);
+  // With `upTo: 0`, the server compacts every applied entry.
   issueCommand(history, 'compact', { server: newLeader, upTo: 0 });
   write(history, 1);
   issueCommand(history, 'healAll', {});

@@ -116,6 +116,7 @@ export function findFaultCausingLag(
 const fallsBehindStep = (history: History, event: SimEvent, server: ServerId): CausalStep => ({
   event,
   by: 'behind',
+  // `last` is the end of the server's log when it was disconnected.
   lag: { server, last: logEndOf(history, server, event.id) },
 });
 

@@ -51,6 +51,7 @@ test('once an entry is called safe, every later leader has it', { tags: ['slow']
     for (let step = 1; step <= 300; step++) {
       if (step % 12 === 0) issueCommand(history, 'timeout', { server: ((mixBits(seed * 1000 + step) >>> 0) % 5) + 1 });
       stepEvent(history);
+      // This is the event that has just run, with the server's state before and after it.
       const { before, after } = history.world.draft;
       if (after?.volatile.role.name === 'leader' && before?.volatile.role.name !== 'leader') {
         for (const [, index, term] of safeEntries) expect(termAt(after.persistent.log, index)).toBe(term);

@@ -9,6 +9,7 @@ import { entriesOfFormerLeaders, isOnEveryServer } from './full-replication.ts';
 import type { EntrySafety } from '../types.ts';
 
 export function entrySafetyOf(world: World, index: Index, term: Term): EntrySafety {
+  // Raft's guarantees no longer apply once a rule has been off or a disk has lost data.
   if (world.guaranteesVoid) return 'undecided';
   const hasEntry = ({ log }: ServerLog): boolean => log[index - 1] === term;
   // An entry that was safe at the start stays safe.

@@ -29,6 +29,7 @@ test('an entry reported as being on every server is never lost in random runs', 
         for (const [index, term] of termsByIndex)
           expect([seed, index, entryHeldAt(world, durable.log, index)?.term]).toEqual([seed, index, term]);
       for (const { index, term } of fullyReplicatedEntries(world)) {
+        // The safety checker's ledger lists the committed entries.
         if (index > world.ghost!.ledger.length) uncommittedCount++;
         termsByIndex.set(index, term);
       }

@@ -12,6 +12,7 @@ import { logMatchesAt } from '../lookup/events.ts';
 
 /** Whether every server has the entry and no pending write or message can remove it. */
 export function isOnEveryServer(world: World, index: Index, term: Term): boolean {
+  // `guaranteesVoid` is set once a rule has been off or a disk has lost data.
   const { nodes, guaranteesVoid } = world;
   if (guaranteesVoid || !nodes.every((node) => versionsOf(node).every(({ log }) => logMatchesAt(log, index, term))))
     return false;
@@ -42,6 +43,7 @@ function unhandledMessages(world: World): readonly { readonly from: ServerId; re
   const { nodes } = world;
   const envelopes = [...messagesInFlight(world), ...nodes.flatMap((node) => messagesWaiting(world, node))];
   return [
+    // Skips client messages, which have no term, and messages that the network is going to lose.
     ...envelopes.flatMap(({ from, body, fate }) => (fate === 'lose' || !('term' in body) ? [] : [{ from, body }])),
     ...nodes.flatMap(({ id: from, held: heldOutputs }) =>
       heldOutputs.flatMap(({ message: body }) => (body === null ? [] : [{ from, body }])),

@@ -25,10 +25,12 @@ const voterQuery = (server: ServerId) => ({ about: 'voter', server }) as const;
 describe('the diagnosis of a pending membership change', () => {
   test('an abort names only the new server that stalled', () => {
     const history = clusterWithLeader();
+    // With `leader: 0`, the command goes to the current leader.
     issueCommand(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 });
     issueCommand(history, 'crash', { server: 5 });
     runFor(history, 400);
     const { event } = explain(history, { about: 'change' });
+    // `silent` means that the server stopped responding, rather than being too slow.
     expect(event!.happenings[0]).toMatchObject({ what: 'abortsChange', servers: [5], silent: true });
   });
 
@@ -37,6 +39,7 @@ describe('the diagnosis of a pending membership change', () => {
     issueCommand(history, 'addServer', { as: 'voter', leader: 0 });
     const wait = { leader: 1, rule: 'MC-7', index: 1, round: 1, servers: [4] };
     expect(diagnose(history, { about: 'change' })).toMatchObject({ kind: 'changePending', wait });
+    // An empty `disruption` means that the server starts no elections.
     expect(diagnose(history, voterQuery(4))).toMatchObject({ kind: 'noVoter', as: 'newcomer', wait, disruption: '' });
     issueCommand(history, 'crash', { server: 4 });
     runFor(history, 400);

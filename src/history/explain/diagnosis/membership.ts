@@ -33,6 +33,7 @@ export function membershipChangeWait(world: World): MembershipChangeWait | null 
   const { log } = leader.server.persistent;
   const index = changeIndexOf(log);
   const commonFields = { leader: leader.id, round: 0, servers: [] };
+  // No requested change is waiting to start, but the latest one may be uncommitted or still in joint consensus.
   if (extras.changes.length === 0) {
     const latestMembers = latestConfiguration(log, world.options);
     if (!isJoint(latestMembers) && index <= leader.server.volatile.commitIndex) return null;
@@ -41,6 +42,7 @@ export function membershipChangeWait(world: World): MembershipChangeWait | null 
   const catchUpRule = catchUpBlockerOf(leaderStateOf(leader)!);
   if (catchUpRule !== null) {
     const catchUp = extras.catchUp!;
+    // In this round, the new `servers` must catch up to entry `upTo`.
     const { round, upTo, servers } = catchUp;
     const laggingIds = laggingServers(leaderStateOf(leader)!, catchUp);
     const missing = laggingIds.map((id) => diagnoseMissingCopy(world, leader, nodeOf(world, id), upTo));
@@ -52,6 +54,7 @@ export function membershipChangeWait(world: World): MembershipChangeWait | null 
   if (awaitedEntry === 'configuration')
     return { ...commonFields, rule, index, missing: missingCopies(world, leader, index) };
   const progress = progressOfLeader(world, leader);
+  // `progress.next` is the next entry that the leader can commit, if it has one.
   const ownTermIndex = awaitedEntry === 'ownTerm' && 'next' in progress ? progress.next.index : 0;
   return {
     ...commonFields,
@@ -63,6 +66,7 @@ export function membershipChangeWait(world: World): MembershipChangeWait | null 
 
 /** Without a leader, a change is pending if the newest configuration entry in any log is not committed. */
 function waitWithoutLeader(world: World): MembershipChangeWait | null {
+  // `log.change` is the latest configuration entry in a log.
   const changes = world.nodes.flatMap(({ server }) => server.persistent.log.change ?? []);
   const newestChange = changes.sort((a, b) => b.term - a.term || b.index - a.index)[0];
   if (newestChange === undefined || isCommitted(world, newestChange)) return null;

@@ -13,6 +13,7 @@ import type { MissingCopy, MissingCopyReason } from '../types.ts';
 
 export interface WaitReason<Because extends string = MissingCopyReason> {
   readonly because: Because;
+  /** The time at which the wait ends; Infinity if no end is scheduled. */
   readonly at: Micros;
 }
 
@@ -73,6 +74,7 @@ function whyNotHeard(
   const responseTime = nextArrivalTime(world, node, leader, ({ body }) => isAwaitedResponse(body));
   if (responseTime !== null) return { because: 'answerOnItsWay', at: responseTime };
   const canReachLeader = !isCut(world, node.id, leader.id);
+  // A held message is sent once the disk write with the sequence number `after` completes.
   const heldResponse = node.held.find(
     ({ to, message }) => to === leader.id && message !== null && isAwaitedResponse(message),
   );
@@ -81,6 +83,7 @@ function whyNotHeard(
   const reachProblem = whyUnreachable(world, leader, node);
   if (reachProblem !== null) return reachProblem;
   if (node.server.persistent.currentTerm > leader.server.persistent.currentTerm) return indefiniteWait('newerTerm');
+  // 'unheard' means that the link back to the leader is cut.
   return canReachLeader ? null : indefiniteWait('unheard');
 }
 
@@ -188,5 +191,6 @@ function whyRejected(leader: SimNode, node: SimNode): WaitReason | null {
   const { log } = leader.server.persistent;
   if (index < log.base.index) return indefiniteWait('snapshotFirst');
   if (index <= lastIndex(followerLog) && logMatchesAt(followerLog, index, termAt(log, index))) return null;
+  // 'lacksConfirmed' means that the follower has lost entries that it had acknowledged.
   return indefiniteWait(index > matchIndex[node.id]! ? 'mismatch' : 'lacksConfirmed');
 }

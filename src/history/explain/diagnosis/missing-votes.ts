@@ -34,6 +34,7 @@ export function candidacyOf(world: World, node: SimNode): readonly Candidacy[] {
     return [{ server: voter.id, ...waitReason, votedFor, leader: volatile.leaderId }];
   });
   const grantingVoters = role.votes.flatMap((vote, id) => (vote === 1 ? [id] : []));
+  // During joint consensus, `group` says whether the counts refer to C_old or C_new.
   const { agreed: votes, needed, group } = quorumStatusAt(world, node, grantingVoters);
   const possibleVoters = missing
     .filter(({ because, at }) => !BLOCKING_REASONS.has(because) || at < Infinity)
@@ -57,6 +58,7 @@ function whyNoVote(world: World, candidate: SimNode, node: SimNode, term: Term):
   if (responseTime !== null) return { because: 'answerOnItsWay', at: responseTime };
   if (node.status !== 'up') return indefiniteWait(node.status);
   const voterState = node.server.persistent;
+  // The server has voted for the candidate, but its reply is blocked by a cut, is waiting for the disk, or was lost.
   if (voterState.currentTerm === term && voterState.votedFor === candidate.id)
     return isCut(world, node.id, candidate.id)
       ? indefiniteWait('votedUnheard')
@@ -137,6 +139,7 @@ function stickyUntil(world: World, candidate: SimNode, node: SimNode, term: Term
   if (!hasRecentLeaderContact(node.server)) {
     return isPreVote && persistent.currentTerm === term && volatile.leaderId !== 0 ? Infinity : null;
   }
+  // The `silence` timer expires when the server has not heard from its leader for the minimum election timeout.
   return world.manual || stillHearsLeader(world, node) ? Infinity : node.silence.deadline;
 }
 

@@ -59,8 +59,10 @@ export function whyCommitNeverArrived(history: History, node: SimNode, index: In
   const earlierCommit = lastEventWhere(history, world.events, EventMark.commit, server, ({ after }) => {
     return after !== null && after.volatile.commitIndex >= index && holdsEntry(after, index, term);
   });
+  // The server knew of the commit, but lost its commitIndex in a crash.
   if (earlierCommit !== null) return { server, ...indefiniteWait('forgotten') };
   const lastMessage = lastMessageTo(history, node, index, term, carriesCommit);
+  // The new commitIndex was either never sent ('untold') or lost on the way ('newsLost').
   return { server, ...indefiniteWait(lastMessage === null || lastMessage.lost === null ? 'untold' : 'newsLost') };
 }
 
@@ -82,6 +84,7 @@ function lastMessageTo(
   const { events } = history.world;
   const creationId = creationOf(history, index, term, events)?.id ?? 0;
   const endMarks = EventMark.lost | EventMark.append | EventMark.refusal;
+  // Server 0 means any server. The search stops at the creation of the entry.
   const matchingEvent = lastEventWhere(history, events, endMarks, 0, ({ id, envelope }) => {
     return id <= creationId || (envelope !== null && envelope.to === node.id && matches(envelope));
   });

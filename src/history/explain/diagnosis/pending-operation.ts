@@ -23,9 +23,11 @@ import { lastEventWhere } from '../lookup/events.ts';
 import type { OperationWait, PendingOperationDiagnosis } from '../types.ts';
 
 export function diagnosePendingOperation(history: History, operation: SimOperation): PendingOperationDiagnosis {
+  // `asked` is the server that the client contacted, and `registers` says whether it is requesting a session.
   const { client, command, asked, registers } = operation;
   const timeoutAt = timeoutOf(history.world, operation);
   const wait = waitOf(history, operation);
+  // `way` is the read mode. A lease read waits for a heartbeat round only if it could not use the lease.
   const arrival = operation.way === 'lease' && wait.for === 'round' ? arrivalOf(history, operation) : null;
   const noLeaseReason = arrival && noLeaseReasonOf(arrival);
   return {
@@ -47,6 +49,7 @@ const arrivalOf = (history: History, { asked, request }: SimOperation): SimEvent
   );
 
 function timeoutOf({ queue: { heap, size, kind, data, time } }: World, { request }: SimOperation): Micros {
+  // The event queue is a heap of slots, which index the parallel arrays `kind`, `data` and `time`.
   const slot = heap
     .slice(0, size)
     .find((candidate) => kind[candidate] === DueKind.clientTimeout && data[candidate] === request);
@@ -60,10 +63,13 @@ function waitOf(
   const { world } = history;
   const node = nodeOf(world, server);
   if (clientPhase === 'queued') return { server, for: 'session' };
+  // After a rejection, the client pauses before it tries another server.
   if (clientPhase === 'looks') return { server, for: 'pause' };
   if (clientOf(world.clients, client).cutFrom.includes(server)) return { server, for: 'cut' };
   const message = messageWait(world, request, 'ClientAnswer') ?? messageWait(world, request, 'ClientRequest');
   if (message !== null) return message;
+  // The server does not have the request, so it crashed after the client sent it (event `askedBy`) or a message was
+  // lost.
   if (!node.requests.some((openRequest) => openRequest.request === request))
     return { server, for: (lastCrash(history, world.events, server)?.id ?? 0) > askedBy ? 'crashed' : 'lost' };
   const read = waitingReadsOf(node.server).find((candidate) => candidate.request === request);
@@ -105,6 +111,7 @@ function readWait(world: World, node: SimNode, { waitsFor, request, round, readI
   if (node.status === 'paused') return { server, for: 'resume' };
   switch (waitsFor) {
     case 'commit': {
+      // `progress.next` is the next entry that the leader can commit, if it has one.
       const progress = progressOfLeader(world, node);
       const entryIndex = 'next' in progress ? progress.next.index : 0;
       return {

@@ -133,6 +133,7 @@ function commitUnknown(history: History, node: SimNode, entry: Entry): Diagnosis
     return { ...commonFields, blocked: leader === null ? 'noLeader' : 'leaderLacksIt', missing };
   }
   if (leader.server.volatile.commitIndex >= index) {
+    // `blocked` names what keeps the server from learning of the commit; '' means that nothing does.
     const blocked = willInform(world, leader, node, entry) ? '' : 'unreached';
     return { ...commonFields, blocked, missing: [whyCommitUnknown(world, leader, node, index)] };
   }
@@ -278,6 +279,7 @@ const idsOf = (nodes: readonly SimNode[]): readonly ServerId[] => nodes.map(({ i
 
 function checksQuorum({ options, unsafe }: World) {
   if (options.checkQuorum !== true) return 'off';
+  // With this broken rule, a leader does not step down even if no majority responds.
   return unsafe.includes('leadsUnheard') ? 'ruleOff' : 'on';
 }
 
@@ -304,6 +306,7 @@ const sticksToLeader = (world: World, node: SimNode, leader: SimNode | null): bo
 function slowVoteRound({ dials: settings, run, manual }: World) {
   const { latency, jitter, diskLatency, electionTimeoutMin: shortest, electionTimeoutMax, timerJitter } = settings;
   const writeTime = diskLatency === 0 ? 0 : diskLatency + (run.options.writeJitter ?? 0);
+  // `askWithin`, if set, replaces the time that a candidate takes to persist its vote before it sends its requests.
   const roundTime = (run.options.askWithin ?? writeTime) + writeTime + 2 * (latency + jitter);
   return manual || roundTime <= shortest
     ? null
@@ -321,6 +324,7 @@ function nextToTimeOut(world: World, upNodes: readonly SimNode[]): SimNode | nul
         leader.server.persistent.currentTerm >= server.persistent.currentTerm
       );
     });
+  // For equal deadlines, `seq` gives the order in which the timers fire.
   const waitingNodes = upNodes.filter((node) => node.election.deadline !== Infinity && !hearsLeader(node));
   return (
     waitingNodes.sort((a, b) => a.election.deadline - b.election.deadline || a.election.seq - b.election.seq)[0] ?? null

@@ -16,6 +16,7 @@ export function findDegradationCause(
   if (kind === 'timeout') return driftOf(history, id, server);
   if (envelope === null) return null;
   const { sentBy, from, to } = envelope;
+  // 'loss' means that the network dropped the message at random.
   if (lost === 'loss') return findLinkDegradationEvent(history, sentBy, 'flakyLink', from, to);
   return kind === 'deliver' ? findLinkDegradationEvent(history, sentBy, 'slowLink', from, to) : null;
 }

@@ -50,6 +50,7 @@ export function lastEventAtServer(
   let event = eventOf(history, from);
   for (let scannedCount = 0; event !== null && scannedCount < MAX_SCANNED_EVENTS; scannedCount++) {
     if (matches(event)) return event;
+    // `previous` is the preceding event at the same server.
     event = eventOf(history, event.previous);
   }
   return null;
@@ -60,6 +61,7 @@ export function electionOf(history: History, server: ServerId, term: Term, befor
   // `ghost` is the safety checker's record of the run. It is null if the checks are off.
   const { ghost } = history.end;
   for (const leader of ghost === null ? [] : allLeaders(ghost)) {
+    // `electedBy` is the event in which the leader won its election.
     if (leader.term === term && leader.server === server && leader.electedBy < before) {
       return eventOf(history, leader.electedBy);
     }

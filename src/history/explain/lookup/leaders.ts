@@ -69,6 +69,7 @@ export function progressOfLeader(world: World, leader: SimNode): CommitProgress 
     lastIndex: lastIndex(log),
     termAt: (index) => termAt(log, index),
     copiesAt: (index) => quorumStatusAt(world, leader, holdersOf(world, entryAt(log, index)!)),
+    // With this broken rule, a leader also commits entries from earlier terms by counting replicas (Figure 8).
     countsAnyTerm: world.unsafe.includes('commitsByCount'),
   });
 }

@@ -75,6 +75,7 @@ export function explainStaleRead(
   if (evidence === null) return null;
   const { latest: latestWrite, missed: missedOperations } = evidence;
   // Prefer the write itself to a read of its value.
+  // A write is an operation without a read mode (`way`).
   const write = missedOperations.findLast(
     ({ operation, value }) => operation.way === null && value === latestWrite.value,
   );
@@ -89,6 +90,7 @@ export function explainStaleRead(
 }
 
 function tookEffectAt(history: History, { remark, index, answeredBy }: SimOperation): Index {
+  // A repeated command took effect at its first entry. `answeredBy` is the event in which the server responded.
   return remark === 'repeated' ? firstExecutionIndex(logBeforeCompaction(eventOf(history, answeredBy)!), index) : index;
 }
 
