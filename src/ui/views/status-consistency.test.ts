@@ -205,7 +205,7 @@ function expectCommitDiagnosis(
 }
 
 function expectVotes(diagnosis: DiagnosisOf<'noLeader'>, view: PageView, world: World): void {
-  // `next` is the server whose election timer expires next, or 0. `missing` lists the votes that a candidate lacks.
+  // `next` is the server whose election timer expires next, or 0 if there is none or the clock is manual.
   const { candidates, next, manual, maxConnected, upCount, slowVoteRound } = diagnosis;
   const { diskLatency, latency, jitter, electionTimeoutMin } = world.dials;
   // An election needs two disk writes and two message delays.

@@ -253,9 +253,6 @@ async function followCausalLink(
   else actions.seekEvent(event);
 }
 
-/**
- * Ends the first of these that is active: a search through time, a tool, the selection, "View as", a branch comparison.
- */
 function cancelOrDeselect({ state }: ShortcutContext): void {
   if (state.search) actions.cancelSearch();
   else if (state.tool !== 'select') actions.setTool('select');

@@ -13,7 +13,6 @@ const NO_BARS: readonly OperationBar[] = [];
 export const selectConflictingOperations = (state: State): readonly OperationBar[] =>
   state.verdict.kind === 'notLinearizable' && selectShowsVerdicts(state) ? state.verdict.conflict.operations : NO_BARS;
 
-/** Selects the id of the selected client, or 0 if no client is selected. */
 export const selectChosenClient = ({ selection }: State): number =>
   selection.kind === 'client' ? selection.client : 0;
 

@@ -79,7 +79,7 @@ export function layOutHistory(operations: readonly ChartOperation[], minWidth: n
  */
 function labelInside({ label, texts, left, right }: PlacedClientBar): PlacedClientBar['label'] {
   if (label !== null && label.x > left && label.x < right) return label;
-  // `across` allows the label to cross the linearization point.
+  // `across` leaves a gap for the label in the linearization point's line.
   return { text: texts[0]!, x: left + LABEL_INSET, anchor: 'start', across: true };
 }
 

@@ -116,7 +116,6 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
         branches: null,
         moment: run.start,
         end: endOf(run),
-        // The link sets no view state.
         look: {},
         title: truncateTitle(title),
         story: storyOf(run),

@@ -125,7 +125,7 @@ export const initialRunState: RunState = {
     clients: [{}],
   },
   members: {
-    // The current configuration. `known` lists the configurations that the servers use.
+    // The newest leader's configuration. `known` lists the configurations that the servers use.
     now: { voters: [], outgoing: [], learners: [] },
     configurationByServer: [],
     known: [],

@@ -15,7 +15,7 @@ export async function openTrial({ id, label }: TrialSeries['setting'], seed: num
   const trial = await experimentActions.fetchTrial(id, seed);
   const problems = trial === null ? null : await actions.openScenarioText(trial.text);
   if (trial === null || problems === null || problems.length > 0) return actions.showNotice(experimentText.notOpened);
-  // `from` is the point in the run at which the leader crashes.
+  // `from` is the moment just before the measurement starts.
   actions.seekMoment(trial.from);
   actions.showNotice(experimentText.opened(label, seed), {
     label: experimentText.back,

@@ -21,7 +21,7 @@ export function useLessonKeys(): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       const state = useStore.getState();
-      // `singleKeys` is the preference that enables shortcuts without a modifier key.
+      // `singleKeys` is the preference that enables single-character shortcuts.
       const { lesson, page, singleKeys, dialog } = state;
       if (!lesson || page !== 'run' || dialog !== 'none' || event.defaultPrevented || event.repeat) return;
       if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey || document.querySelector('dialog:modal'))

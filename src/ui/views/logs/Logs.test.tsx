@@ -126,7 +126,7 @@ describe('the logs', () => {
   });
 
   test('mark an entry as overwritten only if a conflicting entry is committed and no lesson question is open', () => {
-    // An entry is `doomed` if it conflicts with a committed entry, so that it will be overwritten.
+    // An entry is `doomed` if it is at or after a conflict with a committed entry, so that it will be overwritten.
     const showConflictingEntry = (committed: boolean, phase?: 'asking' | 'explaining') =>
       show({
         lesson: phase ? ({ lesson: { steps: [{}] }, position: { step: 0, phase }, draft: null } as never) : null,

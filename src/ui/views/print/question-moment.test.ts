@@ -26,7 +26,7 @@ test("finds the time of a scenario's first question, regardless of the current t
 });
 
 test('returns null if the run has branched off or ends before the question', () => {
-  // This command, given after 9 events, is not one of the scenario's.
+  // This command is not one of the scenario's.
   const run = { ...scene.run!, commands: [{ at: 500_000, after: 9, name: 'crash', args: { server: 1 } } as const] };
   expect(firstQuestionMoment({ ...scene, scenario, run })).toBeNull();
   expect(firstQuestionMoment({ ...scene, scenario, end: { events: 80, now: 1_000_000 } })).toBeNull();

@@ -85,7 +85,6 @@ export const MoreButton = () => (
 
 /** Returns the ways to move through time that have no button. */
 export const timeMenuItems = (): readonly ActionItem[] => [
-  // A key event is an important event, such as an election or a commit.
   menuItem('previousKey', 'Shift + ←', actions.previousKeyEvent),
   menuItem('nextMessage', 'Alt + Shift + →', actions.nextMessage),
   menuItem('previousMessage', 'Alt + Shift + ←', actions.previousMessage),

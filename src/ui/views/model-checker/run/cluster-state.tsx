@@ -50,7 +50,7 @@ export function ClusterLogs(props: { readonly cluster: RunDiagramCluster; readon
                   term={entry.term}
                   command={hasCommands ? shortEntryText(entry) : ''}
                   state={state}
-                  // A doomed entry conflicts with a committed entry, and will be overwritten.
+                  // A doomed entry is at or after a conflict with a committed entry, and will be deleted.
                   doomed={entry.doomed}
                 />
               ) : (

@@ -58,7 +58,6 @@ export function OperationForm({ only: operationFilter, onSent }: Props) {
   const [problemId, noteId] = [useId(), useId()];
 
   const { client = selection.kind === 'client' ? selection.client : 1, readMode = network.reads } = overrides;
-  // The read modes 'any' and 'follower' can be served by a follower.
   const needsLeader = op !== 'get' || (readMode !== 'any' && readMode !== 'follower');
   const { target = selection.kind === 'server' ? selection.server : needsLeader ? leader : 0 } = overrides;
   // A target of 0 lets the client choose the server.

@@ -130,7 +130,7 @@ export function serverChangesOf({ before, after, timerBefore, timerAfter }: Even
     ...row('commitIndex', ({ commitIndex }) => String(commitIndex)),
     ...row('lastApplied', ({ lastApplied }) => String(lastApplied)),
     ...row('leaderId', ({ leaderId }) => sidePanelText.serverOrNone(leaderId)),
-    // `heard` lists the servers that have replied to a leader since its last quorum check.
+    // `heard` lists the servers that have replied to a leader since its last quorum check, including the leader.
     ...row(labels.heard, ({ heard }) => (heard ? sidePanelText.servers(heard) : labels.none)),
     ...row(labels.transferee, ({ transferee = 0 }) => sidePanelText.serverOrNone(transferee)),
     ...row(labels.disk, ({ durable }) => labels.onDisk(durable.currentTerm, durable.lastIndex)),

@@ -30,7 +30,6 @@ const selectSeed = (state: State) => state.run?.seed ?? 0;
 
 /** The Network tab: network and timing settings, link faults, partitions, and controls for starting a new run. */
 export function NetworkTab() {
-  // Only settings without a scope are listed here. The others are client settings.
   const settings = useStore((state) => state.network.dials);
   const size = useStore((state) => state.size);
   const seed = useStore(selectSeed);
@@ -39,6 +38,7 @@ export function NetworkTab() {
     <TabScrollArea className={styles.panel}>
       <PanelSection title={labels.settings}>
         {catalog.settings
+          // Settings with a scope are client settings.
           .filter(({ of: settingScope }) => !settingScope)
           .map((setting) => (
             <SettingRow

@@ -15,7 +15,6 @@ import { notesText } from './text.ts';
  */
 export function NotesTab() {
   const scenario = useStore((state) => state.scenario);
-  // The number of events so far, which identifies the current point in the run.
   const events = useStore((state) => state.events);
   const clock = formatClock(useStore((state) => state.clock));
   const { steps, stepIndex: currentStepIndex } = useScenarioStory();

@@ -21,7 +21,6 @@ function selectUnsentEntry({ servers }: State): string {
   return '';
 }
 
-/** Whether a membership change is queued or in progress. */
 const selectIsChanging = ({ members }: State) => members.change !== null || members.step !== null;
 
 /** Returns the selected server if it is a learner or not a member, and 0 otherwise. */

@@ -23,7 +23,7 @@ const fetchConflict = async (event: number): Promise<QuorumConflict | null> =>
 /** Returns the groups to outline. The array keeps its identity while the groups don't change. */
 export function useServerGroups({ members }: Pick<StageCluster, 'members'>): readonly ServerGroup[] {
   const conflict = useWorkerQuery(fetchConflict, useStore(selectViolationEvent));
-  // `members.now` is the current configuration. `outgoing` is C_old during joint consensus, and otherwise empty.
+  // `members.now` is the newest leader's configuration. `outgoing` is C_old during joint consensus, or empty.
   const { outgoing, voters } = members.now;
   return useMemo(() => {
     if (conflict) return disjointGroups(conflict);

@@ -174,7 +174,7 @@ const FlightView = memo(function FlightView(props: FlightProps) {
     parkedAt,
     animator,
   } = props;
-  // `count` is the number on the glyph. `fate` says whether the message will arrive, will be lost, or is held.
+  // `count` is the number of entries in an AppendEntries request, or the index that a successful reply acknowledges.
   const { id, kind, term, sentAt, deliverAt, count, fate } = message;
   const isFolded = collapsedCount !== null;
   const route = useRoute(props);

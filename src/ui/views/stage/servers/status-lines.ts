@@ -54,7 +54,7 @@ export function serverStatusLines(
   const [line, secondLine] = roleLines(server, cluster, context);
   const [firstReadLine, secondReadLine] = readStatusLines(server, context.now ?? 0);
   if (!firstReadLine) return [line, secondLine];
-  // Only a candidate or a pre-candidate has `votes`.
+  // `votes` is empty unless the server is a candidate or a pre-candidate.
   const isBusy = server.status !== 'up' || server.votes.length > 0;
   if (isBusy) return [line, firstReadLine];
   // The read status takes one line, so get the one-line form of the role's status.
