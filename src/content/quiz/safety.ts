@@ -75,7 +75,7 @@ export const safety: readonly QuizItem[] = [
           },
           {
             text: 'Responding to the client that sent the command',
-            misconception: 'An entry cannot be overwritten once the leader has responded to the client.',
+            misconception: 'Responding to the client is what makes an entry safe.',
             because:
               'Responding to the client does not protect an entry from being overwritten. The leader must wait until the entry is committed before it responds.',
           },

@@ -66,7 +66,7 @@ export const aMajority: Lesson = {
             },
           ],
           otherwise: {
-            misconception: 'A write can be committed without being stored on three running servers.',
+            misconception: 'One copy is enough, or a crashed server can store a new entry.',
             because: 'Three of the five servers must store x=2, and only S1, S2 and S3 are up.',
           },
         },

@@ -38,7 +38,7 @@ export const commitIndex: Lesson = {
               answer: 1,
               misconception: 'A follower sets commitIndex to the leaderCommit of the last message that it received.',
               because:
-                'S1 sent m13 before entries 2 and 3 were committed. Entries 2 and 3 stay committed no matter what an old message says.',
+                'S1 sent m13 when its commitIndex was still 1. Entries 2 and 3 stay committed no matter what an old message says.',
             },
             {
               answer: 0,

@@ -12,7 +12,7 @@ export const bugOf2015: Lesson = {
     'The rule that prevents this bug was missing from the 2014 dissertation. ' +
     'Huanchen Zhang and Brandon Amos found the bug during a class project, and Diego Ongaro announced it in July 2015. ' +
     'Joint consensus does not have this bug. Write {S1, S2, S3, S4} on the board, and draw the two new configurations below it. ' +
-    'Show that a majority of either new configuration overlaps every majority of the original. Then show that majorities of the two new configurations can be disjoint. ' +
+    'Show that any majority of either new configuration overlaps every majority of the original. Then show that majorities of the two new configurations can be disjoint. ' +
     'If the original configuration had an odd number of servers, those two majorities would overlap. Allow 8 minutes. ' +
     'Next: Adding a server: catch-up and learners.',
   runs: { main: { scenario: 'bug-of-2015' }, cured: { scenario: 'bug-of-2015-cured' } },
@@ -168,7 +168,7 @@ export const bugOf2015: Lesson = {
     },
     {
       id: 'summary',
-      text: 'The bug arose when two leaders made different single-server changes to the same configuration. With the fix, the second leader must first replicate an entry from its own term to a majority of that configuration. The servers in that majority then deny their votes to the first leader. As a result, the first leader cannot win another election, even under its own configuration.',
+      text: 'The bug arose when two leaders made different single-server changes to the same configuration. With the fix, the second leader must first replicate an entry from its own term to a majority of that configuration. The servers in that majority then deny their votes to the first leader. As a result, the first leader cannot win an election while it uses its competing configuration.',
       claims: [],
     },
   ],

@@ -138,7 +138,7 @@ export const figure8: Lesson = {
           otherwise: {
             misconception: 'A leader can overwrite an entry in its own log.',
             because:
-              'S1, S2 and S3 have x=A and would keep it. S5 is the only server without x=A, and it can still win an election because its log ends in term 3.',
+              'S1, S2 and S3 have x=A and would keep it. S4 and S5 are missing x=A. Of those two, only S5 can win an election, because its log ends in term 3.',
           },
         },
         hint: 'Which server’s log ends in the latest term?',
