@@ -39,7 +39,7 @@ describe('the selection’s action buttons', () => {
       const placement = placeActions(server(id), buttons, { arrangement, ...noObstacles })!;
       const { positions, ring, occupiedBoxes, band, frame, links, clients } = arrangement;
       expect(boxContains(frame, placement)).toBe(true);
-      // The anchor 'foot' means that the buttons take the toolbar's place at the bottom.
+      // The anchor 'foot' means that the buttons form a single row next to the main toolbar.
       const isToolbar = (text: Box) =>
         placement.anchor === 'foot' && text.left === 20 && text.bottom === frame.bottom - 14;
       expect(occupiedBoxes.filter((text) => !isToolbar(text) && boxesOverlap(text, placement))).toEqual([]);
