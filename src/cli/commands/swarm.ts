@@ -39,11 +39,11 @@ export const swarmHelp = `Test Raft with random faults.
 
 Usage: raftarium swarm [options]
 
-Simulates random runs with crashes, pauses, partitions, lost and delayed messages, writes,
-snapshots, leadership transfers and membership changes, and checks safety after every
-event. When the faults stop, the cluster must elect a stable leader, commit a write, and
-finish or abort every membership change. Each failure is printed with its seed and a link.
-The command stops after five failures.
+Simulates random runs and checks safety after every event. The runs include crashes,
+pauses, partitions, lost messages, delayed messages, writes, snapshots, leadership
+transfers and membership changes. When the faults stop, the cluster must elect a stable
+leader, commit a write, and finish or abort every membership change. Each failure is
+printed with its seed and a link. The command stops after five failures.
 
 There are two kinds of run. By default, the command simulates a basic run for every seed,
 and also a combined run, which is much slower, for every tenth seed.

@@ -102,7 +102,7 @@ function checkExtraFields(fields: RecordFields, type: string, warn: WarningHandl
     const outcome = isResult && datum !== true ? 'failure' : outcomeOfField(name, datum);
     if (type === 'ok' && outcome !== undefined && outcome !== 'success') {
       throw fields.error(
-        `${quoteName(name)} is ${formatFieldValue(datum)}, but the outcome of an operation is read only from “type” and “value”. Record the outcome in those two fields, and remove this field.`,
+        `${quoteName(name)} is ${formatFieldValue(datum)}, but only the “type” and “value” fields determine the outcome of an operation. Record the outcome in those two fields, and remove this field.`,
       );
     }
     warn(`The field ${quoteName(name)} is ignored.`, fields.span.line);

@@ -31,7 +31,7 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   [/^(?:who|which|what|when|why|how)\b/, 'Only yes-or-no questions are supported.'],
   [
     /\b(?:if|when|while|after|unless|until|before|without)\b/,
-    'Two kinds of clauses are supported: “while S1 is down”, and “before” followed by any “Run until” condition.',
+    'Two kinds of clauses are supported. One has the form “while S1 is down”. The other is the word “before” followed by a “Run until” condition, as in “before S1 crashes”.',
   ],
   [/\b(?:and|or|both|then)\b/, 'Ask one question at a time.'],
 ];

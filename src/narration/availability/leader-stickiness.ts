@@ -13,7 +13,7 @@ export const STICKINESS_SENTENCES = {
       'CQ-3',
       say`${S(me)} ignores ${S(candidate)}'s RequestVote`,
       leader === 0
-        ? say`${S(me)} does not vote yet, because a leader may still hold a lease that depends on ${S(me)}.`
+        ? say`${S(me)} must wait before voting, because a leader may still hold a lease that depends on ${S(me)}.`
         : say`${whyNoOtherLeader(me, leader)}, so leader stickiness applies.`,
     ),
   // `isForced` means that the user fired the timer, so the time waited is not meaningful.

@@ -250,7 +250,7 @@ test.each<[ScriptStep, (event: SimEvent) => boolean, string]>([
 test('a restarted voter is described as waiting out a possible lease, although it knows of no leader', () => {
   const history = scriptedHistory([['cut', { a: 1, b: 2 }], ...RESTART_VOTER, onServer('timeout', 3), 160]);
   expect(eventsOf(history)).toContain(
-    "S2 ignores S3's RequestVote: S2 does not vote yet, because a leader may still hold a lease that depends on S2.",
+    "S2 ignores S3's RequestVote: S2 must wait before voting, because a leader may still hold a lease that depends on S2.",
   );
   // The `silence` timer measures the minimum election timeout.
   expect(explainLastEvent(history, ({ server, timer }) => server === 2 && timer === 'silence')).toBe(

@@ -156,7 +156,7 @@ test('a denied vote does not reset the election timer, unless that rule is off',
   ]);
   executeCommand(world, 'setRule', { rule: 'timerHearsRefusals', state: 'off' });
   expect(timerRuleTexts(2, 1)).toEqual([
-    'S1 denies its vote but still resets its election timer. The restriction on election timer resets is turned off.',
+    'S1 denies its vote but still resets its election timer. The limit on when election timers reset is turned off.',
   ]);
 });
 

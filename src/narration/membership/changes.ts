@@ -201,7 +201,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     broken: template(
       ['currentTerm'],
       (me, term) =>
-        say`${S(me)} changes the configuration before its commitIndex reaches an entry from term ${T(term)}. ${ruleIsOff('changesBeforeCommit')}`,
+        say`This change is too early, because ${S(me)}'s commitIndex has not reached an entry from term ${T(term)}. ${ruleIsOff('changesBeforeCommit')}`,
     ),
     decidedHappenings: ['appendsConfiguration'],
   },
@@ -254,7 +254,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     broken: template(
       ['index'],
       (me, index) =>
-        say`${S(me)} gives up leadership before its commitIndex reaches entry ${index}, the entry that removes ${S(me)} as a voter. ${ruleIsOff('resignsEarly')}`,
+        say`This is too early, because ${S(me)}'s commitIndex has not reached entry ${index}, which removes ${S(me)} as a voter. ${ruleIsOff('resignsEarly')}`,
     ),
     decidedHappenings: ['stepsDownAfterRemoval'],
   },

@@ -8,31 +8,35 @@ const lastMessage: LastHeard = { server: 1, event: 7, at: 1_276_000, term: 3, ro
 const now = 1_288_000;
 
 test.each<[Partial<LastHeard>, string, string]>([
-  [{}, 'The last message from S1 arrived 12 ms ago (leader of term 3, last log index at least 5).', 'leader of term 3'],
-  [{ lastIndex: 0 }, 'The last message from S1 arrived 12 ms ago (leader of term 3).', 'leader of term 3'],
+  [
+    {},
+    'The last message from S1 arrived 12 ms ago. S1 was the leader of term 3, and its last log index was at least 5.',
+    'leader of term 3',
+  ],
+  [{ lastIndex: 0 }, 'The last message from S1 arrived 12 ms ago. S1 was the leader of term 3.', 'leader of term 3'],
   [
     { at: now, role: 'candidate' },
-    'The last message from S1 arrived just now (candidate in term 3, last log index 5).',
+    'The last message from S1 arrived just now. S1 was a candidate in term 3, and its last log index was 5.',
     'candidate in term 3',
   ],
   [
     { role: 'follower' },
-    'The last message from S1 arrived 12 ms ago (follower in term 3, last log index at least 5).',
+    'The last message from S1 arrived 12 ms ago. S1 was a follower in term 3, and its last log index was at least 5.',
     'follower in term 3',
   ],
   [
     { role: 'preCandidate' },
-    'The last message from S1 arrived 12 ms ago (pre-candidate in term 3, last log index 5).',
+    'The last message from S1 arrived 12 ms ago. S1 was a pre-candidate in term 3, and its last log index was 5.',
     'pre-candidate in term 3',
   ],
   [
     { role: 'supporter', lastIndex: 0 },
-    'The last message from S1 arrived 12 ms ago (granted a pre-vote for term 3).',
+    'The last message from S1 arrived 12 ms ago. S1 granted a pre-vote for term 3.',
     'granted a pre-vote for term 3',
   ],
   [
     { role: 'unknown' },
-    'The last message from S1 arrived 12 ms ago (in term 3, last log index at least 5).',
+    'The last message from S1 arrived 12 ms ago. S1 was in term 3, and its last log index was at least 5.',
     'in term 3',
   ],
   [{ event: NO_EVENT }, 'No message has arrived from S1.', 'no messages received'],

@@ -7,13 +7,22 @@ import { type RichText, S, say, T } from '../core/parts.ts';
 export const KNOWLEDGE_TEXT = {
   nothing: (sender: number): RichText => say`No message has arrived from ${S(sender)}.`,
   heard: (sender: number, elapsed: Micros, role: RichText, log: RichText): RichText =>
-    say`The last message from ${S(sender)} arrived ${elapsed === 0 ? 'just now' : say`${formatSpan(elapsed)} ago`} (${role}${log}).`,
+    say`The last message from ${S(sender)} arrived ${elapsed === 0 ? 'just now' : say`${formatSpan(elapsed)} ago`}. ${S(sender)} ${role}${log}.`,
   never: say`no messages received`,
-  logTo: (index: number): RichText => say`, last log index ${index}`,
+  logTo: (index: number): RichText => say`, and its last log index was ${index}`,
   /**
    * Only RequestVote and PreVote requests say exactly where the sender's log ends. Other messages give a lower bound.
    */
-  logToAtLeast: (index: number): RichText => say`, last log index at least ${index}`,
+  logToAtLeast: (index: number): RichText => say`, and its last log index was at least ${index}`,
+  /** The sender's role as part of a sentence. `role` has the short labels. */
+  pastRole: {
+    leader: (term: number): RichText => say`was the leader of term ${T(term)}`,
+    candidate: (term: number): RichText => say`was a candidate in term ${T(term)}`,
+    preCandidate: (term: number): RichText => say`was a pre-candidate in term ${T(term)}`,
+    follower: (term: number): RichText => say`was a follower in term ${T(term)}`,
+    supporter: (term: number): RichText => say`granted a pre-vote for term ${T(term)}`,
+    unknown: (term: number): RichText => say`was in term ${T(term)}`,
+  },
   role: {
     leader: (term: number): RichText => say`leader of term ${T(term)}`,
     candidate: (term: number): RichText => say`candidate in term ${T(term)}`,
@@ -25,7 +34,7 @@ export const KNOWLEDGE_TEXT = {
 };
 export type KnowledgeMessages = typeof KNOWLEDGE_TEXT;
 
-/** Returns a sentence: "The last message from S1 arrived 12 ms ago (leader of term 3, last log index at least 5)." */
+/** Returns text such as "The last message from S1 arrived 12 ms ago. S1 was the leader of term 3." */
 export function lastHeardText(
   { server, event, at, term, role, lastIndex }: LastHeard,
   now: Micros,
@@ -34,7 +43,7 @@ export function lastHeardText(
   if (event === NO_EVENT) return strings.nothing(server);
   const log =
     role === 'candidate' || role === 'preCandidate' ? strings.logTo(lastIndex) : strings.logToAtLeast(lastIndex);
-  return strings.heard(server, now - at, strings.role[role](term), lastIndex === 0 ? [] : log);
+  return strings.heard(server, now - at, strings.pastRole[role](term), lastIndex === 0 ? [] : log);
 }
 
 /** Returns a label for the cluster view: "leader of term 3" or "no messages received". */

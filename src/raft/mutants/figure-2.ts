@@ -94,7 +94,7 @@ export const FIGURE_2_MUTANTS = {
   timerHearsRefusals: {
     rule: 'RV-5',
     number: 'M31',
-    short: 'restriction on election timer resets',
+    short: 'limit on when election timers reset',
     change: { restartsTimerOnVote: () => true },
   },
   fixedTimeouts: {
@@ -136,7 +136,7 @@ export const FIGURE_2_MUTANTS = {
   truncatesAlways: {
     rule: 'AE-4',
     number: 'M15',
-    short: 'conflict check before log truncation',
+    short: 'check for conflicts before truncation',
     change: { conflict: (log, { prevLogIndex }) => (prevLogIndex < lastIndex(log) ? prevLogIndex + 1 : 0) },
   },
   commitsOwnEnd: {

@@ -163,7 +163,7 @@ describe('a rejected command', () => {
     ['crash', { server: 7 }, 'There is no S7: this cluster has S1 to S5.'],
     ['restart', { server: 1 }, 'S1 is not down, so it can’t be restarted.'],
     ['resume', { server: 1 }, 'S1 is not paused.'],
-    ['cut', { a: 2, b: 2 }, 'A link connects two different servers, but both ends are S2.'],
+    ['cut', { a: 2, b: 2 }, 'A link must connect two different servers, but both ends are S2.'],
     ['healAll', {}, 'There are no links to heal.'],
     ['drop', { message: 1 }, 'Message m1 is no longer in flight.'],
     ['drop', { message: 100_000 }, 'Message m100000 has not been sent yet.'],

@@ -72,7 +72,7 @@ export const MEMBERSHIP_COMMANDS = [
       { name: 'as', type: 'choice', label: 'Member type', choices: ['voter', 'learner'], default: 'voter' },
       LEADER_PARAM,
     ],
-    help: 'Starts a new server with an empty log. A voter joins the configuration after it catches up with the leader’s log, and a learner joins without catching up first.',
+    help: 'Starts a new server with an empty log. To join as a voter, the server must first catch up with the leader’s log. It can join as a learner without catching up.',
     sentence: ({ as: memberType }) => `You add a server${memberType === 'learner' ? ' as a learner' : ''}.`,
     summary: ({ as: memberType }) => (memberType === 'learner' ? 'Learner added' : 'Server added'),
     consequence: 'The new server starts with an empty log.',

@@ -94,8 +94,9 @@ Questions:
   question has the same format as "expect" in a scenario file. Any "Run until" condition
   from the web app also works, by itself or after "before".
 
-  You can omit "Can" and use common synonyms, as in "node 3 become leader". The output
-  restates the question as it was understood. Unsupported questions are rejected.
+  The word "Can" is optional, and common synonyms work. For example, you can write
+  "node 3 become leader" for "Can S3 win an election?" The output restates the question
+  as it was understood. Unsupported questions are rejected.
 
 Examples:
   raftarium search task.json --cannot "Can a committed entry be lost?" --steps 8

@@ -139,7 +139,7 @@ const commonFields = {
   ask: optional(askSchema),
   label: optional(
     withDescription(
-      'A name for the point just after this step, such as "third-vote". Lessons and the “until” field of a question use this name to refer to that point.',
+      'A name for the point just after this step, such as "third-vote". You can use this name in a lesson or in the “until” field of a question.',
       labelSchema('A label'),
     ),
   ),
@@ -330,5 +330,5 @@ function versionProblem({ input }: { readonly input: unknown }): string {
   if (typeof input === 'number' && input > 1) {
     return `This file uses format version ${showValue(input)}, but this version of Raftarium reads only version 1. Reload the page or update Raftarium.`;
   }
-  return `“raftarium” must be 1, the version of the file format, not “${showValue(input)}”.`;
+  return `The file format version (“raftarium”) must be 1, not “${showValue(input)}”.`;
 }

@@ -58,7 +58,7 @@ test.each([
   ['1111111111111', 'S2’s log has 13 entries, but the limit is 12.'],
   ['1,1,2; 1,1,2; 1', 'looks like several logs'],
   ['[1 2] [1 3]', 'looks like several logs'],
-  ['S3: 1 1', 'S2’s log is labeled as server 3.'],
+  ['S3: 1 1', 'This log belongs to S2, but its label refers to server 3.'],
 ])('%j is rejected with the cause and the place', (text, problem) => expect(termsOrProblem(text)).toContain(problem));
 
 test('entries before the first index are filled in, and messages use the real indexes', () => {

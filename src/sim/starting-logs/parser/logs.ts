@@ -25,7 +25,7 @@ export function parseLogs(
     if (row.server !== null && row.server !== i + 1) {
       return {
         log: [],
-        problem: `${name}’s log is labeled as server ${row.server}. Change the label to “${name}” or remove it.`,
+        problem: `This log belongs to ${name}, but its label refers to server ${row.server}. Change the label to “${name}” or remove it.`,
         note: '',
       };
     }

@@ -35,7 +35,7 @@ export const notesWindowText = {
     asking: '',
     watching:
       'The simulation is running until it reaches the event that answers the question. The answer is not on screen yet.',
-    observing: 'The class is being asked what they saw. Go to the next step to show the answer.',
+    observing: 'The screen asks the students what they saw. Go to the next step to show the answer.',
     replaying: 'The presentation is replaying the events in slow motion.',
     explaining: 'The answer and the poll results are on screen.',
     ended: 'The lesson is over.',
