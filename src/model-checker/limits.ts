@@ -18,7 +18,7 @@ export function sizeProblem(world: World): string | null {
     return `The model checker supports up to ${MAX_SEARCH_SERVERS} servers, but this run has ${nodes.length}.`;
   const nodeWithLongLog = nodes.find(({ server }) => server.persistent.log.length > MAX_ENTRIES);
   if (nodeWithLongLog !== undefined) {
-    return `The model checker supports logs of up to ${MAX_ENTRIES} entries, but S${nodeWithLongLog.id}’s log is longer. Take a snapshot, or start from an earlier point in the run.`;
+    return `The model checker supports logs of up to ${MAX_ENTRIES} entries, but S${nodeWithLongLog.id}’s log is longer. Compact that log with a snapshot, or start from an earlier point in the run.`;
   }
   const { length: messageCount } = messagesInFlight(world);
   return messageCount > MAX_MESSAGES

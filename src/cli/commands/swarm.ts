@@ -62,12 +62,13 @@ Options:
   --servers <n>         Set the cluster size, from 1 to 51 (default: random, from 1 to 7)
 ${optionsFlagHelp(90, 'Turn on these protocol options and turn off all others (default: random for each run).')}
   --unsafe <list>       Disable these rules, to see whether the random runs then fail
-  --reads <list>        Use these read modes: any, leader, log, readIndex, lease or
-                        follower. "safe" selects the last four.
+  --reads <list>        Choose from the read modes "any", "leader", "log", "readIndex",
+                        "lease" and "follower". Use "safe" for the four linearizable
+                        modes (all except "any" and "leader").
   --retries <mode>      Set how clients retry writes: none, sessions, or blind (retry
                         without a session)
-  --clocks <mode>       Set the clock behavior: "good" or "bad". With "bad", clocks can
-                        drift, stop or jump even in runs that use lease reads.
+  --clocks <mode>       Choose whether server clocks can drift, stop or jump even in runs
+                        that use lease reads: "bad" allows this, and "good" does not.
   --page <url>          Set the base URL of links (default: ${DEFAULT_PAGE_URL})
   -h, --help            Print help
 

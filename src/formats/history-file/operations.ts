@@ -90,7 +90,8 @@ function readResponse(
   }
   if (end !== null) {
     const action = withResult(fields, request, mayBeStored, warn);
-    if (request.op === 'get' && result === undefined) warn('A get without “result” is not checked.', line);
+    if (request.op === 'get' && result === undefined)
+      warn('A “get” operation that has no “result” field is not checked.', line);
     return { action, end };
   }
   if (!isPlaceholder(result) && (outcome !== 'failure' || (returnsValue && mayBeStored(String(result))))) {

@@ -14,7 +14,7 @@ export function readTraceHeader(line: string): ParseResult<{ head: TraceHeader }
   } catch {
     return failure('Line 1 is not valid JSON.');
   }
-  if (raw?.raftarium !== 'trace') return failure('Line 1 must begin with {"raftarium":"trace".');
+  if (raw?.raftarium !== 'trace') return failure('Line 1 must be a JSON object that contains "raftarium": "trace".');
   if (raw.version !== 1) return failure(`Line 1: expected trace version 1, got ${String(raw.version)}.`);
   const parsed = parseRun(raw.run);
   if (!parsed.ok) return failure(`Line 1: ${parsed.problem}`);

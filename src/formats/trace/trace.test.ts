@@ -170,8 +170,8 @@ test('the trace of a run without events has two lines', () => {
 
 test.each([
   ['', 'not valid JSON'],
-  ['null', 'must begin'],
-  ['{"raftarium":1}', 'must begin'],
+  ['null', 'must be a JSON object'],
+  ['{"raftarium":1}', 'must be a JSON object'],
   ['{"raftarium":"trace","version":2}', 'expected trace version 1, got 2'],
   ['{"raftarium":"trace","version":1}', 'A run must be an object'],
   [headerWith({ events: -1, now: 0 }), '“end”'],

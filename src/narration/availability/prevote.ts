@@ -49,7 +49,7 @@ export const PREVOTE_SENTENCES = {
       'PV-4',
       say`${S(me)} ${isGranted ? 'receives' : 'does not get'} ${S(from)}'s pre-vote`,
       votes < votesNeeded
-        ? say`${S(me)} ${isGranted ? 'has' : 'still has'} ${tally(votes, votesNeeded, 'pre-vote')}${inConfiguration(configurationLabel)}.`
+        ? say`${S(me)} ${isGranted ? 'has' : 'currently has'} ${tally(votes, votesNeeded, 'pre-vote')}${inConfiguration(configurationLabel)}.`
         : say`${S(me)} has ${configurationLabel === undefined ? tally(votes, votesNeeded, 'pre-vote') : 'a majority of pre-votes in both configurations'}, so it starts an election.`,
     ),
 } satisfies Partial<SentenceWriters>;

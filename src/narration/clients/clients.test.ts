@@ -268,7 +268,7 @@ describe('client rules that are turned off', () => {
     [
       'readsBeforeCommit',
       NEW_LEADER,
-      'S2 uses its commitIndex for the read, although its commitIndex has not yet reached an entry from term 2.',
+      'S2 has chosen its commitIndex as the readIndex, although its commitIndex has not yet reached an entry from term 2.',
     ],
     [
       'readsUnconfirmed',
@@ -283,7 +283,7 @@ describe('client rules that are turned off', () => {
     [
       'votesAfterRestart',
       RESTART_VOTER,
-      "S2 can vote immediately, although a leader's lease may still depend on this server not voting.",
+      'S2 can vote immediately, although a leader with a lease may still assume that no other server can be elected.',
     ],
   ];
 

@@ -61,7 +61,7 @@ export const LEASE_RULE_TEXT: RuleNarrations = {
       ...template(
         ['restarted'],
         (me) =>
-          say`${S(me)} can vote immediately, although a leader's lease may still depend on this server not voting. ${ruleIsOff('votesAfterRestart')}`,
+          say`${S(me)} can vote immediately, although a leader with a lease may still assume that no other server can be elected. ${ruleIsOff('votesAfterRestart')}`,
       ),
       ...template(
         [],

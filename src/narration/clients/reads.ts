@@ -82,7 +82,7 @@ export const READ_SENTENCES = {
       ? hollowMarkSentence(
           'RI-5',
           say`${S(me)} rejects ${S(follower)}'s ReadIndex request`,
-          say`${S(me)} cannot confirm that it is the leader of the term in which ${S(follower)} sent the request.`,
+          say`${S(me)} cannot confirm that it is the leader for the term given in ${S(follower)}'s request.`,
         )
       : solidMarkSentence(
           'RI-3',
@@ -114,7 +114,7 @@ export const READ_RULE_TEXT: RuleNarrations = {
     broken: template(
       ['currentTerm'],
       (me, term) =>
-        say`${S(me)} uses its commitIndex for the read, although its commitIndex has not yet reached an entry from term ${T(term)}. ${ruleIsOff('readsBeforeCommit')}`,
+        say`${S(me)} has chosen its commitIndex as the readIndex, although its commitIndex has not yet reached an entry from term ${T(term)}. ${ruleIsOff('readsBeforeCommit')}`,
     ),
     decidedHappenings: ['holdsRead', 'answersRead', 'answersFollower'],
   },

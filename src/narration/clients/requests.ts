@@ -23,7 +23,7 @@ export const REQUEST_SENTENCES = {
       : solidMarkSentence(
           'LR-1',
           say`${S(me)} appends ${commandName(command)} as entry ${index}`,
-          say`${S(me)} is the leader of term ${T(term)}, so it accepts C${client}'s request.`,
+          say`${S(me)} accepts C${client}'s request because it is the leader of term ${T(term)}.`,
         ),
   redirectsClient: ({ client, leader, transferee }, me) =>
     transferee === undefined

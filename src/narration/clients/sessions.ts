@@ -18,7 +18,7 @@ export const SESSION_SENTENCES = {
     const reasons = {
       'CL-3': `Entry ${index} is a duplicate of an earlier command in session ${session}.`,
       'CL-4': `Session ${session} has expired, so the state machine cannot tell whether entry ${index} is a duplicate.`,
-      'CL-7': `The client in session ${session} is no longer waiting for the command in entry ${index}.`,
+      'CL-7': `The client in session ${session} is no longer waiting for the result of the command in entry ${index}.`,
     };
     return hollowMarkSentence(
       rule,

@@ -43,7 +43,7 @@ export const CANDIDATE_SENTENCES = {
       return hollowMarkSentence(
         'EL-3',
         say`${S(me)} does not get ${S(from)}'s vote`,
-        say`${S(me)} still has ${tallyText}.`,
+        say`${S(me)} currently has ${tallyText}.`,
       );
     return votes < votesNeeded
       ? solidMarkSentence('EL-3', say`${S(me)} has ${tallyText}`, say`${S(from)} voted for ${S(me)}.`)

@@ -19,7 +19,7 @@ export const TERM_SENTENCES = {
     solidMarkSentence(
       'TM-1',
       say`${S(me)} ${LEAVE_ROLE_PHRASES[previousRole]}moves to term ${T(term)}`,
-      say`${S(me)} received a message with a higher term from ${S(from)}.`,
+      say`${S(me)} saw a higher term in a message from ${S(from)}.`,
     ),
   followsLeader: ({ leader, term, was: previousRole }, me) =>
     solidMarkSentence(

@@ -98,7 +98,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     [
       { what: 'countsPreVote', from: 4, granted: false, votes: 1, needed: 3, of: 5, term: 4 },
       "S3 does not get S4's pre-vote",
-      'S3 still has 1 of the 3 pre-votes it needs.',
+      'S3 currently has 1 of the 3 pre-votes it needs.',
       'PV-4',
       'hollow',
     ],
@@ -524,7 +524,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     [
       { what: 'countsVote', from: 2, granted: false, votes: 1, needed: 3, of: 5, term: 4 },
       "S3 does not get S2's vote",
-      'S3 still has 1 of the 3 votes it needs.',
+      'S3 currently has 1 of the 3 votes it needs.',
       'EL-3',
       'hollow',
     ],
@@ -542,14 +542,14 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     [
       { what: 'adoptsTerm', term: 4, from: 1, was: 'leader' },
       'S3 steps down and moves to term 4',
-      'S3 received a message with a higher term from S1.',
+      'S3 saw a higher term in a message from S1.',
       'TM-1',
       'solid',
     ],
     [
       { what: 'adoptsTerm', term: 4, from: 1, was: 'follower' },
       'S3 moves to term 4',
-      'S3 received a message with a higher term from S1.',
+      'S3 saw a higher term in a message from S1.',
       'TM-1',
       'solid',
     ],
@@ -739,7 +739,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     [
       { what: 'appendsCommand', index: 6, command: 'x=8', term: 4, client: 1 },
       'S3 appends x=8 as entry 6',
-      "S3 is the leader of term 4, so it accepts C1's request.",
+      "S3 accepts C1's request because it is the leader of term 4.",
       'LR-1',
       'solid',
     ],
@@ -980,7 +980,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     [
       { what: 'answersFollower', follower: 2, readIndex: null },
       "S3 rejects S2's ReadIndex request",
-      'S3 cannot confirm that it is the leader of the term in which S2 sent the request.',
+      "S3 cannot confirm that it is the leader for the term given in S2's request.",
       'RI-5',
       'hollow',
     ],
@@ -1019,7 +1019,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     [
       { what: 'skipsCommand', index: 7, command: 'n+1', session: 2, rule: 'CL-7' },
       'S3 does not execute n+1',
-      'The client in session 2 is no longer waiting for the command in entry 7.',
+      'The client in session 2 is no longer waiting for the result of the command in entry 7.',
       'CL-7',
       'hollow',
     ],

@@ -96,7 +96,7 @@ describe('the text of a causal chain', () => {
       link(3, [{ what: 'deniesVote', candidate: 5, term: 3, rule, facts: {} }], 'self');
     const voteLink = link(3, [grantedVote, termAdoption], 'state');
     expect(chainText([voteLink, rejectionLink('RV-1')])[0]).toBe(
-      'S3 moves to term 4: it received a message with a higher term from S4.',
+      'S3 moves to term 4: it saw a higher term in a message from S4.',
     );
     expect(chainText([voteLink, rejectionLink('RV-2')])[0]).toMatch(/^S3 votes for S4/);
   });
@@ -118,7 +118,7 @@ describe('the text of a causal chain', () => {
       withIds(7, 6, link(3, [rejection], 'self')),
     ];
     expect(causalChainText(chain).map(({ text }) => plainText(text))).toEqual([
-      'S3 moves to term 4: it received a message with a higher term from S4.',
+      'S3 moves to term 4: it saw a higher term in a message from S4.',
       'S1 sends heartbeats: it is the leader of term 3, and its heartbeats keep followers from starting an election.',
       "S3 rejects S1's AppendEntries.",
     ]);
@@ -438,7 +438,9 @@ describe('the explanation of why there is no leader', () => {
     const deadlock = { candidate: 2, configuration: { voters: [1, 2], outgoing: [], learners: [] }, blockers: [1] };
     expect(plainText(diagnosisText({ ...noLeader, deadlock }, 0).headline)).toBe('No server can be elected');
     const [text] = diagnosisLines({ ...noLeader, next: 2, at: 1000, deadlock });
-    expect(text).toMatch(/^S2 last applied configuration \{S1, S2\}, in which it can’t get a majority without S1\./);
+    expect(text).toMatch(
+      /^S2 uses configuration \{S1, S2\}, the last one that it applied\. In that configuration, S2 can’t get a majority without S1\./,
+    );
     expect(text).toContain(
       'S1 has a more up-to-date log than S2, so it never votes for S2. S1 never starts an election',
     );

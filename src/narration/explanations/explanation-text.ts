@@ -257,7 +257,7 @@ export const EXPLANATION_TEXT = {
   whyDeadlock: ({ candidate, configuration, blockers }: ElectionDeadlock): readonly RichText[] => {
     const [me, others, isPlural] = [S(candidate), servers(blockers), blockers.length > 1];
     return [
-      say`${me} last applied ${configurationName(configuration)}, in which it can’t get a majority without ${others}.`,
+      say`${me} uses ${configurationName(configuration)}, the last one that it applied. In that configuration, ${me} can’t get a majority without ${others}.`,
       isPlural
         ? say`${others} have more up-to-date logs than ${me}, so they never vote for ${me}. ${others} never start an election either, because they are not voters in the configurations that they applied.`
         : say`${others} has a more up-to-date log than ${me}, so it never votes for ${me}. ${others} never starts an election either, because it is not a voter in the configuration that it applied.`,

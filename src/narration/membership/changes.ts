@@ -267,7 +267,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     broken: template(
       [],
       (me) =>
-        say`${S(me)} is no longer a voter, but it counts itself toward a majority. ${ruleIsOff('countsRemovedLeader')}`,
+        say`${S(me)} counts itself toward a majority even though it is no longer a voter. ${ruleIsOff('countsRemovedLeader')}`,
     ),
     decidedHappenings: ['countsVote', 'becomesLeader', 'commits', 'startsElection', 'countsPreVote', 'checksQuorum'],
   },

@@ -27,7 +27,7 @@ export const AVAILABILITY_RULES = {
     'PreVote cancellation',
     'diss. §9.6',
     'A pre-candidate becomes a follower again when it hears from the leader of its current term.',
-    'The simulator lists this case under the rule Leader recognition (RO-2).',
+    'The simulator lists this case under the rule “Leader recognition” (RO-2).',
   ),
   'PV-6': defineAvailabilityRule(
     'No PreVote after TimeoutNow',
@@ -39,7 +39,7 @@ export const AVAILABILITY_RULES = {
     'Reply to a stale leader',
     '§5.1, diss. §3.3',
     'A server replies to a leader from an earlier term instead of ignoring it. The reply tells the leader about the higher term. The leader then steps down, and the server can rejoin the cluster.',
-    'Every rejection includes the server’s currentTerm. The simulator lists these rejections under the rule Stale AppendEntries (AE-1).',
+    'Every rejection includes the server’s currentTerm. The simulator lists these rejections under the rule “Stale AppendEntries” (AE-1).',
   ),
   'CQ-1': defineAvailabilityRule(
     'CheckQuorum',
@@ -50,7 +50,7 @@ export const AVAILABILITY_RULES = {
     'CheckQuorum interval',
     'diss. §6.2',
     'After each quorum check, the leader starts a new count of the servers that have replied. It includes itself if it is a voter.',
-    'The simulator shows this count under the rule CheckQuorum (CQ-1).',
+    'The simulator shows this count under the rule “CheckQuorum” (CQ-1).',
   ),
   'CQ-3': defineAvailabilityRule(
     'Leader stickiness',

@@ -38,7 +38,7 @@ export const FIGURE_2_RULES = {
     'New identity after data loss',
     'diss. §3.8',
     'A server that has lost any persistent state must not rejoin the cluster with its old identity.',
-    'This rule is the operator’s responsibility. Restarting a server with data loss violates the rule, and no server can detect that.',
+    'The cluster’s operator must enforce this rule. Restarting a server with data loss violates the rule, and no server can detect that.',
   ),
 
   'TM-1': defineServerRule(
@@ -50,7 +50,7 @@ export const FIGURE_2_RULES = {
     'Stale request',
     '§5.1, diss. §3.3',
     'A server rejects a request from an earlier term and includes its currentTerm in the reply.',
-    'The simulator lists these rejections under the rules Stale RequestVote (RV-1) and Stale AppendEntries (AE-1).',
+    'The simulator lists these rejections under the rules “Stale RequestVote” (RV-1) and “Stale AppendEntries” (AE-1).',
   ),
   'TM-3': defineServerRule(
     'Stale reply',
@@ -236,7 +236,7 @@ export const FIGURE_2_RULES = {
     'Leader Append-Only',
     '§5.3, diss. §3.5',
     'A leader never overwrites or deletes entries in its own log.',
-    'A server removes conflicting entries only when it accepts an RPC from a leader, and it has to be a follower to accept one.',
+    'A server removes conflicting entries only when it accepts an RPC from a leader. Only followers accept these RPCs.',
   ),
 
   'CM-1': defineServerRule(

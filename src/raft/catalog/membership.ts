@@ -105,7 +105,7 @@ export const MEMBERSHIP_RULES = {
     'Step-down after joint consensus',
     '§6',
     'A leader that is not in C_new steps down once C_new is committed.',
-    'The simulator lists this case under the rule Removed leader (MC-9).',
+    'The simulator lists this case under the rule “Removed leader” (MC-9).',
   ),
   'LN-1': defineMembershipRule(
     'Learners',

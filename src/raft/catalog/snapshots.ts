@@ -47,7 +47,7 @@ export const SNAPSHOT_RULES = {
     'Consistency check after compaction',
     'diss. §5.1.3',
     'In the consistency check, a follower treats the entries covered by its snapshot as matching the leader’s log.',
-    'The dissertation notes that the previous entry may have been compacted. The simulator handles this as etcd does. The simulator lists this case under the rule Consistency check (AE-2).',
+    'The dissertation notes that the previous entry may have been compacted. The simulator handles this as etcd does. The simulator lists this case under the rule “Consistency check” (AE-2).',
   ),
   'SN-10': defineSnapshotRule(
     'Independent compaction',

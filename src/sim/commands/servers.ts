@@ -178,7 +178,7 @@ export const SERVER_COMMANDS = [
     sentence: ({ server }) => `You make S${server}’s minimum election timeout expire.`,
     summary: ({ server }) => `S${server}’s minimum timeout expires`,
     consequence:
-      'A follower can now vote for a candidate. If a leader is adding a server, it concludes that the current catch-up round has taken too long.',
+      'If this server is a follower, leader stickiness no longer prevents it from voting. If it is a leader that is adding a server, it concludes that the current catch-up round has taken too long.',
     verb: 'Expire',
     // Offered for a follower that has heard from a leader within the minimum election timeout.
     isOffered: ({ server }) => server?.status === 'up' && server.hearsLeader === true,

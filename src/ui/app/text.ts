@@ -37,8 +37,8 @@ export const appText = {
     page: 'Panel contents',
     pages: { panel: 'Details', logs: 'Logs' },
     size: {
-      peek: 'The panel is collapsed. Press to open it halfway.',
-      half: 'The panel is half open. Press to open it fully.',
+      peek: 'The panel is collapsed. Press to expand the panel halfway.',
+      half: 'The panel is half open. Press to expand the panel to full size.',
       full: 'The panel is open. Press to collapse it.',
     },
   },

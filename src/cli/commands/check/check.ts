@@ -36,8 +36,9 @@ Options:
 Grading:
   A submission must start from the task's cluster, follow the task's opening steps (up
   to its last question, if it has one), and end in a state that meets the task's
-  "expect" field. It must not turn rules on or off or restart a server without its
-  persistent state, and it must keep the options and settings that the task specifies.
+  "expect" field. It must keep the options and settings that the task specifies.
+  Turning rules on or off is not allowed, and neither is restarting a server without
+  its persistent state.
   If the task specifies no cluster and no steps, a submission can use any cluster and
   any options.
 

@@ -23,7 +23,7 @@ export const executed = defineExpectation({
   schema: v.pipe(
     recordSchema('“executed”', writeSchema, integerSchema('The number of executions', 0, MAX_NUMBER), '{ "x+1": 1 }'),
     v.description(
-      'The number of times that each write is executed when the committed entries are applied, regardless of which client sent it.',
+      'How many times each write is executed when the committed entries are applied. Identical writes from different clients are counted together.',
     ),
   ),
   check({ world }, expectedCounts) {

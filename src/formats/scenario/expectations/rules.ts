@@ -39,5 +39,5 @@ export const fires = ruleExpectation('fires', 'acted', 'Rules that must have fir
 export const rejects = ruleExpectation(
   'rejects',
   'refused',
-  'Rules that must have rejected a request or blocked an action by this point.',
+  'A list of rules. Each one is expected to have rejected a request or blocked an action by this point.',
 );

@@ -151,7 +151,7 @@ const waitFields = {
   ),
   n: optional(
     withDescription(
-      'The number of events that come before this step, among those that happen at exactly the time given in “at”.',
+      'Several events can happen at exactly the time given in “at”. This field specifies how many of them come before this step.',
       integerSchema('“n”', 0, MAX_NUMBER),
     ),
   ),

@@ -97,7 +97,7 @@ describe('waits', () => {
     expect(problemsOf(play(MANUAL_CLUSTER, [{ do: 'timeout', server: 'S1' }, untilElectionStarts]))).toEqual([]);
     expect(
       problemsOf(play(MANUAL_CLUSTER, [{ do: 'timeout', server: 'S1' }, untilElectionStarts, untilElectionStarts])),
-    ).toEqual(['Step 3: Timed out after 1000 ms while waiting until S1 starts an election.']);
+    ).toEqual(['Step 3: Timed out after 1000 ms. The step was supposed to wait until S1 starts an election.']);
   });
 });
 

@@ -82,5 +82,5 @@ function awaitCondition(
   // If the scenario was stopped, the wait didn't time out, and the caller reports the stop reason instead.
   return state.stopReason !== ''
     ? ''
-    : `Timed out after ${within / MS} ms while waiting until ${findCondition(condition.name)!.sentence(condition.args)}.`;
+    : `Timed out after ${within / MS} ms. The step was supposed to wait until ${findCondition(condition.name)!.sentence(condition.args)}.`;
 }

@@ -28,7 +28,7 @@ test('the replacement of a crashed server continues after the leader crashes', a
   await user.click(button('Replace with a new server', inspectPanel));
   const currentStep = () => within(inspectPanel).getByRole('listitem', { current: 'step' }).textContent;
   expect(within(inspectPanel).getByRole('heading', { name: 'Replacing S1 with S6' })).toBeVisible();
-  expect(currentStep()).toBe('S6 catches up with the leader’s log, without counting toward a majority.');
+  expect(currentStep()).toBe('S6 catches up with the leader’s log but does not count toward a majority yet.');
 
   await press('3', 'c', '1');
   const continueButton = () => button('Continue', inspectPanel);

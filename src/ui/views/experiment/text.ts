@@ -82,7 +82,7 @@ export const experimentText = {
   withFigure: (label: string, time: string) => `${label} (${time})`,
   explanation: [
     'Narrow ranges cause split votes, because a second server often times out before the first candidate’s RequestVote reaches it. Each split vote requires another election in a new term.',
-    'Wide ranges rarely cause split votes, but the first follower takes longer to time out.',
+    'Wide timeout ranges rarely cause split votes, but more time passes before any follower times out.',
     'A small amount of randomness is enough to prevent most split votes. The paper recommends election timeouts of 150–300 ms, which also suit slower networks.',
     'With identical timeouts and perfect timers, this simulation would never elect a leader. In the 150–150 ms trials, timers therefore fire up to 0.05 ms late, as real timers do.',
   ],

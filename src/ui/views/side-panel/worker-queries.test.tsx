@@ -126,7 +126,7 @@ describe('the Rules tab', () => {
     expect(renderView(boxes()).querySelectorAll('[data-lit="acted"]')).toHaveLength(1);
     expect(text(boxes(true))).toMatch(/^RequestVote RPC §5\.1–5\.4 Election restriction RV-3 .*S3 at 1\.283: /);
     expect(text(boxes(true))).not.toContain('EL-1');
-    expect(text(boxes(true, { ...voteEvent, fired: [] }))).toContain('No rule fired in this event.');
+    expect(text(boxes(true, { ...voteEvent, fired: [] }))).toContain('This event did not trigger any rules.');
   });
   test('highlights a rejection differently', () => {
     const row = { ...voteEvent, fired: [{ rule: 'RV-2', verdict: 'refused', facts: { votedFor: 2 } }] } as const;

@@ -32,7 +32,7 @@ import {
 /** The viewport of a run's first frame, before the page has sent its own. */
 const INITIAL_VIEWPORT: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected: 0, maxMessages: 100 };
 const INVALID_TIME =
-  'To open a run at a given point, the time in microseconds and the event count must be whole numbers, 0 or more.';
+  'To open a run at a given point, give a time in microseconds and an event count. Both must be whole numbers, 0 or greater.';
 
 export function createCoreMethods(context: MethodContext) {
   const { startDeadline, historyOptions } = context;

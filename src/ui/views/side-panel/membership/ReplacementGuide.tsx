@@ -16,7 +16,7 @@ const labels = {
   starts: ({ added: newServer }: ServerReplacement) => `S${newServer} starts with an empty disk.`,
   steps: {
     catchesUp: ({ added: newServer }: ServerReplacement) =>
-      `S${newServer} catches up with the leader’s log, without counting toward a majority.`,
+      `S${newServer} catches up with the leader’s log but does not count toward a majority yet.`,
     joins: ({ added: newServer }: ServerReplacement) => `S${newServer} becomes a member.`,
     leaves: ({ old: oldServer }: ServerReplacement) => `S${oldServer} is removed from the configuration.`,
     done: ({ old: oldServer }: ServerReplacement) => `S${oldServer} can be shut down permanently.`,

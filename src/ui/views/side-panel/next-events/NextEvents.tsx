@@ -19,7 +19,7 @@ const labels = {
   groups: { message: 'Messages', write: 'Disk', timer: 'Timers' },
   more: (n: number) => `Show ${n} more`,
   random: 'Random event',
-  keys: 'Use the arrow keys to move, Enter for the first action, and X to drop a message.',
+  keys: 'Select an event with the arrow keys. Press Enter to activate its first button, or X to drop a message.',
 } as const;
 const selectManual = (state: State) => state.manual;
 

@@ -19,7 +19,7 @@ const labels = {
   which: 'Filter rules',
   all: 'All',
   at: (clock: string) => `At ${clock} s`,
-  noneNow: 'No rule fired in this event.',
+  noneNow: 'This event did not trigger any rules.',
 } as const;
 const FIGURE_2_BOXES = rulesByBox();
 
