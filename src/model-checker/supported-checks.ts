@@ -79,7 +79,7 @@ function whyGoalUnsupported(query: ModelCheckQuery): string | null {
       // `way` is the read mode.
       if (query.way === 'lease') return `${LEASES_UNSUPPORTED_TEXT} Choose another read mode.`;
       return query.way === 'log'
-        ? 'A read through the log is an ordinary log entry, so ask whether a safety property can be violated instead.'
+        ? 'A read through the log is an ordinary log entry, so there is no separate check for stale reads in this mode. Instead, ask whether a safety property can be violated.'
         : null;
     default:
       return null;

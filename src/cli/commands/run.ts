@@ -19,9 +19,9 @@ export const runHelp = `Run a scenario and print a summary.
 Usage: raftarium run <scenario> [options]
 
 Prints the leader of each term, the committed entries, any safety violations, and a hash
-of the final state. If clients read or retry, the summary also says whether their history
-is linearizable. A history that is not linearizable counts as a failure only if the
-scenario expects "linearizable": true.
+of the final state. If clients send reads or retry commands, the summary also says
+whether the client history is linearizable. A history that is not linearizable counts as
+a failure only if the scenario expects "linearizable": true.
 
 Arguments:
   <scenario>            A scenario file, a trace, a run in JSON, a link, or the name of a

@@ -23,7 +23,7 @@ test('at (c), only the commit rule is broken', () => {
   const { violations } = playTo('counted');
   expect(violations.map(({ check }) => check)).toEqual(['commitRule']);
   expect(violationSentence(violations[0]!)).toBe(
-    'S1 advances commitIndex to 2, but entry 2 is not committed: although it is stored on 3 of 5 servers, it is from term 2, not from the current term 4.',
+    'S1 advances commitIndex to 2, but entry 2 is not committed. It is stored on 3 of 5 servers, but it is from term 2, not from the current term 4.',
   );
 });
 

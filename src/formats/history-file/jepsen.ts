@@ -160,7 +160,7 @@ function checkReads(operations: readonly SourcedOperation[], mayBeStored: MayBeS
     if (isStatusWord(operation.result) && !mayBeStored(operation.result)) {
       throw new BadRecordError(
         span,
-        `This read returned ${formatFieldValue(operation.result)}, which no operation writes. Use nil for a key without a value, and :fail for a read that failed.`,
+        `This read returned ${formatFieldValue(operation.result)}, but no operation writes that value. Use nil for a key without a value, and :fail for a read that failed.`,
       );
     }
   }

@@ -35,7 +35,8 @@ export const STICKINESS_SENTENCES = {
         ),
 } satisfies Partial<SentenceWriters>;
 
-const minimumTimeoutExpired = (me: ServerId): RichText => say`${S(me)}'s minimum election timeout expired.`;
+const minimumTimeoutExpired = (me: ServerId): RichText =>
+  say`${S(me)}'s waiting period (the minimum election timeout) has ended.`;
 
 /**
  * Returns a clause that says why a server won't vote. `leader` is 0 if the server is waiting out a possible lease

@@ -278,7 +278,7 @@ describe('client rules that are turned off', () => {
     [
       'leasesWithoutLoyalty',
       [enableOption('leases'), 100],
-      'S1 treats its lease as safe even though its followers do not use leader stickiness.',
+      'S1 uses leases even though its followers do not use leader stickiness, so the lease is unsafe.',
     ],
     [
       'votesAfterRestart',

@@ -66,7 +66,7 @@ export const LEASE_RULE_TEXT: RuleNarrations = {
       ...template(
         [],
         (me) =>
-          say`${S(me)} treats its lease as safe even though its followers do not use leader stickiness. ${ruleIsOff('leasesWithoutLoyalty')}`,
+          say`${S(me)} uses leases even though its followers do not use leader stickiness, so the lease is unsafe. ${ruleIsOff('leasesWithoutLoyalty')}`,
       ),
     ],
     decidedHappenings: ['commanded', 'answersRead', 'renewsLease'],

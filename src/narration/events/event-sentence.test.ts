@@ -588,7 +588,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     [
       { what: 'hearsHeartbeat', leader: 4, term: 4, untimed: true },
       'S3 receives a heartbeat from S4',
-      'S4 is the leader of term 4, but S3 is not a voter, so it has no election timer to reset.',
+      'S4 is the leader of term 4. S3 is not a voter, so it has no election timer to reset.',
       'AE-6',
       'solid',
     ],
@@ -1181,7 +1181,10 @@ describe('the text of an event', () => {
       { what: 'startsPreVote', term: 2, waited: 1000, was: 'preCandidate' },
       'S3 timed out before getting a majority of pre-votes.',
     ],
-    [{ what: 'losesLeaderContact', leader: 1, waited: 1000, rule: 'CQ-3' }, "S3's minimum election timeout expired."],
+    [
+      { what: 'losesLeaderContact', leader: 1, waited: 1000, rule: 'CQ-3' },
+      "S3's waiting period (the minimum election timeout) has ended.",
+    ],
   ])('gives no duration for a timer that the user fired: %j', (happening, reason) => {
     expect(plainText(sentenceOf(row([happening], { kind: 'command' })).reason)).toBe(reason);
   });

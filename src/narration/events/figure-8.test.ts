@@ -66,6 +66,6 @@ test('with the rule off, the entry keeps its term, and the text names the broken
     'S1 counts 3 replicas of entry 1, but the entry is from term 2 and the current term is 4. The current-term commit rule is turned off.',
   );
   expect(toArray(world.violations).map(violationSentence)).toEqual([
-    'S1 advances commitIndex to 1, but entry 1 is not committed: although it is stored on 3 of 5 servers, it is from term 2, not from the current term 4.',
+    'S1 advances commitIndex to 1, but entry 1 is not committed. It is stored on 3 of 5 servers, but it is from term 2, not from the current term 4.',
   ]);
 });

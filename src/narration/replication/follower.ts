@@ -14,7 +14,7 @@ export const FOLLOWER_SENTENCES = {
       'AE-6',
       say`${S(me)} receives a heartbeat from ${S(leader)}`,
       hasNoTimer
-        ? say`${S(leader)} is the leader of term ${T(term)}, but ${S(me)} is not a voter, so it has no election timer to reset.`
+        ? say`${S(leader)} is the leader of term ${T(term)}. ${S(me)} is not a voter, so it has no election timer to reset.`
         : say`${S(leader)} is the leader of term ${T(term)}, so ${S(me)} resets its election timer.`,
     ),
   stores: ({ first: firstIndex, last: lastIndex }, me) =>
@@ -177,7 +177,7 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
     broken: template(
       ['verified', 'commitIndex'],
       (me, lastNewIndex, commitIndex) =>
-        say`${S(me)} advances commitIndex to ${commitIndex}, although the request ${lastNewIndex === 0 ? "does not show that any of its entries match the leader's" : `shows that its log matches the leader's only through entry ${lastNewIndex}`}. ${ruleIsOff('commitsOwnEnd')}`,
+        say`${S(me)} advances commitIndex to ${commitIndex}, although the request ${lastNewIndex === 0 ? "does not confirm that any of the follower's entries match the leader's" : `confirms only that the follower's log matches the leader's through entry ${lastNewIndex}`}. ${ruleIsOff('commitsOwnEnd')}`,
     ),
     decidedHappenings: ['learnsCommit'],
   },

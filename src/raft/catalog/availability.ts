@@ -38,7 +38,7 @@ export const AVAILABILITY_RULES = {
   'PV-7': defineAvailabilityRule(
     'Reply to a stale leader',
     '§5.1, diss. §3.3',
-    'A server replies to a leader from an earlier term instead of ignoring it. The reply tells the leader about the higher term. The leader then steps down, and the server can rejoin the cluster.',
+    'When a server receives a request from the leader of an earlier term, it replies instead of ignoring the request. The reply tells the leader about the higher term. The leader then steps down, and the server can rejoin the cluster.',
     'Every rejection includes the server’s currentTerm. The simulator lists these rejections under the rule “Stale AppendEntries” (AE-1).',
   ),
   'CQ-1': defineAvailabilityRule(

@@ -20,7 +20,7 @@ export const CLIENT_RULES = {
   'CL-4': defineClientRule(
     'Expired session',
     'diss. §6.3',
-    'The state machine rejects a command whose session has expired, although an earlier attempt may already have been executed.',
+    'The state machine rejects a command whose session has expired, even if an earlier attempt at that command was executed.',
   ),
   'CL-5': defineClientRule(
     'Deterministic session expiry',
@@ -51,7 +51,7 @@ export const CLIENT_RULES = {
   'RI-3': defineClientRule(
     'Leadership confirmation',
     '§8, diss. §6.4',
-    'The leader confirms that it is still the leader: a majority must acknowledge heartbeats that it sent after recording the readIndex.',
+    'The leader confirms that it is still the leader: after recording the readIndex, it sends heartbeats and waits for a majority to acknowledge them.',
   ),
   'RI-4': defineClientRule(
     'Apply before reading',

@@ -9,7 +9,7 @@ export const AVAILABILITY_MUTANTS = {
   preVoteNamesOwnTerm: {
     rule: 'PV-3',
     number: 'M36',
-    short: 'use of the proposed term in pre-votes',
+    short: 'requirement that pre-votes carry the proposed term',
     change: { termOfPreVote: (_proposedTerm, currentTerm) => currentTerm },
   },
   timerHearsPreVotes: {

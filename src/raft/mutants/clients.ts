@@ -27,7 +27,7 @@ export const CLIENT_MUTANTS = {
   leasesWithoutLoyalty: {
     rule: 'LL-2',
     number: 'M27',
-    short: 'stickiness requirement for leases',
+    short: 'rule that leases require leader stickiness',
     change: { mayLease: () => true },
   },
   votesAfterRestart: {

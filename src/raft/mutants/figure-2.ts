@@ -130,7 +130,7 @@ export const FIGURE_2_MUTANTS = {
   keepsConflicts: {
     rule: 'AE-3',
     number: 'M13',
-    short: 'deletion of conflicting entries',
+    short: 'requirement to delete conflicting entries',
     change: { conflict: () => 0 },
   },
   truncatesAlways: {

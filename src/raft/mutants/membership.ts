@@ -40,7 +40,7 @@ export const MEMBERSHIP_MUTANTS = {
   countsRemovedLeader: {
     rule: 'MC-9',
     number: 'M24',
-    short: 'exclusion of a removed leader from majorities',
+    short: 'rule against counting a removed leader toward a majority',
     change: { counted: (group, self) => (group.includes(self) ? group : [...group, self]) },
   },
   resignsEarly: {

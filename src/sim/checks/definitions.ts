@@ -107,6 +107,6 @@ function commitRuleReason({ index, term, facts }: Violation): string {
   }
   // Figure 8: there are enough replicas, but no entry from the leader's own term (§5.4.2).
   return term < currentTerm && 2 * copies > voterCount
-    ? `entry ${index} is not committed: although it is stored on ${copies} of ${voterCount} servers, it is from term ${term}, not from the current term ${currentTerm}`
-    : `entry ${index} is not committed, because it has not been acknowledged by a majority`;
+    ? `entry ${index} is not committed. It is stored on ${copies} of ${voterCount} servers, but it is from term ${term}, not from the current term ${currentTerm}`
+    : `entry ${index} is not committed. A majority has not acknowledged it`;
 }

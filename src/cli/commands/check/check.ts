@@ -18,9 +18,9 @@ Usage: raftarium check <scenario>...
        raftarium check <submission>... --expect <file>
 
 Runs each scenario and prints one line with its result. Each failure is reported with
-its file, its line, and the expected and actual values. If clients read or retry, the
-result also says whether their history is linearizable. To require a linearizable
-history, add "linearizable": true to the scenario's expectations.
+its file, its line, and the expected and actual values. If clients send reads or retry
+commands, the result also says whether the client history is linearizable. To require a
+linearizable history, add "linearizable": true to the scenario's expectations.
 
 Arguments:
   <scenario>        A scenario file, a link, or the name of a built-in scenario
@@ -34,9 +34,10 @@ Options:
   -h, --help        Print help
 
 Grading:
-  A submission must start from the task's cluster, follow the task's opening steps (up
-  to its last question, if it has one), and end in a state that meets the task's
-  "expect" field. It must keep the options and settings that the task specifies.
+  A submission must start from the task's cluster and follow the task's steps. If the
+  task has questions, only the steps up to the last question are required. The final
+  state must satisfy the task's "expect" field.
+  A submission must keep the options and settings that the task specifies.
   Turning rules on or off is not allowed, and neither is restarting a server without
   its persistent state.
   If the task specifies no cluster and no steps, a submission can use any cluster and

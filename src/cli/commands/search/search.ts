@@ -54,7 +54,9 @@ Starting state:
   --at <time>           Start from this time in the run, such as 1.5s
   --logs <logs>         Start from servers with these logs and with no-op entries turned off.
                         If you ask no question, check whether Raft can produce the logs.
-                        Write the term of each entry, as in "1 1, 1," or "1,1; 1; -". You
+                        Write the term of each entry, with commas between the logs and "-"
+                        for an empty log. For example, "1 2, 1, -" gives S1 entries from
+                        terms 1 and 2, S2 one entry from term 1, and S3 no entries. You
                         can also repeat --logs for each server, or paste a table with
                         labels ("S1:") and an index row ("index: 7 8 9").
   --servers <n>         Start from this many servers with empty logs

@@ -33,7 +33,7 @@ function normalize(value: unknown, currentTerm?: number): unknown {
 export function logSchema(label: string) {
   const problem = ({ input }: { input: unknown }) => {
     const cause = typeof input === 'string' ? parseText(input).problem.replace(/^the /, 'The ') : '';
-    return `${label} must list the term of each entry, starting at index 1, such as "1 1 4", not “${showValue(input)}”. ${cause}`.trim();
+    return `${label} must list the term of each entry, starting at index 1. Expected a list such as "1 1 4", not “${showValue(input)}”. ${cause}`.trim();
   };
   const tooLongMessage = ({ input }: { input: string }) =>
     `${label} can have at most ${MAX_CHARACTERS} characters, but it has ${input.length}.`;

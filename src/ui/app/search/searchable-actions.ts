@@ -107,7 +107,7 @@ const otherActions: readonly SearchableAction[] = [
   {
     id: 'game',
     title: 'Break it',
-    help: 'Play a game in which one rule is turned off and you control the network to make Raft fail.',
+    help: 'Play a game: with one rule turned off, try to make Raft fail by controlling the network.',
     run: openPage('game'),
   },
   {

@@ -12,8 +12,8 @@ export const historyFileText = {
   empty: 'The file contains no operations.',
   conflict: (size: number): string =>
     size === 1
-      ? 'No sequential order explains the marked operation.'
-      : `No sequential order explains the ${formatCount(size)} marked operations.`,
+      ? 'No sequential order of the operations produces the marked operation’s result.'
+      : `No sequential order produces the results of the ${formatCount(size)} marked operations.`,
   undecided: 'The checker reached its search limit before it could decide whether the history is linearizable.',
   initial: (value: string): string => `Keys start with the value ${JSON.stringify(value)}.`,
   tryInitial: (value: string): string => `Check again with initial value ${JSON.stringify(value)}`,

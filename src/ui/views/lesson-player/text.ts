@@ -62,7 +62,7 @@ export const lessonPlayerText = {
       : 'Select a server, here or in the cluster view.',
   messages: 'Select a message, here or in the cluster view.',
   noMessages: 'No messages are in flight.',
-  entries: 'Select a log entry, here or in the logs.',
+  entries: 'Select an entry, either here or in the log view.',
   noEntries: 'The logs are empty.',
   entry: (id: number, index: number, term: number, command: string) =>
     `Entry ${index} on S${id}, term ${term}${command === '' ? '' : `, ${command}`}`,
