@@ -50,8 +50,8 @@ and also a combined run, which is much slower, for every tenth seed.
 
   basic      Tests the faults listed above. If you use --reads, --retries or --clocks, or
              disable a rule for reads or sessions, the run also has concurrent clients.
-  combined   Tests all features together. The run always has concurrent clients, and it
-             can start with nonempty logs and add several servers at the same time.
+  combined   Tests all features together. The run always has concurrent clients. Logs
+             may be nonempty at the start, and several servers may be added together.
 
 If a run has concurrent clients, their history must also be linearizable.
 

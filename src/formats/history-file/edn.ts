@@ -25,7 +25,7 @@ export function parseEdnRecord(source: string, span: SourceSpan): RecordFields {
   for (let i = 0; i < items.length; i += 2) {
     const [key, value] = [items[i], items[i + 1]];
     if (value === undefined || typeof key !== 'object' || key === null || !('key' in key)) {
-      throw fields.error('This is not a valid record: it must consist of pairs of a keyword and a value.');
+      throw fields.error('This is not a valid record: it must consist of keyword-value pairs.');
     }
     fields.add(key.key, toFieldValue(value));
   }

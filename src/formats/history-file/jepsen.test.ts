@@ -128,7 +128,7 @@ test.each([
   [`${INVOKE}; {:process 0 :type :ok :f :read :val 1}`, '“value” is missing'],
   [`${INVOKE}; {:process 0 :type :ok :f :read :value nil :result 1}`, '“result” is 1'],
   [`${INVOKE}; {:process 0 :type :ok :f :read :value 1 :value 2}`, '“value” appears twice'],
-  [`${INVOKE}; {:process 0 :type :ok :f :read :value 1 0}`, 'pairs of a keyword and a value'],
+  [`${INVOKE}; {:process 0 :type :ok :f :read :value 1 0}`, 'keyword-value pairs'],
   [`${INVOKE}; {:process 0 :type :ok :f :read :value "\\q"}`, 'not valid EDN'],
   [`${INVOKE}; {:process 0 :type :ok :f :read :value 1`, 'no closing “}”'],
   [`${INVOKE}; {:process 1 :type :invoke :f :read :k 1}`, 'rename it to “key”'],

@@ -32,7 +32,7 @@ export const CLIENT_SENTENCES = {
     solidMarkSentence(
       '',
       say`C${client} requests a session from ${S(to)}`,
-      say`The client needs a session before it can send ${commandName(command)}.`,
+      say`The client needs a session before it can send the command ${commandName(command)}.`,
     ),
   clientQueues: ({ client, command }) =>
     hollowMarkSentence(

@@ -209,7 +209,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     [
       { what: 'endsRounds', servers: [4, 5], round: 2, upTo: 7 },
       'S4 and S5 have caught up',
-      'Catch-up round 2 replicated the log through entry 7 within an election timeout.',
+      'Catch-up round 2, which covered the log through entry 7, finished within an election timeout.',
       'MC-7',
       'solid',
     ],
@@ -890,7 +890,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     [
       { what: 'clientRegisters', client: 2, to: 4, command: 'n+1' },
       'C2 requests a session from S4',
-      'The client needs a session before it can send n+1.',
+      'The client needs a session before it can send the command n+1.',
       '',
       'solid',
     ],

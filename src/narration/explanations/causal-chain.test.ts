@@ -563,7 +563,7 @@ describe('the explanation of why there is no leader', () => {
     expect(
       diagnosisLines({ ...noLeader, candidates: [{ ...removedCandidate, mayWin: true, missing: [] }] })[0],
     ).toMatch(
-      /^S1 has yet to get the one vote it needs to win term 3\. A candidate that is not a voter doesn’t count its own vote\./,
+      /^S1 has not yet received the one vote it needs to win term 3\. A candidate that is not a voter doesn’t count its own vote\./,
     );
   });
 });

@@ -18,7 +18,7 @@ const mustCatchUp = (targetIndex: Index): string =>
   `A new server must ${targetIndex === 0 ? 'catch up with the leader' : `receive the log through entry ${targetIndex}`} before it becomes a voter`;
 
 const roundFinished = (round: number, targetIndex: Index): string =>
-  `Catch-up round ${round} ${targetIndex === 0 ? 'finished' : `replicated the log through entry ${targetIndex}`} within an election timeout`;
+  `Catch-up round ${round}${targetIndex === 0 ? '' : `, which covered the log through entry ${targetIndex},`} finished within an election timeout`;
 
 export const MEMBERSHIP_SENTENCES = {
   waitsToChange: ({ rule, index }, me) =>
@@ -238,7 +238,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     ],
     broken: template(
       ['server'],
-      (_, server) => say`${S(server)} becomes a voter before it has caught up. ${ruleIsOff('addsBehind')}`,
+      (_, server) => say`${S(server)} becomes a voter even though it has not caught up. ${ruleIsOff('addsBehind')}`,
     ),
     decidedHappenings: ['appendsConfiguration'],
   },

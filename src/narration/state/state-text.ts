@@ -37,7 +37,7 @@ type VoteCount = Pick<QuorumStatus, 'agreed' | 'needed' | 'group'>;
 function votesNeeded({ agreed, needed, group }: VoteCount, noun: 'vote' | 'pre-vote', isPlural = false): string {
   const count =
     needed === 1
-      ? `${agreed === 0 ? 'yet to get ' : ''}the one ${noun}`
+      ? `${agreed === 0 ? 'not yet received ' : ''}the one ${noun}`
       : `${agreed === 0 ? 'none' : agreed} of the ${needed} ${noun}s`;
   return `${count} ${isPlural ? 'they need' : 'it needs'}${group === undefined ? '' : ` from C_${group}`}`;
 }

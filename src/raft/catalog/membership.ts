@@ -37,7 +37,7 @@ export const MEMBERSHIP_RULES = {
   'MC-7': defineMembershipRule(
     'New server catch-up',
     'diss. §4.2.1',
-    'Before a new server becomes a voter, the leader replicates the log to it in rounds until it has caught up.',
+    'A new server must catch up before it becomes a voter. The leader replicates the log to the new server in rounds.',
   ),
   'MC-8': defineMembershipRule(
     'Server removal',

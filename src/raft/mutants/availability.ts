@@ -27,7 +27,7 @@ export const AVAILABILITY_MUTANTS = {
   ignoresSuccessor: {
     rule: 'CQ-3',
     number: 'M38',
-    short: 'stickiness exception for leadership transfers',
+    short: 'exemption of leadership transfers from stickiness',
     change: { staysLoyal: () => true },
   },
 } as const satisfies Record<string, Mutant>;

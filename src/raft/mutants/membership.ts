@@ -10,7 +10,7 @@ export const MEMBERSHIP_MUTANTS = {
   switchesDirectly: {
     rule: 'MC-1',
     number: 'M19',
-    short: 'majority overlap requirement',
+    short: 'requirement for overlapping majorities',
     change: { needsBoth: () => false },
   },
   countsUnion: {

@@ -22,7 +22,7 @@ export const SNAPSHOT_MUTANTS = {
   refusesBelowSnapshot: {
     rule: 'SN-9',
     number: 'M35',
-    short: 'special handling of compacted entries',
+    short: 'consistency check’s exception for compacted entries',
     change: { consistent: (log, { prevLogIndex, prevLogTerm }) => termAt(log, prevLogIndex) === prevLogTerm },
   },
 } as const satisfies Record<string, Mutant>;

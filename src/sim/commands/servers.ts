@@ -174,7 +174,7 @@ export const SERVER_COMMANDS = [
     subject: 'server',
     key: '',
     params: [SERVER_PARAM],
-    help: 'The server acts as if the minimum election timeout had passed. A follower can then vote for a candidate again. If a leader is adding a server, it concludes that the current catch-up round has taken too long.',
+    help: 'The server acts as if the minimum election timeout had passed. A follower can then vote for a candidate again. A leader that is adding a server concludes that the current catch-up round has taken too long.',
     sentence: ({ server }) => `You make S${server}’s minimum election timeout expire.`,
     summary: ({ server }) => `S${server}’s minimum timeout expires`,
     consequence:

@@ -12,7 +12,9 @@ export const committed = defineExpectation({
   id: 'committed',
   schema: v.pipe(
     logSchema('“committed”'),
-    v.description('The terms of all committed entries, whether or not any server knows that they are committed.'),
+    v.description(
+      'The terms of all committed entries. An entry is included even if no server knows that it is committed.',
+    ),
   ),
   check({ world: { ghost: globalRecord } }, expected) {
     // The ledger lists committed entries. A `claimed` row was only treated as committed by some server.

@@ -125,7 +125,7 @@ test.each([
   ['S1: 1\nS3: 1', 'no row for S2'],
   ['S1: 1\nServer 1: 2', 'Two rows have the label “Server 1”'],
   ['follower 1 1 2\nfollower 1 1', 'Two rows have the label “follower 1”'],
-  ['index 1 2 4\n1 1 1', 'Line 1 is an index row, so its numbers must count up by one'],
+  ['index 1 2 4\n1 1 1', 'Line 1 lists log indexes, so its numbers must be consecutive'],
   ['  0 1 2\nS1 1 1 1', 'The index row starts at 0'],
   ['index 201 202\n1 1', 'must be from 1 to 200'],
   ['Server,Term,Log\nS1,3,1', 'Line 1 has more than two column headings'],

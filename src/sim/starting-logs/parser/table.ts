@@ -108,7 +108,7 @@ function readIndexRow([firstLine, ...otherLines]: readonly TextLine[], hasIndexR
   const isNamed = isNamedIndexRow(text, otherLines);
   if (isNamed && !isConsecutive) {
     throw new TableError(
-      `Line ${firstLine!.number} is an index row, so its numbers must count up by one, such as 7 8 9.`,
+      `Line ${firstLine!.number} lists log indexes, so its numbers must be consecutive, as in 7 8 9.`,
     );
   }
   if (!isNamed && !(isConsecutive && /^[\d\s,;|]+$/.test(text))) return null;

@@ -12,7 +12,7 @@ const assessmentText = {
   joint: (oldVoters: string, newVoters: string) =>
     `This change uses joint consensus. C_old,new needs majorities of both {${oldVoters}} and {${newVoters}}. Then C_new needs only a majority of {${newVoters}}.`,
   unsafe:
-    'The majority overlap requirement (MC-1) is turned off, so this change takes one step. The old and new majorities may be disjoint.',
+    'The requirement for overlapping majorities (MC-1) is turned off, so this change takes one step. The old and new majorities may be disjoint.',
   catchUp: (ids: string) => ` Before the change, ${ids} must catch up with the leader’s log.`,
 } as const;
 
@@ -23,7 +23,7 @@ export interface MembershipChangeAssessment {
 
 /**
  * Describes how a membership change would proceed, or why it is invalid. `size` is the number of existing servers, and
- * `skipsJointConsensus` is set if the majority overlap requirement is turned off.
+ * `skipsJointConsensus` is set if the requirement for overlapping majorities is turned off.
  */
 export function assessMembershipChange(
   currentMembers: PlannedConfiguration,

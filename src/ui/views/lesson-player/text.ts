@@ -71,7 +71,7 @@ export const lessonPlayerText = {
   flight: (label: string, from: number, to: number) =>
     `${label}, ${from > 0 ? server(from) : 'client'} to ${to > 0 ? server(to) : 'client'}`,
   log: (id: number) => `Terms of the entries in S${id}’s log`,
-  logHelp: 'Type the term of each entry, such as 1 1 4, or use the buttons below.',
+  logHelp: 'Type the term of each entry (for example, “1 1 4” for three entries), or use the buttons below.',
   logCells: (log: readonly number[]) =>
     log.length === 0 ? 'Empty' : `${log.join(' ')}: ${pluralize(log.length, 'entry', 'entries')}`,
   term: (term: number) => `Term ${term}`,
