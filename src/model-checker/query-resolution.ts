@@ -31,7 +31,7 @@ export function resolveQuery(world: World, query: ModelCheckQuery): ResolvedQuer
     case 'committedLost':
     case 'committedOverwritten': {
       const note =
-        'Because a rule was turned off or a disk lost data, the model checker treats an entry as committed once any server’s commitIndex has reached it, even if the entry was never actually committed.';
+        'A rule was turned off or a disk lost data, so a server’s commitIndex may be wrong. The model checker still treats an entry as committed once any server’s commitIndex has reached that entry.';
       // `guaranteesVoid` is set once a rule was off or a disk lost data.
       return { query, notes: world.guaranteesVoid ? [note] : [] };
     }

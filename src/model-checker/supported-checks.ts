@@ -51,7 +51,7 @@ export const SUPPORTED_EXPECTATIONS: readonly string[] = [
 ] satisfies readonly ExpectationName[];
 
 const LEASES_UNSUPPORTED_TEXT =
-  'The model checker cannot check leases, because they depend on clocks and it does not model time.';
+  'The model checker does not model time, so it cannot check leases, which depend on clocks.';
 
 /** Returns why the query is not supported, or null if it is. */
 export function whyUnsupported(query: ModelCheckQuery): string | null {
@@ -73,7 +73,7 @@ function whyGoalUnsupported(query: ModelCheckQuery): string | null {
       const unsupportedName = names.find((name) => !SUPPORTED_EXPECTATIONS.includes(name));
       if (names.length > 0 && unsupportedName === undefined) return null;
       const subject = unsupportedName === undefined ? 'an empty expectation' : `“${unsupportedName}”`;
-      return `The model checker cannot check ${subject}. It supports only expectations that describe a state: ${formatList(SUPPORTED_EXPECTATIONS, 'and')}.`;
+      return `The model checker cannot check ${subject}. It can check only the expectations that describe the state of the cluster: ${formatList(SUPPORTED_EXPECTATIONS, 'and')}.`;
     }
     case 'staleRead':
       // `way` is the read mode.

@@ -40,7 +40,7 @@ test('keyboard shortcuts reach the playback controls, announce the state, prompt
     await page.keyboard.press('c');
     await expect(page.getByText('First select a server by pressing its number.')).toBeVisible();
     await page.keyboard.press('8');
-    await expect(page.getByText('There is no S8. This cluster has S1 to S5.')).toBeVisible();
+    await expect(page.getByText('There is no S8. This cluster has servers S1 to S5.')).toBeVisible();
     await page.keyboard.press('k');
     await expect(page.getByText('Cut a link: press two server numbers, or Esc to cancel.')).toBeVisible();
     await page.keyboard.press('Escape');

@@ -122,7 +122,7 @@ test.each([
   ['0 :invoke :read nil; p1 :invoke :write 1', 'Expected a process number, then'],
   ['0 :invoke :read nil; 0 :ok :read', '“value” is missing'],
   ['0 :invoke :read nil; 0 :ok :read 1 2', 'exactly one value'],
-  ['0 :invoke :read nil; 1 :invoke :cas [1 2', 'before its “]”'],
+  ['0 :invoke :read nil; 1 :invoke :cas [1 2', 'where “]” was expected'],
   ['0 :invoke :read nil; 0 :ok :read :timed-out', 'no operation writes that value'],
   [`${INVOKE}; {:process 0 :type :done :f :read :value 1}`, '“type” must be invoke, ok, fail or info'],
   [`${INVOKE}; {:process 0 :type :ok :f :read :val 1}`, '“value” is missing'],

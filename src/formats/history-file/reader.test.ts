@@ -56,7 +56,7 @@ describe('syntax', () => {
     [`[${putRecord},`, 'never closed'],
     [`{"client":0\n${putRecord}`, 'no closing “}”'],
     ['{"client":"0}', 'no closing quote'],
-    ['{"client":[0}}', 'has a “}” before its “]”'],
+    ['{"client":[0}}', 'has “}” where “]” was expected'],
     [recordLine('"return":02'), 'not valid JSON at column 53'],
     [`{"a":${'['.repeat(10_000)}`, 'nested more than 100 levels'],
     ['client,op,key', 'not a JSON object'],

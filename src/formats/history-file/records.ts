@@ -75,7 +75,7 @@ export function findRecordEnd(text: string, start: number, syntax: 'json' | 'edn
     } else if (')]}'.includes(delimiter)) {
       const closer = expectedClosers.pop();
       if (delimiter !== closer)
-        throw new BadRecordError(span, `This record has a “${delimiter}” before its “${closer}”.`);
+        throw new BadRecordError(span, `This record has “${delimiter}” where “${closer}” was expected.`);
       if (expectedClosers.length === 0) return delimiterPattern.lastIndex;
     } else {
       stringOrComment.lastIndex = offset;

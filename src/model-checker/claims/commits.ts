@@ -177,7 +177,7 @@ export const COMMIT_CLAIMS = {
   },
   'restarted-servers-wait-for-a-new-entry': {
     statement:
-      'If all servers restart without snapshots and no old messages are in flight, every commitIndex stays at 0 until an entry from a new leader’s term is committed.',
+      'Suppose that all servers restart, none has a snapshot, and no old messages are in flight. Then each server’s commitIndex stays at 0 until an entry from a new leader’s term is committed.',
     kind: 'never',
     start: { servers: 3, logs: ['1 1', '1 1', '1 1'], committed: 2 },
     setupSteps: [...restart(1), ...restart(2), ...restart(3)],

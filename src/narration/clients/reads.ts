@@ -61,7 +61,7 @@ export const READ_SENTENCES = {
     const reasons = {
       commit: say`${S(me)}'s commitIndex has not reached an entry from its current term.`,
       round: say`${noLeaseReason === null ? '' : say`${noLeaseText(me, noLeaseReason)} `}A majority must first acknowledge heartbeat round ${round}.`,
-      apply: say`${S(me)} must first apply its log through entry ${readIndex}${client === 0 ? '' : ', which the client has already seen'}.`,
+      apply: say`${S(me)} must first apply its log through entry ${readIndex}${client === 0 ? '' : ', because the client has already seen the state at that index'}.`,
     };
     const headline = say`${S(me)} cannot serve ${possessive} read yet`;
     if (waitsFor === 'round') return solidMarkSentence('RI-2', headline, reasons.round);
@@ -74,7 +74,7 @@ export const READ_SENTENCES = {
       'RI-3',
       say`${S(me)} receives a reply from ${S(from)} but cannot serve the pending read yet`,
       isFromEarlierRound
-        ? say`The reply is for a request sent before heartbeat round ${round}, so it does not count.`
+        ? say`The read needs replies to heartbeat round ${round}, and this reply is for an earlier request.`
         : say`Heartbeat round ${round} needs at least ${missingReplies} more ${plural(missingReplies, 'reply', 'replies')}.`,
     ),
   answersFollower: ({ follower, readIndex }, me) =>

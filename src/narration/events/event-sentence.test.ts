@@ -962,7 +962,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
         round: 0,
       },
       "S3 cannot serve C2's read yet",
-      'S3 must first apply its log through entry 5, which the client has already seen.',
+      'S3 must first apply its log through entry 5, because the client has already seen the state at that index.',
       'RI-6',
       'hollow',
     ],
@@ -971,7 +971,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     [
       { what: 'countsRound', from: 2, round: 4, lacking: 1, isOld: true },
       'S3 receives a reply from S2 but cannot serve the pending read yet',
-      'The reply is for a request sent before heartbeat round 4, so it does not count.',
+      'The read needs replies to heartbeat round 4, and this reply is for an earlier request.',
       'RI-3',
       'hollow',
     ],

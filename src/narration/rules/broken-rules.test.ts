@@ -6,7 +6,7 @@ test('the summary names the requirements that are turned off', () => {
   expect(brokenRulesSummary([])).toBe('');
   expect(brokenRulesSummary(['commitsByCount'])).toBe('Rule off: current-term commit rule (CM-1)');
   expect(brokenRulesSummary(['forgetsVote', 'commitsByCount'])).toBe(
-    '2 rules off: vote persistence rule, current-term commit rule',
+    '2 rules off: requirement to persist the vote, current-term commit rule',
   );
   expect(brokenRuleText('commitsByCount')).toMatchObject({ rule: 'CM-1', number: 'M10' });
 });

@@ -44,7 +44,7 @@ describe('the headline', () => {
     );
     const laggingFollower: ServerView = { ...follower(2), reads: { count: 2, waitsFor: 'apply', readIndex: 4 } };
     expect(headlineText(cluster(fiveServers(leader(1), laggingFollower)))).toContain(
-      'At S2, the oldest of 2 reads is waiting for entry 4 to be applied.',
+      'At S2, the first of 2 pending reads is waiting for entry 4 to be applied.',
     );
     const oldLeaderText = (changes: Partial<ServerView>) =>
       headlineText(cluster(fiveServers({ ...leader(1), ...changes }, leader(2, 2))));
@@ -214,7 +214,7 @@ describe('the headline', () => {
     );
     const threeWaySplit = { ...afterElection, network: sides([1], [2], [3, 4, 5]) };
     expect(headlineText(threeWaySplit)).toBe(
-      'S4 is the leader of term 4. S1 is still acting as leader of term 3 on another side of the partition.',
+      'S4 is the leader of term 4. S1 is still acting as leader of term 3 in another part of the partitioned network.',
     );
   });
 

@@ -50,7 +50,7 @@ function readsWait({ count, waitsFor, readIndex }: Reads): string {
     leader: 'the leader’s readIndex',
     apply: `entry ${readIndex} to be applied`,
   };
-  return `${count === 1 ? 'a read' : `the oldest of ${count} reads`} is waiting for ${waitDescriptions[waitsFor]}`;
+  return `${count === 1 ? 'a read' : `the first of ${count} pending reads`} is waiting for ${waitDescriptions[waitsFor]}`;
 }
 const readsWaitAt = (id: ServerId, reads: Reads): RichText => say`At ${S(id)}, ${readsWait(reads)}.`;
 
@@ -203,7 +203,7 @@ export const STATE_TEXT = {
     say`${S(rival)} can’t start an election, because too few servers would vote for it.`,
 
   oldLeaderAcrossPartition: (id: ServerId, term: Term, sideCount: number): RichText =>
-    say`${stillLeaderText(id, term)} on ${sideCount > 2 ? 'another' : 'the other'} side of the partition.`,
+    say`${stillLeaderText(id, term)} ${sideCount > 2 ? 'in another part of the partitioned network' : 'on the other side of the partition'}.`,
   /** `obeysHigherTerm` is true if the rule that makes a leader step down for a higher term is on. */
   oldLeader: (id: ServerId, term: Term, obeysHigherTerm: boolean): RichText =>
     say`${stillLeaderText(id, term)}${obeysHigherTerm ? ', because it hasn’t seen a higher term yet' : ''}.`,

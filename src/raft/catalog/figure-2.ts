@@ -55,7 +55,7 @@ export const FIGURE_2_RULES = {
   'TM-3': defineServerRule(
     'Stale reply',
     '§5.1, diss. §B.2',
-    'A server ignores a reply from an earlier term. It also ignores a reply if its own role has changed since it sent the request.',
+    'A server ignores a reply from an earlier term. The server also ignores a reply if it has changed roles since sending the request.',
   ),
   'TM-4': defineServerRule(
     'Terms as a logical clock',
@@ -178,7 +178,7 @@ export const FIGURE_2_RULES = {
   'AE-5': defineAppendEntriesRule(
     'Follower commitIndex update',
     '§5.3, diss. §3.5',
-    'A follower advances commitIndex to leaderCommit, but not past the last entry that this AppendEntries shows to be the same as the leader’s.',
+    'A follower advances commitIndex to leaderCommit, but not past the last entry that matches the leader’s log according to this AppendEntries.',
   ),
   'AE-6': defineAppendEntriesRule(
     'Heartbeats',

@@ -15,7 +15,7 @@ export const CLIENT_MUTANTS = {
   readsBeforeCommit: {
     rule: 'RI-1',
     number: 'M26',
-    short: 'restriction on reads at a new leader',
+    short: 'restriction on reads served by new leaders',
     change: { mayReadIn: () => true },
   },
   readsUnconfirmed: {

@@ -13,19 +13,19 @@ export const FIGURE_2_MUTANTS = {
   forgetsVote: {
     rule: 'PS-2',
     number: 'M01',
-    short: 'vote persistence rule',
+    short: 'requirement to persist the vote',
     change: { recovered: ({ currentTerm, log }) => persistentOf(currentTerm, NOBODY, log) },
   },
   forgetsTerm: {
     rule: 'PS-1',
     number: 'M08',
-    short: 'term persistence rule',
+    short: 'requirement to persist the term',
     change: { recovered: ({ votedFor, log }) => persistentOf(0, votedFor, log) },
   },
   losesTail: {
     rule: 'PS-3',
     number: 'M09',
-    short: 'log persistence rule',
+    short: 'requirement to persist the log',
     change: {
       recovered: ({ currentTerm, votedFor, log }) =>
         persistentOf(currentTerm, votedFor, log.length === 0 ? log : { ...log, length: log.length - 1 }),
@@ -34,13 +34,13 @@ export const FIGURE_2_MUTANTS = {
   countsUnwrittenCopy: {
     rule: 'PS-3',
     number: 'M18',
-    short: 'durability check for the leader’s replica',
+    short: 'requirement to wait for the leader’s disk write',
     change: { ownCopy: (_durableIndex, lastLogIndex) => lastLogIndex },
   },
   ignoresTermOfReplies: {
     rule: 'TM-1',
     number: 'M33',
-    short: 'check for a higher term in replies',
+    short: 'check for a higher term in RPC replies',
     change: {
       adoptsTerm: (message, currentTerm, role) =>
         message.term > currentTerm && !(role === 'leader' && message.type.endsWith('Response')),

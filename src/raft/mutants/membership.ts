@@ -46,7 +46,7 @@ export const MEMBERSHIP_MUTANTS = {
   resignsEarly: {
     rule: 'MC-8',
     number: 'M39',
-    short: 'step-down delay for a removed leader',
+    short: 'delay before a removed leader steps down',
     change: { leadsOnRemoved: () => false },
   },
   addsBehind: {

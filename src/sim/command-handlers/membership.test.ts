@@ -137,8 +137,8 @@ describe('a membership command is rejected with an explanation', () => {
     ['changeMembers', { voters: [1, 2, 9] }, 'There is no S9 yet. The next server to be added will be S4.'],
     ['changeMembers', { voters: [3, 1, 2] }, 'The cluster already has this configuration or is about to change to it.'],
     ['addServer', { as: 'witness' }, 'Add a server: Member type must be voter or learner, not “witness”.'],
-    ['addServer', { leader: 9 }, 'There is no S9: this cluster has S1 to S3.'],
-    ['removeServer', { server: 4 }, 'There is no S4: this cluster has S1 to S3.'],
+    ['addServer', { leader: 9 }, 'There is no S9: this cluster has servers S1 to S3.'],
+    ['removeServer', { server: 4 }, 'There is no S4: this cluster has servers S1 to S3.'],
     ['promote', { server: follower }, `S${follower} is already a voter or is about to become one.`],
     [
       'removeServer',

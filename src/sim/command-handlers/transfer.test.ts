@@ -10,7 +10,7 @@ test('rejects an impossible leadership transfer with the reason', () => {
     const { refusal } = executeCommand(world, 'transfer', args);
     return refusal === null ? '' : commandRejectionText(refusal);
   };
-  expect(tryTransfer({ server: leader, to: 9 })).toBe('There is no S9: this cluster has S1 to S5.');
+  expect(tryTransfer({ server: leader, to: 9 })).toBe('There is no S9: this cluster has servers S1 to S5.');
   expect(tryTransfer({ server: to, to: leader })).toBe(`S${to} is not a leader, so it can’t transfer leadership.`);
   expect(tryTransfer({ server: leader, to: leader })).toBe(
     `S${leader} is already the leader. Choose a different server as the target.`,

@@ -160,7 +160,7 @@ describe('a rejected command', () => {
   };
 
   test.each<[CommandName, Record<string, number | string>, string]>([
-    ['crash', { server: 7 }, 'There is no S7: this cluster has S1 to S5.'],
+    ['crash', { server: 7 }, 'There is no S7: this cluster has servers S1 to S5.'],
     ['restart', { server: 1 }, 'S1 is not down, so it can’t be restarted.'],
     ['resume', { server: 1 }, 'S1 is not paused.'],
     ['cut', { a: 2, b: 2 }, 'A link must connect two different servers, but both ends are S2.'],

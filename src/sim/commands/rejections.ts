@@ -9,7 +9,7 @@ const SENTENCES = {
   unknownServer: ({ server, servers }) =>
     servers === 1
       ? `There is no S${server}: this cluster has only S1.`
-      : `There is no S${server}: this cluster has S1 to S${servers}.`,
+      : `There is no S${server}: this cluster has servers S1 to S${servers}.`,
   notStarted: ({ server }) => `S${server} has not started yet. Advance the simulation first.`,
   serverIsDown: ({ server }) => `S${server} is down. Restart it first.`,
   serverIsNotDown: ({ server }) => `S${server} is not down, so it can’t be restarted.`,

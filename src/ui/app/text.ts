@@ -59,7 +59,7 @@ export const appText = {
         ? `Delay message m${message}: type the delay in milliseconds, then press Enter. Press Esc to cancel.`
         : `Delay message m${message} by ${digits} ms. Press Enter to apply, or Esc to cancel.`,
     needsTwoSides: 'A partition needs at least one server on each side.',
-    noServer: (id: number, size: number) => `There is no S${id}. This cluster has S1 to S${size}.`,
+    noServer: (id: number, size: number) => `There is no S${id}. This cluster has servers S1 to S${size}.`,
     onlyServer: (id: number) => `There is no S${id}. This cluster has only S1.`,
     notLeader: (id: number) => `${server(id)} is not the leader. Select the leader first.`,
     noMessages: 'No messages in flight.',

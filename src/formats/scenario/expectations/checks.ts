@@ -28,7 +28,7 @@ export const breaks = defineExpectation({
   id: 'breaks',
   schema: checkListSchema(
     'breaks',
-    'Safety properties and stricter checks that must have been violated by this point. If the list contains neither commitRule nor applyOrder, a violation of either one counts as a violation of stateMachineSafety.',
+    'Safety properties and stricter checks that must have been violated by this point. A violation of commitRule or applyOrder counts as a violation of stateMachineSafety, unless you list at least one of those two checks.',
   ),
   check: ({ world }, expected) => {
     // The early checks are commitRule and applyOrder. If the list names one, each name matches only itself.

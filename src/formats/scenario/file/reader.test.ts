@@ -84,7 +84,10 @@ describe('new servers', () => {
   });
 
   test.each([
-    [[{ do: 'crash', server: 'S4' }, { do: 'add S4' }], 'steps[0].server: There is no S4: the cluster has S1 to S3.'],
+    [
+      [{ do: 'crash', server: 'S4' }, { do: 'add S4' }],
+      'steps[0].server: There is no S4: the cluster has servers S1 to S3.',
+    ],
     [
       [{ do: 'add S5' }],
       'steps[0].server: S5 does not exist yet. New servers are numbered in order, so the next one must be S4.',

@@ -238,7 +238,7 @@ export const clusterSchema = objectSchema('“cluster”', {
   ),
   clock: optional(
     withDescription(
-      'With "manual", timers expire and messages arrive only when a step says so. Default: "auto".',
+      'With "manual", a timer expires or a message arrives only when a scenario step triggers it. Default: "auto".',
       keywordSchema('The clock', ['auto', 'manual']),
     ),
   ),

@@ -152,7 +152,7 @@ function checkedArgs(
 function argProblem(param: VerbParam, value: StepActionValue, servers: number): string | null {
   const unknownServer = serversIn(param, value).find((id) => id > servers);
   if (unknownServer !== undefined)
-    return `There is no S${unknownServer}: the cluster has ${servers === 1 ? 'only S1' : `S1 to S${servers}`}.`;
+    return `There is no S${unknownServer}: the cluster has ${servers === 1 ? 'only S1' : `servers S1 to S${servers}`}.`;
   return param.type === 'index' || isMessageRef(value) ? null : paramProblem(param, value);
 }
 

@@ -30,7 +30,7 @@ function campaign(context: VerbContext, server: ServerId, voters: readonly Serve
     if (term > highestVoterTerm || tries === MAX_TRIES) {
       const votesText =
         voters.length === 0
-          ? 'with only its own vote. List its voters in “via”'
+          ? 'with only its own vote. Use the “via” field to list the servers that should vote for it'
           : `after requesting votes from ${listServerNames(voters)}`;
       return `S${server} does not win the election for term ${term} ${votesText}.${stickinessHint(context.world, voters)}`;
     }

@@ -74,7 +74,7 @@ describe('elect', () => {
   test('rejects the candidate as its own voter, and wins without voters only in a single-server cluster', () => {
     expect(problemsOf(play(MANUAL_CLUSTER, [{ ...ELECT, via: ['S1'] }]))[0]).toContain('S1 always votes for itself');
     expect(problemsOf(play(MANUAL_CLUSTER, [{ ...ELECT, via: [] }]))).toEqual([
-      'Step 1: S1 does not win the election for term 1 with only its own vote. List its voters in “via”.',
+      'Step 1: S1 does not win the election for term 1 with only its own vote. Use the “via” field to list the servers that should vote for it.',
     ]);
     expect(problemsOf(play({ ...MANUAL_CLUSTER, servers: 1 }, [{ ...ELECT, via: [] }], { leader: 'S1' }))).toEqual([]);
   });

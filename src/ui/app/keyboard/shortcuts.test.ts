@@ -83,5 +83,5 @@ describe('shortcuts that apply to the selection', () => {
     expect(press('X', { kind: 'message', message: 76 }).commands).toEqual([{ name: 'drop', args: { message: 76 } }]));
   test('C without a server does nothing', () => expect(press('C').commands).toEqual([]));
   test('the number of a server that does not exist shows a message', () =>
-    expect(press('7').modes).toEqual([{ kind: 'status', text: 'There is no S7. This cluster has S1 to S5.' }]));
+    expect(press('7').modes).toEqual([{ kind: 'status', text: 'There is no S7. This cluster has servers S1 to S5.' }]));
 });

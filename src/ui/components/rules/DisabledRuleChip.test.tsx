@@ -12,6 +12,6 @@ test('appears only while a rule is turned off, and names the rule', () => {
   );
   renderView(<DisabledRuleChip />, { unsafe: ['forgetsVote', 'commitsByCount'] });
   expect(screen.getByRole('button')).toHaveAccessibleName(
-    '2 rules off: vote persistence rule, current-term commit rule',
+    '2 rules off: requirement to persist the vote, current-term commit rule',
   );
 });

@@ -24,7 +24,8 @@ export const queryFormText = {
   expectation: 'Scenario expectation',
   holds: 'an expectation is met',
   fails: 'an expectation fails',
-  notJson: 'Enter a JSON object like “expect” in a scenario file, such as { "leader": "S2" }.',
+  notJson:
+    'Enter a JSON object, such as { "leader": "S2" }. Use the same format as the “expect” field of a scenario file.',
   without: 'Exclude runs in which',
   noExclusions: '(no exclusions)',
   bounds: 'Search bounds',
