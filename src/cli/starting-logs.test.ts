@@ -41,7 +41,7 @@ describe('search --logs', () => {
     const table = '7 8 9\n2\n2 2 3\n2 2 4';
     expect((await canWin('S2', table)).out).toContain('If that row lists the indexes, start it with “index:”.');
     const { code, out } = await canWin('S2', `index: ${table}`);
-    expect([code, out]).toEqual([0, expect.stringContaining('assumed to have entries 1 to 6, with term 1')]);
+    expect([code, out]).toEqual([0, expect.stringContaining('assumed to have entries 1 to 6 from term 1')]);
     expect(out).toContain(listing('1 1 1 1 1 1 2', '1 1 1 1 1 1 2 2 3', '1 1 1 1 1 1 2 2 4'));
   });
 

@@ -104,4 +104,4 @@ function isBehind({ nodes, guaranteesVoid }: World, candidate: ServerId, voter: 
 }
 
 const restrictionNote = (effect: string): string =>
-  `With the starting logs, the election restriction (§5.4.1) ${effect}. The search also covers runs in which the logs change before the election.`;
+  `While the servers have their starting logs, the election restriction (§5.4.1) ${effect}. The search also covers runs in which the logs change before the election.`;

@@ -98,7 +98,7 @@ function whyConditionUnsupported({ name, args }: NamedCondition): string | null 
   }
   if (name === 'leaseRenewed') return LEASES_UNSUPPORTED_TEXT;
   if (name === 'notLinearizable')
-    return 'The model checker does not record a client history. Ask whether a client can read a stale value instead.';
+    return 'The model checker does not record a client history. Instead, ask whether a client can read a stale value.';
   if (SUPPORTED_CONDITIONS[name] !== undefined && !String(args['kind']).startsWith('readIndex')) return null;
   return 'The model checker cannot check this condition. Its clients are anonymous, have no sessions, never retry, and read only when the question is about stale reads.';
 }

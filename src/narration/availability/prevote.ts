@@ -47,7 +47,7 @@ export const PREVOTE_SENTENCES = {
   countsPreVote: ({ from, granted: isGranted, votes, needed: votesNeeded, group: configurationLabel }, me) =>
     (isGranted ? solidMarkSentence : hollowMarkSentence)(
       'PV-4',
-      say`${S(me)} ${isGranted ? 'receives' : 'does not get'} ${S(from)}'s pre-vote`,
+      isGranted ? say`${S(me)} receives ${S(from)}'s pre-vote` : say`${S(me)} is denied a pre-vote by ${S(from)}`,
       votes < votesNeeded
         ? say`${S(me)} ${isGranted ? 'has' : 'currently has'} ${tally(votes, votesNeeded, 'pre-vote')}${inConfiguration(configurationLabel)}.`
         : say`${S(me)} has ${configurationLabel === undefined ? tally(votes, votesNeeded, 'pre-vote') : 'a majority of pre-votes in both configurations'}, so it starts an election.`,

@@ -8,7 +8,7 @@ import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../
 
 /** Describes a value that was read: "x is 2". */
 export const valueText = (key: string, value: string | null): string =>
-  value === null ? `${key} has no value` : `${key} is ${value === '' ? 'empty' : value}`;
+  value === null ? `${key} has no value` : `${key} is ${value === '' ? 'an empty string' : value}`;
 
 const attemptText = (attempt: number): string =>
   `The client has no result yet, so it tries again (attempt ${attempt}).`;

@@ -42,7 +42,7 @@ export const CANDIDATE_SENTENCES = {
     if (!isGranted)
       return hollowMarkSentence(
         'EL-3',
-        say`${S(me)} does not get ${S(from)}'s vote`,
+        say`${S(me)} is denied a vote by ${S(from)}`,
         say`${S(me)} currently has ${tallyText}.`,
       );
     return votes < votesNeeded

@@ -97,7 +97,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     ],
     [
       { what: 'countsPreVote', from: 4, granted: false, votes: 1, needed: 3, of: 5, term: 4 },
-      "S3 does not get S4's pre-vote",
+      'S3 is denied a pre-vote by S4',
       'S3 currently has 1 of the 3 pre-votes it needs.',
       'PV-4',
       'hollow',
@@ -256,7 +256,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   learnsConfiguration: [
     [
       { what: 'learnsConfiguration', index: 5, configuration: configuration([1, 2, 3, 4]) },
-      'S3 learns about configuration {S1, S2, S3, S4}',
+      'S3 starts using configuration {S1, S2, S3, S4}',
       "Entry 5 is now the latest configuration entry in S3's log.",
       'MC-2',
       'solid',
@@ -523,7 +523,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     ],
     [
       { what: 'countsVote', from: 2, granted: false, votes: 1, needed: 3, of: 5, term: 4 },
-      "S3 does not get S2's vote",
+      'S3 is denied a vote by S2',
       'S3 currently has 1 of the 3 votes it needs.',
       'EL-3',
       'hollow',
@@ -785,7 +785,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     [
       { what: 'writesDisk', last: 6 },
       'S3 finishes a disk write',
-      "S3's term, vote and log through entry 6 will now survive a crash.",
+      "S3's term, its vote, and its log entries through index 6 will now survive a crash.",
       'PS-3',
       'solid',
     ],
@@ -934,7 +934,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   answersRead: [
     [
       { what: 'answersRead', client: 2, key: 'x', value: '', index: 5, by: 'log' },
-      'S3 responds to C2 that x is empty',
+      'S3 responds to C2 that x is an empty string',
       'S3 has just applied entry 5, which contains the read.',
       'LR-2',
       'solid',
@@ -1074,7 +1074,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     [
       { what: 'commanded', name: 'restart', args: { server: 1 }, refusal: null },
       'You restart S1',
-      'The server comes back as a follower with only the state on its disk.',
+      'The server comes back as a follower and loads any state that is on its disk.',
       'you',
       'act',
     ],

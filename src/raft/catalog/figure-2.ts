@@ -38,7 +38,7 @@ export const FIGURE_2_RULES = {
     'New identity after data loss',
     'diss. §3.8',
     'A server that has lost any persistent state must not rejoin the cluster with its old identity.',
-    'The cluster’s operator must enforce this rule. Restarting a server with data loss violates the rule, and no server can detect that.',
+    'The cluster’s operator must enforce this rule. Restarting a server that has lost data violates the rule, and no server can detect the violation.',
   ),
 
   'TM-1': defineServerRule(
@@ -189,7 +189,7 @@ export const FIGURE_2_RULES = {
     'Match index in the reply',
     'diss. §B.2',
     'A successful AppendEntries reply includes the last index that is known to match the leader’s log, as in the TLA+ specification.',
-    'Every successful reply has this field, which the follower computes from the request.',
+    'The follower computes this index from the request and includes it whenever it replies with success.',
   ),
   'AE-8': defineAppendEntriesRule(
     'Idempotent AppendEntries',

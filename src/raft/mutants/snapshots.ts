@@ -16,7 +16,7 @@ export const SNAPSHOT_MUTANTS = {
   dropsLogForSnapshot: {
     rule: 'SN-7',
     number: 'M29b',
-    short: 'retention of entries after a snapshot',
+    short: 'rule for keeping entries after a snapshot',
     change: { keepsLog: () => false },
   },
   refusesBelowSnapshot: {

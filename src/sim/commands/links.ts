@@ -138,7 +138,7 @@ export const LINK_COMMANDS = [
     sentence: () => 'You heal all links.',
     summary: () => 'Network healed',
     shortSummary: () => 'Healed',
-    consequence: 'Messages that were already lost are not recovered.',
+    consequence: 'The links work again, but messages that were already lost are not recovered.',
     glyph: 'heal',
   }),
 ] as const;

@@ -59,7 +59,7 @@ export const MEMBERSHIP_COMMANDS = [
     help: 'The leader removes the server from the configuration. The removed server keeps running and is not notified.',
     sentence: ({ server }) => `You remove S${server} from the cluster.`,
     summary: ({ server }) => `S${server} removed`,
-    consequence: 'The cluster continues without the server once the leader completes the membership change.',
+    consequence: 'The server leaves the cluster when the leader completes the membership change.',
     verb: 'Remove',
     isOffered: ({ server }) => server !== undefined && server.standing !== 'none',
   }),

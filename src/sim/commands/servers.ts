@@ -37,7 +37,7 @@ export const SERVER_COMMANDS = [
     help: 'The server reloads its persistent state from disk, starts as a follower and waits to hear from a leader.',
     sentence: ({ server, lose }) => `You restart S${server}${DISK_LOSS_TEXT[lose] ?? ''}.`,
     summary: ({ server }) => `S${server} restarts`,
-    consequence: 'The server comes back as a follower with only the state on its disk.',
+    consequence: 'The server comes back as a follower and loads any state that is on its disk.',
     glyph: 'restart',
     isOffered: ({ server }) => server?.status === 'down',
   }),

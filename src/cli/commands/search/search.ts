@@ -52,8 +52,9 @@ Options:
 
 Starting state:
   --at <time>           Start from this time in the run, such as 1.5s
-  --logs <logs>         Start from servers with these logs and with no-op entries turned off.
-                        If you ask no question, check whether Raft can produce the logs.
+  --logs <logs>         Start the servers with these logs, and turn off no-op entries.
+                        If you ask no question, the command checks whether Raft can
+                        produce the logs.
                         Write the term of each entry, with commas between the logs and "-"
                         for an empty log. For example, "1 2, 1, -" gives S1 entries from
                         terms 1 and 2, S2 one entry from term 1, and S3 no entries. You

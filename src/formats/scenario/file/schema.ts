@@ -254,7 +254,7 @@ export const clusterSchema = objectSchema('“cluster”', {
   ...optionEntries,
   reads: optional(
     withDescription(
-      `The read mode of the clients. Default: "${DEFAULT_READ_MODE}". With "lease", the options ${formatList(Object.keys(optionsRequiredBy('lease')), 'and')} default to true.`,
+      `The read mode of the clients. Default: "${DEFAULT_READ_MODE}". If the mode is "lease", the options ${formatList(Object.keys(optionsRequiredBy('lease')), 'and')} default to true.`,
       keywordSchema('“reads”', READ_MODE_IDS),
     ),
   ),

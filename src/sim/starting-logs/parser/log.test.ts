@@ -65,7 +65,7 @@ test('entries before the first index are filled in, and messages use the real in
   const [firstLog, secondLog] = parseLogs(['2 3', '2 x'], { maxEntries: 2, firstIndex: 4 });
   expect(firstLog).toEqual({ log: [1, 1, 1, 2, 3], problem: '', note: '' });
   expect(secondLog!.problem).toContain('S2’s entry 5');
-  expect(omittedEntriesText(4)).toContain('entries 1 to 3, with term 1');
+  expect(omittedEntriesText(4)).toContain('entries 1 to 3 from term 1');
 });
 
 test('a formatted log is read back unchanged and without a note', () => {

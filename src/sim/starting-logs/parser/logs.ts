@@ -46,5 +46,5 @@ export function parseLogs(
 export function omittedEntriesText(firstIndex: Index): string {
   if (firstIndex === 1) return '';
   const entries = firstIndex === 2 ? 'entry 1' : `entries 1 ${firstIndex === 3 ? 'and' : 'to'} ${firstIndex - 1}`;
-  return `The table starts at index ${firstIndex}. Every server is assumed to have ${entries}, with term 1.`;
+  return `The table starts at index ${firstIndex}. Every server is assumed to have ${entries} from term 1.`;
 }

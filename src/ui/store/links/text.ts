@@ -13,7 +13,7 @@ export const linkText = {
   beyondEnd: (title: string, end: Micros, requested: Micros) =>
     `“${title}” is paused at its end (${seconds(end)} s), because the time in the link (${seconds(requested)} s) is past the end.`,
   fewerEvents: (title: string, at: Micros, eventCount: number, requested: number) =>
-    `“${title}” is paused at ${seconds(at)} s. The link points to event ${requested} at that time, but ${eventCount === 0 ? 'no events occur' : eventCount === 1 ? 'only 1 event occurs' : `only ${eventCount} events occur`} then.`,
+    `“${title}” is paused at ${seconds(at)} s. The link points to event ${requested}, but ${eventCount === 0 ? 'no events occur' : eventCount === 1 ? 'only 1 event occurs' : `only ${eventCount} events occur`} at that time.`,
   otherVersion: (linkVersion: number, currentVersion: number) =>
     `The link was created with simulator version ${linkVersion}, but this is version ${currentVersion}, so the run may play differently.`,
   noScenario: (name: string, suggestion: string | undefined) =>

@@ -390,7 +390,7 @@ describe('a time in a scenario link', () => {
     expect(clock).toBe(50_000);
     expect(eventsAtNow).toBeLessThan(900);
     expect(notices[0]!.text).toMatch(
-      /paused at 0\.05 s\. The link points to event 900 at that time, but (no|only \d+) events? occur/,
+      /paused at 0\.05 s\. The link points to event 900, but (no|only \d+) events? occur/,
     );
   });
 

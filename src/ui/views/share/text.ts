@@ -32,8 +32,7 @@ export const shareText = {
   /** Describes what the link contains. */
   describeLink: ({ link, hash, servers, commands, branches, tooLong }: ShareLink, opensAt: LinkStart) => {
     const length = countText(link.length, 'character', 'characters');
-    if (tooLong)
-      return `This link has ${length}, which is too long for some chat apps. Send the scenario file instead.`;
+    if (tooLong) return `At ${length}, this link is too long for some chat apps. Send the scenario file instead.`;
     if (opensAt === 'question')
       return `Students’ answers stay on their own devices. The link (${length}) does not contain the correct answer or the rest of the run.`;
     if (opensAt === 'step') return `The link opens a lesson step (${length}). ${NO_UPLOAD}`;

@@ -7,7 +7,7 @@ type RealSystem = Exclude<PresetId, 'paper'>;
 const DIFFERENCES: Readonly<Record<RealSystem, readonly string[]>> = {
   etcd: [
     'In etcd, a removed server normally learns of its removal. In the simulator, a removed server isn’t notified and keeps trying to start elections.',
-    'By default, the etcd-io/raft library lets a removed leader keep replicating. In the simulator, the leader steps down as soon as it applies its removal, so one lost message can leave the cluster without a leader.',
+    'By default, the etcd-io/raft library lets a removed leader keep replicating. In the simulator, the leader steps down as soon as it applies the entry that removes it. One lost message can then leave the cluster without a leader.',
     'etcd has no catch-up phase for a new voter, so operators add the server as a learner first.',
     'The etcd server enables CheckQuorum and, since version 3.5, PreVote. The etcd-io/raft library disables both options by default, and its CheckQuorum option includes leader stickiness.',
   ],
