@@ -59,10 +59,10 @@ describe('broken rules in a run’s options', () => {
   });
 
   test.each([
-    ['commitsByCount', /^The option “unsafe” must be a list of broken rules\.$/],
+    ['commitsByCount', /^The option “unsafe” must be a list of rules to turn off\.$/],
     [
       ['commitsByCount', 'commitsByCont'],
-      /^The option “unsafe” lists an unknown broken rule, “commitsByCont”. Expected commitsByCount, .* others\.$/,
+      /^The option “unsafe” lists an unknown rule, “commitsByCont”. Expected commitsByCount, .* others\.$/,
     ],
     [
       ['losesTail', 'forgetsVote'],

@@ -103,11 +103,11 @@ function readOptions(raw: unknown): RunOptions {
 }
 
 function readBrokenRules(raw: unknown): readonly MutantId[] {
-  if (!Array.isArray(raw)) throw new Problem('The option “unsafe” must be a list of broken rules.');
+  if (!Array.isArray(raw)) throw new Problem('The option “unsafe” must be a list of rules to turn off.');
   const ids = raw.map((id: unknown) => {
     if (isMutantId(id)) return id;
     throw new Problem(
-      `The option “unsafe” lists an unknown broken rule, “${showValue(id)}”. Expected ${describeAllowed(id, MUTANT_IDS)}.`,
+      `The option “unsafe” lists an unknown rule, “${showValue(id)}”. Expected ${describeAllowed(id, MUTANT_IDS)}.`,
     );
   });
   for (const id of ids) {

@@ -133,7 +133,7 @@ function withResult(
       if (text !== null && text === request.value) return request;
       if (text !== null && outcome === undefined && mayBeStored(text)) {
         warn(
-          'The “result” of this write is interpreted as the key’s value, not a status, and is not checked.',
+          'The “result” of this write is not checked. It is treated as the key’s value, not a status.',
           fields.span.line,
         );
         return request;

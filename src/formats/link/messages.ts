@@ -30,7 +30,7 @@ export const linkMessages = {
   numberExpected: 'One of its fields should contain a number but does not.',
   textExpected: 'One of its fields should contain text but does not.',
   answersMissing: 'It contains a question with fewer than two answer choices.',
-  endsTooEarly: 'It points to a time after the end of its run.',
+  endsTooEarly: 'The time in the link is later than the end of the run.',
   invalidTime: 'It points to an invalid time.',
   tooManyBranches: (max: number) => `It has more than ${max} branches.`,
 

@@ -41,7 +41,7 @@ const isLostAfter =
 
 export const COMMIT_CLAIMS = {
   'commit-needs-only-a-majority': {
-    statement: 'An entry can be committed even though a minority of the servers do not have it.',
+    statement: 'An entry can be committed even if a minority of the servers do not have it.',
     kind: 'can',
     start: { servers: 3 },
     bounds: { term: 1, entries: 1 },

@@ -263,7 +263,7 @@ describe('client rules that are turned off', () => {
     [
       'executesRepeats',
       [enableOption('sessions'), set('1', 1), 90],
-      'S1 leaves the session ID (2) and the sequence number (1) out of the log entry.',
+      'The log entry should include the session ID (2) and the sequence number (1), but S1 leaves them out.',
     ],
     [
       'readsBeforeCommit',

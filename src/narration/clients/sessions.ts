@@ -56,7 +56,7 @@ export const SESSION_RULE_TEXT: RuleNarrations = {
     broken: template(
       SESSION_FACTS,
       (me, sessionId, sequenceNumber) =>
-        say`${S(me)} leaves the session ID (${sessionId}) and the sequence number (${sequenceNumber}) out of the log entry. ${ruleIsOff('executesRepeats')}`,
+        say`The log entry should include the session ID (${sessionId}) and the sequence number (${sequenceNumber}), but ${S(me)} leaves them out. ${ruleIsOff('executesRepeats')}`,
     ),
     decidedHappenings: ['appendsCommand'],
   },

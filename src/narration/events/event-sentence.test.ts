@@ -321,7 +321,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     [
       { what: 'sendsChunk', to: 2, next: 3, last: 8, part: 1, of: 4, again: false },
       'S3 sends InstallSnapshot to S2',
-      "S2's nextIndex is 3, but S3 has compacted entries 1 to 8 into a snapshot.",
+      'The nextIndex for S2 is 3, but S3 has compacted entries 1 to 8 into a snapshot.',
       'SN-3',
       'solid',
     ],
@@ -776,7 +776,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     [
       { what: 'ignores', from: 2, rule: 'LR-5', facts: { prevLogIndex: 3, nextIndex: 4 } },
       'S3 ignores a message from S2',
-      'S2 rejected the request but had already acknowledged entry 3, so the leader does not change nextIndex.',
+      'The message is a rejection, but S2 had already acknowledged entry 3, so nextIndex does not change.',
       'LR-5',
       'hollow',
     ],

@@ -527,14 +527,14 @@ describe('the explanation of why there is no leader', () => {
     expect(diagnosisLines(blockedElection)[0]).toBe(
       [
         'S4 and S5 each have 1 of the 3 pre-votes they need to start an election for term 5.',
-        'S2 still hears from S1, so it won’t vote for another server.',
+        'S2 has recently heard from S1, so it won’t vote for another server.',
         'S1 does not step down, because CheckQuorum is off.',
       ].join(' '),
     );
     expect(diagnosisLines({ ...blockedElection, checksQuorum: 'on', candidates: [preCandidate] })[0]).toBe(
       [
         'S4 has 1 of the 3 pre-votes it needs to start an election for term 5.',
-        'S2 still hears from S1, so it won’t vote for another server.',
+        'S2 has recently heard from S1, so it won’t vote for another server.',
         'S1 will step down when its quorum check finds that it hasn’t heard from a majority.',
       ].join(' '),
     );

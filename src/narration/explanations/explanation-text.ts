@@ -279,8 +279,8 @@ export const EXPLANATION_TEXT = {
   /** Describes the servers that still hear from a leader that can't commit new entries. */
   stickyFollowers: (ids: readonly ServerId[], leader: ServerId): RichText =>
     ids.length === 1
-      ? say`${servers(ids)} still hears from ${S(leader)}, so it won’t vote for another server.`
-      : say`${servers(ids)} still hear from ${S(leader)}, so they won’t vote for another server.`,
+      ? say`${servers(ids)} has recently heard from ${S(leader)}, so it won’t vote for another server.`
+      : say`${servers(ids)} have recently heard from ${S(leader)}, so they won’t vote for another server.`,
   leaderWithoutQuorum: {
     on: (leader: ServerId): RichText =>
       say`${S(leader)} will step down when its quorum check finds that it hasn’t heard from a majority.`,

@@ -175,7 +175,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     broken: template(
       ['index'],
       (me, index) =>
-        say`${S(me)} adds or removes several voters in entry ${index} without using joint consensus. ${ruleIsOff('switchesDirectly')}`,
+        say`${S(me)} skips joint consensus, although entry ${index} adds or removes several voters. ${ruleIsOff('switchesDirectly')}`,
     ),
     decidedHappenings: ['appendsConfiguration'],
   },

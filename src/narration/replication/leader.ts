@@ -88,7 +88,7 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
           ? STALE_RESPONSE
           : nextIndex === 1
             ? say`${S(sender)}'s nextIndex is already 1 and cannot decrease.`
-            : say`${S(sender)} rejected the request but had already acknowledged entry ${prevLogIndex}, so the leader does not change nextIndex.`,
+            : say`The message is a rejection, but ${S(sender)} had already acknowledged entry ${prevLogIndex}, so nextIndex does not change.`,
       ),
       ...template([], () => STALE_RESPONSE),
     ],

@@ -20,7 +20,7 @@ export const SNAPSHOT_SENTENCES = {
       ? solidMarkSentence(
           'SN-3',
           say`${S(me)} sends InstallSnapshot to ${S(to)}`,
-          say`${S(to)}'s nextIndex is ${nextIndex}, but ${S(me)} has compacted ${coveredEntries(lastIndex)} into a snapshot.`,
+          say`The nextIndex for ${S(to)} is ${nextIndex}, but ${S(me)} has compacted ${coveredEntries(lastIndex)} into a snapshot.`,
         )
       : solidMarkSentence(
           'SN-5',
@@ -79,7 +79,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
       ...template(
         ['follower', 'nextIndex', 'lastIncludedIndex'],
         (me, follower, nextIndex, lastIndex) =>
-          say`${S(follower)}'s nextIndex is ${nextIndex}, but ${S(me)} has compacted ${coveredEntries(lastIndex)}, so ${S(me)} sends InstallSnapshot instead of AppendEntries.`,
+          say`The nextIndex for ${S(follower)} is ${nextIndex}, but ${S(me)} has compacted ${coveredEntries(lastIndex)}, so ${S(me)} sends InstallSnapshot instead of AppendEntries.`,
       ),
       // There are no values if the leader stepped down in the same event and no longer has a nextIndex (MC-9).
       ...template(
@@ -161,7 +161,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
     broken: template(
       ['prevLogIndex', 'lastIncludedIndex'],
       (me, index, lastIndex) =>
-        say`${S(me)} fails the consistency check at prevLogIndex ${index}, although its snapshot covers the log through entry ${lastIndex}. ${ruleIsOff('refusesBelowSnapshot')}`,
+        say`${S(me)} reports a log mismatch at prevLogIndex ${index}, although its snapshot covers the log through entry ${lastIndex}. ${ruleIsOff('refusesBelowSnapshot')}`,
     ),
     decidedHappenings: ['rejectsEntries'],
   },

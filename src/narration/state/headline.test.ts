@@ -373,7 +373,7 @@ describe('the headline', () => {
       },
     );
     expect(headlineText(blockedElection)).toBe(
-      'S1 is the leader of term 2 but can’t commit new entries. S2 still hears from S1 and won’t vote for another server, so S3 and S4 can’t be elected.',
+      'S1 is the leader of term 2 but can’t commit new entries. S2 has recently heard from S1 and won’t vote for another server, so S3 and S4 can’t be elected.',
     );
     const isolatedView = cluster([leader(1, 2), ...stickyFollowers, preCandidate(5)], {
       network: sides([1, 2, 3, 4], [5]),

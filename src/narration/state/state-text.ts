@@ -164,7 +164,7 @@ export const STATE_TEXT = {
   stepsDownSoon: (id: ServerId): RichText => say`${S(id)} will step down unless it hears from a majority soon.`,
   /** Servers that still hear from a leader without a majority keep `rivals` from replacing it. */
   rivalsBlocked: (stickyFollowers: readonly ServerId[], leader: ServerId, rivals: readonly ServerId[]): RichText =>
-    say`${namesOrCount(stickyFollowers)} still ${plural(stickyFollowers.length, 'hears', 'hear')} from ${S(leader)} and won’t vote for another server, so ${namesOrCount(rivals)} can’t be elected.`,
+    say`${namesOrCount(stickyFollowers)} ${plural(stickyFollowers.length, 'has', 'have')} recently heard from ${S(leader)} and won’t vote for another server, so ${namesOrCount(rivals)} can’t be elected.`,
 
   requestingPreVotes: (ids: readonly ServerId[]): RichText =>
     say`${namesOrCount(ids)} ${isOrAre(ids)} requesting pre-votes`,

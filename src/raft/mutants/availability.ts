@@ -15,7 +15,7 @@ export const AVAILABILITY_MUTANTS = {
   timerHearsPreVotes: {
     rule: 'PV-4',
     number: 'M37',
-    short: 'restriction on timer resets during PreVote',
+    short: 'ban on resetting the timer for a pre-vote',
     change: { restartsTimerOnPreVote: () => true },
   },
   leadsUnheard: {

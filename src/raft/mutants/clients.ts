@@ -33,7 +33,7 @@ export const CLIENT_MUTANTS = {
   votesAfterRestart: {
     rule: 'LL-2',
     number: 'M41',
-    short: 'voting delay after a restart',
+    short: 'ban on voting right after a restart',
     change: { waitsAfterRestart: () => false },
   },
 } as const satisfies Record<string, Mutant>;

@@ -157,7 +157,7 @@ export const FIGURE_2_MUTANTS = {
   lowersCommitIndex: {
     rule: 'CM-3',
     number: 'M34',
-    short: 'monotonic commitIndex rule',
+    short: 'ban on decreasing commitIndex',
     change: { followerCommitIndex: (_commitIndex, leaderCommit, verified) => Math.min(leaderCommit, verified) },
   },
 } as const satisfies Record<string, Mutant>;

@@ -98,7 +98,7 @@ export const SETTING_COMMANDS = [
     params: [
       { name: 'preset', type: 'choice', label: 'Preset', choices: PRESETS.map(({ id }) => id), default: PRESETS[0].id },
     ],
-    help: 'Sets several options to resemble the paper, etcd or hashicorp/raft. A preset sets only these options, and is not a full model of a real system.',
+    help: 'Sets several options to match the ones used in the Raft paper, in etcd or in hashicorp/raft. A preset sets only these options, and is not a full model of a real system.',
     sentence: ({ preset }) => `You choose the ${presetNamed(preset).label} preset.`,
     summary: ({ preset }) => `Preset: ${presetNamed(preset).label}`,
     consequence: '',

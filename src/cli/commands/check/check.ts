@@ -25,7 +25,7 @@ linearizable history, add "linearizable": true to the scenario's expectations.
 Arguments:
   <scenario>        A scenario file, a link, or the name of a built-in scenario
   <submission>      A link, a file that contains links, or a directory of such files.
-                    A link opens its run at a given time. Later events are not graded.
+                    Each link specifies a time in a run. Later events are not graded.
 
   Put links in quotes, because the shell treats # as the start of a comment.
 

@@ -36,9 +36,9 @@ Usage: raftarium search <scenario> (--can | --cannot) <question> [options]
        raftarium search --logs <logs>
        raftarium search --rule <rule>
 
-Explores every order of events within the bounds, starting from the end of a scenario or
-from the point where a link opens. If the answer is yes, the command prints the shortest
-run that demonstrates it, with a link that replays the run.
+Explores every order of events within the bounds. The search starts from the end of a
+scenario, or from the time specified in a link. If the answer is yes, the command prints
+the shortest run that demonstrates it, with a link that replays the run.
 
 Arguments:
   <scenario>            A scenario file, a link, or the name of a built-in scenario

@@ -244,7 +244,7 @@ export const clusterSchema = objectSchema('“cluster”', {
   ),
   preset: optional(
     withDescription(
-      'Sets several options to resemble a known system, without modeling it fully. Options that you set explicitly override the preset.',
+      'Sets several options so that the cluster behaves like a known system. A preset is not a full model of that system. Options that you set explicitly override the preset.',
       keywordSchema(
         'The preset',
         PRESETS.map(({ id }) => id),

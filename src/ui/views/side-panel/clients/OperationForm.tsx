@@ -24,7 +24,8 @@ const labels = {
   anyServer: 'Client’s choice',
   currentLeader: (id: number) => `S${id} (leader)`,
   staleLeader: (id: number) => `S${id} (stale leader)`,
-  leaderWhy: 'The client can’t see which server is the leader, so it relies on its last response or guesses.',
+  leaderWhy:
+    'The client can’t see which server is the leader. It either guesses or relies on the last response that it received.',
   send: 'Send',
 } as const;
 type Op = keyof typeof labels.operations;
