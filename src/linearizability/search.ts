@@ -1,4 +1,9 @@
-/** A best-first search for a valid order of one key's operations. The search can be paused and resumed. */
+/**
+ * A best-first search for a valid order of one key's operations. The search can be paused and resumed.
+ *
+ * The order is built backward, from the last operation to the first. Each operation is an interval that opens at its
+ * return and closes at its call. A move places one interval in the order or skips it, which gives a new state.
+ */
 import type { OperationInterval } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { addToGroup } from './collections.ts';
@@ -13,6 +18,10 @@ const MAX_BUCKET_SIZE = 64;
 
 interface Task {
   readonly state: OrderSearchState;
+  /**
+   * Which moves to try from `state`. 'plain' moves place or skip the next interval to close, and are usually enough.
+   * 'other' moves are the fallback: they place an interval that closes later.
+   */
   readonly moves: 'plain' | 'other';
 }
 
@@ -28,7 +37,12 @@ export class OrderSearch {
   #bestRank = 0;
   readonly #visited = new Map<number, OrderSearchState[]>();
 
-  /** `caution` is how heavily a state's `doubt` counts against its progress when ranking states. */
+  /**
+   * @param trusted The operations that must take effect and return their recorded results. All other operations may
+   * take effect with any result, or not at all.
+   * @param caution The weight of a state's `doubt` when ranking states. `doubt` is a penalty for unlikely assumptions,
+   * such as that an unanswered write took effect.
+   */
   constructor(register: Register, trusted: readonly OperationInterval[], budget: StepBudget, caution = 1) {
     this.#caution = caution;
     this.space = new OrderSearchSpace(register, trusted, budget);
@@ -78,6 +92,7 @@ export class OrderSearch {
 
   #expand({ state, moves }: Task): (OrderSearchState | null)[] {
     if (moves === 'other') return this.space.otherMoves(state);
+    // A free move places a read whose result is already implied. It rules out no order, so no alternative is needed.
     const freeMove = this.space.freeMove(state);
     if (freeMove !== null) return [freeMove];
     if (!this.#visit(state)) return [];
@@ -87,6 +102,7 @@ export class OrderSearch {
 
   /** Marks the state as visited. Returns false if a state that is at least as good was already visited. */
   #visit(state: OrderSearchState): boolean {
+    // `takenIntervals` are the intervals that are still open but already placed in the order.
     let hash = mixHash(mixHash(1, state.position), state.condition.id);
     for (const interval of state.takenIntervals)
       if (this.space.hasTrustedResult(interval)) hash = mixHash(hash, interval.closePosition);
@@ -104,7 +120,9 @@ export class OrderSearch {
   }
 
   /**
-   * Whether `a` is at least as good as `b`: it has no additional intervals to place, and every unused write of `b`.
+   * Whether `a` is at least as good as `b`, so that `b` need not be explored. An interval is "taken" if it is still open
+   * but already placed in the order. `a` must not have used up an interval that is still available to `b`, and `a`
+   * must have placed every interval that `b` has taken, except those that are optional for `a`.
    */
   #dominates(a: OrderSearchState, b: OrderSearchState): boolean {
     return (
@@ -117,6 +135,7 @@ export class OrderSearch {
   }
 
   #push(task: Task): void {
+    // Higher ranks are explored first: progress raises the rank, and unlikely assumptions (`doubt`) lower it.
     const rank = task.state.position - this.#caution * task.state.doubt;
     addToGroup(this.#tasks, rank, task);
     this.#bestRank = Math.max(this.#bestRank, rank);

@@ -40,6 +40,7 @@ const DOUBT_PENALTIES = {
   readerLeftBehind: 48,
 };
 
+/** Whether the interval is still open in this state but already placed in the order. */
 export const isTaken = ({ takenIntervals }: OrderSearchState, interval: OperationInterval): boolean =>
   takenIntervals[placeAmong(takenIntervals, interval)] === interval;
 const placeAmong = (intervals: readonly OperationInterval[], { closePosition }: OperationInterval): number =>
@@ -51,6 +52,7 @@ const placeAmong = (intervals: readonly OperationInterval[], { closePosition }: 
  */
 export class OrderSearchSpace {
   readonly start: OrderSearchState;
+  /** The operations that must take effect and return their recorded results. */
   readonly trusted: IntervalIndex;
   readonly #isTrusted: ReadonlySet<OperationInterval>;
   readonly #reads: IntervalIndex;

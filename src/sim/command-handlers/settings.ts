@@ -24,8 +24,9 @@ import { atApplySwitchRejection } from './at-apply-guard.ts';
 import type { CommandHandlers } from './handler.ts';
 import { rejectCommand } from './preconditions.ts';
 
-// Stored commands call a setting `dial`. A rejection that ends in "So", like `dialStandsThere`, means that nothing
-// would change. `ruleHasRival` means that a conflicting rule is already off.
+// Stored commands call a setting `dial`. The rejection `dialStandsThere` and those whose names end in "So", such as
+// `clockIsSo`, mean that the requested value is already set.
+// `ruleHasRival` means that a conflicting rule is already off.
 export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
   setDial: {
     check: (world, { dial: settingId, value }) => {

@@ -9,6 +9,7 @@ async function check(operations: readonly HistoryOperation[]) {
   const { value } = await handle({
     type: 'checkHistory',
     bytes: Buffer.from(serializeHistory(operations)),
+    // The value of every key before the first operation. Null means that the keys start without a value.
     initial: null,
   });
   if (value?.type !== 'checked') throw new Error('The history was rejected.');
@@ -58,6 +59,8 @@ test('first shows only the conflict, and can then locate it among all operations
     staleRead,
   ]);
   expect(summary).toMatchObject({ verdict: 'notLinearizable', conflictSize: 2, failedKey: 'x', keys: ['x', 'y'] });
+  // The conflict is the set of operations whose results no sequential order can produce. `conflictNumber` is an
+  // operation's 1-based position in that set, or 0 if the operation is not in it.
   expect(excerpt.operations).toMatchObject([
     { label: 'put x = old', conflictNumber: 0 },
     { label: 'put x = new', conflictNumber: 1 },

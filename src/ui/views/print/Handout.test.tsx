@@ -17,6 +17,7 @@ const emptySubject: HandoutSubject = {
   goal: '',
   misconception: '',
   correction: '',
+  // Notes for the teacher.
   teacher: '',
   minutes: 0,
   sections: [],

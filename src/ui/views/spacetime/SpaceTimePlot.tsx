@@ -38,6 +38,7 @@ const NOTE_WIDTH = 220;
 export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotProps) {
   const { placed, axis, fixedOrigin, focusRing } = props;
   const { width } = axis;
+  // `bare` is set in embeds, which omit all labels except those of the selection.
   const { diagram, bands, chain, ids, layout, base: baseTime, scale, at, viewAs, compact, bare, firstWrite } = props;
   const { headerHeight, rowHeight } = layout;
   const { ground, past, pastStrip, future, futureStrip, whole, line } = useStrips(props);

@@ -114,6 +114,7 @@ describe('advancing by one event', () => {
       type: 'advance',
       to: 1_000_000,
       budgetMs: 1e9,
+      // `stopOnKey` would stop at the first event that sends a message other than a heartbeat or an acknowledgment.
       stopOnKey: false,
       singleEvent: true,
       view: TEST_VIEWPORT,
