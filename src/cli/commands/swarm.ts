@@ -63,8 +63,8 @@ Options:
 ${optionsFlagHelp(90, 'Turn on these protocol options and turn off all others (default: random for each run).')}
   --unsafe <list>       Disable these rules, to see whether the random runs then fail
   --reads <list>        Choose from the read modes "any", "leader", "log", "readIndex",
-                        "lease" and "follower". Use "safe" for the four linearizable
-                        modes (all except "any" and "leader").
+                        "lease" and "follower". Use "safe" for all modes except
+                        "any" and "leader".
   --retries <mode>      Set how clients retry writes: none, sessions, or blind (retry
                         without a session)
   --clocks <mode>       Choose whether server clocks can drift, stop or jump even in runs

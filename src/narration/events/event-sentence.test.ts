@@ -256,7 +256,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   learnsConfiguration: [
     [
       { what: 'learnsConfiguration', index: 5, configuration: configuration([1, 2, 3, 4]) },
-      'S3 starts using configuration {S1, S2, S3, S4}',
+      'S3 learns about configuration {S1, S2, S3, S4}',
       "Entry 5 is now the latest configuration entry in S3's log.",
       'MC-2',
       'solid',

@@ -73,7 +73,7 @@ export const MEMBERSHIP_SENTENCES = {
       ? solidMarkSentence('MC-2', say`${S(me)} falls back to ${name}`, deletionReason)
       : solidMarkSentence(
           'MC-2',
-          say`${S(me)} starts using ${name}`,
+          say`${S(me)} learns about ${name}`,
           say`Entry ${index} is now the latest configuration entry in ${S(me)}'s log.`,
         );
   },

@@ -47,7 +47,7 @@ export const CLIENT_COMMANDS = [
       },
       CLIENT_PARAM,
     ],
-    help: 'A client sends a command that changes the key-value store. Unless you choose a server, the client looks for the leader, based on the last response that it received or on a guess.',
+    help: 'A client sends a command that changes the key-value store. Unless you choose a server, the client has to find the leader. It relies on the last response that it received, or else it guesses.',
     sentence: (args) => {
       const recipient = args.target === 0 ? 'the server that it believes is the leader' : `S${args.target}`;
       return `${args.client === undefined ? 'A client' : `C${args.client}`} sends ${writeText(args)} to ${recipient}.`;

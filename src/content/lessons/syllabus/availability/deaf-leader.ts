@@ -171,7 +171,7 @@ export const deafLeader: Lesson = {
     },
     {
       id: 'summary',
-      text: 'Without CheckQuorum, a leader that receives no messages remains the leader and leaves the cluster unavailable. With CheckQuorum by itself, S1 steps down but then deposes every later leader. Adding leader stickiness reduces the disruption to one election when the partition heals, and adding PreVote avoids that election too.',
+      text: 'Without CheckQuorum, a leader that receives no messages remains the leader and leaves the cluster unavailable. With CheckQuorum by itself, S1 steps down but then deposes every later leader. With leader stickiness added, there is just one extra election, when the partition heals. PreVote avoids even that election.',
     },
   ],
   quiz: ['q18', 'q26'],
