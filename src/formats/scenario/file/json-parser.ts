@@ -106,8 +106,7 @@ const SYNTAX_MESSAGES: Readonly<Record<string, string>> = {
   UnexpectedEndOfString: 'Unterminated string. Add a closing double quote on this line.',
   UnexpectedEndOfNumber: 'Incomplete number. Expected more digits.',
   InvalidUnicode: 'Expected four hexadecimal digits after “\\u”.',
-  InvalidEscapeCharacter:
-    'Invalid escape sequence. A backslash must be followed by one of these characters: " \\ / b f n r t u',
+  InvalidEscapeCharacter: 'Invalid escape sequence. A backslash must be followed by ", \\, /, b, f, n, r, t or u.',
   InvalidCharacter: 'This string contains a control character. Write it as an escape sequence such as “\\n” or “\\t”.',
 };
 
